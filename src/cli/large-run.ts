@@ -3,8 +3,7 @@
 import type { OnProgress } from '../experiments/progress.ts'
 import { type Death, newDeath, type RunReport, reportDeath } from '../experiments/run.ts'
 import { hasSparseLists, withLargeClusters } from '../session/samples/limits.ts'
-import { processEventsOf } from '../session/samples/process-events.ts'
-import { isDeadOrRemoved, isSuspectedOrFailed } from '../sim/core/belief.ts'
+import { isDeadOrRemoved, isFailed, isSuspectedOrFailed, UNKNOWN } from '../sim/core/belief.ts'
 import { RULES_EDITION } from '../sim/core/digest.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { scheduleOf } from '../sim/core/schedule.ts'
@@ -12,13 +11,21 @@ import { createLargeClusterEngine } from '../sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createListLimit, MAX_SYNC_ENTRIES } from '../sim/engine/workers/large-cluster/cluster-thread.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
+import { processEventsOf } from '../sim/trace/queries/process-events.ts'
 import { CliError, EXIT_FAILURE } from './errors.ts'
 
 /** Accepts what a trace can hold, and every large cluster that the page runs. */
 export const RUN_REGISTRY = withLargeClusters(LOCAL_REGISTRY, { cores: 1, isPhone: false })
 
 /** The keys that only a trace can give. */
-const UNTRACED = { digest: null, delivered: null, dropped: null, inFlight: null, falseAlarms: null }
+const UNTRACED = {
+  digest: null,
+  delivered: null,
+  dropped: null,
+  inFlight: null,
+  falsePositives: null,
+  falseAlarms: null,
+}
 
 type LargeRunReport = Omit<RunReport, keyof typeof UNTRACED> & typeof UNTRACED
 
@@ -51,6 +58,7 @@ function sampleRounds(scenario: Scenario, rounds: number, onProgress?: OnProgres
   const events = processEventsOf(scheduleOf(scenario, LOCAL_REGISTRY.faults)).values()
   const deaths: Death[] = []
   const open = new Map<number, Death>()
+  const detectedTicks = new Map<Death, number>()
   const paused = new Set<number>()
   /** Runs up to a tick, and reads what the running nodes believe about some failures. */
   const observe = (tick: number, failures: Iterable<Death>): void => {
@@ -60,6 +68,9 @@ function sampleRounds(scenario: Scenario, rounds: number, onProgress?: OnProgres
       if (death.allDeadTick >= 0) continue
       const beliefs = observers.map((host) => host.summarize(death.node).belief)
       recordStages(death, beliefs, tick - 1)
+      const known = beliefs.filter((belief) => belief !== UNKNOWN)
+      if (known.length > 0 && known.every(isFailed) && !detectedTicks.has(death))
+        detectedTicks.set(death, tick - 1)
     }
   }
   const apply = (event: ClusterEvent): void => {
@@ -88,7 +99,7 @@ function sampleRounds(scenario: Scenario, rounds: number, onProgress?: OnProgres
   // A process restarted within the same tick was never down.
   const killed = deaths
     .filter(({ tick, restartTick }) => tick !== restartTick)
-    .map((death) => reportDeath(death, params))
+    .map((death) => ({ ...reportDeath(death, detectedTicks.get(death) ?? null, params), detectionMs: null }))
   return { rules: RULES_EDITION, protocol, nodes, seed, rounds, messages, killed, ...UNTRACED }
 }
 

@@ -1,10 +1,6 @@
-/** Counts traffic and false positives without recording a trace, and measures their steady-state rates. */
+/** Counts traffic and changes of belief without recording a trace. */
 import { isDeadOrRemoved, isSuspectedOrFailed, LIVE, type Members, UNKNOWN } from '../sim/core/belief.ts'
-import type { Scenario } from '../sim/core/scenario.ts'
 import type { NodeRecorder } from '../sim/engine/node/node-recorder.ts'
-import type { Checkpoint } from '../sim/engine/traced/checkpoint.ts'
-import { createUntracedEngine } from './cluster.ts'
-import { rounded } from './statistics.ts'
 
 /** Counts over a whole cluster. */
 interface ClusterCounts {
@@ -40,36 +36,56 @@ const ZERO_TALLY: ClusterCounts = {
   declaredDead: 0,
 }
 
-/**
- * Creates a counter for a cluster. Received messages count only if they were sent at or after tick `since`.
- */
-export function createCounter(nodes: number, since: number): Counter {
+interface CounterOptions {
+  /** Received messages count only if they were sent at or after this tick. */
+  readonly since: number
+  /** Limits the beliefs that are read to those about one member, which is much faster. */
+  readonly member: number | undefined
+  onStart(tick: number, node: number): void
+  onChange(tick: number, observer: number, member: number, from: number, to: number): void
+}
+
+/** Creates a counter for a cluster. */
+export function createCounter(nodes: number, { since, member, onStart, onChange }: CounterOptions): Counter {
+  const [first, end] = member === undefined ? [0, nodes] : [member, member + 1]
   let tally: { -readonly [Name in keyof ClusterCounts]: number } = { ...ZERO_TALLY }
   /** By member: how many nodes suspect it, and how many have declared it dead or removed it. */
   const suspecters = new Int32Array(nodes)
   const declarers = new Int32Array(nodes)
 
+  const countChange = (subject: number, from: number, to: number): void => {
+    if (from === LIVE && isSuspectedOrFailed(to)) tally.alarms++
+    if (from !== UNKNOWN && !isDeadOrRemoved(from) && isDeadOrRemoved(to)) tally.deaths++
+    if (isSuspectedOrFailed(from) !== isSuspectedOrFailed(to))
+      tally.suspected += adjustCount(suspecters, subject, isSuspectedOrFailed(to))
+    if (isDeadOrRemoved(from) !== isDeadOrRemoved(to))
+      tally.declaredDead += adjustCount(declarers, subject, isDeadOrRemoved(to))
+  }
+
   const recordOf = (node: number): NodeRecorder => {
-    const previous = new Uint8Array(nodes)
-    const compare = ({ beliefs }: Members): void => {
-      for (let subject = 0; subject < nodes; subject++) {
+    const previous = new Uint8Array(end)
+    const compare = (tick: number, { beliefs }: Members): void => {
+      for (
+        let subject = nextChange(previous, beliefs, first);
+        subject < end;
+        subject = nextChange(previous, beliefs, subject + 1)
+      ) {
         const from = previous[subject] as number
         const to = beliefs[subject] as number
-        if (from === to || subject === node) continue
         previous[subject] = to
-        if (from === LIVE && isSuspectedOrFailed(to)) tally.alarms++
-        if (from !== UNKNOWN && !isDeadOrRemoved(from) && isDeadOrRemoved(to)) tally.deaths++
-        if (isSuspectedOrFailed(from) !== isSuspectedOrFailed(to))
-          tally.suspected += adjustCount(suspecters, subject, isSuspectedOrFailed(to))
-        if (isDeadOrRemoved(from) !== isDeadOrRemoved(to))
-          tally.declaredDead += adjustCount(declarers, subject, isDeadOrRemoved(to))
+        if (subject === node) continue
+        onChange(tick, node, subject, from, to)
+        countChange(subject, from, to)
       }
     }
     return {
-      began: (_tick, members) => compare(members),
-      woke: (_tick, members) => compare(members),
-      read(_tick, { bytes, sentTick }, members) {
-        compare(members)
+      began(tick, members) {
+        onStart(tick, node)
+        compare(tick, members)
+      },
+      woke: compare,
+      read(tick, { bytes, sentTick }, members) {
+        compare(tick, members)
         if (sentTick < since) return
         tally.received++
         tally.receivedBytes += bytes
@@ -78,11 +94,13 @@ export function createCounter(nodes: number, since: number): Counter {
         tally.sent++
         tally.sentBytes += bytes
       },
-      left: noop,
+      left() {
+        // A leave changes no count.
+      },
       take: () => NO_WORDS,
       restart(members) {
         // The beliefs held when counting starts are not changes.
-        compare(members)
+        compare(since, members)
         tally = { ...ZERO_TALLY }
       },
     }
@@ -97,6 +115,13 @@ export function createCounter(nodes: number, since: number): Counter {
   }
 }
 
+/** Returns the next index at which the beliefs differ, or the end of `previous`. It runs after every step of a node. */
+function nextChange(previous: Uint8Array, beliefs: Members['beliefs'], start: number): number {
+  let at = start
+  while (at < previous.length && previous[at] === beliefs[at]) at++
+  return at
+}
+
 /** Increments or decrements a member's count. Returns 1 if it rose from zero, otherwise 0. */
 function adjustCount(holding: Int32Array, subject: number, holds: boolean): number {
   const before = holding[subject] as number
@@ -105,53 +130,3 @@ function adjustCount(holding: Int32Array, subject: number, holds: boolean): numb
 }
 
 const NO_WORDS = new Uint32Array(0)
-
-function noop(): void {
-  // A leave changes no count.
-}
-
-export interface SteadyState {
-  /** The length of the measurement. */
-  readonly rounds: number
-  /** Changes from live to suspected or worse, per node and hour of virtual time. */
-  readonly falseAlarms: number
-  /** Changes from listed to dead or removed, per node and hour of virtual time. */
-  readonly falseDeaths: number
-  /** Per node and period. */
-  readonly messages: { readonly sent: number; readonly received: number }
-  readonly bytes: { readonly sent: number; readonly received: number }
-}
-
-const MS_PER_HOUR = 3_600_000
-
-/** Runs a warmed-up cluster for `rounds` and returns its traffic and false positive rates. */
-export function measureSteadyState(scenario: Scenario, warm: Checkpoint, rounds: number): SteadyState {
-  const { nodes, params } = scenario
-  const totals = watchQuiet(scenario, warm)(rounds)
-  const periods = nodes * rounds
-  const hours = (periods * params.roundMs) / MS_PER_HOUR
-  return {
-    rounds,
-    falseAlarms: rounded(totals.alarms / hours),
-    falseDeaths: rounded(totals.deaths / hours),
-    messages: { sent: rounded(totals.sent / periods), received: rounded(totals.received / periods) },
-    bytes: { sent: rounded(totals.sentBytes / periods), received: rounded(totals.receivedBytes / periods) },
-  }
-}
-
-/**
- * Starts a cluster, optionally from a checkpoint. The returned function runs more rounds and returns their
- * counts.
- */
-function watchQuiet(scenario: Scenario, from?: Checkpoint): (rounds: number) => ClusterCounts {
-  const { nodes, params } = scenario
-  let tick = from?.coordinator.now ?? 0
-  // Messages already in flight are not counted.
-  const { recordOf, take } = createCounter(nodes, tick)
-  const cluster = createUntracedEngine({ scenario, recordOf, ...(from ? { from } : {}) })
-  return (rounds) => {
-    tick += rounds * params.ticksPerRound
-    cluster.run(tick)
-    return take()
-  }
-}

@@ -1,6 +1,6 @@
 /** The `detect` experiment: failure detection time, network load and false positive rate. */
 
-import { isDeadOrRemoved, isSuspectedOrFailed } from '../sim/core/belief.ts'
+import { isFailed } from '../sim/core/belief.ts'
 import type { Params } from '../sim/core/parameter.ts'
 import { detectsFailures, findProtocol, type NodeState, type Protocol } from '../sim/core/protocol.ts'
 import { ok, type Result } from '../sim/core/result.ts'
@@ -10,7 +10,6 @@ import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { createLargeClusterEngine, hasCompactVariant } from '../sim/engine/fast/large-cluster.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { MAX_COPIED_NODES } from './cluster.ts'
-import { measureSteadyState, type SteadyState } from './counters.ts'
 import {
   believersOf,
   type Detection,
@@ -18,10 +17,13 @@ import {
   declaresDead,
   detectionOf,
   detectMany,
+  recordStages,
+  UNDETECTED,
   warmUp,
 } from './detection-trial.ts'
 import { type OnProgress, runTrials } from './progress.ts'
 import { rounded, type Summary, summarize } from './statistics.ts'
+import { measureSteadyState, type SteadyState } from './steady-state.ts'
 
 /** Times are in periods since the kill, which happens at a random moment. Null means never. */
 export interface DetectReport {
@@ -30,6 +32,8 @@ export interface DetectReport {
   readonly trials: number
   readonly seed: number
   readonly params: Params
+  readonly firstDetected: Summary | null
+  readonly allDetected: Summary | null
   readonly firstSuspicion: Summary | null
   readonly firstDead: Summary | null
   readonly allDead: Summary | null
@@ -42,6 +46,8 @@ export interface DetectReport {
    */
   readonly unfinished: number
   /** Null for large clusters: they are sampled once per period, which would miss most false positives. */
+  readonly falsePositivesPerNodeHour: number | null
+  /** Like the above, for live members that were suspected or given up. */
   readonly falseAlarmsPerNodeHour: number | null
   /** Like the above, for members declared dead or removed. Most suspects refute in time. */
   readonly falseDeathsPerNodeHour: number | null
@@ -124,12 +130,15 @@ function reportOf(
     trials,
     seed,
     params,
+    firstDetected: summarizeStage(found, 'firstDetected'),
+    allDetected: summarizeStage(found, 'allDetected'),
     firstSuspicion: summarizeStage(found, 'firstSuspicion'),
     firstDead: summarizeStage(found, 'firstDead'),
     allDead: summarizeStage(found, 'allDead'),
     allSuspicion: summarizeStage(found, 'allSuspicion'),
     firstDetection: summarizeStage(found, 'firstDetection'),
     unfinished: trials - found.filter(({ isOver }) => isOver).length,
+    falsePositivesPerNodeHour: quiet.falsePositives ?? null,
     falseAlarmsPerNodeHour: quiet.falseAlarms ?? null,
     falseDeathsPerNodeHour: quiet.falseDeaths ?? null,
     messagesPerNodePeriod: quiet.messages,
@@ -175,7 +184,7 @@ interface Death {
   readonly victim: number
   /** The nodes that believed the victim live at the last sample before the kill. Empty until then. */
   believers: readonly number[]
-  readonly found: { -readonly [Name in keyof DetectionTicks]: DetectionTicks[Name] }
+  readonly found: DetectionTicks
 }
 
 /** Measures the traffic of a healthy cluster for `quietRounds`, then runs the detection trials. */
@@ -255,7 +264,7 @@ function createConvergedCluster(scenario: Scenario) {
       tick: firstTick + rng.below(window),
       victim: trial * apart + rng.below(apart),
       believers: [],
-      found: { firstDoubt: null, allDoubt: null, firstDead: null, allDead: null },
+      found: { ...UNDETECTED },
     })).sort((a, b) => a.tick - b.tick)
   }
 }
@@ -270,8 +279,7 @@ function recordDetection({ hosts }: FastEngine, { victim, believers, found }: De
   const beliefs = believers.flatMap((node) => hosts[node]?.summarize(victim).belief ?? [])
   // If no node believed the victim live, there is nothing to detect.
   if (beliefs.length === 0) return
-  if (beliefs.some(isSuspectedOrFailed)) found.firstDoubt ??= tick
-  if (beliefs.every(isSuspectedOrFailed)) found.allDoubt ??= tick
-  if (beliefs.some(isDeadOrRemoved)) found.firstDead ??= tick
-  if (beliefs.every(isDeadOrRemoved)) found.allDead ??= tick
+  recordStages(found, beliefs, tick)
+  if (beliefs.some(isFailed)) found.firstDetected ??= tick
+  if (beliefs.every(isFailed)) found.allDetected ??= tick
 }

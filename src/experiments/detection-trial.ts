@@ -8,11 +8,15 @@ import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Checkpoint } from '../sim/engine/traced/checkpoint.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
-import { countNonLivePairs, createUntracedEngine } from './cluster.ts'
+import { countNonLivePairs } from './cluster.ts'
+import { type WatchedCluster, watchCluster } from './watched-cluster.ts'
 
 /** Detection times in periods since the kill. Null if the stage was not reached before the timeout. */
 export interface Detection {
-  /** The first node suspected the victim. */
+  /** The first and the last verdict in the failure record. */
+  readonly firstDetected: number | null
+  readonly allDetected: number | null
+  /** The first node suspected the victim or marked it stale. */
   readonly firstSuspicion: number | null
   /** Periods begun between the kill and the first suspicion, at least 1. */
   readonly firstDetection: number | null
@@ -68,8 +72,8 @@ function detectOnce(scenario: Scenario, from: Checkpoint, rng: Rng, rounds: numb
   const delayRounds = SETTLING_ROUNDS + rng.below(Math.min(nodes, MAX_ROUNDS_APART))
   const killTick = from.coordinator.now + delayRounds * ticksPerRound + rng.below(ticksPerRound)
   const actions = [...scenario.actions, { at: killTick, kind: 'kill', node: victim }]
-  const engine = createUntracedEngine({ scenario: { ...scenario, seed: rng.next(), actions }, from })
-  return detectionOf(runUntilDetected(engine, scenario, killTick, victim, rounds), killTick, scenario)
+  const cluster = watchCluster({ ...scenario, seed: rng.next(), actions }, { from, member: victim })
+  return detectionOf(runUntilDetected(cluster, scenario, killTick, victim, rounds), killTick, scenario)
 }
 
 /** Converts detection ticks to periods since the kill. */
@@ -81,6 +85,8 @@ export function detectionOf(ticks: DetectionTicks, killTick: number, scenario: S
   const begun = (tick: number): number =>
     Math.ceil(tick / ticksPerRound) - Math.ceil(killTick / ticksPerRound)
   return {
+    firstDetected: periods(ticks.firstDetected),
+    allDetected: periods(ticks.allDetected),
     firstSuspicion: periods(firstDoubt),
     firstDetection: firstDoubt === null ? null : Math.max(1, begun(firstDoubt)),
     allSuspicion: periods(allDoubt),
@@ -91,42 +97,47 @@ export function detectionOf(ticks: DetectionTicks, killTick: number, scenario: S
 }
 
 /** The tick of each detection stage. Null if the stage was not reached before the timeout. */
-export interface DetectionTicks {
-  readonly firstDoubt: number | null
-  readonly allDoubt: number | null
-  readonly firstDead: number | null
-  readonly allDead: number | null
+export type DetectionTicks = Record<keyof typeof UNDETECTED, number | null>
+
+export const UNDETECTED = {
+  firstDetected: null,
+  allDetected: null,
+  firstDoubt: null,
+  allDoubt: null,
+  firstDead: null,
+  allDead: null,
 }
 
-/** Runs the engine to the kill, then until every node that believed the victim live has detected it. */
+/** Runs a cluster to the kill, then until all have detected it and have reached the protocol's last stage. */
 export function runUntilDetected(
-  engine: FastEngine,
+  cluster: WatchedCluster,
   scenario: Scenario,
   killTick: number,
   victim: number,
   rounds: number,
 ): DetectionTicks {
-  engine.run(killTick)
-  const believers = believersOf(engine, victim)
-  const end = declaresDead(scenario) ? 'allDead' : 'allDoubt'
-  const ticks: { -readonly [Name in keyof DetectionTicks]: DetectionTicks[Name] } = {
-    firstDoubt: null,
-    allDoubt: null,
-    firstDead: null,
-    allDead: null,
-  }
-  // If no node believed the victim live, there is nothing to detect.
-  if (believers.length === 0) return ticks
+  cluster.run(killTick)
+  const believers = believersOf(cluster, victim)
+  const lastStage = declaresDead(scenario) ? 'allDead' : 'allDoubt'
+  const ticks: DetectionTicks = { ...UNDETECTED }
+  const hasStagesLeft = (): boolean => believers.length > 0 && ticks[lastStage] === null
   const lastTick = killTick + rounds * scenario.params.ticksPerRound
-  for (let tick = killTick; ticks[end] === null && tick < lastTick; tick++) {
-    engine.run(tick + 1)
-    const observed = believers.map((node) => engine.hosts[node]?.members().beliefs[victim] ?? UNKNOWN)
-    if (observed.some(isSuspectedOrFailed)) ticks.firstDoubt ??= tick
-    if (observed.every(isSuspectedOrFailed)) ticks.allDoubt ??= tick
-    if (observed.some(isDeadOrRemoved)) ticks.firstDead ??= tick
-    if (observed.every(isDeadOrRemoved)) ticks.allDead ??= tick
+  for (let tick = killTick; tick < lastTick && (hasStagesLeft() || ticks.allDetected === null); tick++) {
+    if (!cluster.run(tick + 1)) continue
+    Object.assign(ticks, cluster.detectionOf(victim, killTick))
+    if (!hasStagesLeft()) continue
+    const beliefs = believers.map((node) => cluster.hosts[node]?.members().beliefs[victim] ?? UNKNOWN)
+    recordStages(ticks, beliefs, tick)
   }
   return ticks
+}
+
+/** Records the stages of suspicion and removal that the beliefs about a victim have newly reached. */
+export function recordStages(ticks: DetectionTicks, beliefs: readonly number[], tick: number): void {
+  if (beliefs.some(isSuspectedOrFailed)) ticks.firstDoubt ??= tick
+  if (beliefs.every(isSuspectedOrFailed)) ticks.allDoubt ??= tick
+  if (beliefs.some(isDeadOrRemoved)) ticks.firstDead ??= tick
+  if (beliefs.every(isDeadOrRemoved)) ticks.allDead ??= tick
 }
 
 /** Whether the protocol declares members dead on its own, rather than only suspecting them. */
@@ -136,7 +147,7 @@ export function declaresDead(scenario: Scenario): boolean {
 }
 
 /** Returns the nodes that can detect the failure: all others that believe the victim live. */
-export function believersOf(engine: FastEngine, victim: number): number[] {
+export function believersOf(engine: Pick<FastEngine, 'hosts'>, victim: number): number[] {
   return engine.hosts.flatMap((host, node) =>
     node !== victim && host?.summarize(victim).belief === LIVE ? [node] : [],
   )

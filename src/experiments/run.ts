@@ -1,5 +1,5 @@
 /** Runs a scenario and summarises it: digest, message counts, failures and false positives. */
-import { roundOf, type TimeBase } from '../sim/core/clock.ts'
+import { clockAt, roundOf, type TimeBase } from '../sim/core/clock.ts'
 import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../sim/core/digest.ts'
 import { REASONS } from '../sim/core/event.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
@@ -16,6 +16,7 @@ import {
   readClusterEvents,
   tallyOf,
 } from '../sim/trace/queries/event-log.ts'
+import { startFailureRecord } from '../sim/trace/queries/failure-record.ts'
 import { readEvents } from '../sim/trace/reader.ts'
 import type { OnProgress } from './progress.ts'
 
@@ -37,6 +38,9 @@ export interface RunReport {
   readonly dropped: number
   readonly inFlight: number
   readonly killed: readonly DeathReport[]
+  /** How often a running or paused member was given up: the playground's figure. */
+  readonly falsePositives: number
+  /** How often a running member went from live to suspected or worse. */
   readonly falseAlarms: number
 }
 
@@ -48,6 +52,10 @@ export interface DeathReport {
   readonly node: number
   readonly reason: string
   readonly killedRound: number
+  /** When every running node that knew it had given it up. */
+  readonly allDetectedRound: number | null
+  /** How long that took: the playground's figure. */
+  readonly detectionMs: number | null
   readonly firstSuspicionRound: number | null
   readonly allSuspicionRound: number | null
   readonly firstDeadRound: number | null
@@ -62,7 +70,9 @@ export interface DeathReport {
 /** Creates a reporter that reads a trace chunk by chunk and summarises it. */
 export function createReporter(scenario: Scenario) {
   const { protocol, nodes, seed, params } = scenario
-  const watch = createDeathWatch(emptyFrame(nodes, 0, absentNodes(scenario.actions, LOCAL_REGISTRY.faults)))
+  const absent = absentNodes(scenario.actions, LOCAL_REGISTRY.faults)
+  const watch = createDeathWatch(emptyFrame(nodes, 0, absent))
+  const record = startFailureRecord(nodes, absent)
   const counts = { messages: 0, delivered: 0, dropped: 0 }
   const inFlight = new Set<number>()
   let digest: Digest = EMPTY_DIGEST
@@ -71,6 +81,7 @@ export function createReporter(scenario: Scenario) {
       for (const chunk of chunks) {
         count(chunk.words, counts, inFlight)
         watch.read(chunk.words)
+        readEvents(chunk.words, record.listenerFor(chunk.round))
         digest = chunk.digest
       }
     },
@@ -83,7 +94,10 @@ export function createReporter(scenario: Scenario) {
       digest: digestHex(digest),
       ...counts,
       inFlight: inFlight.size,
-      killed: watch.deaths.map((death) => reportDeath(death, params)),
+      killed: watch.deaths.map((death) =>
+        reportDeath(death, record.detectionOf(death.node, death.tick).allDetected, params),
+      ),
+      falsePositives: record.falsePositives.givenUp,
       falseAlarms: watch.falseAlarms,
     }),
   }
@@ -116,12 +130,15 @@ function count(
   })
 }
 
-export function reportDeath(death: Death, timeBase: TimeBase): DeathReport {
+export function reportDeath(death: Death, detectedTick: number | null, timeBase: TimeBase): DeathReport {
   const round = (tick: number): number | null => (tick < 0 ? null : roundOf(tick, timeBase))
   return {
     node: death.node,
     reason: death.reason,
     killedRound: roundOf(death.tick, timeBase),
+    allDetectedRound: round(detectedTick ?? -1),
+    detectionMs:
+      detectedTick === null ? null : clockAt(detectedTick, timeBase) - clockAt(death.tick, timeBase),
     firstSuspicionRound: round(death.firstSuspicionTick),
     allSuspicionRound: round(death.allSuspicionTick),
     firstDeadRound: round(death.firstDeadTick),
@@ -155,7 +172,7 @@ export function runScenario(
   return report(rounds)
 }
 
-// Collects the failures of a run from its events: when each was detected, plus the false positives.
+// Collects the failures of a run from its events: when each was suspected and removed.
 
 /** A process that stopped, and when the others detected it. A tick is −1 if the stage was not reached. */
 export interface Death {

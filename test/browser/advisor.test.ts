@@ -22,9 +22,7 @@ test('a pasted Consul block leads to a copied recommendation and a comparison', 
   await page.getByRole('button', { name: 'Measure', exact: true }).click()
   await expect(page.getByText('36 runs, done.')).toBeVisible({ timeout: 60_000 })
   const advice = page.getByRole('region', { name: 'Recommendation' })
-  await expect(advice).toContainText(
-    'Set suspicion_mult = 10: false positives fall from about 5 a day to none',
-  )
+  await expect(advice).toContainText('Set suspicion_mult = 10: flaps fall from about 5 a day to none')
   await advice.getByRole('button', { name: 'Copy' }).click()
   await expect(advice.getByRole('button', { name: 'Copied' })).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
@@ -65,4 +63,20 @@ test('a link of the former advisor opens with all its systems', async ({ page })
   )
   await expect(page.getByLabel('Nodes', { exact: true })).toHaveValue('5')
   await expect(page.getByText('The fields above have changed')).toHaveCount(0)
+})
+
+test('the playground’s cluster gets a timeout, in view with its chart, and one click tries it', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await openPage(page)
+  await showPage(page, 'experiments')
+  await page.getByRole('link', { name: 'Which timeout' }).click()
+  await page.getByRole('button', { name: 'Find its timeout' }).click()
+  const answer = page.locator('.measure-answer')
+  await expect(answer).toContainText('had no false positive', { timeout: 60_000 })
+  for (const part of [answer, page.locator('.measure-chart')]) await expect(part).toBeInViewport({ ratio: 1 })
+  expect(await violations(page)).toEqual([])
+  await answer.getByRole('link', { name: 'Try it in the playground' }).click()
+  await expect(page.getByText(/^n\d+ detected by all after/)).toBeVisible()
 })

@@ -55,7 +55,7 @@ test("many runs are measured alongside the page's run, and the command line give
 
   // The highest run links to the relevant moment, and continues as the table says.
   const [highest = 0] = table.ok
-    ? table.value.filter((row) => row.outcome === 'allSuspicion').map((row) => row.p95 ?? 0)
+    ? table.value.filter((row) => row.outcome === 'allDetected').map((row) => row.p95 ?? 0)
     : []
   const address = await page.getByRole('link', { name: 'highest' }).first().getAttribute('href')
   const other = await page.context().newPage()

@@ -28,8 +28,17 @@ test.each(['timestamps', 'swim', 'rumour'])('without a trace, %s gets the same r
     { at: 9000, kind: 'kill', node: 6 },
   ]
   const scenario = scenarioOf({ protocol, nodes: 12, actions })
-  const untraced = { digest: null, delivered: null, dropped: null, inFlight: null, falseAlarms: null }
-  expect(runLargeScenario(scenario, 100)).toEqual({ ...runScenario(scenario, 100), ...untraced })
+  const untraced = {
+    digest: null,
+    delivered: null,
+    dropped: null,
+    inFlight: null,
+    falseAlarms: null,
+    falsePositives: null,
+  }
+  const traced = runScenario(scenario, 100)
+  const killed = traced.killed.map((death) => ({ ...death, detectionMs: null }))
+  expect(runLargeScenario(scenario, 100)).toEqual({ ...traced, ...untraced, killed })
 })
 
 test('a cluster that fits in a trace keeps its digest, unless --no-trace is given', async () => {

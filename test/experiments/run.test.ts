@@ -29,6 +29,8 @@ describe('a run from the command line', () => {
         reason: 'killed',
         killedRound: 20,
         // T_cleanup is twice as long.
+        allDetectedRound: 39,
+        detectionMs: 4775,
         firstSuspicionRound: 39,
         allSuspicionRound: 39,
         firstDeadRound: 59,

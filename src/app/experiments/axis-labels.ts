@@ -6,7 +6,7 @@ import type { Messages } from '../../locales/index.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameter.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { LOSS } from '../../sim/core/steady-loss.ts'
+import { LOSS, steadyLoss } from '../../sim/core/steady-loss.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { formatSettingValue, settingLabel, unitOf } from '../../views/compare/describe-change.ts'
@@ -61,6 +61,32 @@ export function describeSweepCluster({ cells }: Pick<SweepPlan, 'cells'>, messag
       : [`${settingLabel(name, messages)}: ${axisValueLabel(name, value, { cells }, messages)}`]
   })
   return facts.join(' · ')
+}
+
+/** Describes the cluster, and the round length, timeout and loss unless an axis shows them. */
+export function describeConditions(plan: SweepPlan, messages: Messages): string {
+  const { cells, across, lines } = plan
+  const facts = ['roundMs', 'tFailMs', LOSS.name].flatMap((name) => {
+    if (name === across.name || name === lines?.name) return []
+    const values = cells.flatMap(({ scenario }) =>
+      name === LOSS.name ? steadyLoss(scenario) : (scenario.params[name] ?? []),
+    )
+    const labels = [...new Set(values)].map((value) => axisValueLabel(name, value, plan, messages))
+    return labels.length > 0 ? `${axisTitle(name, messages)}: ${labels.join(' / ')}` : []
+  })
+  return [describeSweepCluster(plan, messages), ...facts].filter(Boolean).join(' · ')
+}
+
+/** Names a cell by its values on the axes that have several. */
+export function cellLabel(plan: SweepPlan, cell: Pick<Row, 'line' | 'across'>, messages: Messages): string {
+  const { across, lines } = plan
+  const label = (name: string, value: ParameterValue): string => {
+    const text = axisValueLabel(name, value, plan, messages)
+    return typeof value === 'string' ? text : `${axisTitle(name, messages)} ${text}`
+  }
+  const line = lines && cell.line !== null ? label(lines.name, cell.line) : ''
+  if (line && across.values.length === 1) return line
+  return [line, label(across.name, cell.across)].filter(Boolean).join(' · ')
 }
 
 /** Formats one value of an axis. A number of ticks is a range of times if the cells' ticks differ in length. */

@@ -10,6 +10,7 @@ import { LOSS, steadyLoss, withLoss } from '../../sim/core/steady-loss.ts'
 import type { ExperimentRequest } from '../../views/requests/experiment-request.ts'
 import { lossAtCursor, withSteadyLoss } from '../playground/controls/loss.ts'
 import { navigate } from '../route.ts'
+import { formState } from './form-state.ts'
 import { formRoute, planRoute } from './links.ts'
 import { applicableMeasures } from './plan-draft.ts'
 
@@ -20,7 +21,11 @@ export function openComparisonExperiment(run: Run, { change }: ExperimentRequest
   const { registry } = run
   const scenario = withSteadyLoss(run.store.get().scenario, lossAtCursor(run))
   const raw = comparisonPlan(scenario, change, registry)
-  navigate(readPlan(raw, registry).ok ? planRoute(planText(raw)) : formRoute('custom'))
+  if (readPlan(raw, registry).ok) {
+    // The form is filled in from the new plan.
+    formState.set({ draft: null })
+    navigate(planRoute(planText(raw)))
+  } else navigate(formRoute('custom'))
 }
 
 /** Returns the plan, not validated, that measures a scenario with and without a change. */

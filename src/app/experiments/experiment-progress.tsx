@@ -1,4 +1,6 @@
 /** The progress bar and controls of an experiment. */
+import type { ReactNode } from 'react'
+import { areCurrent, missingOutcomes } from '../../experiments/sweep/block.ts'
 import { editionOf } from '../../experiments/sweep/table.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -14,7 +16,7 @@ interface Props {
 }
 
 /** Shows the progress and the time left. Every button keeps its place from the first run to the last. */
-export function ExperimentProgress({ progress: { plan, text, found, done, state, storm, leftMs } }: Props) {
+export function ExperimentProgress({ progress: { plan, text, done, state, storm, leftMs } }: Props) {
   const { measure, errors } = useMessages()
   const all = runsOf(plan)
   const isRunning = state === 'running'
@@ -52,19 +54,43 @@ export function ExperimentProgress({ progress: { plan, text, found, done, state,
       <button type="button" aria-haspopup="dialog" onClick={() => shareRequest.set({ subject: 'page' })}>
         {measure.share}
       </button>
-      {editionOf(found) !== RULES_EDITION && (
-        <p className="refused">
-          {measure.olderRules}{' '}
-          <button type="button" onClick={measurement.resume}>
-            {measure.rerun}
-          </button>
-        </p>
-      )}
       {state === 'failed' && (
         <p className="refused" role="alert">
           {storm ? errors[storm.code](storm.values) : measure.failed}
         </p>
       )}
     </div>
+  )
+}
+
+/** Says what the results of an earlier version lack, and offers to measure them again. */
+export function OlderResultsNotice({ progress: { plan, found } }: Props) {
+  const { measure, format } = useMessages()
+  if (areCurrent(plan, found)) return null
+  const missing = missingOutcomes(plan, found).map((name) => `“${measure.outcomes[name]}”`)
+  return (
+    <p className="refused">
+      {missing.length > 0 && measure.lacks(format.list(missing))}{' '}
+      {editionOf(found) !== RULES_EDITION && measure.olderRules}{' '}
+      <button type="button" onClick={measurement.resume}>
+        {measure.rerun}
+      </button>
+    </p>
+  )
+}
+
+/** An experiment's answer, which is shown once all runs are done. */
+export function Answer({
+  progress: { state, done, plan },
+  children,
+}: Props & { readonly children: ReactNode }) {
+  const { experiments } = useMessages()
+  const pending = state === 'running' ? experiments.pending : experiments.stopped
+  return (
+    <p className="measure-answer" role="status">
+      {state === 'done' ? children : <span className="hint">{pending}</span>}
+      {/* The full progress bar may be out of view, below the chart. */}
+      {state === 'running' && <span className="hint" aria-hidden="true">{` ${done}/${runsOf(plan)}`}</span>}
+    </p>
   )
 }

@@ -1,6 +1,6 @@
 /** The Experiments page: a list of questions, and for each the experiment that answers it. */
-import { useEffect, useMemo } from 'react'
-import { blocksInCell } from '../../experiments/sweep/block.ts'
+import { useEffect, useMemo, useRef } from 'react'
+import { blocksInCell, measuredOutcomes } from '../../experiments/sweep/block.ts'
 import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { sweepRows } from '../../experiments/sweep/table.ts'
 import { attempt, rootField } from '../../formats/field.ts'
@@ -22,6 +22,8 @@ import { MAX_PAGE_BLOCKS, type MeasurementProgress, measurement, runsOf } from '
 import { answerOf, QUESTIONS, type Question, questionOf } from './questions.ts'
 import { SweepForm } from './sweep-form.tsx'
 import { SweepResults } from './sweep-results.tsx'
+import { isClusterTimeoutPlan } from './timeout/cluster-timeout.ts'
+import { ClusterTimeoutForm, ClusterTimeoutResults } from './timeout/cluster-timeout-view.tsx'
 import { TimeoutResults } from './timeout/timeout-results.tsx'
 import './experiments-page.css'
 
@@ -106,15 +108,23 @@ interface ResultsProps extends RunProps {
 function AnsweredQuestion({ run, question, progress }: ResultsProps & { readonly question: Question }) {
   const t = useMessages()
   const { title, about } = t.experiments.questions[question.name]
-  const rows = progress?.state === 'done' && sweepRows(progress.plan, progress.found, [question.outcome])
+  const isAnswered =
+    progress?.state === 'done' && measuredOutcomes(progress.plan, progress.found).includes(question.outcome)
+  const answer = isAnswered
+    ? answerOf(question, sweepRows(progress.plan, progress.found, [question.outcome]), t)
+    : undefined
   return (
     <ContentPage heading={title} parent="experiments">
       <div className="measure">
         <p className="hint">{about}</p>
-        <p className="measure-answer" role="status">
-          {rows ? answerOf(question, rows, t) : <span className="hint">{t.experiments.pending}</span>}
-        </p>
-        {progress && <SweepResults progress={progress} registry={run.registry} first={question.outcome} />}
+        {progress && (
+          <SweepResults
+            progress={progress}
+            registry={run.registry}
+            first={question.outcome}
+            answer={answer}
+          />
+        )}
       </div>
     </ContentPage>
   )
@@ -125,7 +135,7 @@ interface ExperimentProps extends ResultsProps {
   readonly warning: InputError | undefined
 }
 
-/** One of the two forms, with its results below it. */
+/** One of the two forms, with its results above it. */
 function Experiment({ run, form, progress, warning }: ExperimentProps) {
   const { errors, experiments, measure, timeout } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
@@ -143,27 +153,38 @@ function Experiment({ run, form, progress, warning }: ExperimentProps) {
     () => measured !== null && formDiffersFromPlan(typed, form, measured, cluster),
     [typed, form, measured, cluster],
   )
-  const [Form, Results] = form === 'timeout' ? [TimeoutForm, TimeoutResults] : [SweepForm, SweepResults]
+  const Advice = measured && isClusterTimeoutPlan(measured) ? ClusterTimeoutResults : TimeoutResults
+  const [Form, Results] = form === 'timeout' ? [TimeoutForm, Advice] : [SweepForm, SweepResults]
+  const top = useRef<HTMLDivElement>(null)
   const start = (text: string, plan: SweepPlan): void => {
     measurement.start(text, plan)
     updateRoute(planRoute(text))
+    // The results appear above the form.
+    top.current?.focus({ preventScroll: true })
+    top.current?.parentElement?.scrollIntoView()
   }
   return (
     <ContentPage heading={form === 'timeout' ? timeout.heading : experiments.custom} parent="experiments">
-      <div className="measure">
-        <p className="hint">{form === 'timeout' ? experiments.timeoutAbout : experiments.customAbout}</p>
+      <div className="measure" ref={top} tabIndex={-1}>
         {warning && (
           <p className="refused" role="alert">
             {errors[warning.code](warning.values)}
           </p>
         )}
+        {progress && <Results progress={progress} registry={run.registry} />}
+        {form === 'timeout' && (
+          <>
+            <ClusterTimeoutForm cluster={cluster} start={start} />
+            <h3>{timeout.realSystem}</h3>
+          </>
+        )}
+        <p className="hint">{form === 'timeout' ? timeout.realSystemAbout : experiments.customAbout}</p>
         <Form cluster={cluster} start={start} />
         {isOutdated && (
           <p className="measure-old" role="status">
             {measure.old}
           </p>
         )}
-        {progress && <Results progress={progress} registry={run.registry} />}
       </div>
     </ContentPage>
   )

@@ -9,6 +9,7 @@ import type { Config } from '../../interop/config/read.ts'
 import { createStore } from '../../session/store.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { type PageCluster, type PlanDraft, planOfDraft } from './plan-draft.ts'
+import { isClusterTimeoutPlan } from './timeout/cluster-timeout.ts'
 
 interface FormState {
   /** Null until the user types or something is measured. */
@@ -49,6 +50,9 @@ export function formDiffersFromPlan(
 ): boolean {
   const { registry } = cluster
   if (form !== formOf(plan)) return true
+  if (isClusterTimeoutPlan(plan)) return false
+  // The form cannot rebuild every plan that it was filled in from.
+  if (form === 'custom' && JSON.stringify(draft) === JSON.stringify(planDraftOf(plan))) return false
   const raw =
     form === 'timeout' ? question && timeoutPlanOf(question, registry) : draft && planOfDraft(draft, cluster)
   // An untouched form has not changed.

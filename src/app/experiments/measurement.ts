@@ -10,7 +10,7 @@ import {
   type TrialCollector,
   type TrialResult,
 } from '../../experiments/sweep/batches.ts'
-import type { BlockResult } from '../../experiments/sweep/block.ts'
+import { areCurrent, type BlockResult } from '../../experiments/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { editionOf } from '../../experiments/sweep/table.ts'
 import { createStore, type Watched } from '../../session/store.ts'
@@ -129,8 +129,8 @@ function createMeasurement(): Measurement {
   }
   const resume = (): void => {
     const { progress } = store.get()
-    // Results of two editions must not be mixed.
-    if (progress && rules !== RULES_EDITION) open(progress.text, progress.plan, [])
+    // Results of two versions must not be mixed.
+    if (progress && !areCurrent(progress.plan, progress.found)) open(progress.text, progress.plan, [])
     if (progress === null || gathered === null || store.get().progress?.state === 'done') return
     change({ state: 'running' })
     measure(progress, gathered)
@@ -142,8 +142,9 @@ function createMeasurement(): Measurement {
     open,
     start(text, plan) {
       const { progress } = store.get()
-      open(text, plan, [progress, ...cached].find((one) => one?.text === text)?.found ?? [])
-      if (rules === RULES_EDITION) resume()
+      const found = [progress, ...cached].find((one) => one?.text === text)?.found ?? []
+      open(text, plan, found)
+      if (areCurrent(plan, found)) resume()
     },
     extend(trials, registry) {
       const { progress } = store.get()

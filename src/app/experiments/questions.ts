@@ -37,25 +37,28 @@ export const QUESTIONS: readonly Question[] = [
     across: { name: 'nodes', values: [9, 16, 36, 64] },
     lines: { name: 'topology', values: ['line', 'ring', 'subnets', 'grid', 'full', 'grid-random'] },
   }),
-  question('detection', 'firstSuspicion', {
+  question('detection', 'allDetected', {
     measure: 'noticing',
     scenario: { protocol: 'swim' },
     across: { name: 'nodes', values: [4, 8, 16, 32] },
   }),
-  question('loss', 'falseAlarms', {
+  question('loss', 'falsePositives', {
     measure: 'calm',
     scenario: { nodes: 16, params: { tFailMs: 4000 } },
     across: { name: 'loss', values: [0, 10, 20, 30, 40] },
   }),
   question('cost', 'bytes', {
     measure: 'calm',
+    // By default, SWIM's rounds are four times as long.
+    scenario: { params: { roundMs: 250 } },
     across: { name: 'nodes', values: [4, 8, 16, 32] },
     lines: { name: 'protocol', values: ['timestamps', 'swim'] },
     trials: 5,
   }),
   question('rumour', 'residue', {
     measure: 'telling',
-    scenario: { protocol: 'rumour', nodes: 128 },
+    // As in Demers's model, feedback arrives within the round. A sender that still waits for it tells one more peer.
+    scenario: { protocol: 'rumour', nodes: 128, params: { latencyMinTicks: 1, latencyMaxTicks: 2 } },
     across: { name: 'k', values: [1, 2, 3, 4] },
     trials: 40,
   }),

@@ -7,13 +7,7 @@ import { type Axis, logAxisFromZero } from '../../ui/chart/layout.ts'
 import { type Point, type Series, seriesStyle } from '../../ui/chart/series.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { axisTitle, axisValueLabel, formatOutcome, plottedValue } from './axis-labels.ts'
-
-/** One trial's value. */
-export interface TrialDot {
-  readonly cell: number
-  readonly trial: number
-  readonly value: number
-}
+import { type TrialDot, worstOf } from './trial-dots.ts'
 
 interface Props {
   readonly plan: SweepPlan
@@ -24,22 +18,29 @@ interface Props {
   readonly shownDots: number
   /** The theoretical or fitted value by cell, null where there is none, and its legend entry. */
   readonly expected: { readonly values: readonly (number | null)[]; readonly name: string | undefined }
+  /** The statistic that the lines show. */
+  readonly centre: 'mean' | 'p50'
   readonly width: number
   /** The text alternative. */
   readonly label: string
   open(dot: TrialDot): void
 }
 
-const HEIGHT_PX = 320
+const HEIGHT_PX = 270
 /** From these ratios of largest to smallest value, an axis is logarithmic. */
 const LOG_RATIO = { x: 8, y: 100 }
 
-/**
- * Returns the median of a time or the mean of a count. Counts are often 0 or a few integers, so their median
- * hides the trend.
- */
-function centralValueOf({ unit, mean, p50 }: Row): number | null {
-  return unit === 'ms' ? p50 : mean
+/** Unfinished runs are marked above the highest value, by this factor. */
+const UNFINISHED_FACTOR = 1.2
+
+/** Whether a plan has a single value across, so that each cell is drawn as the distribution of its runs. */
+export function showsDistributions({ across }: SweepPlan): boolean {
+  return across.values.length === 1
+}
+
+/** Spreads a distribution's runs sideways, by multiples of the golden ratio, so that equal values stay apart. */
+function jitterOf(trial: number): number {
+  return (((trial * 0.618) % 1) - 0.5) * 0.4
 }
 
 function ratioOf(values: readonly number[]): number {
@@ -48,9 +49,9 @@ function ratioOf(values: readonly number[]): number {
 
 /** Returns the x axis and each cell's position on it. Values that are not numbers are spaced evenly. */
 export function acrossAxis(plan: SweepPlan, messages: Messages): { axis: Axis; xs: readonly number[] } {
-  const { name, values } = plan.across
+  const { name, values } = (showsDistributions(plan) && plan.lines) || plan.across
   const title = axisTitle(name, messages)
-  if (values.length > 1 && values.every((value) => typeof value === 'number')) {
+  if (!showsDistributions(plan) && values.every((value) => typeof value === 'number')) {
     const plotted = plan.cells.map(({ across, scenario }) => plottedValue(name, Number(across), scenario))
     const xs = plotted.map(({ value }) => value)
     const ticks = [...new Set(xs)].sort((a, b) => a - b)
@@ -65,11 +66,7 @@ export function acrossAxis(plan: SweepPlan, messages: Messages): { axis: Axis; x
     }
     return { axis, xs }
   }
-  const lines = plan.cells.length / values.length
-  // With a single value the series would overlap, so they are placed side by side.
-  const xs = plan.cells.map((_, cell) =>
-    values.length === 1 ? (cell - (lines - 1) / 2) / (lines + 4) : cell % values.length,
-  )
+  const xs = plan.cells.map((_, cell) => cell % values.length)
   const format = (index: number): string => axisValueLabel(name, values[index] ?? '', plan, messages)
   return { axis: { domain: [-0.5, values.length - 0.5], ticks: [...values.keys()], title, format }, xs }
 }
@@ -87,13 +84,14 @@ function outcomeAxis(values: readonly number[], isTime: boolean, { format, measu
 }
 
 /** Plots each series' central value and the band that holds 90 % of the runs. Every point opens a run. */
-export function SweepChart({ plan, rows, dots, shownDots, expected, width, label, open }: Props) {
+export function SweepChart({ plan, rows, dots, shownDots, expected, centre, width, label, open }: Props) {
   const messages = useMessages()
   const { measure } = messages
   const { across, lines } = plan
   const { axis, xs } = acrossAxis(plan, messages)
   const unit = rows[0]?.unit ?? 'times'
-  const drawn = dots.slice(0, shownDots)
+  const drawn = dots.slice(0, shownDots).filter(({ value }) => Number.isFinite(value))
+  const isDistribution = showsDistributions(plan)
   const nameOf = (row: Row): string | undefined =>
     lines && row.line !== null ? axisValueLabel(lines.name, row.line, plan, messages) : undefined
   const places = rows.map((row) =>
@@ -118,17 +116,27 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, width, label
       .sort((a, b) => (xs[a] ?? 0) - (xs[b] ?? 0))
     const intervals = cells.flatMap((cell): Point[] => {
       const row = rows[cell]
-      const y = row ? centralValueOf(row) : null
+      const y = row?.[centre] ?? null
       if (!row || y === null) return []
       const label = measure.point(places[cell] ?? '', formatOutcome(unit, y, messages))
       const onSelect = (): void => openNearest(cell, y)
-      return [{ x: xs[cell] ?? 0, y, low: row.p05 ?? y, high: row.p95 ?? y, label, onSelect }]
+      return [
+        {
+          x: xs[cell] ?? 0,
+          y,
+          low: row.p05 ?? y,
+          high: row.p95 ?? y,
+          size: isDistribution ? 1.6 : 1,
+          label,
+          onSelect,
+        },
+      ]
     })
     const runs = drawn
       .filter(({ cell }) => cells.includes(cell))
       .sort((a, b) => a.cell - b.cell || a.value - b.value)
       .map((dot) => ({
-        x: xs[dot.cell] ?? 0,
+        x: (xs[dot.cell] ?? 0) + (isDistribution ? jitterOf(dot.trial) : 0),
         y: dot.value,
         size: 0.8,
         label: measure.dot(places[dot.cell] ?? '', dot.trial + 1, formatOutcome(unit, dot.value, messages)),
@@ -136,7 +144,9 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, width, label
       }))
     const theory = cells.flatMap((cell) => {
       const y = expected.values[cell] ?? null
-      return y === null ? [] : [{ x: xs[cell] ?? 0, y }]
+      return y === null
+        ? []
+        : (isDistribution ? [-0.3, 0.3] : [0]).map((dx) => ({ x: (xs[cell] ?? 0) + dx, y }))
     })
     const first = rows[cells[0] ?? 0]
     const name = (first && nameOf(first)) ?? (expected.name && measure.measured)
@@ -144,7 +154,7 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, width, label
     const points = intervals.length > 1 ? intervals.map(({ low, high, ...point }) => point) : intervals
     return {
       band: { mark: 'band', color: style.color, points: intervals.map(({ label, ...point }) => point) },
-      line: { ...style, name, mark: 'line', className: 'series', points },
+      line: { ...style, name: isDistribution ? undefined : name, mark: 'line', className: 'series', points },
       theory: {
         name: line === 0 ? expected.name : undefined,
         mark: 'line',
@@ -156,11 +166,34 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, width, label
     } satisfies Record<string, Series>
   })
   const values = [
-    ...rows.flatMap((row) => [row.p05, row.p95, centralValueOf(row)].filter((value) => value !== null)),
+    ...rows.flatMap((row) => [row.p05, row.p95, row[centre]].filter((value) => value !== null)),
     ...drawn.map(({ value }) => value),
     // A theoretical bound may leave the chart, but a baseline is what the values are read against.
     ...(plan.measure.baselines ? expected.values.filter((value) => value !== null) : []),
   ]
+  const top = Math.max(1, ...values) * UNFINISHED_FACTOR
+  const unfinished = [...new Set(xs)].flatMap((x): Point[] => {
+    const runs = dots.filter(({ cell }) => xs[cell] === x)
+    const worst = worstOf(runs)
+    if (!worst || Number.isFinite(worst.value)) return []
+    const count = runs.filter(({ value }) => value === worst.value).length
+    const label = `${measure.unfinishedMark}: ${measure.neverIn(count, runs.length)}`
+    return [{ x, y: top, text: `${count}/${runs.length}`, label, onSelect: () => open(worst) }]
+  })
+  const marks: Series[] = (['band', 'line', 'theory', 'runs'] as const).flatMap((part) =>
+    series.map((one) => one[part]),
+  )
+  if (unfinished.length > 0) {
+    marks.push({
+      name: measure.unfinishedMark,
+      mark: 'dots',
+      marker: 'cross',
+      color: 'ink',
+      points: unfinished,
+    })
+    // Leaves room for the counts above the marks.
+    values.push(top * UNFINISHED_FACTOR)
+  }
   return (
     <Chart
       className="measure-chart"
@@ -169,8 +202,8 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, width, label
       label={label}
       x={axis}
       y={outcomeAxis(values, unit === 'ms', messages)}
-      legendTitle={lines ? axisTitle(lines.name, messages) : undefined}
-      series={(['band', 'line', 'theory', 'runs'] as const).flatMap((part) => series.map((one) => one[part]))}
+      legendTitle={lines && !isDistribution ? axisTitle(lines.name, messages) : undefined}
+      series={marks}
     />
   )
 }

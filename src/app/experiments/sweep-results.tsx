@@ -1,57 +1,104 @@
 /** A sweep's results: the outcome selector, the chart, and the table with links to single runs. */
 import { useMemo, useState } from 'react'
-import { type BlockResult, TRIALS_PER_BLOCK } from '../../experiments/sweep/block.ts'
-import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
+import { measuredOutcomes } from '../../experiments/sweep/block.ts'
+import { isFigure, MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import { comparableRow, type Row, sweepRows, tableUnitOf } from '../../experiments/sweep/table.ts'
-import { SUSPECT } from '../../sim/core/belief.ts'
+import { comparableRow, type Row, sweepRows } from '../../experiments/sweep/table.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
-import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { RouteLink } from '../route-link.tsx'
-import { axisTitle, axisValueLabel, describeSweepCluster, formatOutcome } from './axis-labels.ts'
-import { ExperimentProgress } from './experiment-progress.tsx'
+import { axisTitle, axisValueLabel, cellLabel, describeConditions, formatOutcome } from './axis-labels.ts'
+import { Answer, ExperimentProgress, OlderResultsNotice } from './experiment-progress.tsx'
 import { openRun, runRoute, trialUrl } from './links.ts'
 import type { MeasurementProgress } from './measurement.ts'
-import { SweepChart, type TrialDot } from './sweep-chart.tsx'
+import { SweepChart, showsDistributions } from './sweep-chart.tsx'
 import { LabelledSelect } from './sweep-form.tsx'
 import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
+import { type TrialDot, trialDotsOf, worstOf } from './trial-dots.ts'
 
 interface Props {
   readonly progress: MeasurementProgress
   readonly registry: Registry
   /** The outcome to show first. */
   readonly first?: string
+  /** The answer to a ready-made question. By default, the chart is summarised. */
+  readonly answer?: string | undefined
 }
 
 /** More dots than this overlap and are slow to draw. */
 const MAX_DOTS = 3000
 
 /** Shows the results so far. */
-export function SweepResults({ progress, registry, first = '' }: Props) {
+export function SweepResults({ progress, registry, first = '', answer }: Props) {
   const t = useMessages()
   const { measure } = t
   const { plan, found } = progress
   const baselines = Object.values(plan.measure.baselines ?? {})
-  const outcomes = Object.keys(plan.measure.outcomes).filter((name) => !baselines.includes(name))
+  const outcomes = measuredOutcomes(plan, found)
+    .filter((name) => !baselines.includes(name))
+    .sort((a, b) => Number(isFigure(b)) - Number(isFigure(a)))
   const [selected, setSelected] = useState(first)
-  const [showsDots, setShowsDots] = useState(false)
+  const [wantsDots, setShowsDots] = useState<boolean | null>(null)
+  const showsDots = wantsDots ?? showsDistributions(plan)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const outcome = outcomes.includes(selected) ? selected : defaultOutcome(plan)
+  const outcome = outcomes.includes(selected) ? selected : defaultOutcome(outcomes)
   const rows = useMemo(() => sweepRows(plan, found, [outcome]).map(comparableRow), [plan, found, outcome])
-  const dots = useMemo(() => trialDotsOf(plan, found, outcome, rows), [plan, found, outcome, rows])
+  const dots = useMemo(() => trialDotsOf(plan, found, rows), [plan, found, rows])
   const expected = useMemo(() => expectedValuesOf(plan, outcome, found), [plan, outcome, found])
   const growth = expected.theory ? [] : logFitsOf(plan, rows)
   const fit = growth.find((one) => one !== null)
   const addressOf = ({ cell, trial }: TrialDot): string => trialUrl(plan, cell, trial, registry)
-  const worst = useMemo(() => dots.toSorted((one, other) => other.value - one.value)[0], [dots])
+  const worst = useMemo(() => worstOf(dots), [dots])
+  // The theories give means. Counts are often 0 or a few integers, so their median would hide the trend.
+  const centre = rows[0]?.unit === 'ms' && !expected.theory ? 'p50' : 'mean'
+  const unfinished = dots.filter(({ value }) => !Number.isFinite(value)).length
+  const growsWithSize =
+    expected.theory === 'spread' && plan.across.name === 'nodes' && !showsDistributions(plan)
   const unit = rows[0] ? measure.units[rows[0].unit] : ''
   const heading = [measure.outcomes[outcome], unit && `(${unit})`].filter(Boolean).join(' ')
   return (
     <section className="measure-results" ref={ref} aria-label={heading}>
-      <ExperimentProgress progress={progress} />
+      <OlderResultsNotice progress={progress} />
+      <Answer progress={progress}>
+        {answer ?? summaryOf(plan, rows, centre, t)}
+        {unfinished > 0 &&
+          unfinished < dots.length &&
+          ` ${measure.unfinished(unfinished, dots.length, MAX_TRIAL_ROUNDS)}`}
+      </Answer>
+      <h3>{heading}</h3>
+      <p className="note">{describeConditions(plan, t)}</p>
+      {width > 0 && (
+        <SweepChart
+          plan={plan}
+          rows={rows}
+          centre={centre}
+          width={width}
+          open={(dot) => openRun(addressOf(dot))}
+          expected={
+            expected.theory
+              ? {
+                  // The axis is scaled to the measurements, so the theory waits for the first.
+                  values: expected.values.map((value, cell) =>
+                    dots.length > 0 ? value && value * (rows[cell]?.roundMs ?? 1) : null,
+                  ),
+                  name: growsWithSize ? measure.theoryGrows : measure.theoryLine[expected.theory],
+                }
+              : { values: fittedValues(growth, rows), name: fit && measure.growth(plan.lines ? null : fit) }
+          }
+          dots={dots}
+          shownDots={showsDots ? MAX_DOTS : 0}
+          label={`${heading}. ${axisTitle(plan.across.name, t)}`}
+        />
+      )}
+      <p className="note">
+        {measure.legend(measure.centres[centre], showsDistributions(plan), unfinished > 0)}{' '}
+        {expected.theory && measure.theories[expected.theory]}
+        {expected.mismatch && t.spread.mismatches[expected.mismatch]}{' '}
+        {showsDots && dots.length > MAX_DOTS && measure.someDots(MAX_DOTS)}
+      </p>
       <div className="measure-choices">
         <LabelledSelect label={measure.outcome} value={outcome} change={setSelected}>
           {outcomes.map((name) => (
@@ -72,39 +119,7 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
           {worst && <RouteLink to={runRoute(addressOf(worst))}>{measure.worst}</RouteLink>}
         </span>
       </div>
-      <h3>{heading}</h3>
-      <p className="note">{describeSweepCluster(plan, t)}</p>
-      {width > 0 && (
-        <SweepChart
-          plan={plan}
-          rows={rows}
-          width={width}
-          open={(dot) => openRun(addressOf(dot))}
-          expected={
-            expected.theory
-              ? {
-                  // The axis is scaled to the measurements, so the theory waits for the first.
-                  values: expected.values.map((value, cell) =>
-                    dots.length > 0 ? value && value * (rows[cell]?.roundMs ?? 1) : null,
-                  ),
-                  name: measure.theoryLine[expected.theory],
-                }
-              : { values: fittedValues(growth, rows), name: fit && measure.growth(plan.lines ? null : fit) }
-          }
-          dots={dots}
-          shownDots={showsDots ? MAX_DOTS : 0}
-          label={`${heading}. ${axisTitle(plan.across.name, t)}`}
-        />
-      )}
-      {progress.state === 'done' && rows.every(({ happened }) => happened === 0) && (
-        <p className="note">{measure.never}</p>
-      )}
-      <p className="note">
-        {rows[0]?.unit === 'ms' ? measure.legend : measure.legendOfCounts}{' '}
-        {expected.theory && measure.theories[expected.theory]}
-        {expected.mismatch && t.spread.mismatches[expected.mismatch]}{' '}
-        {showsDots && dots.length > MAX_DOTS && measure.someDots(MAX_DOTS)}
-      </p>
+      <ExperimentProgress progress={progress} />
       <details>
         <summary>{measure.table.heading}</summary>
         <SweepTable plan={plan} rows={rows} dots={dots} addressOf={addressOf} />
@@ -113,33 +128,24 @@ export function SweepResults({ progress, registry, first = '' }: Props) {
   )
 }
 
-/**
- * Returns the default outcome: all nodes know of the failure. In protocols with suspicion, that is later than
- * all suspecting it.
- */
-function defaultOutcome({ measure, cells }: SweepPlan): string {
-  const protocols = new Set(cells.map(({ scenario }) => scenario.protocol))
-  const saysDead = DECLARATIONS.some(({ name, beliefs }) => protocols.has(name) && beliefs.includes(SUSPECT))
-  const first = saysDead ? 'allDead' : 'allSuspicion'
-  return first in measure.outcomes ? first : (Object.keys(measure.outcomes)[0] ?? '')
+/** Returns the playground's figure, which is listed first, or for older results another time until all nodes know. */
+function defaultOutcome([first = '']: readonly string[]): string {
+  return first === 'firstSuspicion' ? 'allSuspicion' : first
 }
 
-/** Returns each trial's value in the table's unit, skipping trials in which the outcome never occurred. */
-function trialDotsOf(
-  { cells, measure }: SweepPlan,
-  found: readonly BlockResult[],
-  outcome: string,
-  rows: readonly Row[],
-): readonly TrialDot[] {
-  return found.flatMap(({ cell, block, values }) => {
-    const scenario = cells[cell]?.scenario
-    const factor = scenario ? tableUnitOf(measure.outcomes[outcome], scenario).factor : 1
-    return (values[outcome] ?? []).flatMap((value, i) =>
-      value === null
-        ? []
-        : [{ cell, trial: block * TRIALS_PER_BLOCK + i, value: value * factor * (rows[cell]?.roundMs ?? 1) }],
-    )
-  })
+/** States the lowest and the highest value of a chart, each with its cell. */
+function summaryOf(plan: SweepPlan, rows: readonly Row[], centre: 'mean' | 'p50', t: Messages): string {
+  const { measure } = t
+  const sorted = rows
+    .filter(({ happened }) => happened > 0)
+    .sort((a, b) => Number(a[centre]) - Number(b[centre]))
+  const [lowest, highest] = [sorted[0], sorted.at(-1)]
+  if (!lowest || !highest) return measure.never
+  const figureOf = (row: Row): string => formatOutcome(row.unit, Number(row[centre]), t)
+  const ends = [lowest, highest].map((row) => measure.valueAt(figureOf(row), cellLabel(plan, row, t)))
+  const [low = '', high] = figureOf(lowest) === figureOf(highest) ? [figureOf(lowest)] : ends
+  const unit = lowest.unit === 'ms' ? '' : measure.units[lowest.unit]
+  return measure.summary(measure.outcomes[lowest.outcome] ?? '', measure.centres[centre], unit, low, high)
 }
 
 interface SweepTableProps {
@@ -163,11 +169,14 @@ function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
     return `${figureOf(row, mean)} (${figureOf(row, low)} – ${figureOf(row, high)})`
   }
   const { lines, across } = plan
+  const hasUnfinished = rows.some(({ happened, trials }) => happened < trials)
   const linksOf = (_: Row, cell: number) => {
-    const own = dots.filter((dot) => dot.cell === cell).sort((a, b) => a.value - b.value)
+    const own = dots.filter((dot) => dot.cell === cell)
+    const finished = own.filter(({ value }) => Number.isFinite(value)).sort((a, b) => a.value - b.value)
     const runs = {
-      [measure.table.typical]: own[Math.floor((own.length - 1) / 2)],
-      [measure.table.slowest]: own.at(-1),
+      [measure.table.typical]: finished[Math.floor((finished.length - 1) / 2)],
+      [measure.table.slowest]: finished.at(-1),
+      [measure.table.unfinished]: own.find(({ value }) => !Number.isFinite(value)),
     }
     return Object.entries(runs).map(
       ([text, dot]) =>
@@ -186,9 +195,12 @@ function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
         lines && [axisTitle(lines.name, t), (row) => axisValueLabel(lines.name, row.line ?? '', plan, t)],
         [axisTitle(across.name, t), (row) => axisValueLabel(across.name, row.across, plan, t)],
         [measure.table.median, (row) => figureOf(row, row.p50)],
-        [measure.table.ninth, (row) => `${figureOf(row, row.p05)} – ${figureOf(row, row.p95)}`],
+        [
+          hasUnfinished ? measure.table.ninthOfFinished : measure.table.ninth,
+          (row) => `${figureOf(row, row.p05)} – ${figureOf(row, row.p95)}`,
+        ],
         [measure.table.mean, meanOf],
-        rows.some(({ happened, trials }) => happened < trials) && [
+        hasUnfinished && [
           measure.table.never(MAX_TRIAL_ROUNDS),
           ({ happened, trials }) => happened < trials && measure.neverIn(trials - happened, trials),
         ],

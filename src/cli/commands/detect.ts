@@ -34,7 +34,7 @@ export function detectCommand(context: Context): Command {
   return new Command('detect')
     .summary('measure failure detection')
     .description(
-      'Kill a node at a random moment, many times. Measures the periods until the first node suspects it and until all declare it dead.',
+      'Kill a node at a random moment, many times. Measures the periods until the others suspect, detect and remove it.',
     )
     .addOption(optionFor(choice('protocol', names, { default: timestamps.name }), 'protocol'))
     .addOption(
@@ -107,9 +107,11 @@ function notes(): string {
     return `  ${name}${defaults}: ${parameters.map((parameter) => parameter.name).join(' ')}`
   })
   return `
-Times are in periods since the kill. firstDetection counts whole periods, as the
-SWIM paper does: 1 is the first. "Suspicion" means stale or suspect, and "dead"
-means dead or removed.
+Times are in periods since the kill. allDetected and falsePositivesPerNodeHour
+count as the playground does: a member is given up when it is marked stale,
+declared dead or removed. "Suspicion" and "alarms" also count suspects, and
+"dead" and "deaths" leave stale members out. firstDetection is the first
+suspicion in whole periods, as the SWIM paper counts: 1 is the first.
 
 Above ${MAX_COPIED_NODES} nodes, timestamps and SWIM kill several nodes in one run (at most
 0.1% per period), sample once per period and count no false positives. SWIM's

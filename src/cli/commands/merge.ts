@@ -1,5 +1,6 @@
 /** The `merge` command: combines a sweep's results files and prints its table. */
 import { Command } from 'commander'
+import { missingOutcomes } from '../../experiments/sweep/block.ts'
 import type { Results } from '../../experiments/sweep/results.ts'
 import { asCsv, asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
@@ -37,6 +38,11 @@ export function mergeCommand(context: Context): Command {
       if (rows.ok && edition !== RULES_EDITION)
         context.stderr(
           `${paths[0]} was measured under rules edition ${edition}. This is edition ${RULES_EDITION}, which may give other results.\n`,
+        )
+      const missing = missingOutcomes(plan, found).join(' and ')
+      if (rows.ok && missing)
+        context.stderr(
+          `These results are from an earlier version, and lack ${missing}. Run the sweep again for a full table.\n`,
         )
       if (rows.ok)
         return context.stdout(`${csv ? asCsv(rows.value, text) : asJson(rows.value, text, edition)}\n`)

@@ -2,7 +2,7 @@
 import { appendFileSync, copyFileSync, existsSync, renameSync, writeFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { Command } from 'commander'
-import { type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
+import { areCurrent, type BlockResult, blocksOf } from '../../experiments/sweep/block.ts'
 import { formatBlockLine, formatPlanLine, type Results } from '../../experiments/sweep/results.ts'
 import { asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
 import { type ContentOf, readFile } from '../../formats/reader.ts'
@@ -106,9 +106,10 @@ async function savedResults(
       const copy = `${path}.edition-${other.rules}`
       writing(copy, () => copyFileSync(path, copy))
       context.stderr(`${path} has results of rules edition ${other.rules}. They are kept in ${copy}.\n`)
-    }
+    } else if (!areCurrent(file.plan, results.found))
+      context.stderr(`${path} has trials that lack the newer outcomes. They are measured again.\n`)
     for (const found of results.found)
-      if (found.rules === RULES_EDITION) blocks.set(`${found.cell}/${found.block}`, found)
+      if (areCurrent(file.plan, [found])) blocks.set(`${found.cell}/${found.block}`, found)
   }
   return [...blocks.values()]
 }

@@ -26,7 +26,7 @@ export interface CandidateResult extends Candidate {
   readonly detectionMs: Estimate | null
   /** The runs that ended before all nodes had detected the failure. */
   readonly missedRuns: number
-  /** Healthy nodes declared failed per day, in the whole cluster. */
+  /** Flaps per day in the whole cluster: overlapping false positives about one member count once. */
   readonly falsePositives: Estimate
   /**
    * The false positives with and without a pause, which are compared separately. A few simulated minutes give
@@ -159,7 +159,8 @@ function summarise(
   const blocks = found.filter(({ cell }) => cell === candidate.cell).sort((a, b) => a.block - b.block)
   const outcome = (name: string): (number | null)[] => blocks.flatMap(({ values }) => values[name] ?? [])
   const [steady, paused] = [outcome('falseDeaths').map(Number), outcome('pausedDeaths').map(Number)]
-  const [detected, bytes] = [outcome('noticed'), outcome('bytes')]
+  const hasFigure = found.every(({ values }) => values.allDetected)
+  const [detected, bytes] = [outcome(hasFigure ? 'allDetected' : 'noticed'), outcome('bytes')]
   if ([steady, paused, detected, bytes].some(({ length }) => length === 0)) return null
   const steadyMs = STEADY_ROUNDS * params.roundMs
   const pauses = pauseMs > 0 ? pausesPerDay * nodes : 0

@@ -21,7 +21,9 @@ export function createTrialCollector(plan: SweepPlan, before: readonly BlockResu
     for (let at = 0; at < (values[names[0] ?? '']?.length ?? 0); at++)
       cells[cell]?.set(
         block * TRIALS_PER_BLOCK + at,
-        Object.fromEntries(names.map((name) => [name, values[name]?.[at] ?? null])),
+        Object.fromEntries(
+          names.filter((name) => values[name]).map((name) => [name, values[name]?.[at] ?? null]),
+        ),
       )
   /** Cached by cell and block, because the results of a long plan are read several times a second. */
   const cache: (BlockResult | undefined)[][] = plan.cells.map(() => [])

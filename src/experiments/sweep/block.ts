@@ -5,7 +5,7 @@
 
 import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { createRng } from '../../sim/core/rng.ts'
-import type { SweepTrial } from './measure.ts'
+import { isFigure, type SweepTrial } from './measure.ts'
 import type { SweepPlan } from './plan.ts'
 
 /** The number of trials that are run and reported together. */
@@ -33,9 +33,29 @@ export function toBlockResult(
   { cell, block }: TrialBlock,
   trials: readonly Outcomes[],
 ): BlockResult {
-  const names = Object.keys(plan.measure.outcomes)
+  const names = Object.keys(plan.measure.outcomes).filter(
+    (name) => !isFigure(name) || trials.every((one) => name in one),
+  )
   const values = Object.fromEntries(names.map((name) => [name, trials.map((one) => one[name] ?? null)]))
   return { plan: plan.key, rules: RULES_EDITION, cell, block, values }
+}
+
+/** Returns the outcomes that an earlier version did not measure for some of the results. */
+export function missingOutcomes({ measure }: SweepPlan, found: readonly BlockResult[]): readonly string[] {
+  return Object.keys(measure.outcomes).filter(
+    (name) => isFigure(name) && found.some(({ values }) => !values[name]),
+  )
+}
+
+/** Returns the outcomes that all the results have. */
+export function measuredOutcomes(plan: SweepPlan, found: readonly BlockResult[]): readonly string[] {
+  const missing = missingOutcomes(plan, found)
+  return Object.keys(plan.measure.outcomes).filter((name) => !missing.includes(name))
+}
+
+/** Whether this version would measure the same results, so that it can add to them. */
+export function areCurrent(plan: SweepPlan, found: readonly BlockResult[]): boolean {
+  return found.every(({ rules }) => rules === RULES_EDITION) && missingOutcomes(plan, found).length === 0
 }
 
 /** Returns the number of blocks per cell. */

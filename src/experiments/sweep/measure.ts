@@ -6,7 +6,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 /** One trial. It is a complete scenario, so that it can be opened on the page. */
 export interface SweepTrial {
   readonly scenario: Scenario
-  /** The tick at which the measurement starts. */
+  /** The tick at which the run opens: where a time starts, or where a count is complete. */
   readonly tick: number
   /** The node being observed, or null for the whole cluster. */
   readonly node: number | null
@@ -17,10 +17,12 @@ export interface SweepTrial {
  * believed live), `messages` and `bytes` are summed over all nodes for `STEADY_ROUNDS`. `pauses` covers one
  * pause. `missed` (nodes), `told` (messages) and `weight` (bytes) cover one update until it stops spreading.
  * `number` and `share` (from 0 to 1) are fractions, which `toMillionths` turns into integers.
+ * `verdicts` are summed over all nodes for `HEALTHY_ROUNDS`.
  */
 export type OutcomeUnit =
   | 'ticks'
   | 'rounds'
+  | 'verdicts'
   | 'alarms'
   | 'pairs'
   | 'messages'
@@ -31,6 +33,14 @@ export type OutcomeUnit =
   | 'weight'
   | 'number'
   | 'share'
+
+/**
+ * Whether an outcome is one of the playground's figures, which come from the failure record. Results that were stored
+ * by an earlier version may lack them.
+ */
+export function isFigure(outcome: string): boolean {
+  return ['allDetected', 'firstDetected', 'falsePositives'].includes(outcome)
+}
 
 export const MILLION = 1_000_000
 
@@ -65,6 +75,9 @@ export const SETTLED_ROUNDS = 60
  * each of their intervals divides this.
  */
 export const STEADY_ROUNDS = 120
+
+/** False positives are counted from the start of a run, as in the playground, up to this round. */
+export const HEALTHY_ROUNDS = SETTLED_ROUNDS + STEADY_ROUNDS
 
 /** A trial gives up after this many further rounds. */
 export const MAX_TRIAL_ROUNDS = 400

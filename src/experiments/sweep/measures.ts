@@ -5,11 +5,11 @@ import { hasStamps } from '../../sim/core/holding.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Rng } from '../../sim/core/rng.ts'
 import { type Scenario, withAction } from '../../sim/core/scenario.ts'
-import { type Measure, SETTLED_ROUNDS, STEADY_ROUNDS } from './measure.ts'
+import { HEALTHY_ROUNDS, type Measure, SETTLED_ROUNDS } from './measure.ts'
 import { overlay } from './overlay.ts'
 
 /** The round in which the scenario's pause, if any, begins. */
-export const PAUSE_ROUND = SETTLED_ROUNDS + STEADY_ROUNDS
+export const PAUSE_ROUND = HEALTHY_ROUNDS
 /** This many rounds after a pause the cluster has recovered, if it ever will. */
 const RECOVERY_ROUNDS = 30
 
@@ -19,7 +19,14 @@ const RECOVERY_ROUNDS = 30
  */
 const weighing: Measure = {
   name: 'weighing',
-  outcomes: { noticed: 'ticks', falseDeaths: 'alarms', pausedDeaths: 'pauses', bytes: 'bytes' },
+  outcomes: {
+    noticed: 'ticks',
+    falseDeaths: 'alarms',
+    pausedDeaths: 'pauses',
+    bytes: 'bytes',
+    allDetected: 'ticks',
+    falsePositives: 'verdicts',
+  },
   accepts: hasStamps,
   // Timeouts are compared for whole systems, which have their own form.
   isOffered: () => false,
@@ -71,7 +78,14 @@ const spreading: Measure = {
 /** Detection time in ticks, after a random member is killed at a random moment. */
 const detection: Measure = {
   name: 'noticing',
-  outcomes: { firstSuspicion: 'ticks', allSuspicion: 'ticks', firstDead: 'ticks', allDead: 'ticks' },
+  outcomes: {
+    firstSuspicion: 'ticks',
+    allSuspicion: 'ticks',
+    firstDead: 'ticks',
+    allDead: 'ticks',
+    allDetected: 'ticks',
+    firstDetected: 'ticks',
+  },
   accepts: hasStamps,
   isOffered: detectsFailures,
   prepare(scenario, rng) {
@@ -104,10 +118,11 @@ const calm: Measure = {
     falsePairs: 'pairs',
     messages: 'messages',
     bytes: 'bytes',
+    falsePositives: 'verdicts',
   },
   // It would count every member outside a partial view as a false positive.
   accepts: ({ holds }) => holds.kind !== 'partial-view',
-  prepare: (scenario) => ({ scenario, tick: SETTLED_ROUNDS * scenario.params.ticksPerRound, node: null }),
+  prepare: (scenario) => ({ scenario, tick: HEALTHY_ROUNDS * scenario.params.ticksPerRound, node: null }),
 }
 
 /** All measures. `run-trial.ts` has their implementations. */

@@ -4,27 +4,29 @@ import type { FastEngine } from '../../sim/engine/fast/fast-engine.ts'
 import { createLargeClusterEngine } from '../../sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { countNonLivePairs, createUntracedEngine } from '../cluster.ts'
-import { createCounter } from '../counters.ts'
 import { declaresDead, runUntilDetected } from '../detection-trial.ts'
 import { watchRumour } from '../rumour.ts'
-import { MAX_TRIAL_ROUNDS, SETTLED_ROUNDS, STEADY_ROUNDS, type TrialRunner } from './measure.ts'
+import { watchCluster } from '../watched-cluster.ts'
+import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS, SETTLED_ROUNDS, type TrialRunner } from './measure.ts'
 import { runOverlayTrial } from './overlay.ts'
 
 const weighing: TrialRunner = ({ scenario, tick, node }) => {
   if (node === null) throw new Error('the trial has no victim')
   const { ticksPerRound } = scenario.params
-  const { recordOf, take } = createCounter(scenario.nodes, 0)
-  const engine = createUntracedEngine({ scenario, recordOf })
-  engine.run(SETTLED_ROUNDS * ticksPerRound)
-  take()
-  engine.run((SETTLED_ROUNDS + STEADY_ROUNDS) * ticksPerRound)
-  const steady = take()
-  engine.run(tick)
-  const paused = take()
+  const cluster = watchCluster(scenario)
+  cluster.run(SETTLED_ROUNDS * ticksPerRound)
+  cluster.take()
+  cluster.run(HEALTHY_ROUNDS * ticksPerRound)
+  const steady = cluster.take()
+  const falsePositives = cluster.falsePositives()
+  cluster.run(tick)
+  const paused = cluster.take()
   const isFinal = declaresDead(scenario)
-  const { allDead, allDoubt } = runUntilDetected(engine, scenario, tick, node, MAX_TRIAL_ROUNDS)
+  const { allDead, allDoubt, allDetected } = runUntilDetected(cluster, scenario, tick, node, MAX_TRIAL_ROUNDS)
   const end = isFinal ? allDead : allDoubt
   return {
+    allDetected: allDetected === null ? null : allDetected - tick,
+    falsePositives,
     noticed: end === null ? null : end - tick,
     // If the protocol never declares members dead, the others act on suspicion, so count that.
     falseDeaths: isFinal ? steady.declaredDead : steady.suspected,
@@ -75,10 +77,12 @@ function stampOf({ hosts }: FastEngine, observer: number, subject: number): numb
 
 const detection: TrialRunner = ({ scenario, tick, node }) => {
   if (node === null) throw new Error('the trial has no victim')
-  const engine = createUntracedEngine({ scenario })
-  const found = runUntilDetected(engine, scenario, tick, node, MAX_TRIAL_ROUNDS)
+  const cluster = watchCluster(scenario, { member: node })
+  const found = runUntilDetected(cluster, scenario, tick, node, MAX_TRIAL_ROUNDS)
   const since = (then: number | null): number | null => (then === null ? null : then - tick)
   return {
+    allDetected: since(found.allDetected),
+    firstDetected: since(found.firstDetected),
     firstSuspicion: since(found.firstDoubt),
     allSuspicion: since(found.allDoubt),
     firstDead: since(found.firstDead),
@@ -113,20 +117,25 @@ const growing: TrialRunner = ({ scenario, tick, node }) => {
 
 const calm: TrialRunner = ({ scenario }) => {
   const { ticksPerRound } = scenario.params
-  const { recordOf, take } = createCounter(scenario.nodes, 0)
-  const cluster = createUntracedEngine({ scenario, recordOf })
-  const end = SETTLED_ROUNDS + STEADY_ROUNDS
+  const cluster = watchCluster(scenario)
   cluster.run(SETTLED_ROUNDS * ticksPerRound)
-  take()
+  cluster.take()
   let falsePairs = 0
-  for (let round = SETTLED_ROUNDS; round < end; round++) {
+  for (let round = SETTLED_ROUNDS; round < HEALTHY_ROUNDS; round++) {
     // Sample after the round's first tick, in which nodes check their timeouts before any message arrives.
     cluster.run(round * ticksPerRound + 1)
     falsePairs += countNonLivePairs(cluster)
   }
-  cluster.run(end * ticksPerRound)
-  const { suspected, declaredDead, sent, sentBytes } = take()
-  return { falseAlarms: suspected, falseDeaths: declaredDead, falsePairs, messages: sent, bytes: sentBytes }
+  cluster.run(HEALTHY_ROUNDS * ticksPerRound)
+  const { suspected, declaredDead, sent, sentBytes } = cluster.take()
+  return {
+    falsePositives: cluster.falsePositives(),
+    falseAlarms: suspected,
+    falseDeaths: declaredDead,
+    falsePairs,
+    messages: sent,
+    bytes: sentBytes,
+  }
 }
 
 /** The function that runs a trial of each measure, by name. */

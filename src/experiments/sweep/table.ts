@@ -5,8 +5,8 @@ import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { scriptCsv } from '../csv.ts'
 import { intervalOfCounts, intervalOfMean, rounded, summarize } from '../statistics.ts'
-import { type BlockResult, blocksOf, type TrialBlock } from './block.ts'
-import { MILLION, type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
+import { type BlockResult, blocksOf, measuredOutcomes, type TrialBlock } from './block.ts'
+import { isFigure, MILLION, type OutcomeUnit, STEADY_ROUNDS } from './measure.ts'
 import type { Cell, SweepPlan } from './plan.ts'
 
 export interface Row {
@@ -53,7 +53,7 @@ export function sweepTable(plan: SweepPlan, found: readonly BlockResult[]): Resu
 export function sweepRows(
   plan: SweepPlan,
   found: readonly BlockResult[],
-  outcomes: readonly string[] = Object.keys(plan.measure.outcomes),
+  outcomes: readonly string[] = measuredOutcomes(plan, found),
 ): readonly Row[] {
   const byCell: BlockResult[][] = plan.cells.map(() => [])
   for (const one of found) byCell[one.cell]?.push(one)
@@ -89,7 +89,7 @@ function rowOf(
 }
 
 /** Rare events, whose rate is not zero just because no trial saw one. */
-const RARE: readonly OutcomeUnit[] = ['alarms', 'pauses', 'pairs', 'missed']
+const RARE: readonly OutcomeUnit[] = ['verdicts', 'alarms', 'pauses', 'pairs', 'missed']
 
 const NO_STATISTICS = { mean: null, low: null, high: null, sd: null, p05: null, p50: null, p95: null }
 
@@ -122,15 +122,24 @@ const COLUMNS = [
   ...(['mean', 'low', 'high', 'sd', 'p05', 'p50', 'p95'] as const),
 ]
 
+/** Scripts may read rows by position, so the playground's figures, which were added later, are listed separately. */
+function splitFigures(all: readonly Row[]): Record<'rows' | 'figures', readonly Row[]> {
+  return {
+    rows: all.filter(({ outcome }) => !isFigure(outcome)),
+    figures: all.filter(({ outcome }) => isFigure(outcome)),
+  }
+}
+
 /** Formats the rows as JSON, with the plan needed to reproduce them. */
 export function asJson(rows: readonly Row[], plan: string, rules = RULES_EDITION): string {
   const withMs = rows.map((row) => (row.roundMs ? { ...row, ms: statisticsInMs(row, row.roundMs) } : row))
-  return JSON.stringify({ rules, plan: JSON.parse(plan) as unknown, rows: withMs })
+  return JSON.stringify({ rules, plan: JSON.parse(plan) as unknown, ...splitFigures(withMs) })
 }
 
 /** Formats the rows as CSV, by default for scripts, followed by the plan needed to reproduce them. */
 export function asCsv(rows: readonly Row[], plan: string, write = scriptCsv): string {
-  const withMs = rows.flatMap((row) => (row.roundMs ? [row, comparableRow(row)] : [row]))
+  const ordered = Object.values(splitFigures(rows)).flat()
+  const withMs = ordered.flatMap((row) => (row.roundMs ? [row, comparableRow(row)] : [row]))
   return write([COLUMNS, ...withMs.map((row) => COLUMNS.map((name) => row[name]))], plan)
 }
 
@@ -142,6 +151,7 @@ type TableUnit =
   | 'ms'
   | 'rounds'
   | 'times'
+  | 'verdicts/run'
   | 'number'
   | 'percent'
   | 'messages/node'
@@ -162,6 +172,8 @@ export function tableUnitOf(
   switch (counted) {
     case 'alarms':
       return { unit: 'alarms/node/hour', factor: MS_PER_HOUR / nodeMs }
+    case 'verdicts':
+      return { unit: 'verdicts/run', factor: 1 }
     case 'pairs':
       return { unit: 'percent', factor: 100 / (nodes * (nodes - 1) * STEADY_ROUNDS) }
     case 'missed':

@@ -19,9 +19,10 @@ const question = (text: QuestionText): QuestionText => text
 export const enExperiments = ({ number, tenths, roughly }: Format) => ({
   lead: 'One run is one random sample. Pick a question, and the page answers it from many runs in a few seconds.',
   pending: 'The answer appears here when all runs are done.',
+  stopped: 'The runs have stopped. Continue them below the chart to get the answer.',
   own: 'For your own cluster',
   timeoutAbout:
-    'Paste the configuration of Consul, Cassandra, Redis or another system, and see whether other settings would do better.',
+    'Weigh detection time against false positives, for the playground’s cluster or for Consul, Cassandra, Redis and others.',
   custom: 'Design your own experiment',
   customAbout: 'Runs the playground’s cluster many times, and varies the settings that you choose.',
   latest: 'Your latest experiment',
@@ -49,24 +50,26 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
       title: 'How long does it take to detect a failure?',
       about: 'In a SWIM cluster, a random node is killed at a random moment.',
       answer: ({ first, last }) =>
-        `About equally long at every size. The first node suspects the failure after a median of ${roughly(first.y)} among ${first.x} nodes, and ${roughly(last.y)} among ${last.x}.`,
+        `Longer in a larger cluster, mainly because SWIM’s suspicion timeout grows with log n. All have detected the failure after a median of ${roughly(first.y)} among ${first.x} nodes, and ${roughly(last.y)} among ${last.x}.`,
     }),
     loss: question({
       title: 'Does message loss cause false positives?',
       about:
         'No node fails, but messages are lost. A member is marked stale after 4 s without a newer timestamp.',
       answer: ({ first, last }) =>
-        `Yes, and steeply. Without loss, a node marks a healthy member stale ${number(Math.round(first.y))} times an hour. With ${last.x} % loss, it does so ${number(Math.round(last.y))} times.`,
+        `Yes, and steeply. Without loss, a run of 45 s has ${tenths(first.y)} false positives on average. With ${last.x} % loss, it has ${number(Math.round(last.y))}.`,
     }),
     cost: question({
       title: 'How much traffic does failure detection cost?',
-      about: 'Timestamp gossip sends the whole member list. SWIM sends small pings.',
+      about:
+        'Timestamp gossip sends the whole member list. SWIM sends small pings. Both have rounds of 250 ms here.',
       answer: ({ first, last }, lineAt) =>
         `From ${first.x} to ${last.x} nodes, whole lists grow from ${number(Math.round(first.y))} to ${number(Math.round(last.y))} bytes per node and second. SWIM stays at about ${number(Math.round(lineAt(1).last.y))}.`,
     }),
     rumour: question({
       title: 'How many nodes does a rumour miss?',
-      about: 'A node stops spreading a rumour once it has told k peers that already knew it.',
+      about:
+        'A node stops spreading a rumour once it has told k peers in a row that already knew it. Replies arrive within the round, as in Demers’s model.',
       answer: ({ first, last }) =>
         `With k = ${first.x}, ${tenths(first.y)} % of the nodes never hear it. With k = ${last.x}, only ${tenths(last.y)} %.`,
     }),

@@ -25,15 +25,18 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     outcome: 'Show',
     never: 'This did not happen in any run.',
     outcomes: {
-      firstSuspicion: 'First detected',
-      allSuspicion: 'Detected by all',
-      firstDead: 'First declared dead',
-      allDead: 'Declared dead by all',
+      allDetected: 'Detected by all',
+      firstDetected: 'First detected',
+      firstSuspicion: 'First suspected or given up',
+      allSuspicion: 'Suspected or given up by all',
+      firstDead: 'First declared dead or removed',
+      allDead: 'Declared dead or removed by all',
       halfKnow: 'Half of the nodes know',
       allKnow: 'All nodes know',
-      falseAlarms: 'False positives',
-      falseDeaths: 'Healthy nodes declared dead',
-      falsePairs: 'Running nodes believed failed',
+      falsePositives: 'False positives',
+      falseAlarms: 'Healthy members suspected or given up',
+      falseDeaths: 'Healthy members declared dead or removed',
+      falsePairs: 'Entries that do not say alive',
       residue: 'Never heard it',
       traffic: 'Times it was sent',
       lastHeard: 'Heard for the last time',
@@ -51,6 +54,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       ms: 'seconds',
       rounds: 'rounds',
       times: 'per pause',
+      'verdicts/run': 'in 180 rounds',
       number: '',
       percent: '%',
       'messages/node': 'per node',
@@ -70,6 +74,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     pause: 'Pause',
     olderRules:
       'These results were measured before some rules were corrected. Run the experiment again to measure the same settings under the current rules.',
+    lacks: (outcomes: string): string =>
+      `These results are from an earlier version, which did not measure ${outcomes}.`,
     rerun: 'Run again',
     goOn: 'Continue',
     cancel: 'Cancel',
@@ -89,8 +95,9 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     dot: (place: string, run: number, value: string): string =>
       `${place}, run ${number(run)}: ${value}. Opens it.`,
     measured: 'measured',
+    theoryGrows: 'theory: grows with log n',
     theoryLine: {
-      spread: 'theory: grows with log n',
+      spread: 'theory',
       mistake: 'theory: upper bound',
       firstDetection: 'theory',
       lists: 'theory',
@@ -101,8 +108,15 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       line
         ? `growth with log n, fitted: ${tenths(line.intercept)} + ${tenths(line.slope)} · log₂ n`
         : 'growth with log n, fitted to each line',
-    legend: 'Line: the median. Band: 90 % of runs.',
-    legendOfCounts: 'Line: the mean. Band: 90 % of runs.',
+    centres: { mean: 'mean', p50: 'median' },
+    legend: (centre: string, isDistribution: boolean, hasUnfinished: boolean): string =>
+      `${isDistribution ? `Large mark: the ${centre}. Bar` : `Line: the ${centre}. Band`}: 90 % of ${hasUnfinished ? 'the runs that finished' : 'runs'}.`,
+    valueAt: (value: string, place: string): string => `${value} (${place})`,
+    summary: (outcome: string, centre: string, unit: string, low: string, high?: string): string =>
+      `${outcome}${unit && ` (${unit})`}: the ${centre} ${high ? `ranges from ${low} to ${high}` : `is ${low}`}.`,
+    unfinished: (count: number, all: number, rounds: number): string =>
+      `That leaves out ${number(count)} of ${number(all)} runs, which did not get there within ${number(rounds)} rounds.`,
+    unfinishedMark: 'unfinished runs (off the scale)',
     /** The meaning and source of the dotted line. */
     theories: {
       spread:
@@ -128,6 +142,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       never: (rounds: number): string => `Not within ${number(rounds)} rounds`,
       look: 'Open a run',
       typical: 'typical',
+      unfinished: 'unfinished',
+      ninthOfFinished: '90 % of finished runs',
       slowest: 'highest',
     },
     neverIn: (never: number, trials: number): string =>

@@ -31,6 +31,25 @@ const TIMES = { latencyMs: 'latency', regionMs: 'latency between regions', pause
 export const enTimeout = ({ number, duration, plural }: Format) => ({
   timeout: {
     heading: 'Which timeout should I use?',
+    own: {
+      heading: 'The playground’s cluster',
+      noTimeout: 'Its protocol has no timeout to choose. Select a failure detector in the playground.',
+      find: 'Find its timeout',
+      answer: (name: string, value: string, runs: number, rounds: number): string =>
+        `Set ${name} to ${value}: from there up, ${number(runs)} runs of ${number(rounds)} rounds had no false positive.`,
+      noneSafe: (name: string, value: string, count: string, rounds: number): string =>
+        `No value tried is safe: even with ${name} at ${value}, false positives average ${count} in ${number(rounds)} rounds.`,
+      detects: (time: string): string => `All nodes then detect a failure in about ${time}.`,
+      missed: (count: number, runs: number): string =>
+        `In ${number(count)} of ${number(runs)} runs, the failure was not detected by all.`,
+      tryIt: 'Try it in the playground',
+      legend:
+        'Line: the mean. Above a point: the median time until all detect a failure. A longer run can still have a false positive.',
+      point: (value: string, count: string, time: string): string =>
+        `${value}: ${count} false positives, detected by all after ${time}. Opens a run.`,
+    },
+    realSystem: 'A real system',
+    realSystemAbout: 'Paste its configuration, and see whether other settings would do better.',
     paste: 'Your configuration (optional)',
     pasteHint:
       'Consul HCL or JSON, Loki or Mimir YAML, Alertmanager flags, cassandra.yaml, redis.conf, Pekko or Akka HOCON. The text stays on this page; links hold only the settings listed here.',
@@ -99,17 +118,17 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     provisional: 'This is an early estimate. It may change until the runs finish.',
     verdicts: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }: Comparison): string =>
-        `Set ${change}: false positives fall from about ${rateBefore} a day to ${rateAfter ? `about ${rateAfter}` : `none in ${number(runs)} runs`}, and detecting a real failure takes ${timeAfter} instead of ${timeBefore}.`,
+        `Set ${change}: flaps fall from about ${rateBefore} a day to ${rateAfter ? `about ${rateAfter}` : `none in ${number(runs)} runs`}, and detecting a real failure takes ${timeAfter} instead of ${timeBefore}.`,
       faster: ({ change, runs, timeBefore, timeAfter, pauseMs, loss }: Comparison): string =>
         `If ${pauseMs > 0 ? `no process pauses for longer than ${duration(pauseMs)}` : 'no process ever pauses'} and loss stays at ${number(loss)}% or less, set ${change}: detecting a failure takes ${timeAfter} instead of ${timeBefore}, still with no false positive in ${number(runs)} runs.`,
       unclear: ({ change, runs }: Comparison): string =>
         change === null
           ? 'Keep your current settings for now: no alternative has been measured yet.'
-          : `Keep your current settings for now: ${number(runs)} ${plural(runs, 'run', 'runs')} cannot tell their false positive rate from that of ${change}.`,
+          : `Keep your current settings for now: ${number(runs)} ${plural(runs, 'run', 'runs')} cannot tell their flap rate from that of ${change}.`,
       'no-false-positives': ({ runs }: Comparison): string =>
         `Keep your current settings: they had no false positive in ${number(runs)} runs.`,
       'no-better': ({ rateBefore }: Comparison): string =>
-        `Keep your current settings and reduce the pauses or the loss: they give about ${rateBefore} false positives a day, but no alternative did better.`,
+        `Keep your current settings and reduce the pauses or the loss: they give about ${rateBefore} flaps a day, but no alternative did better.`,
     },
     current: 'Current',
     recommended: 'Recommended',
@@ -117,8 +136,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     figures: {
       detection: 'Time until all detect a failure',
       missed: 'Runs in which a node missed it',
-      paused: 'False positives per day, from pauses',
-      steady: 'False positives per day, without a pause',
+      paused: 'Flaps per day, from pauses',
+      steady: 'Flaps per day, without a pause',
       runs: 'Runs with a false positive',
       bytes: 'Bytes per node and second',
     },
@@ -133,7 +152,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `${system} with ${number(nodes)} nodes, ${number(loss)}% loss and ${duration(latencyMs)} latency${regionMs > 0 ? `, in two regions ${duration(regionMs)} apart` : ''}. ${pauseMs > 0 ? `Each node pauses for ${duration(pauseMs)}, ${pausesPerDay === 1 ? 'once' : `${number(pausesPerDay)} times`} a day.` : 'No node pauses.'}`,
       missed: 'The detection time leaves out the runs that ended before every node had detected the failure.',
       intervals:
-        'False positives are for the whole cluster. Parentheses give 90% confidence intervals, and the runs tell two settings apart only where these do not overlap. A rate too low to show in the simulated minutes can still be many a day; more runs lower that bound.',
+        'A flap is a healthy member being declared failed. It counts once for the whole cluster, while the playground counts a false positive for each node that does so. Parentheses give 90% confidence intervals, and the runs tell two settings apart only where these do not overlap. A rate too low to show in the simulated minutes can still be many a day; more runs lower that bound.',
       belowDefault: (change: string): string =>
         `${change} was faster, but minutes of simulated time cannot justify a timeout below the default.`,
       noIndirectProbes:
@@ -155,10 +174,10 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     compare: 'Watch both side by side',
     all: 'All settings tried',
     setting: 'Setting',
-    chart: 'Detection time against the false positive rate',
-    up: 'False positives per day (logarithmic scale)',
+    chart: 'Detection time against the flap rate',
+    up: 'Flaps per day (logarithmic scale)',
     across: 'Time until all detect a failure (log scale)',
     point: (setting: string, time: string, rate: string): string =>
-      `${setting}: ${time}, ${rate} false positives per day. Opens a run.`,
+      `${setting}: ${time}, ${rate} flaps per day. Opens a run.`,
   },
 })

@@ -5,8 +5,9 @@ import type { Format } from '../format.ts'
 export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<typeof enExperiments> => ({
   lead: '一次运行只是一个随机样本。选择一个问题，页面会在几秒内通过多次运行给出答案。',
   pending: '全部运行完成后，答案将显示在这里。',
+  stopped: '运行已停止。在图表下方继续运行，即可得到答案。',
   own: '针对你自己的集群',
-  timeoutAbout: '粘贴 Consul、Cassandra、Redis 等系统的配置，看看其他设置是否更好。',
+  timeoutAbout: '为演练场中的集群，或 Consul、Cassandra、Redis 等系统，权衡检测时间与误报。',
   custom: '自己设计实验',
   customAbout: '多次运行演练场中的集群，并改变你选择的设置。',
   latest: '你最近的实验',
@@ -33,23 +34,24 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
       title: '检测到故障需要多长时间？',
       about: '在 SWIM 集群中，于随机时刻终止一个随机节点。',
       answer: ({ first, last }) =>
-        `与集群规模基本无关。首次怀疑所需时间的中位数，${first.x} 个节点时为 ${roughly(first.y)}，${last.x} 个节点时为 ${roughly(last.y)}。`,
+        `集群越大越久，主要因为 SWIM 的怀疑超时随 log n 增长。全体检测到故障所需时间的中位数，${first.x} 个节点时为 ${roughly(first.y)}，${last.x} 个节点时为 ${roughly(last.y)}。`,
     },
     loss: {
       title: '丢包会导致误报吗？',
       about: '没有节点失效，但消息会丢失。成员的时间戳 4 秒未更新，就被标记为过期。',
       answer: ({ first, last }) =>
-        `会，而且增长很快。不丢包时，每个节点每小时把健康成员标记为过期 ${number(Math.round(first.y))} 次；丢包率为 ${last.x}% 时达到 ${number(Math.round(last.y))} 次。`,
+        `会，而且增长很快。不丢包时，一次 45 秒的运行平均有 ${tenths(first.y)} 次误报；丢包率为 ${last.x}% 时达到 ${number(Math.round(last.y))} 次。`,
     },
     cost: {
       title: '故障检测需要多少流量？',
-      about: '时间戳 Gossip 发送整个成员列表，SWIM 只发送很小的 ping。',
+      about: '时间戳 Gossip 发送整个成员列表，SWIM 只发送很小的 ping。这里两者每轮都是 250 毫秒。',
       answer: ({ first, last }, lineAt) =>
         `节点数从 ${first.x} 增至 ${last.x}，发送整个列表的流量从每节点每秒 ${number(Math.round(first.y))} 字节增至 ${number(Math.round(last.y))} 字节；SWIM 始终约为 ${number(Math.round(lineAt(1).last.y))} 字节。`,
     },
     rumour: {
       title: '谣言会漏掉多少节点？',
-      about: '节点向 k 个已经知情的节点发送过谣言后，就停止传播。',
+      about:
+        '节点连续向 k 个已经知情的节点发送过谣言后，就停止传播。与 Demers 的模型一样，回复在本轮内到达。',
       answer: ({ first, last }) =>
         `k = ${first.x} 时，${tenths(first.y)}% 的节点始终没有收到；k = ${last.x} 时只有 ${tenths(last.y)}%。`,
     },

@@ -8,6 +8,22 @@ const TIMES = { latencyMs: '延迟', regionMs: '区域间延迟', pauseMs: '暂�
 export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTimeout> => ({
   timeout: {
     heading: '该用多长的超时？',
+    own: {
+      heading: '演练场中的集群',
+      noTimeout: '它的协议没有可选的超时。请在演练场中选择一种故障检测协议。',
+      find: '为它寻找超时',
+      answer: (name, value, runs, rounds) =>
+        `建议把${name}设为 ${value}：从这个值起，${number(runs)} 次运行（每次 ${number(rounds)} 轮）都没有误报。`,
+      noneSafe: (name, value, count, rounds) =>
+        `试过的值都不安全：即使${name}为 ${value}，${number(rounds)} 轮内平均仍有 ${count} 次误报。`,
+      detects: (time) => `此时全体检测到故障约需 ${time}。`,
+      missed: (count, runs) => `${number(runs)} 次运行中有 ${number(count)} 次未能全体检测到故障。`,
+      tryIt: '在演练场中试一试',
+      legend: '线：平均值。点上方：全体检测到故障所需时间的中位数。运行更久仍可能出现误报。',
+      point: (value, count, time) => `${value}：误报 ${count} 次，全体检测到需 ${time}。可打开一次运行。`,
+    },
+    realSystem: '真实系统',
+    realSystemAbout: '粘贴它的配置，看看其他设置是否更好。',
     paste: '你的配置（可选）',
     pasteHint:
       '支持 Consul 的 HCL 或 JSON、Loki 或 Mimir 的 YAML、Alertmanager 的命令行参数、cassandra.yaml、redis.conf，以及 Pekko 或 Akka 的 HOCON。文本不会离开本页，链接中只含这里列出的设置。',
@@ -65,16 +81,16 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     provisional: '这是初步估计，在全部运行完成前仍可能变化。',
     verdicts: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }) =>
-        `建议设置 ${change}：误报从每天约 ${rateBefore} 次降到${rateAfter ? `约 ${rateAfter} 次` : ` ${number(runs)} 次运行中一次也没有`}，检测真实故障的时间从 ${timeBefore}变为 ${timeAfter}。`,
+        `建议设置 ${change}：抖动从每天约 ${rateBefore} 次降到${rateAfter ? `约 ${rateAfter} 次` : ` ${number(runs)} 次运行中一次也没有`}，检测真实故障的时间从 ${timeBefore}变为 ${timeAfter}。`,
       faster: ({ change, runs, timeBefore, timeAfter, pauseMs, loss }) =>
         `如果${pauseMs > 0 ? `进程暂停不超过 ${duration(pauseMs)}` : '进程从不暂停'}，且丢包率不超过 ${number(loss)}%，建议设置 ${change}：故障检测时间从 ${timeBefore}缩短到 ${timeAfter}，且 ${number(runs)} 次运行中仍无误报。`,
       unclear: ({ change, runs }) =>
         change === null
           ? '暂时保留当前设置：备选设置尚未测量。'
-          : `暂时保留当前设置：${number(runs)} 次运行还无法区分它与 ${change} 的误报率。`,
+          : `暂时保留当前设置：${number(runs)} 次运行还无法区分它与 ${change} 的抖动频率。`,
       'no-false-positives': ({ runs }) => `保留当前设置：${number(runs)} 次运行中没有误报。`,
       'no-better': ({ rateBefore }) =>
-        `保留当前设置，并设法减少暂停或丢包：目前每天约误报 ${rateBefore} 次，但没有更好的备选设置。`,
+        `保留当前设置，并设法减少暂停或丢包：目前每天约抖动 ${rateBefore} 次，但没有更好的备选设置。`,
     },
     current: '当前',
     recommended: '推荐',
@@ -82,8 +98,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     figures: {
       detection: '全体检测到故障的时间',
       missed: '有节点未检测到故障的运行',
-      paused: '每天的误报次数（由暂停引起）',
-      steady: '每天的误报次数（无暂停时）',
+      paused: '每天的抖动次数（由暂停引起）',
+      steady: '每天的抖动次数（无暂停时）',
       runs: '出现误报的运行',
       bytes: '每节点每秒字节数',
     },
@@ -95,7 +111,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         `${system}，${number(nodes)} 个节点，丢包率 ${number(loss)}%，延迟 ${duration(latencyMs)}${regionMs > 0 ? `，两个区域相隔 ${duration(regionMs)}` : ''}。${pauseMs > 0 ? `每个节点每天暂停 ${number(pausesPerDay)} 次，每次 ${duration(pauseMs)}。` : '没有节点暂停。'}`,
       missed: '检测时间不包括结束时仍有节点未检测到故障的运行。',
       intervals:
-        '误报按整个集群计。括号内为 90% 置信区间，只有区间不重叠时才能区分两个设置。在模拟时段内未出现的误报，一天内仍可能多次出现；增加运行次数可以降低这一上界。',
+        '抖动指健康成员被判失效，整个集群只计一次；演练场则为每个这样判定的节点各计一次误报。括号内为 90% 置信区间，只有区间不重叠时才能区分两个设置。在模拟时段内未出现的误报，一天内仍可能多次出现；增加运行次数可以降低这一上界。',
       belowDefault: (change) => `${change} 更快，但短时间的模拟不足以支持低于默认值的超时。`,
       noIndirectProbes:
         '警告：你的探测超时等于探测间隔，间接探测和 TCP 备用探测都来不及进行，丢一个包就会引起怀疑。请把超时设为间隔的一半左右。',
@@ -115,9 +131,9 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     compare: '并排观看两者',
     all: '尝试过的所有设置',
     setting: '设置',
-    chart: '检测时间与误报率',
-    up: '每天的误报次数（对数刻度）',
+    chart: '检测时间与抖动频率',
+    up: '每天的抖动次数（对数刻度）',
     across: '全体检测到故障的时间（对数刻度）',
-    point: (setting, time, rate) => `${setting}：${time}，每天误报 ${rate} 次。可打开一次运行。`,
+    point: (setting, time, rate) => `${setting}：${time}，每天抖动 ${rate} 次。可打开一次运行。`,
   },
 })

@@ -1,13 +1,10 @@
-import { expect } from 'vitest'
+import { expect, test } from 'vitest'
 import { answerOf, QUESTIONS, type Question } from '../../../src/app/experiments/questions.ts'
-import { blocksOf } from '../../../src/experiments/sweep/block.ts'
-import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { sweepRows } from '../../../src/experiments/sweep/table.ts'
-import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { zhLazy } from '../../../src/locales/zh-lazy.ts'
-import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { measured } from '../../support/cases.ts'
+import { planOf, sweep } from '../../support/sweep.ts'
 
 /** What each answer says in words, as a condition on the means of its cells. */
 const CLAIMS: Readonly<Record<Question['name'], (means: number[]) => boolean>> = {
@@ -26,12 +23,14 @@ const CLAIMS: Readonly<Record<Question['name'], (means: number[]) => boolean>> =
       steps([3, 5, 4].map((line) => largest[line] ?? 0)).every((step) => step < 0)
     )
   },
-  detection: (means) => Math.max(...means) / Math.min(...means) < 1.4,
+  detection: (means) => steps(means).every((step) => step > 0),
   loss: (means) => steps(means).every((step) => step > 0) && Math.max(...means) > 10 * Math.min(...means),
   cost: (means) =>
     steps(means.slice(0, 4)).every((step) => step > 0) &&
-    steps(means.slice(4)).every((step) => Math.abs(step) < 1),
-  rumour: (means) => steps(means).every((step) => step < 0),
+    steps(means.slice(4)).every((step) => Math.abs(step) < 4) &&
+    Math.abs(means[4] - 120) < 4,
+  // Table 1 of Demers et al. has a residue of 18 % for k = 1.
+  rumour: (means) => steps(means).every((step) => step < 0) && Math.abs(means[0] - 18) < 3,
   // Three sizes each for blind, healer and swapper.
   sampling: (means) => means.every((mean, cell) => (Math.floor(cell / 3) === 1 ? mean < 10 : mean > 30)),
 }
@@ -43,18 +42,41 @@ function steps(values: number[]): number[] {
 measured.each(QUESTIONS)(
   'the runs support the answer to the question about $name',
   (question) => {
-    const plan = readPlan(JSON.parse(question.text), LOCAL_REGISTRY)
-    if (!plan.ok) throw new Error(plan.error.code)
-    const found = blocksOf(plan.value).map((block) => runSweepBlock(plan.value, block))
-    const rows = sweepRows(plan.value, found, [question.outcome])
+    const { plan, found } = sweep(JSON.parse(question.text))
+    const rows = sweepRows(plan, found, [question.outcome])
     expect(rows.filter(({ happened, trials }) => happened < trials)).toEqual([])
     const means = rows.map(({ mean }) => mean ?? Number.NaN)
     expect(CLAIMS[question.name](means), means.join(' ')).toBe(true)
     for (const t of [enLazy, zhLazy]) {
       const answer = answerOf(question, rows, t)
-      expect(answer).toContain(String(plan.value.across.values.at(-1)))
+      expect(answer).toContain(String(plan.across.values.at(-1)))
       expect(answer).not.toMatch(/NaN|undefined/)
     }
   },
   60_000,
 )
+
+/** Returns a question's means at some values, with some of its parameters changed. */
+function meansWith(name: Question['name'], values: number[], params: object = {}): number[] {
+  const { text, outcome } = QUESTIONS.find((one) => one.name === name)
+  const raw = JSON.parse(text)
+  const scenario = { ...raw.scenario, params: { ...raw.scenario.params, ...params } }
+  const { plan, found } = sweep({ ...raw, scenario, across: { ...raw.across, values } })
+  return sweepRows(plan, found, [outcome]).map(({ mean }) => mean)
+}
+
+measured('without suspicion, most of the growth in detection time goes', () => {
+  const [growth] = steps(meansWith('detection', [4, 32]))
+  expect(steps(meansWith('detection', [4, 32], { suspicion: false }))[0]).toBeLessThan(growth / 2)
+})
+
+measured('a rumour misses fewer nodes than in the paper only if feedback arrives after the round', () => {
+  const residueAt = (ticks: number) =>
+    meansWith('rumour', [1], { latencyMinTicks: ticks, latencyMaxTicks: ticks })[0]
+  expect(residueAt(4)).toBeGreaterThan(15)
+  expect(residueAt(6)).toBeLessThan(8)
+})
+
+test.each(QUESTIONS)('all cells of the question about $name have rounds of one length', ({ text }) => {
+  expect(new Set(planOf(JSON.parse(text)).cells.map(({ scenario }) => scenario.params.roundMs)).size).toBe(1)
+})

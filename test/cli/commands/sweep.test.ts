@@ -47,7 +47,7 @@ measured('shards come together to the table of one machine, and each of them is 
   )
   expect((await merge([...shards, ...shards.slice(1)])).stderr).toContain('appear twice')
   const csv = (await merge([...shards, '--csv'])).stdout.split('\n')
-  expect(csv).toHaveLength(12)
+  expect(csv).toHaveLength(14)
   expect(csv.at(-1), 'the plan is in it').toBe(`# ${JSON.stringify({ rules: RULES_EDITION, ...PLAN })}`)
 })
 

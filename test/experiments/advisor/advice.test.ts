@@ -105,7 +105,7 @@ test('the fastest setting with the fewest false positives is recommended', () =>
     [30, 0],
   ])
   expect(answer.sentence).toBe(
-    'Set suspicion_mult = 8: false positives fall from about 200 a day to none in 10 runs, and detecting a real failure takes 20.0 s instead of 11.0 s.',
+    'Set suspicion_mult = 8: flaps fall from about 200 a day to none in 10 runs, and detecting a real failure takes 20.0 s instead of 11.0 s.',
   )
   expect(answer.configuration).toBe('gossip_lan {\n  suspicion_mult = 8\n}')
   // Wilson's bounds on 10 and 0 of 10 pauses, at 200 pauses a day. No event in 20 minutes allows 216 a day.
@@ -183,9 +183,7 @@ test('a difference that may be chance keeps the current settings and offers more
     [20, 0],
   ])
   expect(answer).toMatchObject({ verdict: 'unclear', recommended: { cell: 0 }, moreTrials: 60 })
-  expect(answer.sentence).toContain(
-    '10 runs cannot tell their false positive rate from that of suspicion_mult = 8',
-  )
+  expect(answer.sentence).toContain('10 runs cannot tell their flap rate from that of suspicion_mult = 8')
   expect(
     answerFor({}, 10, [
       [11, 5],

@@ -1,5 +1,5 @@
 /** The advisor's answer: one sentence, current against recommended, and the configuration to copy. */
-import { useMemo } from 'react'
+import { type ReactNode, useMemo } from 'react'
 import { type Advice, advise } from '../../../experiments/advisor/advice.ts'
 import {
   describeAdvice,
@@ -14,7 +14,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import { RouteLink } from '../../route-link.tsx'
-import { ExperimentProgress } from '../experiment-progress.tsx'
+import { ExperimentProgress, OlderResultsNotice } from '../experiment-progress.tsx'
 import { formState } from '../form-state.ts'
 import { openRun, trialUrl } from '../links.ts'
 import { type MeasurementProgress, measurement } from '../measurement.ts'
@@ -36,20 +36,22 @@ export function TimeoutResults({ progress, registry }: Props) {
   const advice = useMemo(() => advise(plan, found, registry), [plan, found, registry])
   return (
     <section className="measure-results" ref={ref} aria-label={timeout.heading}>
+      <OlderResultsNotice progress={progress} />
       <ExperimentProgress progress={progress} />
       {advice ? (
         <>
-          <Recommendation advice={advice} isDone={state === 'done'} registry={registry} />
+          <Recommendation advice={advice} isDone={state === 'done'} registry={registry}>
+            <p className="note">{timeout.up}</p>
+            {width > 0 && (
+              <TimeoutChart
+                advice={advice}
+                width={width}
+                open={(cell) => openRun(trialUrl(plan, cell, 0, registry))}
+              />
+            )}
+          </Recommendation>
           <h3>{timeout.all}</h3>
           <AllSettings advice={advice} />
-          <p className="note">{timeout.up}</p>
-          {width > 0 && (
-            <TimeoutChart
-              advice={advice}
-              width={width}
-              open={(cell) => openRun(trialUrl(plan, cell, 0, registry))}
-            />
-          )}
         </>
       ) : (
         <p className="hint">{state === 'done' ? timeout.errors.foreignPlan : timeout.waiting}</p>
@@ -62,9 +64,11 @@ interface RecommendationProps {
   readonly advice: Advice
   readonly isDone: boolean
   readonly registry: Registry
+  /** The chart. */
+  readonly children: ReactNode
 }
 
-function Recommendation({ advice, isDone, registry }: RecommendationProps) {
+function Recommendation({ advice, isDone, registry, children }: RecommendationProps) {
   const messages = useMessages()
   const { timeout } = messages
   const { question, current, alternative, recommended, moreTrials } = advice
@@ -75,6 +79,7 @@ function Recommendation({ advice, isDone, registry }: RecommendationProps) {
     messages,
     config,
   )
+  const conditions = timeout.notes.conditions(question.system.name, question)
   const finalLabel = recommended === current ? timeout.unchanged : timeout.configuration
   return (
     <section className="timeout-advice" aria-label={timeout.advice}>
@@ -82,6 +87,8 @@ function Recommendation({ advice, isDone, registry }: RecommendationProps) {
         {sentence}
       </p>
       {!isDone && <p className="hint">{timeout.provisional}</p>}
+      <p className="note">{conditions}</p>
+      {children}
       <table className="data-table timeout-table">
         <thead>
           <tr>
@@ -117,11 +124,13 @@ function Recommendation({ advice, isDone, registry }: RecommendationProps) {
           </button>
         )}
       </div>
-      {notes.map((note) => (
-        <p key={note} className="note">
-          {note}
-        </p>
-      ))}
+      {notes
+        .filter((note) => note !== conditions)
+        .map((note) => (
+          <p key={note} className="note">
+            {note}
+          </p>
+        ))}
     </section>
   )
 }

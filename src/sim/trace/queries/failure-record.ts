@@ -1,6 +1,6 @@
 /**
- * The record of outages and verdicts, behind everything that the page says about failures. This file builds it;
- * `outages.ts` and `verdicts.ts` query it.
+ * The record of outages and verdicts, behind everything that the page, the experiments and the command say about
+ * failures. This file builds it; `outages.ts` and `verdicts.ts` query it.
  *
  * A run can have millions of false positives, so the record stores only their totals by round. Single verdicts are
  * decoded from the trace on demand, by the rule that counted them.
@@ -11,7 +11,7 @@ import { frameAt, perTrace } from '../derived.ts'
 import { type EventOffset, isOffsetBefore } from '../event-offset.ts'
 import { createFold } from '../fold.ts'
 import { isRunning } from '../frame.ts'
-import { readEvents } from '../reader.ts'
+import { type EventListener, readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
 import { type BeliefState, type DetectionCounts, detectionCountsOf, isDetectedByAll } from './detection.ts'
 
@@ -167,9 +167,42 @@ function newOutage(node: number, kind: OutageKind, start: EventTime): RecordedOu
 }
 
 function readRound(record: FailureRecord, words: Uint32Array, round: number): void {
-  const { nodes, up, frozen, beliefs } = record.frame
   const totals = { ...(record.totals[round] ?? NO_FALSE_POSITIVES) }
-  readEvents(words, {
+  readEvents(words, createListener(record, totals, round))
+  if (record.totals.length > 0) record.totals.push(totals)
+}
+
+type FailureListener = Required<Pick<EventListener, 'down' | 'froze' | 'up' | 'resumed' | 'judge'>>
+
+/** Starts the record of a run that keeps no trace. It only knows the present, and cannot be rewound. */
+export function startFailureRecord(nodes: number, absent: Iterable<number>) {
+  const up = new Uint8Array(nodes).fill(1)
+  for (const node of absent) up[node] = 0
+  const frame = { nodes, up, frozen: new Uint8Array(nodes), beliefs: new Uint8Array(nodes * nodes) }
+  const outages = Array.from(up, (isUp, node) => (isUp ? [] : [newOutage(node, 'absence', BEFORE_RECORD)]))
+  const record: FailureRecord = { frame, outages, outOfDate: outages.map(() => []), totals: [] }
+  const falsePositives = { ...NO_FALSE_POSITIVES }
+  return {
+    frame,
+    falsePositives,
+    listenerFor: (round: number) => createListener(record, falsePositives, round),
+    /** Returns the ticks of the first verdict on a node that went down in a tick and, once all hold one, of the last. */
+    detectionOf(node: number, tick: number): { firstDetected: number | null; allDetected: number | null } {
+      const outage = outages[node]?.findLast(({ kind, start }) => kind !== 'pause' && start.tick === tick)
+      const ticks = (outage?.givenUp ?? [])
+        .filter(({ end }) => end === null)
+        .map(({ sinceTick }) => sinceTick)
+      return {
+        firstDetected: ticks.length > 0 ? Math.min(...ticks) : null,
+        allDetected: outage?.result && isDetectedByAll(outage.result.counts) ? Math.max(...ticks) : null,
+      }
+    },
+  }
+}
+
+function createListener(record: FailureRecord, totals: FalsePositives, round: number): FailureListener {
+  const { nodes, up, frozen, beliefs } = record.frame
+  return {
     down(tick, node, reason, at) {
       const now = { round, at, tick }
       endOutage(record, node, now)
@@ -201,12 +234,12 @@ function readRound(record: FailureRecord, words: Uint32Array, round: number): vo
       const change = { round, at, tick, observer, member, from, to }
       beliefs[observer * nodes + member] = to
       addToTotals(record, totals, change)
-      if (verdictKindOf(record, change) === 'out-of-date') beginOutOfDate(record, observer, member, change)
+      if (from === UNKNOWN && verdictKindOf(record, change) === 'out-of-date')
+        beginOutOfDate(record, observer, member, change)
       if (isFailed(from) && !isFailed(to)) endOutOfDate(record, observer, member, change)
       updateOutage(record, member, [observer], change)
     },
-  })
-  if (record.totals.length > 0) record.totals.push(totals)
+  }
 }
 
 function beginOutage(record: FailureRecord, outage: RecordedOutage): void {

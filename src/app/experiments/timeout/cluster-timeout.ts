@@ -1,0 +1,84 @@
+/** Finds the timeout for the playground's cluster, by measuring the playground's two figures along its slider. */
+import { range } from 'd3'
+import { type BlockResult, prepareTrial } from '../../../experiments/sweep/block.ts'
+import { SETTLED_ROUNDS } from '../../../experiments/sweep/measure.ts'
+import type { SweepPlan } from '../../../experiments/sweep/plan.ts'
+import { type Row, sweepRows } from '../../../experiments/sweep/table.ts'
+import { withoutActions } from '../../../session/edit-actions.ts'
+import { writeFragment } from '../../../session/share/link.ts'
+import { detectsFailures, findProtocol } from '../../../sim/core/protocol.ts'
+import { type Registry, withAction } from '../../../sim/core/scenario.ts'
+import { steadyLoss, withLoss } from '../../../sim/core/steady-loss.ts'
+import { withSetting } from '../../playground/controls/changes.ts'
+import type { PageCluster } from '../plan-draft.ts'
+
+const MAX_VALUES = 10
+const TRIALS = 20
+
+export function timeoutSliderOf({ scenario, registry }: PageCluster) {
+  const protocol = findProtocol(scenario, registry)
+  return detectsFailures(protocol) ? protocol.mainParameter?.(scenario.params, scenario.nodes) : undefined
+}
+
+/** Returns the plan, not validated; null if the protocol has no timeout. */
+export function clusterTimeoutPlan({ scenario, registry }: PageCluster): object | null {
+  const slider = timeoutSliderOf({ scenario, registry })
+  if (!slider) return null
+  const { name, minimum, maximum, step } = slider
+  const stride = step * Math.ceil((maximum - minimum) / step / MAX_VALUES)
+  const values = range(maximum, minimum - 1, -stride).reverse()
+  // The other settings must be valid with the longest timeout.
+  const { seed, ...longest } = withSetting(withoutActions(scenario, registry), name, maximum, registry)
+  const base = { ...longest, actions: withLoss([], steadyLoss(scenario)) }
+  return { version: 1, measure: 'weighing', scenario: base, across: { name, values }, trials: TRIALS, seed }
+}
+
+const TIMEOUTS = ['tFailMs', 'nodeTimeoutMs', 'suspicionMult', 'indirectChecks', 'threshold']
+
+/** Whether a plan varies one cluster's timeout, rather than the settings of a real system. */
+export function isClusterTimeoutPlan({ measure, across, lines }: SweepPlan): boolean {
+  return measure.name === 'weighing' && lines === null && TIMEOUTS.includes(across.name)
+}
+
+export interface TimeoutResult {
+  readonly cell: number
+  readonly value: number
+  readonly detection: Row
+  /** The mean per run. */
+  readonly falsePositives: number
+}
+
+/**
+ * Returns the results by rising timeout, and the best: the shortest timeout above all that had a false positive, or
+ * else the longest. A shorter one that had none was only lucky.
+ */
+export function weighTimeouts(plan: SweepPlan, found: readonly BlockResult[]) {
+  const counts = sweepRows(plan, found, ['falsePositives'])
+  const results = sweepRows(plan, found, ['allDetected'])
+    .map(
+      (detection, cell): TimeoutResult => ({
+        cell,
+        value: Number(detection.across),
+        detection,
+        falsePositives: counts[cell]?.mean ?? 0,
+      }),
+    )
+    .filter(({ detection }) => detection.trials > 0)
+    .sort((a, b) => a.value - b.value)
+  const lastUnsafe = results.findLastIndex(({ falsePositives }) => falsePositives > 0)
+  return { results, best: results[lastUnsafe + 1] ?? results.at(-1) }
+}
+
+/** Returns the link to a run with a timeout, in which a node was killed long enough ago for both figures to show. */
+export function tryFragment(plan: SweepPlan, { cell, detection }: TimeoutResult, registry: Registry): string {
+  const trial = prepareTrial(plan, cell, 0).scenario
+  const { roundMs, ticksPerRound } = trial.params
+  const node = trial.nodes - 1
+  const healthy = { ...trial, actions: trial.actions.filter(({ kind }) => kind !== 'kill') }
+  const scenario = withAction(healthy, { at: SETTLED_ROUNDS * ticksPerRound, kind: 'kill', node })
+  const round = SETTLED_ROUNDS + Math.ceil((1.5 * (detection.p95 ?? 0)) / roundMs)
+  return writeFragment(
+    { scenario, tick: round * ticksPerRound, viewState: { focus: node }, digest: null },
+    registry,
+  )
+}

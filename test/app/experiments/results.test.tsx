@@ -1,0 +1,125 @@
+/** What the Experiments page says about a result. */
+import { expect, test, vi } from 'vitest'
+import { comparisonPlan } from '../../../src/app/experiments/comparison-plan.ts'
+import { formDiffersFromPlan, planDraftOf } from '../../../src/app/experiments/form-state.ts'
+import { SweepResults } from '../../../src/app/experiments/sweep-results.tsx'
+import {
+  clusterTimeoutPlan,
+  isClusterTimeoutPlan,
+  tryFragment,
+  weighTimeouts,
+} from '../../../src/app/experiments/timeout/cluster-timeout.ts'
+import { ClusterTimeoutResults } from '../../../src/app/experiments/timeout/cluster-timeout-view.tsx'
+import { trialDotsOf, worstOf } from '../../../src/app/experiments/trial-dots.ts'
+import { runScenario } from '../../../src/experiments/run.ts'
+import { createTrialCollector } from '../../../src/experiments/sweep/batches.ts'
+import { sweepRows } from '../../../src/experiments/sweep/table.ts'
+import { enLazy as t } from '../../../src/locales/en-lazy.ts'
+import { readFragment } from '../../../src/session/share/link.ts'
+import { detectsFailures } from '../../../src/sim/core/protocol.ts'
+import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
+import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { markupOf, plain } from '../../support/page-text/render.tsx'
+import { scenarioOf } from '../../support/play.ts'
+import { planOf, sweep } from '../../support/sweep.ts'
+
+vi.mock('../../../src/ui/use-width.ts', () => ({ useWidth: () => [null, 800] }))
+vi.mock('../../../src/app/page-url.ts', () => ({ pageUrl: () => 'http://localhost/' }))
+vi.mock('../../../src/app/route-link.tsx', () => ({ RouteLink: ({ children }) => children }))
+
+const OPENING = { nodes: 5, params: { exchange: 'push-pull', tFailMs: 2000 } }
+
+function textOf(results, { first = '', View = SweepResults } = {}) {
+  const progress = { ...results, text: '{}', state: 'done', done: 0, leftMs: null }
+  return plain(markupOf(<View progress={progress} registry={registry} first={first} />, t))
+}
+
+function sweepOver(measure, scenario, name, values, trials = 20) {
+  return sweep({ measure, scenario, across: { name, values }, trials })
+}
+
+test('false suspicions keep their value, and are not called false positives', () => {
+  const results = sweepOver('calm', { protocol: 'swim', nodes: 8 }, 'loss', [20])
+  expect(textOf(results, { first: 'falseAlarms' })).toMatch(
+    /^Healthy members suspected or given up .*Median.*232\.5/,
+  )
+  expect(textOf(results)).toMatch(/^False positives \(in 180 rounds\)/)
+  expect(sweepRows(results.plan, results.found, ['falsePositives'])[0].p50).toBe(0)
+})
+
+test('a chart accounts for failures that are never detected, and one of them is the worst run', () => {
+  const { plan, found } = sweepOver('noticing', { protocol: 'central' }, 'nodes', [3])
+  const text = textOf({ plan, found })
+  for (const part of ['leaves out 4 of 20 runs', '4/20', '90 % of the runs that finished'])
+    expect(text).toContain(part)
+  const { trial } = worstOf(trialDotsOf(plan, found, sweepRows(plan, found, ['allDetected'])))
+  expect(found.flatMap(({ values }) => values.allDetected)[trial]).toBe(null)
+})
+
+test('only a curve over the cluster size is said to grow with log n', () => {
+  const textOver = (name) => textOf(sweepOver('spreading', { nodes: 6 }, name, [3, 4], 1))
+  expect(textOver('nodes')).toContain('grows with log n')
+  expect(textOver('fanout')).toContain('theoretical mean')
+  expect(textOver('fanout')).not.toContain('log n')
+})
+
+test('a theoretical mean is drawn beside the measured mean', () => {
+  const results = sweepOver('noticing', { protocol: 'swim' }, 'nodes', [3, 4], 2)
+  expect(textOf(results, { first: 'firstSuspicion' })).toMatch(/Line: the mean\..*theoretical mean/)
+})
+
+test('an older result says what it lacks, and does not count it as unfinished', () => {
+  const { plan, found } = sweepOver('noticing', OPENING, 'nodes', [3], 2)
+  const older = found.map(({ values: { allDetected, firstDetected, ...values }, ...block }) => ({
+    ...block,
+    values,
+  }))
+  expect(createTrialCollector(plan, older).found()).toEqual(older)
+  const text = textOf({ plan, found: older })
+  expect(text).toContain('did not measure “Detected by all” and “First detected”')
+  expect(text).toContain('Suspected or given up by all: the median')
+  expect(text).not.toContain('unfinished')
+})
+
+test('a comparison of protocols opens on two distributions of the page’s figure, with an unchanged form', () => {
+  const scenario = scenarioOf(OPENING)
+  const results = sweep({
+    ...comparisonPlan(scenario, { name: 'protocol', value: 'swim' }, registry),
+    trials: 10,
+  })
+  expect(textOf(results)).toMatch(/^Detected by all: .*Large mark: the median/)
+  for (const { p50 } of sweepRows(results.plan, results.found, ['allDetected']))
+    expect(Math.abs(p50 - 2000)).toBeLessThan(300)
+  const typed = { draft: planDraftOf(results.plan), question: null }
+  expect(formDiffersFromPlan(typed, 'custom', results.plan, { scenario, registry })).toBe(false)
+})
+
+test.each(DECLARATIONS)('$name can be asked for its timeout if it detects failures', (protocol) => {
+  const raw = clusterTimeoutPlan({ scenario: scenarioOf({ protocol: protocol.name }), registry })
+  expect(raw !== null && isClusterTimeoutPlan(planOf(raw))).toBe(detectsFailures(protocol))
+})
+
+function timeoutsWithLoss(percent) {
+  const scenario = scenarioOf({ ...OPENING, actions: [{ at: 0, kind: 'loss', percent }] })
+  return sweep({ ...clusterTimeoutPlan({ scenario, registry }), trials: 3 })
+}
+
+test('more loss needs a longer timeout, and its link opens a run with both figures', () => {
+  const [mild, lossy] = [1, 30].map(timeoutsWithLoss)
+  const { best, results } = weighTimeouts(lossy.plan, lossy.found)
+  expect(best.value).toBeGreaterThan(weighTimeouts(mild.plan, mild.found).best.value)
+  expect(results[best.cell - 1].falsePositives).toBeGreaterThan(0)
+  const { scenario, tick } = readFragment(tryFragment(lossy.plan, best, registry), registry).value
+  expect(scenario).toMatchObject({
+    params: { tFailMs: best.value },
+    actions: [{ percent: 30 }, { kind: 'kill' }],
+  })
+  expect(runScenario(scenario, tick / scenario.params.ticksPerRound)).toMatchObject({
+    falsePositives: 0,
+    killed: [{ detectionMs: expect.any(Number) }],
+  })
+})
+
+test('no timeout is recommended if all had false positives', () => {
+  expect(textOf(timeoutsWithLoss(80), { View: ClusterTimeoutResults })).toMatch(/^No value tried is safe/)
+})
