@@ -85,7 +85,7 @@ const CALM = { nodes: 300, params: { exchange: 'push-pull', tFailMs: 4000 } }
 test('the detection time is a bound, and stays after a restart', async () => {
   const run = openSampled({ ...CALM, actions: [act('kill', 200), act('restart', 400)] })
   const { figures } = await pageAt(run, 360)
-  expect(figures).toContain('n3 detected by all within | 4.0 s | False positives so far | none seen')
+  expect(figures).toContain('n3 detected by all within | 4.0 s | False positives so far | 0 seen')
   expect(await pageAt(run, 410)).toEqual({
     figures,
     caption: expect.stringMatching(/^n3 is back, but \d+ of 299 nodes have not heard yet/),
