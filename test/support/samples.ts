@@ -1,6 +1,5 @@
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import { describeStatus } from '../../src/model/sampled/status.ts'
-import { processEventsOf } from '../../src/session/samples/process-events.ts'
 import { ABSENT, LIVE } from '../../src/sim/core/belief.ts'
 import { scenarioDeclaration } from '../../src/sim/core/custom-protocol.ts'
 import type { RoundSample } from '../../src/sim/core/round-sample.ts'
@@ -10,6 +9,7 @@ import { readRoundSample } from '../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
 import { emptyFrame } from '../../src/sim/trace/frame.ts'
+import { processEventsOf } from '../../src/sim/trace/queries/process-events.ts'
 import { scenarioOf } from './play.ts'
 
 /** Returns a sample of healthy nodes, with some fields replaced. */
