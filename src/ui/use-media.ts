@@ -23,6 +23,15 @@ export const NO_LANES =
 /** Disables gliding and in-flight animations. */
 export const REDUCED_MOTION = '(prefers-reduced-motion: reduce)'
 
+const lastMatches = new Map<string, boolean>()
+
+/** Ignores the size of the paper, so that printing does not change which views are shown. */
+function matchesOnScreen(query: string): boolean {
+  if (!lastMatches.has(query) || !matchMedia('print').matches)
+    lastMatches.set(query, matchMedia(query).matches)
+  return lastMatches.get(query) === true
+}
+
 /** Whether the media query matches. Re-renders when that changes. */
 export function useMedia(query: string): boolean {
   const watch = useCallback(
@@ -35,7 +44,7 @@ export function useMedia(query: string): boolean {
   )
   return useSyncExternalStore(
     watch,
-    () => matchMedia(query).matches,
+    () => matchesOnScreen(query),
     () => false,
   )
 }

@@ -21,14 +21,14 @@ test('each view prints as a picture with its run, round and legend, and keeps it
     .newCDPSession(page)
     .then((session) => session.send('Page.printToPDF'))
   expect(Buffer.from(data, 'base64').length, 'it can be printed').toBeGreaterThan(10_000)
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
   await page.emulateMedia({ media: 'print' })
-  for (const shown of ['h1', '.chip', '.position', '.stage-foot .legend', '#view-graph canvas'])
+  for (const shown of ['h1', '.chip', '.position', '.stage-foot .legend', '.printed-picture'])
     await expect(page.locator(shown).last()).toBeVisible()
   for (const hidden of ['.tabs', '.buttons', 'aside', '.timeline'])
     await expect(page.locator(hidden)).toBeHidden()
   // The canvas painted for the screen is scaled to fit, not stretched.
-  for (const canvas of await page.locator('#view-graph canvas').all())
-    await expect(canvas).toHaveCSS('object-fit', 'contain')
+  await expect(page.locator('.printed-picture')).toHaveCSS('object-fit', 'contain')
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0)
 })
 
@@ -48,7 +48,7 @@ test('a dark page is printed dark on white', async ({ page }) => {
   /** The brightness of the painted graph: 0 is black, 255 is white. */
   await page.evaluate(() => {
     const look = (): void => {
-      const graph = document.querySelector('#view-graph canvas') as HTMLCanvasElement
+      const graph = document.querySelector('.printed-picture') as HTMLCanvasElement
       const room = new OffscreenCanvas(64, 64).getContext('2d') as OffscreenCanvasRenderingContext2D
       room.fillStyle = '#808080'
       room.fillRect(0, 0, 64, 64)

@@ -2,15 +2,14 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { keepFocusInPage } from '../../ui/focus.ts'
-import { paintAll } from '../../ui/painters.ts'
 import { ignoreSwipesOverSliders } from '../../ui/slips.ts'
 import { listenToHost } from '../embed/host.ts'
 import { registerServiceWorker } from './offline.ts'
+import { setUpPrinting } from './printing.ts'
 import { reloadOnMissingChunk } from './reload-on-new-version.ts'
 import { setUpSessionRestore } from './session-restore.ts'
 import type { TabSnapshot } from './session-snapshot.ts'
 import { openLinkedRuns, syncUrl } from './url-sync.ts'
-import './printing.css'
 
 interface BrowserSetup {
   /** Wraps the URL of one of the page's own scripts for Trusted Types. */
@@ -33,19 +32,4 @@ export function setUpBrowser(run: Run, { trusted, fetchMessages, snapshot }: Bro
   openLinkedRuns(run)
   listenToHost(run, window.playground, fetchMessages)
   void registerServiceWorker(trusted)
-}
-
-/** Switches to the light theme while printing. */
-function setUpPrinting(): void {
-  const { dataset } = document.documentElement
-  let { theme } = dataset
-  window.addEventListener('beforeprint', () => {
-    theme = dataset.theme
-    dataset.theme = 'light'
-  })
-  // By now the views have picked up the new theme.
-  window.addEventListener('beforeprint', paintAll)
-  window.addEventListener('afterprint', () => {
-    if (theme) dataset.theme = theme
-  })
 }

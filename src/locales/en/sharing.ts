@@ -51,6 +51,12 @@ export const enSharing = (format: Format) => ({
     export: 'Export',
     exportHelp: 'The run so far, for other tools.',
     shivizParser: 'Parser expression for ShiViz:',
+    picture: 'Picture',
+    pictureHelp: (views: readonly string[]): string =>
+      `${views.join(' and ')} at this moment, with the caption and the legend.`,
+    noPicture: 'Only the Graph, Matrix and Space–time diagrams can be saved. Print this view instead.',
+    notDrawn: 'The picture is not drawn yet. Try again in a moment.',
+    nothingToRecord: 'A video needs the Graph, Matrix or Space–time diagram.',
     svg: 'Picture (SVG)',
     png: 'Picture (PNG)',
     record: 'Record a video',

@@ -161,6 +161,7 @@ function Surface({ width, height, label, targets, children }: SurfaceProps) {
         className={active?.point.onSelect ? 'chart selectable' : 'chart'}
         width={width}
         height={height}
+        viewBox={`0 0 ${width} ${height}`}
         role="img"
         aria-label={label}
         {...interactive}

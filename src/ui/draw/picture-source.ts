@@ -1,5 +1,6 @@
-/** The registry of visible views that can be exported as an image. */
+/** A view's picture, in a form that can be saved or printed. */
 
+import { paintScene } from './canvas.ts'
 import type { Size } from './geometry.ts'
 import type { Palette } from './palette.ts'
 import type { Scene } from './shape.ts'
@@ -13,27 +14,27 @@ export interface PaintedScene {
   readonly caption?: string
 }
 
-/** An exportable view. Views register one while they are visible. */
 export interface PictureSource {
   /** Returns null before the first paint. */
   painted(): PaintedScene | null
   /** The picture as it would be on opening a link to it, for a view whose layout depends on its history. */
-  settled?(): PaintedScene | null
-  /** The canvas with the whole image. Omitted if part of the view is DOM text. */
-  readonly canvas?: HTMLCanvasElement
+  settled(): PaintedScene | null
+  /** What shows the picture. If it is a canvas, its pixels have more detail than the scene. */
+  readonly element: HTMLElement
 }
 
-const sources: PictureSource[] = []
-
-/** Makes `source` the current one. Returns a function that unregisters it. */
-export function registerPictureSource(source: PictureSource): () => void {
-  sources.push(source)
-  return () => {
-    sources.splice(sources.indexOf(source), 1)
-  }
-}
-
-/** Returns the most recently registered source, or null. */
-export function currentPictureSource(): PictureSource | null {
-  return sources.at(-1) ?? null
+/** Resizes a canvas to a picture, and paints the picture on an opaque background. */
+export function paintOnPaper(
+  canvas: HTMLCanvasElement,
+  { scene, palette, size }: PaintedScene,
+  scale: number,
+  element?: PictureSource['element'],
+): void {
+  canvas.width = Math.ceil(size.width * scale)
+  canvas.height = Math.ceil(size.height * scale)
+  const context = canvas.getContext('2d') as CanvasRenderingContext2D
+  context.fillStyle = palette.paper
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  if (element instanceof HTMLCanvasElement) context.drawImage(element, 0, 0, canvas.width, canvas.height)
+  else paintScene(context, scene, palette, scale)
 }

@@ -25,12 +25,18 @@ export interface SvgElement {
   readonly text?: string
 }
 
-/** Renders a scene as a standalone SVG document. */
-export function sceneSvg(scene: Scene, palette: Palette, { width, height }: Size): string {
-  const shapes = scene.flatMap((shape) => svgElements(shape, palette).map(markup)).join('\n')
+/** Renders a scene as a standalone SVG document. `insets` is markup to draw below it. */
+export function sceneSvg(
+  scene: Scene,
+  palette: Palette,
+  { width, height }: Size,
+  insets: readonly string[] = [],
+): string {
+  const shapes = scene.flatMap((shape) => svgElements(shape, palette).map(markup))
+  const content = [...insets, ...shapes].join('\n')
   const frame = `xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${round(width)} ${round(height)}"`
   const background = `<rect width="100%" height="100%" fill="${palette.paper}"/>`
-  return `<svg ${frame} font-family="${escapeXml(palette.font)}" text-anchor="middle">\n${background}\n${shapes}\n</svg>\n`
+  return `<svg ${frame} font-family="${escapeXml(palette.font)}" text-anchor="middle">\n${background}\n${content}\n</svg>\n`
 }
 
 /** Formats an attribute value, rounding numbers to two decimals. */

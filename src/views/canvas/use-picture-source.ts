@@ -1,16 +1,23 @@
-import { type RefObject, useEffect, useEffectEvent } from 'react'
-import { type PaintedScene, registerPictureSource } from '../../ui/draw/picture-source.ts'
-import { useVisible } from '../../ui/painters.ts'
+import { type RefObject, useContext, useEffect, useEffectEvent } from 'react'
+import type { PictureSource } from '../../ui/draw/picture-source.ts'
+import { PlacementContext, stagePictures } from './stage-pictures.tsx'
 
-/** Offers a view's canvas for export while it is visible. A video keeps one source, so it outlives the renders. */
+/** Hands a view's picture to the stage while the view has a place there. Without `painted`, it has no picture. */
 export function usePictureSource(
-  canvas: RefObject<HTMLCanvasElement | null>,
-  painted: () => PaintedScene | null,
+  element: RefObject<HTMLElement | null>,
+  painted: PictureSource['painted'] | null,
+  settled?: PictureSource['settled'],
 ): void {
-  const visible = useVisible()
-  const paintedNow = useEffectEvent(painted)
+  const placement = useContext(PlacementContext)
+  const paintedNow = useEffectEvent(() => painted?.() ?? null)
+  const settledNow = useEffectEvent(() => settled?.() ?? painted?.() ?? null)
+  const hasPicture = painted !== null
   useEffect(() => {
-    if (!visible || !canvas.current) return
-    return registerPictureSource({ painted: paintedNow, canvas: canvas.current })
-  }, [visible, canvas])
+    if (!placement?.place || !hasPicture || !element.current) return
+    const { place } = placement
+    stagePictures.set({
+      [place]: { ...placement, element: element.current, painted: paintedNow, settled: settledNow },
+    })
+    return () => stagePictures.set({ [place]: null })
+  }, [placement, hasPicture, element])
 }

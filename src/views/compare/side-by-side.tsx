@@ -9,6 +9,7 @@ import type { Run } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useMedia, WIDE } from '../../ui/use-media.ts'
+import { OnStage } from '../canvas/stage-pictures.tsx'
 import { Captioned } from '../caption/captioned.tsx'
 import { type View, whyUnsupported } from '../registry.ts'
 import { OpenMenuContext, useOpenMenu } from '../requests/context-menu.ts'
@@ -36,7 +37,7 @@ export function SideBySide({ run, otherRun, view, names }: Props) {
     () => (pointed: Parameters<typeof openMenu>[0]) => openMenu({ ...pointed, run: otherRun }),
     [openMenu, otherRun],
   )
-  const cut = wide ? undefined : { clipPath: `inset(0 0 0 ${share}%)` }
+  const cut = wide ? undefined : ({ '--cut': `inset(0 0 0 ${share}%)` } as CSSProperties)
   const showsBoth = share > 0 && share < 100
   return (
     <div className={wide ? 'compare-pair' : 'compare-pair layered'} data-shows-both={showsBoth}>
@@ -83,7 +84,14 @@ export function Side({ heading, view, run, other, linked, style }: SideProps) {
           <LinkedViewContext value={linked ?? null}>
             <Captioned run={run} views={[view.name]}>
               <div className="compared-view">
-                {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
+                <OnStage
+                  run={run}
+                  view={view.name}
+                  place={linked?.side === 'there' ? 'second' : 'first'}
+                  heading={heading}
+                >
+                  {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
+                </OnStage>
               </div>
             </Captioned>
           </LinkedViewContext>

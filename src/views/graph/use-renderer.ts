@@ -1,10 +1,10 @@
 /** Creates the graph's renderer, paints it on each frame, and positions each node's button over its node. */
 import { type RefObject, useEffect, useRef } from 'react'
 import type { Session } from '../../session/session.ts'
-import { registerPictureSource } from '../../ui/draw/picture-source.ts'
 import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
-import { requestPaint, usePainter, useVisible } from '../../ui/painters.ts'
+import { requestPaint, usePainter } from '../../ui/painters.ts'
 import { REDUCED_MOTION, useMedia } from '../../ui/use-media.ts'
+import { usePictureSource } from '../canvas/use-picture-source.ts'
 import { OUTLINE_REACH } from './layout/list-placement.ts'
 import { createGraphRenderer, type GraphRenderer, type PageContext } from './renderer.ts'
 import { watchRoom } from './room.ts'
@@ -24,7 +24,6 @@ export function useRenderer(
   const renderer = useRef<GraphRenderer | null>(null)
   const context = useRef(page)
   context.current = page
-  const visible = useVisible()
   const glides = !useMedia(REDUCED_MOTION)
 
   useEffect(() => {
@@ -36,30 +35,21 @@ export function useRenderer(
     const created = createGraphRenderer(run, { canvas, messageCanvas, texts, room })
     created.resize({ width: box.clientWidth || 1, height: box.clientHeight || 1 }, pixelRatio())
     renderer.current = created
-    // Reset the layout after opening a link and before printing, so that the picture does not depend on
-    // earlier frames.
+    // Reset the layout after opening a link, so that the picture does not depend on earlier frames.
     void run.opened.then(created.forget)
-    const settle = (): void => {
-      created.forget()
-      created.paint(context.current, false)
-    }
-    addEventListener('beforeprint', settle)
     const stopWatching = watchRoom(room, created.remeasure)
     return () => {
       stopWatching()
-      removeEventListener('beforeprint', settle)
       renderer.current = null
     }
   }, [run, stage])
   useCanvasHost(stage, renderer)
 
-  useEffect(() => {
-    if (!visible) return
-    return registerPictureSource({
-      painted: () => renderer.current?.painted() ?? null,
-      settled: () => renderer.current?.settled() ?? null,
-    })
-  }, [visible])
+  usePictureSource(
+    stage,
+    () => renderer.current?.painted() ?? null,
+    () => renderer.current?.settled() ?? null,
+  )
 
   const placed = useRef<unknown>(null)
   usePainter(() => {

@@ -61,10 +61,11 @@ function SpaceTime({ run, cluster, history, display, setDisplay }: Props) {
   usePainter(() => {
     if (canvas.current && surface) renderer.paint(canvas.current, diagram(), surface)
   })
-  usePictureSource(canvas, () => {
+  const picture = () => {
     const painted = renderer.painted()
     return painted && story ? { ...painted, caption: cluster.caption() } : painted
-  })
+  }
+  usePictureSource(stage, asTable ? null : picture)
 
   return (
     <section className="space-time" data-step-nodes={story?.spotlight().step?.nodes.join(' ')}>

@@ -30,7 +30,9 @@ export function TableView({ run }: RunProps) {
         <tr>
           <th scope="col">{t.tableView.node}</th>
           <th scope="col">{t.tableView.truth}</th>
-          <th scope="col">{t.tableView.actions}</th>
+          <th scope="col" className="row-actions">
+            {t.tableView.actions}
+          </th>
           {cluster.beliefs.map((belief) => (
             <th key={belief} scope="col" className="figure">
               <BeliefMark belief={beliefName(belief)} />{' '}

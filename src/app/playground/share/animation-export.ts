@@ -17,7 +17,8 @@ import {
   framePositions,
   MAX_MEGABYTES,
 } from './animation-plan.ts'
-import { FOOTER_HEIGHT, paintFrame } from './picture-export.ts'
+import { paintFrame } from './picture-export.ts'
+import { FOOTER_HEIGHT } from './picture-layout.ts'
 
 interface AnimationRequest extends AnimationRange {
   readonly format: AnimationFormat
@@ -79,7 +80,9 @@ async function encodeFrames(
   for (const [index, position] of positions.entries()) {
     if (!(await playTo(run, position, signal))) return 'failed'
     const scene = await sceneNow()
-    paintFrame(context, run, t, {
+    paintFrame(canvas, t, {
+      run,
+      view: 'graph',
       scene,
       palette,
       size: LAYOUT,

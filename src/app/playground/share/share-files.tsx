@@ -4,26 +4,22 @@ import { lookUpLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { EXPORTS } from '../../../session/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../../session/exports/shiviz.ts'
-import type { Run } from '../../../session/session.ts'
+import type { Run, RunProps } from '../../../session/session.ts'
 import { saveFile } from '../../../session/share/saving.ts'
 import { tableOf } from '../../../sim/core/holding.ts'
-import { currentPictureSource } from '../../../ui/draw/picture-source.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { download, runFileName } from './download.ts'
 import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'
-import { paintPicture, pictureSvg, stillOf } from './picture-export.ts'
 
 interface Props {
   readonly run: Run
   close(): void
 }
 
-/** Saves and opens run files, and exports the trace for other tools. */
+/** Saves and opens run files. */
 export function ShareFiles({ run, close }: Props) {
-  const t = useMessages()
-  const { share } = t.recording
-  const isTraced = capabilitiesOf(run).hasTrace
+  const { share } = useMessages().recording
   const open = async (files: readonly File[]): Promise<void> => {
     close()
     await openAnyFiles(run, files)
@@ -34,57 +30,46 @@ export function ShareFiles({ run, close }: Props) {
     // The error appears on the page, behind the dialog.
     else close()
   }
-  const saveSvg = (): void => {
-    const painted = stillOf(currentPictureSource())
-    if (!painted) return
-    download(runFileName(run, 'svg'), [pictureSvg(run, t, painted)], 'image/svg+xml')
-  }
-  const savePng = (): void => {
-    const source = currentPictureSource()
-    if (!source) return
-    const canvas = document.createElement('canvas')
-    paintPicture(canvas, run, t, source)
-    canvas.toBlob((image) => image && download(runFileName(run, 'png'), [image], 'image/png'))
-  }
   return (
-    <>
-      <section>
-        <h3>{share.file}</h3>
-        <p className="hint">{share.fileHelp}</p>
-        <div className="row">
-          <button type="button" onClick={save}>
-            {share.save}
+    <section>
+      <h3>{share.file}</h3>
+      <p className="hint">{share.fileHelp}</p>
+      <div className="row">
+        <button type="button" onClick={save}>
+          {share.save}
+        </button>
+        <FilePicker label={share.open} pick={(files) => void open(files)} />
+      </div>
+    </section>
+  )
+}
+
+/** Exports the trace for other tools. */
+export function ShareTrace({ run }: RunProps) {
+  const t = useMessages()
+  const { share } = t.recording
+  const isTraced = capabilitiesOf(run).hasTrace
+  return (
+    <section>
+      <h3>{share.export}</h3>
+      <p className="hint">{isTraced ? share.exportHelp : t.errors['needs-trace']({})}</p>
+      <div className="row">
+        {EXPORTS.filter(({ needsMembers }) => !(needsMembers && tableOf(run.protocol))).map((each) => (
+          <button
+            key={each.name}
+            disabled={!isTraced}
+            type="button"
+            onClick={async () =>
+              download(runFileName(run, each.extension), await run.export(each), each.mime)
+            }
+          >
+            {lookUpLabel(t.exports, each.name)}
           </button>
-          <FilePicker label={share.open} pick={(files) => void open(files)} />
-        </div>
-      </section>
-      <section>
-        <h3>{share.export}</h3>
-        <p className="hint">{isTraced ? share.exportHelp : t.errors['needs-trace']({})}</p>
-        <div className="row">
-          {EXPORTS.filter(({ needsMembers }) => !(needsMembers && tableOf(run.protocol))).map((each) => (
-            <button
-              key={each.name}
-              disabled={!isTraced}
-              type="button"
-              onClick={async () =>
-                download(runFileName(run, each.extension), await run.export(each), each.mime)
-              }
-            >
-              {lookUpLabel(t.exports, each.name)}
-            </button>
-          ))}
-          <button type="button" onClick={saveSvg}>
-            {share.svg}
-          </button>
-          <button type="button" onClick={savePng}>
-            {share.png}
-          </button>
-        </div>
-        <p className="hint">
-          {share.shivizParser} <code translate="no">{SHIVIZ_PARSER}</code>
-        </p>
-      </section>
-    </>
+        ))}
+      </div>
+      <p className="hint">
+        {share.shivizParser} <code translate="no">{SHIVIZ_PARSER}</code>
+      </p>
+    </section>
   )
 }

@@ -28,23 +28,28 @@ interface Props {
   readonly help: string
   /** The link's options. */
   readonly options?: ReactNode
+  /** The sections between the link and its QR code. */
+  readonly children?: ReactNode
 }
 
 /** URLs that do not work from another computer. */
 const LOCAL_URL = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
 
 /** Shows a link as text and as a QR code. */
-export function ShareLink({ link, help, options }: Props) {
+export function ShareLink({ link, help, options, children }: Props) {
   const { share } = useMessages().recording
   return (
-    <section>
-      <h3>{share.link}</h3>
-      <p className="hint">{help}</p>
-      {LOCAL_URL.test(link) && <p className="note">{share.onlyHere}</p>}
-      <CopyLine label={share.link} text={link} copy={share.copy} />
-      {options}
+    <>
+      <section>
+        <h3>{share.link}</h3>
+        <p className="hint">{help}</p>
+        {LOCAL_URL.test(link) && <p className="note">{share.onlyHere}</p>}
+        <CopyLine label={share.link} text={link} copy={share.copy} />
+        {options}
+      </section>
+      {children}
       <QrCode text={link} />
-    </section>
+    </>
   )
 }
 

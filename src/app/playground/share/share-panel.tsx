@@ -17,8 +17,9 @@ import { IncidentShare } from '../logs/incident-share.tsx'
 import { CopyLine } from './copy-line.tsx'
 import { download } from './download.ts'
 import { ShareAnimation } from './share-animation.tsx'
-import { ShareFiles } from './share-files.tsx'
+import { ShareFiles, ShareTrace } from './share-files.tsx'
 import { NoLink, ShareLink } from './share-link.tsx'
+import { SharePicture } from './share-picture.tsx'
 import type { ShareSubject } from './share-request.ts'
 import './share-panel.css'
 
@@ -90,20 +91,35 @@ function ShareRun({ run, close }: RunProps & Pick<Props, 'close'>) {
       present: options.present || viewState.present,
     },
   })
+  const files = (
+    <div className="share-columns">
+      <div>
+        <SharePicture run={run} />
+        <ShareTrace run={run} />
+      </div>
+      <div>
+        <ShareAnimation run={run} />
+        <ShareFiles run={run} close={close} />
+      </div>
+    </div>
+  )
+  if (!link.ok)
+    return (
+      <>
+        <NoLink error={link.error} />
+        {files}
+      </>
+    )
   return (
     <>
-      {link.ok ? (
-        <ShareLink
-          link={link.value}
-          help={recording.share.linkHelp}
-          options={<ShareOptions value={options} change={setOptions} />}
-        />
-      ) : (
-        <NoLink error={link.error} />
-      )}
-      <ShareAnimation run={run} />
-      {link.ok && <ShareEmbed link={link.value} isRun />}
-      <ShareFiles run={run} close={close} />
+      <ShareLink
+        link={link.value}
+        help={recording.share.linkHelp}
+        options={<ShareOptions value={options} change={setOptions} />}
+      >
+        {files}
+      </ShareLink>
+      <ShareEmbed link={link.value} isRun />
     </>
   )
 }

@@ -1,10 +1,12 @@
 /** Records the current view as a video. */
 import { useEffect, useRef, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
-import { currentPictureSource } from '../../../ui/draw/picture-source.ts'
+import { pixelRatio } from '../../../ui/draw/use-canvas-host.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { useStore } from '../../../ui/use-store.ts'
+import { shownPictures, stagePictures } from '../../../views/canvas/stage-pictures.tsx'
 import { download, runFileName } from './download.ts'
-import { paintPicture } from './picture-export.ts'
+import { layOutStage, paintPicture, pictureCanvas } from './picture-export.ts'
 
 interface Props {
   readonly run: Run
@@ -15,10 +17,12 @@ interface Props {
 /** Starts recording the view. A second press saves the video. */
 export function VideoButton({ run, onRecording }: Props) {
   const { share } = useMessages().recording
-  const { recording, toggle } = useVideo(run, (video) => {
+  const { recording, toggle } = useVideo((video) => {
     download(runFileName(run, video.type.includes('mp4') ? 'mp4' : 'webm'), [video], video.type)
   })
   useEffect(() => onRecording(recording), [recording, onRecording])
+  const hasPicture = shownPictures(useStore(stagePictures)).length > 0
+  if (!hasPicture && !recording) return <p className="hint">{share.nothingToRecord}</p>
   if (videoType() === null) return <p className="hint">{share.noVideo}</p>
   return (
     <button
@@ -41,8 +45,8 @@ function videoType(): string | null {
   return TYPES.find((type) => MediaRecorder.isTypeSupported(type)) ?? null
 }
 
-/** Records the current view. `saved` receives the video when recording stops. */
-function useVideo(run: Run, saved: (video: Blob) => void): { readonly recording: boolean; toggle(): void } {
+/** Records the stage, also across a change of view. `saved` receives the video when recording stops. */
+function useVideo(saved: (video: Blob) => void): { readonly recording: boolean; toggle(): void } {
   const t = useMessages()
   const recorder = useRef<MediaRecorder | null>(null)
   const [recording, setRecording] = useState(false)
@@ -54,13 +58,15 @@ function useVideo(run: Run, saved: (video: Blob) => void): { readonly recording:
         recorder.current.stop()
         return
       }
-      const picture = currentPictureSource()
+      const picture = layOutStage('painted', t)
       const mimeType = videoType()
       if (picture === null || mimeType === null) return
       const parts: Blob[] = []
-      const canvas = document.createElement('canvas')
-      paintPicture(canvas, run, t, picture)
-      const frames = setInterval(() => paintPicture(canvas, run, t, picture, true), 1000 / FRAMES_PER_SECOND)
+      const canvas = pictureCanvas(picture, pixelRatio())
+      const frames = setInterval(() => {
+        const frame = layOutStage('painted', t)
+        if (frame) paintPicture(canvas, frame)
+      }, 1000 / FRAMES_PER_SECOND)
       const current = new MediaRecorder(canvas.captureStream(FRAMES_PER_SECOND), { mimeType })
       current.ondataavailable = ({ data }) => parts.push(data)
       current.onstop = () => {

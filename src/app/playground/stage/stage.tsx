@@ -9,6 +9,7 @@ import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia, WIDE } from '../../../ui/use-media.ts'
+import { OnStage, type Place } from '../../../views/canvas/stage-pictures.tsx'
 import { Captioned } from '../../../views/caption/captioned.tsx'
 import { ToolSlotContext } from '../../../views/caption/view-tools.tsx'
 import { useComparing } from '../../../views/compare/compare-button.tsx'
@@ -77,7 +78,7 @@ export function Stage({ run }: SessionProps) {
 
 interface PaneProps extends SessionProps {
   readonly view: View
-  readonly place: 'first' | 'second'
+  readonly place: Place
   /** Whether the view is selected. */
   readonly selected: boolean
   /** Whether it is visible, as it still is while being swiped away. */
@@ -107,7 +108,9 @@ function Pane({ run, view, place, selected, visible }: PaneProps) {
     >
       <VisibleContext value={visible}>
         <ToolSlotContext value={selected ? toolSlot : null}>
-          {(visible || (keepMounted && wasSeen)) && <Component key={kind} run={run} />}
+          <OnStage run={run} view={name} place={selected ? place : null}>
+            {(visible || (keepMounted && wasSeen)) && <Component key={kind} run={run} />}
+          </OnStage>
         </ToolSlotContext>
       </VisibleContext>
     </div>

@@ -1,0 +1,41 @@
+/** Prepares the page for print. */
+import { paintOnPaper } from '../../ui/draw/picture-source.ts'
+import { paintAll } from '../../ui/painters.ts'
+import { shownPictures } from '../../views/canvas/stage-pictures.tsx'
+import './printing.css'
+
+const PRINT_PIXEL_RATIO = 3
+
+export function setUpPrinting(): void {
+  const { dataset } = document.documentElement
+  let { theme } = dataset
+  window.addEventListener('beforeprint', () => {
+    theme = dataset.theme
+    dataset.theme = 'light'
+  })
+  // By the next listener, the views have picked up the new theme.
+  window.addEventListener('beforeprint', addCopies)
+  window.addEventListener('afterprint', () => {
+    removeCopies()
+    if (theme) dataset.theme = theme
+  })
+}
+
+/** Each picture prints as one opaque copy, because Chromium loses the lower of the graph's two canvases. */
+function addCopies(): void {
+  removeCopies()
+  paintAll()
+  for (const { element, settled } of shownPictures()) {
+    const painted = settled()
+    if (!painted) continue
+    const copy = document.createElement('canvas')
+    copy.className = 'printed-picture'
+    copy.style.width = `${painted.size.width}px`
+    paintOnPaper(copy, painted, PRINT_PIXEL_RATIO, element)
+    element.after(copy)
+  }
+}
+
+function removeCopies(): void {
+  for (const copy of document.querySelectorAll('.printed-picture')) copy.remove()
+}

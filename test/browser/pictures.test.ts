@@ -1,0 +1,151 @@
+/** Saved pictures, videos and printed pages show what the stage shows. */
+import { readFile } from 'node:fs/promises'
+import { showView } from './controls.ts'
+import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { waitForFrames, waitForLayout } from './frames.ts'
+
+const LAPTOP = { width: 1366, height: 650 }
+const PHONE = { width: 390, height: 664 }
+const SCENARIO = { nodes: 6 }
+test.use({ viewport: LAPTOP })
+
+/** Words that only this view's drawing has, and words of its legend. */
+const PICTURES: Record<string, { drawing: string | null; legend: string }> = {
+  graph: { drawing: null, legend: 'who called whom' },
+  matrix: { drawing: 'list of', legend: 'not joined yet' },
+  'space-time': { drawing: 'Lines:', legend: 'Purple arrows' },
+}
+
+const squeezed = (text: string): string => text.replace(/\s/g, '')
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+
+async function openRun(page: Page, viewState = {}): Promise<void> {
+  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: SCENARIO, ...viewState }))}`)
+  await call(page, 'step', 4)
+  await call(page, 'act', { kind: 'kill', node: 4 })
+  await call(page, 'step', 12)
+}
+
+/** Returns the words of the whole picture, and the markup of each drawing in it. */
+async function savePicture(page: Page): Promise<{ words: string; drawings: string[] }> {
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Picture (SVG)').click()])
+  const svg = await readFile(await download.path(), 'utf8')
+  return {
+    words: squeezed(svg.replace(/<.*?>/g, '')),
+    drawings: [...svg.matchAll(/<svg x=[^>]*>(.*?)<\/svg>/gs)].map(([, inner = '']) => inner),
+  }
+}
+
+async function expectPictureOf(page: Page, view: string, runs: number): Promise<void> {
+  const { words, drawings } = await savePicture(page)
+  expect(drawings).toHaveLength(runs)
+  expect(new Set(drawings).size, 'each run has its own drawing').toBe(runs)
+  for (const [name, { drawing, legend }] of Object.entries(PICTURES)) {
+    expect(words.includes(squeezed(legend)), `the legend of ${name}`).toBe(name === view)
+    for (const each of drawings) {
+      expect(each).toMatch(/>n\d/)
+      if (drawing && name !== view) expect(each).not.toContain(drawing)
+      if (drawing && name === view && runs === 1) expect(each).toContain(drawing)
+    }
+  }
+  const labels = await page.locator('.stage-caption, .compare-side > h2').allTextContents()
+  expect(labels).toHaveLength(runs === 1 ? 1 : 4)
+  for (const label of ['round 16', ...labels]) expect(words).toContain(squeezed(label))
+}
+
+for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
+  test(`on a ${device}, every view is saved as shown, alone and compared, or says why not`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport)
+    await openRun(page)
+    for (const runs of [1, 2]) {
+      if (runs === 2) await call(page, 'twin', { ...SCENARIO, params: { tFailMs: 1000 } })
+      // The graph comes after the matrix, which stays mounted beside it.
+      for (const view of [
+        'spread',
+        'code',
+        'table',
+        ...(runs === 2 ? ['events'] : []),
+        'space-time',
+        'matrix',
+        'graph',
+      ])
+        await test.step(`${view} of ${runs}`, async () => {
+          await showView(page, view)
+          await page.locator('.share').click()
+          if (view in PICTURES) await expectPictureOf(page, view, runs)
+          else {
+            await expect(page.getByRole('button', { name: /^Picture/, disabled: true })).toHaveCount(2)
+            await expect(button(page, 'Picture (PNG)')).toHaveAccessibleDescription(/Print this view/)
+          }
+          await page.keyboard.press('Escape')
+        })
+    }
+  })
+
+test('the exports are in view before the QR code, and two views are saved side by side', async ({ page }) => {
+  await openRun(page, { view: 'space-time', beside: 'matrix' })
+  await page.locator('.share').click()
+  for (const name of ['Picture (PNG)', 'Save as GIF', 'Member lists (CSV)', 'Save'])
+    await expect(button(page, name)).toBeInViewport({ ratio: 1 })
+  const { drawings } = await savePicture(page)
+  expect(drawings).toEqual([expect.stringContaining('Lines:'), expect.stringContaining('list of')])
+})
+
+test('the printed graph is one canvas, which has the arrows', async ({ page }) => {
+  await openRun(page)
+  await waitForLayout(page)
+  const darkness = await page.evaluate(() => {
+    const arrows = document.querySelector('.graph-canvas') as HTMLCanvasElement
+    const { width, height } = arrows
+    const pixelsOf = (canvas: HTMLCanvasElement): Uint8ClampedArray => {
+      const context = new OffscreenCanvas(width, height).getContext('2d') as OffscreenCanvasRenderingContext2D
+      context.drawImage(canvas, 0, 0, width, height)
+      return context.getImageData(0, 0, width, height).data
+    }
+    dispatchEvent(new Event('beforeprint'))
+    const shown = pixelsOf(arrows)
+    const printed = pixelsOf(document.querySelector('.printed-picture') as HTMLCanvasElement)
+    const underArrows = printed.filter(
+      (_, i) => i % 4 === 0 && Number(shown[i]) < 100 && Number(shown[i + 3]) > 200,
+    )
+    return underArrows.filter((red) => red < 160).length / underArrows.length
+  })
+  expect(darkness).toBeGreaterThan(0.8)
+  await page.emulateMedia({ media: 'print' })
+  await expect(page.locator('.stage canvas:visible')).toHaveClass(['printed-picture'])
+})
+
+test('Spread prints whole on one page and has no video, and a printed table keeps its columns', async ({
+  page,
+}) => {
+  await openRun(page, { view: 'spread' })
+  await expect(page.locator('.spread .chart').last()).toBeVisible()
+  await button(page, 'More controls').click()
+  await expect(page.getByText('A video needs')).toBeVisible()
+  await page.keyboard.press('Escape')
+  const pdf = await page.pdf({
+    format: 'A4',
+    margin: { top: '1cm', right: '1cm', bottom: '1cm', left: '1cm' },
+  })
+  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1)
+
+  await page.emulateMedia({ media: 'print' })
+  await waitForFrames(page, 2)
+  // As on paper, the charts get no chance to render again at the new width.
+  const overhang = await page.locator('.spread').evaluate((spread) => {
+    spread.style.width = '19cm'
+    const ends = [...spread.querySelectorAll('.tick.x')].map((tick) => tick.getBoundingClientRect().right)
+    return ends.map((end) => end - spread.getBoundingClientRect().right)
+  })
+  expect(overhang.length).toBeGreaterThan(5)
+  expect(Math.max(...overhang)).toBeLessThanOrEqual(0)
+
+  await page.emulateMedia({ media: 'screen' })
+  await showView(page, 'table')
+  await page.emulateMedia({ media: 'print' })
+  const cells = (row: number) => page.locator('.nodes tr').nth(row).locator('> :visible')
+  await expect(cells(1).first()).toBeVisible()
+  await expect(cells(0)).toHaveCount(await cells(1).count())
+})
