@@ -63,7 +63,7 @@ export function SweepResults({ progress, registry, first = '', answer }: Props) 
     <section className="measure-results" ref={ref} aria-label={heading}>
       <OlderResultsNotice progress={progress} />
       <Answer progress={progress}>
-        {answer ?? summaryOf(plan, rows, centre, t)}
+        {(outcome === first && answer) || summaryOf(plan, rows, centre, t)}
         {unfinished > 0 &&
           unfinished < dots.length &&
           ` ${measure.unfinished(unfinished, dots.length, MAX_TRIAL_ROUNDS)}`}

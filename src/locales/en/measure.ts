@@ -5,7 +5,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
   measure: {
     leftOut: 'Scheduled faults are left out. The playground’s current loss applies from the start.',
     patient: (ms: number, setMs: number): string =>
-      `T_fail is ${duration(ms)} here, not ${duration(setMs)} as in your run. With a shorter timeout, false positives in a large cluster would slow down the updates.`,
+      `The timeout is ${duration(ms)} here, not ${duration(setMs)} as in your run. With a shorter timeout, false positives in a large cluster would slow down the updates.`,
     what: 'Measure',
     names: {
       noticing: 'Failure detection time',

@@ -7,7 +7,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
   measure: {
     leftOut: '计划的故障不计入。当前的丢包率从一开始就生效。',
     patient: (ms, setMs) =>
-      `这里的 T_fail 为 ${duration(ms)}，而不是当前运行的 ${duration(setMs)}：测量中没有节点失效，但 T_fail 太短时，大规模集群会出现误报，使更新传播变慢。`,
+      `这里的超时为 ${duration(ms)}，而不是当前运行的 ${duration(setMs)}：测量中没有节点失效，但超时太短时，大规模集群会出现误报，使更新传播变慢。`,
     what: '测量内容',
     names: {
       noticing: '故障检测时间',
