@@ -53,6 +53,7 @@ test('a table is merged on the graph, marked, and then merged by the run', async
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('::Merge two tables 12 (7)::')
   await page.emulateMedia({ media: 'print' })
   await expect(page.getByRole('button', { name: 'Print' })).toBeHidden()
+  await expect(page.locator('.content-back')).toBeHidden()
   await expect(page.locator('.worksheet-key')).toBeVisible()
 })
 

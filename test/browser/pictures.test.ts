@@ -48,6 +48,7 @@ async function expectPictureOf(page: Page, view: string, runs: number): Promise<
       if (drawing && name === view && runs === 1) expect(each).toContain(drawing)
     }
   }
+  if (view === 'graph') expect(words.includes('wrong:'), 'only the second run has this mark').toBe(runs === 2)
   const labels = await page.locator('.stage-caption, .compare-side > h2').allTextContents()
   expect(labels).toHaveLength(runs === 1 ? 1 : 4)
   for (const label of ['round 16', ...labels]) expect(words).toContain(squeezed(label))

@@ -1,5 +1,6 @@
 /** Renders what the stage shows as a standalone picture, or as a frame of a video. */
 import type { Messages } from '../../../locales/index.ts'
+import type { Run } from '../../../session/session.ts'
 import { showControls } from '../../../sim/core/control-characters.ts'
 import { paintScene } from '../../../ui/draw/canvas.ts'
 import { paintOnPaper } from '../../../ui/draw/picture-source.ts'
@@ -12,9 +13,8 @@ export function layOutStage(state: 'painted' | 'settled', t: Messages): PictureL
   const panels: Panel[] = []
   for (const picture of shownPictures()) {
     const painted = picture[state]()
-    const run = picture.run.simulation
-    if (!painted || !run) return null
-    panels.push({ ...picture, ...painted, run })
+    if (!painted || picture.run.replay) return null
+    panels.push({ ...picture, ...painted, run: picture.run as Run })
   }
   const [first, ...others] = panels
   return first ? layOutPicture([first, ...others], t) : null
