@@ -13,6 +13,8 @@ const CUSTOM_LESSON = 'own'
 
 const DONE_KEY = 'gossip-playground-lessons'
 const ANSWERS_PREFIX = 'gossip-playground-answered-'
+/** The answers that this browser last saw on the platform. */
+const ACCEPTED_KEY = 'gossip-playground-accepted'
 /** Whose progress the browser's storage holds. */
 const STUDENT_KEY = 'gossip-playground-student'
 
@@ -65,10 +67,16 @@ const done = new Set()
 const answers = {}
 /** The lesson and the position in it, as a query. */
 let place = ''
-/** The records that the platform held at the launch. */
-const resumed = {}
+/** The suspend data that the platform held at the launch. */
+let launchData = ''
 /** Says how to get credit for the lesson that was finished last, if that has another entry. */
 let entryNotice = ''
+
+/** Returns the progress that the platform holds now. */
+const readAccepted = () => {
+  const suspended = attempt(() => JSON.parse(sent.get(SUSPEND_DATA) ?? launchData))
+  return { done: namesIn(suspended?.done), answers: { ...suspended?.answers } }
+}
 
 /** Adds the progress that the page has stored. Of two records of a lesson's answers, the newer wins. */
 const readBrowser = () => {
@@ -82,16 +90,31 @@ const readBrowser = () => {
   }
 }
 
+/** Restores each edit that did not fit on the platform, unless another browser has changed that text since. */
+const restoreUnsentEdits = () => {
+  const seen = readStored(ACCEPTED_KEY)
+  for (const name of lessons) {
+    const stored = readStored(ANSWERS_PREFIX + name)
+    if (hasText(stored) && hasText(answers[name]) && answers[name].practice === seen?.[name]?.practice)
+      answers[name] = { ...answers[name], practice: stored.practice, practiceVersion: stored.practiceVersion }
+  }
+}
+
 /** Merges the platform's record with the browser's, and gives the result to the page. */
 const resume = () => {
-  const suspended = attempt(() => JSON.parse(platform.LMSGetValue(SUSPEND_DATA)))
-  for (const name of namesIn(suspended?.done)) done.add(name)
+  launchData = String(platform.LMSGetValue(SUSPEND_DATA))
+  const accepted = readAccepted()
+  for (const name of accepted.done) done.add(name)
+  for (const [at, name] of (objectives ?? []).entries())
+    if (platform.LMSGetValue(`cmi.objectives.${at}.status`) === 'completed') done.add(name)
   if (entry !== null && isCredited()) done.add(entry)
-  Object.assign(resumed, suspended?.answers)
-  Object.assign(answers, resumed)
+  Object.assign(answers, accepted.answers)
   // On a shared computer, nobody gets the credit of the student before.
   const student = platform.LMSGetValue('cmi.core.student_id')
-  if ((readStored(STUDENT_KEY) ?? student) === student) readBrowser()
+  if ((readStored(STUDENT_KEY) ?? student) === student) {
+    restoreUnsentEdits()
+    readBrowser()
+  }
   writeStored(STUDENT_KEY, student)
   writeStored(DONE_KEY, [...done])
   for (const name of lessons) {
@@ -122,25 +145,53 @@ const withoutText = (record) => (hasText(record) ? { ...record, practice: undefi
 const toAsciiJson = (value) =>
   JSON.stringify(value).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
+/** Escapes new text. Release 1.1.0 did not, and its answers stay as they are, since they might no longer fit. */
+const serialize = (progress) => {
+  let data = toAsciiJson(progress)
+  for (const { practice } of Object.values(progress.answers).filter(hasText)) {
+    const unescaped = JSON.stringify(practice)
+    if (launchData.includes(unescaped)) data = data.replace(toAsciiJson(practice), () => unescaped)
+  }
+  return data
+}
+
+const utf8Length = (text) => new TextEncoder().encode(text).length
+
+/** Counts bytes, unless the platform has shown that it counts characters. */
+const fits = (data) => (utf8Length(launchData) > MAX_SUSPEND_DATA ? data.length : utf8Length(data)) <= MAX_SUSPEND_DATA
+
+/** Whether the student relies on this entry to store a lesson's answers. It has only spare copies of the rest. */
+const belongsHere = (name, accepted) =>
+  entry === null || name === entry || answers[name]?.savedAt >= began || hasText(accepted[name])
+
 /**
- * Returns everything finished, and as many answers as fit. The entry's own lesson comes first, and then the most
- * recent predictions. Other written answers come last, because a long one would push out several lessons' predictions.
+ * Returns what the platform has accepted, and as much new progress as fits: finished work, the entry's own lesson,
+ * and then the most recent others. Only spare copies of predictions give way to it.
  */
 const suspendData = () => {
-  let kept = {}
-  const write = (records) => toAsciiJson({ done: [...done], answers: records })
-  const keepIfFits = (name, record) => {
-    const more = { ...kept, [name]: record }
-    if (write(more).length <= MAX_SUSPEND_DATA) kept = more
+  const accepted = readAccepted()
+  const isNeeded = (name) => belongsHere(name, accepted.answers)
+  const needed = Object.entries(accepted.answers).filter(([name]) => isNeeded(name))
+  let kept = { done: accepted.done, answers: Object.fromEntries(needed) }
+  const keepIfFits = (change) => {
+    if (fits(serialize({ ...kept, ...change }))) kept = { ...kept, ...change }
   }
+  const keepRecord = (name, record) => keepIfFits({ answers: { ...kept.answers, [name]: record } })
+  const keepPredictions = (name) => {
+    const [old, next] = [kept.answers[name], answers[name]]
+    keepRecord(name, hasText(old) ? { ...old, answers: next.answers } : withoutText(next))
+  }
+  keepIfFits({ done: [...done] })
   const recent = Object.keys(answers).sort((a, b) => answers[b]?.savedAt - answers[a]?.savedAt)
   const own = recent.filter((name) => name === entry)
   const others = recent.filter((name) => name !== entry)
   for (const names of [own, others]) {
-    for (const name of names) keepIfFits(name, withoutText(answers[name]))
-    for (const name of names) keepIfFits(name, answers[name])
+    // Those that the platform holds come before new ones.
+    for (const name of names.filter((name) => accepted.answers[name])) keepPredictions(name)
+    for (const name of names) keepPredictions(name)
+    for (const name of names.filter(isNeeded)) keepRecord(name, answers[name])
   }
-  return write(kept)
+  return serialize(kept)
 }
 
 /** The values that the platform has been given. */
@@ -156,14 +207,9 @@ const send = (element, value) => {
   isCommitted = false
 }
 
-/** Whether the student relies on this entry to store a lesson's answers. It has only spare copies of the rest. */
-const belongsHere = (name) =>
-  entry === null || name === entry || answers[name].savedAt >= began || hasText(resumed[name])
-
-const showNotices = () => {
-  const accepted = sent.has(SUSPEND_DATA) ? JSON.parse(sent.get(SUSPEND_DATA)).answers : resumed
+const showNotices = (accepted) => {
   const isStored = (name) => JSON.stringify(accepted[name]) === JSON.stringify(answers[name])
-  const missing = lessons.filter((name) => answers[name] && belongsHere(name) && !isStored(name))
+  const missing = lessons.filter((name) => answers[name] && belongsHere(name, accepted) && !isStored(name))
   const warning = missing.length > 0 ? onlyInBrowser + missing.map((name) => titles[name]).join(' · ') : ''
   const text = `${entryNotice} ${warning}`.trim()
   const status = document.querySelector('p')
@@ -190,7 +236,9 @@ const save = () => {
   // Without this, the platform may discard all of the above at the next launch.
   send('cmi.core.exit', 'suspend')
   if (!isCommitted) isCommitted = String(platform.LMSCommit('')) === 'true'
-  showNotices()
+  const accepted = readAccepted().answers
+  writeStored(ACCEPTED_KEY, accepted)
+  showNotices(accepted)
 }
 
 const onEvent = ({ data: { event, lesson } }) => {

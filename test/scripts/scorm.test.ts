@@ -43,6 +43,7 @@ function launch(search: string, storage: Map<string, string> | null, record = { 
       removeItem: (key: string) => storage.delete(key),
     },
     URLSearchParams,
+    TextEncoder,
     addEventListener: (type: string, listener: unknown) => listeners.set(type, listener),
     removeEventListener() {},
     setInterval() {},
@@ -171,18 +172,50 @@ test('an answer in any script is sent as ASCII, and comes back whole', () => {
   expect(JSON.parse(there.get(`${ANSWERS}clock`))).toEqual(clock)
 })
 
-test('unescaped data from release 1.1.0 is read whole, and the student is told what no longer fits', () => {
-  const answers = { clock: written('钟'.repeat(500)), completeness: written('全'.repeat(1100), 2) }
-  const storage = new Map()
-  const { notice, stop } = launch('?lesson=clock', storage, {
-    core: {},
-    suspend_data: JSON.stringify({ done: [], answers }),
-  })
-  expect(JSON.parse(storage.get(`${ANSWERS}completeness`))).toEqual(answers.completeness)
-  expect(notice.textContent).toMatch(/only in this browser.*lessons: Completeness and accuracy$/)
-  const { suspend_data: data } = stop()
-  expect(Buffer.byteLength(data)).toBeLessThanOrEqual(4096)
-  expect(JSON.parse(data).answers).toEqual({ ...answers, completeness: written(undefined, 2) })
+/** Release 1.1.0 did not escape its data. */
+const unescaped = (answers: object) => ({ core: {}, suspend_data: JSON.stringify({ done: [], answers }) })
+
+test.each([
+  { clock: written('钟'.repeat(800)) },
+  { clock: written(`$&"${'钟'.repeat(500)}`), completeness: written('全'.repeat(3000), 2) },
+])('what release 1.1.0 stored stays on the platform (%#)', (answers) => {
+  for (const search of ['?lesson=clock', '?page=lessons']) {
+    const storage = new Map()
+    const { notice, stop } = launch(search, storage, unescaped(answers))
+    expect(stop().suspend_data).toBe(unescaped(answers).suspend_data)
+    expect(JSON.parse(storage.get(`${ANSWERS}clock`))).toEqual(answers.clock)
+    expect(notice.textContent).toBe('')
+  }
+})
+
+test('new text pushes no accepted answer out, and must fit in bytes', () => {
+  const completeness = written('全'.repeat(800))
+  const storage = storageWith({ clock: written('钟'.repeat(400), 2) })
+  const { notice, stop } = launch('?lesson=clock', storage, unescaped({ completeness }))
+  expect(JSON.parse(stop().suspend_data).answers).toEqual({ completeness, clock: written(undefined, 2) })
+  expect(notice.textContent).toContain('only in this browser')
+})
+
+test('an edit that does not fit leaves the accepted text on the platform, and stays in its browser', () => {
+  const [old, edited] = ['钟'.repeat(800), '时'.repeat(801)]
+  const here = storageWith({ clock: written(edited, 2) })
+  const first = launch('?lesson=clock', here, unescaped({ clock: written(old) }))
+  const record = first.stop()
+  expect(JSON.parse(record.suspend_data).answers.clock).toEqual(written(old))
+  expect(first.notice.textContent).toContain('only in this browser')
+  const later = launch('?lesson=clock', storageWith({ clock: written(old, 3) }), record).stop()
+  launch('?lesson=clock', here, later).stop()
+  expect(JSON.parse(here.get(`${ANSWERS}clock`))).toEqual(written(edited, 3))
+})
+
+test('a lesson that is finished when the entry is full keeps its credit', () => {
+  const room = 4096 - unescaped({ clock: written('') }).suspend_data.length
+  const full = unescaped({ clock: written('a'.repeat(room)) })
+  const first = launch('?page=lessons', new Map(), full)
+  first.finish('clock')
+  const there = new Map()
+  expect(launch('?page=lessons', there, first.stop()).stop().suspend_data).toBe(full.suspend_data)
+  expect(there.get(DONE)).toBe('["clock"]')
 })
 
 test('the notice goes once the answer fits', () => {
