@@ -8,6 +8,7 @@ import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { showControls } from '../../sim/core/control-characters.ts'
 import { hasPractised, type PracticeResult, type StoredAnswers } from './course/answered.ts'
+import type { AnsweredVersion } from './course/practice-versions.ts'
 import type { LessonState } from './lesson-state.ts'
 
 /**
@@ -21,6 +22,7 @@ export function formatAnswers(
   messages: Messages,
   earlier: StoredAnswers = [],
   practice: PracticeResult = '',
+  version: AnsweredVersion = 'current',
 ): string {
   const parts = questions.flatMap((question, i) => {
     if (question.form.kind === 'none') return []
@@ -40,6 +42,7 @@ export function formatAnswers(
         messages.lessons.yourTurn,
         texts.practice,
         describePractice(practice, isFinished, messages),
+        version === 'current' ? '' : messages.course.answeredVersion[version],
       ),
     )
   return parts.join('\n\n')

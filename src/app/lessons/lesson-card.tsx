@@ -14,7 +14,7 @@ import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
 import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
 import { useShellPreparing, useShellStep } from '../shell-mode.ts'
-import { type AnswerSheet, recordPractice, storedPractice } from './course/answered.ts'
+import { type AnswerSheet, recordPractice, storedPractice, storedPracticeVersion } from './course/answered.ts'
 import { bringIntoView } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { isPlaylist, phasesOf } from './lesson-state.ts'
@@ -65,6 +65,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
   // Read from storage, so that a written answer follows other tabs.
   useStore(storageChanges)
   const practiceResult = storedPractice(sheet.name)
+  const version = storedPracticeVersion(sheet.name, lesson)
   const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const showsNode = hasSelection && !asked && !isFinished
   const takesAnswers = lesson.questions.some(({ form }) => form.kind !== 'none')
@@ -112,6 +113,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
               run={run}
               practice={lesson.practice}
               modelAnswer={texts.modelAnswer}
+              version={version}
               result={practiceResult}
             />
           )}
@@ -127,6 +129,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
             texts={texts}
             isPreparing={state.isPreparing}
             result={practiceResult}
+            version={version}
             record={(result) => recordPractice(sheet, result)}
             finish={finish}
           />

@@ -25,6 +25,7 @@ import {
   recordAnswer,
   storedAnswers,
   storedPractice,
+  storedPracticeVersion,
 } from './course/answered.ts'
 import { titleOf } from './course/outline.ts'
 import { CUSTOM_LESSON, type LessonJson, readCustomLessonFragment } from './custom/custom-lesson.ts'
@@ -155,6 +156,7 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
           t,
           stored,
           storedPractice(storedAs),
+          storedPracticeVersion(storedAs, found.lesson),
         )
       }
       const sheet = { name: storedAs, lesson: found.lesson, toText }

@@ -8,9 +8,10 @@ import { useChanges, useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { hasPractised, type PracticeResult } from './course/answered.ts'
+import type { AnsweredVersion } from './course/practice-versions.ts'
 import { bringIntoView } from './in-sight.tsx'
 import { parseScenario } from './lesson-state.ts'
-import { ModelAnswer, useVerdict, VerdictLine } from './practice-feedback.tsx'
+import { ModelAnswer, useVerdict, VerdictLine, VersionNote } from './practice-feedback.tsx'
 import { isSameScenario } from './student-run.ts'
 
 interface Props {
@@ -20,6 +21,7 @@ interface Props {
   /** Whether the page still shows the run of the step before. */
   readonly isPreparing: boolean
   readonly result: PracticeResult
+  readonly version: AnsweredVersion
   record(result: PracticeResult): void
   finish(): void
 }
@@ -128,6 +130,7 @@ function AnswerTask(props: Props) {
           />
         </label>
       )}
+      <VersionNote version={props.version} />
       <div role="status" className="lesson-feedback">
         {isChecked && <VerdictLine verdict={verdict} />}
         {isChecked && !isSameScenario(run.store.get().scenario, original) && (

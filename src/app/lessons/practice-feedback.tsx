@@ -7,6 +7,7 @@ import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { describePractice } from './answers.ts'
 import type { PracticeResult } from './course/answered.ts'
+import type { AnsweredVersion } from './course/practice-versions.ts'
 import { parseScenario } from './lesson-state.ts'
 
 /**
@@ -58,22 +59,29 @@ export function ModelAnswer({ text }: { readonly text: string | undefined }) {
   )
 }
 
+export function VersionNote({ version }: { readonly version: AnsweredVersion }) {
+  const { course } = useMessages()
+  return version === 'current' ? null : <p className="note">{course.answeredVersion[version]}</p>
+}
+
 interface SummaryProps {
   readonly run: Run
   readonly practice: Practice
   readonly modelAnswer: string | undefined
   readonly result: PracticeResult
+  readonly version: AnsweredVersion
 }
 
 /** The exercise in a finished lesson's summary. A student who gave up on a wrong answer gets the right one here. */
-export function PracticeSummary({ run, practice, modelAnswer, result }: SummaryProps) {
+export function PracticeSummary({ run, practice, modelAnswer, result, version }: SummaryProps) {
   const messages = useMessages()
   const verdict = useVerdict(run, practice, result)
   const hasGivenUp = verdict !== null && !isAccepted(verdict)
   return (
     <>
       <p className="lesson-result">{describePractice(result, true, messages)}</p>
-      {hasGivenUp && verdict !== 'unreadable' && (
+      <VersionNote version={version} />
+      {hasGivenUp && version === 'current' && verdict !== 'unreadable' && (
         <p className="lesson-reply">{messages.lessons.verdicts.wrong}</p>
       )}
       {hasGivenUp && <ModelAnswer text={modelAnswer} />}

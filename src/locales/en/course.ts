@@ -87,6 +87,10 @@ const lab: PlanText = {
 }
 
 export const enCourse = ({ number, plural }: Format) => ({
+  answeredVersion: {
+    earlier: 'You gave this answer to an earlier version of the question.',
+    unknown: 'The question may have changed since you gave this answer.',
+  },
   lead: 'A short course on gossip. In each lesson you make a prediction, then see what happens.',
   start: 'Start here',
   resume: (done: number, lessons: number): string => `Continue · ${number(done)} of ${number(lessons)} done`,

@@ -77,6 +77,10 @@ const lab: PlanText = {
 }
 
 export const zhCourse = ({ number }: Format): ReturnType<typeof enCourse> => ({
+  answeredVersion: {
+    earlier: '这是你对旧版题目的回答。',
+    unknown: '你作答之后，题目可能有过改动。',
+  },
   lead: '一门关于 Gossip 的简短课程。每一课都先说出你的预测，再看结果。',
   start: '从这里开始',
   resume: (done, lessons) => `继续学习 · 已完成 ${number(done)} 课，共 ${number(lessons)} 课`,

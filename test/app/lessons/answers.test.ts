@@ -34,3 +34,9 @@ test.each([
   const answers = formatAnswers(rumour, texts.en, state, await loadAllMessages('en'), [], result)
   expect(answers.split('\n').at(-1)).toBe(line)
 })
+
+test('an answer to an earlier version of the exercise says so', async () => {
+  const state = { guesses: [], outcomes: [] }
+  const answers = formatAnswers(rumour, texts.en, state, await loadAllMessages('en'), [], '3 s', 'earlier')
+  expect(answers).toContain('Your answer: 3 s\nYou gave this answer to an earlier version of the question.')
+})

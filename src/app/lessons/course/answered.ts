@@ -4,6 +4,7 @@ import { readLink } from '../../../session/share/link.ts'
 import { readJson, type StorageArea, save } from '../../../session/storage.ts'
 import { digestOfText } from '../../../sim/core/digest.ts'
 import type { LessonState } from '../lesson-state.ts'
+import { type AnsweredVersion, answeredVersion, practiceVersionOf } from './practice-versions.ts'
 
 const KEY_PREFIX = 'gossip-playground-answered-'
 
@@ -62,6 +63,13 @@ export function storedAnswers(name: string, { questions }: Lesson, storage?: Sto
 
 export const storedPractice = (name: string): PracticeResult => read(name).practice
 
+/** Returns the version of the closing exercise that the stored answer was written for. */
+export function storedPracticeVersion(name: string, lesson: Lesson): AnsweredVersion {
+  const { practice, practiceVersion } = read(name)
+  const isWritten = typeof practice === 'string' && hasPractised(practice)
+  return isWritten ? answeredVersion(name, lesson.practice, practice, practiceVersion) : 'current'
+}
+
 /** Where a lesson's answers are stored. */
 export interface AnswerSheet {
   readonly name: string
@@ -87,13 +95,14 @@ export function recordAnswer(sheet: AnswerSheet, state: LessonState): void {
 }
 
 export function recordPractice(sheet: AnswerSheet, practice: PracticeResult): void {
-  record(sheet, 'practice', () => ({ practice }))
+  record(sheet, 'practice', () => ({ practice, practiceVersion: practiceVersionOf(sheet.name) }))
 }
 
 interface LessonRecord {
   readonly savedAt: number
   readonly answers: StoredAnswers
   readonly practice: PracticeResult
+  readonly practiceVersion?: number | undefined
 }
 
 /** Changes one part of a lesson's record, and keeps what another tab has stored in the others. */
@@ -120,12 +129,13 @@ function record(
 }
 
 function read(lesson: string, storage?: StorageArea): LessonRecord {
-  const { savedAt, answers, practice } = Object(readJson(KEY_PREFIX + lesson, storage))
+  const { savedAt, answers, practice, practiceVersion } = Object(readJson(KEY_PREFIX + lesson, storage))
   if (!Number.isFinite(savedAt) || !Array.isArray(answers)) return { savedAt: 0, answers: [], practice: '' }
   return {
     savedAt,
     answers: answers.map((answer) => (isStoredAnswer(answer) ? answer : null)),
     practice: typeof practice === 'boolean' || typeof practice === 'string' ? practice : '',
+    practiceVersion: Number.isInteger(practiceVersion) ? practiceVersion : undefined,
   }
 }
 

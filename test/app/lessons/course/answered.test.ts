@@ -6,6 +6,7 @@ import {
   recordPractice,
   storedAnswers,
   storedPractice,
+  storedPracticeVersion,
 } from '../../../../src/app/lessons/course/answered.ts'
 import type { LessonState } from '../../../../src/app/lessons/lesson-state.ts'
 import type { Answer, AnswerForm, Lesson } from '../../../../src/lessons/lesson.ts'
@@ -108,4 +109,21 @@ test('the closing exercise and the questions keep each other’s answers', () =>
   expect(storedAnswers('clock', LESSON).map((answer) => answer?.guess)).toEqual([[2], [1]])
   stubStorage(JSON.stringify({ savedAt: 1, answers: [], practice: { trim: 1 } }))
   expect(storedPractice('clock')).toBe('')
+})
+
+test.each([
+  ['pause', 'yes-no', { practice: 'Yes, after 3 s' }, 'earlier'],
+  ['pause', 'yes-no', { practice: 'no' }, 'current'],
+  ['pause', 'yes-no', { practice: false }, 'current'],
+  ['growing', 'number', { practice: '0' }, 'unknown'],
+  ['growing', 'number', { practice: '0', practiceVersion: 1 }, 'earlier'],
+  ['clock', 'yes-no', { practice: 'I think so' }, 'current'],
+])('in %s (%s), the version of %j is %s until it is answered again', (name, kind, stored, version) => {
+  stubStorage(JSON.stringify({ savedAt: 1, answers: [], ...stored }))
+  const lesson = { ...LESSON, practice: { check: { kind } } } as Lesson
+  const sheet = { ...SHEET, name, lesson }
+  recordAnswer(sheet, { question: 0, phase: 'why', guesses: [[1]], outcomes: [] } as unknown as LessonState)
+  expect([storedPractice(name), storedPracticeVersion(name, lesson)]).toEqual([stored.practice, version])
+  recordPractice(sheet, 'None')
+  expect(storedPracticeVersion(name, lesson)).toBe('current')
 })
