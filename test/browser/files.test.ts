@@ -137,3 +137,13 @@ test('every way of opening bare ticks under a φ preset warns, unless the file n
   await page.evaluate((hash) => location.assign(hash), `#plan=${Buffer.from(plan).toString('base64url')}`)
   await expect(warning).toContainText(/read as 10\sms.*was 300\sms/)
 })
+
+test('a screen reader hears of a dropped scenario once its nodes have started', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'step', 2)
+  const spoken = page.locator('p.unseen[aria-live=polite][aria-atomic]').filter({ hasText: /round \d/i })
+  await expect(spoken).toContainText(/round 2/i)
+  await drop(page, '{"nodes":7}')
+  await expect(spoken).toContainText(/round 0/i)
+  await expect(spoken).not.toContainText('Starting')
+})

@@ -122,3 +122,12 @@ describe('a lost engine', () => {
     expect(run.store.get()).toMatchObject({ crashes: [{ nodes: [4] }], scenario: { actions: [] } })
   })
 })
+
+test('undoing a join lets go of the node that no longer exists', async () => {
+  const run = openLocalRun(scenario)
+  await run.player.step(2)
+  await run.inject({ kind: 'join', node: scenario.nodes, through: 0 })
+  run.viewState.set({ selected: scenario.nodes, focus: 1 })
+  await run.undo()
+  expect(run.viewState.get()).toMatchObject({ selected: null, focus: 1 })
+})

@@ -55,7 +55,7 @@ export function LiveRegion({ run }: RunProps) {
     const mustWait = isPlaying
       ? performance.now() < last.current.atMs + PAUSE_MS
       : run.player.isMoving || tick !== run.frame.tick
-    if (mustWait || feed === null) return false
+    if (mustWait || feed === null || run.store.get().status === 'starting') return false
     // A rerun changes the events before the cursor, but they are not news.
     const events = passed.filter((item) => item.tick >= last.current.tick)
     const sentences = describeEvents(feed, events, t)
