@@ -34,7 +34,9 @@ const open = async (request) => {
     const answer = await fetch(request, { signal: deadline.signal })
     // Once the response has started, it may take as long as it needs.
     clearTimeout(timer)
-    return answer.ok ? answer : ((await find(address)) ?? answer)
+    // The browser follows a redirect itself, to a site that has moved or to a login.
+    if (answer.ok || answer.type === 'opaqueredirect') return answer
+    return (await find(address)) ?? answer
   } catch {
     return (await find(address)) ?? Response.error()
   }

@@ -193,3 +193,13 @@ test('ten thousand nodes joining at once are stopped before their lists crash th
   await call(page, 'undo')
   expect(await call(page, 'state')).toMatchObject({ round: 2, nodes: { length: 12 } })
 })
+
+test('a worker that fails to download is not blamed on memory, and can be tried again', async ({ page }) => {
+  await openPage(page)
+  await page.route('**/crowd.worker-*', (route) => route.abort())
+  await page.getByRole('button', { name: '4,096 nodes', exact: true }).click()
+  await expect(page.getByRole('alert')).toContainText('could not be downloaded')
+  await page.unroute('**/crowd.worker-*')
+  await page.getByRole('button', { name: 'Try again' }).click()
+  await expect(page.getByRole('alert')).toHaveCount(0, SLOW)
+})

@@ -1,4 +1,5 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -53,6 +54,26 @@ test('after one visit the whole page works without its server', async ({ page })
   const log = new URL('../interop/captures/serf-outage/web-1.log', import.meta.url)
   await page.locator('.logs-form input[type=file]').setInputFiles(fileURLToPath(log))
   await expect(page.locator('.import-summary')).toBeVisible()
+})
+
+test('a returning visitor follows a redirect', async ({ page }) => {
+  const server = await serve({ port: 0 })
+  const url = new URL(server.urls[0])
+  await openPage(page, url.href)
+  await kept(page)
+  await page.goto('about:blank')
+  await server.close()
+  const moved = createServer((request, response) => {
+    if (request.url === '/') response.writeHead(302, { Location: '/login' }).end()
+    else response.writeHead(200, { 'Content-Type': 'text/html' }).end('<h1>Log in</h1>')
+  })
+  await new Promise<void>((listening) => moved.listen(Number(url.port), url.hostname, listening))
+  try {
+    await page.goto(url.href)
+    await expect(page.getByRole('heading')).toHaveText('Log in')
+  } finally {
+    moved.close().closeAllConnections()
+  }
 })
 
 test('a new version is offered but not forced, and the run continues in it', async ({ page }) => {

@@ -93,7 +93,8 @@ function errorOf(
   nodes: number,
 ): InputError {
   if ('fits' in failure) return { code: 'out-of-memory', values: { maximum: failure.fits } }
-  const { shard, shards, thrown = '' } = failure
+  const { shard, shards, thrown } = failure
+  if (thrown === undefined) return { code: 'worker-not-loaded', values: {} }
   const values = { worker: shard + 1, workers: shards, names: shardName(shard, nodes, shards), thrown }
   return { code: 'worker-lost', values }
 }

@@ -66,6 +66,7 @@ export type InputErrorCode =
   | 'too-large-for-device'
   | 'out-of-memory'
   | 'worker-lost'
+  | 'worker-not-loaded'
   | 'message-storm'
 
 /** The errors and warnings of the file reader. */

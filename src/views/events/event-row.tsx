@@ -3,6 +3,7 @@ import './event-log.css'
 import { range } from 'd3'
 import { useState } from 'react'
 import type { EventLine, EventList, EventSign } from '../../model/events.ts'
+import { showControls } from '../../sim/core/control-characters.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
@@ -80,9 +81,9 @@ export function LogLineText({ line }: { readonly line: EventLine['source'] }) {
   if (!line) return <p className="log-line">{replay.noLine}</p>
   return (
     <p className="log-line">
-      <bdi>{replay.line(line.file, line.number)}</bdi>{' '}
+      <bdi>{replay.line(showControls(line.file), line.number)}</bdi>{' '}
       <samp translate="no" dir="ltr">
-        {line.text}
+        {showControls(line.text, '\t')}
       </samp>
     </p>
   )

@@ -183,6 +183,10 @@ const FAILURES = [
     { shard: 1, shards: 2, thrown: 'RangeError' },
     { code: 'worker-lost', values: { worker: 2, workers: 2, names: 'n4–n7' } },
   ],
+  [
+    { shard: 0, shards: 1 },
+    { code: 'worker-not-loaded', values: {} },
+  ],
   [{ fits: 4 }, { code: 'out-of-memory', values: { maximum: 4 } }],
 ] as const
 

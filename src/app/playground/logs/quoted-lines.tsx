@@ -2,6 +2,7 @@
 import './quoted-lines.css'
 import { useEffect, useState } from 'react'
 import type { Quote, QuoteScope } from '../../../interop/logs/quotes.ts'
+import { showControls } from '../../../sim/core/control-characters.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { importOf } from './imported-logs.ts'
@@ -21,8 +22,9 @@ export function QuotedLines({ quotes, title, isOpen }: Props) {
       <ol>
         {quotes.map(({ file, number, text, count }) => (
           <li key={`${file}:${number}`}>
-            <bdi translate="no">{`${file}:${number}`}</bdi> {logFindings.quotes.similar(count - 1)}
-            <samp translate="no">{text}</samp>
+            <bdi translate="no">{`${showControls(file)}:${number}`}</bdi>{' '}
+            {logFindings.quotes.similar(count - 1)}
+            <samp translate="no">{showControls(text, '\t')}</samp>
           </li>
         ))}
       </ol>

@@ -20,7 +20,7 @@ import type {
 interface LostShard {
   readonly shard: number
   readonly shards: number
-  /** The error message, if any. */
+  /** The error message. There is none if the worker's script could not be loaded. */
   readonly thrown?: string
 }
 
