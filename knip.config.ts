@@ -16,5 +16,5 @@ export default {
   project: ['src/**!', '{scripts,test}/**'],
   // Knip reports unused style sheets only if it has a compiler for them. Ours import nothing.
   compilers: { css: () => '' },
-  ignoreBinaries: ['apt-get', 'parallel'],
+  ignoreBinaries: ['nginx', 'apt-get', 'parallel'],
 } satisfies KnipConfig
