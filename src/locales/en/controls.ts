@@ -45,7 +45,6 @@ export const enControls = {
       unknown: 'no running node knows it',
     },
     falsePositives: 'False positives so far',
-    falsePositivesAbout: (node: number): string => `False positives about ${nodeName(node)}`,
     falsePositivesTitle: 'How often a node gave up another that had not crashed',
     suspicions: (count: string): string => `wrongly suspected: ${count}`,
     before: (value: string): string => `before: ${value}`,

@@ -41,7 +41,6 @@ export const zhControls: typeof enControls = {
       unknown: '没有运行中的节点知道它',
     },
     falsePositives: '累计误报',
-    falsePositivesAbout: (node) => `对 ${nodeName(node)} 的误报`,
     falsePositivesTitle: '节点放弃了并未崩溃的成员的次数',
     suspicions: (count) => `错误的怀疑：${count}`,
     before: (value) => `调整前：${value}`,
