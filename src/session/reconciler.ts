@@ -57,7 +57,10 @@ export interface Wanted {
   /** Applies a change at once. Resolves when the recording has caught up with it, and with any later ones. */
   set(change: Change): Promise<void>
   /** Like `set`, as one undo step. */
-  push(change: Change, step?: Pick<Partial<UndoStep>, 'change' | 'isRerun' | 'gesture'>): Promise<void>
+  push(
+    change: Change,
+    step?: Pick<Partial<UndoStep>, 'change' | 'isRerun' | 'gesture' | 'resize'>,
+  ): Promise<void>
   /** Gives up a move that has not arrived. A position that came with a scenario, as a link's does, stays wanted. */
   stop(): void
   /** Resolves when the recording has caught up. */

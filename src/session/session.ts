@@ -80,7 +80,7 @@ interface Common
   readonly incident: Incident | null
   /** Whether a rerun is fast enough to follow a slider as it moves. */
   canPreview(): boolean
-  /** Opens the scenario with another node count and the faults that still apply, once the nodes have joined. */
+  /** Opens the scenario with another node count and the faults that still apply, past the usual join. */
   resize(nodes: number): Promise<void>
   /** Shows the result's error, if any, and returns the result. */
   reportError<T>(result: Result<T>): Result<T>

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { withProtocol, withSetting } from '../../src/app/playground/controls/changes.ts'
 import { share, TIMEOUT_MS } from '../support/cases.ts'
+import { openLocalCluster } from '../support/local-cluster.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import { openSlowRun } from '../support/slow-run.ts'
@@ -13,7 +14,7 @@ const DRAGS = { tFailMs: {}, loss: {} }
 const slide = (run, name, value) =>
   run.rerun((base) => withSetting(base, name, value, run.registry), DRAGS[name])
 
-/** Each takes a number from 0 to 3. Play is missing, because how far it gets depends on time. */
+/** Each takes a number from 0 to 3. */
 const COMMANDS = {
   seek: (run, n) => run.player.seek(n * 117),
   step: (run, n) => run.player.step(n - 1),
@@ -39,11 +40,34 @@ const COMMANDS = {
   pause: (run) => run.player.pause(),
 }
 
+const wantedOf = (run) => run.store.get().wantedScenario
+
+/** Controls that count from the value that they show, with no search among them that would make it wait. */
+const CONTROLS = {
+  longer: (run) => slide(run, 'tFailMs', wantedOf(run).params.tFailMs + 250),
+  add: (run) => run.inject({ kind: 'join', node: wantedOf(run).nodes, through: 0 }),
+  enlarge: (run) => run.resize(260),
+  // How far Play gets depends on time, so no frame passes.
+  play(run) {
+    run.player.play()
+    return run.player.step(1)
+  },
+}
+const perform = (run, name, n) => (COMMANDS[name] ?? CONTROLS[name])(run, n)
+
 /** Pause is meant to cut these short, so it comes only after they have arrived. It must change nothing else. */
-const MOVES = ['seek', 'step', 'stepMessage', 'backToEvent', 'reset', 'resize']
+const MOVES = ['seek', 'step', 'stepMessage', 'backToEvent', 'reset']
 
 const names = fc.constantFrom(...Object.keys(COMMANDS), 'undo', 'undo', 'redo', 'compare', 'pause', 'pause')
 const scripts = fc.array(fc.tuple(names, fc.nat(3)), { minLength: 2, maxLength: 14, size: 'max' })
+const controls = fc.constantFrom(...Object.keys(CONTROLS), 'resize', 'kill', 'undo', 'redo')
+const controlScripts = fc.array(fc.tuple(controls, fc.nat(3)), { minLength: 2, maxLength: 6 })
+
+function startWorkers(shards) {
+  const cluster = openLocalCluster(shards)
+  onTestFinished(() => cluster.dispose())
+  return cluster
+}
 
 function outcomeOf(run) {
   const { scenario, cursorTick, branch, history, undone, twin } = stateOf(run)
@@ -52,11 +76,11 @@ function outcomeOf(run) {
 }
 
 async function checkScript(script, scheduler) {
-  const options = { shared: { ...linkTo(90), scenario } }
+  const options = { shared: { ...linkTo(90), scenario }, startWorkers }
   const model = openLocalRun(scenario, options)
   await model.opened
   for (const [name, n] of script) {
-    await COMMANDS[name](model, n)
+    await perform(model, name, n)
     model.player.draw(0, false)
   }
 
@@ -69,7 +93,7 @@ async function checkScript(script, scheduler) {
       await delay()
       run.player.draw(16, true)
       if (name === 'pause') await Promise.all(moves)
-      const result = COMMANDS[name](run, n)
+      const result = perform(run, name, n)
       results.push(result)
       if (MOVES.includes(name)) moves.push(result)
     }
@@ -79,7 +103,9 @@ async function checkScript(script, scheduler) {
 
   expect(outcomeOf(run)).toEqual(outcomeOf(model))
   expect(stateOf(run)).toMatchObject({ status: 'ready', rerunProgress: null, destinationTick: null })
-  expect(alive.size).toBe(1)
+  expect(alive.size).toBe(run.samples ? 0 : 1)
+  expect(run.frameAtCursor().up).toEqual(model.frameAtCursor().up)
+  if (run.samples) return
   const fresh = openLocalRun(stateOf(run).scenario)
   await fresh.player.seek(stateOf(run).cursorTick)
   expect(run.digest()).toBe(fresh.digest())
@@ -95,5 +121,11 @@ test(
     onTestFinished(() => vi.useRealTimers())
     await fc.assert(fc.asyncProperty(scripts, fc.scheduler(), checkScript), { numRuns: share(500, 20) })
   },
+  TIMEOUT_MS,
+)
+
+test(
+  'so do relative commands and Play, also in a large cluster',
+  () => fc.assert(fc.asyncProperty(controlScripts, fc.scheduler(), checkScript), { numRuns: share(100, 10) }),
   TIMEOUT_MS,
 )

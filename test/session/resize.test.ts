@@ -1,5 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest'
+import { addNode } from '../../src/app/playground/commands.ts'
+import { withProtocol, withSetting } from '../../src/app/playground/controls/changes.ts'
+import { defaultScenario } from '../../src/session/session.ts'
 import { UNKNOWN } from '../../src/sim/core/belief.ts'
+import { measured } from '../support/cases.ts'
 import { openLocalCluster } from '../support/local-cluster.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -72,9 +76,9 @@ test('it goes on to the round at which faults were watched, but not without limi
   expect((await skipped({ actions }, 50)).round).toBe(32)
 })
 
-test('it gives up on a cluster that cannot join', async () => {
+test('it does not wait for a cluster that cannot join', async () => {
   const actions = [{ at: 0, kind: 'partition', members: '0-1' }]
-  expect((await skipped({ nodes: 4, actions })).round).toBe(32)
+  expect((await skipped({ nodes: 4, actions })).round).toBe(12)
 })
 
 test('it gives way to the user', async () => {
@@ -91,7 +95,7 @@ test('a fault that is injected at once comes after the join', async () => {
   const kill = { kind: 'kill', node: 1 }
   void hasty.run.resize(24)
   expect(await hasty.run.inject(kill)).toEqual(await calm.run.inject(kill))
-  expect(hasty.scenario().actions).toMatchObject([{ at: 130 }])
+  expect(hasty.scenario().actions).toMatchObject([{ at: 140 }])
 })
 
 test.each([64, 300])(
@@ -106,3 +110,33 @@ test.each([64, 300])(
     expect(run.store.get().error).toBeNull()
   },
 )
+
+test('controls count from the new size at once', async () => {
+  const { run, scenario } = open({ params: { exchange: 'push-pull', tFailMs: 2000 } })
+  const resizing = run.resize(64)
+  for (let presses = 0; presses < 4; presses++) {
+    const next = run.store.get().wantedScenario.params.tFailMs + 250
+    void run.rerun((base) => withSetting(base, 'tFailMs', next, run.registry))
+  }
+  for (let clicks = 0; clicks < 3; clicks++) addNode(run)
+  await resizing
+  expect(scenario()).toMatchObject({ nodes: 67, params: { tFailMs: 3000 } })
+})
+
+test('the earlier settings also return after Undo and Redo', async () => {
+  const { run, scenario } = open({ params: { tFailMs: 2000 } })
+  await Promise.all([run.resize(300), run.resize(12), run.undo(), run.undo(), run.redo()])
+  expect(scenario().params.tFailMs).toBeGreaterThan(2000)
+  await run.resize(12)
+  expect(scenario().params.tFailMs).toBe(2000)
+})
+
+for (const protocol of ['timestamps', 'heartbeats', 'swim', 'redis', 'phi', 'all-to-all'])
+  measured(`from the opening page, ${protocol} has joined at 5, 12 and 64 nodes`, async () => {
+    const { run } = open({})
+    await run.load(withProtocol(defaultScenario(run.registry), protocol, run))
+    for (const nodes of [5, 12, 64]) {
+      await run.resize(nodes)
+      expect(run.frameAtCursor().beliefs).not.toContain(UNKNOWN)
+    }
+  })
