@@ -31,7 +31,7 @@ export async function loadFile<K extends Kind>(
   path: string,
   kinds: readonly K[],
   context: Context,
-  registry: Registry = LARGE_CLUSTER_REGISTRY,
+  runRegistry: Registry = LARGE_CLUSTER_REGISTRY,
 ): Promise<ContentOf<K>> {
   const bytes = await readBytes(
     path,
@@ -39,7 +39,9 @@ export async function loadFile<K extends Kind>(
     kinds.some((kind) => kind === 'results'),
   )
   const source = nameOf(path)
-  const read = bytes.ok ? readFile(bytes.value, kinds, { registry }) : bytes
+  const read = bytes.ok
+    ? readFile(bytes.value, kinds, { registry: LARGE_CLUSTER_REGISTRY, runRegistry })
+    : bytes
   if (!read.ok && kinds.join() === 'results' && read.error.code === 'wrong-kind')
     throw new CliError(`${source} is not a results file written by sweep. ${describeError(read.error)}`)
   const system = !read.ok && bytes.ok ? configuredSystem(bytes.value) : undefined

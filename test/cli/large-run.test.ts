@@ -53,3 +53,13 @@ measured('run runs 10,000 nodes', async () => {
   const report = JSON.parse((await cli('run - --rounds 8', { stdin })).stdout)
   expect(report).toMatchObject({ nodes: MAX_NODES, killed: [{ firstSuspicionRound: expect.any(Number) }] })
 })
+
+test.each([{ nodes: 10_001 }, { nodes: 10_000, protocol: 'redis' }])(
+  'check refuses %j as run does',
+  async (raw) => {
+    const stdin = JSON.stringify(raw)
+    const checked = await cli('check -', { stdin })
+    expect(checked.code).toBe(2)
+    expect(checked).toEqual(await cli('run -', { stdin }))
+  },
+)

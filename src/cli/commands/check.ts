@@ -4,6 +4,7 @@ import { writtenEvent } from '../../formats/incident.ts'
 import { ALL_KINDS, type Content } from '../../formats/reader.ts'
 import type { Context } from '../context.ts'
 import { loadFile } from '../input.ts'
+import { RUN_REGISTRY } from '../large-run.ts'
 import { examples, printReport } from '../output.ts'
 
 export function checkCommand(context: Context): Command {
@@ -15,7 +16,7 @@ export function checkCommand(context: Context): Command {
     .argument('<file>', 'a file, or - for standard input')
     .addHelpText('after', examples('check lesson.json'))
     .action(async (path: string) => {
-      const content = await loadFile(path, ALL_KINDS, context)
+      const content = await loadFile(path, ALL_KINDS, context, RUN_REGISTRY)
       printReport(context, { kind: content.kind, ...cleanFormOf(content) })
     })
 }
