@@ -25,7 +25,11 @@ import {
   STATE_SYMBOLS,
 } from './symbols.ts'
 
-export function legendItems(run: Run, t: OpeningMessages, signs = legendOf(supportedViews(run))): LegendItem[] {
+export function legendItems(
+  run: Run,
+  t: OpeningMessages,
+  signs = legendOf(supportedViews(run)),
+): LegendItem[] {
   if (signs === null) return []
   const killed: LegendItem = {
     name: MUTED_DOWN,
