@@ -13,8 +13,6 @@ const CUSTOM_LESSON = 'own'
 
 const DONE_KEY = 'gossip-playground-lessons'
 const ANSWERS_PREFIX = 'gossip-playground-answered-'
-/** The answers that this browser last saw on the platform. */
-const ACCEPTED_KEY = 'gossip-playground-accepted'
 /** Whose progress the browser's storage holds. */
 const STUDENT_KEY = 'gossip-playground-student'
 
@@ -57,6 +55,8 @@ const lessons = Object.keys(notices)
 const query = new URLSearchParams(location.search)
 /** The lesson of the platform's entry, or null if the entry is the whole course. */
 const entry = query.get('lesson')
+/** The answers that this browser last saw in this entry. */
+const ACCEPTED_KEY = `gossip-playground-accepted-${entry ?? ''}`
 const platform = findPlatform(window)
 const frame = document.querySelector('iframe')
 const began = Date.now()
@@ -85,8 +85,9 @@ const readBrowser = () => {
     const stored = readStored(ANSWERS_PREFIX + name)
     if (!Number.isFinite(stored?.savedAt)) continue
     const isNewer = stored.savedAt > (answers[name]?.savedAt ?? -1)
-    // The platform's record may lack the written answer only because it did not fit.
-    answers[name] = isNewer ? stored : { ...stored, ...answers[name] }
+    const [newer, older] = isNewer ? [stored, answers[name]] : [answers[name], stored]
+    // A record may lack the written answer because it did not fit, or is a spare copy. A deleted answer is empty.
+    answers[name] = hasText(older) && !hasText(newer) ? withTextOf(older, newer) : newer
   }
 }
 
@@ -96,7 +97,7 @@ const restoreUnsentEdits = () => {
   for (const name of lessons) {
     const stored = readStored(ANSWERS_PREFIX + name)
     if (hasText(stored) && hasText(answers[name]) && answers[name].practice === seen?.[name]?.practice)
-      answers[name] = { ...answers[name], practice: stored.practice, practiceVersion: stored.practiceVersion }
+      answers[name] = withTextOf(stored, answers[name])
   }
 }
 
@@ -139,6 +140,7 @@ const readPlace = () => {
 }
 
 const hasText = (record) => typeof record?.practice === 'string'
+const withTextOf = ({ practice, practiceVersion }, record) => ({ ...record, practice, practiceVersion })
 const withoutText = (record) => (hasText(record) ? { ...record, practice: undefined } : record)
 
 /** Returns JSON in ASCII, which has the same length whether a platform counts characters or bytes. */
@@ -158,7 +160,8 @@ const serialize = (progress) => {
 const utf8Length = (text) => new TextEncoder().encode(text).length
 
 /** Counts bytes, unless the platform has shown that it counts characters. */
-const fits = (data) => (utf8Length(launchData) > MAX_SUSPEND_DATA ? data.length : utf8Length(data)) <= MAX_SUSPEND_DATA
+const fits = (data) =>
+  (utf8Length(launchData) > MAX_SUSPEND_DATA ? data.length : utf8Length(data)) <= MAX_SUSPEND_DATA
 
 /** Whether the student relies on this entry to store a lesson's answers. It has only spare copies of the rest. */
 const belongsHere = (name, accepted) =>
