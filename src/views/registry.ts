@@ -4,7 +4,7 @@ import { type ComponentType, createElement } from 'react'
 import type { OpeningMessages } from '../locales/index.ts'
 import { type Capabilities, capabilitiesOf, useCapabilities } from '../model/capabilities.ts'
 import { useViewState } from '../model/use-run.ts'
-import type { RunProps, Session, SessionProps } from '../session/session.ts'
+import type { Run, RunProps, Session, SessionProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
 import { lazy } from '../ui/lazy.tsx'
 import { GraphView } from './graph/graph-view.tsx'
@@ -40,7 +40,8 @@ export interface View {
 
 /** Adapts a component that needs a simulated run. Its view's `needs` keep it off the stage during an incident. */
 export function simulated(Component: ComponentType<RunProps>): View['Component'] {
-  return ({ run: { simulation } }) => simulation && createElement(Component, { run: simulation })
+  // Not `run.simulation` itself, which would bypass the commands that a comparison wraps its second run in.
+  return ({ run }) => run.simulation && createElement(Component, { run: run as Run })
 }
 
 const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)

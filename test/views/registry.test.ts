@@ -3,11 +3,16 @@ import { en } from '../../src/locales/en.ts'
 import { capabilitiesOf } from '../../src/model/capabilities.ts'
 import { antiEntropy } from '../../src/sim/protocols/anti-entropy.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
-import { legendOf, VIEW_NAMES, whyUnsupported } from '../../src/views/registry.ts'
+import { legendOf, simulated, VIEW_NAMES, whyUnsupported } from '../../src/views/registry.ts'
 
 test('a comparison has the legend of the view that both runs show', () => {
   expect(legendOf({ view: 'compare', beside: null, compared: 'spread' })).toBe(null)
   expect(legendOf({ view: 'compare', beside: null, compared: null })).toBe('all')
+})
+
+test('a view gets a comparison run with the commands that it is wrapped in', () => {
+  const wrapped = Object.create({ simulation: {} })
+  expect(simulated(() => null)({ run: wrapped }).props.run).toBe(wrapped)
 })
 
 test('with two views, the legend covers both', () => {
