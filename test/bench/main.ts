@@ -41,7 +41,8 @@ const { values } = parseArgs({
   options: {
     only: {
       type: 'string',
-      default: 'size,limits,lab,sweep,advisor,large,engine,frames,graph,views,recording,rerun,texts,compare,logs',
+      default:
+        'size,limits,lab,sweep,advisor,large,engine,frames,graph,views,recording,rerun,texts,compare,logs',
     },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },

@@ -13,7 +13,7 @@ const protocols: ByName<{ readonly holds: string; readonly question: string }> =
     question: 'Does everyone hear it?',
   },
   heartbeats: {
-    holds: 'Each node lists every member’s heartbeat, a counter, and the local time at which it last grew.',
+    holds: 'Each node lists every member’s heartbeat counter, and the local time at which it last grew.',
     question: 'What if a counter stops?',
   },
   phi: {
@@ -31,7 +31,8 @@ const protocols: ByName<{ readonly holds: string; readonly question: string }> =
     question: 'Who detects a failure first?',
   },
   ring: {
-    holds: 'Each node lists all members, but heartbeats, a numbered “I am alive”, only go ahead in the ring.',
+    holds:
+      'Each node lists all members, but sends its heartbeat, a numbered “I am alive”, only to the next in the ring.',
     question: 'How do the rest hear of a failure?',
   },
   central: {

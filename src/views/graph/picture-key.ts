@@ -51,3 +51,9 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, hasTags: boolean,
   ]
   return sentences.filter(Boolean).join(t.steps.space)
 }
+
+/** Returns the caption of an exported graph, with the key if the stage shows one. */
+export function exportedCaption(cluster: Cluster, arrange: Arrangement, t: OpeningMessages): string {
+  const key = hasKeyRow(cluster) ? keyRow(cluster, arrange, false, t) : ''
+  return [cluster.caption(), key].filter(Boolean).join(t.steps.space)
+}

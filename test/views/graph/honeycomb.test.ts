@@ -6,7 +6,7 @@ import { spreadOf } from '../../../src/sim/trace/queries/infection.ts'
 import { pointOn } from '../../../src/ui/draw/curve.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { spreadShapes } from '../../../src/views/graph/layers/spread.ts'
-import { keyRow } from '../../../src/views/graph/picture-key.ts'
+import { exportedCaption, keyRow } from '../../../src/views/graph/picture-key.ts'
 import { wayBetween } from '../../../src/views/graph/routes.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
@@ -30,6 +30,7 @@ test('each node has its name and its timestamp for the focus member, and the key
     const seconds = picture.run.frame.stamps[node * 64] / 1000
     expect(textsOf(labelsAt(picture, node))).toEqual([`n0: ${seconds.toFixed(2)}`, `n${node}`])
   }
+  expect(exportedCaption(picture.input.cluster, 'links', en)).toContain('only the calls to and from n0')
   expect(keyRow(picture.input.cluster, 'links', true, en)).toContain('only the calls to and from n0')
   expect(keyRow(picture.input.cluster, 'age', false, en)).toMatch(/^Each dot is a node. The further out/)
 })

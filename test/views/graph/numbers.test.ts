@@ -275,7 +275,8 @@ describe('every number and bar on the graph is that of the frame, forwards and b
             const { level } = picture.input
             levels.add(level)
             const message = picture.input.messages.find(({ loss }) => loss === null)
-            if (message) {
+            // A card is the same at every level of detail.
+            if (message && area === areas[0]) {
               const pointed = { kind: 'message', from: message.from, seq: message.seq, to: message.to }
               checkCards(await drawGraph(run, { area }, undefined, { pointed }), run)
             }

@@ -104,7 +104,8 @@ function SizePrompt({ run }: RunProps) {
   const stopsWhenSpread = useRef(false)
   useEffect(() => {
     if (rounds === null) return
-    rememberSpreadTime(scenario, rounds)
+    // Runs with faults would not compare like with like.
+    if (scenario.actions.length === 0) rememberSpreadTime(scenario, rounds)
     // Stops between two rounds, so that no messages hang over the result.
     if (stopsWhenSpread.current) void run.player.step(0)
     stopsWhenSpread.current = false
@@ -114,8 +115,13 @@ function SizePrompt({ run }: RunProps) {
     stopsWhenSpread.current = true
     run.player.play()
   }
+  const kill = (): void => {
+    stopsWhenSpread.current = false
+    void trySuggestion(run, 'kill', node)
+  }
   const isScaledUp = run.samples !== null && timeoutRoundsOf(scenario) === safeTimeoutRounds(scenario)
   const isImpossible = !isRunning(run.frame, node)
+  const otherSize = scenario.actions.length === 0 ? spreadTimeAtOtherSize(scenario) : undefined
   return (
     <>
       {isScaledUp && (
@@ -125,14 +131,14 @@ function SizePrompt({ run }: RunProps) {
       )}
       <p role="status">
         {curve && rounds !== null
-          ? size.answer(curve.nodes, rounds, spreadTimeAtOtherSize(scenario))
+          ? size.answer(curve.nodes, rounds, otherSize)
           : size.question(scenario.nodes, stamp)}
       </p>
       <div className="suggestion-actions">
         <GuideButton disabled={isImpossible} press={follow}>
           {size.follow}
         </GuideButton>
-        <GuideButton disabled={isImpossible} press={() => void trySuggestion(run, 'kill', node)}>
+        <GuideButton disabled={isImpossible} press={kill}>
           {buttons.kill}
         </GuideButton>
       </div>
