@@ -68,6 +68,7 @@ function sampleRounds(scenario: Scenario, rounds: number, onProgress?: OnProgres
       if (death.allDeadTick >= 0) continue
       const beliefs = observers.map((host) => host.summarize(death.node).belief)
       recordStages(death, beliefs, tick - 1)
+      if (death.reason === 'left') continue
       const known = beliefs.filter((belief) => belief !== UNKNOWN)
       if (known.length > 0 && known.every(isFailed) && !detectedTicks.has(death))
         detectedTicks.set(death, tick - 1)

@@ -50,8 +50,28 @@ test('sweep takes a hand-written plan, and merge reads its results from standard
   const out = join(folder, 'typed.jsonl')
   const table = await cli(['sweep', '-', '--out', out], { stdin })
   const results = release.results.replace('"rules":4', `"rules":${RULES_EDITION}`)
-  expect(readFileSync(out, 'utf8')).toBe(results.replace('{', `{"rules":${RULES_EDITION},`))
-  expect(await cli('merge -', { stdin: results })).toEqual(table)
+  const saved = readFileSync(out, 'utf8')
+  const withoutAdded = saved.replace(/,"(all|first)Detected":\[.*?\]/g, '')
+  expect(withoutAdded).toBe(results.replace('{', `{"rules":${RULES_EDITION},`))
+  expect(JSON.parse(saved.split('\n')[1]).values).toMatchObject({
+    firstDetected: [17, 33],
+    allDetected: [37, 33],
+  })
+  expect(await cli('merge -', { stdin: saved })).toEqual(table)
+  const { figures, ...rest } = JSON.parse(table.stdout)
+  expect(figures).toMatchObject([{ outcome: 'allDetected' }, { outcome: 'firstDetected' }])
+  expect(JSON.parse((await cli('merge -', { stdin: results })).stdout)).toEqual({
+    ...rest,
+    figures: [],
+  })
+})
+
+test('sweep keeps a copy of a checkpoint that lacks the newer outcomes', async () => {
+  const results = release.results.replace('"rules":4', `"rules":${RULES_EDITION}`)
+  const copy = `${write('older.jsonl.part', results)}.older`
+  const { stderr } = await cli(['sweep', write('older.json', results.split('\n')[0])])
+  expect(stderr).toContain(copy)
+  expect(readFileSync(copy, 'utf8')).toBe(results)
 })
 
 test('the plan is found in every table that holds it', async () => {

@@ -84,3 +84,10 @@ describe('a run from the command line', () => {
     expect(report.falseAlarms).toBe(0)
   })
 })
+
+test('a graceful leave has no detection time', () => {
+  const { killed } = runScenario(scenarioOf({ actions: [{ at: 200, kind: 'leave', node: 3 }] }), 100)
+  expect(killed).toMatchObject([
+    { detectionMs: null, allDetectedRound: null, allDeadRound: expect.any(Number) },
+  ])
+})

@@ -98,7 +98,9 @@ export function axisValueLabel(
 ): string {
   if (typeof value === 'number' && isDuration(name)) {
     const times = cells.map(({ scenario }) => plottedValue(name, value, scenario).value)
-    return [...new Set([Math.min(...times), Math.max(...times)])].map(messages.format.duration).join(' – ')
+    return [...new Set([Math.min(...times), Math.max(...times)])]
+      .map(messages.format.exactSeconds)
+      .join(' – ')
   }
   // A comparison of protocols names its clusters after them.
   const isProtocol = name === 'cluster' && cells.some(({ scenario }) => scenario.protocol === value)

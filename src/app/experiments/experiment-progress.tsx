@@ -16,11 +16,12 @@ interface Props {
 }
 
 /** Shows the progress and the time left. Every button keeps its place from the first run to the last. */
-export function ExperimentProgress({ progress: { plan, text, done, state, storm, leftMs } }: Props) {
+export function ExperimentProgress({ progress: { plan, text, found, done, state, storm, leftMs } }: Props) {
   const { measure, errors } = useMessages()
   const all = runsOf(plan)
   const isRunning = state === 'running'
   const count = state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)
+  const resumeLabel = areCurrent(plan, found) ? measure.goOn : measure.rerun
   const clear = (): void => {
     updateRoute(formRoute(formOf(plan)))
     measurement.clear()
@@ -38,7 +39,7 @@ export function ExperimentProgress({ progress: { plan, text, done, state, storm,
         disabled={state === 'done'}
         onClick={isRunning ? measurement.pause : measurement.resume}
       >
-        {isRunning || state === 'done' ? measure.pause : measure.goOn}
+        {isRunning || state === 'done' ? measure.pause : resumeLabel}
       </button>
       {/* A ready-made question takes seconds and has no form to return to. */}
       {!questionOf(text) && (

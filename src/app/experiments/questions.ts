@@ -71,10 +71,26 @@ export const QUESTIONS: readonly Question[] = [
   }),
 ]
 
+/** Plans that links from 1.2.0 hold. Today's answers do not describe them, so they open as custom experiments. */
+export const FORMER_QUESTIONS: readonly Question[] = [
+  question('cost', 'bytes', {
+    measure: 'calm',
+    across: { name: 'nodes', values: [4, 8, 16, 32] },
+    lines: { name: 'protocol', values: ['timestamps', 'swim'] },
+    trials: 5,
+  }),
+  question('rumour', 'residue', {
+    measure: 'telling',
+    scenario: { protocol: 'rumour', nodes: 128 },
+    across: { name: 'k', values: [1, 2, 3, 4] },
+    trials: 40,
+  }),
+]
+
 /** Returns the ready-made question that has this plan, whichever edition the plan names. */
-export function questionOf(text: string): Question | undefined {
+export function questionOf(text: string, questions = QUESTIONS): Question | undefined {
   const current = planText({ ...JSON.parse(text), rules: RULES_EDITION })
-  return QUESTIONS.find((one) => one.text === current)
+  return questions.find((one) => one.text === current)
 }
 
 /** States a question's answer, from the rows of its outcome. */

@@ -62,7 +62,7 @@ export function acrossAxis(plan: SweepPlan, messages: Messages): { axis: Axis; x
       log,
       inset: 24,
       title: log ? `${title}, ${messages.measure.logarithmic}` : title,
-      format: plotted[0]?.unit === 'ms' ? messages.format.duration : messages.format.number,
+      format: plotted[0]?.unit === 'ms' ? messages.format.exactSeconds : messages.format.number,
     }
     return { axis, xs }
   }
@@ -176,9 +176,15 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
     const runs = dots.filter(({ cell }) => xs[cell] === x)
     const worst = worstOf(runs)
     if (!worst || Number.isFinite(worst.value)) return []
-    const count = runs.filter(({ value }) => value === worst.value).length
-    const label = `${measure.unfinishedMark}: ${measure.neverIn(count, runs.length)}`
-    return [{ x, y: top, text: `${count}/${runs.length}`, label, onSelect: () => open(worst) }]
+    const counts = rows.flatMap(({ trials, happened }, cell) =>
+      xs[cell] === x && happened < trials ? [{ cell, count: trials - happened, trials }] : [],
+    )
+    const text = counts.map(({ count, trials }) => `${count}/${trials}`).join(' · ')
+    const named = counts.map(({ cell, count, trials }) =>
+      measure.valueAt(measure.neverIn(count, trials), places[cell] ?? ''),
+    )
+    const label = `${measure.unfinishedMark}: ${messages.format.list(named)}`
+    return [{ x, y: top, text, label, onSelect: () => open(worst) }]
   })
   const marks: Series[] = (['band', 'line', 'theory', 'runs'] as const).flatMap((part) =>
     series.map((one) => one[part]),

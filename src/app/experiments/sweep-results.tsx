@@ -14,6 +14,7 @@ import { axisTitle, axisValueLabel, cellLabel, describeConditions, formatOutcome
 import { Answer, ExperimentProgress, OlderResultsNotice } from './experiment-progress.tsx'
 import { openRun, runRoute, trialUrl } from './links.ts'
 import type { MeasurementProgress } from './measurement.ts'
+import { FORMER_QUESTIONS, questionOf } from './questions.ts'
 import { SweepChart, showsDistributions } from './sweep-chart.tsx'
 import { LabelledSelect } from './sweep-form.tsx'
 import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
@@ -44,7 +45,8 @@ export function SweepResults({ progress, registry, first = '', answer }: Props) 
   const [wantsDots, setShowsDots] = useState<boolean | null>(null)
   const showsDots = wantsDots ?? showsDistributions(plan)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const outcome = outcomes.includes(selected) ? selected : defaultOutcome(outcomes)
+  const wanted = selected || questionOf(progress.text, FORMER_QUESTIONS)?.outcome
+  const outcome = outcomes.find((name) => name === wanted) ?? defaultOutcome(outcomes)
   const rows = useMemo(() => sweepRows(plan, found, [outcome]).map(comparableRow), [plan, found, outcome])
   const dots = useMemo(() => trialDotsOf(plan, found, rows), [plan, found, rows])
   const expected = useMemo(() => expectedValuesOf(plan, outcome, found), [plan, outcome, found])
@@ -143,7 +145,10 @@ function summaryOf(plan: SweepPlan, rows: readonly Row[], centre: 'mean' | 'p50'
   if (!lowest || !highest) return measure.never
   const figureOf = (row: Row): string => formatOutcome(row.unit, Number(row[centre]), t)
   const ends = [lowest, highest].map((row) => measure.valueAt(figureOf(row), cellLabel(plan, row, t)))
-  const [low = '', high] = figureOf(lowest) === figureOf(highest) ? [figureOf(lowest)] : ends
+  // A value without a name would also speak for the cells that never finished.
+  const finished = t.format.list(sorted.map((row) => cellLabel(plan, row, t)))
+  const shared = sorted.length < rows.length ? measure.valueAt(figureOf(lowest), finished) : figureOf(lowest)
+  const [low = '', high] = figureOf(lowest) === figureOf(highest) ? [shared] : ends
   const unit = lowest.unit === 'ms' ? '' : measure.units[lowest.unit]
   return measure.summary(measure.outcomes[lowest.outcome] ?? '', measure.centres[centre], unit, low, high)
 }

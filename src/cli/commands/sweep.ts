@@ -106,8 +106,13 @@ async function savedResults(
       const copy = `${path}.edition-${other.rules}`
       writing(copy, () => copyFileSync(path, copy))
       context.stderr(`${path} has results of rules edition ${other.rules}. They are kept in ${copy}.\n`)
-    } else if (!areCurrent(file.plan, results.found))
-      context.stderr(`${path} has trials that lack the newer outcomes. They are measured again.\n`)
+    } else if (!areCurrent(file.plan, results.found)) {
+      const copy = `${path}.older`
+      writing(copy, () => copyFileSync(path, copy))
+      context.stderr(
+        `${path} has trials that lack the newer outcomes. They are kept in ${copy}, and measured again.\n`,
+      )
+    }
     for (const found of results.found)
       if (areCurrent(file.plan, [found])) blocks.set(`${found.cell}/${found.block}`, found)
   }

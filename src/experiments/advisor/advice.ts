@@ -159,8 +159,7 @@ function summarise(
   const blocks = found.filter(({ cell }) => cell === candidate.cell).sort((a, b) => a.block - b.block)
   const outcome = (name: string): (number | null)[] => blocks.flatMap(({ values }) => values[name] ?? [])
   const [steady, paused] = [outcome('falseDeaths').map(Number), outcome('pausedDeaths').map(Number)]
-  const hasFigure = found.every(({ values }) => values.allDetected)
-  const [detected, bytes] = [outcome(hasFigure ? 'allDetected' : 'noticed'), outcome('bytes')]
+  const [detected, bytes] = [outcome('noticed'), outcome('bytes')]
   if ([steady, paused, detected, bytes].some(({ length }) => length === 0)) return null
   const steadyMs = STEADY_ROUNDS * params.roundMs
   const pauses = pauseMs > 0 ? pausesPerDay * nodes : 0

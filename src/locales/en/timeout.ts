@@ -33,7 +33,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     heading: 'Which timeout should I use?',
     own: {
       heading: 'The playground’s cluster',
-      noTimeout: 'Its protocol has no timeout to choose. Select a failure detector in the playground.',
+      noTimeout:
+        'It has no timeout to choose. In the playground, select a failure detector, or switch on SWIM’s suspicion.',
       find: 'Find its timeout',
       answer: (name: string, value: string, runs: number, rounds: number): string =>
         `Set ${name} to ${value}: from there up, ${number(runs)} runs of ${number(rounds)} rounds had no false positive.`,
@@ -42,6 +43,10 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       detects: (time: string): string => `All nodes then detect a failure in about ${time}.`,
       missed: (count: number, runs: number): string =>
         `In ${number(count)} of ${number(runs)} runs, the failure was not detected by all.`,
+      nodeLimit: (nodes: number): string =>
+        `This measures ${number(nodes)} nodes, the limit for an experiment. A larger cluster may need a longer timeout.`,
+      cleanup: (time: string): string =>
+        `T_cleanup is set to ${time} in every run, because it cannot be shorter than the longest timeout tried.`,
       tryIt: 'Try it in the playground',
       legend:
         'Line: the mean. Above a point: the median time until all detect a failure. A longer run can still have a false positive.',

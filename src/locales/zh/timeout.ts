@@ -10,7 +10,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     heading: '该用多长的超时？',
     own: {
       heading: '演练场中的集群',
-      noTimeout: '它的协议没有可选的超时。请在演练场中选择一种故障检测协议。',
+      noTimeout: '它没有可选的超时。请在演练场中选择一种故障检测协议，或开启 SWIM 的怀疑机制。',
       find: '为它寻找超时',
       answer: (name, value, runs, rounds) =>
         `建议把${name}设为 ${value}：从这个值起，${number(runs)} 次运行（每次 ${number(rounds)} 轮）都没有误报。`,
@@ -18,6 +18,9 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         `试过的值都不安全：即使${name}为 ${value}，${number(rounds)} 轮内平均仍有 ${count} 次误报。`,
       detects: (time) => `此时全体检测到故障约需 ${time}。`,
       missed: (count, runs) => `${number(runs)} 次运行中有 ${number(count)} 次未能全体检测到故障。`,
+      nodeLimit: (nodes) =>
+        `这里测量的是 ${number(nodes)} 个节点，即实验的上限。更大的集群可能需要更长的超时。`,
+      cleanup: (time) => `每次运行的 T_cleanup 都设为 ${time}，因为它不能短于所试的最长超时。`,
       tryIt: '在演练场中试一试',
       legend: '线：平均值。点上方：全体检测到故障所需时间的中位数。运行更久仍可能出现误报。',
       point: (value, count, time) => `${value}：误报 ${count} 次，全体检测到需 ${time}。可打开一次运行。`,

@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import { comparisonPlan } from '../../../src/app/experiments/comparison-plan.ts'
 import { formDiffersFromPlan, planDraftOf } from '../../../src/app/experiments/form-state.ts'
+import { FORMER_QUESTIONS } from '../../../src/app/experiments/questions.ts'
 import { SweepResults } from '../../../src/app/experiments/sweep-results.tsx'
 import {
   clusterTimeoutPlan,
@@ -9,7 +10,10 @@ import {
   tryFragment,
   weighTimeouts,
 } from '../../../src/app/experiments/timeout/cluster-timeout.ts'
-import { ClusterTimeoutResults } from '../../../src/app/experiments/timeout/cluster-timeout-view.tsx'
+import {
+  ClusterTimeoutForm,
+  ClusterTimeoutResults,
+} from '../../../src/app/experiments/timeout/cluster-timeout-view.tsx'
 import { trialDotsOf, worstOf } from '../../../src/app/experiments/trial-dots.ts'
 import { runScenario } from '../../../src/experiments/run.ts'
 import { createTrialCollector } from '../../../src/experiments/sweep/batches.ts'
@@ -30,7 +34,7 @@ vi.mock('../../../src/app/route-link.tsx', () => ({ RouteLink: ({ children }) =>
 const OPENING = { nodes: 5, params: { exchange: 'push-pull', tFailMs: 2000 } }
 
 function textOf(results, { first = '', View = SweepResults } = {}) {
-  const progress = { ...results, text: '{}', state: 'done', done: 0, leftMs: null }
+  const progress = { text: '{}', ...results, state: 'done', done: 0, leftMs: null }
   return plain(markupOf(<View progress={progress} registry={registry} first={first} />, t))
 }
 
@@ -122,4 +126,40 @@ test('more loss needs a longer timeout, and its link opens a run with both figur
 
 test('no timeout is recommended if all had false positives', () => {
   expect(textOf(timeoutsWithLoss(80), { View: ClusterTimeoutResults })).toMatch(/^No value tried is safe/)
+})
+
+test('the timeout form states its limits', () => {
+  const formOf = (raw) =>
+    plain(
+      markupOf(
+        <ClusterTimeoutForm
+          cluster={{ scenario: scenarioOf(raw), registry: { ...registry, maximumNodes: 256 } }}
+        />,
+        t,
+      ),
+    )
+  expect(formOf(OPENING)).not.toMatch(/larger cluster|T_cleanup/)
+  expect(formOf({ nodes: 256 })).toContain('This measures 256 nodes')
+  expect(formOf({ params: { tFailMs: 2000, tCleanupMs: 3000 } })).toContain('T_cleanup is set to')
+  expect(formOf({ protocol: 'swim', params: { suspicion: false } })).toContain('no timeout to choose')
+})
+
+test.each(FORMER_QUESTIONS)('an older link to the $name question opens on $outcome', ({ text, outcome }) => {
+  const results = { ...sweep({ ...JSON.parse(text), trials: 1 }), text }
+  expect(textOf(results)).toBe(textOf(results, { first: outcome }))
+})
+
+test('unfinished runs are counted by line', () => {
+  const lines = { name: 'protocol', values: ['central', 'swim'] }
+  const text = textOf(
+    sweep({ measure: 'noticing', across: { name: 'nodes', values: [3, 4] }, lines, trials: 20 }),
+  )
+  expect(text).toContain('4/20')
+  expect(text).not.toContain('/40')
+})
+
+test('the only cell that finished is named', () => {
+  const results = sweepOver('noticing', OPENING, 'nodes', [3, 4], 1)
+  results.found[1].values.allDetected = [null]
+  expect(textOf(results)).toMatch(/^Detected by all: the median[^(]*\(Nodes 3\)/)
 })

@@ -2,6 +2,7 @@
 import { useMemo } from 'react'
 import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS } from '../../../experiments/sweep/measure.ts'
 import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
+import type { Messages } from '../../../locales/index.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
 import { logAxisFromZero } from '../../../ui/chart/layout.ts'
@@ -24,6 +25,17 @@ import {
   weighTimeouts,
 } from './cluster-timeout.ts'
 
+/** States where the measured cluster may differ from the playground's: its size and its T_cleanup. */
+function describeLimits({ cells, across }: SweepPlan, { maximumNodes }: Registry, t: Messages): string {
+  const { own } = t.timeout
+  const longest = Math.max(...across.values.map(Number))
+  const notes: string[] = []
+  if (cells.every(({ scenario }) => scenario.nodes === maximumNodes)) notes.push(own.nodeLimit(maximumNodes))
+  if (across.name === 'tFailMs' && cells.every(({ scenario }) => scenario.params.tCleanupMs === longest))
+    notes.push(own.cleanup(t.format.exactSeconds(longest)))
+  return notes.join(' ')
+}
+
 interface FormProps {
   readonly cluster: PageCluster
   start(text: string, plan: SweepPlan): void
@@ -35,10 +47,12 @@ export function ClusterTimeoutForm({ cluster, start }: FormProps) {
   const raw = useMemo(() => clusterTimeoutPlan(cluster), [cluster])
   const plan = useMemo(() => readPlan(raw, cluster.registry), [raw, cluster])
   const about = plan.ok ? describeConditions(plan.value, t) : t.errors[plan.error.code](plan.error.values)
+  const limits = plan.ok && describeLimits(plan.value, cluster.registry, t)
   return (
     <section className="measure-cluster">
       <h3>{own.heading}</h3>
       <p className="hint">{raw ? about : own.noTimeout}</p>
+      {limits && <p className="hint">{limits}</p>}
       {raw && plan.ok && (
         <button type="button" className="prime" onClick={() => start(planText(raw), plan.value)}>
           {own.find}
@@ -96,7 +110,7 @@ export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
               : own.answer(name, withTime(best), plan.trials, HEALTHY_ROUNDS)}{' '}
             {best.detection.happened > 0 && own.detects(timeOf(best))}{' '}
             {missedBy(best) > 0 && own.missed(missedBy(best), plan.trials)}{' '}
-            <RouteLink to={routeOf(best)}>{own.tryIt}</RouteLink>
+            {describeLimits(plan, registry, t)} <RouteLink to={routeOf(best)}>{own.tryIt}</RouteLink>
           </>
         )}
       </Answer>

@@ -14,6 +14,7 @@ import type { PageCluster } from '../plan-draft.ts'
 
 const MAX_VALUES = 10
 const TRIALS = 20
+const TIMEOUTS = ['tFailMs', 'nodeTimeoutMs', 'suspicionMult', 'threshold']
 
 export function timeoutSliderOf({ scenario, registry }: PageCluster) {
   const protocol = findProtocol(scenario, registry)
@@ -23,7 +24,7 @@ export function timeoutSliderOf({ scenario, registry }: PageCluster) {
 /** Returns the plan, not validated; null if the protocol has no timeout. */
 export function clusterTimeoutPlan({ scenario, registry }: PageCluster): object | null {
   const slider = timeoutSliderOf({ scenario, registry })
-  if (!slider) return null
+  if (!slider || !TIMEOUTS.includes(slider.name)) return null
   const { name, minimum, maximum, step } = slider
   const stride = step * Math.ceil((maximum - minimum) / step / MAX_VALUES)
   const values = range(maximum, minimum - 1, -stride).reverse()
@@ -32,8 +33,6 @@ export function clusterTimeoutPlan({ scenario, registry }: PageCluster): object 
   const base = { ...longest, actions: withLoss([], steadyLoss(scenario)) }
   return { version: 1, measure: 'weighing', scenario: base, across: { name, values }, trials: TRIALS, seed }
 }
-
-const TIMEOUTS = ['tFailMs', 'nodeTimeoutMs', 'suspicionMult', 'indirectChecks', 'threshold']
 
 /** Whether a plan varies one cluster's timeout, rather than the settings of a real system. */
 export function isClusterTimeoutPlan({ measure, across, lines }: SweepPlan): boolean {

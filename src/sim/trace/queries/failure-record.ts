@@ -186,9 +186,9 @@ export function startFailureRecord(nodes: number, absent: Iterable<number>) {
     frame,
     falsePositives,
     listenerFor: (round: number) => createListener(record, falsePositives, round),
-    /** Returns the ticks of the first verdict on a node that went down in a tick and, once all hold one, of the last. */
+    /** Returns the ticks of the first verdict on a node that crashed in a tick and, once all hold one, of the last. */
     detectionOf(node: number, tick: number): { firstDetected: number | null; allDetected: number | null } {
-      const outage = outages[node]?.findLast(({ kind, start }) => kind !== 'pause' && start.tick === tick)
+      const outage = outages[node]?.findLast(({ kind, start }) => kind === 'crash' && start.tick === tick)
       const ticks = (outage?.givenUp ?? [])
         .filter(({ end }) => end === null)
         .map(({ sinceTick }) => sinceTick)
