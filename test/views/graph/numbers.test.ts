@@ -80,7 +80,7 @@ function expectedRow(run, frame, observer, member) {
     case 'redis':
       return {
         ...row,
-        value: isListed && !isSelf ? String(frame.notes[0][pair]) : '–',
+        value: belief !== UNKNOWN && belief !== REMOVED && !isSelf ? String(frame.notes[0][pair]) : '–',
         brief: REDIS_WORDS[belief],
       }
     case 'rumour': {
@@ -289,8 +289,9 @@ describe('every number and bar on the graph is that of the frame, forwards and b
               const before = (member) => {
                 const old = expectedRow(run, start, node, member)
                 const pair = node * frame.nodes + member
+                // Redis's rows do not show the stamp.
                 const differs =
-                  start.stamps[pair] !== frame.stamps[pair] ||
+                  (name !== 'redis' && start.stamps[pair] !== frame.stamps[pair]) ||
                   old.belief !== now(member).belief ||
                   old.value !== now(member).value
                 return { ...old, isChanged: differs && start.sinceTick[node] === frame.sinceTick[node] }
