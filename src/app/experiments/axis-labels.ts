@@ -10,6 +10,7 @@ import { LOSS, steadyLoss } from '../../sim/core/steady-loss.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { formatSettingValue, settingLabel, unitOf } from '../../views/compare/describe-change.ts'
+import { latencyMs } from '../../views/compare/protocol-change.ts'
 import { isTickDuration } from '../../views/fields/rounds-input.ts'
 
 function parameterOf(name: string): Parameter | undefined {
@@ -74,6 +75,12 @@ export function describeConditions(plan: SweepPlan, messages: Messages): string 
     const labels = [...new Set(values)].map((value) => axisValueLabel(name, value, plan, messages))
     return labels.length > 0 ? `${axisTitle(name, messages)}: ${labels.join(' / ')}` : []
   })
+  // Compared protocols may each bring their own latency, which a reader must know.
+  const latencies = new Set(
+    cells.map(({ scenario }) => [...new Set(latencyMs(scenario))].map(messages.format.duration).join('–')),
+  )
+  if (latencies.size > 1 && [across.name, lines?.name].includes('cluster'))
+    facts.push(messages.compare.latency([[...latencies].join(' / ')]))
   return [describeSweepCluster(plan, messages), ...facts].filter(Boolean).join(' · ')
 }
 

@@ -71,6 +71,8 @@ export const enSuggestions = ({ number, plural }: Format) => ({
     write: 'Change a value',
     replay: 'Watch from the start',
   },
+  original:
+    'This is the original’s rule: a node that receives a list sends its own to every member, and each of them does the same.',
   lesson: 'Take the lesson',
   size: {
     timeout: (timeout: string, stamp: string): string =>

@@ -38,6 +38,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       find: 'Find its timeout',
       answer: (name: string, value: string, runs: number, rounds: number): string =>
         `Set ${name} to ${value}: from there up, ${number(runs)} runs of ${number(rounds)} rounds had no false positive.`,
+      allSafe: 'No value failed on this network, so try it with more loss too.',
       noneSafe: (name: string, value: string, count: string, rounds: number): string =>
         `No value tried is safe: even with ${name} at ${value}, false positives average ${count} in ${number(rounds)} rounds.`,
       detects: (time: string): string => `All nodes then detect a failure in about ${time}.`,

@@ -14,6 +14,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       find: '为它寻找超时',
       answer: (name, value, runs, rounds) =>
         `建议把${name}设为 ${value}：从这个值起，${number(runs)} 次运行（每次 ${number(rounds)} 轮）都没有误报。`,
+      allSafe: '在此网络上各个值都没有误报，请再用更高的丢包率试试。',
       noneSafe: (name, value, count, rounds) =>
         `试过的值都不安全：即使${name}为 ${value}，${number(rounds)} 轮内平均仍有 ${count} 次误报。`,
       detects: (time) => `此时全体检测到故障约需 ${time}。`,

@@ -31,8 +31,7 @@ export function KeyLine({ run }: SessionProps) {
   const isNarrow = useMedia(NARROW)
   const isSmall = useMedia(SHORT) || isNarrow
   if (!cluster || !isSmall || cluster.step || hasKeyRow(cluster)) return null
-  const [main, more] = pictureKey(cluster, run.viewState.get().arrange, t)
-  return <UnderCaption text={more && !isNarrow ? main + t.steps.space + more : main} />
+  return <UnderCaption text={pictureKey(cluster, run.viewState.get().arrange, t)[0]} />
 }
 
 /** Shows a line only while the caption leaves room for it, so that the stage keeps its size. */

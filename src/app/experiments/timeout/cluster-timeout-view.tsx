@@ -110,6 +110,7 @@ export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
               : own.answer(name, withTime(best), plan.trials, HEALTHY_ROUNDS)}{' '}
             {best.detection.happened > 0 && own.detects(timeOf(best))}{' '}
             {missedBy(best) > 0 && own.missed(missedBy(best), plan.trials)}{' '}
+            {results.every(({ falsePositives }) => falsePositives === 0) && own.allSafe}{' '}
             {describeLimits(plan, registry, t)} <RouteLink to={routeOf(best)}>{own.tryIt}</RouteLink>
           </>
         )}

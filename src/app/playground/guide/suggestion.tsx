@@ -1,4 +1,5 @@
 /** Off the guide's path: one thing to try with the run's protocol or size, and the lesson about it. */
+import { ALWAYS_RELAY } from '../../../sim/script/listings/always-relay.ts'
 import './suggestion.css'
 import { useEffect, useRef } from 'react'
 import { readFollowedUpdate } from '../../../model/followed-update.ts'
@@ -39,6 +40,13 @@ export function Suggestion({ run }: RunProps) {
   const { scenario } = run.store.get()
   // The host of an embedded page chooses its run, so nothing may lead away from that.
   if (isEmbedded(run.viewState.get())) return null
+  if (scenario.code?.text === ALWAYS_RELAY)
+    return (
+      <div className="guide suggestion">
+        <p>{suggestions.original}</p>
+        <RoundButton icon="close" label={dismiss} onClick={closeGuide} />
+      </div>
+    )
   // A script may do anything, so nothing is claimed about it.
   const protocol = scenario.code ? '' : scenario.protocol
   const hasSizePrompt = !scenario.code && isAboutSize(scenario)
