@@ -200,6 +200,24 @@ test('a SWIM ack shows the updates that it piggybacks', async ({ page }) => {
   const scenario = { protocol: 'swim', nodes: 6, actions: [{ at: 100, kind: 'kill', node: 3 }] }
   await openPage(page, linkTo({ scenario, tick: 162 }))
   const ack = page.locator('.graph-text .message', { hasText: 'ack' })
+  await expect(page.locator('.position b')).toHaveText('round 8')
+  await waitForLayout(page)
+  await expect(ack, 'no card until it is pointed at').toHaveCount(0)
+  // Sweeps the pointer over the graph until it rests on the ack.
+  const pointAtAck = async (graph) => {
+    const { left, top, right, bottom } = graph.getBoundingClientRect()
+    for (let clientX = left; clientX < right; clientX += 8)
+      for (let clientY = top; clientY < bottom; clientY += 8) {
+        graph.dispatchEvent(
+          new PointerEvent('pointermove', { clientX, clientY, pointerType: 'mouse', bubbles: true }),
+        )
+        if (graph.dataset.over !== 'message') continue
+        await new Promise(requestAnimationFrame)
+        if (/^ack.*suspect/.test(graph.querySelector('.message')?.textContent)) return true
+      }
+    return false
+  }
+  await expect.poll(() => page.locator('.graph').evaluate(pointAtAck)).toBe(true)
   await expect(ack).toHaveText(/^ack n\d → n\dn3suspect 0$/)
   const { x, y, width, height } = await ack.locator('rect').first().boundingBox()
   await page.mouse.click(x + width / 2, y + height / 2)

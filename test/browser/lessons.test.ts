@@ -233,9 +233,9 @@ test('a lesson shows no picture until it has the one that its text describes', a
   await page.route('**/*.worker-*.js', (route) => isLetIn.then(() => route.continue()))
   await page.goto('/?lesson=rumour')
   await expect(page.locator('.lesson h2')).toBeVisible()
-  await expect(page.locator('.stage')).toHaveCSS('opacity', '0')
+  await expect(page.locator('.captioned')).toHaveCSS('opacity', '0')
   letIn()
-  await expect(page.locator('.stage')).toHaveCSS('opacity', '1')
+  await expect(page.locator('.captioned')).toHaveCSS('opacity', '1')
   await expect(page.locator('.graph-text').getByText('started it')).toHaveCount(1)
 })
 
