@@ -22,7 +22,8 @@ for (const { name, holds } of PROTOCOLS)
     const caption = page.locator('.stage-caption')
     const views = VIEW_NAMES.filter((view) => view !== 'matrix' || holds.kind !== 'table')
     const expected = []
-    for (const view of views) {
+    // The first pass fetches the messages' contents, on which a caption can depend.
+    for (const view of ['graph', ...views]) {
       await showView(page, view)
       await call(page, 'seek', 0)
       await call(page, 'step', 1)
@@ -33,7 +34,8 @@ for (const { name, holds } of PROTOCOLS)
           await expect(caption).not.toHaveText(before)
           await waitForLayout(page)
           const box = await page.locator('.caption-row').boundingBox()
-          expected.push({ text: await caption.textContent(), nodes: await nodesIn(page, view), box })
+          expected[step] = { text: await caption.textContent(), nodes: await nodesIn(page, view), box }
+          continue
         }
         const { text, nodes, box } = expected[step]
         await expect(caption, view).toHaveText(text)
@@ -60,16 +62,20 @@ for (const [protocol, tick, last] of [
       await page.locator('footer').getByRole('button', { name: 'Next step' }).click()
       await expect(caption).not.toHaveText(text)
       await waitForLayout(page)
-      text = await caption.textContent()
-      // The graph also lights the silent member, and the nodes of a probe's earlier messages.
-      const involved = await nodesIn(page, 'graph')
-      await showView(page, 'matrix')
-      await expect(caption).toContainText(text)
-      const actors = await nodesIn(page, 'matrix')
-      expect(involved).toEqual(expect.arrayContaining(actors))
-      await showView(page, 'space-time')
-      await expect(caption).toContainText(text)
-      await expect.poll(() => nodesIn(page, 'space-time')).toEqual(actors)
+      // A caption can grow while the message's contents are being fetched.
+      await expect(async () => {
+        await showView(page, 'graph')
+        text = await caption.textContent()
+        // The graph also lights the silent member, and the nodes of a probe's earlier messages.
+        const involved = await nodesIn(page, 'graph')
+        await showView(page, 'matrix')
+        expect(await caption.textContent()).toBe(text)
+        const actors = await nodesIn(page, 'matrix')
+        expect(involved).toEqual(expect.arrayContaining(actors))
+        await showView(page, 'space-time')
+        expect(await nodesIn(page, 'space-time')).toEqual(actors)
+        expect(await caption.textContent()).toBe(text)
+      }).toPass({ timeout: 20_000 })
       await showView(page, 'graph')
     }
     expect(text).toMatch(last)

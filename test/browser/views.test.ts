@@ -359,7 +359,7 @@ test('the matrix is painted whenever the tick changes, and not while it rests', 
       const context = canvas.getContext('2d')
       const counts = { ticks: 0, paints: 0 }
       await new Promise(requestAnimationFrame)
-      context.putImageData = () => void counts.paints++
+      context.clearRect = () => void counts.paints++
       let before = await window.playground.state()
       for (let i = 0; i < frames; i++) {
         await new Promise(requestAnimationFrame)
