@@ -85,7 +85,8 @@ const cells: TextCheck = {
   },
   should: (witness, run) =>
     witness.nodes.flatMap((observer) =>
-      witness.nodes.map((member) => {
+      // A rumour's lists have one entry, for its origin.
+      (run.protocol.name === 'rumour' ? [0] : witness.nodes).map((member) => {
         if (observer === member) return 'self'
         if (witness.truth[observer] === 'down') return 'nothing'
         const isWrong = isWrongVerdict(witness, run, member, witness.beliefs[observer]?.[member] ?? 0)
