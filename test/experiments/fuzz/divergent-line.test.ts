@@ -19,7 +19,7 @@ const CASES = [
   ['hoarder', 'age <= limit'],
   ['undead', 'id !== self && onlyMyself'],
   ['credulous', 'id === self || !isNewer'],
-  ['oversleeper', 'beliefs[id] = LIVE'],
+  ['oversleeper', 'hasLearned = true'],
 ] as const
 
 test.each(someOf(CASES, 3))(
