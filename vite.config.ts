@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { offline } from './scripts/offline/plugin.ts'
 import { element } from './scripts/vite/element.ts'
+import { namedLayouts } from './scripts/vite/named-layouts.ts'
 import { plainExports } from './scripts/vite/plain-exports.ts'
 import { schemas } from './scripts/vite/schemas.ts'
 import { securityHeaders } from './scripts/vite/security-headers.ts'
@@ -30,7 +31,7 @@ export default defineConfig({
   base: './',
   // One page and no routes: an address that is not there is an error, not the page again.
   appType: 'mpa',
-  plugins: [react(), securityHeaders(), element(), schemas(), offline(), plainExports()],
+  plugins: [react(), namedLayouts(), securityHeaders(), element(), schemas(), offline(), plainExports()],
   build: {
     target: 'es2022',
     modulePreload: {

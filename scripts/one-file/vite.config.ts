@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
+import { namedLayouts } from '../vite/named-layouts.ts'
 import { intoOneFile, workersAsText } from './plugin.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -14,7 +15,7 @@ export default defineConfig({
   base: './',
   mode: 'file',
   publicDir: false,
-  plugins: [react(), workersAsText(root), intoOneFile(root)],
+  plugins: [react(), namedLayouts(), workersAsText(root), intoOneFile(root)],
   build: {
     target: 'es2022',
     outDir: 'dist-file',

@@ -3,8 +3,9 @@
 import { useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { NARROW } from '../../ui/layouts.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
-import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { useMedia } from '../../ui/use-media.ts'
 import { addNode } from '../playground/commands.ts'
 import { MANY_NODES, offerSuggestion } from '../playground/guide/guide-state.ts'
 

@@ -6,8 +6,8 @@ import { useEffect, useMemo } from 'react'
 import { plantBug, TASK_PROTOCOL, TASKS, type Task } from '../../lessons/tasks.ts'
 import { useRun } from '../../model/use-run.ts'
 import { protocolListingOf } from '../../sim/script/listings/registry.ts'
+import { DESKTOP } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { EXTRA_WIDE } from '../../ui/use-media.ts'
 import { BackToOwnRun, CannotRun, ScriptResults } from '../playground/script/script-results.tsx'
 import { useScriptTests } from '../playground/script/use-script-tests.ts'
 import { navigate } from '../route.ts'
@@ -110,7 +110,7 @@ function taskExperiment(task: Task): Parameters<typeof useChallengeRun>[1] {
   return {
     scenario: { protocol: TASK_PROTOCOL, nodes: 8, seed: 7, code: { text } },
     // On a narrow screen, the code and its inline values need the full width.
-    viewState: { view: 'code', ...(matchMedia(EXTRA_WIDE).matches && { beside: 'graph' }) },
+    viewState: { view: 'code', ...(matchMedia(DESKTOP).matches && { beside: 'graph' }) },
     roundsPerSecond: 2,
   }
 }

@@ -5,8 +5,9 @@ import { createPortal } from 'react-dom'
 import { useViewState } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { NARROW } from '../../ui/layouts.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { useMedia } from '../../ui/use-media.ts'
 
 /** The element that takes the tools; null for a view that is not selected. */
 export const ToolSlotContext = createContext<HTMLElement | null>(null)

@@ -2,9 +2,10 @@
 import { useId } from 'react'
 import type { Scope } from '../../model/history.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { NARROW } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
-import { NARROW, useMedia } from '../../ui/use-media.ts'
+import { useMedia } from '../../ui/use-media.ts'
 import type { Commands } from './use-commands.ts'
 import type { Viewport } from './use-viewport.ts'
 

@@ -6,9 +6,10 @@ import type { TrackProps } from '../../model/track.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
+import { NARROW, SMALL_PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { NARROW, NO_LANES, useMedia } from '../../ui/use-media.ts'
+import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { extraMarks, layoutMarks } from './mark-layout.ts'
 import './timeline-marks.css'
@@ -23,7 +24,7 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
   const events = useEvents(run)
   const others = useStore(extraMarks, ({ marks }) => marks)
   // Where there are lanes, they show the scheduled actions.
-  const withScheduled = useMedia(NO_LANES)
+  const withScheduled = useMedia(SMALL_PHONE)
   const halfWidth = useMedia(NARROW) ? THUMB_REACH_PX : REACH_PX
   const { span } = track
   const marks = useMemo(() => {
