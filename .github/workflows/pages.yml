@@ -22,7 +22,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 'lts/*'
           cache: npm
       - run: npm ci --engine-strict
       - run: npm run build

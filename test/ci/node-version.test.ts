@@ -32,3 +32,8 @@ test('the workflow tests the oldest supported Node and the newest LTS', () => {
   const { matrix } = parse(read('.github/workflows/test.yml')).jobs.test.strategy
   expect(matrix.node).toEqual([minVersion(stated).major, 'lts/*'])
 })
+
+test('the published page is built on the newest LTS', () => {
+  const { steps } = parse(read('.github/workflows/pages.yml')).jobs.build
+  expect(steps.find(({ uses }) => uses?.startsWith('actions/setup-node')).with['node-version']).toBe('lts/*')
+})
