@@ -23,11 +23,14 @@ export const DESKTOP = '(width > 96rem)'
 /** A laptop's height. The timeline and the legend have one row each. */
 export const SHORT = '(height <= 50rem)'
 
-/** A small laptop's height. The legend is a button. */
-const SHORTER = '(height <= 44rem)'
+/** A phone or a small laptop. The legend is a button. */
+const SMALL = `(${NARROW} or (height <= 44rem))`
 
-/** A frame in another page. The playback controls keep to one row where they can. */
+/** Even an embedded page, which has no header, has no height to spare. */
 const SHORTEST = '(height <= 38rem)'
+
+/** A low frame in another page, or a phone on its side. The playback controls keep to one row. */
+const SHALLOW = '((height <= 34rem) and (width >= 36rem))'
 
 /** A phone on its side. The header and the panel share a column beside the stage. */
 const SIDEWAYS = '((height <= 28rem) and (width >= 36rem))'
@@ -35,12 +38,13 @@ const SIDEWAYS = '((height <= 28rem) and (width >= 36rem))'
 /** A laptop at 400% zoom. Nothing sticks to the window. */
 const ZOOMED = '((width < 36rem) and (height < 20rem) and (orientation: landscape))'
 
-/** The widths for `@container`: each holds up to its size. */
+/** The sizes for `@container`. Each is an upper limit. */
 export const CONTAINERS = {
   xs: '(width <= 30rem)',
   sm: NARROW,
   md: '(width <= 52rem)',
   lg: `(not ${WIDE})`,
+  low: '(height <= 30rem)',
 }
 
 /** An upright phone. The panel is a sheet below the stage. */
@@ -56,11 +60,13 @@ export const SMALL_PHONE = `((${NARROW} and ${SHORTEST}) or (${CONTAINERS.xs} an
 export const WINDOWS = {
   'large-text': LARGE_TEXT,
   narrow: NARROW,
+  wide: WIDE,
   tablet: TABLET,
   desktop: DESKTOP,
   short: SHORT,
-  shorter: SHORTER,
+  small: SMALL,
   shortest: SHORTEST,
+  shallow: SHALLOW,
   sideways: SIDEWAYS,
   zoomed: ZOOMED,
   upright: UPRIGHT,

@@ -23,3 +23,18 @@ test('the two presented figures are level', async ({ page }) => {
   const [left, right] = [await values.first().boundingBox(), await values.last().boundingBox()]
   expect(left.y).toBeCloseTo(right.y, 0)
 })
+
+for (const locale of ['en', 'zh'])
+  test(`on a laptop, the header has the whole title and the settings in one low row (${locale})`, async ({
+    page,
+  }) => {
+    await openPage(page, `/?locale=${locale}`)
+    await expect(page.locator('.chip')).toBeVisible()
+    for (const width of [1121, 1280, 1366, 1537]) {
+      await page.setViewportSize({ width, height: 650 })
+      const box = (selector) => page.locator(selector).boundingBox()
+      expect((await box('.run-header')).height, `at ${width} px`).toBe(48)
+      const chip = await box('.chip')
+      expect(chip.x + chip.width, `at ${width} px`).toBeLessThanOrEqual((await box('header > .start-over')).x)
+    }
+  })
