@@ -1,5 +1,5 @@
 /** The timeline's slider, which moves the cursor. */
-import { type KeyboardEvent, useEffect, useMemo, useRef } from 'react'
+import { type KeyboardEvent, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react'
 import type { TrackProps } from '../../model/track.ts'
 import type { Controls } from '../../session/player/controls.ts'
 import { addPainter, requestPaint } from '../../ui/painters.ts'
@@ -17,16 +17,22 @@ export function Scrubber({ controls, track, width }: Props) {
   const past = useRef<HTMLDivElement>(null)
   const thumb = useRef<HTMLDivElement>(null)
 
+  const updateInput = useEffectEvent(() => {
+    // React sees only writes to `value`, and ignores an input that returns to the last value that it saw.
+    if (input.current && !seeker.isBusy()) input.current.value = String(Math.floor(controls.position))
+  })
+  // Moving the invisible native thumb costs a layout, so during playback it moves only with the page's text.
+  useLayoutEffect(() => updateInput())
+
   useEffect(() => {
     let painted = Number.NaN
     return addPainter(() => {
+      if (!controls.store.get().playing) updateInput()
       const fraction = Math.min(1, controls.position / span)
       if (fraction === painted || seeker.isBusy()) return
       painted = fraction
       if (past.current) past.current.style.transform = `scaleX(${fraction})`
       if (thumb.current) thumb.current.style.transform = `translateX(${fraction * width}px)`
-      // React sees only writes to `value`, and ignores an input that returns to the last value that it saw.
-      if (input.current) input.current.value = String(Math.floor(controls.position))
     })
   }, [controls, seeker, span, width])
 
