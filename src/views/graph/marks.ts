@@ -1,5 +1,6 @@
 /** Tracks which marks a run's graph currently shows, so that the legend lists only those. */
 
+import { perMoment } from '../../model/cluster.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import type { Session } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
@@ -64,11 +65,13 @@ const STATE_MARKS: Readonly<Record<string, string>> = {
   absent: 'state absent',
 }
 
+const statesOf = perMoment(({ order, state }) => new Set(order.map(state)))
+
 function marksIn(input: SceneInput): string[] {
   const { cluster, level, messages, calls, kinds } = input
-  const { order, state, network, spread, step, merge, lists } = cluster
+  const { order, network, spread, step, merge, lists } = cluster
   const linkStates = new Set(drawnLinks(input).flatMap(({ states }) => states ?? []))
-  const states = new Set(order.map(state))
+  const states = statesOf(cluster)
   const hasLists = level === 'table' || (level === 'strip' && !spread)
   const { latest, earlier, wasted } = spreadLines(input)
   const rings = [...ringsShown(input).values()]

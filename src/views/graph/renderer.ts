@@ -180,7 +180,7 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       wasShared = isShared
       const ofNodes = [...settings, ...sceneSources(input), staging, paintsText, isShared]
       const scene = drawn && areSame(ofNodes, nodeSources) ? drawn.scene : graphScene(input)
-      if (isShared) repaint(canvas, wholePicture(input, scene))
+      if (isShared) repaint(canvas, wholePicture(input, scene, traffic))
       else if (scene !== drawn?.scene) repaint(canvas, paintsText ? flattenScene(scene) : scene.shapes)
       if (scene !== drawn?.scene) patchGroups(texts, paintsText ? [] : scene.groups)
       if (scene !== drawn?.scene) publishMarks(run, input)

@@ -148,8 +148,12 @@ export function flattenScene({ shapes, groups }: GraphScene): Scene {
 }
 
 /** Returns all shapes, including the messages in flight, in painting order. */
-export function wholePicture(input: SceneInput, scene = graphScene(input)): Scene {
-  const { shapes, isOnTop } = trafficOf(input)
+export function wholePicture(
+  input: SceneInput,
+  scene = graphScene(input),
+  traffic = trafficOf(input),
+): Scene {
+  const { shapes, isOnTop } = traffic
   const layers = [shapes, flattenScene(scene)]
   return (isOnTop ? layers.reverse() : layers).flat()
 }

@@ -6,7 +6,7 @@
 import type { Cluster } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import type { ViewState } from '../../session/view-state.ts'
-import { between, directionOf, distance, moved, type Point } from '../../ui/draw/geometry.ts'
+import { between, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
 import { layoutFor } from './arrangements.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
@@ -156,9 +156,12 @@ function glide(
   if (from === to) return to
   let furthest = Math.abs(to.radius - from.radius)
   const positions = to.positions.map((end, node) => {
-    const gap = moved(from.positions[node] as Point, lastGoals[node] as Point, -1)
-    furthest = Math.max(furthest, Math.abs(gap.x), Math.abs(gap.y))
-    return node === held ? end : moved(end, gap, 1 - share)
+    const start = from.positions[node] as Point
+    const goal = lastGoals[node] as Point
+    const gapX = start.x - goal.x
+    const gapY = start.y - goal.y
+    furthest = Math.max(furthest, Math.abs(gapX), Math.abs(gapY))
+    return node === held ? end : { x: end.x + gapX * (1 - share), y: end.y + gapY * (1 - share) }
   })
   const labelSides = to.labelSides.map((end, node) => {
     const start = from.labelSides[node]

@@ -1,6 +1,7 @@
 /** The graph of a large cluster, which is always arranged by age. */
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { MUTED_DOWN } from '../../../src/model/muted.ts'
 import { LIMIT } from '../../../src/model/presenters/presenter.ts'
 import { callsToShow, readSampledCluster } from '../../../src/model/sampled/cluster.ts'
 import { createViewState } from '../../../src/session/view-state.ts'
@@ -8,6 +9,7 @@ import { ABSENT, LIVE } from '../../../src/sim/core/belief.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { targetAt } from '../../../src/views/graph/hit-test.ts'
 import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
+import { marksOf, publishMarks } from '../../../src/views/graph/marks.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
 import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
 import { sampleOf, sampleRounds } from '../../support/samples.ts'
@@ -36,7 +38,7 @@ function graphOf(raw, rounds) {
     const { input, scene } = drawCluster(run, readSampledCluster(run, enLazy), { t: enLazy, ...options })
     const radiusOf = (node) =>
       distance(input.positions[node], input.projection.offset) / input.projection.scale.x
-    return { input, scene, radiusOf, sample: source.now }
+    return { run, input, scene, radiusOf, sample: source.now }
   }
 }
 
@@ -128,4 +130,15 @@ test('a message is shown if it carries the followed update, or if its sender or 
     { from: 0, to: 1, isLost: false, isNews: true },
     { from: 2, to: 3, isLost: true, isNews: false },
   ])
+})
+
+test('the legend reads the nodes’ states once a moment, however many frames show it', () => {
+  const draw = graphOf({ actions: [{ at: 10, kind: 'kill', node: 7 }] }, 3)
+  for (const round of [0, 3]) {
+    const { run, input } = draw(round)
+    const state = vi.spyOn(input.cluster, 'state')
+    for (let frame = 0; frame < 5; frame++) publishMarks(run, input)
+    expect(state).toHaveBeenCalledTimes(NODES)
+    expect(marksOf(run).get().names?.has(MUTED_DOWN)).toBe(round === 3)
+  }
 })

@@ -211,6 +211,7 @@ const MAX_LEANING = 2
  * Their lists are placed last and may face any direction.
  */
 function displacedNodes({ positions, homes = positions, outliers = new Set() }: Layout): ReadonlySet<number> {
+  if (positions === homes) return outliers
   const leaning = [...homes.keys()].filter(
     (node) => distance(positions[node] as Point, homes[node] as Point) > MIN_LEAN,
   )
