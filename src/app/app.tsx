@@ -5,8 +5,8 @@ import { useRun, useShown } from '../model/use-run.ts'
 import { spreadsRumour } from '../session/followed.ts'
 import type { RunProps } from '../session/session.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
-import { DialogLoading } from '../ui/dialog.tsx'
-import { lazy } from '../ui/lazy.tsx'
+import { DialogLoading } from '../ui/dialog-loading.tsx'
+import { lazy, lazyPanel } from '../ui/lazy.tsx'
 import { useOpeningMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import { Legend } from '../views/legend/legend.tsx'
@@ -14,6 +14,7 @@ import { shownView, useSupportedViews } from '../views/registry.ts'
 import { type MenuRequest, OpenMenuContext } from '../views/requests/context-menu.ts'
 import { type PartitionDraft, PartitionDraftContext } from '../views/requests/partition-draft.ts'
 import { TasksContext } from '../views/requests/tasks-context.ts'
+import { firstScreen } from './first-screen.ts'
 import { Header } from './header/header.tsx'
 import type { OpenDialog } from './overlays.tsx'
 import { SidePanel } from './playground/side-panel.tsx'
@@ -35,6 +36,8 @@ const ReplayTransport = lazy(
 )
 const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
+const LiveRegion = lazyPanel(async () => (await import('./notices/live-region.tsx')).LiveRegion)
+const FileDrop = lazyPanel(async () => (await import('./playground/share/file-drop.tsx')).FileDrop)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
 const PAGE_COMPONENTS = {
   lessons: lazy(async () => (await import('./lessons/lessons-page.tsx')).LessonsPage, DialogLoading),
@@ -53,6 +56,7 @@ const openTasks = (): void => navigate({ page: 'lessons', at: 'tasks' })
 export function App({ run }: RunProps) {
   const t = useOpeningMessages()
   const [open, setOpen] = useState<OpenDialog | null>(null)
+  const hasFirstScreen = useStore(firstScreen, (state) => state.isLoaded)
   const page = useStore(route, (state) => state.page)
   const lesson = useStore(route, (state) => state.lesson)
   const navigations = useStore(route, (state) => state.navigations)
@@ -147,7 +151,11 @@ export function App({ run }: RunProps) {
           />
           {replay ? <ReplayTransport run={run} replay={replay} /> : <Transport run={simulation} />}
         </Activity>
-        <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} close={close} />
+        {hasFirstScreen && (
+          <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} close={close} />
+        )}
+        {simulation && <LiveRegion run={simulation} />}
+        <FileDrop run={run} />
       </div>
     </OpenMenuContext>
   )

@@ -1,4 +1,4 @@
-/** Everything that lies over the page: dialogs, notices, the toast and the file drop target. */
+/** Everything that lies over the page: dialogs, notices and the toast. */
 
 import { useEffect } from 'react'
 import { useShown } from '../model/use-run.ts'
@@ -9,7 +9,6 @@ import { useMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import { experimentRequest } from '../views/requests/experiment-request.ts'
 import { HelpText } from './keyboard/help-text.tsx'
-import { LiveRegion } from './notices/live-region.tsx'
 import { Notices } from './notices/notices.tsx'
 import { StorageNotices } from './notices/storage-notices.tsx'
 import { Toast } from './notices/toast.tsx'
@@ -17,7 +16,6 @@ import { FaultDialog, type FaultDialogTarget } from './playground/faults/fault-d
 import { asksForLogs, closeLogsDialog, logRequest } from './playground/logs/log-request.ts'
 import { LogsForm } from './playground/logs/logs-dialog.tsx'
 import { SettingsForm } from './playground/settings/settings-form.tsx'
-import { FileDrop } from './playground/share/file-drop.tsx'
 import { SharePanel } from './playground/share/share-panel.tsx'
 import { shareRequest } from './playground/share/share-request.ts'
 import { route } from './route.ts'
@@ -33,7 +31,7 @@ interface Props {
   close(): void
 }
 
-/** Renders the dialogs, the notices and the file drop target. */
+/** Renders the dialogs, the notices and the toast. */
 export function Overlays({ run, open, cut, close }: Props) {
   const { dialogs, recording, logs } = useMessages()
   const subject = useStore(shareRequest, (state) => state.subject)
@@ -61,8 +59,6 @@ export function Overlays({ run, open, cut, close }: Props) {
       <StorageNotices />
       <Notices run={run} />
       <Toast run={run} />
-      {simulation && <LiveRegion run={simulation} />}
-      <FileDrop run={run} />
       <Dialog heading={dialogs.settings} open={open === 'settings'} className="tall" close={close}>
         {simulation && <SettingsForm run={simulation} close={close} />}
       </Dialog>

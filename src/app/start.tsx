@@ -12,14 +12,16 @@ import { withHandover } from '../session/rerun/handover.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
 import { isRunFragment } from '../session/share/link.ts'
 import { NARROW } from '../ui/layouts.ts'
-import { prefetchLazyComponents } from '../ui/lazy.tsx'
+import { prefetchRest } from '../ui/lazy.tsx'
 import { requestPaint, startPainting } from '../ui/painters.ts'
 import { REDUCED_MOTION } from '../ui/use-media.ts'
 import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createApi } from './api/api.ts'
 import { repairPageUrl } from './browser/forwarded-url.ts'
+import { registerServiceWorker } from './browser/offline.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
 import { surviveTranslation } from './browser/translation.ts'
+import { loadFirstScreen } from './first-screen.ts'
 import { OPENING, offerOpening } from './opening.ts'
 import { openPageLanguage } from './page-language.ts'
 import { guideState } from './playground/guide/guide-state.ts'
@@ -72,9 +74,13 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
   await firstPaint
   const { setUpBrowser } = await import('./browser/setup.ts')
-  setUpBrowser(run, { trusted, fetchMessages, snapshot })
+  setUpBrowser(run, { fetchMessages, snapshot })
+  const { language } = pageLanguage.get().t
+  await loadFirstScreen(run, language)
   // Prefetch the lazy chunks so that nobody waits for them on first use.
-  await prefetchLazyComponents()
+  await prefetchRest(language)
+  // This comes last, because the service worker downloads every file.
+  await registerServiceWorker(trusted)
 }
 
 /** Starts the page's only animation loop, which sleeps while the run stands still. */

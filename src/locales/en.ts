@@ -3,10 +3,10 @@
 import { enNode, enSwim } from './en/details.ts'
 import { enGraph } from './en/graph.ts'
 import { enLargeCluster } from './en/large-cluster.ts'
+import { enMessageKinds, enStamps } from './en/message-kinds.ts'
 import { enNarration } from './en/narration.ts'
 import { enOverlay } from './en/overlay.ts'
 import { enPicture } from './en/picture.ts'
-import { enChoices, enMessageKinds, enProtocolNames, enStamps } from './en/protocol-names.ts'
 import { enReplay } from './en/replay.ts'
 import { enShell, enTime } from './en/shell.ts'
 import { enSteps } from './en/steps.ts'
@@ -27,12 +27,10 @@ export const en = {
   steps: enSteps(format),
   tables: enTables(format),
   overlay: enOverlay(format),
-  protocolNames: enProtocolNames,
-  choices: enChoices,
   messageKinds: enMessageKinds,
   stamps: enStamps(format),
   time: enTime(format),
-  views: { ...enViews(format), names: enViewNames },
+  views: { ...enViews, names: enViewNames },
   ...enNode(format),
   swim: enSwim(format),
   replay: enReplay(format),

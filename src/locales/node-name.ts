@@ -15,3 +15,6 @@ export function linkEndpoints(from: unknown, to: unknown): readonly number[] | n
   if (typeof from !== 'string' || from !== to || !/^\d+,\d+$/.test(from)) return null
   return from.split(',').map(Number)
 }
+
+/** A sentence names this many nodes, and counts the rest. */
+export const MAX_NAMED = 7

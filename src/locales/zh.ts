@@ -5,10 +5,10 @@ import { createFormat } from './format.ts'
 import { zhNode, zhSwim } from './zh/details.ts'
 import { zhGraph } from './zh/graph.ts'
 import { zhLargeCluster } from './zh/large-cluster.ts'
+import { zhMessageKinds, zhStamps } from './zh/message-kinds.ts'
 import { zhNarration } from './zh/narration.ts'
 import { zhOverlay } from './zh/overlay.ts'
 import { zhPicture } from './zh/picture.ts'
-import { zhChoices, zhMessageKinds, zhProtocolNames, zhStamps } from './zh/protocol-names.ts'
 import { zhReplay } from './zh/replay.ts'
 import { zhShell, zhTime } from './zh/shell.ts'
 import { zhSteps } from './zh/steps.ts'
@@ -27,12 +27,10 @@ export const zh: OpeningMessages = {
   steps: zhSteps(format),
   tables: zhTables(format),
   overlay: zhOverlay(format),
-  protocolNames: zhProtocolNames,
-  choices: zhChoices,
   messageKinds: zhMessageKinds,
   stamps: zhStamps(format),
   time: zhTime(format),
-  views: { ...zhViews(format), names: zhViewNames },
+  views: { ...zhViews, names: zhViewNames },
   ...zhNode(format),
   swim: zhSwim(format),
   replay: zhReplay(format),

@@ -1,5 +1,5 @@
 /** Formats the detection time and the false positives, so that they read the same wherever they are shown. */
-import type { Messages } from '../locales/index.ts'
+import type { PanelMessages } from '../locales/index.ts'
 import { countAware, countGivenUp } from '../sim/trace/queries/detection.ts'
 import type { Detection } from './trade-off.ts'
 
@@ -15,7 +15,7 @@ export function noteOn({
   counts,
   wasPaused,
   hasRestarted,
-}: Detection): keyof Messages['controls']['figures']['notes'] | null {
+}: Detection): keyof PanelMessages['controls']['figures']['notes'] | null {
   if (ms === 0) return 'already'
   if (ms !== null) return wasPaused ? 'fromCrash' : null
   if (counts === null) return null
@@ -25,7 +25,7 @@ export function noteOn({
 }
 
 /** Words that note. Samples cannot tell whether all detected a crash in the moments before a restart. */
-export function describeNote(detection: Detection, { controls, largeCluster }: Messages): string | null {
+export function describeNote(detection: Detection, { controls, largeCluster }: PanelMessages): string | null {
   const { ms, counts, isSampled, hasRestarted } = detection
   if (isSampled && hasRestarted && ms === null)
     return largeCluster.figures[counts ? 'lastSample' : 'noSample']
@@ -33,13 +33,16 @@ export function describeNote(detection: Detection, { controls, largeCluster }: M
   return note && controls.figures.notes[note]
 }
 
-export function describeCount(count: number | null, { format }: Messages, isLowerBound = false): string {
+export function describeCount(count: number | null, { format }: PanelMessages, isLowerBound = false): string {
   if (count === null) return NO_VALUE
   // The short form may round up.
   return count > MAX_EXACT_COUNT && !isLowerBound ? format.brief(count) : format.number(count)
 }
 
-export function describeDetection(detection: Detection | null, { views, format }: Messages): string {
+export function describeDetection(
+  detection: Detection | null,
+  { clusterStatus, format }: PanelMessages,
+): string {
   if (detection === null) return NO_VALUE
   const { ms, counts, isSampled } = detection
   // An upper bound must not be rounded down.
@@ -47,5 +50,5 @@ export function describeDetection(detection: Detection | null, { views, format }
   if (ms) return ms < MIN_ROUNDED_MS ? format.duration(ms) : format.roughly(ms)
   return counts === null || countAware(counts) === 0
     ? NO_VALUE
-    : views.truth.upOf(countGivenUp(counts), countAware(counts))
+    : clusterStatus.upOf(countGivenUp(counts), countAware(counts))
 }

@@ -8,7 +8,8 @@ import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
 import type { FalsePositives } from '../sim/trace/queries/failure-record.ts'
 import { latestCrashAt, truthDuring } from '../sim/trace/queries/outages.ts'
 import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
-import { type Coverage, falsePositivesIn, latestCrashIn } from './sampled/failures.ts'
+import { latestCrashIn } from './sampled/failures.ts'
+import { type Coverage, falsePositivesIn } from './sampled/false-positives.ts'
 import { runTimeBase } from './simulated/actual-state.ts'
 
 /**

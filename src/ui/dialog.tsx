@@ -1,4 +1,4 @@
-/** A modal dialog, centred or anchored at a point, and its loading placeholder. */
+/** A modal dialog, centred or anchored at a point. */
 import {
   type MouseEvent,
   type ReactNode,
@@ -104,14 +104,4 @@ function useAnchoredPosition(ref: RefObject<HTMLElement | null>, at: Point | nul
     position()
     return () => sizes.disconnect()
   }, [ref, at, open])
-}
-
-/** The placeholder shown in a dialog while its content loads. */
-export function DialogLoading() {
-  const { later } = useOpeningMessages()
-  return (
-    <p className="dialog-meanwhile" role="status">
-      {later.loading}
-    </p>
-  )
 }

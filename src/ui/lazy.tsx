@@ -1,29 +1,43 @@
 /** Lazy loading of components and of the messages that they need. */
 import { type ComponentType, useEffect, useReducer, useState } from 'react'
-import { getAllMessages, loadAllMessages } from '../locales/index.ts'
+import {
+  getAllMessages,
+  getPanelMessages,
+  loadAllMessages,
+  loadPanelMessages,
+  type PanelMessages,
+} from '../locales/index.ts'
+import type { Language } from '../locales/language.ts'
 import { MessagesContext, useOpeningMessages } from './messages.ts'
 
-/** The loader of every lazy component, in order of registration. */
-const loaders: (() => Promise<void>)[] = []
+/** Components that are downloaded at the same time, and their messages. */
+interface Group {
+  readonly loaders: (() => Promise<void>)[]
+  loadMessages(language: Language): Promise<PanelMessages>
+  getMessages(language: Language): PanelMessages | null
+}
+
+const PANEL: Group = { loaders: [], loadMessages: loadPanelMessages, getMessages: getPanelMessages }
+const REST: Group = { loaders: [], loadMessages: loadAllMessages, getMessages: getAllMessages }
 
 /**
- * Wraps a component that is loaded when it is first rendered, together with the full set of messages, which
+ * Wraps a component that is loaded when it is first rendered, together with its group's messages, which
  * it provides to its subtree. Renders `Fallback`, or nothing, until then. If loading fails, it shows an error
  * with a retry button and the rest of the page keeps working.
  */
 export function lazy<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   Fallback?: ComponentType,
-  { prefetch = true } = {},
+  { prefetch = true, group = REST } = {},
 ): ComponentType<Props> {
   let Component: ComponentType<Props> | null = null
   const loadComponent = async (): Promise<void> => {
     Component ??= await load()
   }
-  if (prefetch) loaders.push(loadComponent)
+  if (prefetch) group.loaders.push(loadComponent)
   return function Lazy(props: Props) {
     const { language, later: loading } = useOpeningMessages()
-    const messages = getAllMessages(language)
+    const messages = group.getMessages(language)
     const isLoaded = Component !== null && messages !== null
     const [, rerender] = useReducer((times: number) => times + 1, 0)
     const [failedIn, setFailedIn] = useState<string | null>(null)
@@ -31,7 +45,7 @@ export function lazy<Props extends object>(
     useEffect(() => {
       if (isLoaded || failed) return
       let isCurrent = true
-      Promise.all([loadComponent(), loadAllMessages(language)]).then(
+      Promise.all([loadComponent(), group.loadMessages(language)]).then(
         () => isCurrent && rerender(),
         () => isCurrent && setFailedIn(language),
       )
@@ -58,10 +72,22 @@ export function lazy<Props extends object>(
 }
 
 /**
- * Prefetches all lazy components, one at a time. The page calls this once it has opened. A component that
- * fails to load now is retried when it is rendered.
+ * Like `lazy`, for the side panel and the controls, which complete the first screen. The component reads
+ * `usePanelMessages`, and its file belongs to the `panel` chunk in vite.config.ts.
  */
-export async function prefetchLazyComponents(): Promise<void> {
+export function lazyPanel<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  Fallback?: ComponentType,
+): ComponentType<Props> {
+  return lazy(load, Fallback, { group: PANEL })
+}
+
+/** Prefetches a group, one component at a time. What fails to load now is retried when it is rendered. */
+async function prefetchGroup({ loaders, loadMessages }: Group, language: Language): Promise<void> {
+  await loadMessages(language).catch(() => undefined)
   // Loading a component can register more loaders; the loop picks them up.
   for (const loadComponent of loaders) await loadComponent().catch(() => undefined)
 }
+
+export const prefetchPanel = (language: Language): Promise<void> => prefetchGroup(PANEL, language)
+export const prefetchRest = (language: Language): Promise<void> => prefetchGroup(REST, language)

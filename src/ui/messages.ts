@@ -1,9 +1,9 @@
 /** The React context and hooks that give components the messages of the current language. */
 import { createContext, use, useContext } from 'react'
-import { loadAllMessages, type Messages, type OpeningMessages } from '../locales/index.ts'
+import { loadAllMessages, type Messages, type OpeningMessages, type PanelMessages } from '../locales/index.ts'
 import type { Language } from '../locales/language.ts'
 
-/** The shell provides the messages of the opening page; each lazy component provides all of them to its subtree. */
+/** The shell provides the messages of the opening page; each lazy component provides more of them to its subtree. */
 export const MessagesContext = createContext<OpeningMessages | Messages | null>(null)
 
 /** Returns the messages that load with the page. The components of the first paint use this hook. */
@@ -13,16 +13,25 @@ export function useOpeningMessages(): OpeningMessages {
   return messages
 }
 
+const coversPanel = (messages: OpeningMessages): messages is PanelMessages => 'guide' in messages
 const isComplete = (messages: OpeningMessages): messages is Messages => 'errors' in messages
 
 /** `use` needs the same promise in every render. */
 const requests: Partial<Record<Language, Promise<Messages>>> = {}
 
-/** Returns all messages. Outside a lazy component, rendering waits until they have loaded. */
+function requestAll(language: Language): Promise<Messages> {
+  requests[language] ??= loadAllMessages(language)
+  return requests[language]
+}
+
+/** Returns the messages of the side panel and the controls. Whatever `lazyPanel` loads uses this hook. */
+export function usePanelMessages(): PanelMessages {
+  const messages = useOpeningMessages()
+  return coversPanel(messages) ? messages : use(requestAll(messages.language))
+}
+
+/** Returns all messages. Outside a component that `lazy` loads, rendering waits until they have loaded. */
 export function useMessages(): Messages {
   const messages = useOpeningMessages()
-  if (isComplete(messages)) return messages
-  const request = requests[messages.language] ?? loadAllMessages(messages.language)
-  requests[messages.language] = request
-  return use(request)
+  return isComplete(messages) ? messages : use(requestAll(messages.language))
 }

@@ -2,7 +2,7 @@
  * `npm run bench`: prints tables, then one line of JSON. A missed target is reported but does not fail the
  * command. A measurement that could not run does.
  *
- *     npm run bench -- --only advisor,engine,frames,graph,views,lab,large,limits,logs,recording,rerun,size,sweep,texts,compare   some parts; all when left out
+ *     npm run bench -- --only advisor,engine,frames,graph,views,lab,large,limits,logs,opening,recording,rerun,size,sweep,texts,compare   some parts; all when left out
  *     npm run bench -- --only engine --nodes 12,64 --repeats 9
  *     npm run bench -- --only engine --nodes 256 --repeats 1 --brief    a quarter of the rounds, in a minute
  *     npm run bench -- --only engine --nodes 256 --repeats 1 --brief --engine='--no-maglev --no-turbofan'     optimises nothing
@@ -13,6 +13,7 @@
  *     npm run bench -- --only texts --repeats 0         time to open a link with a script, without frame rates
  *     npm run bench -- --only frames --views matrix --repeats 3
  *     npm run bench -- --only graph --cases 64,256      the graph's frame rate against a bare canvas
+ *     npm run bench -- --only opening --beside URL      a first visit on a slow network, in turns with another build
  *     npm run bench -- --only soak --rounds 100000      never part of all, because it takes hours
  */
 import { parseArgs } from 'node:util'
@@ -30,6 +31,7 @@ import { benchShards } from './large-cluster/shards.ts'
 import { measureSwim } from './large-cluster/swim.ts'
 import { benchLimits } from './limits.ts'
 import { benchLogs } from './logs.ts'
+import { benchOpening } from './opening.ts'
 import { benchRecording } from './recording.ts'
 import { benchRerun } from './rerun.ts'
 import { benchTexts } from './scripts.ts'
@@ -42,7 +44,7 @@ const { values } = parseArgs({
     only: {
       type: 'string',
       default:
-        'size,limits,lab,sweep,advisor,large,engine,frames,graph,views,recording,rerun,texts,compare,logs',
+        'size,opening,limits,lab,sweep,advisor,large,engine,frames,graph,views,recording,rerun,texts,compare,logs',
     },
     repeats: { type: 'string', default: '5' },
     nodes: { type: 'string', default: '12,64,256' },
@@ -50,6 +52,7 @@ const { values } = parseArgs({
     rounds: { type: 'string', default: '10000' },
     views: { type: 'string', default: '' },
     cases: { type: 'string', default: '' },
+    beside: { type: 'string', multiple: true, default: [] },
     brief: { type: 'boolean', default: false },
     engine: { type: 'string', default: '' },
   },
@@ -58,6 +61,7 @@ const url = process.env.GOSSIP_URL ?? 'http://127.0.0.1:4173/'
 
 const parts: Readonly<Record<string, () => unknown>> = {
   size: () => benchSize(`${project}dist`),
+  opening: () => benchOpening([url, ...values.beside], Number(values.repeats)),
   engine: () =>
     benchEngine(Number(values.repeats), values.nodes.split(',').map(Number), values.brief, values.engine),
   large: async () => ({

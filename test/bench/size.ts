@@ -4,7 +4,9 @@ import { gzipSync } from 'node:zlib'
 import { formatTable, verdict } from './table.ts'
 
 /** The size budget for the initial load, in the larger language. */
-const BAR_BYTES = 260_000
+export const GRAPH_BYTES = 260_000
+/** The same up to the guide's first prompt. */
+export const PROMPT_BYTES = 360_000
 
 /** Matches a language's initial messages by the file name before the build hash. */
 const LANGUAGE = /^(en|zh)-[\w-]{8}\.js$/
@@ -12,6 +14,8 @@ const LANGUAGE = /^(en|zh)-[\w-]{8}\.js$/
 export interface SizeFigures {
   /** The initial load, including its language and excluding the workers. */
   readonly pageBytes: number
+  /** The initial load together with the side panel and its messages. */
+  readonly promptBytes: number
   readonly workerBytes: number
   /** What is loaded only on demand. */
   readonly laterBytes: number
@@ -37,10 +41,22 @@ export function benchSize(dist: string): SizeFigures {
     .filter((name) => LANGUAGE.test(name))
     .map((language) => importedBy(`import "./${language}"`, scripts, new Set(opening)))
   const pageBytes = Math.max(...inLanguages.map((loaded) => weigh((name) => loaded.has(name))))
+  const panel = [...scripts.keys()].find((name) => name.startsWith('panel-'))
+  const withPanel = [...scripts.keys()]
+    .filter((name) => /^(en|zh)-panel-/.test(name))
+    .map((language) => importedBy(`import "./${language}"; import "./${panel}"`, scripts, new Set(opening)))
+  const promptBytes = Math.max(...withPanel.map((loaded) => weigh((name) => loaded.has(name))))
   const workerBytes = weigh(isWorker)
   const totalBytes = weigh(() => true)
   const laterBytes = totalBytes - pageBytes - workerBytes
-  const figures = { pageBytes, workerBytes, laterBytes, totalBytes, passes: pageBytes <= BAR_BYTES }
+  const figures = {
+    pageBytes,
+    promptBytes,
+    workerBytes,
+    laterBytes,
+    totalBytes,
+    passes: pageBytes <= GRAPH_BYTES,
+  }
   print(figures)
   return figures
 }
@@ -60,12 +76,18 @@ function importedBy(
   return found
 }
 
-function print({ pageBytes, workerBytes, laterBytes, totalBytes, passes }: SizeFigures): void {
+function print({ pageBytes, promptBytes, workerBytes, laterBytes, totalBytes, passes }: SizeFigures): void {
   const kilobytes = (bytes: number): string => (bytes / 1000).toFixed(1)
   console.log('\nThe JavaScript, gzip kB\n')
   console.log(
     formatTable([
-      ['page', kilobytes(pageBytes), `at most ${kilobytes(BAR_BYTES)}`, verdict(passes)],
+      ['page', kilobytes(pageBytes), `at most ${kilobytes(GRAPH_BYTES)}`, verdict(passes)],
+      [
+        'with the guide',
+        kilobytes(promptBytes),
+        `at most ${kilobytes(PROMPT_BYTES)}`,
+        verdict(promptBytes <= PROMPT_BYTES),
+      ],
       ['workers', kilobytes(workerBytes)],
       ['on demand', kilobytes(laterBytes)],
       ['all', kilobytes(totalBytes)],

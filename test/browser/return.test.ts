@@ -119,7 +119,7 @@ test('a link that is entered before the page listens for links is opened', async
   await call(page, 'load', { nodes: 7 })
   const link = await call(page, 'link')
   await page.goto('about:blank')
-  const held = new Promise<Route>((resolve) => void page.route('**/assets/playground-*.js', resolve))
+  const held = new Promise<Route>((resolve) => void page.route('**/assets/panel-*.js', resolve))
   await page.goto(link.split('#')[0], { waitUntil: 'commit' })
   const request = await held
   await page.waitForFunction(() => window.playground)

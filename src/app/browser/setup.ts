@@ -1,10 +1,9 @@
-/** Connects the running page to the browser: URL, session restore, printing, embedding and offline use. */
+/** Connects the running page to the browser: URL, session restore, printing and embedding. */
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { keepFocusInPage } from '../../ui/focus.ts'
-import { ignoreSwipesOverSliders } from '../../ui/slips.ts'
+import { ignoreSwipesOverSliders } from '../../ui/slider-swipes.ts'
 import { listenToHost } from '../embed/host.ts'
-import { registerServiceWorker } from './offline.ts'
 import { setUpPrinting } from './printing.ts'
 import { reloadOnMissingChunk } from './reload-on-new-version.ts'
 import { setUpSessionRestore } from './session-restore.ts'
@@ -12,8 +11,6 @@ import type { TabSnapshot } from './session-snapshot.ts'
 import { openLinkedRuns, syncUrl } from './url-sync.ts'
 
 interface BrowserSetup {
-  /** Wraps the URL of one of the page's own scripts for Trusted Types. */
-  trusted(url: string): unknown
   /** Loads the messages in the page's current language. */
   fetchMessages(): Promise<Messages>
   /** The snapshot for the address at which the page was loaded. */
@@ -21,9 +18,9 @@ interface BrowserSetup {
 }
 
 /**
- * Starts reloading on new versions, focus, touch and print handling, URL sync, session restore, embedding and offline caching.
+ * Starts reloading on new versions, focus, touch and print handling, URL sync, session restore and embedding.
  */
-export function setUpBrowser(run: Run, { trusted, fetchMessages, snapshot }: BrowserSetup): void {
+export function setUpBrowser(run: Run, { fetchMessages, snapshot }: BrowserSetup): void {
   reloadOnMissingChunk()
   keepFocusInPage()
   ignoreSwipesOverSliders()
@@ -31,5 +28,4 @@ export function setUpBrowser(run: Run, { trusted, fetchMessages, snapshot }: Bro
   syncUrl(run, setUpSessionRestore(run, snapshot))
   openLinkedRuns(run)
   listenToHost(run, window.playground, fetchMessages)
-  void registerServiceWorker(trusted)
 }

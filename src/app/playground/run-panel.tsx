@@ -8,7 +8,7 @@ import { isEmbedded } from '../../session/page-parts.ts'
 import type { RunProps } from '../../session/session.ts'
 import { NARROW, SHORT } from '../../ui/layouts.ts'
 import { lazy } from '../../ui/lazy.tsx'
-import { useMessages } from '../../ui/messages.ts'
+import { usePanelMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { EventLog } from '../../views/events/event-log.tsx'
@@ -29,9 +29,9 @@ import { Intro, LessonOffer } from './guide/intro.tsx'
 import { Suggestion } from './guide/suggestion.tsx'
 import { FocusEvidence } from './node/focus-evidence.tsx'
 import { NodeList, NodePanel, PresenterActions } from './node/node-panel.tsx'
-import { ScriptPanel } from './script/script-panel.tsx'
 import { HistoryTools } from './stage/run-tools.tsx'
 
+const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
 const PlaylistEditor = lazy(
   async () => (await import('../lessons/custom/playlist-editor.tsx')).PlaylistEditor,
 )
@@ -109,16 +109,16 @@ function Figures({ run }: RunProps) {
  * text may refer to them.
  */
 function Background({ run }: RunProps) {
-  const { truth, events } = useMessages().views
+  const { clusterStatus, views } = usePanelMessages()
   const isShort = useMedia(SHORT)
   const isOpen = useViewState(run, isEmbedded) || !isShort
   return (
     <div>
       <Intro run={run} />
-      <Fold name="cluster-status" heading={truth.heading} isOpenByDefault={isOpen}>
+      <Fold name="cluster-status" heading={clusterStatus.heading} isOpenByDefault={isOpen}>
         <ClusterSummary run={run} />
       </Fold>
-      <Fold name="event-log" heading={events.heading} isOpenByDefault={isOpen}>
+      <Fold name="event-log" heading={views.events.heading} isOpenByDefault={isOpen}>
         <EventLog run={run} />
       </Fold>
     </div>

@@ -1,5 +1,5 @@
-/** Details of a node, a message or a matrix cell, in English. */
-import { type Format, formatProbability } from '../format.ts'
+/** Details of a node or a message, in English. */
+import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const enNode = ({ number, plural }: Format) => ({
@@ -23,26 +23,6 @@ export const enNode = ({ number, plural }: Format) => ({
     stop: 'Show the actual state',
   },
   /** Completeness and accuracy. */
-  properties: {
-    complete: 'Completeness holds so far',
-    pending: 'Completeness is pending',
-    undetected: (node: number, believers: number, suspicious: number, time: string): string =>
-      believers > 0
-        ? `${nodeName(node)} went down ${time} ago, and ${number(believers)} ${plural(believers, 'node still believes', 'nodes still believe')} it alive.`
-        : `${nodeName(node)} went down ${time} ago, and ${number(suspicious)} ${plural(suspicious, 'node only suspects', 'nodes only suspect')} it.`,
-    accurate: 'Accuracy holds so far',
-    inaccurate: 'Accuracy is violated',
-    mistake: (
-      {
-        observer,
-        node,
-        wasPaused,
-      }: { readonly observer: number; readonly node: number; readonly wasPaused: boolean },
-      round: number,
-    ): string =>
-      `First in round ${number(round)}: ${nodeName(observer)} reported ${nodeName(node)}, which was ${wasPaused ? 'only paused' : 'running'}.`,
-    jump: 'Jump there',
-  },
   node: {
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',
@@ -87,62 +67,6 @@ export const enNode = ({ number, plural }: Format) => ({
     actions: 'action',
     range: (least: string, most: string): string => (least === most ? least : `${least} – ${most}`),
     select: (node: number): string => `Show ${nodeName(node)}’s member list`,
-  },
-})
-
-export const enMatrix = ({ number, plural }: Format) => ({
-  matrix: {
-    label: 'Matrix: observers down, members across',
-    lead: 'Each row is one node’s list. Select a cell for numbers.',
-    fading: 'The fainter a cell, the older its entry.',
-    stamps: {
-      timestamp: 'Each row is one node’s list: its newest timestamp for each member, in seconds.',
-      heartbeat: 'Each row is one node’s list: its highest heartbeat count for each member.',
-      incarnation:
-        'Each row is one node’s list. The number is the incarnation, which a member raises to refute a suspicion.',
-      rumour: 'Each row is one node.',
-      age: 'Each row is one node’s partial view: the members that it knows, with each entry’s age.',
-    },
-    value: (name: string): string =>
-      `Each row is one node’s list. The number counts its ${name} on a member.`,
-    timeLeft: 'Bar: time left until stale.',
-    headroom: 'Bar: how far φ is below its threshold.',
-    followed: 'Purple cells have the followed update.',
-    rumour: 'Purple cells have the rumour.',
-    listOf: 'list of',
-    timeout: 'timer fires at',
-    lost: (kind: string): string => `${kind}, lost`,
-    asSent: (kind: string, sender: number): string => `${kind} (${nodeName(sender)}’s row as sent)`,
-    sort: 'Sort by',
-    sorts: { id: 'id', age: 'age', side: 'side' },
-  },
-  answer: {
-    heading: (observer: number, member: number): string =>
-      `What ${nodeName(observer)} knows about ${observer === member ? 'itself' : nodeName(member)}`,
-    close: 'Close',
-    chain: (hops: number): string =>
-      hops === 0
-        ? 'No message brought this.'
-        : `${number(hops)} ${plural(hops, 'message', 'messages')} brought it here:`,
-    origin: (node: number): string => `${nodeName(node)} itself`,
-    lost: {
-      'let-go': (node: number): string => `${nodeName(node)}; the rounds before are no longer in memory`,
-      unexplained: (node: number): string => `${nodeName(node)}, from an unknown source`,
-    },
-    hop: (from: string, to: string): string => `${from} → ${to}`,
-    times: (sent: string, read: string): string => `${sent} → ${read}`,
-    seek: 'Go to the moment it was read',
-    follow: (member: number): string => `Follow this information about ${nodeName(member)}`,
-  },
-})
-
-export const enHeartbeats = (format: Format) => ({
-  /** The probability of a false positive. */
-  mistake: {
-    unbounded:
-      'P(mistake): there is no useful bound for these settings. Run them and count the false positives.',
-    atMost: (probability: number): string => `P(mistake) ≤ ${formatProbability(format, probability)}`,
-    below: (probability: number): string => `P(mistake) < ${formatProbability(format, probability)}`,
   },
 })
 

@@ -1,11 +1,8 @@
 /** The captions of single steps, in English: what a message is for, why a timer fired, and what that changed. */
 import type { Format } from '../format.ts'
-import { nodeName } from '../node-name.ts'
+import { MAX_NAMED, nodeName } from '../node-name.ts'
 
 export type Nodes = readonly number[]
-
-/** A sentence names this many nodes, and counts the rest. */
-export const MAX_NAMED = 7
 
 export const enSteps = ({ number, plural, list }: Format) => {
   const names = (nodes: Nodes): string =>

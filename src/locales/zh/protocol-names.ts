@@ -1,7 +1,5 @@
-/** Names of protocols, message kinds, parameter choices and stamps, in Chinese. Loaded with the opening page. */
+/** Names of protocols and parameter choices, in Chinese. */
 
-import type { enStamps } from '../en/protocol-names.ts'
-import type { Format } from '../format.ts'
 import type { ByName } from '../types.ts'
 
 export const zhProtocolNames: ByName<string> = {
@@ -18,40 +16,6 @@ export const zhProtocolNames: ByName<string> = {
   'push-sum': 'push-sum',
   'peer-sampling': '节点采样',
   own: '我的协议',
-}
-
-export const zhMessageKinds: ByName<string> = {
-  push: '成员列表（push）',
-  request: '请求',
-  reply: '应答',
-  rumour: '谣言',
-  news: '反馈：新消息',
-  known: '反馈：已知',
-  beat: '心跳',
-  meet: 'MEET',
-  fail: '客观下线 (FAIL)',
-  hello: '加入消息',
-  gone: '失效通知',
-  back: '存活通知',
-  farewell: '离开通知',
-  echo: '回声',
-  'echo-reply': '回声应答',
-  'beat-request': '心跳请求',
-  'beat-reply': '心跳应答',
-  'reply-ack': '对应答的确认',
-  removal: '移除通知',
-  ping: 'ping',
-  'ping-req': '间接探测请求（ping-req）',
-  ack: 'ack',
-  nack: 'nack',
-  gossip: 'Gossip',
-  'push-pull': '完整成员列表（push-pull）',
-  'push-pull-reply': 'push-pull 应答',
-  vote: '名称表决',
-  entries: '条目',
-  digest: '摘要',
-  share: '份额',
-  offer: '提议',
 }
 
 export const zhChoices: ByName<ByName<string>> = {
@@ -105,11 +69,3 @@ export const zhChoices: ByName<ByName<string>> = {
     'round-robin': '轮询',
   },
 }
-
-export const zhStamps = ({ number, seconds }: Format): ReturnType<typeof enStamps> => ({
-  timestamp: { name: '时间戳', of: (ms) => `时间戳 ${seconds(ms)}` },
-  heartbeat: { name: '心跳', of: (count) => `心跳 ${number(count)}` },
-  incarnation: { name: 'incarnation 编号', of: (count) => `incarnation 编号 ${number(count)}` },
-  rumour: { name: '谣言', of: (count) => `谣言 ${number(count)}` },
-  age: { name: '年龄', of: (age) => `年龄 ${number(age)}` },
-})

@@ -1,8 +1,8 @@
 /** The captions of single steps, in Chinese. */
-import { MAX_NAMED, type Nodes } from '../en/steps.ts'
+import type { Nodes } from '../en/steps.ts'
 import type { OpeningMessages } from '../en.ts'
 import type { Format } from '../format.ts'
-import { nodeName } from '../node-name.ts'
+import { MAX_NAMED, nodeName } from '../node-name.ts'
 
 export const zhSteps = ({ number }: Format): OpeningMessages['steps'] => {
   const names = (nodes: Nodes): string =>

@@ -1,6 +1,6 @@
 /** Components for the labelled rows of the cluster summary in the side panel. */
 import './summary.css'
-import { useMessages } from '../../ui/messages.ts'
+import { usePanelMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 
 interface FigureProps {
@@ -30,8 +30,8 @@ interface OldestProps {
 }
 
 export function OldestFigure({ label, oldest }: OldestProps) {
-  const { views, format } = useMessages()
-  if (oldest === null) return <Figure label={label} tone="calm" value={views.truth.noneTrusted} />
+  const { clusterStatus, format } = usePanelMessages()
+  if (oldest === null) return <Figure label={label} tone="calm" value={clusterStatus.noneTrusted} />
   return (
     <div className="oldest">
       <dt>{label}</dt>

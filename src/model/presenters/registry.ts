@@ -6,7 +6,7 @@
 import { createElement } from 'react'
 import type { Holding } from '../../sim/core/holding.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
-import { lazy } from '../../ui/lazy.tsx'
+import { lazyPanel } from '../../ui/lazy.tsx'
 import { allToAll, central, ring } from './baselines.ts'
 import { DEFAULT_PRESENTER } from './defaults.ts'
 import { progressMetric } from './metrics.ts'
@@ -20,7 +20,7 @@ import { swim } from './swim.ts'
 import { presentKeys } from './tables/keys.ts'
 import { presentShares } from './tables/shares.ts'
 
-const TableSummary = lazy(async () => (await import('./tables/summary.tsx')).TableSummary)
+const TableSummary = lazyPanel(async () => (await import('./tables/summary.tsx')).TableSummary)
 
 function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
   return {

@@ -4,13 +4,12 @@
  */
 import type { RoundSamples } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
-import { isFailed, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { isFailed, UNKNOWN } from '../../sim/core/belief.ts'
 import { NEVER } from '../../sim/core/clock.ts'
 import { LEFT } from '../../sim/core/event.ts'
 import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { type DetectionCounts, isDetectedByAll } from '../../sim/trace/queries/detection.ts'
-import type { FalsePositives } from '../../sim/trace/queries/failure-record.ts'
 import type { Outage } from '../../sim/trace/queries/outages.ts'
 import { sampleCounts } from './counts.ts'
 
@@ -20,15 +19,18 @@ export interface SampledRun extends Pick<Run, 'schedule' | 'events'> {
 }
 
 /** A sample shows the state before this tick. */
-function tickOf({ schedule }: SampledRun, { round }: RoundSample): number {
+export function tickOf({ schedule }: SampledRun, { round }: RoundSample): number {
   return round * schedule.timeBase.ticksPerRound
 }
 
-function eventsBefore({ events }: SampledRun, tick: number): Exclude<ClusterEvent, { kind: 'agreed' }>[] {
+export function eventsBefore(
+  { events }: SampledRun,
+  tick: number,
+): Exclude<ClusterEvent, { kind: 'agreed' }>[] {
   return events.filter((event) => event.kind !== 'agreed').filter((event) => event.tick < tick)
 }
 
-function pausedBefore(run: SampledRun, tick: number): ReadonlySet<number> {
+export function pausedBefore(run: SampledRun, tick: number): ReadonlySet<number> {
   const paused = new Set<number>()
   for (const { kind, node } of eventsBefore(run, tick)) {
     if (kind === 'froze') paused.add(node)
@@ -38,7 +40,7 @@ function pausedBefore(run: SampledRun, tick: number): ReadonlySet<number> {
 }
 
 /** Returns the consecutive stored samples up to `now`, about whichever member had the focus. It starts no replay. */
-function storedUpTo({ samples }: SampledRun, now: RoundSample): RoundSample[] {
+export function storedUpTo({ samples }: SampledRun, now: RoundSample): RoundSample[] {
   const stored: RoundSample[] = []
   for (let sample: RoundSample | null = now; sample; sample = samples.at(sample.round - 1))
     stored.push(sample)
@@ -46,7 +48,7 @@ function storedUpTo({ samples }: SampledRun, now: RoundSample): RoundSample[] {
 }
 
 /** Caches a result by sample. A null result is computed again, because a replay may bring what it lacked. */
-function perSample<Value>(compute: (run: SampledRun, sample: RoundSample) => Value): typeof compute {
+export function perSample<Value>(compute: (run: SampledRun, sample: RoundSample) => Value): typeof compute {
   const cache = new WeakMap<RoundSample, Value>()
   return (run, sample) => {
     const value = cache.get(sample) ?? compute(run, sample)
@@ -123,64 +125,6 @@ export function latestCrashIn(run: SampledRun, now: RoundSample): SampledCrash |
     detectedTick: detected ? tickOf(run, detected) : null,
     counts: last ? observerCounts(run, last) : null,
     wasPaused: pausedBefore(run, crash.tick).has(now.member),
-  }
-}
-
-type Mistakes = Pick<FalsePositives, 'givenUp' | 'suspected'>
-
-/** Counts the mistakes that must have been made between two samples, or from the start if `before` is null. */
-function mistakesBetween(run: SampledRun, before: RoundSample | null, after: RoundSample): Mistakes {
-  const { member } = after
-  const mistakes = { givenUp: 0, suspected: 0 }
-  const fromTick = before ? tickOf(run, before) : 0
-  const events = eventsBefore(run, tickOf(run, after))
-  const recent = events.filter(({ tick }) => tick >= fromTick)
-  const started = new Set(recent.filter(({ kind }) => kind === 'up').map(({ node }) => node))
-  if (after.up[member] === 0 || before?.up[member] === 0 || started.has(member)) return mistakes
-  const wasDown = events.some(({ kind, node }) => kind === 'down' && node === member)
-  const wasPaused = pausedBefore(run, fromTick).has(member) || recent.some(({ node }) => node === member)
-  for (let observer = 0; observer < after.beliefs.length; observer++) {
-    const to = after.beliefs[observer] as number
-    if (to === LIVE || observer === member) continue
-    const from = before && !started.has(observer) ? (before.beliefs[observer] as number) : UNKNOWN
-    const mayBeOutOfDate = from === UNKNOWN && wasDown
-    if (isFailed(to) && !isFailed(from) && !mayBeOutOfDate) mistakes.givenUp++
-    if (from === LIVE && to === SUSPECT && !wasPaused) mistakes.suspected++
-  }
-  return mistakes
-}
-
-const mistakesInRound = perSample((run, sample) => {
-  const before = run.samples.at(sample.round - 1)
-  return before?.member === sample.member ? mistakesBetween(run, before, sample) : null
-})
-
-/** What a count of false positives was taken from. */
-export interface Coverage {
-  /** The members that have had the focus. */
-  readonly members: readonly number[]
-  readonly fromRound: number
-}
-
-/** Adds up the false positives that the stored samples prove. A change of the focus keeps those counted so far. */
-export function falsePositivesIn(
-  run: SampledRun,
-  now: RoundSample,
-): { falsePositives: FalsePositives; coverage: Coverage } {
-  const falsePositives = { givenUp: 0, suspected: 0, first: null, latest: null }
-  const stored = storedUpTo(run, now)
-  const latestByMember = new Map<number, RoundSample>()
-  for (const sample of stored) {
-    const before = latestByMember.get(sample.member) ?? null
-    const { givenUp, suspected } =
-      (before && mistakesInRound(run, sample)) ?? mistakesBetween(run, before, sample)
-    falsePositives.givenUp += givenUp
-    falsePositives.suspected += suspected
-    latestByMember.set(sample.member, sample)
-  }
-  return {
-    falsePositives,
-    coverage: { members: [...latestByMember.keys()], fromRound: stored[0]?.round ?? 0 },
   }
 }
 

@@ -1,6 +1,6 @@
 /** The feed of the event log: a run's events and faults, and the sentences that describe them. */
 import { useMemo, useRef } from 'react'
-import type { Messages } from '../../locales/index.ts'
+import type { PanelMessages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import { areSame } from '../../session/equality.ts'
 import { MAX_NODES } from '../../session/samples/limits.ts'
@@ -16,10 +16,11 @@ import {
   type MinorEvent,
 } from '../../sim/trace/queries/event-groups.ts'
 import { mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
-import { useMessages } from '../../ui/messages.ts'
+import { usePanelMessages } from '../../ui/messages.ts'
 import { exitReasonKey, runTimeBase } from './actual-state.ts'
+import { furthestTickShown } from './furthest-tick.ts'
 import { createPartitionCheck } from './partition-check.ts'
-import { describedEvents, furthestTickShown } from './seen-events.ts'
+import { describedEvents } from './seen-events.ts'
 
 export interface EventFeed {
   /**
@@ -40,7 +41,7 @@ export interface EventFeed {
  * `useCluster`. The same object is returned until its items change.
  */
 export function useEventFeed(run: Run | null): EventFeed | null {
-  const t = useMessages()
+  const t = usePanelMessages()
   const schedule = run?.schedule
   const horizonTick = run ? furthestTickShown(run) : 0
   const scheduled = useMemo(() => (schedule ? scheduledEventsOf(schedule) : []), [schedule])
@@ -83,7 +84,7 @@ function isSome<Item>(items: readonly Item[]): items is readonly [Item, ...Item[
 }
 
 /** Describes an event as a sentence, without the full stop. */
-function describeEvent(item: ClusterEvent, { happened, views }: Messages): string {
+function describeEvent(item: ClusterEvent, { happened, views }: PanelMessages): string {
   switch (item.kind) {
     case 'down':
       return happened[exitReasonKey(item.reason)](item.node)
@@ -112,7 +113,7 @@ function describeEvent(item: ClusterEvent, { happened, views }: Messages): strin
 
 function describeFirstDetection(
   { node, observer, to, tied }: Judged & Tied,
-  happened: Messages['happened'],
+  happened: PanelMessages['happened'],
 ): string {
   return tied
     ? happened.tie(tied.length, node, beliefName(to))
@@ -126,7 +127,7 @@ function describeFirstDetection(
 export function describeTransientEvents(
   items: readonly [MinorEvent, ...MinorEvent[]],
   isCut: boolean,
-  { happened, views }: Pick<Messages, 'happened' | 'views'>,
+  { happened, views }: Pick<PanelMessages, 'happened' | 'views'>,
 ): string {
   const [{ kind, node, observer, to }] = items
   const { again, doubted, falseAlarm, cutOff } = happened

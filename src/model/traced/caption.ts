@@ -97,7 +97,7 @@ function statusInWords(run: Run, t: OpeningMessages): string {
   const { status, scenario } = run.store.get()
   if (status === 'starting') return narration.starting(scenario.nodes)
   if (frame.tick === 0) return narration.start
-  if (!frame.up.includes(1)) return t.views.truth.nobody
+  if (!frame.up.includes(1)) return t.views.nobody
   const sides = actualSides(run)
   const sizes = sideSizes(sides)
   if (sizes.length < 2) return sidesInWords(run, t) ?? verdictsInWords(run, t)

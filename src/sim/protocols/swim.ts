@@ -242,7 +242,8 @@ export function swimWith<State extends SwimState>(
   }
 }
 
-export const swim = swimWith<PlainState>(initialSwimState, membersByNode)
+// The annotation lets the page, which imports only the declaration, leave the implementation out.
+export const swim = /* @__PURE__ */ swimWith<PlainState>(initialSwimState, membersByNode)
 
 /** Handles the message itself. The reply is built before its piggybacked updates are applied. */
 function handleMessage(

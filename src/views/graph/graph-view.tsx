@@ -18,6 +18,7 @@ import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
+import { lazy } from '../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { usePartitionDraft } from '../requests/partition-draft.ts'
@@ -26,11 +27,12 @@ import { GraphTools } from './graph-tools.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
 import { NodeButton } from './node-button.tsx'
-import { PartitionLayer } from './partition-layer.tsx'
 import { offerSlot } from './slot.ts'
 import { useGraphPointer } from './use-pointer.ts'
 import { placeButton, useRenderer } from './use-renderer.ts'
 import { useZoom } from './use-zoom.ts'
+
+const PartitionLayer = lazy(async () => (await import('./partition-layer.tsx')).PartitionLayer)
 
 /**
  * While a cluster larger than this is playing, only the node with the tab stop gets a full accessible

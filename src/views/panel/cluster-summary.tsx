@@ -1,6 +1,6 @@
 /** The side panel's cluster summary: how well the nodes' beliefs match the actual state. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { PanelMessages } from '../../locales/index.ts'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { Figure, OldestFigure } from '../../model/presenters/figure.tsx'
 import { presenterFor } from '../../model/presenters/registry.ts'
@@ -28,15 +28,18 @@ import {
   metricsOf,
   oldestTrusted,
 } from '../../sim/trace/queries/metrics.ts'
+import { outOfDateAt } from '../../sim/trace/queries/out-of-date.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
-import { falsePositivesAt, outOfDateAt } from '../../sim/trace/queries/verdicts.ts'
+import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
 import { Icon, type IconName } from '../../ui/icon.tsx'
-import { lazy } from '../../ui/lazy.tsx'
-import { useMessages } from '../../ui/messages.ts'
+import { lazyPanel } from '../../ui/lazy.tsx'
+import { usePanelMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { SampleSummary } from './sample-summary.tsx'
 
-const DetectorProperties = lazy(async () => (await import('./detector-properties.tsx')).DetectorProperties)
+const DetectorProperties = lazyPanel(
+  async () => (await import('./detector-properties.tsx')).DetectorProperties,
+)
 
 const ICONS: Readonly<Record<Condition, IconName>> = {
   converged: 'check',
@@ -60,8 +63,8 @@ export function ClusterSummary({ run }: RunProps) {
 
 /** Shows how far the whole cluster has converged. */
 function TraceSummary({ run }: RunProps) {
-  const { format, views } = useMessages()
-  const { truth } = views
+  const t = usePanelMessages()
+  const { format, clusterStatus: truth } = t
   const { frame, protocol } = run
   const metrics = metricsOf(frame, sideSizes(actualSides(run)).length > 1, outOfDateAt(run.trace, frame.tick))
   const { SummaryRow } = presenterFor(protocol)
@@ -86,7 +89,7 @@ function TraceSummary({ run }: RunProps) {
         <span>
           {metrics.condition !== null && !detects
             ? truth.heard(informedIn(frame), metrics.up)
-            : describeCondition(metrics, run, truth)}
+            : describeCondition(metrics, run, t)}
         </span>
       </p>
       <dl>
@@ -109,10 +112,10 @@ function TraceSummary({ run }: RunProps) {
 function describeCondition(
   { condition, returned }: Metrics,
   run: Run,
-  truth: Messages['views']['truth'],
+  { clusterStatus: truth, views }: PanelMessages,
 ): string {
   const { frame, trace } = run
-  if (condition === null) return truth.nobody
+  if (condition === null) return views.nobody
   if (condition === 'split') return truth.cut(sideSizes(actualSides(run)))
   if (condition === 'outOfDate') return truth.outOfDate(returned)
   if (condition === 'converged' && falsePositivesAt(trace, frame.tick)?.first) return truth.recovered
@@ -139,7 +142,7 @@ const MAX_DETECTION_LINES = 4
  * suspected.
  */
 function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly frame: Frame }) {
-  const { truth } = useMessages().views
+  const truth = usePanelMessages().clusterStatus
   const { silent, condition } = metrics
   // In a partition, every node would get a line.
   const alarms = condition === 'split' ? [] : metrics.alarms
@@ -175,7 +178,7 @@ function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly
  * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
  */
 function OldestLiveStamp({ run }: RunProps) {
-  const { truth } = useMessages().views
+  const truth = usePanelMessages().clusterStatus
   const found = oldestTrusted(run.frame, stampAges(run))
   const oldest = found && {
     ms: found.age,

@@ -8,13 +8,13 @@ import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { countJoined } from '../../sim/trace/queries/detection.ts'
-import { useMessages } from '../../ui/messages.ts'
+import { usePanelMessages } from '../../ui/messages.ts'
 import { NumberField } from '../fields/number-field.tsx'
 
 export function SampleSummary({ run }: { readonly run: Run }) {
   const counts = useCluster(run)?.overview?.counts
-  const t = useMessages()
-  const { format, largeCluster, views } = t
+  const t = usePanelMessages()
+  const { format, largeCluster, clusterStatus } = t
   const { protocol, frame, viewState } = run
   const id = useId()
   const [typed, setTyped] = useState(Number.NaN)
@@ -48,8 +48,8 @@ export function SampleSummary({ run }: { readonly run: Run }) {
       </div>
       <dl>
         <Figure
-          label={views.truth.up(paused, 0, 0)}
-          value={views.truth.upOf(countUp(frame), countJoined(frame))}
+          label={clusterStatus.up(paused, 0, 0)}
+          value={clusterStatus.upOf(countUp(frame), countJoined(frame))}
         />
         {suspicious > 0 && <Figure label={largeCluster.suspecting(node)} value={format.number(suspicious)} />}
         {declaredDead > 0 && (

@@ -1,6 +1,6 @@
 /** Pure functions that describe, move and resize a scheduled action. */
 
-import type { Messages } from '../../locales/index.ts'
+import type { PanelMessages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import { NEVER, type TimeBase } from '../../sim/core/clock.ts'
@@ -58,7 +58,11 @@ function endOf(action: Action): number {
 }
 
 /** Describes a scheduled action and its time range. */
-export function describeScheduledAction(activeFault: ActiveFault, timeBase: TimeBase, t: Messages): string {
+export function describeScheduledAction(
+  activeFault: ActiveFault,
+  timeBase: TimeBase,
+  t: PanelMessages,
+): string {
   return t.acting.lanes.at(
     actionLabel(t.faultMessages, activeFault.action, timeBase),
     describeTimeRange(activeFault, timeBase, t),
@@ -69,7 +73,7 @@ export function describeScheduledAction(activeFault: ActiveFault, timeBase: Time
 export function describeTimeRange(
   activeFault: ActiveFault,
   { ticksPerRound, roundMs }: TimeBase,
-  { acting, time }: Messages,
+  { acting, time }: PanelMessages,
 ): string {
   const from = activeFault.from / ticksPerRound
   if (!isResizable(activeFault)) return time.moment(from, roundMs)

@@ -4,12 +4,12 @@ import { withoutOverlaps } from '../../model/time-scale.ts'
 import { type TrackProps, useTrack } from '../../model/track.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
-import { lazy } from '../../ui/lazy.tsx'
+import { lazyPanel } from '../../ui/lazy.tsx'
 import { useWidth } from '../../ui/use-width.ts'
 import { Scrubber } from './scrubber.tsx'
 
-const TimelineMarks = lazy(async () => (await import('./timeline-marks.tsx')).TimelineMarks)
-const Lanes = lazy(async () => (await import('./lanes.tsx')).Lanes)
+const TimelineMarks = lazyPanel(async () => (await import('./timeline-marks.tsx')).TimelineMarks)
+const Lanes = lazyPanel(async () => (await import('./lanes.tsx')).Lanes)
 
 /** Shows how far the recording reaches, what happened, and where the cursor is. */
 export function Timeline({ run }: SessionProps) {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { saveStudentRun, waitForRestore } from '../../../src/app/lessons/student-run.ts'
+import { waitForRestore } from '../../../src/app/lessons/pending-restores.ts'
+import { saveStudentRun } from '../../../src/app/lessons/student-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 

@@ -55,7 +55,7 @@ const panel: TextCheck = {
 }
 
 function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
-  const { truth } = t.views
+  const truth = t.clusterStatus
   const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
   const frozen = witness.truth.filter((one) => one === 'frozen').length
   const slow = up.filter((node) => slowdownOf(run, node) > 1 || inboundDelayMs(run, node) > 0).length
@@ -108,7 +108,7 @@ function sidesNow(witness: Witness, { schedule, frame }: Run): readonly number[]
  */
 function noticesOf(witness: Witness, run: Run, t: Messages): readonly string[] {
   if (!detectsFailures(run.protocol)) return []
-  const { truth } = t.views
+  const truth = t.clusterStatus
   const sides = sidesNow(witness, run)
   const silent = witness.nodes
     .filter((node) => witness.truth[node] !== 'up' && witness.reason[node] !== 4)
@@ -134,8 +134,8 @@ function noticesOf(witness: Witness, run: Run, t: Messages): readonly string[] {
 
 /** Returns the cluster's status as a sentence. */
 function conditionOf(witness: Witness, run: Run, t: Messages): string {
-  const { truth } = t.views
-  if (witness.truth.every((one) => one === 'down')) return truth.nobody
+  const truth = t.clusterStatus
+  if (witness.truth.every((one) => one === 'down')) return t.views.nobody
   if (!detectsFailures(run.protocol)) {
     const up = witness.nodes.filter((node) => witness.truth[node] !== 'down')
     return truth.heard(up.filter((node) => witness.stamps[node]?.[0] != null).length, up.length)
@@ -192,7 +192,7 @@ const acked: TextCheck = {
       const tick = witness.heard.get(kind)?.[node]
       return tick != null && (witness.opinionsOf(node)[1] as number) > 0 ? [tick] : []
     })
-    if (ticks.length === 0) return [t.views.truth.noneTrusted]
+    if (ticks.length === 0) return [t.clusterStatus.noneTrusted]
     const timeBase = runTimeBase(run)
     return [
       plain(t.format.seconds(clockAt(run.frame.tick, timeBase) - clockAt(Math.min(...ticks), timeBase))),

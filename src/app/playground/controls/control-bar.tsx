@@ -1,6 +1,6 @@
 /** The settings beside the picture: protocol, cluster size, main parameter and message loss. */
 import { useRef, useState } from 'react'
-import type { Messages } from '../../../locales/index.ts'
+import type { PanelMessages } from '../../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../../locales/label.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
@@ -11,7 +11,7 @@ import { scheduleOf } from '../../../sim/core/schedule.ts'
 import { LOSS } from '../../../sim/core/steady-loss.ts'
 import { DECLARATIONS, systemOf } from '../../../sim/protocols/registry.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useMessages } from '../../../ui/messages.ts'
+import { usePanelMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { SizePresets } from '../../header/size-presets.tsx'
@@ -30,7 +30,7 @@ interface Props extends RunProps {
 }
 
 export function ControlBar({ run, folds, openSettings }: Props) {
-  const t = useMessages()
+  const t = usePanelMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const progress = useRun(run, (state) => state.rerunProgress)
   const [isOpen, setOpen] = useState(false)
@@ -80,7 +80,7 @@ export function ControlBar({ run, folds, openSettings }: Props) {
 }
 
 function ProtocolSelect({ run }: RunProps) {
-  const t = useMessages()
+  const t = usePanelMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const system = systemOf(scenario)
   const labelOf = (protocol: string): string => {
@@ -105,7 +105,7 @@ function ProtocolSelect({ run }: RunProps) {
 }
 
 function MainSlider({ run }: RunProps) {
-  const { format } = useMessages()
+  const { format } = usePanelMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const { params, nodes, code } = scenario
   const { mainParameter, parameters } = scenarioDeclaration(scenario, run.registry)
@@ -131,7 +131,7 @@ function MainSlider({ run }: RunProps) {
 
 /** Loss is a fault, so the slider shows and changes it at the cursor. */
 function LossSlider({ run }: RunProps) {
-  const { format } = useMessages()
+  const { format } = usePanelMessages()
   const { faults } = run.registry
   const value = useStore(run.changes, () => lossAtCursor(run))
   return (
@@ -147,7 +147,7 @@ function LossSlider({ run }: RunProps) {
 }
 
 /** Summarises a scenario in one line: node count, and real system or protocol and gossip mode. */
-function describeScenario(scenario: Scenario, t: Messages): string {
+function describeScenario(scenario: Scenario, t: PanelMessages): string {
   const protocol = DECLARATIONS.find(({ name }) => name === scenario.protocol)
   const choices = (protocol ? parametersOf(protocol) : []).filter(({ kind }) => kind === 'choice')
   // The last choice apart from the topology is the gossip mode. The others are shown only if they differ from

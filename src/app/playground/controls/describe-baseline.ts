@@ -1,6 +1,7 @@
 /** Says what the figures' "before" stands for: the setting that was changed, and any that had to change with it. */
-import type { Messages } from '../../../locales/index.ts'
-import { choiceLabel, lookUpLabel, parameterLabel, protocolName } from '../../../locales/label.ts'
+import type { PanelMessages } from '../../../locales/index.ts'
+import { lookUpLabel } from '../../../locales/kind-name.ts'
+import { choiceLabel, parameterLabel, protocolName } from '../../../locales/label.ts'
 import { LATENCY, settingsOf } from '../../../session/rerun/other-protocol.ts'
 import { parametersOf } from '../../../sim/core/cluster-parameters.ts'
 import { findProtocol } from '../../../sim/core/protocol.ts'
@@ -19,7 +20,7 @@ export function describeBaseline(
   before: Scenario,
   now: Scenario,
   registry: Registry,
-  t: Messages,
+  t: PanelMessages,
 ): string | null {
   const { baseline } = t.controls
   const earlier = describeSettings(before, registry, t)
@@ -45,7 +46,7 @@ export function describeBaseline(
 }
 
 /** Lists a scenario's settings, starting with the one that has a slider. Loss is a fault, which a rerun keeps. */
-function describeSettings(scenario: Scenario, registry: Registry, t: Messages): Setting[] {
+function describeSettings(scenario: Scenario, registry: Registry, t: PanelMessages): Setting[] {
   const { format, controls } = t
   const protocol = findProtocol(scenario, registry)
   const params = settingsOf(scenario, registry)

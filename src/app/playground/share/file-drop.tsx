@@ -2,9 +2,8 @@
 import './file-drop.css'
 import { useEffect, useState } from 'react'
 import type { SessionProps } from '../../../session/session.ts'
-import { useMessages } from '../../../ui/messages.ts'
+import { usePanelMessages } from '../../../ui/messages.ts'
 import { isLogText, pastedFile } from '../logs/log-request.ts'
-import { openAnyFiles } from './file-opener.ts'
 
 declare global {
   interface Window {
@@ -15,11 +14,11 @@ declare global {
 
 /** Accepts files that are dropped anywhere on the page, and JSON or logs that are pasted outside a field. */
 export function FileDrop({ run }: SessionProps) {
-  const { dropHere } = useMessages()
+  const { dropHere } = usePanelMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<readonly File[] | null>(null)
   useEffect(() => {
-    if (dropped) void openAnyFiles(run, dropped)
+    if (dropped) void import('./file-opener.ts').then(({ openAnyFiles }) => openAnyFiles(run, dropped))
   }, [run, dropped])
   useEffect(() => {
     const hover = (event: DragEvent): void => {

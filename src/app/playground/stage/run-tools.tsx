@@ -3,13 +3,15 @@
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { lazy } from '../../../ui/lazy.tsx'
+import { lazyPanel } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import './run-tools.css'
 
-const FaultsInForce = lazy(async () => (await import('../faults/faults-in-force.tsx')).FaultsInForce)
-const UndoButtons = lazy(async () => (await import('../transport/undo-button.tsx')).UndoButtons)
-const BranchesButton = lazy(async () => (await import('../transport/branches-button.tsx')).BranchesButton)
+const FaultsInForce = lazyPanel(async () => (await import('../faults/faults-in-force.tsx')).FaultsInForce)
+const UndoButtons = lazyPanel(async () => (await import('../transport/undo-button.tsx')).UndoButtons)
+const BranchesButton = lazyPanel(
+  async () => (await import('../transport/branches-button.tsx')).BranchesButton,
+)
 
 /** Causes faults, and undoes those that are in force. */
 export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): void }) {

@@ -9,7 +9,7 @@ import type { Session } from '../../../session/session.ts'
 import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { COMPACT, NARROW, SHORT, WIDE } from '../../../ui/layouts.ts'
-import { lazy } from '../../../ui/lazy.tsx'
+import { lazyPanel } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useMedia } from '../../../ui/use-media.ts'
@@ -24,11 +24,11 @@ import {
   whyUnsupported,
 } from '../../../views/registry.ts'
 import { route } from '../../route.ts'
-import { togglePresenting, toggleSplitView } from '../commands.ts'
+import { togglePresenting, toggleSplitView } from '../toggles.ts'
 import { HistoryTools, PresenterTools, RunTools } from './run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
 
-const ObserverBanner = lazy(
+const ObserverBanner = lazyPanel(
   async () => (await import('../../../views/panel/observer-banner.tsx')).ObserverBanner,
 )
 

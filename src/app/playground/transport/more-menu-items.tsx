@@ -14,8 +14,9 @@ import { Select } from '../../../ui/select.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { addMoment } from '../../lessons/custom/playlist.ts'
 import { route } from '../../route.ts'
-import { clearSchedule, togglePresenting } from '../commands.ts'
+import { clearSchedule } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
+import { togglePresenting } from '../toggles.ts'
 
 interface Props {
   readonly run: Run

@@ -7,7 +7,7 @@ import { sum } from 'd3'
 import { UNKNOWN } from '../../../sim/core/belief.ts'
 import { viewSizeOf } from '../../../sim/core/holding.ts'
 import { inDegreesOf, measureOverlay, partsOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
-import { lazy } from '../../../ui/lazy.tsx'
+import { lazyPanel } from '../../../ui/lazy.tsx'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { noteOf } from '../notes.ts'
 import { LIMIT, type NodePair, OUTERMOST, type Presenter, type Source, type Topology } from '../presenter.ts'
@@ -29,7 +29,7 @@ function holds({ frame }: Source, node: number, member: number): boolean {
 }
 
 export const partialView: Partial<Presenter> = {
-  Summary: lazy(async () => (await import('./summary.tsx')).OverlaySummary),
+  Summary: lazyPanel(async () => (await import('./summary.tsx')).OverlaySummary),
   retell: retellExchange,
   frameOf: startedFrame,
 
@@ -97,7 +97,7 @@ export const partialView: Partial<Presenter> = {
 
   describeStatus({ frame, t }) {
     const { length: parts } = partsOf(frame)
-    if (parts === 0) return t.views.truth.nobody
+    if (parts === 0) return t.views.nobody
     const degrees = inDegreesOf(frame)
     const alive = degrees.filter((_, node) => frame.up[node] === 1)
     const deadLinks = sum(degrees) - sum(alive)

@@ -10,13 +10,13 @@ import { hasNotJoined } from '../../../sim/trace/queries/detection.ts'
 import { measureOverlay, type Overlay, type OverlayShape } from '../../../sim/trace/queries/overlay.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
 import { Explained } from '../../../ui/explained.tsx'
-import { useMessages } from '../../../ui/messages.ts'
+import { usePanelMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { startedFrame } from '../started-frame.ts'
 
 export function OverlaySummary({ run }: RunProps) {
-  const { overlay: t, views, format } = useMessages()
+  const { overlay: t, views, format } = usePanelMessages()
   const frame = startedFrame(run)
   // No node has a view before the first tick.
   if (frame.tick === 0) return null
@@ -34,7 +34,7 @@ export function OverlaySummary({ run }: RunProps) {
       ...both(({ pathLength }) => (pathLength === null ? NOT_LISTED : format.hundredths(pathLength))),
     ],
   ]
-  if (parts.length === 0) return <p className="note">{views.truth.nobody}</p>
+  if (parts.length === 0) return <p className="note">{views.nobody}</p>
   return (
     <section className="overlay-summary">
       <h2>{t.heading}</h2>
@@ -69,7 +69,7 @@ export function OverlaySummary({ run }: RunProps) {
 const CHART_HEIGHT = 130
 
 function InDegreeChart({ overlay, viewSize }: { readonly overlay: Overlay; readonly viewSize: number }) {
-  const { overlay: t } = useMessages()
+  const { overlay: t } = usePanelMessages()
   const [ref, width] = useWidth<HTMLDivElement>()
   const { inDegreeCounts: counts, random } = overlay
   // The x axis grows in multiples of the view size, so that it is seldom rescaled while the bars move.

@@ -1,0 +1,32 @@
+/** Tells when the first screen has loaded. Until then, nothing that can wait competes with it for the network. */
+import type { Language } from '../locales/language.ts'
+import type { Run } from '../session/session.ts'
+import { createStore } from '../session/store.ts'
+import { prefetchPanel } from '../ui/lazy.tsx'
+
+export const firstScreen = createStore({ isLoaded: false })
+
+/** The dialogs must load even if the workers never answer. */
+const MAX_WAIT_MS = 3000
+
+/** Resolves once the side panel, the controls and the cluster's workers have loaded, or failed to. */
+export async function loadFirstScreen(run: Run, language: Language): Promise<void> {
+  await prefetchPanel(language)
+  await clusterStarted(run)
+  firstScreen.set({ isLoaded: true })
+}
+
+/** Also resolves if the run has a question or an error, which only the notices can show. */
+function clusterStarted({ store }: Run): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const { status, question, error } = store.get()
+      if (status === 'starting' && !question && !error) return
+      unwatch()
+      resolve()
+    }
+    const unwatch = store.watch(check)
+    setTimeout(resolve, MAX_WAIT_MS)
+    check()
+  })
+}

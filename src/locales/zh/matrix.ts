@@ -1,0 +1,54 @@
+/** The matrix, and the account of one node's belief about another, in Chinese. */
+
+import type { enHeartbeats, enMatrix } from '../en/matrix.ts'
+import { type Format, formatProbability } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
+  matrix: {
+    label: '矩阵：每行一个观察者，每列一个成员',
+    lead: '每行是一个节点的列表。选择单元格可查看数字。',
+    fading: '单元格越接近背景色，条目越旧。',
+    stamps: {
+      timestamp: '每行是一个节点的列表：它持有的各成员的最新时间戳（秒）。',
+      heartbeat: '每行是一个节点的列表：它持有的各成员的最大心跳计数。',
+      incarnation: '每行是一个节点的列表。数字是 incarnation 编号，成员通过增大它来反驳怀疑。',
+      rumour: '每行是一个节点。',
+      age: '每行是一个节点的局部视图：它知道的成员，以及各条目的年龄。',
+    },
+    value: (name) => `每行是一个节点的列表。数字是关于各成员的${name}。`,
+    timeLeft: '横条：距过期的剩余时间。',
+    headroom: '横条：φ 距阈值还有多远。',
+    followed: '紫色单元格已有所跟踪的更新。',
+    rumour: '紫色单元格已听到谣言。',
+    listOf: '持有者',
+    timeout: '计时器到期',
+    lost: (kind) => `${kind}，已丢失`,
+    asSent: (kind, sender) => `${kind}（${nodeName(sender)} 行为发送时的内容）`,
+    sort: '排序',
+    sorts: { id: '编号', age: '距今时间', side: '分区' },
+  },
+  answer: {
+    heading: (observer, member) =>
+      `${nodeName(observer)} 对${observer === member ? '自己' : ` ${nodeName(member)} `}的了解`,
+    close: '关闭',
+    chain: (hops) => (hops === 0 ? '并非由消息带来。' : `由 ${number(hops)} 条消息带到这里：`),
+    origin: (node) => `${nodeName(node)} 自己`,
+    lost: {
+      'let-go': (node) => `${nodeName(node)}；更早的轮次已不在内存中`,
+      unexplained: (node) => `${nodeName(node)}，来源未知`,
+    },
+    hop: (from, to) => `${from} → ${to}`,
+    times: (sent, read) => `${sent} → ${read}`,
+    seek: '转到处理该消息的时刻',
+    follow: (member) => `跟踪 ${nodeName(member)} 的这条信息`,
+  },
+})
+
+export const zhHeartbeats = (format: Format): ReturnType<typeof enHeartbeats> => ({
+  mistake: {
+    unbounded: '误报概率：已知的上界在这里没有意义。请运行并查看误报数。',
+    atMost: (probability) => `误报概率 ≤ ${formatProbability(format, probability)}`,
+    below: (probability) => `误报概率 < ${formatProbability(format, probability)}`,
+  },
+})

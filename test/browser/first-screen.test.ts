@@ -1,0 +1,95 @@
+/** What a first visit must download. Each test holds back all other files, so it counts what the page really needs. */
+import { gzipSync } from 'node:zlib'
+import { GRAPH_BYTES, PROMPT_BYTES } from '../bench/size.ts'
+import { expect, type Page, test } from './fixture.ts'
+import { waitForLayout } from './frames.ts'
+
+/** The chunks, by their names without the hash. */
+const GRAPH = ['index', 'format', 'en', 'zh']
+const PANEL = ['panel', 'en-panel', 'zh-panel']
+
+/** Holds back every script and style sheet, workers aside, until its chunk is allowed. */
+async function holdChunks(page: Page) {
+  let isAllowed = (chunk: string): boolean => GRAPH.includes(chunk)
+  const held: { chunk: string; release(): void }[] = []
+  const network = {
+    scriptBytes: 0,
+    heldChunks: () => [...new Set(held.map(({ chunk }) => chunk))].sort(),
+    allow(which: typeof isAllowed): void {
+      isAllowed = which
+      for (const { chunk, release } of held) if (isAllowed(chunk)) release()
+    },
+  }
+  const file = /\/assets\/([\w-]+)-[\w-]{8}\.(js|css)$/
+  await page.route(file, async (route) => {
+    const [, chunk = '', type] = route.request().url().match(file) ?? []
+    if (!isAllowed(chunk)) await new Promise<void>((release) => held.push({ chunk, release }))
+    const response = await route.fetch()
+    if (type === 'js') network.scriptBytes += gzipSync(await response.body(), { level: 9 }).length
+    await route.fulfill({ response })
+  })
+  return network
+}
+
+async function boxesOf(page: Page) {
+  await waitForLayout(page)
+  return page
+    .locator('main, header *, aside *, footer *')
+    .evaluateAll((elements) =>
+      elements
+        .filter((element) => element.checkVisibility())
+        .map((element) => element.getBoundingClientRect().toJSON()),
+    )
+}
+
+for (const language of ['en', 'zh'])
+  test(`the graph and then the guide work within their size budgets, in ${language} @smoke`, async ({
+    page,
+  }) => {
+    const network = await holdChunks(page)
+    await page.goto(`/?locale=${language}`, { waitUntil: 'commit' })
+    await expect(page.locator('.graph-node')).toHaveCount(5)
+    await expect(page.locator('.position b')).toBeVisible()
+    expect(network.scriptBytes).toBeLessThanOrEqual(GRAPH_BYTES)
+    // Nothing competes with the panel.
+    await expect.poll(network.heldChunks).toEqual([`${language}-panel`, 'panel'].sort())
+
+    network.allow((chunk) => PANEL.includes(chunk))
+    await expect(page.locator('[data-guide="start"] .guide')).toBeVisible()
+    await expect(page.locator('.control-bar').getByRole('slider')).toHaveCount(2)
+    await page.locator('.next-message').click()
+    await expect(page.locator('[data-guide="merge"] .guide')).toBeVisible()
+    expect(network.scriptBytes).toBeLessThanOrEqual(PROMPT_BYTES)
+  })
+
+test('what is done before the rest of the page arrives is kept, and nothing moves when it does', async ({
+  page,
+}) => {
+  let isCaching = false
+  // Playwright blocks the service worker, and says so.
+  page.on('console', (message) => {
+    isCaching ||= message.text().startsWith('Service Worker registration')
+  })
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  const network = await holdChunks(page)
+  network.allow((chunk) => [...GRAPH, ...PANEL].includes(chunk))
+  await page.goto('/', { waitUntil: 'commit' })
+  await page.locator('[data-guide="start"] .next-message').click()
+  await page.locator('[data-guide="merge"] .next-round').click()
+  await page.locator('[data-guide="choose"] .graph-node[data-node="4"]').click()
+  await page.locator('[data-guide="kill"] .actions .kill').click()
+  await expect(page.locator('.guide')).toContainText('n4 writes no more timestamps')
+  await page.locator('[data-setting="tFailMs"] input').fill('3000')
+  await expect(page.getByRole('button', { name: 'Back to the guide' })).toBeVisible()
+  await expect(page.getByRole('progressbar')).toHaveCount(0)
+  await page.getByRole('tab', { name: 'Matrix' }).click()
+  const before = await boxesOf(page)
+  expect(isCaching).toBe(false)
+
+  network.allow(() => true)
+  await expect(page.locator('.matrix')).toBeVisible()
+  await expect.poll(() => isCaching).toBe(true)
+  await expect(page.getByRole('button', { name: 'Restart n4' }).first()).toBeVisible()
+  await expect(page.locator('[data-setting="tFailMs"] input')).toHaveValue('3000')
+  expect(await boxesOf(page)).toEqual(before)
+})
