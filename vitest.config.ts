@@ -54,6 +54,8 @@ const unit = {
 const full = (): TestProjectInlineConfiguration[] => [
   {
     extends: './vite.config.ts',
+    // Otherwise the project inherits the mode `full`, in which `plainExports` is off.
+    mode: 'test',
     test: {
       ...inNode,
       name: 'properties',
