@@ -104,7 +104,7 @@ for (const [locale, colorScheme] of [
     })
   })
 
-test('the opening screen has one prompt, at most 27 controls, and a legend of at most five @smoke', async ({
+test('the opening screen has one prompt, at most 27 controls, and a legend of at most five', async ({
   page,
 }) => {
   await openPage(page, '/')

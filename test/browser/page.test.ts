@@ -22,13 +22,13 @@ test('the page opens and twelve nodes start @smoke', async ({ page }) => {
   await expect(nodeButton(page, 3)).toHaveAccessibleName(/^n3, up since the start; .* 11 believe it is alive/)
 })
 
-test('component styles take precedence over element defaults @smoke', async ({ page }) => {
+test('component styles take precedence over element defaults', async ({ page }) => {
   await openPage(page)
   const inherited = await page.locator('footer').evaluate((footer) => getComputedStyle(footer).color)
   await expect(page.getByRole('button', { name: 'Next round' })).not.toHaveCSS('color', inherited)
 })
 
-test('a click made before the lazy chunks have loaded takes effect afterwards @smoke', async ({ page }) => {
+test('a click made before the lazy chunks have loaded takes effect afterwards', async ({ page }) => {
   let isHeld = true
   const held: (() => void)[] = []
   await page.route(/assets\/(playground|en-lazy)-.*\.js/, async (route) => {
@@ -62,7 +62,7 @@ test('a key pressed before the handlers are attached is not lost', async ({ page
   await expect(page.locator('.share')).toBeHidden()
 })
 
-test('a step is exactly one round, forward and back @smoke', async ({ page }) => {
+test('a step is exactly one round, forward and back', async ({ page }) => {
   await openPage(page)
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '8 rounds/s' })
   await page.getByRole('button', { name: 'Next round' }).click()
@@ -90,7 +90,7 @@ test('Space plays and pauses @smoke', async ({ page }) => {
   expect((await call(page, 'state')).tick).toBe(tick)
 })
 
-test('a node is killed by keyboard alone, and all others detect it in time @smoke', async ({ page }) => {
+test('a node is killed by keyboard alone, and all others detect it in time', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? '')
@@ -135,7 +135,7 @@ test('a killed node that is restarted is known to all again', async ({ page }) =
   expect(await beliefsOf(page, 7)).toEqual(Array(11).fill('live'))
 })
 
-test("a member list shows its node's beliefs @smoke", async ({ page }) => {
+test("a member list shows its node's beliefs", async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 5).click()

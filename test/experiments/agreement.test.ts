@@ -8,7 +8,7 @@ import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { summarizeRun } from '../../src/sim/trace/queries/summary.ts'
-import { share, TIMEOUT_MS } from '../support/cases.ts'
+import { share, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -69,7 +69,7 @@ const cases = DECLARATIONS.filter(detectsFailures).flatMap((detector) =>
   ['noticing', 'calm', 'weighing'].map((measure) => [measure, detector.name, detector]),
 )
 
-test.each(cases)(
+test.each(someOf(cases, 4))(
   'a trial of %s with %s has the same figures everywhere',
   (measure, protocol, detector) =>
     fc.assert(

@@ -66,7 +66,7 @@ describe('SWIM with lock-step periods and random targets', () => {
       3 * TIMEOUT_MS,
     )
 
-  test(
+  measured(
     'costs each member two messages per period, whatever the cluster size and the number of indirect probes',
     async () => {
       for (const nodes of [4, 16, 32])
@@ -96,7 +96,7 @@ describe('SWIM with lock-step periods and random targets', () => {
 })
 
 describe('the detect experiment', () => {
-  test(
+  measured(
     'works with every protocol',
     async () => {
       for (const { name, beliefs } of PROTOCOLS) {

@@ -1,6 +1,6 @@
 /** Compact member lists for thousands of nodes behave like the ordinary ones. */
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { describe, expect } from 'vitest'
 import type { Message } from '../../src/sim/core/protocol.ts'
 import { readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
 import { type FastEngine, supportsFastEngine } from '../../src/sim/engine/fast/fast-engine.ts'
@@ -8,7 +8,7 @@ import { compactTimestamps, createLargeClusterEngine } from '../../src/sim/engin
 import type { NodeRecorder } from '../../src/sim/engine/node/node-recorder.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine, type LocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { IS_FULL, share, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, measured, share, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import type { Case } from '../support/scenarios.ts'
 
@@ -142,7 +142,7 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
   }
   invariant('among hundreds', share(4), many, agree, timeoutMs)
 
-  test.each(['paper', 'memberlist'])(
+  measured.each(['paper', 'memberlist'])(
     'when half of a large cluster is partitioned and rejoins: %s',
     (dialect) => {
       const nodes = IS_FULL ? 32 : 16

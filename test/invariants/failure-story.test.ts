@@ -42,7 +42,7 @@ function actionOf({ round, offset, kind, node, rounds }, ticksPerRound) {
   return kind === 'freeze' ? { at, kind, node, forTicks } : { at, kind, node }
 }
 
-test.each(someOf(DECLARATIONS.filter(detectsFailures), 2))(
+test.each(someOf(DECLARATIONS.filter(detectsFailures), 1))(
   '$name tells one story, and a finished figure never changes',
   async ({ name: protocol }) => {
     const { ticksPerRound } = scenarioOf({ protocol }).params

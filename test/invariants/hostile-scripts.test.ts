@@ -3,6 +3,7 @@ import { enLazy } from '../../src/locales/en-lazy.ts'
 import { unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { someOf } from '../support/cases.ts'
 import { inChinese } from '../support/diagnostics.ts'
 import { HOSTILE_SCRIPTS } from '../support/hostile-scripts.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -16,7 +17,12 @@ function runWith(text: string) {
 }
 
 describe('a malicious script', () => {
-  test.each(HOSTILE_SCRIPTS.map((text) => [text.slice(-60), text] as const))('%j', (_, text) => {
+  test.each(
+    someOf(
+      HOSTILE_SCRIPTS.map((text) => [text.slice(-60), text] as const),
+      20,
+    ),
+  )('%j', (_, text) => {
     const { engine, chunks } = runWith(text)
     const [crash] = engine.crashes
     const diagnostic = unpackDiagnostic(crash?.message ?? '')

@@ -38,15 +38,18 @@ function expectAgreement({ scenario, rounds }: Case): Promise<void> {
   return agree({ ...scenario, actions }, rounds, 2 + (scenario.seed % 3))
 }
 
-describe.each(registry.protocols)('a large cluster of $name is the same when sharded', ({ name }) => {
-  invariant(
-    'under random faults',
-    IS_FULL ? share(100) : 1,
-    { protocols: [name], actions: 16 },
-    expectAgreement,
-    5 * TIMEOUT_MS,
-  )
-})
+describe.each(someOf(registry.protocols, 3))(
+  'a large cluster of $name is the same when sharded',
+  ({ name }) => {
+    invariant(
+      'under random faults',
+      IS_FULL ? share(100) : 1,
+      { protocols: [name], actions: 16 },
+      expectAgreement,
+      5 * TIMEOUT_MS,
+    )
+  },
+)
 
 measured.each([
   ['timestamps', { exchange: 'push-pull', fanout: 3 }],

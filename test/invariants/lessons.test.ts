@@ -45,7 +45,7 @@ for (const { name, load } of LESSONS)
 
       const { form, claim, isAboutThisRun } = question
       if (form.kind === 'choice' && minPercent > 0 && !isAboutThisRun)
-        test(`shows other seeds for question ${at + 1} only because they agree on one choice`, () => {
+        measured(`shows other seeds for question ${at + 1} only because they agree on one choice`, () => {
           const played = { scenario, trace: traceOf(scenario, play(scenario, question.lastRound)) }
           const tick = question.end(played) ?? 0
           const figures = question.figures(played, tick)

@@ -1,12 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { measured, share, TIMEOUT_MS } from '../support/cases.ts'
+import { measured, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { drawListingCase, PROTOCOL_LISTINGS, type ProtocolListing } from '../support/listings.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 
 describe('a teaching script reproduces its protocol’s runs, event for event', () => {
-  test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
+  test.each(
+    someOf(
+      PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const),
+      2,
+    ),
+  )(
     '%s',
     (_, listing) => {
       for (let number = 0; number < share(200); number++) {

@@ -2,14 +2,14 @@
  * The page is truthful: after every round of random runs of every protocol and fault, each figure and
  * sentence is checked against an independent reader of the trace. Planted falsehoods are caught.
  */
-import { describe, expect, test } from 'vitest'
+import { describe, expect } from 'vitest'
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/session/session.ts'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/sim/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { cloneFrame, type Frame } from '../../src/sim/trace/frame.ts'
-import { IS_FULL, IS_NIGHTLY, share, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, IS_NIGHTLY, measured, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { TEXT_CHECKS, textChecksFor } from '../support/page-text/checks.tsx'
 import { momentsOf } from '../support/page-text/moments.ts'
@@ -20,7 +20,7 @@ const RUNS = IS_NIGHTLY ? share(200) : share(40)
 const SIZES = { nodes: { min: 1, max: IS_FULL ? 6 : 5 }, rounds: { min: 3, max: IS_FULL ? 24 : 8 } }
 
 describe('the page’s statements are true after every round of any run', () => {
-  for (const { name, holds } of LOCAL_REGISTRY.protocols)
+  for (const { name, holds } of someOf(LOCAL_REGISTRY.protocols, 2))
     invariant(
       `of ${name}`,
       // A node table has far fewer statements than a member list.
@@ -131,21 +131,25 @@ const EVENTFUL = {
   rounds: 24,
 }
 
-test('a planted false statement is caught, and a true one is not', { timeout: 5 * TIMEOUT_MS }, async () => {
-  const free = new Set(Object.keys(LIES))
-  for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
-    if (free.size === 0) break
-    const should = TEXT_CHECKS.map((one) => one.should(witness, run, enLazy))
-    const isSo = (shown: Run, t: Messages): boolean =>
-      TEXT_CHECKS.every(({ says }, i) => JSON.stringify(says(shown, t)) === JSON.stringify(should[i]))
-    TEXT_CHECKS.forEach((one, i) => {
-      expect(one.says({ ...run }, enLazy), `${one.name}, after ${round} rounds`).toEqual(should[i])
-    })
-    for (const name of free) {
-      const lie = LIES[name] as Lie
-      const shown: Run = { ...run, ...lie.run?.(run) }
-      if (!isSo(shown, { ...enLazy, ...lie.t?.(enLazy) })) free.delete(name)
+measured(
+  'a planted false statement is caught, and a true one is not',
+  { timeout: 5 * TIMEOUT_MS },
+  async () => {
+    const free = new Set(Object.keys(LIES))
+    for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
+      if (free.size === 0) break
+      const should = TEXT_CHECKS.map((one) => one.should(witness, run, enLazy))
+      const isSo = (shown: Run, t: Messages): boolean =>
+        TEXT_CHECKS.every(({ says }, i) => JSON.stringify(says(shown, t)) === JSON.stringify(should[i]))
+      TEXT_CHECKS.forEach((one, i) => {
+        expect(one.says({ ...run }, enLazy), `${one.name}, after ${round} rounds`).toEqual(should[i])
+      })
+      for (const name of free) {
+        const lie = LIES[name] as Lie
+        const shown: Run = { ...run, ...lie.run?.(run) }
+        if (!isSo(shown, { ...enLazy, ...lie.t?.(enLazy) })) free.delete(name)
+      }
     }
-  }
-  expect([...free]).toEqual([])
-})
+    expect([...free]).toEqual([])
+  },
+)

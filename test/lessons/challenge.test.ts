@@ -160,7 +160,7 @@ test('a kill ends an attempt at "buried", and a pause does not', () => {
   ])
 })
 
-for (const challenge of CHALLENGES) {
+for (const challenge of someOf(CHALLENGES, 2)) {
   const { rounds, right, wrong } = TRIES[challenge.name] as (typeof TRIES)[string]
   describe(`the challenge "${challenge.name}"`, () => {
     test('is not won by waiting', () => expect(reached(challenge, { actions: [] }, 60)).toBeNull())

@@ -23,6 +23,7 @@ import { readFragment } from '../../../src/session/share/link.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { measured } from '../../support/cases.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
 import { planOf, sweep } from '../../support/sweep.ts'
@@ -42,7 +43,7 @@ function sweepOver(measure, scenario, name, values, trials = 20) {
   return sweep({ measure, scenario, across: { name, values }, trials })
 }
 
-test('false suspicions keep their value, and are not called false positives', () => {
+measured('false suspicions keep their value, and are not called false positives', () => {
   const results = sweepOver('calm', { protocol: 'swim', nodes: 8 }, 'loss', [20])
   expect(textOf(results, { first: 'falseAlarms' })).toMatch(
     /^Healthy members suspected or given up .*Median.*232\.5/,
@@ -108,7 +109,7 @@ function timeoutsWithLoss(percent) {
   return sweep({ ...clusterTimeoutPlan({ scenario, registry }), trials: 3 })
 }
 
-test('more loss needs a longer timeout, and its link opens a run with both figures', () => {
+measured('more loss needs a longer timeout, and its link opens a run with both figures', () => {
   const [mild, lossy] = [1, 30].map(timeoutsWithLoss)
   const { best, results } = weighTimeouts(lossy.plan, lossy.found)
   expect(best.value).toBeGreaterThan(weighTimeouts(mild.plan, mild.found).best.value)
@@ -124,7 +125,7 @@ test('more loss needs a longer timeout, and its link opens a run with both figur
   })
 })
 
-test('no timeout is recommended if all had false positives', () => {
+measured('no timeout is recommended if all had false positives', () => {
   expect(textOf(timeoutsWithLoss(80), { View: ClusterTimeoutResults })).toMatch(/^No value tried is safe/)
 })
 

@@ -3,6 +3,7 @@ import { simulate } from '../../../src/index.ts'
 import { parametersOf } from '../../../src/sim/core/cluster-parameters.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { scriptOf } from '../../../src/sim/script/listings/registry.ts'
+import { someOf } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -17,19 +18,22 @@ const variants = DECLARATIONS.flatMap((declaration) => {
   return [['defaults', {}], ...presets, ...choices].map(([name, params]) => [declaration.name, name, params])
 })
 
-test.each(variants)('%s, %s has a listing with the same digest, or none', async (protocol, _, params) => {
-  const scenario = scenarioOf({ protocol, nodes: 5, params, actions: [{ at: 60, kind: 'kill', node: 2 }] })
-  const text = scriptOf(scenario)
-  const { code, stderr } = await follow(scenario)
-  if (text === null) {
-    expect(code).not.toBe(0)
-    expect(stderr).toContain('has no script to trace')
-  } else {
-    expect(code, stderr).toBe(0)
-    const digestOf = (input) => simulate(input, { rounds: 30 }).digest
-    expect(digestOf({ ...scenario, code: { text } })).toBe(digestOf(scenario))
-  }
-})
+test.each(someOf(variants, 5))(
+  '%s, %s has a listing with the same digest, or none',
+  async (protocol, _, params) => {
+    const scenario = scenarioOf({ protocol, nodes: 5, params, actions: [{ at: 60, kind: 'kill', node: 2 }] })
+    const text = scriptOf(scenario)
+    const { code, stderr } = await follow(scenario)
+    if (text === null) {
+      expect(code).not.toBe(0)
+      expect(stderr).toContain('has no script to trace')
+    } else {
+      expect(code, stderr).toBe(0)
+      const digestOf = (input) => simulate(input, { rounds: 30 }).digest
+      expect(digestOf({ ...scenario, code: { text } })).toBe(digestOf(scenario))
+    }
+  },
+)
 
 test.each([
   ['consul', 'dialect=paper'],

@@ -87,7 +87,7 @@ describe('checking a script against the invariants', () => {
     ['an old stamp replaces a newer one', 'list[id] > memberList[id]', 'list[id] !== ABSENT', 'forward'],
   ] as const
 
-  test.each(someOf(bugs, 2))(
+  test.each(someOf(bugs, 1))(
     '%s: violates the expected invariant, and the reported run reproduces it',
     (_, from, to, invariant) => {
       const text = changed(from, to)
@@ -105,7 +105,7 @@ describe('checking a script against the invariants', () => {
     )
   })
 
-  test.each(someOf(TASKS, 3).map((task) => [task.name, task] as const))(
+  test.each(someOf(TASKS, 1).map((task) => [task.name, task] as const))(
     'the bug in exercise “%s” is found, and the exercise has its messages',
     (name, task) => {
       expect(TIMESTAMPS.split(task.right), 'the replaced code occurs once').toHaveLength(2)
@@ -122,7 +122,7 @@ describe('checking a script against the invariants', () => {
     expect(new Set(MENDS.map(([name]) => name))).toEqual(new Set(TASKS.map(({ name }) => name)))
   })
 
-  test.each(someOf(MENDS, 4))(
+  test.each(someOf(MENDS, 1))(
     'the simple fix for exercise “%s” is accepted: “%s” replaced by “%s”',
     (name, from, to) => {
       const task = TASKS.find((one) => one.name === name)

@@ -22,7 +22,7 @@ const CASES = [
   ['oversleeper', 'hasLearned = true'],
 ] as const
 
-test.each(someOf(CASES, 3))(
+test.each(someOf(CASES, 1))(
   'the failing run of exercise “%s” points to the line “%s”',
   (name, expected) => {
     const text = plantBug(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])

@@ -7,7 +7,7 @@ import { randomFaults } from '../../../src/sim/core/random-faults.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { type Invariant, InvariantViolation } from '../../../src/sim/invariants/invariant.ts'
 import { INVARIANTS } from '../../../src/sim/invariants/registry.ts'
-import { IS_FULL, share } from '../../support/cases.ts'
+import { IS_FULL, measured, share } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -25,15 +25,19 @@ const MISSABLE = SCHEDULES < MANY ? 2 : 0
 describe('the fuzzer', () => {
   const exceptions = spared.length > 0 ? `, but for ${spared.join(', ')}` : ''
   const shown = SHOWS_KINDS ? `, and each kind of fault takes hold${exceptions}` : ''
-  test(`finds no violation in ${SCHEDULES} cases${shown}`, () => {
-    const report = runFuzzer(1, SCHEDULES)
-    expect(report.broken).toEqual([])
-    if (!SHOWS_KINDS) return
-    expect(report.missing.filter((what) => !spared.includes(what)).slice(MISSABLE)).toEqual([])
-    expect(Object.keys(report.happened)).toEqual(
-      expect.arrayContaining([...LOCAL_REGISTRY.faults.map(({ kind }) => kind), ...RARE.slice(-1)]),
-    )
-  }, 120_000)
+  measured(
+    `finds no violation in ${SCHEDULES} cases${shown}`,
+    () => {
+      const report = runFuzzer(1, SCHEDULES)
+      expect(report.broken).toEqual([])
+      if (!SHOWS_KINDS) return
+      expect(report.missing.filter((what) => !spared.includes(what)).slice(MISSABLE)).toEqual([])
+      expect(Object.keys(report.happened)).toEqual(
+        expect.arrayContaining([...LOCAL_REGISTRY.faults.map(({ kind }) => kind), ...RARE.slice(-1)]),
+      )
+    },
+    120_000,
+  )
 
   // One fuzzed run in 100,000 hit this: a stamp learned under a second name surfaces when the first name's
   // holder dies.
@@ -85,7 +89,7 @@ describe('the fuzzer', () => {
     )
   })
 
-  test('fails when a run throws', () => {
+  measured('fails when a run throws', () => {
     const passes = (): never => {
       throw new Error('boom')
     }

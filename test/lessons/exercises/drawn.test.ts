@@ -11,7 +11,7 @@ import { PING } from '../../../src/sim/protocols/swim/messages.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { detectionCountsOf } from '../../../src/sim/trace/queries/detection.ts'
 import { arrivalsOf } from '../../../src/sim/trace/queries/sent-messages.ts'
-import { share } from '../../support/cases.ts'
+import { measured, share, someOf } from '../../support/cases.ts'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 
 const SEEDS = Array.from({ length: Math.max(3, share(40)) }, (_, at) => String(at + 1))
@@ -31,7 +31,7 @@ async function watch(name: ExerciseName, seed: string) {
   return { ...played, demo, end, problem, key: problem.blanks.map(({ answer }) => answer) }
 }
 
-describe.each(SEEDS)('seed %s', (seed) => {
+describe.each(someOf(SEEDS, 1))('seed %s', (seed) => {
   test('the key of the merge is the receiver’s table after the next message', async () => {
     const { trace, demo, key } = await watch('merge', seed)
     const arrivals = arrivalsOf(trace, Math.floor(demo.askedTick / trace.ticksPerRound))
@@ -103,27 +103,30 @@ test('a seed gives the same numbers every time, and another seed gives others', 
   expect(await problemOf('group a')).not.toEqual(await problemOf('group b'))
 })
 
-test.each([0, 3])('SWIM’s probes fail as often as the formula says, with %i helpers', (indirectChecks) => {
-  // Later probes can hit a member that is suspected already, so each run counts only its first.
-  const [nodes, runs] = [24, 30]
-  const actions = [{ at: 0, kind: 'loss', percent: 30 }]
-  let failures = 0
-  for (let seed = 0; seed < runs; seed++) {
-    const scenario = scenarioOf({
-      protocol: 'swim',
-      nodes,
-      seed,
-      params: { indirectChecks, acquainted: true },
-      actions,
-    })
-    hear(play(scenario, 2), {
-      judge(tick, _observer, _subject, _from, to) {
-        if (to === SUSPECT && tick <= scenario.params.ticksPerRound) failures++
-      },
-    })
-  }
-  expect(failures / (nodes * runs)).toBeCloseTo(probeFailureProbability(0.3, indirectChecks), 1)
-})
+measured.each([0, 3])(
+  'SWIM’s probes fail as often as the formula says, with %i helpers',
+  (indirectChecks) => {
+    // Later probes can hit a member that is suspected already, so each run counts only its first.
+    const [nodes, runs] = [24, 30]
+    const actions = [{ at: 0, kind: 'loss', percent: 30 }]
+    let failures = 0
+    for (let seed = 0; seed < runs; seed++) {
+      const scenario = scenarioOf({
+        protocol: 'swim',
+        nodes,
+        seed,
+        params: { indirectChecks, acquainted: true },
+        actions,
+      })
+      hear(play(scenario, 2), {
+        judge(tick, _observer, _subject, _from, to) {
+          if (to === SUSPECT && tick <= scenario.params.ticksPerRound) failures++
+        },
+      })
+    }
+    expect(failures / (nodes * runs)).toBeCloseTo(probeFailureProbability(0.3, indirectChecks), 1)
+  },
+)
 
 test('probing in turn leaves at most the key’s periods between two probes of a member', async () => {
   const { demo, toProblem } = await drawExercise('tradeoffs', '1', simulate)

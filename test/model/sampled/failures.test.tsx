@@ -132,7 +132,7 @@ function scenariosOf(protocol) {
   })
 }
 
-test.each(DETECTORS.map(({ name }) => name))(
+measured.each(DETECTORS.map(({ name }) => name))(
   'the samples of a random run of %s give the traced figures or true bounds',
   async (protocol) => {
     const { ticksPerRound, roundMs } = scenarioOf({ protocol }).params

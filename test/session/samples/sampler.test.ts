@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { MAX_SAMPLES } from '../../../src/session/samples/sample-store.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
-import { share, TIMEOUT_MS } from '../../support/cases.ts'
+import { measured, share, TIMEOUT_MS } from '../../support/cases.ts'
 import { stateOf } from '../../support/open-run.ts'
 import { NODES, openStubCluster, pastOf } from './stub-cluster.ts'
 
@@ -230,15 +230,21 @@ test('the theory is computed once, in a worker that is then discarded', async ()
   expect([started.length, countAlive()]).toEqual([2, 1])
 })
 
-test('a long run evicts its oldest samples, except the one shown, and replays them when needed', async () => {
-  const { run, samples, finish } = await openStubCluster()
-  await finish(run.player.seek(50))
-  await finish(run.player.seek((MAX_SAMPLES + 20) * 10))
-  const stored = Array.from({ length: MAX_SAMPLES + 21 }, (_, round) => samples.at(round)?.round ?? []).flat()
-  expect([stored.length, ...stored.slice(0, 2)]).toEqual([MAX_SAMPLES, 5, 22])
-  await finish(run.player.seek(30))
-  expect(samples.current?.round).toBe(3)
-})
+measured(
+  'a long run evicts its oldest samples, except the one shown, and replays them when needed',
+  async () => {
+    const { run, samples, finish } = await openStubCluster()
+    await finish(run.player.seek(50))
+    await finish(run.player.seek((MAX_SAMPLES + 20) * 10))
+    const stored = Array.from(
+      { length: MAX_SAMPLES + 21 },
+      (_, round) => samples.at(round)?.round ?? [],
+    ).flat()
+    expect([stored.length, ...stored.slice(0, 2)]).toEqual([MAX_SAMPLES, 5, 22])
+    await finish(run.player.seek(30))
+    expect(samples.current?.round).toBe(3)
+  },
+)
 
 test('what needs the full trace is refused, and the cursor stays', async () => {
   const { run, finish } = await openStubCluster()
@@ -276,7 +282,7 @@ const COMMANDS = {
   remove: (run: Run) => run.edit(0, null),
 }
 
-test(
+measured(
   'after any commands and any worker delays, every round shows what the scenario produces',
   async () => {
     const name = fc.constantFrom(...(Object.keys(COMMANDS) as (keyof typeof COMMANDS)[]))

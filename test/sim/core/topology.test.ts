@@ -97,7 +97,7 @@ function uninformedShares(nodes: number, seed: number, params: object): number[]
   return shares
 }
 
-test.each([
+measured.each([
   ['pull', (p: number) => p * p],
   ['push', (p: number) => p * Math.exp(-(1 - p))],
 ])('with %s, the uninformed share follows its recurrence in every round', (exchange, next) => {

@@ -31,7 +31,7 @@ const sentence = `Messages are multiplying, so the run stopped at tick ${tick}.`
 const open = (first: Scenario) =>
   openLocalRun(first, { startEngine: (next) => createLocalRun(next, registry) })
 
-test('the stop does not depend on checkpoints or on how far the engine is asked to run', () => {
+measured('the stop does not depend on checkpoints or on how far the engine is asked to run', () => {
   expect(storm?.values.limit).toBe(4040)
   const first = createLocalEngine({ scenario, registry })
   first.run(10 * rounds)
@@ -92,7 +92,7 @@ measured('the search for a line ends at the storm', () => {
   expect(followRun(scenario, ALWAYS_RELAY, registry).find(after, 1)).toBeNull()
 })
 
-test('the library throws, for a script and for a registered protocol', () => {
+measured('the library throws, for a script and for a registered protocol', () => {
   expect(() => simulate(input)).toThrow(sentence)
   registerProtocol({
     name: 'echo-twice',
@@ -107,7 +107,7 @@ test('the library throws, for a script and for a registered protocol', () => {
   expect(simulation.frame().round).toBeGreaterThan(3)
 })
 
-test.each([
+measured.each([
   ['run', input],
   ['sweep', { scenario: input, measure: 'noticing', across: { name: 'nodes', values: [5] }, trials: 2 }],
 ])('the command %s fails with the message', async (command, file) => {

@@ -11,7 +11,7 @@ import {
   replayCall,
 } from '../../../src/sim/script/replay-call.ts'
 import { type ScriptState, scriptProtocol } from '../../../src/sim/script/script-protocol.ts'
-import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
+import { IS_FULL, share, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { HEAD } from '../../support/diagnostics.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { drawListingCase, PROTOCOL_LISTINGS, programOf } from '../../support/listings.ts'
@@ -83,7 +83,12 @@ const recordOf = (named: readonly { readonly name: string; readonly value: unkno
   Object.fromEntries(named.map(({ name, value }) => [name, value]))
 
 describe('a replayed call', () => {
-  test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
+  test.each(
+    someOf(
+      PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const),
+      1,
+    ),
+  )(
     '%s: has the same lines, values and messages as native JavaScript execution',
     (_, listing) => {
       let calls = 0

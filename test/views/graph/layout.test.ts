@@ -10,7 +10,7 @@ import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
 import { isGivenUp } from '../../../src/views/graph/layout/links.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
-import { IS_FULL } from '../../support/cases.ts'
+import { IS_FULL, someOf } from '../../support/cases.ts'
 import { drawGraph, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -45,93 +45,98 @@ const gapBetween = (one, other) => Math.min(...one.flatMap((a) => other.map((b) 
 const furthestMove = (before, after) =>
   Math.max(...before.positions.map((position, node) => distance(position, after.positions[node])))
 
-describe.each([[5, 8], [12, 8], [40, 12], ...(IS_FULL ? [[256, 16]] : [])])(
-  'with %i nodes',
-  (nodes, timeoutRounds) => {
-    const params = {
-      exchange: 'push-pull',
-      tFailMs: 250 * timeoutRounds,
-      latencyMinTicks: 4,
-      latencyMaxTicks: 4,
-    }
-    const joined = timeoutRounds + 4
-    const evens = [...Array(nodes).keys()].filter((node) => node % 2 === 0)
+describe.each([
+  [5, 8],
+  [12, 8],
+  ...(IS_FULL
+    ? [
+        [40, 12],
+        [256, 16],
+      ]
+    : []),
+])('with %i nodes', (nodes, timeoutRounds) => {
+  const params = {
+    exchange: 'push-pull',
+    tFailMs: 250 * timeoutRounds,
+    latencyMinTicks: 4,
+    latencyMaxTicks: 4,
+  }
+  const joined = timeoutRounds + 4
+  const evens = [...Array(nodes).keys()].filter((node) => node % 2 === 0)
 
-    test('a healthy cluster rests, a kill moves nothing, and its detection puts the node outside', async () => {
-      const faultRound = joined + 8
-      const { until } = watch({ nodes, params, actions: [{ at: faultRound * TICKS, kind: 'kill', node: 3 }] })
-      const rest = await until(joined)
-      for (let round = joined; round <= faultRound + 1; round++)
-        expect(furthestMove(rest, await until(round)), `round ${round}`).toBe(0)
+  test('a healthy cluster rests, a kill moves nothing, and its detection puts the node outside', async () => {
+    const faultRound = joined + 8
+    const { until } = watch({ nodes, params, actions: [{ at: faultRound * TICKS, kind: 'kill', node: 3 }] })
+    const rest = await until(joined)
+    for (let round = joined; round <= faultRound + 1; round++)
+      expect(furthestMove(rest, await until(round)), `round ${round}`).toBe(0)
 
-      const { positions, spacing } = await until(faultRound + timeoutRounds + 2)
-      const others = positions.filter((_, node) => node !== 3)
-      expect(polygonContains(hullOf(others), [positions[3].x, positions[3].y])).toBe(false)
-      expect(gapBetween([positions[3]], others)).toBeGreaterThan(1.3 * spacing)
+    const { positions, spacing } = await until(faultRound + timeoutRounds + 2)
+    const others = positions.filter((_, node) => node !== 3)
+    expect(polygonContains(hullOf(others), [positions[3].x, positions[3].y])).toBe(false)
+    expect(gapBetween([positions[3]], others)).toBeGreaterThan(1.3 * spacing)
+  })
+
+  test('interleaved sides separate once they give each other up, and merge after healing', async () => {
+    const forTicks = (timeoutRounds + 2) * TICKS
+    const { until } = watch({
+      nodes,
+      params,
+      actions: [{ at: joined * TICKS, kind: 'partition', members: evens.join(), forTicks }],
     })
+    const sidesIn = ({ positions }) => [0, 1].map((side) => positions.filter((_, node) => node % 2 === side))
+    const rest = await until(joined)
+    expect(furthestMove(rest, await until(joined + 1))).toBe(0)
 
-    test('interleaved sides separate once they give each other up, and merge after healing', async () => {
-      const forTicks = (timeoutRounds + 2) * TICKS
-      const { until } = watch({
-        nodes,
-        params,
-        actions: [{ at: joined * TICKS, kind: 'partition', members: evens.join(), forTicks }],
-      })
-      const sidesIn = ({ positions }) =>
-        [0, 1].map((side) => positions.filter((_, node) => node % 2 === side))
-      const rest = await until(joined)
-      expect(furthestMove(rest, await until(joined + 1))).toBe(0)
+    const apart = await until(joined + timeoutRounds + 2)
+    const [even, odd] = sidesIn(apart)
+    const xs = (side) => side.map(({ x }) => x)
+    const corridor = Math.max(
+      Math.min(...xs(even)) - Math.max(...xs(odd)),
+      Math.min(...xs(odd)) - Math.max(...xs(even)),
+    )
+    expect(corridor).toBeGreaterThan(apart.spacing)
 
-      const apart = await until(joined + timeoutRounds + 2)
-      const [even, odd] = sidesIn(apart)
-      const xs = (side) => side.map(({ x }) => x)
-      const corridor = Math.max(
-        Math.min(...xs(even)) - Math.max(...xs(odd)),
-        Math.min(...xs(odd)) - Math.max(...xs(even)),
-      )
-      expect(corridor).toBeGreaterThan(apart.spacing)
+    const healed = await until(joined + 3 * timeoutRounds)
+    expect(healed.layout.links.filter(({ states }) => states?.some(isGivenUp))).toEqual([])
+    expect(gapBetween(...sidesIn(healed))).toBeLessThan(1.3 * healed.spacing)
+    expect(distance(...sidesIn(healed).map(centroid))).toBeLessThan(distance(centroid(even), centroid(odd)))
+  })
 
-      const healed = await until(joined + 3 * timeoutRounds)
-      expect(healed.layout.links.filter(({ states }) => states?.some(isGivenUp))).toEqual([])
-      expect(gapBetween(...sidesIn(healed))).toBeLessThan(1.3 * healed.spacing)
-      expect(distance(...sidesIn(healed).map(centroid))).toBeLessThan(distance(centroid(even), centroid(odd)))
-    })
+  test('halves part once they give each other up', async () => {
+    const half = Math.floor(nodes / 2)
+    const actions = [{ at: joined * TICKS, kind: 'partition', members: `0-${half - 1}` }]
+    const { until } = watch({ nodes, params, actions })
+    const gapIn = ({ layout: { positions } }) => gapBetween(positions.slice(0, half), positions.slice(half))
+    const before = gapIn(await until(joined))
+    expect(gapIn(await until(joined + timeoutRounds + 2))).toBeGreaterThan(1.25 * before)
+  })
 
-    test('halves part once they give each other up', async () => {
-      const half = Math.floor(nodes / 2)
-      const actions = [{ at: joined * TICKS, kind: 'partition', members: `0-${half - 1}` }]
-      const { until } = watch({ nodes, params, actions })
-      const gapIn = ({ layout: { positions } }) => gapBetween(positions.slice(0, half), positions.slice(half))
-      const before = gapIn(await until(joined))
-      expect(gapIn(await until(joined + timeoutRounds + 2))).toBeGreaterThan(1.25 * before)
-    })
-
-    test('by age, the distance is that of the frame, and crossing the circle is detection', async () => {
-      const { run, step } = watch({ nodes, params, actions: [{ at: joined * TICKS, kind: 'kill', node: 3 }] })
-      run.viewState.set({ arrange: 'age', focus: 3 })
-      const seen = new Set()
-      for (const round of [joined, joined + 3, joined + timeoutRounds - 2, joined + timeoutRounds + 1]) {
-        await drawAt(run, round * TICKS)
-        const { positions, projection, layout } = step()
-        const { stamps, beliefs } = run.frame
-        expect(distance(positions[3], projection.offset)).toBe(0)
-        for (const node of positions.keys()) {
-          if (node === 3) continue
-          const radius = distance(positions[node], projection.offset) / projection.scale.x
-          const belief = beliefs[node * nodes + 3]
-          seen.add(belief)
-          expect(radius > dialRadius(LIMIT), `n${node} in round ${round}`).toBe(belief !== LIVE)
-          if (belief !== LIVE) continue
-          const share = (250 * round - stamps[node * nodes + 3]) / params.tFailMs
-          // Within the node's own size, or in a large cluster within a round.
-          const tolerance = Math.max(0.61 * layout.spacing, 0.7 / timeoutRounds)
-          expect(Math.abs(radius - dialRadius(0.95 * share))).toBeLessThanOrEqual(tolerance)
-        }
+  test('by age, the distance is that of the frame, and crossing the circle is detection', async () => {
+    const { run, step } = watch({ nodes, params, actions: [{ at: joined * TICKS, kind: 'kill', node: 3 }] })
+    run.viewState.set({ arrange: 'age', focus: 3 })
+    const seen = new Set()
+    for (const round of [joined, joined + 3, joined + timeoutRounds - 2, joined + timeoutRounds + 1]) {
+      await drawAt(run, round * TICKS)
+      const { positions, projection, layout } = step()
+      const { stamps, beliefs } = run.frame
+      expect(distance(positions[3], projection.offset)).toBe(0)
+      for (const node of positions.keys()) {
+        if (node === 3) continue
+        const radius = distance(positions[node], projection.offset) / projection.scale.x
+        const belief = beliefs[node * nodes + 3]
+        seen.add(belief)
+        expect(radius > dialRadius(LIMIT), `n${node} in round ${round}`).toBe(belief !== LIVE)
+        if (belief !== LIVE) continue
+        const share = (250 * round - stamps[node * nodes + 3]) / params.tFailMs
+        // Within the node's own size, or in a large cluster within a round.
+        const tolerance = Math.max(0.61 * layout.spacing, 0.7 / timeoutRounds)
+        expect(Math.abs(radius - dialRadius(0.95 * share))).toBeLessThanOrEqual(tolerance)
       }
-      expect([...seen].sort()).toEqual([LIVE, STALE])
-    })
-  },
-)
+    }
+    expect([...seen].sort()).toEqual([LIVE, STALE])
+  })
+})
 
 const pairsOf = (links) => links.map(({ a, b }) => `${Math.min(a, b)}-${Math.max(a, b)}`).sort()
 
@@ -185,22 +190,25 @@ test('the central monitor stands in the middle', async () => {
   expect(distance(positions[0], centroid(positions.slice(1)))).toBeLessThan(1)
 })
 
-test.each([12, 64])('a rumour among %i nodes grows a tree, outside which the others wait', async (nodes) => {
-  const { run, until } = watch({ protocol: 'rumour', nodes, params: { feedback: false, k: 100 } })
-  run.viewState.set({ arrange: 'tree' })
-  for (const round of [2, 4, 20]) {
-    const { layout } = await until(round)
-    const { spread } = readTracedCluster(run, en)
-    const radiiOf = (hasHeard) =>
-      layout.positions
-        .filter((_, node) => (spread.round(node) !== null) === hasHeard)
-        .map(({ x, y }) => Math.hypot(x, y))
-    expect(layout.links).toHaveLength(radiiOf(true).length - 1)
-    expect(Math.max(...radiiOf(true))).toBeLessThan(Math.min(...radiiOf(false)))
-    for (const { a, b } of layout.links)
-      expect(distance(layout.positions[a], layout.positions[b])).toBeLessThan(3)
-  }
-})
+test.each(someOf([12, 64], 1))(
+  'a rumour among %i nodes grows a tree, outside which the others wait',
+  async (nodes) => {
+    const { run, until } = watch({ protocol: 'rumour', nodes, params: { feedback: false, k: 100 } })
+    run.viewState.set({ arrange: 'tree' })
+    for (const round of [2, 4, 20]) {
+      const { layout } = await until(round)
+      const { spread } = readTracedCluster(run, en)
+      const radiiOf = (hasHeard) =>
+        layout.positions
+          .filter((_, node) => (spread.round(node) !== null) === hasHeard)
+          .map(({ x, y }) => Math.hypot(x, y))
+      expect(layout.links).toHaveLength(radiiOf(true).length - 1)
+      expect(Math.max(...radiiOf(true))).toBeLessThan(Math.min(...radiiOf(false)))
+      for (const { a, b } of layout.links)
+        expect(distance(layout.positions[a], layout.positions[b])).toBeLessThan(3)
+    }
+  },
+)
 
 test('a dragged node pulls on its neighbours, and all return when it is let go', async () => {
   const { stage, step, until } = watch({ nodes: 12, params: { exchange: 'push-pull' } })

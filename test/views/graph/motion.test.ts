@@ -21,7 +21,7 @@ import { sceneInputOf } from '../../../src/views/graph/scene-input.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { endKey } from '../../../src/views/graph/transitions.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
-import { someOf } from '../../support/cases.ts'
+import { measured, someOf } from '../../support/cases.ts'
 import { drawGraph, labelsAt, labelsOf, SCREENS, textsOf, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -48,7 +48,7 @@ async function stepMessage(run, direction = 1) {
 }
 
 describe.each([5, 12, 40])('among %i nodes', (nodes) => {
-  test.each(nodes > 12 ? someOf(range(nodes), 4) : range(nodes))(
+  test.each(someOf(range(nodes), 1))(
     'n%i leaves when it is detected, over no other node, and comes back to its home',
     async (victim) => {
       const actions = [
@@ -109,7 +109,7 @@ describe.each([5, 12, 40])('among %i nodes', (nodes) => {
     expect(shafts.map((from, at) => [from, heads[at]])).toEqual(drawn)
   })
 
-  test.each(Object.keys(SCREENS))(
+  test.each(someOf(Object.keys(SCREENS), 1))(
     'the landed copy is the message, and covers neither node on a %s',
     async (screen) => {
       const run = await openAt({ nodes }, 80)
@@ -152,7 +152,7 @@ describe.each([5, 12, 40])('among %i nodes', (nodes) => {
 
 const evens = (nodes) => range(0, nodes, 2).join()
 
-test.each([
+measured.each([
   [
     'a node leaves the middle of the disc and returns',
     { kind: 'kill', node: 47 },

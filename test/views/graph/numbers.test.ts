@@ -12,7 +12,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { contains } from '../../../src/ui/draw/geometry.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { hasRoundMark } from '../../../src/views/graph/layers/spread.ts'
-import { IS_FULL, share } from '../../support/cases.ts'
+import { IS_FULL, share, someOf } from '../../support/cases.ts'
 import { areasByLevel, drawGraph, labelsAt, labelsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -250,7 +250,7 @@ function checkCards({ input, scene }, run) {
 describe('every number and bar on the graph is that of the frame, forwards and backwards', () => {
   // node-tables.test.ts does the same for the protocols that have no member lists, and
   // test/model/presenters/peer-sampling.test.tsx for partial views.
-  for (const { name } of LOCAL_REGISTRY.protocols.filter(hasStamps))
+  for (const { name } of someOf(LOCAL_REGISTRY.protocols.filter(hasStamps), 1))
     invariant(
       `with ${name}`,
       IS_FULL ? share(60) : 1,

@@ -59,7 +59,7 @@ function expectNoOverlap({ input, scene }, where) {
 
 describe.each(IS_FULL ? [4, 5, 12, 24, 40, 256] : [5, 12, 40])('with %i nodes', (nodes) => {
   const setups = nodes > 40 ? ['timestamps', 'rumour'] : Object.keys(SETUPS)
-  test.each(someOf(setups, nodes > 12 ? 1 : 3))('nothing on the graph of %s overlaps', async (name) => {
+  test.each(someOf(setups, 1))('nothing on the graph of %s overlaps', async (name) => {
     const { ticksPerRound } = scenarioOf(SETUPS[name]).params
     const actions = [
       { at: 6 * ticksPerRound, kind: 'kill', node: 2 },

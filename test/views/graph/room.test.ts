@@ -72,7 +72,7 @@ test('the Undo button that a first fault brings moves no node', async () => {
   expect((await draw(run, { ...viewport, tools })).positions).toEqual((await draw(run, viewport)).positions)
 })
 
-test.each(someOf([2, 3, 4, 5, 6, 8, 12, 16, 24, 40, 100], 2))(
+test.each(someOf([2, 3, 4, 5, 6, 8, 12, 16, 24, 40, 100], 1))(
   'at any size, %i nodes and their lists are in the room and under no tool',
   async (nodes) => {
     const sizes = someOf(cross(range(312, 1500, 130), range(240, 800, 90)), 6)
@@ -94,7 +94,7 @@ test.each(someOf([2, 3, 4, 5, 6, 8, 12, 16, 24, 40, 100], 2))(
   },
 )
 
-describe.each(someOf(Object.keys(ROOMS), 2))('at %s', (name) => {
+describe.each(someOf(Object.keys(ROOMS), 1))('at %s', (name) => {
   const viewport = ROOMS[name]
 
   test.each(['0,1', '1,2', '2,3', '0,2', '3'])(

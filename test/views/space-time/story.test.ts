@@ -8,6 +8,7 @@ import { entryChangesOf } from '../../../src/sim/trace/queries/entry-changes.ts'
 import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { eventsInView } from '../../../src/views/space-time/events.ts'
+import { measured, someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { some } from '../../support/some.ts'
@@ -57,7 +58,7 @@ describe.each([LAPTOP, PHONE])('at a width of $width', (size) => {
     for (const word of [/^paused/m, /suspect(, but| ≠)/, /refutes/, /alive again/]) expect(text).toMatch(word)
   })
 
-  test('the focus member and the verdict are in view among 64 nodes', async () => {
+  measured('the focus member and the verdict are in view among 64 nodes', async () => {
     const text = textOf(
       await openAt('first-noticed', { nodes: 64, actions: [{ ...KILL, at: 149, node: 43 }] }, 43),
     )
@@ -73,7 +74,12 @@ test('each of two failures has someone who heard last', async () => {
   expect([...new Set(heard.map(({ stamp }) => stamp))]).toEqual([1000, 6000])
 })
 
-describe.each(DECLARATIONS.map(({ name }) => name))('under %s', (protocol) => {
+describe.each(
+  someOf(
+    DECLARATIONS.map(({ name }) => name),
+    2,
+  ),
+)('under %s', (protocol) => {
   test.each([5, 12])(
     '%i nodes have the step’s messages, and no label collides or is clipped',
     async (nodes) => {

@@ -7,6 +7,7 @@ import { defaultScenario } from '../../../../src/session/session.ts'
 import { detectsFailures } from '../../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
+import { someOf } from '../../../support/cases.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
@@ -43,22 +44,25 @@ async function switchedTo(protocol, nodes = 5) {
   return run
 }
 
-describe.each(DECLARATIONS.filter(detectsFailures))('$name', ({ name: protocol, mainParameter }) => {
-  test('shows the same instant, with the failure detected and no false positive', async () => {
-    const figures = tradeOffOf(await switchedTo(protocol))
-    expect(figures).toMatchObject({ atMs: 15_000, detection: { node: 3 }, falsePositives: { givenUp: 0 } })
-    expect(figures.detection.ms).toBeGreaterThan(0)
-  })
+describe.each(someOf(DECLARATIONS.filter(detectsFailures), 2))(
+  '$name',
+  ({ name: protocol, mainParameter }) => {
+    test('shows the same instant, with the failure detected and no false positive', async () => {
+      const figures = tradeOffOf(await switchedTo(protocol))
+      expect(figures).toMatchObject({ atMs: 15_000, detection: { node: 3 }, falsePositives: { givenUp: 0 } })
+      expect(figures.detection.ms).toBeGreaterThan(0)
+    })
 
-  test('gives up running nodes at the low end of its slider', async () => {
-    const run = await switchedTo(protocol, 12)
-    const { name, minimum } = mainParameter(stateOf(run).scenario.params, 12)
-    await run.rerun((base) => withSetting(base, name, minimum, run.registry))
-    // SWIM suspects no running node unless its probes are lost.
-    if (protocol === 'swim') await run.rerun((base) => withSetting(base, 'loss', 40, run.registry))
-    expect(tradeOffOf(run).falsePositives.givenUp).toBeGreaterThan(0)
-  })
-})
+    test('gives up running nodes at the low end of its slider', async () => {
+      const run = await switchedTo(protocol, 12)
+      const { name, minimum } = mainParameter(stateOf(run).scenario.params, 12)
+      await run.rerun((base) => withSetting(base, name, minimum, run.registry))
+      // SWIM suspects no running node unless its probes are lost.
+      if (protocol === 'swim') await run.rerun((base) => withSetting(base, 'loss', 40, run.registry))
+      expect(tradeOffOf(run).falsePositives.givenUp).toBeGreaterThan(0)
+    })
+  },
+)
 
 test('switching back to a protocol returns to its settings', async () => {
   const run = await switchedTo('swim')

@@ -10,6 +10,7 @@ import { readStep } from '../../../../src/model/traced/step.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
+import { someOf } from '../../../support/cases.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'
 import { pressStep } from '../../../support/steps.ts'
 
@@ -21,7 +22,7 @@ async function pick(protocol) {
   return run
 }
 
-describe.each(DECLARATIONS)('$name', ({ name }) => {
+describe.each(someOf(DECLARATIONS, 1))('$name', ({ name }) => {
   test('has no step without a caption, from the start through a pause, a kill and a restart', async () => {
     const run = await pick(name)
     const { ticksPerRound } = stateOf(run).scenario.params

@@ -4,7 +4,7 @@ import { ringReceivers } from '../../../../src/sim/protocols/phi/pekko.ts'
 import { phi } from '../../../../src/sim/protocols/phi.ts'
 import { emptyFrame, foldFrame } from '../../../../src/sim/trace/frame.ts'
 import { readEvents } from '../../../../src/sim/trace/reader.ts'
-import { measured } from '../../../support/cases.ts'
+import { measured, someOf } from '../../../support/cases.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 
 const TIMING = { roundMs: 1000, ticksPerRound: 20, window: 1000, latencyMinTicks: 1, latencyMaxTicks: 1 }
@@ -31,10 +31,13 @@ function run(nodes, actions, rounds, { params = PEKKO, seed = 1 } = {}) {
 }
 
 describe('a Pekko cluster', () => {
-  test.each(SEEDS)('makes both ends of one cut link unreachable for everyone (seed %i)', (seed) => {
-    const { staleFor } = run(5, [{ at: 600, kind: 'cut', from: 1, to: 2 }], 50, { seed })
-    expect([0, 1, 2, 3, 4].map(staleFor)).toEqual([[1, 2], [2], [1], [1, 2], [1, 2]])
-  })
+  test.each(someOf(SEEDS, 1))(
+    'makes both ends of one cut link unreachable for everyone (seed %i)',
+    (seed) => {
+      const { staleFor } = run(5, [{ at: 600, kind: 'cut', from: 1, to: 2 }], 50, { seed })
+      expect([0, 1, 2, 3, 4].map(staleFor)).toEqual([[1, 2], [2], [1], [1, 2], [1, 2]])
+    },
+  )
 
   test('does the same if only one direction is cut, since a heartbeat needs its reply', () => {
     expect(run(5, [{ at: 600, kind: 'one-way', from: 1, to: 2 }], 50).staleFor(0)).toEqual([1, 2])

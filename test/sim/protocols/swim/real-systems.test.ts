@@ -82,7 +82,7 @@ measured(
   },
 )
 
-test.each(seeds(5))(
+measured.each(seeds(5))(
   'a Consul agent that can only dial out fails and rejoins again and again (seed %i)',
   (seed) => {
     const actions = [{ at: 200, kind: 'firewall', node: 3 }]
