@@ -1,12 +1,18 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { ownPlaylist } from '../../../../src/app/lessons/custom/playlist.ts'
 import { PLAYLIST_KEY } from '../../../../src/app/lessons/custom/playlist-store.ts'
 import { saveDraft } from '../../../../src/session/drafts.ts'
 import { storageChanges } from '../../../../src/session/storage.ts'
 import { openSmallRun } from '../../../support/small-run.ts'
 
+// Test files share their modules, so the mocks need fresh ones and must not outlive this file.
+vi.hoisted(() => vi.resetModules())
 // The real one needs a window.
 vi.mock('../../../../src/app/route.ts', () => ({}))
+afterAll(() => {
+  vi.doUnmock('../../../../src/app/route.ts')
+  vi.resetModules()
+})
 
 afterEach(() => vi.unstubAllGlobals())
 
