@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Question } from '../../src/lessons/lesson.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
-import { measured, nightly, share, TIMEOUT_MS } from '../support/cases.ts'
+import { measured, nightly, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 const SEEDS = share(100)
@@ -16,7 +16,7 @@ function holds(question: Question, scenario: Scenario): boolean {
   return question.claim.holds(question.answer(played, tick), question.figures(played, tick))
 }
 
-for (const { name, load } of LESSONS)
+for (const { name, load } of someOf(LESSONS, 4))
   describe(`the lesson "${name}"`, async () => {
     const [{ questions }] = await load()
     for (const [at, question] of [...questions.entries()]) {

@@ -49,7 +49,7 @@ async function pageAt(run, tick) {
   }
 }
 
-test('at 257 nodes, false positives still add up, also across a change of the focus', async () => {
+measured('at 257 nodes, false positives still add up, also across a change of the focus', async () => {
   const run = openSampled({ nodes: 257, params: { exchange: 'push-pull', tFailMs: 1750 } })
   const { figures } = await pageAt(run, 190)
   const { givenUp } = tradeOffOf(run).falsePositives
@@ -82,7 +82,7 @@ measured('nor is it among 4,096 nodes', () => expectOnlySuspected(4096), TIMEOUT
 
 const CALM = { nodes: 300, params: { exchange: 'push-pull', tFailMs: 4000 } }
 
-test('the detection time is a bound, and stays after a restart', async () => {
+measured('the detection time is a bound, and stays after a restart', async () => {
   const run = openSampled({ ...CALM, actions: [act('kill', 200), act('restart', 400)] })
   const { figures } = await pageAt(run, 360)
   expect(figures).toContain('n3 detected by all within | 4.0 s | False positives so far | 0 seen')

@@ -47,7 +47,7 @@ async function stepMessage(run, direction = 1) {
   run.player.draw(0, false)
 }
 
-describe.each([5, 12, 40])('among %i nodes', (nodes) => {
+describe.each(someOf([5, 12, 40], 1))('among %i nodes', (nodes) => {
   test.each(someOf(range(nodes), 1))(
     'n%i leaves when it is detected, over no other node, and comes back to its home',
     async (victim) => {

@@ -57,7 +57,7 @@ function expectNoOverlap({ input, scene }, where) {
   expect(nearest, `nodes, ${where}`).toBeGreaterThan(2 * radius)
 }
 
-describe.each(IS_FULL ? [4, 5, 12, 24, 40, 256] : [5, 12, 40])('with %i nodes', (nodes) => {
+describe.each(IS_FULL ? [4, 5, 12, 24, 40, 256] : [5, 12])('with %i nodes', (nodes) => {
   const setups = nodes > 40 ? ['timestamps', 'rumour'] : Object.keys(SETUPS)
   test.each(someOf(setups, 1))('nothing on the graph of %s overlaps', async (name) => {
     const { ticksPerRound } = scenarioOf(SETUPS[name]).params

@@ -43,7 +43,7 @@ describe('a Pekko cluster', () => {
     expect(run(5, [{ at: 600, kind: 'one-way', from: 1, to: 2 }], 50).staleFor(0)).toEqual([1, 2])
   })
 
-  test('has nine monitors for each member', () => {
+  measured('has nine monitors for each member', () => {
     const requests = run(24, [], 30).sent.filter(({ tick, kind }) => tick >= 580 && kind === 'beat-request')
     const counts = (end) =>
       new Set(

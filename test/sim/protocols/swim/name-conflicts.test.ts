@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { DEAD, LIVE, SUSPECT } from '../../../../src/sim/core/belief.ts'
 import { findProtocol } from '../../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
+import { measured } from '../../../support/cases.ts'
 import { exitsOf } from '../../../support/exits.ts'
 import { hear, play, scenarioOf } from '../../../support/play.ts'
 
@@ -87,7 +88,7 @@ describe('of two processes with one name', () => {
     for (const periods of seen) expect(periods - 10).toBeLessThan(6)
   })
 
-  test('Serf shuts down the one with fewer votes, whichever came first', () => {
+  measured('Serf shuts down the one with fewer votes, whichever came first', () => {
     const serf = { dialect: 'serf', gossipToDeadMs: 30_000, pushPullMs: 30_000 }
     expect(exitsOf(clusterOf(serf), 70).map(({ node }) => node)).toEqual([SECOND])
     // Four of seven are partitioned from the first process and know only the second.
@@ -97,23 +98,26 @@ describe('of two processes with one name', () => {
   })
 })
 
-test('Serf often shuts down a process that returns at a new address before its failure is detected, but never after', () => {
-  const seeds = Array.from({ length: 8 }, (_, seed) => seed + 1)
-  const endedAfter = (periods: number) =>
-    seeds.filter((seed) => {
-      const actions = [
-        { at: BEGIN * TICKS, kind: 'kill', node: 2 },
-        { at: (BEGIN + periods) * TICKS, kind: 'restart', node: 2 },
-      ]
-      const params = { dialect: 'serf', freshAddress: true, stagger: true }
-      return exitsOf(scenarioOf({ protocol: 'swim', nodes: 5, seed, params, actions }), 50).length > 0
-    }).length
-  // Eight of twelve real ones exited: those that heard of themselves at the old address, but not of the
-  // suspicion.
-  expect(endedAfter(1)).toBeGreaterThan(1)
-  expect(endedAfter(1)).toBeLessThan(8)
-  expect(endedAfter(15)).toBe(0)
-})
+measured(
+  'Serf often shuts down a process that returns at a new address before its failure is detected, but never after',
+  () => {
+    const seeds = Array.from({ length: 8 }, (_, seed) => seed + 1)
+    const endedAfter = (periods: number) =>
+      seeds.filter((seed) => {
+        const actions = [
+          { at: BEGIN * TICKS, kind: 'kill', node: 2 },
+          { at: (BEGIN + periods) * TICKS, kind: 'restart', node: 2 },
+        ]
+        const params = { dialect: 'serf', freshAddress: true, stagger: true }
+        return exitsOf(scenarioOf({ protocol: 'swim', nodes: 5, seed, params, actions }), 50).length > 0
+      }).length
+    // Eight of twelve real ones exited: those that heard of themselves at the old address, but not of the
+    // suspicion.
+    expect(endedAfter(1)).toBeGreaterThan(1)
+    expect(endedAfter(1)).toBeLessThan(8)
+    expect(endedAfter(15)).toBe(0)
+  },
+)
 
 test('a member advertising another’s address is dead to all after 6 s, and returns with each push-pull', () => {
   const scenario = clusterOf({}, [], 'address')
