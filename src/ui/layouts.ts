@@ -1,5 +1,5 @@
 /**
- * Every size at which the page rearranges itself. Between these sizes, components wrap with grid, flex and
+ * The sizes at which the page rearranges itself. Between these sizes, components wrap with grid, flex and
  * `clamp`. The sizes are in rem, so a larger font acts like a smaller window.
  *
  * Components pass a layout to `useMedia`. Style sheets write its name: `@media (--small-phone)`.
@@ -9,7 +9,7 @@
 const LARGE_TEXT = '(width < 17rem)'
 
 /** A phone's width. Controls are large enough for a finger. */
-export const NARROW = '(width < 44rem)'
+export const NARROW = '(width <= 44rem)'
 
 /** Wide enough for two views side by side. On narrower screens they are swipeable pages. */
 export const WIDE = '(width >= 61rem)'
@@ -26,7 +26,7 @@ export const SHORT = '(height <= 50rem)'
 /** A phone or a small laptop. The legend is a button. */
 const SMALL = `(${NARROW} or (height <= 44rem))`
 
-/** Even an embedded page, which has no header, has no height to spare. */
+/** The smallest phones' height. */
 const SHORTEST = '(height <= 38rem)'
 
 /** A low frame in another page, or a phone on its side. The playback controls keep to one row. */
@@ -40,10 +40,12 @@ const ZOOMED = '((width < 36rem) and (height < 20rem) and (orientation: landscap
 
 /** The sizes for `@container`. Each is an upper limit. */
 export const CONTAINERS = {
+  xxs: '(width <= 28rem)',
   xs: '(width <= 30rem)',
-  sm: NARROW,
-  md: '(width <= 52rem)',
-  lg: `(not ${WIDE})`,
+  sm: '(width <= 40rem)',
+  md: NARROW,
+  lg: '(width <= 52rem)',
+  xl: `(not ${WIDE})`,
   low: '(height <= 30rem)',
 }
 

@@ -24,7 +24,7 @@ test('every layout is in use', () => {
 
 test('a name becomes its condition', async () => {
   expect(await compile('a { @media not (--narrow) { @container (--xs) { top: var(--xs) } } }')).toBe(
-    'a { @media not (width < 44rem) { @container (width <= 30rem) { top: var(--xs) } } }',
+    'a { @media not (width <= 44rem) { @container (width <= 30rem) { top: var(--xs) } } }',
   )
 })
 
