@@ -24,6 +24,7 @@ const PANEL = [
   'src/model/presenters/last-acked.tsx',
   'src/model/presenters/partial-view/summary.tsx',
   'src/model/presenters/tables/summary.tsx',
+  'src/views/graph/graph-tooltip.tsx',
   'src/views/panel/detector-properties.tsx',
   'src/views/panel/observer-banner.tsx',
   'src/views/timeline/lanes.tsx',

@@ -67,6 +67,9 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   syncRootMode(run)
   const preferences = openPreferences(theme)
   const pageLanguage = await openPageLanguage(preferences, run.viewState)
+  const { language } = pageLanguage.get().t
+  // The network would be idle while the graph is first rendered.
+  const firstScreenLoaded = loadFirstScreen(run, language)
   const fetchMessages = () => loadAllMessages(pageLanguage.get().t.language)
   window.playground = createApi(run, fetchMessages)
   startDrawing(run)
@@ -75,8 +78,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   await firstPaint
   const { setUpBrowser } = await import('./browser/setup.ts')
   setUpBrowser(run, { fetchMessages, snapshot })
-  const { language } = pageLanguage.get().t
-  await loadFirstScreen(run, language)
+  await firstScreenLoaded
   // Prefetch the lazy chunks so that nobody waits for them on first use.
   await prefetchRest(language)
   // This comes last, because the service worker downloads every file.
