@@ -49,7 +49,7 @@ test('a click made before the lazy chunks have loaded takes effect afterwards', 
 
 test('a key pressed before the handlers are attached is not lost', async ({ page }) => {
   const held: (() => void)[] = []
-  await page.route(/assets\/playground-.*\.js/, async (route) => {
+  await page.route(/assets\/panel-.*\.js/, async (route) => {
     await new Promise<void>((letGo) => held.push(letGo))
     await route.continue()
   })

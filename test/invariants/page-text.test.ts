@@ -54,9 +54,9 @@ const inFrame = (spoil: (frame: Frame, run: Run) => void): Lie => ({
 const mistaking = (one: number, other: number): Lie =>
   inFrame(({ beliefs }) => beliefs.set(beliefs.map((belief) => (belief === one ? other : belief))))
 
-const { truth } = enLazy.views
+const truth = enLazy.clusterStatus
 const inTruth = (lie: Partial<typeof truth>): Lie => ({
-  t: ({ views }) => ({ views: { ...views, truth: { ...truth, ...lie } } }),
+  t: () => ({ clusterStatus: { ...truth, ...lie } }),
 })
 
 const LIES: Readonly<Record<string, Lie>> = {
