@@ -29,7 +29,7 @@ async function expectSameDigest(page: Page, number: number): Promise<void> {
   expect(await call(page, 'digest'), JSON.stringify({ number, rounds, scenario })).toBe(expected)
 }
 
-test('a random scenario gives the same digest in workers and on one thread', async ({ page }) => {
+test('a random scenario gives the same digest in workers and on one thread @smoke', async ({ page }) => {
   await openPage(page)
   await expectSameDigest(page, 0)
 })

@@ -90,7 +90,7 @@ test('Space plays and pauses @smoke', async ({ page }) => {
   expect((await call(page, 'state')).tick).toBe(tick)
 })
 
-test('a node is killed by keyboard alone, and all others detect it in time', async ({ page }) => {
+test('a node is killed by keyboard alone, and all others detect it in time @smoke', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label') ?? '')
