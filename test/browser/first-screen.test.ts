@@ -20,7 +20,7 @@ async function holdChunks(page: Page) {
       for (const { chunk, release } of held) if (isAllowed(chunk)) release()
     },
   }
-  const file = /\/assets\/([\w-]+)-[\w-]{8}\.(js|css)$/
+  const file = /\/assets\/(?!.*\.worker-)([\w.-]+)-[\w-]{8}\.(js|css)$/
   await page.route(file, async (route) => {
     const [, chunk = '', type] = route.request().url().match(file) ?? []
     if (!isAllowed(chunk)) await new Promise<void>((release) => held.push({ chunk, release }))
@@ -50,6 +50,7 @@ for (const language of ['en', 'zh'])
     await page.goto(`/?locale=${language}`, { waitUntil: 'commit' })
     await expect(page.locator('.graph-node')).toHaveCount(5)
     await expect(page.locator('.position b')).toBeVisible()
+    expect(network.scriptBytes).toBeGreaterThan(0)
     expect(network.scriptBytes).toBeLessThanOrEqual(GRAPH_BYTES)
     // Nothing competes with the panel.
     await expect.poll(network.heldChunks).toEqual([`${language}-panel`, 'panel'].sort())
@@ -92,4 +93,21 @@ test('what is done before the rest of the page arrives is kept, and nothing move
   await expect(page.getByRole('button', { name: 'Restart n4' }).first()).toBeVisible()
   await expect(page.locator('[data-setting="tFailMs"] input')).toHaveValue('3000')
   expect(await boxesOf(page)).toEqual(before)
+})
+
+test('stops that are added before the playlist arrives keep their own moments', async ({ page }) => {
+  const network = await holdChunks(page)
+  network.allow((chunk) => [...GRAPH, ...PANEL].includes(chunk))
+  await page.goto('/', { waitUntil: 'commit' })
+  await expect(page.locator('[data-guide="start"] .guide')).toBeVisible()
+  await expect(page.locator('.position b')).toHaveText('round 4')
+  await page.keyboard.press('a')
+  await expect(page).toHaveURL(/at=playlist/)
+  await page.locator('.next-round').click()
+  await expect(page.locator('.position b')).toHaveText('round 5')
+  await page.keyboard.press('a')
+
+  network.allow(() => true)
+  await expect(page.getByLabel('Caption of stop 2')).toBeVisible()
+  await expect(page.locator('aside ol > li')).toContainText(['round 4', 'rounds 4–5'])
 })

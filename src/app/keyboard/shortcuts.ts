@@ -2,6 +2,7 @@
 import type { Run, Session } from '../../session/session.ts'
 import { err } from '../../sim/core/result.ts'
 import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
+import { addMoment } from '../lessons/custom/add-moment.ts'
 import {
   changeSpeed,
   killOrRestart,
@@ -63,7 +64,7 @@ const NO_REPEAT: ReadonlySet<string> = new Set([...' .rjklnvebfpax?', 'Delete', 
 
 /** Keys that act on a simulated run. In a real cluster's logs they say why they cannot. */
 const SIMULATION_COMMANDS: KeyCommands<Run> = {
-  a: (run) => void import('../lessons/custom/playlist.ts').then(({ addMoment }) => addMoment(run)),
+  a: (run) => void addMoment(run),
   e: toggleObserver,
   f: followSelected,
   x: (_run, listener) => listener.openBreaking(),
