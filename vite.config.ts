@@ -8,7 +8,10 @@ import { schemas } from './scripts/vite/schemas.ts'
 import { securityHeaders } from './scripts/vite/security-headers.ts'
 import { workers } from './scripts/vite/worker-options.ts'
 
-/** What completes the first screen once the graph shows: the browser's listeners, and all that `lazyPanel` loads. */
+/**
+ * What completes the first screen once the graph shows: the browser's listeners, all that `lazyPanel` loads, and
+ * what its messages import.
+ */
 const PANEL = [
   'src/app/browser/setup.ts',
   'src/app/keyboard/shortcuts.ts',

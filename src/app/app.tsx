@@ -151,7 +151,7 @@ export function App({ run }: RunProps) {
           />
           {replay ? <ReplayTransport run={run} replay={replay} /> : <Transport run={simulation} />}
         </Activity>
-        {hasFirstScreen && (
+        {(hasFirstScreen || open || Page) && (
           <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} close={close} />
         )}
         {simulation && <LiveRegion run={simulation} />}

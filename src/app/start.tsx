@@ -18,7 +18,7 @@ import { REDUCED_MOTION } from '../ui/use-media.ts'
 import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createApi } from './api/api.ts'
 import { repairPageUrl } from './browser/forwarded-url.ts'
-import { registerServiceWorker } from './browser/offline.ts'
+import { hasServiceWorker, registerServiceWorker } from './browser/offline.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
 import { surviveTranslation } from './browser/translation.ts'
 import { loadFirstScreen } from './first-screen.ts'
@@ -78,11 +78,14 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   await firstPaint
   const { setUpBrowser } = await import('./browser/setup.ts')
   setUpBrowser(run, { fetchMessages, snapshot })
+  // A page that is cached already must listen at once, because the browser is checking for a new version.
+  const isCached = hasServiceWorker()
+  if (isCached) void registerServiceWorker(trusted)
   await firstScreenLoaded
   // Prefetch the lazy chunks so that nobody waits for them on first use.
   await prefetchRest(language)
-  // This comes last, because the service worker downloads every file.
-  await registerServiceWorker(trusted)
+  // On a first visit this comes last, because the service worker downloads every file.
+  if (!isCached) await registerServiceWorker(trusted)
 }
 
 /** Starts the page's only animation loop, which sleeps while the run stands still. */

@@ -84,9 +84,10 @@ export function lazyPanel<Props extends object>(
 
 /** Prefetches a group, one component at a time. What fails to load now is retried when it is rendered. */
 async function prefetchGroup({ loaders, loadMessages }: Group, language: Language): Promise<void> {
-  await loadMessages(language).catch(() => undefined)
+  const messages = loadMessages(language).catch(() => undefined)
   // Loading a component can register more loaders; the loop picks them up.
   for (const loadComponent of loaders) await loadComponent().catch(() => undefined)
+  await messages
 }
 
 export const prefetchPanel = (language: Language): Promise<void> => prefetchGroup(PANEL, language)

@@ -30,7 +30,7 @@ export function usePanelMessages(): PanelMessages {
   return coversPanel(messages) ? messages : use(requestAll(messages.language))
 }
 
-/** Returns all messages. Outside a component that `lazy` loads, rendering waits until they have loaded. */
+/** Returns all messages. Unless the nearest lazy component comes from `lazy`, rendering waits for them. */
 export function useMessages(): Messages {
   const messages = useOpeningMessages()
   return isComplete(messages) ? messages : use(requestAll(messages.language))

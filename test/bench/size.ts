@@ -55,7 +55,7 @@ export function benchSize(dist: string): SizeFigures {
     workerBytes,
     laterBytes,
     totalBytes,
-    passes: pageBytes <= GRAPH_BYTES,
+    passes: pageBytes <= GRAPH_BYTES && promptBytes <= PROMPT_BYTES,
   }
   print(figures)
   return figures
@@ -76,12 +76,12 @@ function importedBy(
   return found
 }
 
-function print({ pageBytes, promptBytes, workerBytes, laterBytes, totalBytes, passes }: SizeFigures): void {
+function print({ pageBytes, promptBytes, workerBytes, laterBytes, totalBytes }: SizeFigures): void {
   const kilobytes = (bytes: number): string => (bytes / 1000).toFixed(1)
   console.log('\nThe JavaScript, gzip kB\n')
   console.log(
     formatTable([
-      ['page', kilobytes(pageBytes), `at most ${kilobytes(GRAPH_BYTES)}`, verdict(passes)],
+      ['page', kilobytes(pageBytes), `at most ${kilobytes(GRAPH_BYTES)}`, verdict(pageBytes <= GRAPH_BYTES)],
       [
         'with the guide',
         kilobytes(promptBytes),

@@ -4,6 +4,16 @@ import { createStore, type Store } from '../../session/store.ts'
 /** Whether the server has a newer version, which a reload would load. */
 export const newVersion: Store<{ readonly isThere: boolean }> = createStore({ isThere: false })
 
+/** Whether the service worker of an earlier visit controls this page. */
+export function hasServiceWorker(): boolean {
+  try {
+    return Boolean(navigator.serviceWorker?.controller)
+  } catch {
+    // A sandboxed frame may not even ask.
+    return false
+  }
+}
+
 /** Registers the service worker, where supported. `trusted` wraps its URL for Trusted Types. */
 export async function registerServiceWorker(trusted: (url: string) => unknown): Promise<void> {
   // Development must load the current sources, and the single-file build needs no cache.

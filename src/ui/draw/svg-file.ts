@@ -3,7 +3,7 @@
 import type { Size } from './geometry.ts'
 import type { Palette } from './palette.ts'
 import type { Scene } from './shape.ts'
-import { attributeText, round, type SvgElement, svgElements } from './svg.ts'
+import { attributeText, type SvgElement, svgElements } from './svg.ts'
 
 /** Renders a scene as a standalone SVG document. `insets` is markup to draw below it. */
 export function sceneSvg(
@@ -14,7 +14,7 @@ export function sceneSvg(
 ): string {
   const shapes = scene.flatMap((shape) => svgElements(shape, palette).map(markup))
   const content = [...insets, ...shapes].join('\n')
-  const frame = `xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${round(width)} ${round(height)}"`
+  const frame = `xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${attributeText(width)} ${attributeText(height)}"`
   const background = `<rect width="100%" height="100%" fill="${palette.paper}"/>`
   return `<svg ${frame} font-family="${escapeXml(palette.font)}" text-anchor="middle">\n${background}\n${content}\n</svg>\n`
 }

@@ -135,6 +135,6 @@ function stroke(colour: string, width: number, dash: readonly number[] = []): At
   return { stroke: colour, 'stroke-width': width, 'stroke-dasharray': dashes }
 }
 
-export function round(value: number): string {
+function round(value: number): string {
   return String(Math.round(value * 100) / 100)
 }
