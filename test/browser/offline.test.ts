@@ -63,9 +63,11 @@ test('a returning visitor follows a redirect', async ({ page }) => {
   await kept(page)
   await page.goto('about:blank')
   await server.close()
+  // Without an icon of its own, the browser would still be asking for one when the server closes.
+  const login = '<link rel="icon" href="data:,"><h1>Log in</h1>'
   const moved = createServer((request, response) => {
     if (request.url === '/') response.writeHead(302, { Location: '/login' }).end()
-    else response.writeHead(200, { 'Content-Type': 'text/html' }).end('<h1>Log in</h1>')
+    else response.writeHead(200, { 'Content-Type': 'text/html' }).end(login)
   })
   await new Promise<void>((listening) => moved.listen(Number(url.port), url.hostname, listening))
   try {
