@@ -38,3 +38,20 @@ for (const locale of ['en', 'zh'])
       expect(chip.x + chip.width, `at ${width} px`).toBeLessThanOrEqual((await box('header > .start-over')).x)
     }
   })
+
+test('on the narrowest phone, the sizes that the guide offers leave Share free', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 568 })
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openPage(page, '/')
+  await page.locator('[data-guide="start"] .next-message').click()
+  await page.locator('[data-guide="merge"] .next-round').click()
+  await page.locator('[data-guide="choose"] .graph-node[data-node="4"]').click()
+  await page.locator('[data-guide="kill"] .actions .kill').click()
+  await expect(async () => {
+    await page.locator('.next-round').click()
+    await expect(page.locator('html')).toHaveAttribute('data-next', 'larger', { timeout: 500 })
+  }).toPass({ intervals: [0], timeout: 60_000 })
+  await expect(page.getByRole('button', { name: '12 nodes', exact: true })).toBeInViewport({ ratio: 0.99 })
+  await page.locator('.share').click()
+  await expect(page.getByRole('dialog')).toBeVisible()
+})

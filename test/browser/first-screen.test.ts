@@ -95,6 +95,13 @@ test('what is done before the rest of the page arrives is kept, and nothing move
   expect(await boxesOf(page)).toEqual(before)
 })
 
+test('a step has its caption before the panel arrives', async ({ page }) => {
+  await holdChunks(page)
+  await page.goto('/', { waitUntil: 'commit' })
+  await page.locator('.next-message').click()
+  await expect(page.locator('.stage-caption')).toContainText('n2 offers to swap lists with n0')
+})
+
 test('stops that are added before the playlist arrives keep their own moments', async ({ page }) => {
   const network = await holdChunks(page)
   network.allow((chunk) => [...GRAPH, ...PANEL].includes(chunk))
