@@ -15,4 +15,3 @@ export function kindName(
 export function lookUpLabel(t: Readonly<Record<string, string>>, name: string): string {
   return (Object.hasOwn(t, name) ? t[name] : undefined) ?? name
 }
-
