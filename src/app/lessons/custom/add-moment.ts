@@ -3,6 +3,9 @@ import type { Run } from '../../../session/session.ts'
 import { PLAYLIST, route, updateRoute } from '../../route.ts'
 import { pauseForSnapshot } from './run-snapshot.ts'
 
+/** Separate imports can resolve in any order, so early stops all wait for the same one. */
+let pendingImport: Promise<typeof import('./playlist.ts')> | null = null
+
 /** Opens the editor and adds the moment at the cursor as the last stop. */
 export async function addMoment(run: Run): Promise<void> {
   // The editor needs the panel, which a lesson takes and a link can hide.
@@ -10,7 +13,10 @@ export async function addMoment(run: Run): Promise<void> {
   run.viewState.set({ present: false })
   updateRoute({ at: PLAYLIST })
   const snapshot = pauseForSnapshot(run)
-  const { ownPlaylist, takeMoment } = await import('./playlist.ts')
+  pendingImport ??= import('./playlist.ts').finally(() => {
+    pendingImport = null
+  })
+  const { ownPlaylist, takeMoment } = await pendingImport
   const playlist = ownPlaylist(run)
   const moment = takeMoment(run, playlist.get().playlist.stops.at(-1), snapshot)
   if (moment) playlist.add(moment)
