@@ -1,10 +1,11 @@
 /** The command that adds a stop. Its key works before the playlist's code has loaded. */
 import type { Run } from '../../../session/session.ts'
 import { PLAYLIST, route, updateRoute } from '../../route.ts'
+import type * as Playlist from './playlist.ts'
 import { pauseForSnapshot } from './run-snapshot.ts'
 
 /** Separate imports can resolve in any order, so early stops all wait for the same one. */
-let pendingImport: Promise<typeof import('./playlist.ts')> | null = null
+let pendingImport: Promise<typeof Playlist> | null = null
 
 /** Opens the editor and adds the moment at the cursor as the last stop. */
 export async function addMoment(run: Run): Promise<void> {
