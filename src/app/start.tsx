@@ -68,7 +68,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const preferences = openPreferences(theme)
   const pageLanguage = await openPageLanguage(preferences, run.viewState)
   const { language } = pageLanguage.get().t
-  // The network would be idle while the graph is first rendered.
+  // Start now, so that the panel downloads while the graph is first rendered.
   const firstScreenLoaded = loadFirstScreen(run, language)
   const fetchMessages = () => loadAllMessages(pageLanguage.get().t.language)
   window.playground = createApi(run, fetchMessages)

@@ -9,7 +9,7 @@ export function hasServiceWorker(): boolean {
   try {
     return Boolean(navigator.serviceWorker?.controller)
   } catch {
-    // A sandboxed frame may not even ask.
+    // In a sandboxed frame, reading the property throws.
     return false
   }
 }

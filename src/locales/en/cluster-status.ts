@@ -91,6 +91,7 @@ export const enClusterStatus = ({ number, percent, plural }: Format) => ({
       `${nodeName(node)} is up, but ${number(count)} ${plural(count, 'other no longer believes', 'others no longer believe')} it is alive`,
     more: (count: number): string => `and ${number(count)} more`,
   },
+  /** Completeness and accuracy. */
   properties: {
     complete: 'Completeness holds so far',
     pending: 'Completeness is pending',

@@ -22,7 +22,6 @@ export const enNode = ({ number, plural }: Format) => ({
     },
     stop: 'Show the actual state',
   },
-  /** Completeness and accuracy. */
   node: {
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',
