@@ -34,6 +34,7 @@ for (const locale of ['en', 'zh'])
       await page.setViewportSize({ width, height: 650 })
       const box = (selector) => page.locator(selector).boundingBox()
       expect((await box('.run-header')).height, `at ${width} px`).toBe(48)
+      await expect(page.locator('h1')).toBeInViewport({ ratio: 0.99 })
       const chip = await box('.chip')
       expect(chip.x + chip.width, `at ${width} px`).toBeLessThanOrEqual((await box('header > .start-over')).x)
     }
