@@ -110,6 +110,43 @@ function readRawComparison(raw: unknown): object | undefined {
   return changes || name ? (raw as object) : undefined
 }
 
+const STORY_PARTS = ['news', 'probes', 'losses', 'values', 'brackets', 'faults'] as const
+
+/** How Space–time tells the focus member's story. Times are in ms, since compared runs may differ in their ticks. */
+export interface StoryOptions {
+  /** Narrows the story to one pair: this node and the focus member. */
+  readonly observer?: number | undefined
+  /** The nodes that get a lane. A pair is then drawn on lanes even if it has a silence to plot. */
+  readonly lanes?: readonly number[] | undefined
+  /** The stretch of time. By default, it follows the cursor. */
+  readonly rangeMs?: readonly [from: number, to: number] | undefined
+  readonly omit?: readonly (typeof STORY_PARTS)[number][] | undefined
+  /** The top of the silence's axis, so that two runs can have one scale. */
+  readonly maxSilenceMs?: number | undefined
+  /** Counts the whole cluster's false positives under the silence, in periods of this length. */
+  readonly countMs?: number | undefined
+}
+
+/** Drops the options that are invalid. A story about nodes that do not exist is invalid as a whole. */
+function readStory(raw: unknown, nodes: number): StoryOptions | undefined {
+  if (typeof raw !== 'object' || raw === null || Array.isArray(raw)) return undefined
+  const { observer, lanes, rangeMs, omit, maxSilenceMs, countMs } = raw as Record<string, unknown>
+  const isNode = (value: unknown): value is number => isWholeBelow(value, nodes)
+  const isTime = (value: unknown): value is number =>
+    typeof value === 'number' && value >= 0 && value < Number.MAX_SAFE_INTEGER
+  if (observer !== undefined && !isNode(observer)) return undefined
+  if (lanes !== undefined && !(Array.isArray(lanes) && lanes.every(isNode))) return undefined
+  const [from, to]: unknown[] = Array.isArray(rangeMs) ? rangeMs : []
+  return {
+    ...(observer !== undefined && { observer }),
+    ...(lanes && lanes.length > 0 && { lanes: [...new Set(lanes)] }),
+    ...(isTime(from) && isTime(to) && from < to && { rangeMs: [from, to] }),
+    ...(Array.isArray(omit) && { omit: STORY_PARTS.filter((part) => omit.includes(part)) }),
+    ...(isTime(maxSilenceMs) && maxSilenceMs >= 1 && { maxSilenceMs }),
+    ...(isTime(countMs) && countMs >= 1 && { countMs }),
+  }
+}
+
 function readTick(raw: unknown): number | undefined {
   return isWholeBelow(raw, Number.MAX_SAFE_INTEGER) ? raw : undefined
 }
@@ -173,6 +210,8 @@ const TABLE = {
   arrange: field<Arrangement>({ initial: 'links', read: readArrangement, stays: true }),
   /** Whether a presented graph shows only the focus member's row of each list, in large type. */
   oneRow: field({ initial: false, read: readSwitch, stays: false }),
+  /** The pair, lanes and time that Space–time shows; null for all lanes, around the cursor. */
+  story: field<StoryOptions | null>({ initial: null, read: readStory, stays: false }),
 }
 
 type FieldName = keyof typeof TABLE

@@ -22,6 +22,7 @@ const chosen: ViewState = {
   compared: 'spread',
   arrange: 'age',
   oneRow: true,
+  story: { observer: 1, lanes: [0, 1], rangeMs: [500, 2000], omit: ['values'] },
 }
 
 describe('the view state', () => {
@@ -46,6 +47,7 @@ describe('the view state', () => {
       compared: null,
       arrange: 'links',
       oneRow: false,
+      story: null,
     })
   })
 
@@ -88,6 +90,7 @@ describe('the view state', () => {
       step,
       focus,
       oneRow: false,
+      story: null,
     })
   })
 
