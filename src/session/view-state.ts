@@ -137,7 +137,7 @@ function readStory(raw: unknown, nodes: number): StoryOptions | undefined {
   if (observer !== undefined && !isNode(observer)) return undefined
   if (lanes !== undefined && !(Array.isArray(lanes) && lanes.every(isNode))) return undefined
   const [from, to]: unknown[] = Array.isArray(rangeMs) ? rangeMs : []
-  return {
+  const story: StoryOptions = {
     ...(observer !== undefined && { observer }),
     ...(lanes && lanes.length > 0 && { lanes: [...new Set(lanes)] }),
     ...(isTime(from) && isTime(to) && from < to && { rangeMs: [from, to] }),
@@ -145,6 +145,7 @@ function readStory(raw: unknown, nodes: number): StoryOptions | undefined {
     ...(isTime(maxSilenceMs) && maxSilenceMs >= 1 && { maxSilenceMs }),
     ...(isTime(countMs) && countMs >= 1 && { countMs }),
   }
+  return Object.keys(story).length > 0 ? story : undefined
 }
 
 function readTick(raw: unknown): number | undefined {
@@ -212,6 +213,8 @@ const TABLE = {
   oneRow: field({ initial: false, read: readSwitch, stays: false }),
   /** The pair, lanes and time that Space–time shows; null for all lanes, around the cursor. */
   story: field<StoryOptions | null>({ initial: null, read: readStory, stays: false }),
+  /** The chart that the Spread view shows first, at the stage's size. */
+  chart: field<string | null>({ initial: null, read: readView, stays: false }),
 }
 
 type FieldName = keyof typeof TABLE

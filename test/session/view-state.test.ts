@@ -23,6 +23,7 @@ const chosen: ViewState = {
   arrange: 'age',
   oneRow: true,
   story: { observer: 1, lanes: [0, 1], rangeMs: [500, 2000], omit: ['values'] },
+  chart: 'traffic',
 }
 
 describe('the view state', () => {
@@ -48,6 +49,7 @@ describe('the view state', () => {
       arrange: 'links',
       oneRow: false,
       story: null,
+      chart: null,
     })
   })
 
@@ -91,6 +93,7 @@ describe('the view state', () => {
       focus,
       oneRow: false,
       story: null,
+      chart: null,
     })
   })
 
@@ -106,6 +109,7 @@ describe('the view state', () => {
     expect(fitted(3)).toEqual({ ...chosen, selected: null, pair: null, followed: null })
     expect(fitted(1)).toEqual({
       ...chosen,
+      story: null,
       selected: null,
       pair: null,
       followed: null,
