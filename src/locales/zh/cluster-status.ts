@@ -20,14 +20,14 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
     },
     converged: '所有判断均正确。',
     recovered: '误报均已结束，所有判断恢复正确。',
-    waiting: '暂停的节点并未失效，判定其失效属于误报。',
+    waiting: '暂停的节点并未宕机，判定其失效属于误报。',
     cut: (sizes) => `${sizes.map(number).join(' + ')} 个节点之间无法通信。`,
     outOfDate: (nodes) =>
       `${nodes.length === 1 ? `${nodes.map(nodeName)} ` : `${number(nodes.length)} 个节点`}已恢复，部分节点尚未得知。`,
     suspecting: '有运行中的节点被怀疑，它仍可反驳。',
     leaving: '有节点已离开，部分节点尚未得知。',
-    healing: '部分并未失效的节点被误报为故障。',
-    overlooked: '部分节点尚未检测到已停止的成员。',
+    healing: '部分并未宕机的节点被误判为失效。',
+    overlooked: '部分节点尚未检测到已宕机的成员。',
     meeting: '部分成员列表还不完整。',
     unmet: (observer, member) => `${nodeName(observer)} 尚未发现 ${nodeName(member)}。`,
     heard: (have, up) => `${number(have)} / ${number(up)} 个节点已收到谣言。该协议不做故障检测。`,
@@ -51,7 +51,7 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
     oldestOf: (observer, member) => `${nodeName(observer)} 中的 ${nodeName(member)}`,
     noneTrusted: '–',
     noticed: ({ node, truth, observers, detected, suspicious, unaware }) => {
-      const states = { up: '在运行', frozen: '已暂停', down: '已停止', left: '已离开' }
+      const states = { up: '在运行', frozen: '已暂停', down: '已宕机', left: '已离开' }
       const what = `${nodeName(node)} ${states[truth]}`
       if (unaware === observers) return `${what}：其他节点都不知道它`
       return [
@@ -70,8 +70,8 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
     pending: '完备性尚未满足',
     undetected: (node, believers, suspicious, time) =>
       believers > 0
-        ? `${nodeName(node)} 已停止 ${time}，仍有 ${number(believers)} 个节点认为它存活。`
-        : `${nodeName(node)} 已停止 ${time}，仍有 ${number(suspicious)} 个节点只是怀疑它。`,
+        ? `${nodeName(node)} 已宕机 ${time}，仍有 ${number(believers)} 个节点认为它存活。`
+        : `${nodeName(node)} 已宕机 ${time}，仍有 ${number(suspicious)} 个节点只是怀疑它。`,
     accurate: '准确性目前成立',
     inaccurate: '准确性已被违反',
     mistake: ({ observer, node, wasPaused }, round) =>

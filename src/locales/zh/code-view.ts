@@ -160,7 +160,7 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
       },
       Receive: {
         there: '文章说收到的信息会存到本地，但没有给出合并两个列表的规则。',
-        here: '取较新的时间戳。已过期的时间戳会被忽略，否则失效的成员会重新出现。',
+        here: '取较新的时间戳。已过期的时间戳会被忽略，否则宕机的成员会重新出现。',
       },
       selectRandomNode: {
         there: '本意是删除过期条目并从其余条目中选一个，但删除时用的是时间戳而不是 id。',

@@ -48,7 +48,7 @@ export const zhCompare: typeof enCompare = {
       deliver: (node) => `${node} 收到一条消息`,
       drop: (node) => `发给 ${node} 的一条消息丢失`,
       up: (node) => `${node} 启动`,
-      down: (node) => `${node} 停止`,
+      down: (node) => `${node} 宕机`,
       pause: (node) => `${node} 暂停或恢复`,
       touch: (node, other) => `${node} 发给 ${other} 的一条消息受到故障影响`,
       learn: (node, other) => (node === other ? `${node} 更新自己的条目` : `${node} 得知 ${other} 的消息`),

@@ -69,7 +69,7 @@ export const zhErrors = (
     missing: ({ name }) => `操作缺少字段：${label(name)}。请补充。`,
     'no-such-action': () => '该计划已不存在。',
     'call-unsupported': () =>
-      '此协议不能指定通信对象。只有时间戳 gossip、心跳计数器、谣言传播、反熵、push-sum 和 SWIM 可以指定。',
+      '此协议不能指定通信对象。只有时间戳 Gossip、心跳计数器、谣言传播、反熵、push-sum 和 SWIM 可以指定。',
     'call-only-unsupported': () =>
       'SWIM 和转发不经随机选择也会发送更新，因此无法只保留指定的联系。请去掉“only”。',
     'call-without-draw': () => '指定通信对象是代替一次随机选择，而广播和轮询探测不做这种选择。',
@@ -109,11 +109,11 @@ export const zhErrors = (
     'too-large-for-script': ({ maximum }) =>
       `自定义代码最多运行 ${figure(maximum)} 个节点。请减少节点数，或选择内置协议。`,
     'relay-replaced': ({ maximum }) =>
-      `此集群已改用 gossip。转发最多运行 ${figure(maximum)} 个节点，因为节点数加倍，消息数约增至八倍。`,
+      `此集群已改用 Gossip。转发最多运行 ${figure(maximum)} 个节点，因为节点数加倍，消息数约增至八倍。`,
     'too-large-for-relay': ({ maximum }) =>
-      `转发最多运行 ${figure(maximum)} 个节点，因为节点数加倍，消息数约增至八倍。请减少节点数，或选择 gossip。`,
+      `转发最多运行 ${figure(maximum)} 个节点，因为节点数加倍，消息数约增至八倍。请减少节点数，或选择 Gossip。`,
     'too-large-for-broadcast': ({ maximum }) =>
-      `广播最多运行 ${figure(maximum)} 个节点：一千个节点每轮就要发送一百万条消息。请选择 gossip。`,
+      `广播最多运行 ${figure(maximum)} 个节点：一千个节点每轮就要发送一百万条消息。请选择 Gossip。`,
     'too-large-for-device': ({ maximum }) =>
       `手机的内存最多运行 ${figure(maximum)} 个节点。请减少节点数，或换用屏幕更大的设备。`,
     'out-of-memory': ({ maximum }) => `内存不足以运行这么多节点。${figure(maximum)} 个节点可以运行。`,

@@ -54,7 +54,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
     restarted: (node) => `${nodeName(node)} 重启`,
     agreed: '已收敛：所有判断均正确',
     recovery: '错误的判断已全部撤回',
-    stillDown: (what) => `${what}，但它其实已停止`,
+    stillDown: (what) => `${what}，但它其实已宕机`,
     onlyPaused: (what) => `${what}，但它只是暂停`,
     takenForDead: (node) => `${nodeName(node)} 被误判失效`,
     joined: (sentences) => `${sentences.join('；')}。`,
@@ -70,7 +70,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
     doubted: {
       of: (count, member) => `${number(count)} 个节点不再认为 ${nodeName(member)} 存活`,
       by: (observer, count) => `${nodeName(observer)} 不再认为其他 ${number(count)} 个节点存活`,
-      all: (count) => `${number(count)} 个节点曾被其他节点怀疑或判为故障`,
+      all: (count) => `${number(count)} 个节点曾被其他节点怀疑或判定失效`,
     },
     again: {
       one: (observer, member) => `${nodeName(observer)} 重新认为 ${nodeName(member)} 存活`,

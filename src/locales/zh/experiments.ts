@@ -38,7 +38,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
     },
     loss: {
       title: '丢包会导致误报吗？',
-      about: '没有节点失效，但消息会丢失。成员的时间戳 4 秒未更新，就被标记为过期。',
+      about: '没有节点宕机，但消息会丢失。成员的时间戳 4 秒未更新，就被标记为过期。',
       answer: ({ first, last }) =>
         `会，而且增长很快。不丢包时，一次 45 秒的运行平均有 ${tenths(first.y)} 次误报；丢包率为 ${last.x}% 时达到 ${number(Math.round(last.y))} 次。`,
     },

@@ -66,7 +66,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       noMessage: '当前没有传输中的消息。',
       messageOf: (kind, from, to, left) =>
         `${nodeName(from)} → ${nodeName(to)}：${kind}，${left === null ? '已到达，未处理' : `${left}后到达`}`,
-      truths: { up: '运行', frozen: '暂停', down: '停止' },
+      truths: { up: '运行', frozen: '暂停', down: '宕机' },
     },
     form: {
       when: '轮次',

@@ -34,7 +34,7 @@ const FAULTS: ByName<FaultEntry> = {
   kill: {
     name: '终止',
     does: '进程立即结束，不发送任何消息。',
-    expect: '其他节点只能通过超时检测到它失效。',
+    expect: '其他节点只能通过超时检测到它宕机。',
   },
   restart: {
     name: '重启',
@@ -86,7 +86,7 @@ const FAULTS: ByName<FaultEntry> = {
   },
   remove: {
     name: '移除',
-    does: '运维人员通知一个成员：该节点已永久下线。',
+    does: '运维人员通知一个成员：该节点已永久宕机。',
     expect: 'Serf 不再尝试重连它；Cassandra 只接受它的新进程；Redis Cluster 中其他成员可能让它重新出现。',
     of: ({ node, by }) => `在 ${nodeLabel(by)} 上移除 ${nodeLabel(node)}`,
   },
@@ -168,7 +168,7 @@ const FAULTS: ByName<FaultEntry> = {
   garble: {
     name: '消息损坏',
     does: '一部分消息中，某个成员的条目有一个比特翻转。',
-    expect: '远超当前时间的时间戳会让失效成员一直显示为存活，除非拒收这类时间戳。',
+    expect: '远超当前时间的时间戳会让宕机成员一直显示为存活，除非拒收这类时间戳。',
     of: (action, { number }) => `${number(Number(action.percent))} % 损坏${linksLabel(action)}`,
   },
   cut: {
@@ -241,7 +241,7 @@ const FAULTS: ByName<FaultEntry> = {
   flip: {
     name: '比特翻转',
     does: '这条消息中，某个成员的条目有一个比特翻转。',
-    expect: '翻转高位会产生未来的时间戳，从而掩盖失效。',
+    expect: '翻转高位会产生未来的时间戳，从而掩盖宕机。',
     of: (action, { number }) =>
       `${messageLabel(action)}中 ${nodeLabel(action.subject)} 的第 ${number(Number(action.bit))} 位翻转`,
   },

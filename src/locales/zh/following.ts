@@ -18,7 +18,7 @@ export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> 
   newer: (update) => `${update}（更新的值也算）`,
   it: '',
 
-  originDown: (update, origin) => `没有节点持有${spaced(update)}，且 ${nodeName(origin)} 已停止。`,
+  originDown: (update, origin) => `没有节点持有${spaced(update)}，且 ${nodeName(origin)} 已宕机。`,
   awaited: (update) => `正在跟踪${spaced(update)}，还没有节点收到。`,
   nobody: (update) => `没有节点持有${spaced(update)}。`,
   got: (nodes, update) => `${nodes.map(nodeName).join('、')} 收到了${spaced(update)}。`,

@@ -49,7 +49,7 @@ export const zhGlossary: ByName<GlossaryEntry> = {
   completeness: {
     word: '完备性',
     finds: '完备性',
-    means: '每个失效的成员最终都会被所有运行中的成员检测到。',
+    means: '每个宕机的成员最终都会被所有运行中的成员检测到。',
   },
   accuracy: {
     word: '准确性',
@@ -58,11 +58,11 @@ export const zhGlossary: ByName<GlossaryEntry> = {
   },
   strongCompleteness: {
     word: '强完备性',
-    means: '每个崩溃的成员最终都被所有从不崩溃的成员永久视为失效。课程中的“完备性”即指此。',
+    means: '每个宕机的成员最终都被所有从不宕机的成员永久视为失效。课程中的“完备性”即指此。',
   },
-  weakCompleteness: { word: '弱完备性', means: '每个崩溃的成员最终都被至少一个从不崩溃的成员永久视为失效。' },
-  strongAccuracy: { word: '强准确性', means: '任何成员在崩溃之前都不会被视为失效。课程中的“准确性”即指此。' },
-  weakAccuracy: { word: '弱准确性', means: '至少有一个从不崩溃的成员始终不被视为失效。' },
+  weakCompleteness: { word: '弱完备性', means: '每个宕机的成员最终都被至少一个从不宕机的成员永久视为失效。' },
+  strongAccuracy: { word: '强准确性', means: '任何成员在宕机之前都不会被视为失效。课程中的“准确性”即指此。' },
+  weakAccuracy: { word: '弱准确性', means: '至少有一个从不宕机的成员始终不被视为失效。' },
   eventualAccuracy: {
     word: '最终准确性',
     means: '强准确性或弱准确性只需从某一时刻起成立，此前允许误报。完备性本身就只要求最终成立。',
@@ -90,7 +90,7 @@ export const zhGlossary: ByName<GlossaryEntry> = {
   memberList: { word: '成员列表', means: '节点自己维护的表，记录它知道的成员及各成员的最新信息。' },
   failureDetector: {
     word: '故障检测器',
-    means: '节点中负责判断哪些成员已失效的部分，依据只有收到的消息和沉默的时长。',
+    means: '节点中负责判断哪些成员已宕机的部分，依据只有收到的消息和沉默的时长。',
   },
   detectionTime: { word: '检测时间', means: '从故障发生到被检测到所经过的时间。' },
   tCleanup: {
@@ -99,7 +99,7 @@ export const zhGlossary: ByName<GlossaryEntry> = {
       '过期成员从列表中移除之前的等待时间。许多课程从 T_fail 之后算起；参数 tCleanupMs 则从最后一次心跳算起。',
   },
   zombie: { word: '僵尸', means: '已移除的成员或已删除的键，因为其他节点仍在传播它的旧条目而重新出现。' },
-  singlePointOfFailure: { word: '单点故障', means: '某一个组件失效，整个系统就无法工作。' },
+  singlePointOfFailure: { word: '单点故障', means: '某一个组件出故障，整个系统就无法工作。' },
   processPause: { word: '进程暂停', means: '进程因垃圾回收等原因停止一段时间后继续运行，其间时钟照常走。' },
   clockSkew: { word: '时钟偏差', means: '同一时刻两个节点的时钟读数之差。' },
   swim: { word: 'SWIM', means: '一种成员管理协议：每个节点每轮只 ping 一个成员，并且只传播变化。' },

@@ -6,7 +6,7 @@ import { nodeName } from '../node-name.ts'
 export const zhHelp: typeof enHelp = {
   text: [
     '在时间戳协议中，每个节点维护一份成员列表，记录每个成员的最新时间戳。每轮，节点把自己的时钟时间写入列表并发给另一个节点，接收方保留较新的时间戳。设置中还有其他协议及其说明。',
-    '在时间戳协议中，节点失效时没有通知。时间戳过旧的成员先标记为过期，之后移除。这需要时间，也可能误报。',
+    '在时间戳协议中，节点宕机时没有通知。时间戳过旧的成员先标记为过期，之后移除。这需要时间，也可能误报。',
     '图中，每条连线是成员列表中的一个条目，起初则是种子节点的地址。它把两个节点拉在一起，直到条目过期。圆心表示节点的实际状态，圆环表示其他节点的判断。选中节点可看到它的完整列表。点击消息可查看其内容。',
   ],
   glossary: '术语',
@@ -59,22 +59,22 @@ export const zhGuide: typeof enGuide = {
     start: () => '这些节点是服务器，没有谁负责指挥。其中一个宕机了，其他节点怎样发现？',
     merge: () => '列表记录最后一次确知各节点存活的时间。收到列表副本的节点保留较新的时间戳。',
     join: () => '节点还在加入集群。随着列表的传递，各份列表逐渐填满。',
-    choose: () => '每一轮，各节点把当前时间写入自己那一行，再与一个随机节点交换列表。这就是 gossip。',
+    choose: () => '每一轮，各节点把当前时间写入自己那一行，再与一个随机节点交换列表。这就是 Gossip。',
     kill: () => '如果有节点宕机呢？其他节点不会收到通知。',
     rewound: ({ node }) => `此时 ${nodeName(node)} 尚未被终止。`,
     wait: ({ node, timeout }) =>
       `${nodeName(node)} 不再写入时间戳。其他节点会等到它最后的时间戳距今 ${timeout}。注意它们的列表。`,
     due: ({ node, timeout }) => `${nodeName(node)} 的时间戳距今已有 ${timeout}，即将超时。`,
     noticed: ({ node, timeout }) =>
-      `${timeout}没有新的时间戳，各节点便自行将 ${nodeName(node)} 标记为过期，即推定它已宕机。`,
-    pick: ({ timeout }) => `${timeout}没有新时间戳，节点就被推定为宕机。一个时间戳多久才能传遍所有节点？`,
+      `${timeout}没有新的时间戳，各节点便自行将 ${nodeName(node)} 标记为过期，即推定它已失效。`,
+    pick: ({ timeout }) => `${timeout}没有新时间戳，节点就被推定为失效。一个时间戳多久才能传遍所有节点？`,
     follow: ({ node }) => `${nodeName(node)} 每轮都会写入一个时间戳。`,
     spread: ({ node }) =>
       `节点会告诉它联系的节点，以及联系它的节点。数一数 ${nodeName(node)} 的时间戳几轮能传遍。`,
     shorten: () => '一个时间戳要好几轮才能传遍所有节点。如果节点不等这么久呢？',
-    mistaken: () => '已用这个超时从头重新运行。有正常的节点被推定为宕机，这叫作误报。',
+    mistaken: () => '已用这个超时从头重新运行。有正常的节点被推定为失效，这叫作误报。',
     accused: ({ node, observer, timeout }) =>
-      `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 持有的它的时间戳距今已超过 ${timeout}，于是推定它已宕机。`,
+      `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 持有的它的时间戳距今已超过 ${timeout}，于是推定它已失效。`,
     recovered: ({ node, observer }) =>
       `${nodeName(node)} 的时间戳只是迟到了，${nodeName(observer)} 重新认为它存活。如果 ${nodeName(observer)} 多等一会儿呢？`,
     lengthen: ({ timeout }) => `即使等 ${timeout}，仍有时间戳来得太晚，所以还有误报。`,

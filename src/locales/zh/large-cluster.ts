@@ -9,7 +9,7 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
   figures: {
     detected: (node) => `全部检测到 ${nodeName(node)} 用时不超过`,
     lastSample: '重启前最后一次采样的结果',
-    noSample: '停止期间没有采样',
+    noSample: '宕机期间没有采样',
     atLeast: '至少',
     noneSeen: '未发现',
     coverage: (members, fromRound) =>
@@ -20,7 +20,7 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
   joining:
     '节点仍在加入集群。所有节点都联系同几个种子节点，因此一条更新一轮就可能传到数百个节点。节点互相认识之后，更新才会逐轮扩散。',
   outOfFocus: (node) => `大规模集群每次只记录一个成员。选中 ${nodeName(node)} 即可查看哪些节点已收到。`,
-  neverKnown: (node) => `${nodeName(node)} 在被其他节点发现之前就已停止，因此不会被检测到。`,
+  neverKnown: (node) => `${nodeName(node)} 在被其他节点发现之前就已宕机，因此不会被检测到。`,
   givenUpBefore: (nodes) => `故障之前已有 ${number(nodes)} 个节点认为它失效。`,
   back: (node, round) => `${nodeName(node)} 已在第 ${number(round)} 轮恢复运行。`,
   suspectedFirst: (names, round) => `${names} 在第 ${number(round)} 轮最先怀疑它。`,
@@ -40,7 +40,7 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
   reconnecting: '双方已移除对方，正在重新联系种子节点，即将恢复连接。',
   apartForGood: '网络已恢复，但失效的判定不会撤销。两侧只要还有联系，这一判定也会传到另一侧。',
   apartAWhile: (forMs) =>
-    `网络已恢复。被判定失效不到 ${duration(forMs)}的节点仍会收到 gossip 消息，可以反驳：两侧因此可能恢复连接。之后就不再有节点联系它。`,
+    `网络已恢复。被判定失效不到 ${duration(forMs)}的节点仍会收到 Gossip 消息，可以反驳：两侧因此可能恢复连接。之后就不再有节点联系它。`,
   apartSeldom: '网络已恢复，但节点只是偶尔联系失效的成员。只要有一个应答，两侧就会恢复连接。',
   healedUnseen: (member) =>
     `分区已结束，但 ${nodeName(member)} 已不在运行。要看两侧是否恢复连接，请选中一个仍在运行的节点。`,
@@ -60,7 +60,7 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
     member: '成员',
     all: (share) => `在抽样的节点对中，${share} 认为对方存活。`,
     selected: (observers, members, entries) =>
-      `${observers} 对 ${members} 的判断：${entries || '没有，它们已停止'}。`,
+      `${observers} 对 ${members} 的判断：${entries || '没有，它们已宕机'}。`,
   },
   beliefs: {
     heading: (node) => `其他节点对 ${nodeName(node)} 的判断`,
@@ -68,7 +68,7 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
     failed: '怀疑它或认为它已失效',
     at: (round, alive, failed) =>
       `第 ${number(round)} 轮：${number(alive)} 个认为它存活，${number(failed)} 个怀疑它或认为它已失效。`,
-    failure: '停止',
+    failure: '宕机',
     timeout: '超时',
     healed: '分区结束',
   },

@@ -8,7 +8,7 @@ import type { ByName, CourseHeading } from '../types.ts'
 export const zhLessonTitles: ByName<CourseHeading> = {
   lecture: {
     title: 'Gossip 与故障检测',
-    asks: '一千台服务器，每台怎样知道哪些还活着？',
+    asks: '一千台服务器，每台怎样知道哪些仍存活？',
     goal: '解释 Gossip 如何检测故障，以及代价是什么。',
   },
   rumour: {
@@ -23,7 +23,7 @@ export const zhLessonTitles: ByName<CourseHeading> = {
   },
   noticing: {
     title: '故障检测',
-    asks: '一个节点失效了，其他节点怎样检测到？',
+    asks: '一个节点宕机了，其他节点怎样检测到？',
     goal: '推算节点何时把沉默的成员标记为过期。',
   },
   suspicion: {
@@ -49,7 +49,7 @@ export const zhLessonTitles: ByName<CourseHeading> = {
   },
   zombies: {
     title: '僵尸成员与清理',
-    asks: '怎样才能彻底移除失效的节点？',
+    asks: '怎样才能彻底移除宕机的节点？',
     goal: '解释为什么失效成员要保留一段时间才能移除。',
   },
   healing: {
@@ -74,7 +74,7 @@ export const zhLessonTitles: ByName<CourseHeading> = {
   },
   completeness: {
     title: '完备性与准确性',
-    asks: '每次崩溃都能被检测到吗？每次报告都属实吗？',
+    asks: '每次宕机都能被检测到吗？每次报告都属实吗？',
     goal: '判断一个故障检测器是否完备、是否准确。',
   },
   incident: {
@@ -84,7 +84,7 @@ export const zhLessonTitles: ByName<CourseHeading> = {
   },
   watchman: {
     title: '集中式监控',
-    asks: '一个节点监控其他所有节点，它自己失效了怎么办？',
+    asks: '一个节点监控其他所有节点，它自己宕机了怎么办？',
     goal: '说出单个监控节点的好处与风险。',
   },
   replicas: {

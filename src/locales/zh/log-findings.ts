@@ -5,13 +5,13 @@ import { type Format, roughDuration } from '../format.ts'
 const MAX_NAMES = 4
 
 const FAULTS: Readonly<Record<string, string>> = {
-  crash: '崩溃',
+  crash: '宕机',
   restart: '重启',
   shutdown: '离开',
   pause: '暂停',
 }
 
-const WORST = { suspect: '被怀疑', dead: '失效', left: '已离开' }
+const WORST = { suspect: '可疑', dead: '失效', left: '已离开' }
 
 const ENDINGS = {
   refuted: '已反驳',
@@ -44,7 +44,7 @@ export const zhLogFindings = (format: Format): Messages => {
   const member = (found: Found) =>
     [`${found.who} 中断 ${number(found.outageCount)} 次`, longestOutage(found)] as const
   const blocked = ({ warnings, otherCount }: Found): string =>
-    `${logged(warnings)}请确认 gossip 端口对两种协议都开放。${otherCount < 2 ? '这些日志无法说明问题在哪一端。' : ''}`
+    `${logged(warnings)}请确认 Gossip 端口对两种协议都开放。${otherCount < 2 ? '这些日志无法说明问题在哪一端。' : ''}`
 
   return {
     logFindings: {

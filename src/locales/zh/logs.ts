@@ -30,7 +30,7 @@ export const zhLogs = ({ number, longDuration, list }: Format): ReturnType<typeo
     addedMs > 0
       ? `${file} 第 ${number(line)} 行的时钟回拨了 ${longDuration(backMs)}，当晚正是夏令时结束之时。此后的时间都加了 ${longDuration(addedMs)}。`
       : `${file} 第 ${number(line)} 行的时间倒退了 ${longDuration(backMs)}。可能是时钟回拨，也可能是各行顺序有误，所以该行附近的中断记录可能不准确。`,
-  whichPool: '这些日志涉及多个 gossip 池。要查看哪一个？',
+  whichPool: '这些日志涉及多个 Gossip 池。要查看哪一个？',
   whichDateOrder: '日志无法表明日期中年、月、日的顺序。当前假定：',
   dateOrders: {
     'day-first': '日在前（12/03 为 3 月 12 日）',

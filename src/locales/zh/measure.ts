@@ -7,7 +7,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
   measure: {
     leftOut: '计划的故障不计入。当前的丢包率从一开始就生效。',
     patient: (ms, setMs) =>
-      `这里的超时为 ${duration(ms)}，而不是当前运行的 ${duration(setMs)}：测量中没有节点失效，但超时太短时，大规模集群会出现误报，使更新传播变慢。`,
+      `这里的超时为 ${duration(ms)}，而不是当前运行的 ${duration(setMs)}：测量中没有节点宕机，但超时太短时，大规模集群会出现误报，使更新传播变慢。`,
     what: '测量内容',
     names: {
       noticing: '故障检测时间',
@@ -20,7 +20,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       noticing: '在随机时刻终止一个随机节点。',
       spreading: '一个随机节点产生一条更新，由其余节点继续传播。',
       telling: '谣言持续传播，直到所有节点都停止发送。',
-      calm: '没有节点失效。',
+      calm: '没有节点宕机。',
       overlay: '运行 100 轮后测量覆盖网。然后随机终止一半节点，其余节点再运行 10 轮。',
     },
     outcome: '显示',
@@ -28,14 +28,14 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     outcomes: {
       allDetected: '全体检测到',
       firstDetected: '首次检测到',
-      firstSuspicion: '首次怀疑或认定故障',
-      allSuspicion: '全体怀疑或认定故障',
+      firstSuspicion: '首次怀疑或判定失效',
+      allSuspicion: '全体怀疑或判定失效',
       firstDead: '首次判定失效或移除',
       allDead: '全体判定失效或移除',
       halfKnow: '半数节点得知',
       allKnow: '全体节点得知',
       falsePositives: '误报',
-      falseAlarms: '健康成员被怀疑或认定故障',
+      falseAlarms: '健康成员被怀疑或判定失效',
       falseDeaths: '健康成员被判失效或移除',
       falsePairs: '未标为存活的条目',
       residue: '从未收到',

@@ -21,8 +21,8 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       inWords: (truth) => `误判：实际${truth}`,
       wrongly: (belief) => `${belief}，属于误判`,
       summary: (observers, members) =>
-        `${named(observers, '个节点')}误判了并未失效的 ${named(members, '个成员').trim()}。`,
-      legend: '误判：该成员此刻未停止',
+        `${named(observers, '个节点')}误判了并未宕机的 ${named(members, '个成员').trim()}。`,
+      legend: '误判：该成员此刻未宕机',
     },
     narration: {
       phases: { pick: '选择：', send: '发送：', merge: '合并：', reply: '应答：' },
@@ -65,7 +65,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       falsePositive: (node, noticed, others) =>
         `${nodeName(node)} 仍在运行，但其余 ${number(others)} 个节点中有 ${number(noticed)} 个不再认为它存活。`,
       failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }) => {
-        const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已停止'}`
+        const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已宕机'}`
         if (observers === 0) return `${what}，没有运行中的节点知道它。`
         if (isFrozen && noticed > suspicious)
           return `${nodeName(node)} 只是暂停，但 ${number(observers)} 个节点中有 ${number(noticed - suspicious)} 个认为它已失效。`

@@ -22,7 +22,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   threshold: (value) => `阈值 φ ${value}`,
   incarnation: (state, incarnation) => `${state} #${incarnation}`,
   round: (round) => `${format.number(round)} 轮后`,
-  actually: { running: '实际在运行', paused: '实际已暂停', killed: '实际已停止', left: '实际已离开' },
+  actually: { running: '实际在运行', paused: '实际已暂停', killed: '实际已宕机', left: '实际已离开' },
   shades: {
     timestamp: (node) => `节点的紫色越浓，它持有的 ${nodeName(node)} 的时间戳越新。`,
     counter: (node) => `节点的紫色越浓，它的 ${nodeName(node)} 条目越新。`,
@@ -58,7 +58,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
     heartbeats: '连线：发送心跳',
     neighbours: '连线：可以互相联系',
     weakLink: '即将超时',
-    stretched: '被怀疑',
+    stretched: '可疑',
     snapped: '已放弃',
     message: '消息',
     news: '带来新信息',

@@ -19,7 +19,7 @@ export const zhProtocols: ByName<ProtocolText> = {
   heartbeats: {
     sentence: '每个节点递增自己的心跳计数，并通过 Gossip 传播全部计数；计数长时间不增长的成员标记为过期。',
     source: 'R. van Renesse、Y. Minsky、M. Hayden：A Gossip-Style Failure Detection Service，1998。',
-    watch: '终止一个节点，再关闭“不传播失效成员”：失效节点会不断从其他列表中重新出现。',
+    watch: '终止一个节点，再关闭“不传播失效成员”：宕机节点会不断从其他列表中重新出现。',
     presets: { withheld: '不传播失效成员', zombies: '传播失效成员' },
   },
   phi: {
@@ -149,7 +149,7 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
     heading: '协议的工作方式',
     accounts: {
       timestamps: (params, timeout) =>
-        `每一轮，各节点把当前时间写入自己的条目，再${exchanges('成员列表', params)}${params.spread === 'gossip' ? '，这就是 gossip' : ''}。对每个成员，保留较新的时间戳。${params.spread === 'relay' ? `节点一得知新内容，就把列表转发给${peers({ ...params, spread: 'broadcast' })}。` : ''}时间戳距今超过 ${timeout}的成员被标记为过期。`,
+        `每一轮，各节点把当前时间写入自己的条目，再${exchanges('成员列表', params)}${params.spread === 'gossip' ? '，这就是 Gossip' : ''}。对每个成员，保留较新的时间戳。${params.spread === 'relay' ? `节点一得知新内容，就把列表转发给${peers({ ...params, spread: 'broadcast' })}。` : ''}时间戳距今超过 ${timeout}的成员被标记为过期。`,
       heartbeats: (params, timeout) =>
         `每一轮，各节点把自己的心跳计数加一，再${exchanges('成员列表', params)}。对每个成员，保留较大的计数。计数 ${timeout}未增加的成员被标记为过期。`,
       swim: ({ indirectChecks, suspicion, dynamicSuspicion }, timeout) =>
@@ -158,13 +158,13 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
           Number(indirectChecks) > 0 &&
             `收不到 ack 时，它请至多 ${number(Number(indirectChecks))} 个其他节点代为探测。`,
           suspicion
-            ? `若始终没有 ack，它就怀疑该成员，并通过 gossip 告知其他节点。该成员若不反驳，${dynamicSuspicion ? '至少 ' : ''}${timeout}后被判定失效。`
-            : '若始终没有 ack，它就判定该成员失效，并通过 gossip 告知其他节点。',
+            ? `若始终没有 ack，它就怀疑该成员，并通过 Gossip 告知其他节点。该成员若不反驳，${dynamicSuspicion ? '至少 ' : ''}${timeout}后被判定失效。`
+            : '若始终没有 ack，它就判定该成员失效，并通过 Gossip 告知其他节点。',
         ]
           .filter(Boolean)
           .join(''),
       phi: ({ carrier, threshold }) =>
-        `每一轮，各节点增加自己的心跳计数，并${carrier === 'gossip' ? '通过 gossip 传播' : '直接与其他成员交换'}。节点会学习每个成员的心跳通常多久到达一次。心跳逾期越久，怀疑度 φ 越高。φ 超过 ${number(Number(threshold))}，该成员即被视为失效。`,
+        `每一轮，各节点增加自己的心跳计数，并${carrier === 'gossip' ? '通过 Gossip 传播' : '直接与其他成员交换'}。节点会学习每个成员的心跳通常多久到达一次。心跳逾期越久，怀疑度 φ 越高。φ 超过 ${number(Number(threshold))}，该成员即被视为失效。`,
       redis: (_params, timeout) =>
         `节点互相 ping，并在 ping 及其应答（PONG）中捎带其他成员的状态。${timeout}未应答 ping 的成员被标记为主观下线（PFAIL）。多数节点都怀疑它之后，它被判定为客观下线（FAIL），并通知所有节点。`,
       rumour: (params) =>

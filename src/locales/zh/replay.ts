@@ -42,7 +42,7 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
   },
   beliefs: {
     live: '存活',
-    suspect: '被怀疑',
+    suspect: '可疑',
     dead: '失效',
     left: '已离开',
     removed: '已移除',

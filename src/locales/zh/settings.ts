@@ -32,7 +32,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     smallView: (minimum) =>
       `提议中只有发送方自己，因此各节点的视图永远不会混合。请选择 ${number(minimum)} 或更大的值。`,
     startAcquainted: '启动时所有节点已互相认识。否则数千个节点会同时加入，可能耗尽内存。',
-    swimMemory: '发生故障时内存可达五倍；数千个节点同时失效时还会多得多。',
+    swimMemory: '发生故障时内存可达五倍；数千个节点同时宕机时还会多得多。',
     needsMemory: (nodes, megabytes) =>
       `要打开的运行有 ${number(nodes)} 个节点，约需 ${number(megabytes)} MB 内存。`,
     openAnyway: '打开',
@@ -72,7 +72,7 @@ export const zhParameters: ByName<ParameterText> = {
   },
   spread: {
     label: '传播方式',
-    hint: 'Gossip 每轮发给几个随机成员，广播发给所有被认为存活的成员。转发则在 gossip 之外，一得知新内容就发给所有成员。',
+    hint: 'Gossip 每轮发给几个随机成员，广播发给所有被认为存活的成员。转发则在 Gossip 之外，一得知新内容就发给所有成员。',
   },
   exchange: {
     label: '交换方式',
@@ -119,7 +119,7 @@ export const zhParameters: ByName<ParameterText> = {
   watchers: { label: '每个节点的监视者数（k）', hint: '每个节点向这么多个后继发送心跳，并由它们监视。' },
   repair: {
     label: '修复环',
-    hint: '跳过已失效的成员，使其邻居得到新的监视者。关闭后，k + 1 个相邻节点崩溃时，会有一个无人检测到。',
+    hint: '跳过已失效的成员，使其邻居得到新的监视者。关闭后，k + 1 个相邻节点宕机时，会有一个无人检测到。',
   },
   withhold: {
     label: '不传播失效成员',

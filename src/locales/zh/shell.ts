@@ -81,11 +81,11 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     froze: (node) => `${nodeName(node)} 暂停`,
     resumed: (node) => `${nodeName(node)} 恢复运行`,
     restarted: (node) => `${nodeName(node)} 重启`,
-    firstNoticed: (node, observer) => `${nodeName(observer)} 检测到 ${nodeName(node)} 失效`,
+    firstNoticed: (node, observer) => `${nodeName(observer)} 检测到 ${nodeName(node)} 宕机`,
     allNoticed: (node, belief) => {
       if (belief === 'suspect') return `全体怀疑 ${nodeName(node)}`
       if (belief === null) return `无节点认为 ${nodeName(node)} 存活`
-      return belief === 'dead' ? `全体判定 ${nodeName(node)} 失效` : `全体已检测到 ${nodeName(node)} 失效`
+      return belief === 'dead' ? `全体判定 ${nodeName(node)} 失效` : `全体已检测到 ${nodeName(node)} 宕机`
     },
     falseAlarm: (node) => `${nodeName(node)} 被怀疑`,
     falseAlarms: (count) => `${number(count)} 个节点被怀疑`,

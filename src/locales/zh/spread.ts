@@ -46,7 +46,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       rounds: '产生后的轮数',
       roundsShort: '轮数',
       roundAxis: '轮',
-      sinceOutage: '失效后的轮数',
+      sinceOutage: '宕机后的轮数',
       numbers: '以表格显示',
       thisRun: '本次运行',
       expected: '理论均值',
@@ -60,7 +60,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         `全部 ${number(nodes)} 个节点在 ${number(count)} 轮内收到。理论均值 ${number(mean)} 轮，${share}的运行需要 ${from === to ? number(from) : `${number(from)} 到 ${number(to)}`} 轮。`,
       gossipModes: { push: 'push', pull: 'pull', 'push-pull': 'push-pull' },
       source: (nodes, gossipMode, fanout) =>
-        `理论值由已收到节点数的马尔可夫链精确计算：${number(nodes)} 个节点，${gossipMode}，扇出 ${number(fanout)}。假设各轮同步、目标均匀随机、应答携带本轮开始时的状态，且没有失效。依据 Frieze 与 Grimmett 1985、Pittel 1987（push），Demers 等 1987（pull），Karp 等 2000（push-pull）。范围以整数轮计，因此比例仅接近 90%。`,
+        `理论值由已收到节点数的马尔可夫链精确计算：${number(nodes)} 个节点，${gossipMode}，扇出 ${number(fanout)}。假设各轮同步、目标均匀随机、应答携带本轮开始时的状态，且没有宕机。依据 Frieze 与 Grimmett 1985、Pittel 1987（push），Demers 等 1987（pull），Karp 等 2000（push-pull）。范围以整数轮计，因此比例仅接近 90%。`,
       mismatches: {
         protocol: '没有理论曲线：该协议没有精确的理论值。',
         topology: '没有理论曲线：理论假设任意两个节点都能通信，即全连接。',
@@ -96,7 +96,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         messages: '每节点每秒消息数',
         bytes: '每节点每秒字节数',
       },
-      timeAxes: { rounds: '产生后的时间', roundAxis: '时间', sinceOutage: '失效后的时间' },
+      timeAxes: { rounds: '产生后的时间', roundAxis: '时间', sinceOutage: '宕机后的时间' },
       rateAt: (round, value) => `第 ${number(round)} 轮：${number(value)}`,
       believedHeading: '被认为存活与实际运行',
       believed: (mean, least, most, up) =>
@@ -105,7 +105,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       believedRange: '最少到最多',
       truth: '实际运行',
       outagesHeading: '检测时间',
-      noOutages: '没有节点失效。终止一个节点，查看其他节点多久后检测到。',
+      noOutages: '没有节点宕机。终止一个节点，查看其他节点多久后检测到。',
       noticed: (name, count, all, delays, { isOver, unaware }) =>
         `${name}：${isOver ? '恢复之前，' : ''}${number(count)} / ${number(all)} 个节点不再认为它存活，${when(count, delays, true)}${unawareNote(unaware)}。`,
       unnoticed: (name, all, since, { isOver, unaware }) =>

@@ -6,7 +6,7 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
   protocols: {
     timestamps: {
       holds: '每个节点记录各成员最后一次确知存活的时间。',
-      question: '节点失效后，它的时间戳会怎样？',
+      question: '节点宕机后，它的时间戳会怎样？',
     },
     rumour: {
       holds: '节点要么听过谣言，要么没听过。听过的会继续传播，直到失去兴趣。',
@@ -34,7 +34,7 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
     },
     central: {
       holds: 'n0 记录所有节点最新的心跳（带编号的“我还活着”），其他节点持有这份列表的副本。',
-      question: 'n0 失效了，谁会发现？',
+      question: 'n0 宕机了，谁会发现？',
     },
     swim: {
       holds:
@@ -51,10 +51,10 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
     },
     'peer-sampling': {
       holds: '每个节点只认识自己表中的成员，这就是它的视图。条目的年龄是它经历过的交换次数。',
-      question: '失效的节点会被遗忘吗？',
+      question: '宕机的节点会被遗忘吗？',
     },
   },
-  question: '一个节点失效后会怎样？',
+  question: '一个节点宕机后会怎样？',
   buttons: { kill: '终止一个节点', killMonitor: '终止监控节点', write: '写入新值', replay: '从头观看' },
   original: '这是原文的规则：节点每收到一份列表，就把自己的列表发给所有成员，而它们也都照做。',
   lesson: '学习相关课程',

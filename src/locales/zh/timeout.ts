@@ -42,14 +42,14 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     roundedFrom: (line, exact) => `第 ${line} 行，由 ${exact} 取整`,
     isDefault: '默认',
     errors: {
-      tooLong: (maximum) => `配置超过 ${number(maximum)} 个字符。请只提供与 gossip 有关的部分。`,
+      tooLong: (maximum) => `配置超过 ${number(maximum)} 个字符。请只提供与 Gossip 有关的部分。`,
       unknownSystem: '这不像是受支持系统的配置。',
       log: '这像是日志，而不是配置。请用 gossip-playground logs 命令，或页面菜单中的“回放集群日志”来读取。',
       nomad:
-        '这像是 Nomad 的配置，它的 gossip 时间参数不可配置。它的客户端不参与 gossip，其超时由 heartbeat_grace 决定。',
+        '这像是 Nomad 的配置，它的 Gossip 时间参数不可配置。它的客户端不参与 Gossip，其超时由 heartbeat_grace 决定。',
       scylla:
         '这像是 ScyllaDB 的配置，它的故障检测器不在模拟范围内。它忽略 phi_convict_threshold，只等待固定的时间：请把 failure_detector_timeout_in_ms 设得比最长的暂停更长。',
-      alertmanagerFile: '这像是 alertmanager.yml，其中没有 gossip 设置。请提供带 --cluster 参数的命令行。',
+      alertmanagerFile: '这像是 alertmanager.yml，其中没有 Gossip 设置。请提供带 --cluster 参数的命令行。',
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,
       tabs: (line) => `第 ${line} 行：YAML 不能用制表符缩进，请改用空格。`,
       syntax: (line) => `第 ${line} 行：语法有误。`,
@@ -68,7 +68,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       default: (line, key) => `第 ${line} 行：${key} 取自变量，已采用该变量的默认值。`,
       outside: (line, wrapper) =>
         `第 ${line} 行：此设置不在 ${wrapper} 内。建议针对 ${wrapper}，其中未设置的值取自顶层。如果应用加载的是另一个配置块，请只提供那一块。`,
-      ignored: (line, key) => `第 ${line} 行：此处的 ${key} 未被识别为 gossip 设置，因此使用默认值。`,
+      ignored: (line, key) => `第 ${line} 行：此处的 ${key} 未被识别为 Gossip 设置，因此使用默认值。`,
     },
     fields: {
       nodes: '节点数',
@@ -120,7 +120,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       noIndirectProbes:
         '警告：你的探测超时等于探测间隔，间接探测和 TCP 备用探测都来不及进行，丢一个包就会引起怀疑。请把超时设为间隔的一半左右。',
       notReproduced: '如果你的集群仍在抖动，请填入更长的暂停或更高的丢包率，或检查端口是否被阻断。',
-      moreTraffic: '推荐设置的探测或 gossip 更频繁，因此流量更大。',
+      moreTraffic: '推荐设置的探测或 Gossip 更频繁，因此流量更大。',
       fixedTimeout: (system) =>
         `${system} 的探测间隔和怀疑超时是固定的。其哈希环的 heartbeat_timeout 不在模拟范围内。`,
       rounded: (column, name, entered, simulated) =>
