@@ -13,6 +13,8 @@ export interface LessonText {
   readonly questions: readonly QuestionText[]
   /** The closing exercise ("Your turn"). Empty if it sets no task. */
   readonly practice: string
+  /** Follows a wrong answer to the closing exercise. It says what was overlooked, and where the run shows it. */
+  readonly practiceHint?: string
   /** Shown once the student has answered the closing exercise, or done its task. It has no placeholders. */
   readonly modelAnswer?: string
   readonly notes?: TeacherNotes
@@ -38,6 +40,8 @@ export interface QuestionText {
   readonly events?: readonly string[]
   /** Only for a number: the misconceptions of the teacher's notes, worded for the student who has one. */
   readonly mistakes?: readonly string[]
+  /** Only for a number: how to work it out, for a wrong guess that none of the `mistakes` explains. */
+  readonly hint?: string
   /** The result of the run. */
   readonly happened: string
   /** The explanation, in at most sixty words. */
