@@ -5,8 +5,8 @@ import { useRun, useShown } from '../model/use-run.ts'
 import { spreadsRumour } from '../session/followed.ts'
 import type { RunProps } from '../session/session.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
-import { DialogLoading } from '../ui/dialog-loading.tsx'
-import { lazy, lazyPanel } from '../ui/lazy.tsx'
+import { DialogLoading } from '../ui/dialog.tsx'
+import { lazy } from '../ui/lazy.tsx'
 import { useOpeningMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import { Legend } from '../views/legend/legend.tsx'
@@ -16,7 +16,10 @@ import { type PartitionDraft, PartitionDraftContext } from '../views/requests/pa
 import { TasksContext } from '../views/requests/tasks-context.ts'
 import { firstScreen } from './first-screen.ts'
 import { Header } from './header/header.tsx'
+import { installShortcuts } from './keyboard/shortcuts.ts'
+import { LiveRegion } from './notices/live-region.tsx'
 import type { OpenDialog } from './overlays.tsx'
+import { FileDrop } from './playground/share/file-drop.tsx'
 import { SidePanel } from './playground/side-panel.tsx'
 import { Stage } from './playground/stage/stage.tsx'
 import { StageHead } from './playground/stage/stage-head.tsx'
@@ -26,18 +29,12 @@ import { useShellMode } from './shell-mode.ts'
 import './page.css'
 import './modes.css'
 
-/**
- * Loaded lazily, since the first paint shows neither. A dialog opened before they arrive appears when they
- * do.
- */
 const ReplayFoot = lazy(async () => (await import('./playground/replay/replay-bars.tsx')).ReplayFoot)
 const ReplayTransport = lazy(
   async () => (await import('./playground/replay/replay-transport.tsx')).ReplayTransport,
 )
 const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
-const LiveRegion = lazyPanel(async () => (await import('./notices/live-region.tsx')).LiveRegion)
-const FileDrop = lazyPanel(async () => (await import('./playground/share/file-drop.tsx')).FileDrop)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
 const PAGE_COMPONENTS = {
   lessons: lazy(async () => (await import('./lessons/lessons-page.tsx')).LessonsPage, DialogLoading),
@@ -85,16 +82,10 @@ export function App({ run }: RunProps) {
   const endCut = useCallback(() => setCut(null), [])
   const point = useCallback((pointed: MenuRequest) => setOpen({ breaking: pointed }), [])
   const openBreaking = useCallback(() => setOpen({ breaking: 'anything' }), [])
-  useEffect(() => {
-    const openers = { openHelp: () => setOpen('help'), openBreaking }
-    const replayKeys = bufferEarlyKeys()
-    const listening = import('./keyboard/shortcuts.ts').then(({ installShortcuts }) => {
-      const end = installShortcuts(run, openers)
-      replayKeys()
-      return end
-    })
-    return () => void listening.then((end) => end())
-  }, [run, openBreaking])
+  useEffect(
+    () => installShortcuts(run, { openHelp: () => setOpen('help'), openBreaking }),
+    [run, openBreaking],
+  )
   return (
     <OpenMenuContext value={point}>
       <div
@@ -159,16 +150,4 @@ export function App({ run }: RunProps) {
       </div>
     </OpenMenuContext>
   )
-}
-
-/** Buffers key presses until the keyboard handler has loaded. Returns a function that replays them. */
-function bufferEarlyKeys(): () => void {
-  const buffered: KeyboardEvent[] = []
-  const buffer = (event: KeyboardEvent): void => void buffered.push(event)
-  window.addEventListener('keydown', buffer)
-  return () => {
-    window.removeEventListener('keydown', buffer)
-    for (const event of buffered)
-      if (!event.defaultPrevented) event.target?.dispatchEvent(new KeyboardEvent(event.type, event))
-  }
 }

@@ -1,17 +1,14 @@
 /** Tells when the first screen has loaded. Until then, nothing that can wait competes with it for the network. */
-import type { Language } from '../locales/language.ts'
 import type { Run } from '../session/session.ts'
 import { createStore } from '../session/store.ts'
-import { prefetchPanel } from '../ui/lazy.tsx'
 
 export const firstScreen = createStore({ isLoaded: false })
 
 /** The dialogs must load even if the workers never answer. */
 const MAX_WAIT_MS = 3000
 
-/** Resolves once the side panel, the controls and the cluster's workers have loaded, or failed to. */
-export async function loadFirstScreen(run: Run, language: Language): Promise<void> {
-  await prefetchPanel(language)
+/** Resolves once the cluster's workers have loaded, or failed to. */
+export async function waitForFirstScreen(run: Run): Promise<void> {
   await clusterStarted(run)
   firstScreen.set({ isLoaded: true })
 }

@@ -12,7 +12,7 @@ import { withHandover } from '../session/rerun/handover.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
 import { isRunFragment } from '../session/share/link.ts'
 import { NARROW } from '../ui/layouts.ts'
-import { prefetchRest } from '../ui/lazy.tsx'
+import { prefetchLazyComponents } from '../ui/lazy.tsx'
 import { requestPaint, startPainting } from '../ui/painters.ts'
 import { REDUCED_MOTION } from '../ui/use-media.ts'
 import { DEFAULT_VIEW } from '../views/registry.ts'
@@ -20,8 +20,9 @@ import { createApi } from './api/api.ts'
 import { repairPageUrl } from './browser/forwarded-url.ts'
 import { hasServiceWorker, registerServiceWorker } from './browser/offline.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
+import { setUpBrowser } from './browser/setup.ts'
 import { surviveTranslation } from './browser/translation.ts'
-import { loadFirstScreen } from './first-screen.ts'
+import { waitForFirstScreen } from './first-screen.ts'
 import { OPENING, offerOpening } from './opening.ts'
 import { openPageLanguage } from './page-language.ts'
 import { guideState } from './playground/guide/guide-state.ts'
@@ -67,23 +68,18 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   syncRootMode(run)
   const preferences = openPreferences(theme)
   const pageLanguage = await openPageLanguage(preferences, run.viewState)
-  const { language } = pageLanguage.get().t
-  // Start now, so that the panel downloads while the graph is first rendered.
-  const firstScreenLoaded = loadFirstScreen(run, language)
   const fetchMessages = () => loadAllMessages(pageLanguage.get().t.language)
   window.playground = createApi(run, fetchMessages)
   startDrawing(run)
   surviveTranslation(root)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
-  await firstPaint
-  const { setUpBrowser } = await import('./browser/setup.ts')
   setUpBrowser(run, { fetchMessages, snapshot })
   // A page that is cached already must listen at once, because the browser is checking for a new version.
   const isCached = hasServiceWorker()
   if (isCached) void registerServiceWorker(trusted)
-  await firstScreenLoaded
+  await waitForFirstScreen(run)
   // Prefetch the lazy chunks so that nobody waits for them on first use.
-  await prefetchRest(language)
+  await prefetchLazyComponents()
   // On a first visit this comes last, because the service worker downloads every file.
   if (!isCached) await registerServiceWorker(trusted)
 }

@@ -15,12 +15,12 @@ import { enMeasure } from './en/measure.ts'
 import { enPlaylist } from './en/playlist.ts'
 import { enSpaceTime } from './en/space-time.ts'
 import { enTimeout } from './en/timeout.ts'
-import { enPanel } from './en-panel.ts'
+import { en } from './en.ts'
 
-const { format, faultFields, parameters } = enPanel
+const { format, faultFields, parameters } = en
 
 export const enLazy = {
-  ...enPanel,
+  ...en,
   ...enMeasure(format),
   ...enTimeout(format),
   ...enLogFindings(format),

@@ -1,9 +1,9 @@
-/** Looks up the display names of parameters, protocols and faults, with fallbacks for unknown ones. */
+/** Looks up the display names of parameters, protocols, message kinds and faults, with fallbacks for unknown ones. */
 import type { TimeBase } from '../sim/core/clock.ts'
 import type { Parameter } from '../sim/core/parameter.ts'
+import type { MessageKind } from '../sim/core/protocol.ts'
 import type { InputError } from '../sim/core/result.ts'
 import type { Action } from '../sim/core/scenario.ts'
-import { lookUpLabel } from './kind-name.ts'
 import type { ErrorMessages, FaultText, ParameterText } from './types.ts'
 
 /** Untrusted names are truncated to this length. */
@@ -41,6 +41,15 @@ export function protocolName(t: Readonly<Record<string, string>>, name: string):
   return lookUpLabel(t, name).slice(0, MAX_NAME_LENGTH)
 }
 
+/** Returns the display name of a message kind. User-defined kinds are not translated. */
+export function kindName(
+  t: Readonly<Record<string, string>>,
+  kind: Pick<MessageKind, 'name' | 'isOwn'> | undefined,
+): string {
+  if (kind === undefined) return ''
+  return kind.isOwn ? kind.name : lookUpLabel(t, kind.name)
+}
+
 /** Returns the display names of the faults, by kind. */
 export function faultNames(t: Readonly<Record<string, FaultText>>): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(t).map(([kind, { name }]) => [kind, name]))
@@ -54,6 +63,11 @@ export function actionLabel(
 ): string {
   const found = Object.hasOwn(t, action.kind) ? t[action.kind] : undefined
   return found ? found.of(action, timeBase) : action.kind.slice(0, MAX_NAME_LENGTH)
+}
+
+/** Looks up `name` in a table, falling back to `name` itself. */
+export function lookUpLabel(t: Readonly<Record<string, string>>, name: string): string {
+  return (Object.hasOwn(t, name) ? t[name] : undefined) ?? name
 }
 
 /** Passes every error's sentence through `wrap`, which adds what all errors can have, such as a place. */

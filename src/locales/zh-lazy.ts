@@ -16,12 +16,12 @@ import { zhMeasure } from './zh/measure.ts'
 import { zhPlaylist } from './zh/playlist.ts'
 import { zhSpaceTime } from './zh/space-time.ts'
 import { zhTimeout } from './zh/timeout.ts'
-import { zhPanel } from './zh-panel.ts'
+import { zh } from './zh.ts'
 
-const { format, faultFields, parameters } = zhPanel
+const { format, faultFields, parameters } = zh
 
 export const zhLazy: Messages = {
-  ...zhPanel,
+  ...zh,
   ...zhMeasure(format),
   ...zhTimeout(format),
   ...zhLogFindings(format),

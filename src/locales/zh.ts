@@ -2,20 +2,40 @@
 
 import type { OpeningMessages } from './en.ts'
 import { createFormat } from './format.ts'
+import { faultNames } from './label.ts'
+import { zhAges } from './zh/ages.ts'
+import { zhClusterStatus } from './zh/cluster-status.ts'
+import { zhCompare } from './zh/compare.ts'
+import { zhControls } from './zh/controls.ts'
 import { zhNode, zhSwim } from './zh/details.ts'
+import { zhEvents } from './zh/events.ts'
+import { zhFaultMenu } from './zh/fault-menu.ts'
+import { zhFaultFields, zhFaults } from './zh/faults.ts'
+import { zhGlossary } from './zh/glossary.ts'
 import { zhGraph } from './zh/graph.ts'
+import { zhGuide, zhHelp } from './zh/help.ts'
 import { zhLargeCluster } from './zh/large-cluster.ts'
+import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
+import { zhHeartbeats, zhMatrix } from './zh/matrix.ts'
 import { zhMessageKinds, zhStamps } from './zh/message-kinds.ts'
 import { zhNarration } from './zh/narration.ts'
+import { zhNumbers } from './zh/numbers.ts'
 import { zhOverlay } from './zh/overlay.ts'
 import { zhPicture } from './zh/picture.ts'
+import { zhChoices, zhProtocolNames } from './zh/protocol-names.ts'
+import { zhIntro, zhProtocols } from './zh/protocols.ts'
 import { zhReplay } from './zh/replay.ts'
+import { zhParameters, zhSettings } from './zh/settings.ts'
+import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhShell, zhTime } from './zh/shell.ts'
+import { zhSpread } from './zh/spread.ts'
 import { zhSteps } from './zh/steps.ts'
+import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTables } from './zh/tables.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
 
 const format = createFormat('zh-CN')
+const faultMessages = zhFaults(format)
 
 export const zh: OpeningMessages = {
   language: 'zh',
@@ -35,4 +55,32 @@ export const zh: OpeningMessages = {
   swim: zhSwim(format),
   replay: zhReplay(format),
   largeCluster: zhLargeCluster(format),
+  ...zhClusterStatus(format),
+  ...zhEvents(format),
+  ...zhMatrix(format),
+  ...zhSpread(format),
+  ...zhSettings(format),
+  ...zhHeartbeats(format),
+  ...zhEmbedding,
+  ...zhCompare,
+  faultMessages,
+  faultFields: zhFaultFields,
+  faults: faultNames(faultMessages),
+  acting: zhFaultMenu(format),
+  exports: zhExportNames,
+  recording: zhSharing(format),
+  lessons: zhLessons(format),
+  lessonTitles: zhLessonTitles,
+  help: zhHelp,
+  guide: zhGuide,
+  suggestions: zhSuggestions(format),
+  intro: zhIntro(format),
+  controls: zhControls,
+  ages: zhAges,
+  glossary: zhGlossary,
+  parameters: zhParameters,
+  numbers: zhNumbers,
+  protocolNames: zhProtocolNames,
+  choices: zhChoices,
+  protocols: zhProtocols,
 }

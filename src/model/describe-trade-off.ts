@@ -1,5 +1,5 @@
 /** Formats the detection time and the false positives, so that they read the same wherever they are shown. */
-import type { PanelMessages } from '../locales/index.ts'
+import type { OpeningMessages } from '../locales/index.ts'
 import { countAware, countGivenUp } from '../sim/trace/queries/detection.ts'
 import type { Detection } from './trade-off.ts'
 
@@ -15,7 +15,7 @@ export function noteOn({
   counts,
   wasPaused,
   hasRestarted,
-}: Detection): keyof PanelMessages['controls']['figures']['notes'] | null {
+}: Detection): keyof OpeningMessages['controls']['figures']['notes'] | null {
   if (ms === 0) return 'already'
   if (ms !== null) return wasPaused ? 'fromCrash' : null
   if (counts === null) return null
@@ -25,7 +25,10 @@ export function noteOn({
 }
 
 /** Words that note. Samples cannot tell whether all detected a crash in the moments before a restart. */
-export function describeNote(detection: Detection, { controls, largeCluster }: PanelMessages): string | null {
+export function describeNote(
+  detection: Detection,
+  { controls, largeCluster }: OpeningMessages,
+): string | null {
   const { ms, counts, isSampled, hasRestarted } = detection
   if (isSampled && hasRestarted && ms === null)
     return largeCluster.figures[counts ? 'lastSample' : 'noSample']
@@ -33,7 +36,11 @@ export function describeNote(detection: Detection, { controls, largeCluster }: P
   return note && controls.figures.notes[note]
 }
 
-export function describeCount(count: number | null, { format }: PanelMessages, isLowerBound = false): string {
+export function describeCount(
+  count: number | null,
+  { format }: OpeningMessages,
+  isLowerBound = false,
+): string {
   if (count === null) return NO_VALUE
   // The short form may round up.
   return count > MAX_EXACT_COUNT && !isLowerBound ? format.brief(count) : format.number(count)
@@ -41,7 +48,7 @@ export function describeCount(count: number | null, { format }: PanelMessages, i
 
 export function describeDetection(
   detection: Detection | null,
-  { clusterStatus, format }: PanelMessages,
+  { clusterStatus, format }: OpeningMessages,
 ): string {
   if (detection === null) return NO_VALUE
   const { ms, counts, isSampled } = detection

@@ -4,17 +4,15 @@
  */
 
 import { max } from 'd3'
-import type { PanelMessages } from '../locales/index.ts'
+import type { OpeningMessages } from '../locales/index.ts'
 import { followedIn } from '../session/followed.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'
 import type { Run } from '../session/session.ts'
 import type { Followed } from '../session/view-state.ts'
 import { countUp } from '../sim/trace/frame.ts'
 import { type Infection, spreadOf } from '../sim/trace/queries/infection.ts'
-import { sampledSpread, spreadInSamples } from './sampled/spread.ts'
-import { theoryForSamples } from './sampled/theory.ts'
-import { describeInfectionPath } from './simulated/describe-infection-path.ts'
-import { describeSpread, nameUpdate } from './simulated/describe-spread.ts'
+import { sampledSpread, spreadInSamples, theoryForSamples } from './sampled/spread.ts'
+import { describeInfectionPath, describeSpread, nameUpdate } from './simulated/describe-spread.ts'
 import { roundsToReach, type SpreadCurve, spreadCurve } from './simulated/spread-curve.ts'
 import { type TheoryApplicability, theoryForSpread } from './simulated/spread-theory.ts'
 import { tracedSpread } from './traced/spread.ts'
@@ -38,7 +36,7 @@ interface UpdateCurve extends Pick<SpreadCurve, 'counts' | 'now'> {
 }
 
 /** Returns the description of the followed update, or null if the user follows none. */
-export function readFollowedUpdate(run: Run, t: PanelMessages): FollowedUpdate | null {
+export function readFollowedUpdate(run: Run, t: OpeningMessages): FollowedUpdate | null {
   const { samples, trace, frame } = run
   const followed = followedIn(run)
   if (followed === null) return null

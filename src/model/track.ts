@@ -11,7 +11,7 @@ import { axisLabels } from './logged/axis.ts'
 import { loggedClock } from './logged/text.ts'
 import { useCluster } from './read.ts'
 import { runTimeBase } from './simulated/actual-state.ts'
-import { furthestTickShown } from './simulated/furthest-tick.ts'
+import { furthestTickShown } from './simulated/seen-events.ts'
 import { type AxisLabel, roundLabels, timelineSpan } from './time-scale.ts'
 
 interface Track {

@@ -8,7 +8,7 @@ import { isSuspectedOrFailed } from '../sim/core/belief.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
 import { classifyBelief } from '../sim/core/truth.ts'
 import { type Frame, truthOf } from '../sim/trace/frame.ts'
-import { outOfDateAt } from '../sim/trace/queries/out-of-date.ts'
+import { outOfDateAt } from '../sim/trace/queries/verdicts.ts'
 import { unawareOfReturn } from './sampled/failures.ts'
 import { actualSides } from './simulated/sides.ts'
 

@@ -1,4 +1,4 @@
-/** A modal dialog, centred or anchored at a point. */
+/** A modal dialog, centred or anchored at a point, and its loading placeholder. */
 import {
   type MouseEvent,
   type ReactNode,
@@ -104,4 +104,14 @@ function useAnchoredPosition(ref: RefObject<HTMLElement | null>, at: Point | nul
     position()
     return () => sizes.disconnect()
   }, [ref, at, open])
+}
+
+/** The placeholder shown in a dialog while its content loads. */
+export function DialogLoading() {
+  const { later } = useOpeningMessages()
+  return (
+    <p className="dialog-meanwhile" role="status">
+      {later.loading}
+    </p>
+  )
 }

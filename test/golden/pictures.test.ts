@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Run } from '../../src/session/session.ts'
 import { selectPair, setLegendItemHidden } from '../../src/session/view-state.ts'
-import { sceneSvg } from '../../src/ui/draw/svg-file.ts'
+import { sceneSvg } from '../../src/ui/draw/svg.ts'
 import { wholePicture } from '../../src/views/graph/scene.ts'
 import { positionOf } from '../../src/views/matrix/axes.ts'
 import { FIRST_CELL, fittedLayout } from '../../src/views/matrix/geometry.ts'

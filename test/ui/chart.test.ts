@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import { type Axis, layoutChart, logAxisFromZero } from '../../src/ui/chart/layout.ts'
 import { type Target, targetAfterKey, targetAt } from '../../src/ui/chart/navigation.ts'
-import { seriesStyle } from '../../src/ui/chart/series-style.ts'
+import { seriesStyle } from '../../src/ui/chart/series.tsx'
 
 const UNIT: Axis = { domain: [0, 1] }
 const layoutOf = (x: Axis, y: Axis, width = 600) => layoutChart({ width, height: 260, x, y }, enLazy.format)

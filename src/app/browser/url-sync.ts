@@ -1,7 +1,7 @@
 /** Keeps the page's URL in step with the run. */
 import type { Run } from '../../session/session.ts'
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
-import { waitForRestore } from '../lessons/pending-restores.ts'
+import { waitForRestore } from '../lessons/student-run.ts'
 import { isUnclaimed } from '../opening.ts'
 import { isSessionEntry, route, runFragment, storeRunFragment, updateRoute } from '../route.ts'
 import type { SessionRestore } from './session-restore.ts'

@@ -6,29 +6,23 @@ import { useShown } from '../../model/use-run.ts'
 import type { Session, SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { COMPACT } from '../../ui/layouts.ts'
-import { lazy, lazyPanel } from '../../ui/lazy.tsx'
+import { lazy } from '../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { ignoreSecondClick } from '../../ui/slips.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { waitForRestore } from '../lessons/pending-restores.ts'
+import { waitForRestore } from '../lessons/student-run.ts'
+import { ControlBar } from '../playground/controls/control-bar.tsx'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { startOver } from '../playground/start-over.ts'
 import { THEMES, usePreferences } from '../preferences.ts'
 import { navigate, PAGES, route } from '../route.ts'
 import { RouteLink } from '../route-link.tsx'
 import '../../ui/menu.css'
-import '../playground/controls/control-bar.css'
 import './header.css'
 
 const ReplayHeader = lazy(async () => (await import('../playground/replay/replay-bars.tsx')).ReplayHeader)
-
-const ControlBar = lazyPanel(
-  async () => (await import('../playground/controls/control-bar.tsx')).ControlBar,
-  // The bar's room is kept, so that nothing moves when it arrives.
-  () => <div className="control-bar pending" />,
-)
 
 interface Props {
   readonly run: Session

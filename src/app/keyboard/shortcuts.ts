@@ -1,8 +1,9 @@
 /** The page's keyboard shortcuts. */
+
 import type { Run, Session } from '../../session/session.ts'
 import { err } from '../../sim/core/result.ts'
 import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
-import { addMoment } from '../lessons/custom/add-moment.ts'
+import { addMoment } from '../lessons/custom/playlist.ts'
 import {
   changeSpeed,
   killOrRestart,
@@ -10,8 +11,10 @@ import {
   showNextView,
   toggleFollow,
   toggleObserver,
+  togglePlay,
+  togglePresenting,
+  toggleSplitView,
 } from '../playground/commands.ts'
-import { togglePlay, togglePresenting, toggleSplitView } from '../playground/toggles.ts'
 import { route } from '../route.ts'
 import { addKeyListener, isForPage, isLeftToPage } from './key-listener.ts'
 
@@ -64,7 +67,7 @@ const NO_REPEAT: ReadonlySet<string> = new Set([...' .rjklnvebfpax?', 'Delete', 
 
 /** Keys that act on a simulated run. In a real cluster's logs they say why they cannot. */
 const SIMULATION_COMMANDS: KeyCommands<Run> = {
-  a: (run) => void addMoment(run),
+  a: addMoment,
   e: toggleObserver,
   f: followSelected,
   x: (_run, listener) => listener.openBreaking(),

@@ -36,8 +36,8 @@ import { isPlaylist } from './lesson-state.ts'
 import { readLessonPosition, writeLessonPosition } from './lesson-url.ts'
 import { NextSteps } from './next-steps.tsx'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
-import { waitForRestore } from './pending-restores.ts'
 import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './progress.ts'
+import { waitForRestore } from './student-run.ts'
 
 const ChallengePanel = lazy(async () => (await import('./challenge-panel.tsx')).ChallengePanel)
 // Like a lesson, an exercise comes with its text in every language, so it is fetched only when opened.

@@ -3,7 +3,6 @@
 import type { Run, Session } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { pendingRestores } from './pending-restores.ts'
 
 /**
  * Replaces the view state, but keeps the page-level settings: hidden controls, language and presentation
@@ -32,6 +31,18 @@ export async function openScenarioBranch(
   else if ((await (continues ? run.continueWith(scenario) : run.load(scenario))).ok)
     run.rename(run.store.get().branch, name)
   return true
+}
+
+/** The latest restore of each run, which may still be pending. */
+const pendingRestores = new WeakMap<Session, Promise<void>>()
+
+/**
+ * Resolves when the previous lesson has restored the student's run, or at once if there was none. Await it
+ * before `saveStudentRun`, which would otherwise mistake that lesson's run for the student's.
+ */
+export async function waitForRestore(run: Session): Promise<void> {
+  // A failed restore must not block the next lesson.
+  await pendingRestores.get(run)?.catch(() => undefined)
 }
 
 /**

@@ -3,8 +3,7 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import type { LessonSetup } from '../../lessons/lesson.ts'
 import type { Run } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
-import { waitForRestore } from './pending-restores.ts'
-import { applyLessonView, saveStudentRun } from './student-run.ts'
+import { applyLessonView, saveStudentRun, waitForRestore } from './student-run.ts'
 
 /**
  * Loads the challenge's run, and restores the student's own on unmount. `names` holds the two branch names.

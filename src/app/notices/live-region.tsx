@@ -1,7 +1,7 @@
 /** The ARIA live region that announces the run's steps and events. */
 
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
-import type { PanelMessages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { readCluster } from '../../model/read.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { type EventFeed, useEventFeed } from '../../model/simulated/event-feed.ts'
@@ -10,7 +10,7 @@ import type { Run, RunProps } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { Announcement } from '../../ui/announcement.tsx'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 
 /** Speech takes time, so during playback the events within this interval are announced together. */
@@ -38,7 +38,7 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
 
 /** Announces a step once, at its end, with its events and caption. During playback it announces only events. */
 export function LiveRegion({ run }: RunProps) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   useChanges(run)
   const feed = useEventFeed(run)
   const [{ text, serial }, setAnnouncement] = useState({ text: '', serial: 0 })
@@ -85,7 +85,7 @@ export function LiveRegion({ run }: RunProps) {
 function describeEvents(
   { lines, describe }: EventFeed,
   events: readonly LogEvent[],
-  t: PanelMessages,
+  t: OpeningMessages,
 ): string {
   const ranked = lines(events).toSorted(([a], [b]) => RANKS[a.kind] - RANKS[b.kind])
   const clauses = ranked.slice(0, MAX_SENTENCES).map(describe)
@@ -93,7 +93,7 @@ function describeEvents(
   return clauses.length > 0 ? t.happened.joined(clauses) : ''
 }
 
-function describeStep(run: Run, events: string, t: PanelMessages): string {
+function describeStep(run: Run, events: string, t: OpeningMessages): string {
   const timeBase = runTimeBase(run)
   const { tick } = run.frame
   const position = t.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))

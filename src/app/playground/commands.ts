@@ -3,11 +3,40 @@
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run, Session } from '../../session/session.ts'
-import { showView } from '../../session/view-state.ts'
+import { showSecondaryView, showView } from '../../session/view-state.ts'
 import { isCall } from '../../sim/core/chosen-calls.ts'
 import { tableOf } from '../../sim/core/holding.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { shownView, supportedViews, viewAfter } from '../../views/registry.ts'
+import {
+  DEFAULT_VIEW,
+  secondaryViewOf,
+  shownView,
+  supportedViews,
+  viewAfter,
+  viewByName,
+} from '../../views/registry.ts'
+
+/** Plays or pauses. During a long seek, play starts on arrival and pause cancels the seek. */
+export function togglePlay({ controls }: Session): void {
+  if (controls.store.get().playing) controls.pause()
+  else controls.play()
+}
+
+/** Toggles presentation mode: only the view, in large type. An open menu would stay over the view, so it closes. */
+export function togglePresenting(run: Session): void {
+  document.querySelector<HTMLElement>('.menu:popover-open')?.hidePopover()
+  run.viewState.set({ present: !run.viewState.get().present })
+}
+
+/** Toggles the split view. */
+export function toggleSplitView(run: Session): void {
+  const viewState = supportedViews(run)
+  const partner =
+    viewByName(viewState.view) === DEFAULT_VIEW
+      ? viewAfter(viewState.view, capabilitiesOf(run))
+      : DEFAULT_VIEW.name
+  showSecondaryView(run.viewState, secondaryViewOf(viewState) === null ? partner : null)
+}
 
 /** Kills a node that is up, or restarts one that is down. */
 export function killOrRestart(run: Run, node: number): void {

@@ -8,7 +8,7 @@ import { isEmbedded } from '../../session/page-parts.ts'
 import type { RunProps } from '../../session/session.ts'
 import { NARROW, SHORT } from '../../ui/layouts.ts'
 import { lazy } from '../../ui/lazy.tsx'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { EventLog } from '../../views/events/event-log.tsx'
@@ -109,7 +109,7 @@ function Figures({ run }: RunProps) {
  * text may refer to them.
  */
 function Background({ run }: RunProps) {
-  const { clusterStatus, views } = usePanelMessages()
+  const { clusterStatus, views } = useOpeningMessages()
   const isShort = useMedia(SHORT)
   const isOpen = useViewState(run, isEmbedded) || !isShort
   return (

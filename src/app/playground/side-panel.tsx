@@ -4,15 +4,13 @@ import { type ReactElement, useEffect, useState } from 'react'
 import { useShown } from '../../model/use-run.ts'
 import type { Session } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { lazy, lazyPanel } from '../../ui/lazy.tsx'
+import { lazy } from '../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
+import { TradeOffFigures } from './controls/trade-off-figures.tsx'
+import { RunPanel } from './run-panel.tsx'
 
 const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayPanel)
 const ReplayEvents = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayEvents)
-const RunPanel = lazyPanel(async () => (await import('./run-panel.tsx')).RunPanel)
-const TradeOffFigures = lazyPanel(
-  async () => (await import('./controls/trade-off-figures.tsx')).TradeOffFigures,
-)
 
 interface Props {
   readonly run: Session

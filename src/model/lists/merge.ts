@@ -1,7 +1,7 @@
 /** Reads the merge shown when stepping by message: the message, and the lists of its sender and receiver. */
 
 import type { OpeningMessages } from '../../locales/index.ts'
-import { kindName } from '../../locales/kind-name.ts'
+import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'

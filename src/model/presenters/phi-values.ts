@@ -4,7 +4,7 @@ import type { NodeClock } from '../../sim/core/node-clock.ts'
 import { type Params, satisfiesParameters } from '../../sim/core/parameter.ts'
 import { PHI_PARAMETERS, type PhiRules, phiOf, scaledPhi } from '../../sim/core/phi.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
-import { entryIn, type HeldEntry } from '../../sim/trace/queries/held-entry.ts'
+import { entryIn, type HeldEntry } from '../../sim/trace/queries/silences.ts'
 
 /** The monotonic clock of an observer. */
 type ObserverClock = Pick<NodeClock, 'at'>

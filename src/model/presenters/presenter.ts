@@ -10,7 +10,7 @@ import type { Happening } from '../../session/steps/happenings.ts'
 import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
-import type { HeldEntry } from '../../sim/trace/queries/held-entry.ts'
+import type { HeldEntry } from '../../sim/trace/queries/silences.ts'
 import type { Headings, MemberListRow, MemberLists, Merge } from '../lists/member-lists.ts'
 import type { TablePresenter, TableSource } from './tables/presenter.ts'
 

@@ -5,13 +5,13 @@
 
 import { DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
-import { lazyPanel } from '../../ui/lazy.tsx'
 import { NOT_LISTED } from '../lists/member-lists.ts'
+import { LastAcked } from './last-acked.tsx'
 import { noteOf } from './notes.ts'
 import type { Presenter } from './presenter.ts'
 
 export const redis: Partial<Presenter> = {
-  SummaryRow: lazyPanel(async () => (await import('./last-acked.tsx')).LastAcked),
+  SummaryRow: LastAcked,
   marksOwnRow: true,
   explain({ run, t }, { kind, node, tick, flight }, { from, to }) {
     const { reasons } = t.steps

@@ -6,7 +6,6 @@
 import { createElement } from 'react'
 import type { Holding } from '../../sim/core/holding.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
-import { lazyPanel } from '../../ui/lazy.tsx'
 import { allToAll, central, ring } from './baselines.ts'
 import { DEFAULT_PRESENTER } from './defaults.ts'
 import { progressMetric } from './metrics.ts'
@@ -19,8 +18,7 @@ import { startedFrame } from './started-frame.ts'
 import { swim } from './swim.ts'
 import { presentKeys } from './tables/keys.ts'
 import { presentShares } from './tables/shares.ts'
-
-const TableSummary = lazyPanel(async () => (await import('./tables/summary.tsx')).TableSummary)
+import { TableSummary } from './tables/summary.tsx'
 
 function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
   return {

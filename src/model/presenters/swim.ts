@@ -9,14 +9,14 @@ import { ABSENT, DEAD, isFailed, isSuspectedOrFailed, LIVE, REMOVED, SUSPECT } f
 import { clockAt } from '../../sim/core/clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
-import { lazyPanel } from '../../ui/lazy.tsx'
+import { LastAcked } from './last-acked.tsx'
 import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter, type Reason, type Source } from './presenter.ts'
 import { formatStamp } from './stamps.ts'
 
 export const swim: Partial<Presenter> = {
-  SummaryRow: lazyPanel(async () => (await import('./last-acked.tsx')).LastAcked),
+  SummaryRow: LastAcked,
   // A node raises its own incarnation number only to refute a suspicion, so that change is worth
   // highlighting.
   marksOwnRow: true,

@@ -1,11 +1,17 @@
 import { spreadsRumour } from '../../session/followed.ts'
-import type { RoundSamples } from '../../session/samples/round-samples.ts'
+import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import type { Spread } from '../cluster.ts'
+import {
+  gossipModeMismatch,
+  gossipModeOf,
+  isDisturbed,
+  type TheoryApplicability,
+} from '../simulated/spread-theory.ts'
 import { countHolders, newestStamp, sampleCounts, stampIndexIn } from './counts.ts'
 
 type History = Pick<RoundSamples, 'current' | 'history'>
@@ -94,6 +100,25 @@ function arrivalRounds(samples: History, startRound: number, stamp: number): Int
   }
   knownArrivals.set(now, { key, rounds })
   return rounds
+}
+
+/**
+ * Returns the epidemic model for the `rounds` rounds after the sample `start`, or the reason why it does not
+ * apply. While the model is still being computed, both `theory` and `mismatch` are null.
+ */
+export function theoryForSamples(
+  { scenario, activeFaults, timeBase }: FaultSchedule,
+  samples: Pick<RoundSamples, 'theory'>,
+  start: RoundSample,
+  rounds: number,
+): TheoryApplicability {
+  const madeTick = start.round * timeBase.ticksPerRound
+  const tick = madeTick + rounds * timeBase.ticksPerRound
+  const isFaulty = start.up.includes(0) || isDisturbed({ activeFaults, events: [], madeTick, tick })
+  const mismatch = gossipModeMismatch(scenario) ?? (isFaulty ? 'disturbed' : null)
+  if (mismatch !== null) return { theory: null, mismatch }
+  if (start.live <= CONVERGED_FRACTION) return { theory: null, mismatch: 'notConverged' }
+  return { theory: samples.theory(gossipModeOf(scenario, scenario.nodes)), mismatch: null }
 }
 
 export function countUpIn(sample: RoundSample): number {

@@ -1,6 +1,6 @@
 /** The feed of the event log: a run's events and faults, and the sentences that describe them. */
 import { useMemo, useRef } from 'react'
-import type { PanelMessages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import { areSame } from '../../session/equality.ts'
 import { MAX_NODES } from '../../session/samples/limits.ts'
@@ -16,11 +16,10 @@ import {
   type MinorEvent,
 } from '../../sim/trace/queries/event-groups.ts'
 import { mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { exitReasonKey, runTimeBase } from './actual-state.ts'
-import { furthestTickShown } from './furthest-tick.ts'
 import { createPartitionCheck } from './partition-check.ts'
-import { describedEvents } from './seen-events.ts'
+import { describedEvents, furthestTickShown } from './seen-events.ts'
 
 export interface EventFeed {
   /**
@@ -41,7 +40,7 @@ export interface EventFeed {
  * `useCluster`. The same object is returned until its items change.
  */
 export function useEventFeed(run: Run | null): EventFeed | null {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const schedule = run?.schedule
   const horizonTick = run ? furthestTickShown(run) : 0
   const scheduled = useMemo(() => (schedule ? scheduledEventsOf(schedule) : []), [schedule])
@@ -84,7 +83,7 @@ function isSome<Item>(items: readonly Item[]): items is readonly [Item, ...Item[
 }
 
 /** Describes an event as a sentence, without the full stop. */
-function describeEvent(item: ClusterEvent, { happened, views }: PanelMessages): string {
+function describeEvent(item: ClusterEvent, { happened, views }: OpeningMessages): string {
   switch (item.kind) {
     case 'down':
       return happened[exitReasonKey(item.reason)](item.node)
@@ -113,7 +112,7 @@ function describeEvent(item: ClusterEvent, { happened, views }: PanelMessages): 
 
 function describeFirstDetection(
   { node, observer, to, tied }: Judged & Tied,
-  happened: PanelMessages['happened'],
+  happened: OpeningMessages['happened'],
 ): string {
   return tied
     ? happened.tie(tied.length, node, beliefName(to))
@@ -127,7 +126,7 @@ function describeFirstDetection(
 export function describeTransientEvents(
   items: readonly [MinorEvent, ...MinorEvent[]],
   isCut: boolean,
-  { happened, views }: Pick<PanelMessages, 'happened' | 'views'>,
+  { happened, views }: Pick<OpeningMessages, 'happened' | 'views'>,
 ): string {
   const [{ kind, node, observer, to }] = items
   const { again, doubted, falseAlarm, cutOff } = happened

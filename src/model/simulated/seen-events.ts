@@ -1,10 +1,14 @@
-/** Annotates a run's events for display. */
+/**
+ * Annotates a run's events for display, and tracks how far the user has watched: the simulation runs ahead of
+ * that.
+ */
 
 import type { Run } from '../../session/session.ts'
 import { isFailed } from '../../sim/core/belief.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { BeliefEvent } from '../../sim/trace/queries/event-groups.ts'
 import { withTies } from '../../sim/trace/queries/event-log.ts'
+import { markShown } from '../../sim/trace/queries/furthest-shown.ts'
 import { truthDuring } from '../../sim/trace/queries/outages.ts'
 import { wasOutOfDate } from '../../sim/trace/queries/verdicts.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
@@ -59,4 +63,9 @@ function withRecoveries(
     hadFalsePositive = false
     return isRecovery ? { ...item, isRecovery } : item
   })
+}
+
+/** Returns the furthest tick that the cursor has reached. */
+export function furthestTickShown({ trace, frame }: Run): number {
+  return markShown(trace, frame.tick)
 }

@@ -1,6 +1,6 @@
 /** The dissemination curve (how many nodes had the followed stamp in each round) and its description. */
 
-import type { PanelMessages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import type { Followed } from '../../session/view-state.ts'
 import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
 import {
@@ -59,7 +59,7 @@ export function roundsToReach({ counts }: Pick<SpreadCurve, 'counts'>, nodes: nu
 export function describeAgainstTheory(
   curve: Pick<SpreadCurve, 'counts'>,
   theory: SpreadTheory,
-  { spread, format }: PanelMessages,
+  { spread, format }: OpeningMessages,
 ): string {
   const full = roundsToReach(curve, theory.nodes)
   const round = curve.counts.length - 1
@@ -75,7 +75,7 @@ export function describeAgainstTheory(
 /** Describes the model behind the expected curve, or why none applies. */
 export function describeApplicability(
   { theory, mismatch }: TheoryApplicability,
-  { spread }: PanelMessages,
+  { spread }: OpeningMessages,
 ): string {
   if (theory) return spread.source(theory.nodes, spread.gossipModes[theory.exchange], theory.fanout)
   return mismatch === null ? '' : spread.mismatches[mismatch]

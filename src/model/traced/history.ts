@@ -1,7 +1,7 @@
 /** Adapts a full trace for the space–time view, which tells the story of the focus member. */
 import { ticks } from 'd3'
 import type { Messages } from '../../locales/index.ts'
-import { kindName } from '../../locales/kind-name.ts'
+import { kindName } from '../../locales/label.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import { followedIn, spreadsRumour } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
@@ -12,7 +12,7 @@ import type { Cone, History, HistoryWindow, LaneEvent, Scope } from '../history.
 import { lastValue } from '../last-value.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { stepAtCursor } from '../simulated/current-step.ts'
-import { furthestTickShown } from '../simulated/furthest-tick.ts'
+import { furthestTickShown } from '../simulated/seen-events.ts'
 import { coneOf } from './story/cone.ts'
 import { showsStamps } from './story/notes.ts'
 import { defaultRounds } from './story/range.ts'

@@ -5,7 +5,7 @@
 
 import { groups } from 'd3'
 import type { OpeningMessages } from '../../locales/index.ts'
-import { kindName } from '../../locales/kind-name.ts'
+import { kindName } from '../../locales/label.ts'
 import { focusMember } from '../../session/focus.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'

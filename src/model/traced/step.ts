@@ -1,7 +1,7 @@
 /** Adapts the step at the cursor to the read model: its messages, its timeouts and the rows that it changed. */
 import { sort } from 'd3'
 import type { OpeningMessages } from '../../locales/index.ts'
-import { kindName } from '../../locales/kind-name.ts'
+import { kindName } from '../../locales/label.ts'
 import { focusMember } from '../../session/focus.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'

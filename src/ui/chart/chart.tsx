@@ -1,7 +1,7 @@
 /** The chart component: axes, series, a legend, and points that pointer and keyboard can reach. */
 import './chart.css'
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useState } from 'react'
-import { usePanelMessages } from '../messages.ts'
+import { useOpeningMessages } from '../messages.ts'
 import { oneDecimal } from '../round-off.ts'
 import { type ChartLayout, type ChartSpec, layoutChart } from './layout.ts'
 import { type Target, targetAfterKey, targetAt } from './navigation.ts'
@@ -30,7 +30,7 @@ interface Props extends ChartSpec {
 /** Draws series on two axes. */
 export function Chart(props: Props) {
   const { width, height, x, y, label, series, rules = [], legendTitle, className = '', children } = props
-  const layout = layoutChart(props, usePanelMessages().format)
+  const layout = layoutChart(props, useOpeningMessages().format)
   const targets = series.flatMap((one, at) =>
     one.points.flatMap((point, index) => {
       if (!point.label) return []
@@ -123,7 +123,7 @@ interface SurfaceProps {
 
 /** The SVG element, with one tab stop for all points. It holds the active point, so hovering redraws no series. */
 function Surface({ width, height, label, targets, children }: SurfaceProps) {
-  const { chart } = usePanelMessages()
+  const { chart } = useOpeningMessages()
   const [last, setLast] = useState<Target>()
   // The data may have changed since the point became active.
   const active = last && targets.find(({ series, index }) => series === last.series && index === last.index)

@@ -1,11 +1,14 @@
-/** A scene's shapes as SVG elements, for the page and for files. */
+/** A scene as SVG: a document for export and golden tests, or elements for the page. */
 
+import type { Size } from './geometry.ts'
+import type { Palette } from './palette.ts'
 import {
   type Arc,
   type Curves,
   type Dots,
   type Ink,
   POLYGON_LINE,
+  type Scene,
   type Sector,
   type Shape,
   type Strokes,
@@ -22,9 +25,32 @@ export interface SvgElement {
   readonly text?: string
 }
 
+/** Renders a scene as a standalone SVG document. `insets` is markup to draw below it. */
+export function sceneSvg(
+  scene: Scene,
+  palette: Palette,
+  { width, height }: Size,
+  insets: readonly string[] = [],
+): string {
+  const shapes = scene.flatMap((shape) => svgElements(shape, palette).map(markup))
+  const content = [...insets, ...shapes].join('\n')
+  const frame = `xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${round(width)} ${round(height)}"`
+  const background = `<rect width="100%" height="100%" fill="${palette.paper}"/>`
+  return `<svg ${frame} font-family="${escapeXml(palette.font)}" text-anchor="middle">\n${background}\n${content}\n</svg>\n`
+}
+
 /** Formats an attribute value, rounding numbers to two decimals. */
 export function attributeText(value: string | number): string {
   return typeof value === 'number' ? round(value) : value
+}
+
+function markup({ tag, attributes, text }: SvgElement): string {
+  const attributeList = Object.entries(attributes)
+    .map(([name, value]) => (value === undefined ? '' : ` ${name}="${attributeText(value)}"`))
+    .join('')
+  return text === undefined
+    ? `<${tag}${attributeList}/>`
+    : `<${tag}${attributeList}>${escapeXml(text)}</${tag}>`
 }
 
 /** The elements that draw a shape, inside an <svg> whose text-anchor is "middle". */
@@ -137,4 +163,12 @@ function stroke(colour: string, width: number, dash: readonly number[] = []): At
 
 function round(value: number): string {
   return String(Math.round(value * 100) / 100)
+}
+
+function escapeXml(text: string): string {
+  return text
+    .replaceAll('&', '&amp;')
+    .replaceAll('<', '&lt;')
+    .replaceAll(']]>', ']]&gt;')
+    .replaceAll('"', '&quot;')
 }

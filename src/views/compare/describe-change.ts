@@ -1,8 +1,7 @@
 /** Describes how the comparison run differs from the main run: setting names, values, units and actions. */
 
 import type { Messages } from '../../locales/index.ts'
-import { lookUpLabel } from '../../locales/kind-name.ts'
-import { actionLabel, choiceLabel, parameterLabel } from '../../locales/label.ts'
+import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { comparisonScenario, type Difference, PRESET } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'

@@ -1,7 +1,7 @@
 /** The events of one run in a comparison. */
 
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { furthestTickShown } from '../../model/simulated/furthest-tick.ts'
+import { furthestTickShown } from '../../model/simulated/seen-events.ts'
 import { timelineSpan } from '../../model/time-scale.ts'
 import { simulatedTrack } from '../../model/track.ts'
 import { useChanges } from '../../model/use-run.ts'

@@ -18,12 +18,13 @@ import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
-import { lazy, lazyPanel } from '../../ui/lazy.tsx'
+import { lazy } from '../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { usePartitionDraft } from '../requests/partition-draft.ts'
 import { nodeInDirection } from './arrow-navigation.ts'
 import { GraphTools } from './graph-tools.tsx'
+import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
 import { NodeButton } from './node-button.tsx'
 import { offerSlot } from './slot.ts'
@@ -31,7 +32,6 @@ import { useGraphPointer } from './use-pointer.ts'
 import { placeButton, useRenderer } from './use-renderer.ts'
 import { useZoom } from './use-zoom.ts'
 
-const GraphTooltip = lazyPanel(async () => (await import('./graph-tooltip.tsx')).GraphTooltip)
 const PartitionLayer = lazy(async () => (await import('./partition-layer.tsx')).PartitionLayer)
 
 /**

@@ -1,7 +1,7 @@
 /** Collects the input of the graph's layers: the cluster, the geometry and the user's selections. */
 import { groups } from 'd3'
 import type { OpeningMessages } from '../../locales/index.ts'
-import { kindName } from '../../locales/kind-name.ts'
+import { kindName } from '../../locales/label.ts'
 import type { Call, Cluster, ShownMessage } from '../../model/cluster.ts'
 import type { ComparedRun } from '../../model/compared-run.ts'
 import { type Muted, mutedOf } from '../../model/muted.ts'

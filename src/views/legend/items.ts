@@ -1,7 +1,7 @@
 /** Lists the legend's items, the most important first. The page and exported pictures share the list. */
 
 import type { OpeningMessages } from '../../locales/index.ts'
-import { kindName } from '../../locales/kind-name.ts'
+import { kindName } from '../../locales/label.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'

@@ -5,12 +5,12 @@ import { presenterFor } from '../../model/presenters/registry.ts'
 import type { NodeProps } from '../../model/use-run.ts'
 import { KEYS, MAX_VALUE } from '../../sim/core/node-table.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../fields/number-field.tsx'
 
 export function TablePanel({ run, node, level }: NodeProps & { readonly level: number }) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const { frame } = run
   const presenter = presenterFor(run.protocol).table?.({ run, frame, t })
   if (!presenter || frame.up[node] !== 1) return null
@@ -31,7 +31,7 @@ export function TablePanel({ run, node, level }: NodeProps & { readonly level: n
 }
 
 function WriteForm({ run, node }: NodeProps) {
-  const { faultFields, tables } = usePanelMessages()
+  const { faultFields, tables } = useOpeningMessages()
   const id = useId()
   const [key, setKey] = useState<string>(KEYS[0])
   const [value, setValue] = useState(2)

@@ -1,6 +1,6 @@
 /** The side panel's cluster summary: how well the nodes' beliefs match the actual state. */
 
-import type { PanelMessages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { Figure, OldestFigure } from '../../model/presenters/figure.tsx'
 import { presenterFor } from '../../model/presenters/registry.ts'
@@ -28,18 +28,13 @@ import {
   metricsOf,
   oldestTrusted,
 } from '../../sim/trace/queries/metrics.ts'
-import { outOfDateAt } from '../../sim/trace/queries/out-of-date.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
-import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
+import { falsePositivesAt, outOfDateAt } from '../../sim/trace/queries/verdicts.ts'
 import { Icon, type IconName } from '../../ui/icon.tsx'
-import { lazyPanel } from '../../ui/lazy.tsx'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { DetectorProperties } from './detector-properties.tsx'
 import { SampleSummary } from './sample-summary.tsx'
-
-const DetectorProperties = lazyPanel(
-  async () => (await import('./detector-properties.tsx')).DetectorProperties,
-)
 
 const ICONS: Readonly<Record<Condition, IconName>> = {
   converged: 'check',
@@ -63,7 +58,7 @@ export function ClusterSummary({ run }: RunProps) {
 
 /** Shows how far the whole cluster has converged. */
 function TraceSummary({ run }: RunProps) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const { format, clusterStatus: truth } = t
   const { frame, protocol } = run
   const metrics = metricsOf(frame, sideSizes(actualSides(run)).length > 1, outOfDateAt(run.trace, frame.tick))
@@ -112,7 +107,7 @@ function TraceSummary({ run }: RunProps) {
 function describeCondition(
   { condition, returned }: Metrics,
   run: Run,
-  { clusterStatus: truth, views }: PanelMessages,
+  { clusterStatus: truth, views }: OpeningMessages,
 ): string {
   const { frame, trace } = run
   if (condition === null) return views.nobody
@@ -142,7 +137,7 @@ const MAX_DETECTION_LINES = 4
  * suspected.
  */
 function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly frame: Frame }) {
-  const truth = usePanelMessages().clusterStatus
+  const truth = useOpeningMessages().clusterStatus
   const { silent, condition } = metrics
   // In a partition, every node would get a line.
   const alarms = condition === 'split' ? [] : metrics.alarms
@@ -178,7 +173,7 @@ function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly
  * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
  */
 function OldestLiveStamp({ run }: RunProps) {
-  const truth = usePanelMessages().clusterStatus
+  const truth = useOpeningMessages().clusterStatus
   const found = oldestTrusted(run.frame, stampAges(run))
   const oldest = found && {
     ms: found.age,

@@ -9,7 +9,7 @@ import { useViewState } from '../../model/use-run.ts'
 import { focusMember } from '../../session/focus.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 
@@ -22,7 +22,7 @@ interface Props {
 
 /** Shows a node's whole member list. Clicking a member's name follows the spread of the stamp held for it. */
 export function MemberList({ run, observer, isUnseen }: Props) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run
   const focus = hasStamps(protocol) ? focusMember(run) : null

@@ -2,7 +2,7 @@
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
 import '../../ui/table.css'
 import './message-content.css'
-import { kindName } from '../../locales/kind-name.ts'
+import { kindName } from '../../locales/label.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { messageRows } from '../../model/lists/changes.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'

@@ -9,7 +9,7 @@ import { type Pair, selectPair } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { type Hop, pathIn } from '../../sim/trace/queries/gossip-path.ts'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 
 interface Props {
@@ -19,7 +19,7 @@ interface Props {
 
 /** Shows what an observer believes about a member, and the chain of messages that brought the stamp. */
 export function PairDetails({ run, pair }: Props) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const { answer } = t
   const { observer, subject } = pair
   const { frame, trace } = run
@@ -66,7 +66,7 @@ interface HopProps {
 
 /** One message of the chain. A click seeks to its delivery. */
 function HopRow({ run, hop, timeOf }: HopProps) {
-  const { answer } = usePanelMessages()
+  const { answer } = useOpeningMessages()
   const sent = hop.sentTick < 0 ? null : timeOf(hop.sentTick)
   const read = timeOf(hop.deliveredTick)
   return (

@@ -1,10 +1,10 @@
 /** The chart of a stamp's dissemination, with the theoretical band. */
-import type { PanelMessages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { roundsToReach, type SpreadCurve } from '../../model/simulated/spread-curve.ts'
 import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { Series } from '../../ui/chart/series.tsx'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { useRoundAxis } from './round-axis.ts'
 
@@ -39,7 +39,7 @@ export function CurveChart({
   height = HEIGHT_PX,
   isCompact,
 }: Props) {
-  const messages = usePanelMessages()
+  const messages = useOpeningMessages()
   const { spread, format } = messages
   const expectedEnd = theory ? theory.band.to + PADDING_ROUNDS : 0
   const full = roundsToReach(curve, nodes)
@@ -80,7 +80,7 @@ export function CurveChart({
 }
 
 /** Returns the 5–95 % band, the mean, and the range of rounds in which nine runs in ten finish. */
-function theorySeries(theory: SpreadTheory, last: number, { spread, format }: PanelMessages): Series[] {
+function theorySeries(theory: SpreadTheory, last: number, { spread, format }: OpeningMessages): Series[] {
   const { nodes, expected, low, high, band } = theory
   const points = Array.from({ length: last + 1 }, (_, x) => ({ x, y: expected[x] ?? nodes }))
   const label = spread.ends(band.from, band.to, format.percent(band.coverage))

@@ -10,7 +10,7 @@ import type { TimeBase } from '../../sim/core/clock.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { NARROW, SHORT } from '../../ui/layouts.ts'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useOpenMenu } from '../requests/context-menu.ts'
 import { LaneBar } from './lane-bar.tsx'
@@ -22,7 +22,7 @@ import './lanes.css'
 
 /** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
 export function Lanes({ run, track, width }: RunProps & TrackProps) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)
   const { activeFaults, scenario } = useSchedule(run)
@@ -123,7 +123,7 @@ interface GroupProps {
 
 /** A button that stands for several overlapping actions. */
 function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
-  const { acting, time, faultMessages } = usePanelMessages()
+  const { acting, time, faultMessages } = useOpeningMessages()
   const { ticksPerRound, roundMs } = timeBase
   const from = Math.min(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
   const until = Math.max(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
@@ -183,7 +183,7 @@ function useLanes(
   { width, pxPerTick, all }: LaneOptions,
   nextOf: Reschedule['nextOf'],
 ): DrawnLanes {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const { activeFaults, faults, scenario } = useSchedule(run)
   const isNarrow = useMedia(NARROW)
   const restingRows = useMedia(SHORT) || isNarrow ? 1 : 2

@@ -1,6 +1,6 @@
 /** Pure functions that describe, move and resize a scheduled action. */
 
-import type { PanelMessages } from '../../locales/index.ts'
+import type { OpeningMessages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import { NEVER, type TimeBase } from '../../sim/core/clock.ts'
@@ -61,7 +61,7 @@ function endOf(action: Action): number {
 export function describeScheduledAction(
   activeFault: ActiveFault,
   timeBase: TimeBase,
-  t: PanelMessages,
+  t: OpeningMessages,
 ): string {
   return t.acting.lanes.at(
     actionLabel(t.faultMessages, activeFault.action, timeBase),
@@ -73,7 +73,7 @@ export function describeScheduledAction(
 export function describeTimeRange(
   activeFault: ActiveFault,
   { ticksPerRound, roundMs }: TimeBase,
-  { acting, time }: PanelMessages,
+  { acting, time }: OpeningMessages,
 ): string {
   const from = activeFault.from / ticksPerRound
   if (!isResizable(activeFault)) return time.moment(from, roundMs)

@@ -7,7 +7,7 @@ import type { RunProps, SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { NARROW, SMALL_PHONE } from '../../ui/layouts.ts'
-import { usePanelMessages } from '../../ui/messages.ts'
+import { useOpeningMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -20,7 +20,7 @@ const THUMB_REACH_PX = 20
 
 /** Clicking a mark shows the step in which its event happened. */
 export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) {
-  const { eventLog } = usePanelMessages()
+  const { eventLog } = useOpeningMessages()
   const events = useEvents(run)
   const others = useStore(extraMarks, ({ marks }) => marks)
   // Where there are lanes, they show the scheduled actions.
@@ -100,7 +100,7 @@ const Strokes = memo(function Strokes({
 })
 
 function GoalLine({ run, track: { goal, span }, width }: RunProps & TrackProps) {
-  const { lessons } = usePanelMessages()
+  const { lessons } = useOpeningMessages()
   if (goal === null || goal > span) return null
   const round = Math.ceil(goal / run.trace.ticksPerRound)
   return (

@@ -4,12 +4,10 @@ import { withoutOverlaps } from '../../model/time-scale.ts'
 import { type TrackProps, useTrack } from '../../model/track.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
-import { lazyPanel } from '../../ui/lazy.tsx'
 import { useWidth } from '../../ui/use-width.ts'
+import { Lanes } from './lanes.tsx'
 import { Scrubber } from './scrubber.tsx'
-
-const TimelineMarks = lazyPanel(async () => (await import('./timeline-marks.tsx')).TimelineMarks)
-const Lanes = lazyPanel(async () => (await import('./lanes.tsx')).Lanes)
+import { TimelineMarks } from './timeline-marks.tsx'
 
 /** Shows how far the recording reaches, what happened, and where the cursor is. */
 export function Timeline({ run }: SessionProps) {

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { waitForRestore } from '../../../src/app/lessons/pending-restores.ts'
-import { saveStudentRun } from '../../../src/app/lessons/student-run.ts'
+import { saveStudentRun, waitForRestore } from '../../../src/app/lessons/student-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 

@@ -1,7 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { countHolders, newestStamp } from '../../../src/model/sampled/counts.ts'
-import { followedStamp, hasDiedOut, sampledSpread } from '../../../src/model/sampled/spread.ts'
-import { theoryForSamples } from '../../../src/model/sampled/theory.ts'
+import {
+  followedStamp,
+  hasDiedOut,
+  sampledSpread,
+  theoryForSamples,
+} from '../../../src/model/sampled/spread.ts'
 import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
 import { sampleRounds } from '../../support/samples.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
-import { togglePlay } from '../../../src/app/playground/toggles.ts'
+import { togglePlay } from '../../../src/app/playground/commands.ts'
 import { FURTHEST_TICK } from '../../../src/session/share/link.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'

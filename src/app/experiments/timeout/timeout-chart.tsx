@@ -3,7 +3,7 @@ import type { Advice } from '../../../experiments/advisor/advice.ts'
 import { describeChange } from '../../../interop/config/describe.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
 import { logAxisFromZero } from '../../../ui/chart/layout.ts'
-import { seriesStyle } from '../../../ui/chart/series-style.ts'
+import { seriesStyle } from '../../../ui/chart/series.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 
 interface Props {

@@ -10,8 +10,7 @@ import { useStore } from '../../../ui/use-store.ts'
 import { ErrorNotice } from '../../notices/error-notice.tsx'
 import { shareRequest } from '../../playground/share/share-request.ts'
 import { updateRoute } from '../../route.ts'
-import { addMoment } from './add-moment.ts'
-import { ownPlaylist, presentLesson } from './playlist.ts'
+import { addMoment, ownPlaylist, presentLesson } from './playlist.ts'
 import { playlistToLesson } from './playlist-store.ts'
 import { StopFields } from './stop-fields.tsx'
 import { endOf, type Stop, scenarioOfStop } from './stops.ts'
@@ -84,7 +83,7 @@ export function PlaylistEditor({ run }: RunProps) {
         type="button"
         className="prime"
         title={t.addTitle}
-        onClick={() => void addMoment(run)}
+        onClick={() => addMoment(run)}
       >
         {t.add}
       </button>

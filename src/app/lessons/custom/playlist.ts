@@ -1,12 +1,12 @@
 /** The user's own playlist, and the commands that the editor, the menu and the keyboard share. */
 
 import type { LessonJson } from '../../../formats/lesson.ts'
+import { capabilitiesOf } from '../../../model/capabilities.ts'
 import type { Run } from '../../../session/session.ts'
 import { reportUnsaved, sharedStorage, storageChanges } from '../../../session/storage.ts'
 import { navigate, PLAYLIST, route, updateRoute } from '../../route.ts'
 import { CUSTOM_LESSON, customLessonFragment } from './custom-lesson.ts'
 import { createPlaylistStore, PLAYLIST_KEY, type PlaylistStore, playlistToLesson } from './playlist-store.ts'
-import { pauseForSnapshot } from './run-snapshot.ts'
 import { captureMoment, type Moment } from './stops.ts'
 
 let store: PlaylistStore | null = null
@@ -29,14 +29,25 @@ function openPlaylist(registry: Run['registry']): PlaylistStore {
 }
 
 /** Pauses the run and records its moment. Returns null, and says why, if a lesson cannot hold this run. */
-export function takeMoment(
-  run: Run,
-  previous: Moment | undefined,
-  snapshot = pauseForSnapshot(run),
-): Moment | null {
-  if (snapshot) return captureMoment(run, previous, snapshot)
-  ownPlaylist(run).report({ code: run.simulation ? 'needs-trace' : 'incident-open', values: {} })
-  return null
+export function takeMoment(run: Run, previous: Moment | undefined): Moment | null {
+  if (!capabilitiesOf(run).hasTrace) {
+    ownPlaylist(run).report({ code: run.simulation ? 'needs-trace' : 'incident-open', values: {} })
+    return null
+  }
+  // A round that is being stepped has its cursor at the end already, and pausing would pull it back.
+  if (run.player.store.get().playing) run.player.pause()
+  return captureMoment(run, previous)
+}
+
+/** Opens the editor and adds the moment at the cursor as the last stop. */
+export function addMoment(run: Run): void {
+  // The editor needs the panel, which a lesson takes and a link can hide.
+  if (route.get().lesson !== null || run.viewState.get().hide.includes('panel')) return
+  run.viewState.set({ present: false })
+  updateRoute({ at: PLAYLIST })
+  const playlist = ownPlaylist(run)
+  const moment = takeMoment(run, playlist.get().playlist.stops.at(-1))
+  if (moment) playlist.add(moment)
 }
 
 /** Presents a lesson, and returns to the editor when the lesson is closed. */

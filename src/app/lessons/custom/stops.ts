@@ -7,7 +7,6 @@ import type { Run } from '../../../session/session.ts'
 import { COMPARE, compactViewState } from '../../../session/view-state.ts'
 import { readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { isSameScenario } from '../student-run.ts'
-import { snapshotOf } from './run-snapshot.ts'
 
 /** A stop in the editor. Its texts and answers may be empty. */
 export interface Stop extends QuestionJson {
@@ -33,8 +32,10 @@ export function endOf({ asked, answered }: Moment): number {
 }
 
 /** Records the run at its cursor. If it continues the `previous` stop's run, the new stop plays on from there. */
-export function captureMoment(run: Run, previous: Moment | undefined, snapshot = snapshotOf(run)): Moment {
-  const { scenario, cursorTick, roundsPerSecond, viewState } = snapshot
+export function captureMoment(run: Run, previous: Moment | undefined): Moment {
+  const { scenario } = run.store.get()
+  const { cursorTick, roundsPerSecond } = run.player.store.get()
+  const viewState = run.viewState.get()
   // A comparison that is kept but not shown would start a second cluster for nothing.
   const shown = compactViewState({ ...viewState, twin: viewState.view === COMPARE ? viewState.twin : null })
   const start = previous ? Math.ceil(endOf(previous)) : cursorTick

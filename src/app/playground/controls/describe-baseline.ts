@@ -1,7 +1,6 @@
 /** Says what the figures' "before" stands for: the setting that was changed, and any that had to change with it. */
-import type { PanelMessages } from '../../../locales/index.ts'
-import { lookUpLabel } from '../../../locales/kind-name.ts'
-import { choiceLabel, parameterLabel, protocolName } from '../../../locales/label.ts'
+import type { OpeningMessages } from '../../../locales/index.ts'
+import { choiceLabel, lookUpLabel, parameterLabel, protocolName } from '../../../locales/label.ts'
 import { LATENCY, settingsOf } from '../../../session/rerun/other-protocol.ts'
 import { parametersOf } from '../../../sim/core/cluster-parameters.ts'
 import { findProtocol } from '../../../sim/core/protocol.ts'
@@ -20,7 +19,7 @@ export function describeBaseline(
   before: Scenario,
   now: Scenario,
   registry: Registry,
-  t: PanelMessages,
+  t: OpeningMessages,
 ): string | null {
   const { baseline } = t.controls
   const earlier = describeSettings(before, registry, t)
@@ -46,7 +45,7 @@ export function describeBaseline(
 }
 
 /** Lists a scenario's settings, starting with the one that has a slider. Loss is a fault, which a rerun keeps. */
-function describeSettings(scenario: Scenario, registry: Registry, t: PanelMessages): Setting[] {
+function describeSettings(scenario: Scenario, registry: Registry, t: OpeningMessages): Setting[] {
   const { format, controls } = t
   const protocol = findProtocol(scenario, registry)
   const params = settingsOf(scenario, registry)

@@ -4,7 +4,7 @@ import { falsePositivesAboutHealthy } from '../../../model/healthy-nodes.ts'
 import { type Detection, tradeOffOf } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { baselineOf } from './baseline.ts'
 import { describeBaseline } from './describe-baseline.ts'
 import './trade-off-figures.css'
@@ -16,7 +16,7 @@ interface Props extends RunProps {
 
 export function TradeOffFigures({ run, singlesOutHealthy }: Props) {
   useChanges(run)
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const { figures } = t.controls
   const now = tradeOffOf(run)
   if (now === null) return null
@@ -88,7 +88,7 @@ export function TradeOffFigures({ run, singlesOutHealthy }: Props) {
 }
 
 function DetectionFigure({ run, detection }: RunProps & { readonly detection: Detection | null }) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const { figures } = t.controls
   if (detection === null)
     return (

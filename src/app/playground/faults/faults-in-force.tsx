@@ -9,7 +9,7 @@ import { firstHalf } from '../../../sim/core/member-set.ts'
 import { labelWidth } from '../../../ui/draw/text-width.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { NARROW } from '../../../ui/layouts.ts'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { ignoreSecondClick } from '../../../ui/slips.ts'
 import { useMedia } from '../../../ui/use-media.ts'
@@ -29,7 +29,7 @@ function widthOf(labels: readonly string[]): number {
  */
 export function FaultsInForce({ run }: RunProps) {
   useChanges(run)
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()
   const isNarrow = useMedia(NARROW)

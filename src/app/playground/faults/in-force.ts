@@ -1,8 +1,7 @@
 /** Lists the faults in force at the cursor, each with the way to end it and no other. */
 
-import type { PanelMessages } from '../../../locales/index.ts'
-import { lookUpLabel } from '../../../locales/kind-name.ts'
-import { actionLabel } from '../../../locales/label.ts'
+import type { OpeningMessages } from '../../../locales/index.ts'
+import { actionLabel, lookUpLabel } from '../../../locales/label.ts'
 import { exitReasonKey, runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
 import type { Run } from '../../../session/session.ts'
@@ -23,12 +22,12 @@ export interface FaultInForce {
   end(): Promise<unknown>
 }
 
-export function faultsInForce(run: Run, t: PanelMessages): readonly FaultInForce[] {
+export function faultsInForce(run: Run, t: OpeningMessages): readonly FaultInForce[] {
   return [...stoppedNodes(run, t), ...lastingFaults(run, t)]
 }
 
 /** The frame says who is down, since a process can also crash or quit by itself. */
-function stoppedNodes(run: Run, { transport, ends, acting }: PanelMessages): FaultInForce[] {
+function stoppedNodes(run: Run, { transport, ends, acting }: OpeningMessages): FaultInForce[] {
   const { frame } = run
   const { restart, resume } = acting.inForce
   const faults: FaultInForce[] = []
@@ -57,7 +56,7 @@ function endNow(run: Run, action: Action): Promise<unknown> {
 }
 
 /** Faults of the network, of a clock or of a node's speed. */
-function lastingFaults(run: Run, t: PanelMessages): FaultInForce[] {
+function lastingFaults(run: Run, t: OpeningMessages): FaultInForce[] {
   const { tick } = run.frame
   const words = t.acting.inForce
   const active = run.schedule.activeFaults.filter(({ from, until }) => from < tick && tick < until)

@@ -2,7 +2,7 @@
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import './target-picker.css'
 import { useId } from 'react'
-import { kindName } from '../../../locales/kind-name.ts'
+import { kindName } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
 import { useChanges } from '../../../model/use-run.ts'

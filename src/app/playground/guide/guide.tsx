@@ -8,7 +8,7 @@ import { hasSettings, isEmbedded } from '../../../session/page-parts.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import type { Verdict } from '../../../sim/trace/queries/verdicts.ts'
 import { COMPACT } from '../../../ui/layouts.ts'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useMedia } from '../../../ui/use-media.ts'
@@ -47,7 +47,7 @@ const ASKS = {
 /** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
 export function Guide({ run, children }: RunProps & { readonly children: ReactNode }) {
   useChanges(run)
-  const { guide, dismiss, format } = usePanelMessages()
+  const { guide, dismiss, format } = useOpeningMessages()
   const isCompact = useMedia(COMPACT)
   const { playing, lastMove, cursorTick } = run.player.store.get()
   // A stepped round takes some seconds, and a second press would skip it.
@@ -147,7 +147,7 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
 
 /** Leads on to the measured detection time if the run has not reached it, and then out of the guide. */
 function PriceButton({ run }: RunProps) {
-  const { guide } = usePanelMessages()
+  const { guide } = useOpeningMessages()
   const pending = pendingDetectionOf(run)
   if (pending === null) return <GuideButton press={() => finishGuide(run)}>{guide.healthy}</GuideButton>
   const showDetection = (): void => {

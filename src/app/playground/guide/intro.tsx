@@ -8,7 +8,7 @@ import type { Scenario } from '../../../sim/core/scenario.ts'
 import { suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
 import { SWIM_PARAMETERS } from '../../../sim/protocols/swim/settings.ts'
 import { lazy } from '../../../ui/lazy.tsx'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { completedLessons } from '../../lessons/progress.ts'
 import { openLesson } from '../../route.ts'
 
@@ -26,7 +26,7 @@ function timeoutMsOf({ nodes, params }: Scenario): number {
 
 /** Says what the protocol does each round and how it detects a failure. A custom script may do anything. */
 export function Intro({ run }: RunProps) {
-  const { intro, format } = usePanelMessages()
+  const { intro, format } = useOpeningMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const account = intro.accounts[scenario.protocol]
   if (!account || scenario.code) return null
@@ -39,7 +39,7 @@ export function Intro({ run }: RunProps) {
 
 /** Offers the first lesson, or the next one to a user who has begun the course. */
 export function LessonOffer() {
-  const { intro } = usePanelMessages()
+  const { intro } = useOpeningMessages()
   if (completedLessons().size > 0) return <NextSteps learn={openLesson} />
   return (
     <button type="button" className="first-lesson" onClick={() => openLesson(FIRST_LESSON)}>

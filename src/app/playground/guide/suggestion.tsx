@@ -14,7 +14,7 @@ import type { RunProps } from '../../../session/session.ts'
 import { safeTimeoutRounds } from '../../../sim/core/main-parameter.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useStore } from '../../../ui/use-store.ts'
@@ -35,7 +35,7 @@ function isAboutSize({ protocol, nodes, params: { topology, spread = 'gossip' } 
 
 export function Suggestion({ run }: RunProps) {
   useChanges(run)
-  const { guide, suggestions, lessonTitles, dismiss } = usePanelMessages()
+  const { guide, suggestions, lessonTitles, dismiss } = useOpeningMessages()
   const canReturn = useStore(guideState, ({ isOpen }) => isOpen)
   const { scenario } = run.store.get()
   // The host of an embedded page chooses its run, so nothing may lead away from that.
@@ -77,7 +77,7 @@ export function Suggestion({ run }: RunProps) {
 }
 
 function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: string }) {
-  const { suggestions } = usePanelMessages()
+  const { suggestions } = useOpeningMessages()
   const { holds, question = suggestions.question } = suggestions.protocols[protocol] ?? {}
   const { does = 'kill', node = targetOf(run) } = SUGGESTIONS[protocol] ?? {}
   const isImpossible = does !== 'replay' && run.frame.tick > 0 && !isRunning(run.frame, node)
@@ -101,7 +101,7 @@ function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: strin
 }
 
 function SizePrompt({ run }: RunProps) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const { size, buttons } = t.suggestions
   const { scenario } = run.store.get()
   const stamp = stampName(run.protocol, t)

@@ -1,7 +1,7 @@
 /** Brings an incident on screen, from whichever page is showing. */
 import type { Session } from '../../../session/session.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { waitForRestore } from '../../lessons/pending-restores.ts'
+import { waitForRestore } from '../../lessons/student-run.ts'
 import { leaveHypothesis } from '../../notices/simulated-finding.ts'
 import { navigate, route } from '../../route.ts'
 

@@ -6,7 +6,7 @@ import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
 import { falsePositivesAt } from '../../../sim/trace/queries/verdicts.ts'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { marksOf } from '../../../views/graph/marks.ts'
 import { AgeChart } from '../../../views/panel/age-chart.tsx'
@@ -15,7 +15,7 @@ import { legendOf, supportedViews } from '../../../views/registry.ts'
 
 export function FocusEvidence({ run }: RunProps) {
   useChanges(run)
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const viewState = useStore(run.viewState)
   const hasRows = useStore(marksOf(run), (marks) => marks.hasRows)
   const { frame, trace, schedule } = run

@@ -1,7 +1,7 @@
 /** The selected node's panel: its state, its fault and follow buttons, and its member list. */
 
 import { type ReactNode, useEffect, useRef } from 'react'
-import { lookUpLabel } from '../../../locales/kind-name.ts'
+import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { presenterFor } from '../../../model/presenters/registry.ts'
@@ -16,7 +16,7 @@ import type { RunProps } from '../../../session/session.ts'
 import { tableOf } from '../../../sim/core/holding.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { ignoreSecondClick } from '../../../ui/slips.ts'
@@ -35,7 +35,7 @@ import '../../../views/panel/panel-head.css'
 /** Shows a node's state, actions and member list. The children follow the actions. */
 export function NodePanel({ run, node, children }: NodeProps & { readonly children?: ReactNode }) {
   useChanges(run)
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const { pair, observer, followed } = useStore(run.viewState)
   const { frame } = run
   const { hasTrace, hasMemberLists, hasStamps } = capabilitiesOf(run)
@@ -101,7 +101,7 @@ interface NodeListProps extends NodeProps {
 
 /** What a node holds, under a heading: its member list, or its table. A node that is down holds nothing. */
 export function NodeList({ run, node, level = 2, isUnseen = false }: NodeListProps) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   if (run.frame.up[node] !== 1) return null
   if (tableOf(run.protocol)) return <TablePanel run={run} node={node} level={level} />
   return (
@@ -123,7 +123,7 @@ const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
 
 /** The fault buttons for a node. */
 function NodeActions({ run, node, children }: NodeProps & { readonly children?: ReactNode }) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const point = useOpenMenu()
   const moment = faultContextOf(run)
   const truth = moment.truths[node] ?? 'down'
@@ -175,7 +175,7 @@ function NodeActions({ run, node, children }: NodeProps & { readonly children?: 
 
 /** Follows the node's next update from the moment it is created. */
 function FollowNext({ run, node, isBrief }: NodeProps & { readonly isBrief?: boolean }) {
-  const t = usePanelMessages()
+  const t = useOpeningMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member === node)
   // A rumour is always followed.
   if (spreadsRumour(run.protocol)) return null
@@ -195,7 +195,7 @@ function FollowNext({ run, node, isBrief }: NodeProps & { readonly isBrief?: boo
 
 /** Shows the whole cluster as this node believes it to be. */
 function ObserverButton({ run, node }: NodeProps) {
-  const t = usePanelMessages().observer
+  const t = useOpeningMessages().observer
   const sees = useViewState(run, (viewState) => viewState.observer === node)
   return (
     <button

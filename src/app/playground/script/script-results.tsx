@@ -3,7 +3,7 @@
 import type { ScriptCheckResult } from '../../../experiments/page/script-check.ts'
 import './script-panel.css'
 import type { Messages } from '../../../locales/index.ts'
-import { lookUpLabel } from '../../../locales/kind-name.ts'
+import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'

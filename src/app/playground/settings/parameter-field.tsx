@@ -1,8 +1,7 @@
 /** The inputs for a parameter, generated from its declaration. Durations in ticks are typed in rounds. */
 
 import { type ComponentProps, useId } from 'react'
-import { lookUpLabel } from '../../../locales/kind-name.ts'
-import { choiceLabel, parameterHint, parameterLabel } from '../../../locales/label.ts'
+import { choiceLabel, lookUpLabel, parameterHint, parameterLabel } from '../../../locales/label.ts'
 import type { ParameterText } from '../../../locales/types.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
 import type { NumberSpec } from '../../../sim/core/number-text.ts'

@@ -1,8 +1,7 @@
 /** The settings form's fields: cluster, protocol and network. */
 
 import type { ReactNode } from 'react'
-import { lookUpLabel } from '../../../locales/kind-name.ts'
-import { protocolName } from '../../../locales/label.ts'
+import { lookUpLabel, protocolName } from '../../../locales/label.ts'
 import type { ProtocolText } from '../../../locales/types.ts'
 import {
   CLUSTER_PARAMETERS,

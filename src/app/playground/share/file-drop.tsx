@@ -2,7 +2,7 @@
 import './file-drop.css'
 import { useEffect, useState } from 'react'
 import type { SessionProps } from '../../../session/session.ts'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { isLogText, pastedFile } from '../logs/log-request.ts'
 
 declare global {
@@ -14,7 +14,7 @@ declare global {
 
 /** Accepts files that are dropped anywhere on the page, and JSON or logs that are pasted outside a field. */
 export function FileDrop({ run }: SessionProps) {
-  const { dropHere } = usePanelMessages()
+  const { dropHere } = useOpeningMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<readonly File[] | null>(null)
   useEffect(() => {

@@ -4,7 +4,7 @@ import type { Run } from '../../../session/session.ts'
 import { showControls } from '../../../sim/core/control-characters.ts'
 import { paintScene } from '../../../ui/draw/canvas.ts'
 import { paintOnPaper } from '../../../ui/draw/picture-source.ts'
-import { sceneSvg } from '../../../ui/draw/svg-file.ts'
+import { sceneSvg } from '../../../ui/draw/svg.ts'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
 import { FOOTER_HEIGHT, layOutPicture, type Panel, type PictureLayout } from './picture-layout.ts'
 

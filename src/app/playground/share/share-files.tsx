@@ -1,6 +1,6 @@
 /** The share dialog's file and export buttons. */
 
-import { lookUpLabel } from '../../../locales/kind-name.ts'
+import { lookUpLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { EXPORTS } from '../../../session/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../../session/exports/shiviz.ts'

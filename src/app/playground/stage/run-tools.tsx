@@ -3,15 +3,11 @@
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { lazyPanel } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
+import { FaultsInForce } from '../faults/faults-in-force.tsx'
+import { BranchesButton } from '../transport/branches-button.tsx'
+import { UndoButtons } from '../transport/undo-button.tsx'
 import './run-tools.css'
-
-const FaultsInForce = lazyPanel(async () => (await import('../faults/faults-in-force.tsx')).FaultsInForce)
-const UndoButtons = lazyPanel(async () => (await import('../transport/undo-button.tsx')).UndoButtons)
-const BranchesButton = lazyPanel(
-  async () => (await import('../transport/branches-button.tsx')).BranchesButton,
-)
 
 /** Causes faults, and undoes those that are in force. */
 export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): void }) {

@@ -9,12 +9,12 @@ import type { Session } from '../../../session/session.ts'
 import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { COMPACT, NARROW, SHORT, WIDE } from '../../../ui/layouts.ts'
-import { lazyPanel } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
+import { ObserverBanner } from '../../../views/panel/observer-banner.tsx'
 import {
   isUnsupported,
   secondaryViewOf,
@@ -24,13 +24,9 @@ import {
   whyUnsupported,
 } from '../../../views/registry.ts'
 import { route } from '../../route.ts'
-import { togglePresenting, toggleSplitView } from '../toggles.ts'
+import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, PresenterTools, RunTools } from './run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
-
-const ObserverBanner = lazyPanel(
-  async () => (await import('../../../views/panel/observer-banner.tsx')).ObserverBanner,
-)
 
 interface Props {
   readonly run: Session

@@ -3,14 +3,14 @@
 import { useChanges } from '../../../model/use-run.ts'
 import { focusMember } from '../../../session/focus.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { usePanelMessages } from '../../../ui/messages.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
 import { ignoreSecondClick } from '../../../ui/slips.ts'
 import { killOrRestart } from '../commands.ts'
 
 /** Kills or restarts the focus member. */
 export function KillButton({ run }: RunProps) {
   useChanges(run)
-  const { transport } = usePanelMessages()
+  const { transport } = useOpeningMessages()
   const node = focusMember(run)
   return (
     <button

@@ -12,11 +12,10 @@ import { Choices } from '../../../ui/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
 import { useStore } from '../../../ui/use-store.ts'
-import { addMoment } from '../../lessons/custom/add-moment.ts'
+import { addMoment } from '../../lessons/custom/playlist.ts'
 import { route } from '../../route.ts'
-import { clearSchedule } from '../commands.ts'
+import { clearSchedule, togglePresenting } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
-import { togglePresenting } from '../toggles.ts'
 
 interface Props {
   readonly run: Run
@@ -101,7 +100,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
         <kbd translate="no">P</kbd>
       </button>
       {!isInLesson && (
-        <button type="button" className="bare" onClick={closing(() => void addMoment(run))}>
+        <button type="button" className="bare" onClick={closing(() => addMoment(run))}>
           {playlist.addToPlaylist}
           <kbd translate="no">A</kbd>
         </button>

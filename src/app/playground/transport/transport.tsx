@@ -11,12 +11,13 @@ import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { lazy, lazyPanel } from '../../../ui/lazy.tsx'
+import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
-import { togglePlay } from '../toggles.ts'
+import { togglePlay } from '../commands.ts'
+import { KillButton } from './kill-button.tsx'
 import '../../../ui/menu.css'
 import './transport.css'
 
@@ -191,8 +192,6 @@ function FollowSwitch({ run, member }: RunProps & { readonly member: number | nu
     </label>
   )
 }
-
-const KillButton = lazyPanel(async () => (await import('./kill-button.tsx')).KillButton)
 
 /** Shows the round and the virtual time. They change many times in a step, so `LiveRegion` announces them. */
 function Position({ run }: RunProps) {

@@ -7,12 +7,12 @@ import { sum } from 'd3'
 import { UNKNOWN } from '../../../sim/core/belief.ts'
 import { viewSizeOf } from '../../../sim/core/holding.ts'
 import { inDegreesOf, measureOverlay, partsOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
-import { lazyPanel } from '../../../ui/lazy.tsx'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { noteOf } from '../notes.ts'
 import { LIMIT, type NodePair, OUTERMOST, type Presenter, type Source, type Topology } from '../presenter.ts'
 import { startedFrame } from '../started-frame.ts'
 import { retellExchange } from './exchange.ts'
+import { OverlaySummary } from './summary.tsx'
 
 function startingShapeOf({ run: { protocol, schedule } }: Source): Topology['shape'] {
   const shape = protocol.holds.kind === 'partial-view' && protocol.holds.startsAs?.(schedule.scenario.params)
@@ -29,7 +29,7 @@ function holds({ frame }: Source, node: number, member: number): boolean {
 }
 
 export const partialView: Partial<Presenter> = {
-  Summary: lazyPanel(async () => (await import('./summary.tsx')).OverlaySummary),
+  Summary: OverlaySummary,
   retell: retellExchange,
   frameOf: startedFrame,
 

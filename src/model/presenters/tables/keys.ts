@@ -2,7 +2,7 @@
 import { ABSENT } from '../../../sim/core/belief.ts'
 import { type Entry, entryIn, KEYS, TOMBSTONE, WANTED } from '../../../sim/core/node-table.ts'
 import { cellsOf, newestEntry, nodesUp } from '../../../sim/trace/queries/node-tables.ts'
-import { seriesStyle } from '../../../ui/chart/series-style.ts'
+import { seriesStyle } from '../../../ui/chart/series.tsx'
 import type { MessageRow } from '../../lists/member-lists.ts'
 import type { TablePresenter, TableSource } from './presenter.ts'
 

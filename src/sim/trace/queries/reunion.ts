@@ -4,8 +4,8 @@ import { frameAt, perTrace } from '../derived.ts'
 import { type Frame, isRunning } from '../frame.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
-import { outOfDateAt } from './out-of-date.ts'
 import { NO_SIDE } from './sides.ts'
+import { outOfDateAt } from './verdicts.ts'
 
 /** The end of a partition, and each node's side in it. */
 export interface Healing {

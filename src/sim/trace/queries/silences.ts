@@ -1,15 +1,33 @@
 /** Finds the intervals between a member's heartbeats at each observer, for plotting an entry's age or φ. */
 import { ABSENT, REMOVED } from '../../core/belief.ts'
 import { createFrameReader, createRoundIndex, perKey } from '../derived.ts'
+import type { Frame } from '../frame.ts'
 import { wordsBefore } from '../position.ts'
 import { readEvents } from '../reader.ts'
 import type { Trace } from '../trace.ts'
-import { entryIn, type HeldEntry } from './held-entry.ts'
+
+/** What an observer holds about a member. */
+export interface HeldEntry {
+  readonly stamp: number
+  /** When the stamp arrived. */
+  readonly heardTick: number
+  /** The observer's notes, as the protocol declares them. */
+  readonly notes: readonly number[]
+}
 
 /** An interval in which a running observer's entry does not change. */
 export interface SilentSpan extends HeldEntry {
   readonly fromTick: number
   readonly untilTick: number
+}
+
+/** Returns the entry at a pair index of a frame. */
+export function entryIn(frame: Frame, pair: number): HeldEntry {
+  return {
+    stamp: frame.stamps[pair] as number,
+    heardTick: frame.learnedTicks[pair] as number,
+    notes: frame.notes.map((values) => values[pair] as number),
+  }
 }
 
 interface ObserverState extends HeldEntry {

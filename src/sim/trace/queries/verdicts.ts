@@ -13,6 +13,7 @@ import {
   type BeliefChange,
   type FalsePositives,
   failureRecordOf,
+  isOpenAt,
   type VerdictKind,
   verdictKindOf,
 } from './failure-record.ts'
@@ -122,4 +123,15 @@ export function wasOutOfDate(trace: Trace, observer: number, member: number, tic
   return verdicts.some(
     (one) => one.observer === observer && one.start.tick <= tick && tick <= (one.end?.tick ?? tick),
   )
+}
+
+/** Returns the pairs, as observer · nodes + member, whose verdict is out of date at a position. */
+export function outOfDateAt(trace: Trace, position: number): ReadonlySet<number> {
+  const pairs = new Set<number>()
+  const now = eventOffsetAt(trace, position)
+  failureRecordOf(trace, position)?.outOfDate.forEach((verdicts, member) => {
+    for (const verdict of verdicts)
+      if (isOpenAt(verdict, now)) pairs.add(verdict.observer * trace.nodes + member)
+  })
+  return pairs
 }

@@ -3,7 +3,7 @@
  * shows the node's value of the protocol's metric. A node keeps its angle, so it moves only when that value
  * changes.
  */
-import { forceCollide, forceRadial, interpolateNumber } from 'd3'
+import { forceCollide, forceRadial, scaleLinear } from 'd3'
 import { type Cluster, perMoment } from '../../../model/cluster.ts'
 import { LIMIT, OUTERMOST } from '../../../model/presenters/presenter.ts'
 import { clamp, type Point } from '../../../ui/draw/geometry.ts'
@@ -18,7 +18,7 @@ const RIM = OUTERMOST + 0.07
  * Maps a metric's distance to a radius in layout units, up to 1. The innermost 0.15 is kept free for the
  * focus member.
  */
-export const dialRadius = (distance: number): number => interpolateNumber(0.15, 1)(distance / RIM)
+export const dialRadius = scaleLinear([0, RIM], [0.15, 1])
 
 /**
  * Up to this many nodes, a collision force keeps them apart. Larger clusters have small dots, which are

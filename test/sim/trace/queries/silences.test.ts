@@ -2,8 +2,7 @@ import { expect, test } from 'vitest'
 import { ABSENT } from '../../../../src/sim/core/belief.ts'
 import { frameAt } from '../../../../src/sim/trace/derived.ts'
 import { isRunning } from '../../../../src/sim/trace/frame.ts'
-import { entryIn } from '../../../../src/sim/trace/queries/held-entry.ts'
-import { silencesOf } from '../../../../src/sim/trace/queries/silences.ts'
+import { entryIn, silencesOf } from '../../../../src/sim/trace/queries/silences.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
 
 const actions = [
