@@ -65,6 +65,20 @@ interface LessonViewState {
   readonly focus?: number
   /** The question is about that member alone. It keeps the focus, and a presented graph shows only its row. */
   readonly oneRow?: boolean
+  readonly selected?: number
+  /** One node's belief about a member. Its observer must be `selected`. */
+  readonly pair?: { readonly observer: number; readonly subject: number }
+  /** The legend items to leave out: a belief's name, or `message` and a kind, as in `message ping`. */
+  readonly muted?: readonly string[]
+  readonly arrange?: 'links' | 'age' | 'tree' | 'always-links'
+}
+
+/** The picture that shows an answer and its cause. Omitted fields stay as they were while the run played. */
+export interface Evidence extends LessonViewState {
+  /** An earlier run that differs in one thing. Both get the same scale, and stand side by side if there is room. */
+  readonly comparedWith?: Pick<LessonSetup, 'scenario'>
+  /** Where the cursor rests, if not where the run ended. */
+  readonly tick?: number
 }
 
 /**
@@ -98,6 +112,8 @@ export interface Question extends LessonSetup {
   readonly isAboutThisRun?: boolean
   /** Returns the values for the placeholders in the text. */
   figures(played: ScenarioTrace, tick: number): Figures
+  /** Returns the picture that comes with the answer. Without it, the view stays as the run left it. */
+  evidence?(played: ScenarioTrace, tick: number): Evidence
   /** Returns the node to select when the answer is revealed. */
   markedNode?(played: ScenarioTrace, tick: number): number | null
   /**

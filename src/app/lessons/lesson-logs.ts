@@ -1,5 +1,6 @@
 /** Shows the questions of a lesson that are about a real cluster's logs instead of a simulated run. */
 import type { Question, QuestionLogs } from '../../lessons/lesson.ts'
+import { showEvidence } from './lesson-evidence.ts'
 import { type LessonContext, readQuestionOutcome } from './lesson-state.ts'
 import { applyLessonView } from './student-run.ts'
 
@@ -23,11 +24,15 @@ export async function showLogs(
   const outcome = readQuestionOutcome(question, { scenario: run.store.get().scenario, trace })
   store.set({ isAway: false, outcomes: store.get().outcomes.with(at, outcome) })
   replay.showEvent((phase === 'run' ? asked : replay.incident).events.length - 1)
+  if (phase === 'reveal' || phase === 'why') await showEvidence(context)
   if (phase !== 'run') return
   const stop = replay.store.watch(() => {
     if (isCurrent() && replay.store.get().count < answered.events.length) return
     stop()
-    if (isCurrent()) store.set({ phase: store.get().inClass ? 'stopped' : 'reveal' })
+    if (!isCurrent()) return
+    const { inClass } = store.get()
+    store.set({ phase: inClass ? 'stopped' : 'reveal' })
+    if (!inClass) void showEvidence(context)
   })
   replay.play()
 }

@@ -5,6 +5,7 @@
 
 import type { KeyStep, Question } from '../../lessons/lesson.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
+import { showEvidence } from './lesson-evidence.ts'
 import { showLogs } from './lesson-logs.ts'
 import { type LessonContext, readQuestionOutcome } from './lesson-state.ts'
 import { applyLessonView, isSameScenario, openScenarioBranch } from './student-run.ts'
@@ -18,6 +19,8 @@ export interface LessonNavigator {
   show(): Promise<void>
   /** Stops playback and seeks straight to the answer. */
   skip(): Promise<void>
+  /** Moves to the step or the tick of the answer, and shows its evidence once it is revealed. */
+  showOutcome(): Promise<void>
   /** Records the outcome as soon as the trace contains it, which is before the cursor gets there. */
   recordOutcome(): void
   /** Returns the next step on which playback pauses, if the trace contains it yet. */
@@ -75,6 +78,8 @@ export function createLessonNavigator(
     isLoading = true
     player.pause()
     store.set({ isPaused: false })
+    // The last answer's comparison would otherwise start again for the next run.
+    if (phase !== 'run' && store.get().outcomes[viewed]?.evidence?.comparedWith) viewState.set({ twin: null })
     if (run.incident) await run.closeIncident(context.showsLogs())
     const scenario = scenarios[at] as Scenario
     const name = nameOf(scenarios.findIndex((one) => isSameScenario(one, scenario)))
@@ -113,12 +118,19 @@ export function createLessonNavigator(
     if (!store.get().outcomes[at]) await player.seek(question.lastRound * run.trace.ticksPerRound)
     if (request !== latestRequest) return
     recordOutcome()
-    const outcome = store.get().outcomes[at]
+    await showOutcome()
+  }
+
+  const showOutcome = async (): Promise<void> => {
+    const request = latestRequest
+    const outcome = store.get().outcomes[shownIndex()]
     if (!outcome) return
     // The final picture is of the whole cluster.
     const step = store.get().isFinished ? null : outcome.step
-    await (step ? player.showStep(step) : player.seek(outcome.tick))
-    if (request === latestRequest) viewState.set({ selected: outcome.marked })
+    if (step) await player.showStep(step)
+    else if (player.store.get().cursorTick !== outcome.tick) await player.seek(outcome.tick)
+    // In classroom mode, the class first discusses what it saw.
+    if (request === latestRequest && store.get().phase !== 'stopped') await showEvidence(context)
   }
 
   const seekFreely = (tick: number): Promise<void> => {
@@ -137,6 +149,7 @@ export function createLessonNavigator(
     isLoading: () => isLoading,
     isRewinding: () => isRewinding,
     recordOutcome,
+    showOutcome,
     nextPause: () => pauses.find(({ tick }) => tick > passedTick),
     pauseOn(step) {
       passedTick = step.tick

@@ -6,6 +6,7 @@ import { type Answer, type Lesson, PHASES, type QuestionPhase } from '../../less
 import type { Run } from '../../session/session.ts'
 import type { Watched } from '../../session/store.ts'
 import { NEVER } from '../../sim/core/clock.ts'
+import { showEvidence } from './lesson-evidence.ts'
 import { createLessonNavigator, type LessonNavigator } from './lesson-navigator.ts'
 import { createLessonContext, type LessonContext, type LessonState, phasesOf } from './lesson-state.ts'
 import { saveStudentRun } from './student-run.ts'
@@ -78,7 +79,7 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
       else if (following === undefined) goTo({ question: question + 1, phase: phasesAt(question + 1)[0] })
       else if (phase === 'ask') goTo({ phase: following })
       else store.set({ phase: following })
-      if (phase === 'stopped') run.viewState.set({ selected: store.get().outcomes[question]?.marked ?? null })
+      if (phase === 'stopped') void showEvidence(context)
     },
     skip: () => void nav.skip(),
     back() {
@@ -117,9 +118,7 @@ function followRun(context: LessonContext, nav: LessonNavigator): () => void {
     const waits = inClass && phasesOf(context.currentQuestion()).includes('stopped')
     store.set({ phase: waits && outcome?.didHappen ? 'stopped' : 'reveal', isPaused: false })
     run.player.hold(null)
-    if (outcome?.step) void run.player.showStep(outcome.step)
-    // In classroom mode, the class discusses what it saw before the node is revealed.
-    if (!inClass) run.viewState.set({ selected: outcome?.marked ?? null })
+    void nav.showOutcome()
   }
   const follow = (): void => {
     if (nav.isLoading() || context.currentQuestion() === null) return

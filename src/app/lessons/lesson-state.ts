@@ -2,6 +2,7 @@
 
 import {
   type Answer,
+  type Evidence,
   type Figures,
   type KeyStep,
   type Lesson,
@@ -100,7 +101,7 @@ export function createLessonContext(
   }
 }
 
-export function parseScenario({ scenario }: LessonSetup, run: Run): Scenario {
+export function parseScenario({ scenario }: Pick<LessonSetup, 'scenario'>, run: Run): Scenario {
   const read = readScenario(scenario, run.registry)
   if (!read.ok) throw new Error(`invalid lesson scenario: ${read.error.code}`)
   return read.value
@@ -117,6 +118,7 @@ interface QuestionOutcome {
   readonly marked: number | null
   /** The step to spotlight, if a single one answers the question. */
   readonly step?: KeyStep | null
+  readonly evidence?: Evidence
 }
 
 /** Returns the outcome, or null if the event has not occurred and the run has not reached `lastRound`. */
@@ -131,6 +133,7 @@ export function readQuestionOutcome(question: Question, played: ScenarioTrace): 
       figures: question.figures(played, tick),
       marked: question.markedNode?.(played, tick) ?? null,
       step: question.finalStep?.(played),
+      evidence: question.evidence?.(played, tick),
     }
   if (rounds < question.lastRound) return null
   return { didHappen: false, tick: question.lastRound * ticksPerRound, answer: [], figures: {}, marked: null }

@@ -1,0 +1,19 @@
+/** Shows a question's answer in the view that proves it. */
+import { comparisonOf, differenceOf } from '../../session/comparison/comparison.ts'
+import { COMPARE } from '../../session/view-state.ts'
+import { type LessonContext, parseScenario } from './lesson-state.ts'
+
+/** Selects the node of the answer, and switches to the question's evidence if it names any. */
+export async function showEvidence({ run, store, shownIndex }: LessonContext): Promise<void> {
+  const outcome = store.get().outcomes[shownIndex()]
+  run.viewState.set({ selected: outcome?.marked ?? null })
+  if (!outcome?.evidence) return
+  const { comparedWith, tick, ...viewState } = outcome.evidence
+  run.viewState.set({ beside: null, twin: null, ...viewState })
+  if (comparedWith) {
+    const difference = differenceOf(run.store.get().scenario, parseScenario(comparedWith, run), run.registry)
+    const twin = { ...comparisonOf(difference), brief: true }
+    run.viewState.set({ view: COMPARE, compared: viewState.view, twin })
+  }
+  if (tick !== undefined) await run.player.seek(tick)
+}
