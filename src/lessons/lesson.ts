@@ -71,6 +71,17 @@ interface LessonViewState {
   /** The legend items to leave out: a belief's name, or `message` and a kind, as in `message ping`. */
   readonly muted?: readonly string[]
   readonly arrange?: 'links' | 'age' | 'tree' | 'always-links'
+  /** The chart that the Spread view shows first, at the stage's size. */
+  readonly chart?: string
+  /** What Space–time tells about the focus member. `StoryOptions` in the session describes the fields. */
+  readonly story?: {
+    readonly observer?: number
+    readonly lanes?: readonly number[]
+    readonly rangeMs?: readonly [from: number, to: number]
+    readonly omit?: readonly ('news' | 'probes' | 'losses' | 'values' | 'brackets' | 'faults')[]
+    readonly maxSilenceMs?: number
+    readonly countMs?: number
+  }
 }
 
 /** The picture that shows an answer and its cause. Omitted fields stay as they were while the run played. */
