@@ -100,6 +100,8 @@ export const PHASES = ['ask', 'run', 'stopped', 'reveal', 'why'] as const
 export type QuestionPhase = (typeof PHASES)[number]
 
 export interface Question extends LessonSetup {
+  /** Starts at 1. Raise it when the question asks something else, and keep the old wording in the text's `earlier`. */
+  readonly version?: number
   /** The phases that it goes through, if not all. A playlist's stop may have nothing to ask or to play. */
   readonly phases?: readonly QuestionPhase[]
   /** The tick at which the run waits for the student's guess. */

@@ -10,6 +10,7 @@ export async function showEvidence({ run, store, shownIndex }: LessonContext): P
   if (!outcome?.evidence) return
   const { comparedWith, tick, ...viewState } = outcome.evidence
   run.viewState.set({ beside: null, twin: null, ...viewState })
+  run.replay?.select(viewState.selected ?? null)
   if (comparedWith) {
     const difference = differenceOf(run.store.get().scenario, parseScenario(comparedWith, run), run.registry)
     const twin = { ...comparisonOf(difference), brief: true }

@@ -7,6 +7,7 @@ export const en: LessonText = {
       scene:
         'Here one node, n0, is the monitor: it detects failures for the whole cluster. Four times a second, each of the other nodes sends it a heartbeat. If a member is silent for 1 second, the monitor declares it dead and informs the others. n5 has just been killed.',
       question: 'How long until all nodes know that n5 is dead?',
+      hint: 'Add two waits: the monitor’s timeout, and the time until each node’s next heartbeat.',
       mistakes: [
         'That is when the monitor knows. The others learn it from the reply to their next heartbeat.',
       ],

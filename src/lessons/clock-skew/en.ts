@@ -29,6 +29,7 @@ export const en: LessonText = {
       scene:
         'This time n3’s clock was set 60 seconds ahead. Then n3 was killed. Look at its timestamp in the other tables.',
       question: 'How long until all nodes have detected the failure?',
+      hint: 'Add two waits. The other clocks must first reach n3’s last timestamp, and then the timeout must pass.',
       mistakes: [
         'That is the timeout alone. A timestamp from the future does not begin to age until the clocks reach it.',
       ],
@@ -39,6 +40,8 @@ export const en: LessonText = {
   ],
   practice:
     'These tables hold heartbeat counters instead of timestamps. In round 20 (5 s), n3’s clock is set back. Does n3 still time out? Press Play.',
+  practiceHint:
+    'That would happen with timestamps. Watch n3’s counter after round 20: does it go back with the clock?',
   modelAnswer:
     'No. n3’s counter keeps rising, whatever its clock says. Each node times the silence with its own clock, so no two clocks are compared.',
   notes: {

@@ -7,6 +7,7 @@ export const en: LessonText = {
       scene:
         'Four times a second, each node sends its member list to one other node. A member times out when its timestamp is 2.5 seconds old. In a cluster of 8, every node detects a failure within that time. This cluster has 32 nodes, and n5 has just been killed.',
       question: 'How long until all the others have detected the failure?',
+      hint: 'Ask when the timeout starts. Every node counts from the moment at which n5 wrote its last timestamp.',
       mistakes: ['Four times the nodes does not mean four times the wait. No node waits for another.'],
       happened: 'All the others had marked n5 stale after {after}.',
       why: 'The timeout counts from when n5 wrote its last timestamp, however late that arrives. So with timestamps, a larger cluster detects a failure just as quickly. Heartbeat counters are timed from their arrival, so their detection slows down. No failure is missed, which is called completeness.',
@@ -35,6 +36,8 @@ export const en: LessonText = {
   ],
   practice:
     'This cluster has only 8 nodes, with the same timeout. Press Play. How many false positives are there by round 70?',
+  practiceHint:
+    'In a small cluster, a timestamp is late rarely, but not never. Pause in round 70, and read the count of false positives.',
   modelAnswer:
     'There are only 3. Among 8 nodes, a timestamp needs fewer rounds to reach everyone. So a row is rarely older than the timeout.',
   notes: {

@@ -27,6 +27,8 @@ export const en: LessonText = {
     },
   ],
   practice: 'Here n5 is paused for only 2 seconds. Is any node marked stale? Press Play.',
+  practiceHint:
+    'A pause alone marks nobody stale. Watch how old n5’s timestamp gets, and compare that with the timeout.',
   modelAnswer:
     'No. After the pause, new timestamps still have about 3 seconds to spread before the timeout. A longer pause can cause a false positive, even if it is shorter than the timeout.',
   notes: {

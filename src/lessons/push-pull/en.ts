@@ -7,6 +7,7 @@ export const en: LessonText = {
       scene:
         'A rumour is spreading among 64 nodes. In every round, each node that knows it sends it to one random node. This is called push. More than half of the nodes already know the rumour.',
       question: 'How many more rounds until all nodes know it?',
+      hint: 'Count the nodes that do not know yet. Each round of push misses a third to a half of them.',
       mistakes: [
         'One half cannot tell the other in one round. Targets are random, so many messages go to nodes that know.',
       ],
@@ -18,6 +19,7 @@ export const en: LessonText = {
       scene:
         'Now no node sends the rumour unless it is asked. In every round, each node asks one random node for updates. This is called pull.',
       question: 'How many rounds does pull need to get from half of the nodes to all of them?',
+      hint: 'A node stays uninformed only if it asks another uninformed node. So their share is squared each round: 1/2, 1/4, 1/16.',
       mistakes: ['That is how long push takes. With pull, a node does not have to wait until it is picked.'],
       happened: 'Pull took {rounds} to get from half of the nodes to all of them.',
       why: 'With pull, the remaining nodes fetch the rumour themselves. Near the end, almost every node knows it, so almost every request succeeds. At the start, pull is no faster than push: both roughly double the informed nodes each round. Combining the two, called push-pull, is faster than either.',
@@ -26,6 +28,8 @@ export const en: LessonText = {
   ],
   practice:
     'These 64 nodes use pull from the very first round. Press Play. How many rounds does the rumour need to reach half of them?',
+  practiceHint:
+    'Count only until 32 nodes know. Early on, few requests reach an informed node, so their number roughly doubles each round.',
   modelAnswer:
     'It takes 6 rounds, about as many as with push. Early on, each informed node is asked once a round on average. So their number roughly doubles. Pull gains its lead in the second half.',
   notes: {

@@ -7,6 +7,7 @@ export const en: LessonText = {
       scene:
         'Each node is a process running on its own computer. n0 has new information, called a rumour. In every round, each node that knows it sends it to one random node. This way of spreading information is called gossip.',
       question: 'After how many rounds do all 8 nodes know it?',
+      hint: 'At best, the informed nodes double each round: 1, 2, 4, 8. Wasted messages add only a few rounds.',
       mistakes: [
         'Doubling in every round is the best case. Some messages go to nodes that already know.',
         'One node per round would mean that only n0 sends. Every node that knows passes it on.',
@@ -25,6 +26,8 @@ export const en: LessonText = {
   ],
   practice:
     'This cluster has 32 nodes. How many rounds will the rumour take to reach them all? Make a guess, then press Play and count.',
+  practiceHint:
+    'Doubling takes 5 rounds, and the last nodes take longer. Read the round in which the very last node learns it.',
   modelAnswer:
     'It takes 10 rounds in this run. The informed nodes nearly double at first. Later, most calls reach a node that already knows.',
   notes: {

@@ -7,6 +7,7 @@ export const en: LessonText = {
       scene:
         'All 10 nodes are healthy. Once a second, each node sends its member list to one other node. A new timestamp reaches half of the nodes in about 3 seconds, and nearly all in 6. When a timestamp is 5 seconds old, the timeout expires and the member is marked stale.',
       question: 'On average, what percentage of the other members does a node mark stale?',
+      hint: 'Compare the timeout with the time to spread. After 5 seconds, a timestamp has reached most nodes, but not all.',
       mistakes: ['No node has failed, but a node cannot see that. It sees only the age of a timestamp.'],
       happened: 'On average, each node wrongly marked {share} of the others stale.',
       why: 'A timestamp ages while it travels from node to node. Gossip is random, so a timestamp sometimes turns 5 seconds old before a newer one arrives. The node then marks a healthy member stale: a false positive. The fewer false positives a failure detector produces, the higher its accuracy.',
@@ -16,6 +17,7 @@ export const en: LessonText = {
       scene:
         'Now there are 40 nodes. A new timestamp needs 5 to 6 seconds to reach half of them. The timeout is still 5 seconds.',
       question: 'What percentage is wrongly marked stale now?',
+      hint: 'Compare the timeout with the time to spread. After 5 seconds, a timestamp has reached only about half of the nodes.',
       mistakes: [
         'That is the share with 10 nodes. The timeout is the same, but a timestamp now takes longer to spread.',
       ],

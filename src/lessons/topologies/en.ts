@@ -7,6 +7,7 @@ export const en: LessonText = {
       scene:
         'So far, any node could contact any other, and a rumour reached 16 nodes in about 7 rounds. Now they form a line. Each round, an informed node tells one of its neighbours, at random. The rumour starts at one end.',
       question: 'After how many rounds do all 16 nodes know it?',
+      hint: 'Count the hops from end to end. The node at the front picks the right neighbour every second round, on average.',
       mistakes: [
         'One round per hop is only the lower bound. A node does not know which neighbour is uninformed.',
       ],
@@ -18,6 +19,7 @@ export const en: LessonText = {
       scene:
         'Now there are four times as many nodes, in a grid of 8 by 8. Each has up to four neighbours. The rumour starts in a corner.',
       question: 'After how many rounds do all 64 nodes know it?',
+      hint: 'The distance counts, not the number of nodes. The far corner is 14 hops away, at about two rounds each.',
       mistakes: [
         'Four times the nodes need not take four times as long. Count the hops from corner to corner.',
       ],

@@ -43,6 +43,8 @@ export const en: LessonText = {
   ],
   practice:
     'Here stale rows stay in the tables, but they are still sent to others. Is that enough to prevent zombies? Press Play and watch what the others hold for n5.',
+  practiceHint:
+    'The nodes do not all remove n5 at once. Watch the first one that does: what do the others still send it?',
   modelAnswer:
     'No. The nodes remove n5 at different times. One that has removed it gets the stale row from another, and lists n5 as alive again.',
   notes: {
