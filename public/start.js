@@ -1,40 +1,50 @@
-// Says why the page does not start, while it does not: of the sentences in the page it leaves the one that fits. It is
-// no module and uses nothing new, so that it runs where the page itself cannot.
+// Explains why the page did not start. index.html has a message for each cause, and this script shows the right one.
+// It is a classic script in old syntax, so that it also runs in browsers that cannot run the page.
 ;(() => {
-  const sentences = document.querySelectorAll('#start [data-why]')
-  const say = (why) => {
-    for (const sentence of sentences) sentence.hidden = sentence.dataset.why !== why
-    document.documentElement.dataset.stopped = why
+  const root = document.documentElement
+  const messages = document.querySelectorAll('#start [data-why]')
+  const selectMessage = (cause) => {
+    for (const message of messages) message.hidden = message.dataset.why !== cause
   }
-  // The newest that the page needs is of 2023.
+  const stop = (cause) => {
+    selectMessage(cause)
+    root.dataset.stopped = cause
+  }
+  // Array.prototype.with, from 2023, is the newest feature that the page needs.
   const isOld = !('noModule' in document.createElement('script')) || !('with' in Array.prototype)
-  // The page that is one file has no parts, and runs in a sandbox, too.
-  const hasParts = document.currentScript.src !== ''
+  // The single-file build downloads nothing, so it also runs in a sandboxed frame.
+  const isSingleFile = document.currentScript.src === ''
   const whyNotLoaded = () => {
     if (location.protocol === 'file:') return 'file'
     return self.origin === 'null' ? 'frame' : 'part'
   }
+  // This script waits for the style sheet, so it has arrived or failed by now. The development server links none.
+  const lacksStyles =
+    document.querySelector('link[rel=stylesheet]') !== null &&
+    getComputedStyle(document.querySelector('#start')).display === 'block'
 
-  if (isOld) say('old')
-  else if (!('Worker' in self)) say('workers')
+  document.querySelector('#start button').addEventListener('click', () => location.reload())
+  if (isOld) stop('old')
+  else if (!('Worker' in self)) stop('workers')
+  else if (lacksStyles) stop(whyNotLoaded())
   else {
-    say('part')
-    delete document.documentElement.dataset.stopped
+    // The style sheet reveals this message if the start takes too long.
+    selectMessage('part')
     addEventListener(
       'error',
       ({ target, error }) => {
-        if (target.localName === 'script') say(whyNotLoaded())
-        else if (error instanceof SyntaxError) say('old')
+        if (target.localName === 'script') stop(whyNotLoaded())
+        else if (error instanceof SyntaxError) stop('old')
       },
       true,
     )
     addEventListener('unhandledrejection', ({ reason }) => {
-      if (hasParts && self.origin === 'null') say(whyNotLoaded())
-      else say(/worker|SecurityError/i.test(String(reason)) ? 'workers' : 'part')
+      if (!isSingleFile && self.origin === 'null') stop(whyNotLoaded())
+      else stop(/worker|SecurityError/i.test(String(reason)) ? 'workers' : 'part')
     })
   }
 
-  // A file that is dropped here would take the page's place. Until the page can open files, the last drop waits.
+  // The browser would navigate to a dropped file. Keep the last drop until the page can open it.
   const isFile = ({ dataTransfer }) => dataTransfer.types.includes('Files')
   addEventListener('dragover', (event) => isFile(event) && event.preventDefault())
   addEventListener('drop', (event) => {

@@ -6,9 +6,9 @@ import { spreadsRumour } from '../session/followed.ts'
 import type { RunProps } from '../session/session.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
 import { DialogLoading } from '../ui/dialog.tsx'
-import { lazy } from '../ui/lazy.tsx'
 import { useOpeningMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
+import { lazy } from '../views/lazy.tsx'
 import { Legend } from '../views/legend/legend.tsx'
 import { shownView, useSupportedViews } from '../views/registry.ts'
 import { type MenuRequest, OpenMenuContext } from '../views/requests/context-menu.ts'
@@ -17,6 +17,7 @@ import { TasksContext } from '../views/requests/tasks-context.ts'
 import { firstScreen } from './first-screen.ts'
 import { Header } from './header/header.tsx'
 import { installShortcuts } from './keyboard/shortcuts.ts'
+import { DownloadNotice, useReloadAfterFailedRetry } from './notices/download-notice.tsx'
 import { LiveRegion } from './notices/live-region.tsx'
 import type { OpenDialog } from './overlays.tsx'
 import { FileDrop } from './playground/share/file-drop.tsx'
@@ -86,6 +87,7 @@ export function App({ run }: RunProps) {
     () => installShortcuts(run, { openHelp: () => setOpen('help'), openBreaking }),
     [run, openBreaking],
   )
+  useReloadAfterFailedRetry()
   return (
     <OpenMenuContext value={point}>
       <div
@@ -102,6 +104,7 @@ export function App({ run }: RunProps) {
         <button type="button" className="skip" onClick={() => (content.current ?? main.current)?.focus()}>
           {Page ? t.skipToContent : t.skip}
         </button>
+        <DownloadNotice />
         <Header run={run} openSettings={() => setOpen('settings')} openHelp={() => setOpen('help')} />
         {Page && (
           <main key={navigations} ref={content} className="content-page" tabIndex={-1}>

@@ -2,6 +2,7 @@
 
 import { useEffect } from 'react'
 import { useShown } from '../model/use-run.ts'
+import { loadWithRetry } from '../session/downloads.ts'
 import type { Session } from '../session/session.ts'
 import { showView } from '../session/view-state.ts'
 import { Dialog } from '../ui/dialog.tsx'
@@ -9,6 +10,7 @@ import { useMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import { experimentRequest } from '../views/requests/experiment-request.ts'
 import { HelpText } from './keyboard/help-text.tsx'
+import { DownloadNotice } from './notices/download-notice.tsx'
 import { Notices } from './notices/notices.tsx'
 import { StorageNotices } from './notices/storage-notices.tsx'
 import { Toast } from './notices/toast.tsx'
@@ -60,6 +62,7 @@ export function Overlays({ run, open, cut, close }: Props) {
       <Notices run={run} />
       <Toast run={run} />
       <Dialog heading={dialogs.settings} open={open === 'settings'} className="tall" close={close}>
+        <DownloadNotice />
         {simulation && <SettingsForm run={simulation} close={close} />}
       </Dialog>
       <Dialog
@@ -68,12 +71,14 @@ export function Overlays({ run, open, cut, close }: Props) {
         className={isIncident ? undefined : 'tall'}
         close={closeShare}
       >
+        <DownloadNotice />
         {shared !== null && <SharePanel run={run} subject={shared} close={closeShare} />}
       </Dialog>
       <Dialog heading={dialogs.help} open={open === 'help'} className="tall" close={close}>
         <HelpText />
       </Dialog>
       <Dialog heading={logs.heading} open={hasLogs || isAsked} close={closeLogsDialog}>
+        <DownloadNotice />
         <LogsForm run={run} />
       </Dialog>
       {simulation && (
@@ -97,6 +102,6 @@ function closeShare(): void {
 
 async function openRequestedExperiment({ simulation }: Session): Promise<void> {
   const { request } = experimentRequest.get()
-  const { openComparisonExperiment } = await import('./experiments/comparison-plan.ts')
+  const { openComparisonExperiment } = await loadWithRetry(() => import('./experiments/comparison-plan.ts'))
   if (request && simulation) openComparisonExperiment(simulation, request)
 }

@@ -1,6 +1,8 @@
 /** Loads the page's language: the one a link asks for, or else the user's preference. */
+
 import { loadAllMessages, loadMessages, type OpeningMessages } from '../locales/index.ts'
 import { LANGUAGE_TAGS, LANGUAGES, type Language } from '../locales/language.ts'
+import { loadWithRetry } from '../session/downloads.ts'
 import { createStore, type Store } from '../session/store.ts'
 import type { ViewStateStore } from '../session/view-state.ts'
 import type { Preferences } from './preferences.ts'
@@ -23,19 +25,22 @@ export async function openPageLanguage(
     document.title = title
     document.documentElement.lang = LANGUAGE_TAGS[language]
   }
+  let request = new AbortController()
   const follow = async (): Promise<void> => {
     const language = requestedLanguage()
     if (language === wanted) return
     wanted = language
+    request.abort()
+    request = new AbortController()
+    const { signal } = request
     // Load the lazy messages too, so that no open component stays in the old language.
-    const [t] = await Promise.all([loadMessages(language), loadAllMessages(language)])
+    const loadBoth = () => Promise.all([loadMessages(language), loadAllMessages(language)])
+    const [t] = await loadWithRetry(loadBoth, { kind: 'language', signal })
     // The user may have picked another language while this one loaded.
-    if (wanted === language) store.set({ t })
+    if (!signal.aborted) store.set({ t })
   }
-  // If a language fails to load, the page stays in the current one.
-  const change = (): void => void follow().catch(() => undefined)
-  preferences.watch(change)
-  viewState.watch(change)
+  preferences.watch(follow)
+  viewState.watch(follow)
   store.watch(name)
   name()
   return store

@@ -22,7 +22,7 @@ export function startCallStepper(): CallStepper {
   /** Null after a failure, so that the next request starts a new worker. */
   let client: WorkerClient<FollowerCalls> | null = null
   const connect = (): WorkerClient<FollowerCalls> =>
-    connectWorker(startWorker(followScript, 'follower'), {
+    connectWorker(() => startWorker(followScript, 'follower'), {
       onLost() {
         client = null
       },

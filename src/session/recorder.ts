@@ -111,7 +111,6 @@ export function createRecorder({
             onDetails: announce,
             onFailure,
             onError,
-            onLoadError: () => onFailure(null),
           })
         : createTraceRecording({
             ...options,
@@ -147,6 +146,11 @@ export function createRecorder({
     replacement = null
     store.set({ rerunProgress: null })
   }
+  // A replacement that has not started may be waiting for a download. That must not hold up the next change.
+  store.watch(() => {
+    const { wantedScenario, rerunProgress } = store.get()
+    if (rerunProgress === 0 && replacement?.scenario !== wantedScenario) dropReplacement()
+  })
 
   const replace: Recorder['record'] = async (scenario, tick, isRerun, signal) => {
     const isPreview = isRerun && canPreview(scenario, tick)

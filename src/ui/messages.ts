@@ -1,7 +1,6 @@
 /** The React context and hooks that give components the messages of the current language. */
-import { createContext, use, useContext } from 'react'
-import { loadAllMessages, type Messages, type OpeningMessages } from '../locales/index.ts'
-import type { Language } from '../locales/language.ts'
+import { createContext, useContext } from 'react'
+import type { Messages, OpeningMessages } from '../locales/index.ts'
 
 /** The shell provides the messages of the opening page; each lazy component provides all of them to its subtree. */
 export const MessagesContext = createContext<OpeningMessages | Messages | null>(null)
@@ -15,16 +14,9 @@ export function useOpeningMessages(): OpeningMessages {
 
 const isComplete = (messages: OpeningMessages): messages is Messages => 'errors' in messages
 
-/** `use` needs the same promise in every render. */
-const requests: Partial<Record<Language, Promise<Messages>>> = {}
-
-function requestAll(language: Language): Promise<Messages> {
-  requests[language] ??= loadAllMessages(language)
-  return requests[language]
-}
-
-/** Returns all messages. Unless the nearest lazy component comes from `lazy`, rendering waits for them. */
+/** Returns all messages. They load later than the first screen, so only what `lazy` renders may use this hook. */
 export function useMessages(): Messages {
   const messages = useOpeningMessages()
-  return isComplete(messages) ? messages : use(requestAll(messages.language))
+  if (!isComplete(messages)) throw new Error('outside a lazy component, call useOpeningMessages')
+  return messages
 }

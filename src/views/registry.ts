@@ -6,8 +6,8 @@ import { type Capabilities, capabilitiesOf, useCapabilities } from '../model/cap
 import { useViewState } from '../model/use-run.ts'
 import type { Run, RunProps, Session, SessionProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
-import { lazy } from '../ui/lazy.tsx'
 import { GraphView } from './graph/graph-view.tsx'
+import { lazy } from './lazy.tsx'
 
 /** Which symbols the legend explains, unless there are none or the view explains its own. */
 type LegendKind = 'all' | 'beliefs'

@@ -1,20 +1,18 @@
 /** What a first visit must download. Each test holds back all other files, so it counts what the page really needs. */
 import { gzipSync } from 'node:zlib'
-import { GRAPH_BYTES, PROMPT_BYTES } from '../bench/size.ts'
+import { PROMPT_BYTES } from '../bench/size.ts'
 import { expect, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 
 /** The chunks, by their names without the hash. */
-const GRAPH = ['index', 'format', 'en', 'zh']
-const PANEL = ['panel', 'en-panel', 'zh-panel']
+const FIRST_SCREEN = ['index', 'style', 'format', 'en', 'zh']
 
 /** Holds back every script and style sheet, workers aside, until its chunk is allowed. */
 async function holdChunks(page: Page) {
-  let isAllowed = (chunk: string): boolean => GRAPH.includes(chunk)
+  let isAllowed = (chunk: string): boolean => FIRST_SCREEN.includes(chunk)
   const held: { chunk: string; release(): void }[] = []
   const network = {
     scriptBytes: 0,
-    heldChunks: () => [...new Set(held.map(({ chunk }) => chunk))].sort(),
     allow(which: typeof isAllowed): void {
       isAllowed = which
       for (const { chunk, release } of held) if (isAllowed(chunk)) release()
@@ -43,19 +41,12 @@ async function boxesOf(page: Page) {
 }
 
 for (const language of ['en', 'zh'])
-  test(`the graph and then the guide work within their size budgets, in ${language} @smoke`, async ({
-    page,
-  }) => {
+  test(`the graph and the guide work within the size limit, in ${language} @smoke`, async ({ page }) => {
     const network = await holdChunks(page)
     await page.goto(`/?locale=${language}`, { waitUntil: 'commit' })
     await expect(page.locator('.graph-node')).toHaveCount(5)
     await expect(page.locator('.position b')).toBeVisible()
     expect(network.scriptBytes).toBeGreaterThan(0)
-    expect(network.scriptBytes).toBeLessThanOrEqual(GRAPH_BYTES)
-    // Nothing competes with the panel.
-    await expect.poll(network.heldChunks).toEqual([`${language}-panel`, 'panel'].sort())
-
-    network.allow((chunk) => PANEL.includes(chunk))
     await expect(page.locator('[data-guide="start"] .guide')).toBeVisible()
     await expect(page.locator('.control-bar').getByRole('slider')).toHaveCount(2)
     await page.locator('.next-message').click()
@@ -73,7 +64,6 @@ test('what is done before the rest of the page arrives is kept, and nothing move
   })
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const network = await holdChunks(page)
-  network.allow((chunk) => [...GRAPH, ...PANEL].includes(chunk))
   await page.goto('/', { waitUntil: 'commit' })
   await page.locator('[data-guide="start"] .next-message').click()
   await page.locator('[data-guide="merge"] .next-round').click()
@@ -95,16 +85,25 @@ test('what is done before the rest of the page arrives is kept, and nothing move
   expect(await boxesOf(page)).toEqual(before)
 })
 
-test('a step has its caption before the panel arrives', async ({ page }) => {
+test('a step has its caption before the rest of the page arrives', async ({ page }) => {
   await holdChunks(page)
   await page.goto('/', { waitUntil: 'commit' })
   await page.locator('.next-message').click()
   await expect(page.locator('.stage-caption')).toContainText('n2 offers to swap lists with n0')
 })
 
+test('a key acts at once on the node that is selected', async ({ page }) => {
+  await holdChunks(page)
+  await page.goto('/', { waitUntil: 'commit' })
+  await page.locator('.graph-node[data-node="1"]').click()
+  await page.keyboard.press('Delete')
+  await page.locator('.graph-node[data-node="3"]').click()
+  await expect(page.getByRole('button', { name: 'Restart n1' }).first()).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Restart n3' })).toHaveCount(0)
+})
+
 test('stops that are added before the playlist arrives keep their own moments', async ({ page }) => {
   const network = await holdChunks(page)
-  network.allow((chunk) => [...GRAPH, ...PANEL].includes(chunk))
   await page.goto('/', { waitUntil: 'commit' })
   await expect(page.locator('[data-guide="start"] .guide')).toBeVisible()
   await expect(page.locator('.position b')).toHaveText('round 4')

@@ -113,7 +113,14 @@ test('cancelling keeps the results, leaving keeps the input, and clearing is a s
 test('a measurement that has lost its worker can be resumed or cleared', async ({ page }) => {
   const plan = { measure: 'spreading', across: { name: 'nodes', values: [6, 12] }, trials: 10 }
   let isLost = true
-  await page.route(/sweep\.worker/, (route) => (isLost ? route.abort() : route.continue()))
+  await page.route(/sweep\.worker/, (route) =>
+    isLost
+      ? route.fulfill({
+          contentType: 'text/javascript',
+          body: "postMessage({ type: 'failed', message: 'lost' })",
+        })
+      : route.continue(),
+  )
   await openPage(page)
   await page.evaluate(
     (hash) => {

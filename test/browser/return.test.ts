@@ -119,10 +119,9 @@ test('a link that is entered before the page listens for links is opened', async
   await call(page, 'load', { nodes: 7 })
   const link = await call(page, 'link')
   await page.goto('about:blank')
-  const held = new Promise<Route>((resolve) => void page.route('**/assets/panel-*.js', resolve))
+  const held = new Promise<Route>((resolve) => void page.route('**/assets/en-*.js', resolve, { times: 1 }))
   await page.goto(link.split('#')[0], { waitUntil: 'commit' })
   const request = await held
-  await page.waitForFunction(() => window.playground)
   await page.evaluate((url) => location.assign(url), link)
   await request.continue()
   await expect(page.locator('.graph-node')).toHaveCount(7)
@@ -148,40 +147,39 @@ test('a link pasted again after a reload opens at its own moment, not at the res
 
 // The missing chunk causes a console error.
 unwatched(
-  'a part that is gone since another version came brings the page back once, as it was',
+  'a part that is gone since another version came reloads the page on request, as it was',
   async ({ page }) => {
     const remove = await holdLessons(page)
     await openPage(page)
     await call(page, 'step', 7)
     const digest = await call(page, 'digest')
     const again = page.waitForEvent('load')
-    // The page prefetches the chunk, and would reload before the click if that request failed first.
     await showPage(page, 'lessons')
     remove()
+    await page.getByRole('button', { name: 'Try again' }).click()
     await again
     await page.waitForFunction(() => 'playground' in window)
     await expect.poll(() => call(page, 'digest')).toBe(digest)
     // The chunk is still missing, so this version cannot recover. The user decides what happens next.
-    await expect(page.getByRole('alert')).toContainText('could not be loaded')
+    await expect(page.getByRole('alert')).toContainText('could not be downloaded')
     await page.route('**/assets/lessons-*.js', (route) => route.continue())
     await page.getByRole('button', { name: 'Try again' }).click()
     await expect(page.getByRole('alert')).toHaveCount(0)
   },
 )
 
-unwatched('whoever goes elsewhere is not brought back by a part that came too late', async ({ page }) => {
-  const remove = await holdLessons(page)
-  await page.route('**/elsewhere', async (route) => {
-    // The page requests its icon to check for a new version.
-    const probe = page.waitForEvent('requestfinished', (request) =>
-      request.url().includes('favicon.svg?there'),
-    )
-    remove()
-    await probe
-    await route.fulfill({ contentType: 'text/html', body: '<p>Elsewhere</p>' })
-  })
+unwatched('a user who leaves is not brought back by a failed retry', async ({ page }) => {
+  await page.route('**/assets/lessons-*.js', (route) => route.abort())
+  // The page requests its icon to see whether the server answers.
+  const held = new Promise<Route>((resolve) => void page.route(/favicon\.svg\?there/, resolve))
   await openPage(page)
   await showPage(page, 'lessons')
+  await page.getByRole('button', { name: 'Try again' }).click()
+  const probe = await held
+  await page.route('**/elsewhere', async (route) => {
+    await probe.fulfill({ response: await probe.fetch() })
+    await route.fulfill({ contentType: 'text/html', body: '<p>Elsewhere</p>' })
+  })
   await page.evaluate(() => location.assign('/elsewhere'))
   await expect(page.getByText('Elsewhere')).toBeVisible()
 })
@@ -203,7 +201,7 @@ test('a cluster that cannot start is reported on the page and through the API', 
     } as unknown as typeof Worker
   })
   await page.goto('/')
-  await expect(page.getByText('The cluster is not running.')).toBeVisible()
+  await expect(page.getByText('The code that runs the nodes could not be downloaded.')).toBeVisible()
   for (const command of ['step', 'play'] as const)
     await expect(call(page, command)).rejects.toThrow('The cluster is not running')
   await expect(call(page, 'load', {})).rejects.toThrow('The cluster is not running')

@@ -4,8 +4,8 @@
  */
 import { vi } from 'vitest'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
-import { withScriptCompiler } from '../../src/sim/engine/script-compiler.ts'
 import { runCoordinator } from '../../src/sim/engine/workers/coordinator/coordinator-thread.ts'
+import { withScriptCompiler } from '../../src/sim/engine/workers/script-compiler.ts'
 import { runShard } from '../../src/sim/engine/workers/shard/shard-thread.ts'
 
 export interface LocalWorker {

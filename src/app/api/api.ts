@@ -2,6 +2,7 @@
 
 import type * as Reader from '../../formats/reader.ts'
 import type { Messages } from '../../locales/index.ts'
+import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { NO_ACTION } from '../../session/schedule-commands.ts'
 import type { Run } from '../../session/session.ts'
@@ -35,6 +36,10 @@ function snapshot(argument: unknown): unknown {
   }
 }
 
+const NEEDS_WORKERS: readonly (keyof Playground)[] = ['load', 'step', 'play', 'seek', 'act', 'edit']
+
+const lacksWorkers = (): boolean => failedDownloads.get().some(({ kind }) => kind === 'cluster')
+
 /** Creates the API. `fetchMessages` loads the messages in the page's current language. */
 export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Playground {
   let reader: typeof Reader
@@ -56,6 +61,16 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     const { status, failure } = run.store.get()
     if (status === 'failed') await unwrap(failure ? { ok: false, error: failure } : err('no-cluster'))
     return answer
+  }
+  /** The page waits for the user to retry the workers' download. A program gets an error instead. */
+  const requireWorkers = (send: () => Promise<unknown>): Promise<unknown> => {
+    if (lacksWorkers()) return unwrap(err('no-cluster'))
+    return new Promise((resolve, reject) => {
+      const unwatch = failedDownloads.watch(() => {
+        if (lacksWorkers()) unwrap(err('no-cluster')).catch(reject)
+      })
+      send().then(resolve, reject).finally(unwatch)
+    })
   }
   /** Also rejects a move to a tick that a message storm keeps the run from reaching. */
   const requireArrival = async (move: Promise<void>, tick: number): Promise<void> => {
@@ -148,7 +163,9 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     (...given: unknown[]) => {
       const args = given.map(snapshot)
       const method = api[name]
-      return inOrder(name, () => dispatch(name, method, args))
+      const send = () => inOrder(name, () => dispatch(name, method, args))
+      if (name === 'load') retryDownloads({ isByUser: false })
+      return NEEDS_WORKERS.includes(name) && !run.replay ? requireWorkers(send) : send()
     }
   const methods = names.map((name) => [name, methodOf(name)])
   return Object.fromEntries(methods)

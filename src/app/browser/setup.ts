@@ -5,7 +5,6 @@ import { keepFocusInPage } from '../../ui/focus.ts'
 import { ignoreSwipesOverSliders } from '../../ui/slider-swipes.ts'
 import { listenToHost } from '../embed/host.ts'
 import { setUpPrinting } from './printing.ts'
-import { reloadOnMissingChunk } from './reload-on-new-version.ts'
 import { setUpSessionRestore } from './session-restore.ts'
 import type { TabSnapshot } from './session-snapshot.ts'
 import { openLinkedRuns, syncUrl } from './url-sync.ts'
@@ -17,11 +16,8 @@ interface BrowserSetup {
   readonly snapshot: TabSnapshot | null
 }
 
-/**
- * Starts reloading on new versions, focus, touch and print handling, URL sync, session restore and embedding.
- */
+/** Starts focus, touch and print handling, URL sync, session restore and embedding. */
 export function setUpBrowser(run: Run, { fetchMessages, snapshot }: BrowserSetup): void {
-  reloadOnMissingChunk()
   keepFocusInPage()
   ignoreSwipesOverSliders()
   setUpPrinting()

@@ -3,15 +3,16 @@
 import { type ReactNode, useEffect, useId } from 'react'
 import { LANGUAGE_NAMES, LANGUAGE_TAGS, LANGUAGES } from '../../locales/language.ts'
 import { useShown } from '../../model/use-run.ts'
+import { retryDownloads } from '../../session/downloads.ts'
 import type { Session, SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { COMPACT } from '../../ui/layouts.ts'
-import { lazy } from '../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { ignoreSecondClick } from '../../ui/slips.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
+import { lazy } from '../../views/lazy.tsx'
 import { waitForRestore } from '../lessons/student-run.ts'
 import { ControlBar } from '../playground/controls/control-bar.tsx'
 import { shareRequest } from '../playground/share/share-request.ts'
@@ -156,6 +157,8 @@ function PageMenu({ run, openHelp, children }: PageMenuProps) {
                 // The reader's choice overrides the language that a link asked for.
                 run.viewState.set({ language: null })
                 prefer({ language: each })
+                // It may be the same choice as before, whose messages did not arrive.
+                if (each !== language) retryDownloads()
               }}
             >
               {LANGUAGE_NAMES[each]}

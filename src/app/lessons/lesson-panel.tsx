@@ -9,11 +9,12 @@ import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonText, LessonTranslations } from '../../lessons/lesson-text.ts'
 import { LECTURE, loadLecture } from '../../lessons/plans.ts'
 import { LESSONS } from '../../lessons/registry.ts'
+import { loadWithRetry } from '../../session/downloads.ts'
 import type { Run } from '../../session/session.ts'
 import type { InputError } from '../../sim/core/result.ts'
-import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
+import { lazy } from '../../views/lazy.tsx'
 import { useDocumentTitle } from '../content-page.tsx'
 import { ErrorNotice } from '../notices/error-notice.tsx'
 import { navigate, route } from '../route.ts'
@@ -220,6 +221,6 @@ async function findLesson(run: Run, name: string): Promise<Omit<OpenLesson, 'ses
   }
   const load = name === LECTURE.name ? loadLecture : LESSONS.find((one) => one.name === name)?.load
   if (!load) return null
-  const [lesson, texts] = await load()
+  const [lesson, texts] = await loadWithRetry(load)
   return { title: '', lesson, texts }
 }

@@ -5,16 +5,11 @@ import { useRun, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import { unpackDiagnostic } from '../../sim/core/diagnostic.ts'
-import { lazy } from '../../ui/lazy.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useStore } from '../../ui/use-store.ts'
+import { ErrorNotice, FailureNotice, MemoryNotice, StormNotice } from './error-notice.tsx'
 import './notices.css'
-
-const ErrorNotice = lazy(async () => (await import('./error-notice.tsx')).ErrorNotice)
-const StormNotice = lazy(async () => (await import('./error-notice.tsx')).StormNotice)
-const MemoryNotice = lazy(async () => (await import('./error-notice.tsx')).MemoryNotice)
-const FailureNotice = lazy(async () => (await import('./error-notice.tsx')).FailureNotice)
 
 /** Shows urgent notices: a rejected input, an unexpected worker crash, or a failed cluster. */
 export function Notices({ run }: SessionProps) {

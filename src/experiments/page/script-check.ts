@@ -14,7 +14,7 @@ export function startScriptCheck(
   onResult: (verdict: ScriptCheckResult | null) => void,
 ): { end(): void } {
   const { call, dispose } = connectWorker<ScriptCheckCalls, ScriptCheckResult>(
-    startWorker(checkScript, 'script check'),
+    () => startWorker(checkScript, 'script check'),
     {
       onEvent: onResult,
       onLost: () => onResult(null),

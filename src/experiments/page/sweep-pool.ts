@@ -34,7 +34,7 @@ export function startSweepPool(
     failed(message)
   }
   const clients = Array.from({ length: threads }, (_, at) =>
-    connectWorker<SweepCalls, TrialResult>(startWorker(sweepScript, `sweep ${at}`), {
+    connectWorker<SweepCalls, TrialResult>(() => startWorker(sweepScript, `sweep ${at}`), {
       onEvent: tried,
       onLost,
     }),

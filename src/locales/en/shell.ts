@@ -142,10 +142,21 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       smaller: 'Show fewer details',
     },
     news: {
-      failed: 'The cluster is not running. Close other tabs with clusters, then try again. Your run is kept.',
+      failed:
+        'The cluster is not running. Check the connection and close other tabs with clusters, then try again. Your run is kept.',
     },
     dismiss: 'Dismiss',
-    later: { loading: 'Loading …', failed: 'This part of the page could not be loaded.', again: 'Try again' },
+    later: {
+      loading: 'Loading …',
+      failed: 'This part of the page could not be loaded.',
+      again: 'Try again',
+      notDownloaded: {
+        feature: 'A part of the page could not be downloaded. Check the connection. Your run is kept.',
+        language: 'That language could not be downloaded. Check the connection. Your run is kept.',
+        cluster:
+          'The code that runs the nodes could not be downloaded. Check the connection. Your run is kept.',
+      },
+    },
   }
 }
 

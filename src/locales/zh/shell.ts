@@ -129,10 +129,19 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
   },
   panel: { label: '详情', larger: '显示更多详情', smaller: '显示更少详情' },
   news: {
-    failed: '集群未在运行。请关闭其他运行集群的标签页后重试，当前运行会保留。',
+    failed: '集群未在运行。请检查网络连接，关闭其他运行集群的标签页后重试，当前运行会保留。',
   },
   dismiss: '关闭',
-  later: { loading: '正在加载…', failed: '这部分页面加载失败。', again: '重试' },
+  later: {
+    loading: '正在加载…',
+    failed: '这部分页面加载失败。',
+    again: '重试',
+    notDownloaded: {
+      feature: '页面的一部分下载失败。请检查网络连接，当前运行会保留。',
+      language: '所选语言下载失败。请检查网络连接，当前运行会保留。',
+      cluster: '运行节点所需的代码下载失败。请检查网络连接，当前运行会保留。',
+    },
+  },
 })
 
 export const zhTime = ({ number, exactSeconds }: Format): ReturnType<typeof enTime> => ({

@@ -1,4 +1,5 @@
 /** The commands that put a real cluster's logs in front of the simulated run, which waits unchanged. */
+import { loadWithRetry } from '../../sim/engine/workers/downloads.ts'
 import type { Incident } from '../../sim/trace/incident.ts'
 import type { CommandContext } from '../reconciler.ts'
 import { closingIncident, type RunState } from '../state.ts'
@@ -28,7 +29,7 @@ export function createIncidentCommands(
   return {
     openIncident: (incident, isCorrection) =>
       commands.hold(async () => {
-        const { createReplay } = await import('./replay.ts')
+        const { createReplay } = await loadWithRetry(() => import('./replay.ts'))
         const replay = createReplay(incident, isCorrection ? store.get().replay : null)
         replay.store.watch(announce)
         // Indexing many events and drawing them are two tasks, so that the page can respond in between.

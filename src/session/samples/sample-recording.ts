@@ -2,8 +2,10 @@
  * The recording of a large cluster. It stands in for the sampler until that has loaded, and presents the
  * samples to the cursor as a trace without events, whose frames have no entries for pairs of nodes.
  */
+
 import { EMPTY_DIGEST } from '../../sim/core/digest.ts'
 import { err } from '../../sim/core/result.ts'
+import { loadWithRetry } from '../../sim/engine/workers/downloads.ts'
 import { emptyFrame, type Frame } from '../../sim/trace/frame.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
 import type { Recording } from '../recording.ts'
@@ -23,9 +25,9 @@ export function createSampleRecording(options: Omit<SamplerOptions, 'block'>): R
   let block: ReturnType<SamplerOptions['block']> = null
   let isDisposed = false
   const load = async (): Promise<Sampler | null> => {
-    loading ??= import('./sampler.ts').then(({ createSampler }) => {
+    loading ??= loadWithRetry(() => import('./sampler.ts')).then(({ createSampler }) => {
       if (!isDisposed) sampler = createSampler({ ...options, block: () => block })
-    }, options.onLoadError)
+    })
     await loading
     return sampler
   }

@@ -45,7 +45,6 @@ export interface SamplerOptions {
   onFailure(error: InputError): void
   /** A replay has failed. The main cluster goes on. */
   onError(error: InputError): void
-  onLoadError(): void
 }
 
 export interface Sampler extends Pick<RoundSamples, 'version' | 'progress' | 'theory' | 'read'> {

@@ -1,8 +1,10 @@
 /** The lecturer's page: the plans, the tools, and the teacher's notes of every lesson. */
+
 import { useEffect, useState } from 'react'
 import type { LessonText, LessonTranslations } from '../../../lessons/lesson-text.ts'
 import { minutesOf, PLANS } from '../../../lessons/plans.ts'
 import { CHAPTERS, LESSONS } from '../../../lessons/registry.ts'
+import { loadWithRetry } from '../../../session/downloads.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../../content-page.tsx'
 import { PLAYLIST, updateRoute } from '../../route.ts'
@@ -14,10 +16,10 @@ import { Contents, courseRoute, PrintButton, place, useScrollToPlace } from './p
 type TextsByLesson = ReadonlyMap<string, LessonTranslations>
 
 export function TeacherPage() {
-  const { course, lessons, exercises, playlist, later, language } = useMessages()
-  const [texts, setTexts] = useState<TextsByLesson | 'failed' | null>(null)
+  const { course, lessons, exercises, playlist, language } = useMessages()
+  const [texts, setTexts] = useState<TextsByLesson | null>(null)
   useEffect(() => {
-    loadTexts().then(setTexts, () => setTexts('failed'))
+    void loadWithRetry(loadTexts).then(setTexts)
   }, [])
   useScrollToPlace(texts !== null)
   return (
@@ -39,8 +41,7 @@ export function TeacherPage() {
         </ul>
       </div>
       <h3>{course.teach.notes}</h3>
-      {texts === 'failed' && <p role="alert">{later.failed}</p>}
-      {texts !== null && texts !== 'failed' && (
+      {texts !== null && (
         <div className="course">
           <div className="course-side">
             <Contents prefix="teach-" />

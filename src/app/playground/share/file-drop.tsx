@@ -1,6 +1,7 @@
 /** Lets the user drop a file on the page, or paste its text. */
 import './file-drop.css'
 import { useEffect, useState } from 'react'
+import { loadWithRetry } from '../../../session/downloads.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { isLogText, pastedFile } from '../logs/log-request.ts'
@@ -18,7 +19,10 @@ export function FileDrop({ run }: SessionProps) {
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<readonly File[] | null>(null)
   useEffect(() => {
-    if (dropped) void import('./file-opener.ts').then(({ openAnyFiles }) => openAnyFiles(run, dropped))
+    if (dropped)
+      void loadWithRetry(() => import('./file-opener.ts')).then(({ openAnyFiles }) =>
+        openAnyFiles(run, dropped),
+      )
   }, [run, dropped])
   useEffect(() => {
     const hover = (event: DragEvent): void => {

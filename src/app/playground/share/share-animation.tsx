@@ -2,6 +2,7 @@
 
 import { useEffect, useId, useState } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { loadWithRetry } from '../../../session/downloads.ts'
 import { SPEEDS } from '../../../session/player/player-state.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import { FURTHEST_TICK } from '../../../session/share/link.ts'
@@ -72,7 +73,7 @@ function AnimationForm({ run }: RunProps) {
     setJob(controller)
     setProgress(undefined)
     setResult('')
-    const file = await import('./animation-export.ts')
+    const file = await loadWithRetry(() => import('./animation-export.ts'))
       .then(({ exportAnimation }) => {
         signal.throwIfAborted()
         return exportAnimation(run, { ...range, format, t, signal, onProgress: setProgress })

@@ -6,7 +6,6 @@ import { useRun } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { COMPARE, showView } from '../../../session/view-state.ts'
 import { WIDE } from '../../../ui/layouts.ts'
-import { lazy } from '../../../ui/lazy.tsx'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia } from '../../../ui/use-media.ts'
@@ -14,6 +13,7 @@ import { OnStage, type Place } from '../../../views/canvas/stage-pictures.tsx'
 import { Captioned } from '../../../views/caption/captioned.tsx'
 import { ToolSlotContext } from '../../../views/caption/view-tools.tsx'
 import { useComparing } from '../../../views/compare/compare-button.tsx'
+import { lazy } from '../../../views/lazy.tsx'
 import {
   COMPARE_NEEDS,
   secondaryViewOf,

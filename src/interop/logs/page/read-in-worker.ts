@@ -26,7 +26,7 @@ export interface LogReader {
 export function startLogReader(onProgress?: (share: number) => void): LogReader {
   const slices: (readonly LoggedEvent[])[] = []
   const outageSlices: (readonly Outage[])[] = []
-  const { call, dispose } = connectWorker<ReaderCalls, ReaderEvent>(startWorker(readScript, 'logs'), {
+  const { call, dispose } = connectWorker<ReaderCalls, ReaderEvent>(() => startWorker(readScript, 'logs'), {
     onEvent(event) {
       if ('slice' in event) slices.push(event.slice)
       else if ('outages' in event) outageSlices.push(event.outages)

@@ -8,5 +8,5 @@ import mp4 from './mp4.worker.ts?worker&url'
 const SCRIPTS = { gif, mp4 }
 
 export function startEncoder(format: keyof typeof SCRIPTS): WorkerClient<EncoderCalls> {
-  return connectWorker(startWorker(SCRIPTS[format], `${format} encoder`))
+  return connectWorker(() => startWorker(SCRIPTS[format], `${format} encoder`))
 }

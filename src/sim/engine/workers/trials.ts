@@ -12,6 +12,6 @@ export interface Trials {
 }
 
 export function startTrials(): Trials {
-  const { call, dispose } = connectWorker<TrialCalls>(startWorker(trialScript, 'trials'))
+  const { call, dispose } = connectWorker<TrialCalls>(() => startWorker(trialScript, 'trials'))
   return { run: async (trial) => (await call('run', trial)) ?? [], dispose }
 }

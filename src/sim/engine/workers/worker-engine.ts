@@ -28,9 +28,12 @@ let nextPreviewId = 0
 function startHost(onCrash?: (crash: Crash) => void): Host {
   const engines = new Set<EngineListener>()
   const { call, dispose } = connectWorker<CoordinatorCalls, Crash>(
-    startWorker(coordinatorScript, 'coordinator'),
+    () => startWorker(coordinatorScript, 'coordinator'),
     {
       timeoutMs: HEARTBEAT_TIMEOUT_MS,
+      downloadKind: 'cluster',
+      // The nodes' workers start with the first round.
+      provesLoaded: (method) => method === 'advance',
       onEvent: (crash) => onCrash?.(crash),
       onLost(message) {
         end()

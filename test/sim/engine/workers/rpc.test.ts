@@ -19,7 +19,7 @@ function open() {
   }
   serveCalls(scope, calls)
   const listener = { onEvent: vi.fn(), onLost: vi.fn() }
-  return { worker, ...listener, ...connectWorker<typeof calls, number>(worker as never, listener) }
+  return { worker, ...listener, ...connectWorker<typeof calls, number>(() => worker as never, listener) }
 }
 
 test('calls run one at a time, and each gets its own result', async () => {

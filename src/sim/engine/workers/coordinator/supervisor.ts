@@ -2,11 +2,13 @@
  * Supervises the shard workers: sends them requests, collects their responses, ends processes and handles
  * workers that fail or time out.
  */
+
 import type { NodeState } from '../../../core/protocol.ts'
 import type { Scenario } from '../../../core/scenario.ts'
 import { shardName, shardOf } from '../../../core/shards.ts'
 import type { HostSnapshot } from '../../node/host.ts'
 import type { ProcessEnd, WindowReport } from '../../tick-window.ts'
+import { NOT_DOWNLOADED } from '../downloads.ts'
 import { type BlockRecipient, unpackReports } from '../shard/packing.ts'
 import type { FromShard } from '../thread-messages.ts'
 import { createPendingRequests, type PendingRequests } from './pending-requests.ts'
@@ -60,7 +62,7 @@ export function createSupervisor({
         // Browsers create `event.ports` on first access, and most reports have none.
         workers.connect(shard, call.shard, event.ports[i] as MessagePort)
       })
-    else if (data.type === 'rejected') lifecycle.lose(shard, data.message)
+    else if (data.type === 'rejected') onError(shard, data.message)
     else if (data.type === 'snapshots') responses.copy(data.hosts)
     else if (data.type === 'memories') for (const [node, memory] of data.memories) remember(node, memory)
     else if (data.type === 'threw') {
@@ -72,11 +74,16 @@ export function createSupervisor({
   }
   /** A worker that never started is a failure of the run, not a node crash. */
   const failToStart = (shard: number): void => requests.fail(new Error(`${nameOf(shard)} did not start`))
+  const onError = (shard: number, message = NOT_DOWNLOADED): void => {
+    // A script that did not arrive is no crash of the node.
+    if (message.endsWith(NOT_DOWNLOADED)) requests.fail(new Error(NOT_DOWNLOADED))
+    else lifecycle.lose(shard, message)
+  }
   const workers = createShardWorkers({
     shards,
     launch: (shard) => launch(nameOf(shard)),
     heard: onMessage,
-    threw: (shard, message) => (message === undefined ? failToStart(shard) : lifecycle.lose(shard, message)),
+    threw: onError,
   })
   const requests = createPendingRequests({
     timeoutMs: RESPONSE_TIMEOUT_MS,

@@ -1,6 +1,8 @@
 /** Loads the script compiler on demand. */
-import type { Scenario } from '../core/scenario.ts'
-import type { EngineRegistry } from './registry.ts'
+
+import type { Scenario } from '../../core/scenario.ts'
+import type { EngineRegistry } from '../registry.ts'
+import { NOT_DOWNLOADED } from './downloads.ts'
 
 /**
  * Returns the registry, with the compiler added if the scenario carries a script. Few scenarios do, and the
@@ -11,6 +13,8 @@ export async function withScriptCompiler(
   registry: EngineRegistry,
 ): Promise<EngineRegistry> {
   if (!scenario.code) return registry
-  const { compileProtocol } = await import('../script/compile-protocol.ts')
+  const { compileProtocol } = await import('../../script/compile-protocol.ts').catch(() => {
+    throw new Error(NOT_DOWNLOADED)
+  })
   return { ...registry, compile: compileProtocol }
 }
