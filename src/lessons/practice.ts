@@ -1,4 +1,5 @@
 /** Marks an answer to a closing exercise. Answers are stored as text, and a yes or no in English. */
+import { normalizeNumberText, parseNumber } from '../sim/core/number-text.ts'
 import type { PracticeCheck } from './lesson.ts'
 
 /** `unchecked` means that the run could not be computed. */
@@ -15,10 +16,12 @@ export function markAnswer(check: PracticeCheck, answer: string, actual: number 
     if (!isYesOrNo(answer)) return 'unreadable'
     return (answer === 'yes') === actual ? 'right' : 'wrong'
   }
-  // A Chinese keyboard may type full-width digits.
-  const numbers = answer.normalize('NFKC').match(/-?\d*\.?\d+/g)
-  if (numbers?.length !== 1) return 'unreadable'
-  const error = Number(numbers[0]) - Number(actual)
+  // The number may stand in a sentence: "about 10 rounds".
+  const [digits = ''] = normalizeNumberText(answer).match(/-?(?:\.|^,)?\d(?:.*\d)?/) ?? []
+  // No answer is in the thousands, so 2.000 means two.
+  const reading = parseNumber(digits, { fractional: true, maximum: 999 })
+  if (reading.kind !== 'value') return 'unreadable'
+  const error = reading.value - Number(actual)
   if (error === 0) return 'right'
   if (Math.abs(error) <= (check.tolerance ?? 0)) return 'close'
   return error > 0 ? 'too-high' : 'too-low'

@@ -1,5 +1,6 @@
 /** The closing exercise of each lesson is checked against the run, or asks a question. */
 import { expect, test } from 'vitest'
+import { markAnswer } from '../../src/lessons/practice.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
@@ -84,3 +85,10 @@ test('patience is not done by rewinding to before a false positive, or with anot
     expect(practice.isDone({ scenario, trace }, round * trace.ticksPerRound)).toBe(false)
   }
 })
+
+test.each(['2,0', '2。0', '2.000', '٢', '大约，2 条。', 'About 2,0 messages.'])(
+  '"%s" is read as two',
+  (answer) => {
+    expect(markAnswer({ kind: 'number', lastRound: 1, answer: () => 2 }, answer, 2)).toBe('right')
+  },
+)

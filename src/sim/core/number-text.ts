@@ -1,5 +1,5 @@
 /**
- * Parses numbers as people write them: with units, a decimal comma, digit groups or full-width digits. It
+ * Parses numbers as people write them: with units, a decimal comma, digit groups or any script's digits. It
  * never rounds or clamps, and it reports text that has two meanings. `docs/input.md` states the rules.
  */
 import type { TimeBase } from './clock.ts'
@@ -96,18 +96,27 @@ export function fitsSpec(value: number, spec: NumberSpec): boolean {
   return value >= minimum && value <= maximum && (fractional === true || Number.isInteger(value))
 }
 
-/** Converts full-width and typographic characters to lower-case ASCII, and collapses spaces. */
+/** Converts digits, full-width and typographic characters to lower-case ASCII, and collapses spaces. */
 export function normalizeNumberText(text: string): string {
   // NFKC would do most of this, but it also turns 10² into 102.
   return text
     .replace(/[\uff01-\uff5e]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - 0xfee0))
+    .replace(/(?!\d)\p{Nd}/gu, toAsciiDigit)
     .replace(/\p{Cf}/gu, '')
     .replace(/[−–]/g, '-')
-    .replaceAll('。', '.')
-    .replaceAll('’', "'")
+    .replace(/[。\u066b]/g, '.') // U+066B and U+066C are the Arabic decimal and group marks.
+    .replace(/[’\u066c]/g, "'")
     .replace(/\s+/g, ' ')
     .trim()
     .toLowerCase()
+}
+
+/** Unicode encodes each set of decimal digits in a row, from 0 to 9. Some sets directly follow another. */
+function toAsciiDigit(digit: string): string {
+  const code = digit.codePointAt(0) as number
+  let zero = code
+  while (/\p{Nd}/u.test(String.fromCodePoint(zero - 1))) zero--
+  return String((code - zero) % 10)
 }
 
 /** `usual` reads a dot as the decimal mark and a comma as a group mark; `other` reads them the other way. */

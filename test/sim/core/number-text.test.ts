@@ -23,6 +23,7 @@ describe('a number', () => {
     [PERCENT, { '5%': 5, '5 ％': 5, '50‰': 5, '5.000': 5 }],
     [{}, { '1.234.567': 1_234_567, '1,234,567': 1_234_567, '12,34,567': 1_234_567, '−6 000': -6000, '-0': 0 }],
     [{ unit: 'member' }, { n3: 3, N12: 12, 'node 3': 3 }],
+    [ROUNDS, { '٨': 8, '۹': 9, '७': 7, '٢٫٥': 2.5, '١٬٢٠٠': 1200 }],
     // Neither rounded nor clamped.
     [COUNT, { '2.5': 2.5, '2,5': 2.5, '-1': -1, '50,000': 50_000 }],
     [MS, { '1,5': 1.5, '1h': 3_600_000, '500us': 0.5 }],
@@ -145,4 +146,12 @@ test('no text makes a parser throw or return a number that is not finite', () =>
       expect(JSON.stringify(reading)).not.toContain('null')
   }
   fc.assert(fc.property(texts, check), { numRuns: CASES.plain })
+})
+
+test('the digits of every decimal numbering system are read', () => {
+  const texts = Intl.supportedValuesOf('numberingSystem')
+    .map((numberingSystem) => (1_234_567_890).toLocaleString('en', { numberingSystem, useGrouping: false }))
+    .filter((text) => /^\p{Nd}+$/u.test(text))
+  expect(texts.length).toBeGreaterThan(50)
+  for (const text of texts) expect(parseNumber(text), text).toEqual({ kind: 'value', value: 1_234_567_890 })
 })
