@@ -48,6 +48,8 @@ export interface QuestionText {
   readonly why: string
   /** Author and year. */
   readonly source: string
+  /** The wording of each earlier version of the question, oldest first. Stored answers are shown in it. */
+  readonly earlier?: readonly Pick<QuestionText, 'question' | 'choices' | 'events' | 'happened'>[]
 }
 
 interface ChoiceText {
