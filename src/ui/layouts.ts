@@ -50,7 +50,7 @@ export const CONTAINERS = {
 }
 
 /** An upright phone. The panel is a sheet below the stage. */
-const UPRIGHT = `(${NARROW} and (not ${SIDEWAYS}))`
+export const UPRIGHT = `(${NARROW} and (not ${SIDEWAYS}))`
 
 /** A phone, upright or on its side. Its header has room for the main controls only. */
 export const COMPACT = `(${NARROW} or ${SIDEWAYS})`

@@ -85,16 +85,16 @@ test.describe('on a phone', () => {
       )
       .toBe(true)
 
-  test('hidden choices have a cue, and an answer is replied to and outlasts a break', async ({ page }) => {
+  test('the scene leads to the choices, and an answer is replied to and outlasts a break', async ({
+    page,
+  }) => {
     await page.goto('/?lesson=noticing')
-    const more = page.getByRole('button', { name: 'More below' })
-    await expect(page.locator('.lesson-tables')).toBeVisible()
-    await expect(more).toBeVisible()
-    expect(await violations(page)).toEqual([])
-    await more.click()
-    await expectInSight(page.locator('.choice-answer').last())
     await expectInSight(page.locator('.lesson-tables'))
-    await expect(more).toBeHidden()
+    expect(await violations(page)).toEqual([])
+    await page.getByRole('button', { name: 'Continue' }).click()
+    await expect(page.locator('.lesson h2')).toBeFocused()
+    await expectInSight(page.locator('.choice-answer').last())
+    expect(await violations(page)).toEqual([])
     await page.getByRole('radio').first().check()
     await page.getByRole('button', { name: 'Run it' }).click()
     const result = await page.locator('.lesson-happened').textContent({ timeout: 30_000 })

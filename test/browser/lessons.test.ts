@@ -268,7 +268,7 @@ test('a question is printed from the notes for lecturers', async ({ page }) => {
 const FORMS = [
   { form: 'number', address: '/?lesson=rumour&at=1-reveal' },
   { form: 'curve', address: '/?lesson=rumour&at=2-reveal' },
-  { form: 'choice', address: '/?lesson=clock&at=1-reveal' },
+  { form: 'choice', address: '/?lesson=noticing&at=1-reveal' },
   { form: 'nodes', address: '/?lesson=noticing&at=2-reveal' },
   { form: 'order', address: '/?lesson=suspicion&at=1-reveal' },
 ]
@@ -301,11 +301,10 @@ for (const { form, address } of FORMS)
     await expect(count).toHaveCount(0)
     const before = await heights()
     letIn()
-    await expect(count).toHaveText(/^\d{2,} /, { timeout: 30_000 })
+    await expect(count).toHaveText(/\d{2,} simulation/, { timeout: 30_000 })
     expect(await heights()).toEqual(before)
     // A bare percentage would look like a poll of the class.
-    if (form !== 'number' && form !== 'curve')
-      await expect(page.locator('small .tally').first()).toHaveText(/^\d+%\sof runs$/)
+    if (form === 'nodes') await expect(page.locator('small .tally').first()).toHaveText(/^\d+%\sof runs$/)
   })
 
 test.describe('on a phone', () => {
@@ -313,6 +312,7 @@ test.describe('on a phone', () => {
 
   test('a curve is drawn with a finger, and the run draws over it', async ({ page }) => {
     await page.goto('/?lesson=rumour&at=2-ask')
+    await page.locator(PRIME).tap()
     const field = page.locator('.drawing')
     await field.scrollIntoViewIfNeeded()
     const box = await field.boundingBox()
@@ -420,10 +420,10 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
 
 for (const [lesson, said, verdict, misconception] of [
   ['cost', '31', 'You said 31 messages. Correct.'],
-  ['cost', '32', 'You said 32 messages. That is not right. It is too high.', /no heartbeat to itself/],
-  ['cost', '30', 'You said 30 messages. That is not right. It is too low.'],
+  ['cost', '32', 'You said 32 messages. It is too high.', /no heartbeat to itself/],
+  ['cost', '30', 'You said 30 messages. It is too low.', /one heartbeat to each of the others/],
   ['rumour', '6', 'You said 6 rounds. Close enough.'],
-  ['rumour', '7', 'You said 7 rounds. That is not right. It is too high.', /only n0 sends/],
+  ['rumour', '7', 'You said 7 rounds. It is too high.', /only n0 sends/],
 ] as const)
   test(`a number is marked as in the quiz: ${verdict}`, async ({ page }) => {
     await page.goto(`/?lesson=${lesson}`)
@@ -437,3 +437,31 @@ for (const [lesson, said, verdict, misconception] of [
     if (verdict.includes('too high'))
       expect(guessed?.x).toBeGreaterThan((truth?.x ?? 0) + (truth?.width ?? 0))
   })
+
+test('a wrong order marks the misplaced events, and names the first mistake', async ({ page }) => {
+  const [{ questions }, { en }] = await LESSONS.find(({ name }) => name === 'suspicion').load()
+  const [first, second, third, ...rest] = outcomeOf(questions[0]).answer
+  const { events } = en.questions[0]
+  await page.goto('/?lesson=suspicion')
+  for (const event of [first, third, second, ...rest])
+    await page.locator('.order-guess button').nth(event).click()
+  await page.locator(PRIME).click()
+  await skipRun(page)
+  await expect(page.locator('.order-guess em')).toHaveText([
+    'you: 1',
+    '✗ you: 3',
+    '✗ you: 2',
+    'you: 4',
+    'you: 5',
+  ])
+  await expect(page.locator('.lesson-reply')).toHaveText(
+    `✗ “${events[second]}” comes before “${events[third]}”.`,
+  )
+})
+
+test('a question in which chance plays no part mentions neither seeds nor other runs', async ({ page }) => {
+  await page.goto('/?lesson=completeness&at=1-reveal')
+  await expect(page.locator('.choice-answer.true')).toBeVisible()
+  await expect(page.locator('.lesson .tally')).toHaveCount(0)
+  await expect(page.locator('.chip .summary')).toBeHidden()
+})

@@ -85,9 +85,10 @@ for (const [width, height, fontPercent] of [
   })
 
 test('a question whose answers do not all fit says so in words', async ({ page }) => {
-  await useScreen(page, 390, 844, 100)
-  await page.goto('/?lesson=averaging&at=1-ask')
-  await expect(page.locator('.choice-answer')).toHaveCount(4)
+  await useScreen(page, 360, 610, 100)
+  await page.goto('/?lesson=suspicion&at=1-ask')
+  await page.getByRole('button', { name: 'Continue' }).click()
+  await expect(page.locator('.choice-answer')).toHaveCount(5)
   await page.getByText('More below').click()
   await expectWhole(page, '.choice-answer:last-of-type')
   await expect(page.getByText('More below')).toBeHidden()

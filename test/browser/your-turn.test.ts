@@ -64,7 +64,7 @@ test('a student who gives up on a wrong yes or no keeps it, and gets the right o
   await openExercise(page, 'clock', 3)
   await page.getByRole('radio', { name: 'Yes' }).check()
   await button(page, 'Check').click()
-  await expect(page.locator('.lesson-feedback')).toContainText('That is not right.')
+  await expect(page.locator('.lesson-feedback')).toContainText(/That is not right\..*Watch n3’s counter/)
   await button(page, 'Skip the task').click()
   await expect(page.locator('.lesson-result')).toHaveText('Your answer: Yes')
   await expect(page.locator('.lesson-model')).toContainText('No.')

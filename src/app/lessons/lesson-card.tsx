@@ -15,7 +15,7 @@ import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
 import { useShellPreparing, useShellStep } from '../shell-mode.ts'
 import { type AnswerSheet, recordPractice, storedPractice, storedPracticeVersion } from './course/answered.ts'
-import { bringIntoView } from './in-sight.tsx'
+import { readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { isPlaylist, phasesOf } from './lesson-state.ts'
 import { SelectedList, SelectedNodePanel } from './panel-parts.tsx'
@@ -194,12 +194,15 @@ function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) 
   useEffect(() => {
     card.current?.focus({ preventScroll: true })
     const why = card.current?.querySelector('.lesson-why')
-    if (why) bringIntoView(why)
+    if (why) readFrom(why, why)
     else {
       card.current?.closest('.panel')?.scrollTo({ top: 0 })
       // On a phone the question is below the graph, and the student needs to see the graph now.
       window.scrollTo({ top: 0 })
-      bringIntoView(card.current?.querySelector('.lesson-reply, .past ~ .number-guess'))
+      readFrom(
+        card.current?.querySelector('.lesson-happened, ol.order-guess'),
+        card.current?.querySelector('.lesson-reply, .past ~ .number-guess'),
+      )
     }
   }, [card])
   return null

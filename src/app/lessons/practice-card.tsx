@@ -132,7 +132,7 @@ function AnswerTask(props: Props) {
       )}
       <VersionNote version={props.version} />
       <div role="status" className="lesson-feedback">
-        {isChecked && <VerdictLine verdict={verdict} />}
+        {isChecked && <VerdictLine verdict={verdict} hint={texts.practiceHint} />}
         {isChecked && !isSameScenario(run.store.get().scenario, original) && (
           <p className="note">{lessons.practice.otherRun}</p>
         )}

@@ -33,16 +33,24 @@ export function useVerdict(run: Run, practice: Practice, result: PracticeResult)
   return check && hasAnswer ? markAnswer(check, result, actual) : null
 }
 
-export function VerdictLine({ verdict }: { readonly verdict: Verdict | null }) {
-  const { verdicts, tooHigh, tooLow, practice } = useMessages().lessons
+interface VerdictProps {
+  readonly verdict: Verdict | null
+  /** Follows a wrong answer. */
+  readonly hint: string | undefined
+}
+
+export function VerdictLine({ verdict, hint = '' }: VerdictProps) {
+  const { lessons, steps } = useMessages()
+  const { verdicts, tooHigh, tooLow, practice } = lessons
+  const withHint = (text: string): string => `✗ ${text}${steps.space}${hint}`
   if (verdict === null) return <p className="note">{practice.checking}</p>
   if (verdict === 'unchecked') return <p className="note">{practice.unchecked}</p>
   const texts: Record<typeof verdict, string> = {
     right: `✓ ${verdicts.right}`,
     close: `✓ ${verdicts.close}`,
-    wrong: practice.tryAgain(verdicts.wrong),
-    'too-high': practice.tryAgain(tooHigh),
-    'too-low': practice.tryAgain(tooLow),
+    wrong: withHint(verdicts.wrong),
+    'too-high': withHint(tooHigh),
+    'too-low': withHint(tooLow),
     unreadable: practice.needsNumber,
   }
   return <p className={isAccepted(verdict) ? 'lesson-happened' : 'lesson-reply'}>{texts[verdict]}</p>

@@ -1,20 +1,22 @@
 /** One question of a lesson in all its phases: the guess, the run, the result and the explanation. */
 
-import { useEffect, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
 import { fillFigures, keepUnits, type QuestionText } from '../../lessons/lesson-text.ts'
 import { useChanges } from '../../model/use-run.ts'
 import { runOthers, withOtherSeeds } from '../../session/other-runs.ts'
 import type { Run } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
+import { UPRIGHT } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { useMedia } from '../../ui/use-media.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
 import { CurveGuess } from './guess/curve-guess.tsx'
 import { type GuessProps, LiveCount } from './guess/guess-parts.tsx'
 import { NodesGuess } from './guess/nodes-guess.tsx'
 import { NumberGuess } from './guess/number-guess.tsx'
 import { OrderGuess } from './guess/order-guess.tsx'
-import { MoreBelow } from './in-sight.tsx'
+import { MoreBelow, readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { type LessonState, phasesOf } from './lesson-state.ts'
 import { ListHint } from './panel-parts.tsx'
@@ -37,8 +39,19 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
   const result = state.outcomes[state.question] ?? null
   const outcome = result?.didHappen ? result : null
   const isOver = phase === 'reveal' || phase === 'why'
-  const showsOthers = isOver && question.claim.minPercent > 0 && !question.isAboutThisRun
+  const showsOthers = isOver && dependsOnChance(question)
   const others = useOtherRuns(run, question, showsOthers)
+  // A phone has no room for the picture, the scene and the answers at once, so the scene comes first.
+  const isPhone = useMedia(UPRIGHT)
+  const [hasRead, setHasRead] = useState(false)
+  if (hasRead && phase !== 'ask') setHasRead(false)
+  const isReading = isPhone && phase === 'ask' && !hasRead && !inClass && texts.scene !== ''
+  const heading = useRef<HTMLHeadingElement>(null)
+  useEffect(() => {
+    if (!hasRead) return
+    heading.current?.focus({ preventScroll: true })
+    readFrom(heading.current, heading.current?.nextElementSibling)
+  }, [hasRead])
   const shownAnswer = (): Answer | null => {
     if (phase === 'ask' || isAway) return null
     if (isOver) return outcome?.answer ?? null
@@ -46,8 +59,14 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
   }
   return (
     <>
-      {phase === 'ask' && <p className="lesson-scene">{texts.scene}</p>}
-      <h2 className={isOver ? 'past' : undefined}>{keepUnits(texts.question)}</h2>
+      {phase === 'ask' && (
+        <p className="lesson-scene" data-alone={isReading}>
+          {texts.scene}
+        </p>
+      )}
+      <h2 ref={heading} tabIndex={-1} className={isOver ? 'past' : undefined}>
+        {keepUnits(texts.question)}
+      </h2>
       {isOver && outcome && texts.happened !== '' && (
         <p className="lesson-happened">{keepUnits(fillFigures(texts.happened, outcome.figures, messages))}</p>
       )}
@@ -75,14 +94,8 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
         showsOthers={showsOthers}
         change={phase === 'ask' ? session.guess : null}
       />
-      {showsOthers && (
-        <p className="note">
-          <LiveCount longest={lessons.others(OTHER_RUNS)}>
-            {others.length > 0 && lessons.others(others.length)}
-          </LiveCount>
-        </p>
-      )}
-      {phase === 'ask' && <ListHint run={run} />}
+      {showsOthers && <OtherRunsNote form={question.form} answer={outcome?.answer} others={others} />}
+      {phase === 'ask' && !hasRead && <ListHint run={run} />}
       <PhaseButtons
         // Remount, so that a click meant for one phase's button cannot hit the next phase's.
         key={phase}
@@ -91,6 +104,7 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
         hasGuess={isCompleteAnswer(question.form, guess)}
         hasWhy={texts.why !== ''}
         plays={phasesOf(question).includes('run')}
+        showQuestion={isReading ? () => setHasRead(true) : null}
       />
     </>
   )
@@ -111,6 +125,8 @@ interface PhaseButtonsProps {
   /** A custom lesson may omit the explanation. */
   readonly hasWhy: boolean
   readonly plays: boolean
+  /** Null unless the scene is shown alone. */
+  readonly showQuestion: (() => void) | null
 }
 
 /** The buttons that lead to the next phase. They are always in the same position. */
@@ -120,6 +136,7 @@ function PhaseButtons({
   hasGuess,
   hasWhy,
   plays,
+  showQuestion,
 }: PhaseButtonsProps) {
   const { lessons } = useMessages()
   // Continue stays between two pauses, so that it keeps the focus.
@@ -146,6 +163,7 @@ function PhaseButtons({
         </button>
       </div>
     )
+  const needsGuess = phase === 'ask' && !hasGuess && !inClass
   const runLabel = inClass && !hasGuess ? lessons.runClass : lessons.run
   const labels = {
     ask: plays ? runLabel : lessons.showAnswer,
@@ -159,12 +177,12 @@ function PhaseButtons({
       <button
         type="button"
         className="prime"
-        disabled={phase === 'ask' && !hasGuess && !inClass}
-        onClick={session.next}
+        disabled={needsGuess && !showQuestion}
+        onClick={showQuestion ?? session.next}
       >
-        {labels[phase]}
+        {showQuestion ? lessons.next : labels[phase]}
       </button>
-      {phase === 'ask' && !hasGuess && !inClass && (
+      {needsGuess && (
         <button type="button" className="quiet" onClick={session.next}>
           {lessons.skip}
         </button>
@@ -176,6 +194,31 @@ function PhaseButtons({
 
 /** The number of runs with other seeds. */
 const OTHER_RUNS = 100
+
+/** Returns whether other seeds may give another answer, and so are worth showing. */
+function dependsOnChance({ claim, accepted, isAboutThisRun }: Question): boolean {
+  const isCertain = claim.minPercent === 100 && accepted === undefined
+  return claim.minPercent > 0 && !isCertain && !isAboutThisRun
+}
+
+interface OtherRunsProps extends Pick<GuessProps, 'form' | 'others'> {
+  readonly answer: Answer | undefined
+}
+
+/** A choice or an order nearly always comes out the same, so one sentence sums up its runs. The other forms draw theirs. */
+function OtherRunsNote({ form, answer, others }: OtherRunsProps) {
+  const { lessons } = useMessages()
+  const describe = (same: number, count: number): string =>
+    form.kind === 'choice' || form.kind === 'order' ? lessons.sameAnswer(same, count) : lessons.others(count)
+  const same = others.filter((other) => other.join() === answer?.join())
+  return (
+    <p className="note">
+      <LiveCount longest={describe(OTHER_RUNS, OTHER_RUNS)}>
+        {others.length > 0 && describe(same.length, others.length)}
+      </LiveCount>
+    </p>
+  )
+}
 
 /** Runs the question with other seeds while `isEnabled`, and returns their answers as they arrive. */
 function useOtherRuns(run: Run, question: Question | null, isEnabled: boolean): readonly Answer[] {

@@ -140,7 +140,6 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
     checking: 'Checking…',
     unchecked: 'Your answer could not be checked. Compare it with this one.',
     needsNumber: 'Write one number, in digits.',
-    tryAgain: (verdict: string): string => `✗ ${verdict} Watch the run, and try again.`,
     otherRun: 'You have changed the run. The question is about the original one.',
     modelAnswer: 'Model answer',
     notYet: 'Not done yet. The page checks your run.',
@@ -182,6 +181,8 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   thisRun: 'this run',
   others: (count: number): string =>
     `${number(count)} simulation ${plural(count, 'run, with', 'runs, each with')} another random seed`,
+  sameAnswer: (same: number, count: number): string =>
+    `The same answer in ${number(same)} of ${number(count)} simulation ${plural(count, 'run, with', 'runs, each with')} another random seed`,
   /** The line break keeps the label narrow. */
   shareOfRuns: (share: number): string => `${percent(share)}\nof runs`,
   youSaid: (answer: string): string => `You said ${answer}.`,
@@ -219,7 +220,8 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   slider: 'Your prediction',
   unset: 'Move the slider',
   order: {
-    help: 'Press the events in the order in which you expect them. Press one again to undo it.',
+    help: 'Press them in order. Press again to undo.',
+    before: (earlier: string, later: string): string => `“${earlier}” comes before “${later}”.`,
     you: (place: number): string => `you: ${number(place)}`,
   },
   curve: {

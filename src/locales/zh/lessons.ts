@@ -135,7 +135,6 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     checking: '正在检查…',
     unchecked: '无法检查你的回答。请对照参考答案。',
     needsNumber: '请用阿拉伯数字写出一个数。',
-    tryAgain: (verdict) => `✗ ${verdict}请观察运行，再试一次。`,
     otherRun: '你改动了这次运行，而问题针对的是原来的运行。',
     modelAnswer: '参考答案',
     notYet: '尚未完成。页面会检查你的运行。',
@@ -175,6 +174,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   you: '你',
   thisRun: '这次运行',
   others: (count) => `另外 ${number(count)} 次模拟运行，随机种子各不相同`,
+  sameAnswer: (same, count) => `换用其他随机种子模拟 ${number(count)} 次，其中 ${number(same)} 次答案相同`,
   shareOfRuns: (share) => `${percent(share)}\n的运行`,
   youSaid: (answer) => `你的预测：${answer}。`,
   verdicts: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
@@ -209,7 +209,8 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   slider: '你的预测',
   unset: '请移动滑块',
   order: {
-    help: '按你预计的先后依次点按这些事件。再按一次可以取消。',
+    help: '按先后依次点按，再按一次可以取消。',
+    before: (earlier, later) => `“${earlier}”发生在“${later}”之前。`,
     you: (place) => `你：${number(place)}`,
   },
   curve: {

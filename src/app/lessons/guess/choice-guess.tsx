@@ -4,11 +4,11 @@ import { useId } from 'react'
 import type { ChoiceForm } from '../../../lessons/lesson.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { type GuessProps, LiveCount } from './guess-parts.tsx'
+import type { GuessProps } from './guess-parts.tsx'
 
 /** Each wrong choice is a common misconception, and gets its own feedback. */
 export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
-  const { texts, guess, truth, isOver, others, showsOthers, change } = props
+  const { texts, guess, truth, isOver, change } = props
   const { lessons } = useMessages()
   const name = useId()
   const selected = guess?.[0]
@@ -25,29 +25,24 @@ export function ChoiceGuess(props: GuessProps<ChoiceForm>) {
       </fieldset>
     )
   const happened = isOver ? truth?.[0] : undefined
-  const shareOf = (choice: number): number =>
-    others.filter(([other]) => other === choice).length / others.length
   return (
-    <>
-      <ul className="choice-guess">
-        {choices.map(({ answer }, i) => (
-          <li key={answer} className={happened === i ? 'choice-answer true' : 'choice-answer'}>
+    <ul className="choice-guess">
+      {choices.map(({ answer, reply }, i) => {
+        const isWrong = happened !== undefined && selected === i && happened !== i
+        return (
+          <li
+            key={answer}
+            className={happened === i ? 'choice-answer true' : 'choice-answer'}
+            data-wrong={isWrong}
+          >
             {happened === i && <Icon name="check" />}
+            {isWrong && '✗'}
             <span>{answer}</span>
             {selected === i && <em>{lessons.you}</em>}
-            {happened !== undefined && showsOthers && (
-              <small>
-                <LiveCount longest={lessons.shareOfRuns(1)}>
-                  {others.length > 0 && lessons.shareOfRuns(shareOf(i))}
-                </LiveCount>
-              </small>
-            )}
+            {isWrong && reply !== '' && <p className="lesson-reply">{reply}</p>}
           </li>
-        ))}
-      </ul>
-      {happened !== undefined && selected !== undefined && selected !== happened && (
-        <p className="lesson-reply">{choices[selected]?.reply}</p>
-      )}
-    </>
+        )
+      })}
+    </ul>
   )
 }

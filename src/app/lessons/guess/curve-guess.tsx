@@ -7,7 +7,9 @@ import { type ChartLayout, type ChartSpec, layoutChart } from '../../../ui/chart
 import type { Series } from '../../../ui/chart/series.tsx'
 import { clamp } from '../../../ui/draw/geometry.ts'
 import { fontScale } from '../../../ui/draw/text-width.ts'
+import { SMALL_PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { useMedia } from '../../../ui/use-media.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import type { GuessProps } from './guess-parts.tsx'
 import './guess.css'
@@ -15,14 +17,18 @@ import './guess.css'
 const HEIGHT_PX = 250
 /** The height once the run is over, which leaves room for the explanation. */
 const HEIGHT_OVER_PX = 200
+/** What a small phone has left below the picture. */
+const HEIGHT_PHONE_PX = 170
 
 export function CurveGuess({ form, guess, truth, isOver, others, change }: GuessProps<CurveForm>) {
   const { lessons, format } = useMessages()
   const { curve: t } = lessons
   const [ref, width] = useWidth<HTMLDivElement>()
   const { rounds, nodes } = form
+  const isPhone = useMedia(SMALL_PHONE)
+  const fullHeight = isOver ? HEIGHT_OVER_PX : HEIGHT_PX
   // Presentation mode has larger text, so the chart grows by half as much as the text does.
-  const height = (isOver ? HEIGHT_OVER_PX : HEIGHT_PX) * (0.5 + fontScale() / 2)
+  const height = (isPhone ? HEIGHT_PHONE_PX : fullHeight) * (0.5 + fontScale() / 2)
   const spec: ChartSpec = {
     width,
     height,
@@ -73,7 +79,7 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
     </Chart>
   )
   return (
-    <div className="curve-guess" ref={ref}>
+    <div className="curve-guess" ref={ref} style={{ minHeight: height }}>
       {width > 0 &&
         (change ? (
           <div

@@ -51,7 +51,7 @@ export function NodesGuess({
           >
             <span translate="no">{nodeName(node)}</span>
             {marks.length > 0 && <small>{marks.join(' · ')}</small>}
-            {showsOthers && (
+            {showsOthers && !except.includes(node) && (
               <small className="share">
                 <i style={{ width: `${others.length > 0 ? (100 * shareOf(node)) / largest : 0}%` }} />
                 <LiveCount longest={lessons.shareOfRuns(1)}>

@@ -18,9 +18,11 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   const happened = truth?.[0]
   const isMarked = isOver && value !== undefined && happened !== undefined
   const verdict = isMarked ? verdictOf(value, happened, accepted) : null
-  const mistake = isMarked
-    ? texts.mistakes?.[mistakes.findIndex((range) => isWithin(value, range))]
-    : undefined
+  const mistake =
+    isMarked && verdict === 'wrong'
+      ? (texts.mistakes?.[mistakes.findIndex((range) => isWithin(value, range))] ?? texts.hint)
+      : undefined
+  const direction = isMarked && value > happened ? lessons.tooHigh : lessons.tooLow
   const [minimum, maximum] =
     isMarked && verdict === 'wrong'
       ? rangeAround(happened, value, others, form)
@@ -40,10 +42,7 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
       {(change || value !== undefined) && (
         <output className={value === undefined ? 'guessed-number none' : 'guessed-number'}>
           {value === undefined ? lessons.unset : label(lessons.units[unit](value))}
-          {verdict && steps.space + lessons.verdicts[verdict]}
-          {isMarked &&
-            verdict === 'wrong' &&
-            steps.space + (value > happened ? lessons.tooHigh : lessons.tooLow)}
+          {verdict && steps.space + (verdict === 'wrong' ? direction : lessons.verdicts[verdict])}
         </output>
       )}
       {mistake && <p className="lesson-reply">{mistake}</p>}

@@ -2,11 +2,11 @@
 import './guess.css'
 import type { Answer, OrderForm } from '../../../lessons/lesson.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { type GuessProps, LiveCount } from './guess-parts.tsx'
+import type { GuessProps } from './guess-parts.tsx'
 
 /** The student clicks the events in the expected order. Afterwards they are listed in the actual order. */
 export function OrderGuess(props: GuessProps<OrderForm>) {
-  const { texts, guess, truth, others, showsOthers, change } = props
+  const { texts, guess, truth, isOver, change } = props
   const { lessons, format } = useMessages()
   const { order: t } = lessons
   const events = texts.events ?? []
@@ -41,27 +41,29 @@ export function OrderGuess(props: GuessProps<OrderForm>) {
   }
   const happened = truth ?? []
   const waiting = events.map((_, i) => i).filter((event) => !happened.includes(event))
-  const shareOf = (event: number): number =>
-    others.filter((other) => rankIn(other, event) === rankIn(happened, event)).length / others.length
+  // One misplaced event shifts all that follow, so only the first mistake is put into words.
+  const firstMistake = guess?.findIndex((event, at) => at < happened.length && event !== happened[at]) ?? -1
+  const [earlier, later] = [happened, guess].map((order) => events[order?.[firstMistake] ?? -1])
   return (
-    <ol className="choice-guess order-guess">
-      {[...happened, ...waiting].map((event) => {
-        const [rank, guessed] = [rankIn(happened, event), rankIn(guess, event)]
-        return (
-          <li key={events[event]} className={rank > 0 ? 'choice-answer true' : 'choice-answer'}>
-            <b>{rank > 0 && format.number(rank)}</b>
-            <span>{events[event]}</span>
-            {guessed > 0 && <em>{t.you(guessed)}</em>}
-            {showsOthers && (
-              <small>
-                <LiveCount longest={lessons.shareOfRuns(1)}>
-                  {others.length > 0 && lessons.shareOfRuns(shareOf(event))}
-                </LiveCount>
-              </small>
-            )}
-          </li>
-        )
-      })}
-    </ol>
+    <>
+      {isOver && earlier && later && <p className="lesson-reply">{`✗ ${t.before(earlier, later)}`}</p>}
+      <ol className="choice-guess order-guess">
+        {[...happened, ...waiting].map((event) => {
+          const [rank, guessed] = [rankIn(happened, event), rankIn(guess, event)]
+          const isWrong = rank > 0 && guessed > 0 && guessed !== rank
+          return (
+            <li
+              key={events[event]}
+              className={rank > 0 ? 'choice-answer true' : 'choice-answer'}
+              data-wrong={isWrong}
+            >
+              <b>{rank > 0 && format.number(rank)}</b>
+              <span>{events[event]}</span>
+              {guessed > 0 && <em>{isWrong ? `✗ ${t.you(guessed)}` : t.you(guessed)}</em>}
+            </li>
+          )
+        })}
+      </ol>
+    </>
   )
 }
