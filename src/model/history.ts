@@ -3,6 +3,8 @@
  * counted in ticks. For real logs, a tick is one millisecond on a time axis whose quiet periods are
  * shortened.
  */
+import type { VerdictKind } from '../sim/trace/queries/failure-record.ts'
+import type { AgePoint } from './simulated/ages.ts'
 
 /** Which messages are drawn: those that concern the focus member, all, or all with the step's causal cone. */
 export type Scope = 'member' | 'all' | 'cone'
@@ -112,6 +114,10 @@ export interface Arrow {
   readonly topic?: 'news' | 'probe' | 'loss' | undefined
   /** The probe of the focus member that it is part of. Such a message can also bring news. */
   readonly probe?: { readonly prober: number; readonly startTick: number } | undefined
+  /** In a race: what it says, from the longest wording to the shortest. Empty if a later hop says it. */
+  readonly texts?: readonly string[]
+  /** In a race: whether its news is a suspicion or a verdict. */
+  readonly accuses?: boolean
 }
 
 /** A point on a lane. For the end of a message, `from` and `seq` identify the message. */
@@ -133,6 +139,8 @@ export interface Note extends LaneEvent {
   readonly kind: 'value' | 'evidence' | 'turn' | 'verdict' | 'stop' | 'process'
   /** For a verdict, an index into BELIEFS. */
   readonly belief?: number
+  /** The stamp that the texts quote, if any. */
+  readonly value?: string | null
   /** False for what a node already held at the start of the range. */
   readonly isChange: boolean
   /** From the longest wording to the shortest. */
@@ -144,7 +152,48 @@ export interface Bracket {
   readonly node: number
   readonly fromTick: number
   readonly toTick: number
+  /** When the verdict came, if that was not when the time ran out. The texts then say why. */
+  readonly lateTick?: number
+  /** Set if the timer has not run out: it is still running, or was stopped. */
+  readonly isPending?: true
+  /** Every wording names the node. */
   readonly texts: Note['texts']
+}
+
+/** A fault that lasts, such as a partition, a wrong clock or a delay. */
+export interface FaultSpan {
+  readonly fromTick: number
+  readonly toTick: number
+  /** The nodes that it touches or, if it splits the cluster, those of one side. */
+  readonly nodes: readonly number[]
+  readonly splits: boolean
+  readonly text: string
+}
+
+/** How long an observer has heard nothing new of a member, up to the cursor. All values are in ms. */
+export interface Silence {
+  readonly points: readonly AgePoint[]
+  /** The timeout, which an adaptive detector keeps changing. */
+  readonly limits: readonly AgePoint[]
+  readonly minMs: number
+  readonly maxMs: number
+  readonly verdicts: readonly {
+    readonly tick: number
+    readonly kind: VerdictKind
+    readonly limitMs: number
+  }[]
+  /** The false positives of the whole cluster. */
+  readonly counts: readonly { readonly fromTick: number; readonly toTick: number; readonly count: number }[]
+  readonly texts: {
+    /** The timeout's name and its latest value. */
+    readonly limit: readonly string[]
+    /** Counts the pair's own false positives. */
+    readonly tally: string
+    readonly counts: string
+    /** Explains a negative age. */
+    readonly future: Note['texts']
+    time(ms: number): string
+  }
 }
 
 /** The cluster's step, with its times. */
@@ -172,10 +221,19 @@ export interface Cone {
   sideOf(arrow: Arrow): 'past' | 'future' | null
 }
 
-/** What a trace adds to a history. `spotlight` and `cone` return the same object until it changes. */
+/** What a trace adds to a history. `spotlight`, `silence` and `cone` return the same object until it changes. */
 export interface Story {
   /** The member that the lanes and arrows are about; null if all messages are drawn instead. */
   member(): number | null
+  /** The one node whose view of the member is told; null if all are. */
+  observer(): number | null
+  /** The nodes that have a lane, from top to bottom; null if all do. */
+  lanes(): readonly number[] | null
+  /** Whether the picture has lanes, or a silence, or a silence with the cluster's counts. */
+  form(): 'lanes' | 'silence' | 'counted-silence'
+  silence(range: TickRange): Silence | null
+  /** Those that have begun by the cursor. */
+  faults(): readonly FaultSpan[]
   hasVerdicts(): boolean
   spotlight(): Spotlight
   cone(range: TickRange): Cone | null

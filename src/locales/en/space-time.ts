@@ -13,6 +13,16 @@ export const enSpaceTime = ({ number }: Format) => ({
     beliefs: (member: number): string => `Lines: what each node believes about ${nodeName(member)}.`,
     news: (member: number): string => `Purple arrows: news of ${nodeName(member)}. ×: lost.`,
     followed: (stamp: string): string => `Thick purple: the followed ${stamp}. Faint: others.`,
+    pair: (observer: number, member: number): string =>
+      `What ${nodeName(observer)} believes about ${nodeName(member)}.`,
+    silence: {
+      timestamp: (observer: number, member: number): string =>
+        `Blue: the age of ${nodeName(member)}’s timestamp at ${nodeName(observer)}.`,
+      counter: (observer: number, member: number): string =>
+        `Blue: time since ${nodeName(observer)} got a new heartbeat of ${nodeName(member)}.`,
+      phi: (observer: number, member: number, threshold: number): string =>
+        `Blue: time since ${nodeName(observer)} got a new heartbeat of ${nodeName(member)}. The timeout (φ = ${number(threshold)}) is learned from the gaps.`,
+    },
     rumour: 'A thick line has the rumour, and a purple arrow brought it.',
     stubs: 'Short arrows come from nodes out of view.',
     hidden: 'Other messages are hidden.',
@@ -35,9 +45,9 @@ export const enSpaceTime = ({ number }: Format) => ({
     resumed: 'resumed',
   },
   brackets: {
-    timestamp: (_node: number, time: string, stamp: string) => [
-      `${time} timeout, counted from timestamp ${stamp}`,
-      `${time} timeout from ${stamp}`,
+    timestamp: (node: number, time: string, stamp: string) => [
+      `${nodeName(node)}’s ${time} timeout, counted from timestamp ${stamp}`,
+      `${nodeName(node)}’s ${time} timeout from ${stamp}`,
     ],
     skewed: (node: number, time: string, stamp: string) => [
       `${time} timeout, counted from when ${nodeName(node)}’s wrong clock read ${stamp}`,
@@ -49,14 +59,67 @@ export const enSpaceTime = ({ number }: Format) => ({
     ],
     phi: (node: number, time: string, threshold: number) => [
       `No new heartbeat at ${nodeName(node)} for ${time}: φ is past ${number(threshold)}`,
-      `${time} of silence: φ > ${number(threshold)}`,
+      `${nodeName(node)}: ${time} of silence, φ > ${number(threshold)}`,
     ],
-    probe: (node: number, time: string) => [`${nodeName(node)}: no ack in ${time}`, 'no ack'],
+    probe: (node: number, time: string) => [
+      `${nodeName(node)}: no ack in ${time}`,
+      `${nodeName(node)}: no ack`,
+    ],
     suspicion: (node: number, time: string) => [
       `${nodeName(node)}: suspicion not refuted in ${time}`,
-      `not refuted in ${time}`,
+      `${nodeName(node)}: not refuted in ${time}`,
+    ],
+    pending: (node: number, time: string) => [
+      `${nodeName(node)} allows ${time} for a refutation`,
+      `${nodeName(node)} allows ${time}`,
+    ],
+    unconfirmed: (node: number, time: string) => [
+      `${nodeName(node)} allows ${time}: no other node has confirmed its suspicion`,
+      `${nodeName(node)} allows ${time}: unconfirmed`,
+      `${nodeName(node)} allows ${time}`,
+    ],
+    paused: (node: number, time: string) => [
+      `${nodeName(node)}’s ${time} timeout ran out while it was paused`,
+      `${nodeName(node)}: ${time} timeout, but paused`,
+    ],
+    late: (node: number, time: string, delay: string) => [
+      `${nodeName(node)}’s ${time} timeout, which it checked ${delay} later`,
+      `${nodeName(node)}: ${time} timeout, checked late`,
+    ],
+    brief: (node: number, time: string): string => `${nodeName(node)}: ${time}`,
+  },
+  race: {
+    lateAck: ['ack, too late', 'late ack'],
+    suspected: (member: number) => [`“${nodeName(member)} is suspect”`, '“suspect”'],
+    dead: (member: number) => [`“${nodeName(member)} is dead”`, '“dead”'],
+    inTime: ['“I am alive” arrives in time', '“alive”, in time', '“alive”'],
+    tooLate: (time: string) => [
+      `“I am alive” arrives ${time} too late`,
+      `“alive”, ${time} too late`,
+      '“alive”, too late',
+      '“alive”',
     ],
   },
+  silence: {
+    label: 'Chart of one member’s silence against the timeout; time runs to the right',
+    tally: (observer: number, member: number, count: number): string =>
+      `${count === 0 ? 'No' : number(count)} false positive${count === 1 ? '' : 's'} by ${nodeName(observer)} about ${nodeName(member)} in view`,
+    nothing: (observer: number, member: number): string =>
+      `No entry of ${nodeName(observer)} for ${nodeName(member)} in view`,
+    counts: 'False positives in the whole cluster',
+    future: ['Below 0: the timestamp is in the future', 'in the future'],
+  },
+  faults: {
+    /** Without receivers, it is about all messages. */
+    delay(receivers: readonly number[], min: string, max: string): string {
+      const to = receivers.length > 0 ? ` to ${receivers.map(nodeName).join(', ')}` : ''
+      return `Messages${to} take ${min === max ? min : `${min} to ${max}`}`
+    },
+  },
+  onePair: 'One pair',
+  observer: 'Observer',
+  member: 'Member',
+  wholeStory: 'Show the whole story',
   shortKinds: { 'ping-req': 'ping-req', ack: 'ack', nack: 'nack' } as Readonly<Record<string, string>>,
   options: 'Diagram options',
   earlier: 'Earlier',

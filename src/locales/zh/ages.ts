@@ -16,13 +16,13 @@ export const zhAges: typeof enAges = {
   timeout: '超时',
   threshold: '阈值',
   outages: {
-    crash: (member) => `${nodeName(member)} 已停止`,
+    crash: (member) => `${nodeName(member)} 已宕机`,
     leave: (member) => `${nodeName(member)} 已离开`,
     pause: (member) => `${nodeName(member)} 已暂停`,
   },
   verdicts: { 'false-positive': '误报', 'out-of-date': '判断已过时', detection: '检测到故障' },
   verdict: (kind, observer, time) => `${nodeName(observer)}，${time}：${kind}`,
   scope: (member) => `此图只涉及 ${nodeName(member)}；误报数统计的是所有节点。`,
-  headStart: (observer, time) => `${nodeName(observer)} 的超时从最后一次更新算起，即崩溃前 ${time}。`,
-  lateStart: (observer, time) => `${nodeName(observer)} 的超时从最后一次更新算起，它在崩溃后 ${time}才收到。`,
+  headStart: (observer, time) => `${nodeName(observer)} 的超时从最后一次更新算起，即宕机前 ${time}。`,
+  lateStart: (observer, time) => `${nodeName(observer)} 的超时从最后一次更新算起，它在宕机后 ${time}才收到。`,
 }

@@ -13,6 +13,15 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     beliefs: (member) => `横线：各节点对 ${nodeName(member)} 的判断。`,
     news: (member) => `紫色箭头：${nodeName(member)} 的更新。×：丢失。`,
     followed: (stamp) => `紫色粗线：正在跟踪的${stamp}。浅色：其余的。`,
+    pair: (observer, member) => `${nodeName(observer)} 对 ${nodeName(member)} 的判断。`,
+    silence: {
+      timestamp: (observer, member) =>
+        `蓝线：${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳有多旧。`,
+      counter: (observer, member) =>
+        `蓝线：${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。`,
+      phi: (observer, member, threshold) =>
+        `蓝线：${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。超时（φ = ${number(threshold)}）根据以往的间隔算出。`,
+    },
     rumour: '粗线表示已收到谣言，紫色箭头是带来谣言的消息。',
     stubs: '短箭头来自视野外的节点。',
     hidden: '其他消息已隐藏。',
@@ -33,7 +42,10 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     resumed: '恢复',
   },
   brackets: {
-    timestamp: (_node, time, stamp) => [`超时 ${time}，从时间戳 ${stamp} 算起`, `从 ${stamp} 起 ${time}`],
+    timestamp: (node, time, stamp) => [
+      `${nodeName(node)} 的超时 ${time}，从时间戳 ${stamp} 算起`,
+      `${nodeName(node)}：从 ${stamp} 起 ${time}`,
+    ],
     skewed: (node, time, stamp) => [
       `超时 ${time}，从 ${nodeName(node)} 的错误时钟走到 ${stamp} 算起`,
       `按 ${nodeName(node)} 的错误时钟，从 ${stamp} 起 ${time}`,
@@ -44,11 +56,54 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     ],
     phi: (node, time, threshold) => [
       `${nodeName(node)} 已有 ${time}未收到新心跳：φ 超过 ${number(threshold)}`,
-      `静默 ${time}：φ > ${number(threshold)}`,
+      `${nodeName(node)}：静默 ${time}，φ > ${number(threshold)}`,
     ],
-    probe: (node, time) => [`${nodeName(node)}：${time}内无 ack`, '无 ack'],
-    suspicion: (node, time) => [`${nodeName(node)}：怀疑在 ${time}内未被反驳`, `${time}内未反驳`],
+    probe: (node, time) => [`${nodeName(node)}：${time}内无 ack`, `${nodeName(node)}：无 ack`],
+    suspicion: (node, time) => [
+      `${nodeName(node)}：怀疑在 ${time}内未被反驳`,
+      `${nodeName(node)}：${time}内未反驳`,
+    ],
+    pending: (node, time) => [`${nodeName(node)} 最多等待反驳 ${time}`, `${nodeName(node)} 最多等 ${time}`],
+    unconfirmed: (node, time) => [
+      `${nodeName(node)} 最多等待 ${time}：没有其他节点确认这次怀疑`,
+      `无人确认，${nodeName(node)} 最多等 ${time}`,
+      `${nodeName(node)} 最多等 ${time}`,
+    ],
+    paused: (node, time) => [
+      `${nodeName(node)} 的 ${time}超时在它暂停期间到期`,
+      `${nodeName(node)}：超时 ${time}，但已暂停`,
+    ],
+    late: (node, time, delay) => [
+      `${nodeName(node)} 的 ${time}超时到期后，又过 ${delay}才检查`,
+      `${nodeName(node)}：超时 ${time}，检查较晚`,
+    ],
+    brief: (node, time) => `${nodeName(node)}：${time}`,
   },
+  race: {
+    lateAck: ['ack 来得太晚', 'ack 迟到'],
+    suspected: (member) => [`“怀疑 ${nodeName(member)}”`, '“怀疑”'],
+    dead: (member) => [`“${nodeName(member)} 已失效”`, '“失效”'],
+    inTime: ['“我还活着”及时到达', '“存活”及时到达', '“存活”'],
+    tooLate: (time) => [`“我还活着”晚到了 ${time}`, `“存活”晚到 ${time}`, '“存活”迟到', '“存活”'],
+  },
+  silence: {
+    label: '一个成员的静默时长与超时的对比图，时间向右',
+    tally: (observer, member, count) =>
+      `图中 ${nodeName(observer)} 对 ${nodeName(member)} ${count === 0 ? '没有误报' : `误报 ${number(count)} 次`}`,
+    nothing: (observer, member) => `图中没有 ${nodeName(observer)} 记录的 ${nodeName(member)} 条目`,
+    counts: '整个集群的误报次数',
+    future: ['低于 0：时间戳在未来', '在未来'],
+  },
+  faults: {
+    delay(receivers, min, max) {
+      const to = receivers.length > 0 ? `发往 ${receivers.map(nodeName).join('、')} 的` : ''
+      return `${to}消息需要 ${min === max ? min : `${min}至 ${max}`}`
+    },
+  },
+  onePair: '只看一对',
+  observer: '观察者',
+  member: '成员',
+  wholeStory: '显示完整经过',
   shortKinds: { 'ping-req': 'ping-req', ack: 'ack', nack: 'nack' },
   options: '时空图选项',
   earlier: '更早',

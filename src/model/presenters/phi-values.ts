@@ -41,3 +41,17 @@ export function phiDuring(
   const phi = phiOf(elapsedMs, meanUs / US_PER_MS, sdUs / US_PER_MS, rules)
   return phi === null ? null : Math.max(0, scaledPhi(phi, rules.form))
 }
+
+/** Longer than any silence that a run can show. */
+const MAX_TIMEOUT_MS = 2 ** 30
+
+/** Returns the silence, in whole ms, at which φ reaches the threshold. Null if it never does, or is undefined. */
+export function phiTimeoutMs(entry: HeldEntry, rules: PhiRules): number | null {
+  const fromZero = { ...entry, heardTick: 0 }
+  const isReached = (ms: number): boolean =>
+    (phiDuring(fromZero, ms, rules, { at: (time) => time }) ?? -1) >= rules.threshold
+  if (!isReached(MAX_TIMEOUT_MS)) return null
+  let timeoutMs = MAX_TIMEOUT_MS
+  for (let step = MAX_TIMEOUT_MS / 2; step >= 1; step /= 2) if (isReached(timeoutMs - step)) timeoutMs -= step
+  return timeoutMs
+}

@@ -5,7 +5,7 @@ import type { PhiRules } from '../../sim/core/phi.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { DEFAULT_PRESENTER } from './defaults.ts'
 import { countdownMetric } from './metrics.ts'
-import { phiDuring, phiIn, phiRules } from './phi-values.ts'
+import { phiDuring, phiIn, phiRules, phiTimeoutMs } from './phi-values.ts'
 import { NO_TIMEOUT, type Presenter, type Source } from './presenter.ts'
 
 const rulesOf = ({ run }: Source): PhiRules => phiRules(run.schedule.scenario.params) as PhiRules
@@ -19,6 +19,11 @@ export const phi: Partial<Presenter> = {
       kind: 'phi',
       limit: rules.threshold,
       valueAt: (observer, entry, tick) => phiDuring(entry, tick, rules, monotonicOf(observer)),
+      inTime: {
+        valueAt: (observer, { heardTick }, tick) =>
+          monotonicOf(observer).at(tick) - monotonicOf(observer).at(heardTick),
+        limitOf: (entry) => phiTimeoutMs(entry, rules),
+      },
     }
   },
 

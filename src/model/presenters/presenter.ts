@@ -8,7 +8,7 @@ import type { OpeningMessages } from '../../locales/index.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
-import type { MessageEntry } from '../../sim/core/round-details.ts'
+import type { MessageEntry, SuspicionTimer } from '../../sim/core/round-details.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
 import type { HeldEntry } from '../../sim/trace/queries/silences.ts'
 import type { Headings, MemberListRow, MemberLists, Merge } from '../lists/member-lists.ts'
@@ -25,6 +25,11 @@ export interface Presenter {
   metric(source: Source, entries: FocusEntries): Metric
   /** The number that the age chart plots; null if the nodes compare no such number with a limit. */
   ageMeasure(source: Source): AgeMeasure | null
+  /**
+   * Defined if a failed probe starts a suspicion, which the member can refute until a timer runs out. Returns that timer
+   * in `source.frame`; null if there is none, or while it is being fetched.
+   */
+  suspicionOf?(source: Source, observer: number, member: number): Suspicion | null
   topology(source: Source): Topology
   /**
    * Whether to highlight changes to a node's row for itself. Leave it unset if that row changes every round.
@@ -176,6 +181,13 @@ export interface AgeMeasure {
   /** The timeout or threshold. */
   readonly limit: number
   valueAt(observer: number, entry: HeldEntry, tick: number): number | null
+  /** For a number that is not a time: the silence in ms, and the silence at which the number reaches its limit. */
+  readonly inTime?: Pick<AgeMeasure, 'valueAt'> & { limitOf(entry: HeldEntry): number | null }
+}
+
+interface Suspicion extends SuspicionTimer {
+  /** Whether confirmations would shorten the timer, and none has come. */
+  readonly isUnconfirmed: boolean
 }
 
 export interface DialCircle {

@@ -67,6 +67,16 @@ export const swim: Partial<Presenter> = {
     }
   },
 
+  suspicionOf(source, observer, member) {
+    const { details, schedule } = source.run
+    const { dynamicSuspicion, dialect } = schedule.scenario.params
+    const timer = details.timerOf(observer, member, source.frame.tick)
+    const canShrink = dynamicSuspicion === true && dialect !== 'paper'
+    return (
+      timer && { ...timer, isUnconfirmed: canShrink && !noteOf(source, 'confirmations', observer, member) }
+    )
+  },
+
   whyStillCalled(belief, { dialect }) {
     if (!isFailed(belief)) return null
     return dialect === 'serf' ? 'reconnect' : 'seed'

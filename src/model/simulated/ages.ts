@@ -141,18 +141,19 @@ function mostTelling(verdicts: readonly Verdict[], position: number): Verdict | 
 }
 
 /** An age rises in a straight line, but φ and a clock that is set do not. Those get points until they look smooth. */
-function linePoints(
-  measure: AgeMeasure,
+export function linePoints(
+  measure: Pick<AgeMeasure, 'valueAt'>,
   observer: number,
   silences: readonly SilentSpan[],
   top: number,
+  bottom = 0,
 ): AgePoint[] {
   const points: AgePoint[] = []
   for (const span of silences) {
     const valueAt = (tick: number): number | null => {
       const value = measure.valueAt(observer, span, tick)
       // φ can be infinite, and so in effect can the age of a corrupted timestamp.
-      return value === null ? null : Math.max(0, Math.min(value, 4 * top))
+      return value === null ? null : Math.max(bottom, Math.min(value, 4 * top))
     }
     const extend = (from: number, to: number): void => {
       const middle = Math.floor((from + to) / 2)

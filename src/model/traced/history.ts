@@ -7,16 +7,20 @@ import { followedIn, spreadsRumour } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { stepsOf } from '../../session/steps/steps.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { RoundSpan } from '../../sim/trace/trace.ts'
 import type { ComparedRun } from '../compared-run.ts'
-import type { Cone, History, HistoryWindow, LaneEvent, Scope } from '../history.ts'
+import type { Cone, FaultSpan, History, HistoryWindow, LaneEvent, Scope, Silence } from '../history.ts'
 import { lastValue } from '../last-value.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { stepAtCursor } from '../simulated/current-step.ts'
 import { furthestTickShown } from '../simulated/seen-events.ts'
 import { coneOf } from './story/cone.ts'
+import { faultSpans } from './story/faults.ts'
 import { showsStamps } from './story/notes.ts'
-import { defaultRounds } from './story/range.ts'
-import { createSpotlight, maxRounds, storyMember, traceKey } from './story/spotlight.ts'
+import { defaultRounds, raceRounds, silenceRounds } from './story/range.ts'
+import { outageSpans, silenceMeasure, silenceOf } from './story/silence.ts'
+import { createSpotlight, traceKey } from './story/spotlight.ts'
+import { fixedRange, maxRounds, storyMember, storyOptions, storyPair } from './story/subject.ts'
 import { lastRound, storyWindow } from './story/window.ts'
 
 const LABEL_SPACING_PX = 90
@@ -31,10 +35,27 @@ export function tracedHistory(
 ): History {
   const cachedWindow = lastValue<HistoryWindow>()
   const cachedCone = lastValue<Cone | null>()
+  const cachedSilence = lastValue<Silence>()
+  const cachedFaults = lastValue<FaultSpan[]>()
   const spotlight = createSpotlight(run, t)
   const primarySpotlight = primary === run ? spotlight : createSpotlight(primary, t)
   const ownTicks = (primaryTicks: number): number => (primaryTicks * tickMs(primary)) / tickMs(run)
   const time = (tick: number): string => t.format.exactSeconds(tick * tickMs(run))
+  const position = (): number =>
+    stepAtCursor(run)?.after ?? Math.min(Math.floor(run.shownTick), run.frame.tick)
+  const lanes = (): readonly number[] | null => {
+    const pair = storyPair(run)
+    // The other run of a comparison may have fewer nodes.
+    const chosen = storyOptions(run).lanes?.filter((node) => node < run.trace.nodes)
+    if (!pair) return chosen?.length ? chosen : null
+    const others = (chosen ?? spotlight().race?.lanes ?? []).filter((node) => node !== pair.subject)
+    return [...new Set([pair.observer, ...others, pair.subject])]
+  }
+  const roundsInView = (width: number): RoundSpan => {
+    const [lit, pair] = [primarySpotlight(), storyPair(primary)]
+    if (pair && silenceMeasure(primary, t)) return silenceRounds(primary, lit, pair.subject)
+    return lit.race ? raceRounds(primary, lit.race, width) : defaultRounds(primary, lit, width)
+  }
   return {
     label: t.spaceTime.label,
     key: (hidesLanes) =>
@@ -49,7 +70,9 @@ export function tracedHistory(
       return { minSpan: round / 4, maxSpan: maxRounds(primary) * round, endTick: reached + round }
     },
     following(width) {
-      const { from, to } = defaultRounds(primary, primarySpotlight(), width)
+      const fixed = fixedRange(run)
+      if (fixed) return fixed
+      const { from, to } = roundsInView(width)
       const round = ownTicks(primary.trace.ticksPerRound)
       // A cone needs room for the step's future, as far as that has been seen.
       const seen = Math.ceil(furthestTickShown(primary) / primary.trace.ticksPerRound)
@@ -68,10 +91,12 @@ export function tracedHistory(
         run.events.length,
         followedIn(run),
         storyMember(run),
+        storyOptions(run),
+        spotlight().race,
         ...traces,
       ]
       return cachedWindow(key, () => ({
-        ...storyWindow(run, t, range, scope !== 'member'),
+        ...storyWindow(run, t, range, scope !== 'member', spotlight().race),
         isUnmatched: other?.lacks,
       }))
     },
@@ -87,6 +112,27 @@ export function tracedHistory(
     },
     story: {
       member: () => storyMember(run),
+      observer: () => storyPair(run)?.observer ?? null,
+      lanes,
+      form() {
+        if (!silenceMeasure(run, t)) return 'lanes'
+        return storyOptions(run).countMs ? 'counted-silence' : 'silence'
+      },
+      silence(range) {
+        const [pair, measure] = [storyPair(run), silenceMeasure(run, t)]
+        if (!pair || !measure) return null
+        const key = [pair.subject, storyOptions(run), range.fromTick, range.spanTicks, position()]
+        return cachedSilence([...key, ...traceKey(run, lastRound(run, range))], () =>
+          silenceOf(run, t, pair, measure, range, position()),
+        )
+      },
+      faults() {
+        if (storyOptions(run).omit?.includes('faults')) return []
+        const [pair, shown, now] = [storyPair(run), lanes(), position()]
+        const lasting = cachedFaults([run.schedule, shown?.join()], () => faultSpans(run, t, shown))
+        const outages = pair && silenceMeasure(run, t) ? outageSpans(run, t, pair, now) : []
+        return [...lasting.filter(({ fromTick }) => fromTick < now), ...outages]
+      },
       hasVerdicts: () => detectsFailures(run.protocol),
       spotlight,
       cone({ fromTick, spanTicks }) {
@@ -109,14 +155,19 @@ export function tracedHistory(
 function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string {
   const { key } = t.spaceTime
   const member = storyMember(run)
+  const [pair, measure] = [storyPair(run), silenceMeasure(run, t)]
+  if (pair && measure) return key.silence[measure.kind](pair.observer, pair.subject, measure.limit)
   if (scope === 'cone') return stepAtCursor(run) ? key.cone : key.noStep
   const rest = scope === 'all' ? [key.others, ...(isCompared ? [key.unmatched] : [])] : [key.hidden]
   if (member === null) return [key.all, ...rest.slice(1)].join(t.steps.space)
+  if (pair) return [key.pair(pair.observer, member), ...rest].join(t.steps.space)
   if (spreadsRumour(run.protocol)) return [key.rumour, ...rest].join(t.steps.space)
   const stamp = stampName(run.protocol, t)
   const withStamps =
     run.protocol.stamp === 'incarnation' ? key.incarnations(member) : key.stamps(member, stamp)
-  const lines = showsStamps(run, t) ? withStamps : key.beliefs(member)
+  const { omit = [] } = storyOptions(run)
+  const lines = showsStamps(run, t) && !omit.includes('values') ? withStamps : key.beliefs(member)
+  if (omit.includes('news')) return lines
   return [lines, followedIn(run) ? key.followed(stamp) : key.news(member), ...rest].join(t.steps.space)
 }
 

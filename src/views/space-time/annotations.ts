@@ -1,17 +1,20 @@
 /** Draws what has happened up to the cursor on top of the lanes: marks, brackets, the step and all their labels. */
 import type { Arrow, Bracket, LaneEvent, Note } from '../../model/history.ts'
-import { boxOfLabel } from '../../ui/draw/pen.ts'
+import { boxOfLabel, createPen } from '../../ui/draw/pen.ts'
 import { filledRect, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import { arrowShapes } from './arrows.ts'
 import { type Diagram, isOtherProbe } from './diagram.ts'
+import { faultBars } from './faults.ts'
 import { bracketLabels, laneLabels, type NamedArrow } from './labels.ts'
 import type { DiagramLayout } from './layout.ts'
+import { silenceShapes } from './silence.ts'
 import { spanShapes } from './spans.ts'
 
 export function annotations(diagram: Diagram): Scene {
   const { layout, window, story, spotlight, cone, position } = diagram
   if (!story || !spotlight) return []
+  if (diagram.silence) return [...silenceShapes(diagram, diagram.silence), ...faultBars(diagram)]
   const { step } = spotlight
   const { fromTick, spanTicks, shown, xOf, yOf } = layout
   const isInView = ({ node, tick }: LaneEvent): boolean =>
@@ -20,10 +23,15 @@ export function annotations(diagram: Diagram): Scene {
   const brackets = spotlight.brackets.filter(
     (one) => one.toTick > fromTick && one.fromTick < fromTick + spanTicks,
   )
-  const stepped = step?.arrows ?? []
+  const isPair = layout.form === 'pair'
+  const arrived = window.arrows.filter(
+    ({ to, endTick }) => isPair && endTick < position && isInView({ node: to, tick: endTick }),
+  )
+  const stepped = step?.arrows.filter(({ from, to }) => !isPair || (shown.has(from) && shown.has(to))) ?? []
   const probes = window.arrows.filter(
-    ({ probe, from, to, seq, endTick }) =>
+    ({ probe, from, to, seq, endTick, texts }) =>
       probe &&
+      !texts &&
       endTick < position &&
       shown.has(from) &&
       shown.has(to) &&
@@ -36,11 +44,13 @@ export function annotations(diagram: Diagram): Scene {
       name: story.kindName(arrow),
     }))
   const labels = laneLabels(layout, notes, step?.events.at(-1)?.tick ?? null, {
+    ofPair: arrived,
     stepped: named(stepped),
     others: cone ? [] : named(probes.filter((arrow) => !isOtherProbe(diagram, arrow))),
   })
   const ringRadius = Math.min(7, layout.laneHeight / 3)
   return [
+    ...faultBars(diagram),
     ...brackets.flatMap((bracket) => bracketShapes(layout, bracket)),
     ...(cone ? [] : markShapes(layout, notes)),
     ...arrowShapes(stepped, layout, () => 'step'),
@@ -80,15 +90,17 @@ function bracketShapes(
   { xOf, yOf, left, right, top, bottom, bracketY: y }: DiagramLayout,
   bracket: Bracket,
 ): Scene {
-  const [from, to] = [xOf(bracket.fromTick), xOf(bracket.toTick)]
-  const laneY = Math.max(top, Math.min(bottom, yOf(bracket.node)))
-  return [
-    line(Math.max(left, from), y, Math.min(right, to), y, 'staleText', 2),
-    ...[from, to]
-      .filter((x) => x >= left && x <= right)
-      .flatMap((x) => [
-        line(x, y - 1, x, y + 6, 'staleText', 2),
-        { ...line(x, y, x, laneY, 'staleText', 1), dash: [2, 3] },
-      ]),
-  ]
+  const { node, fromTick, toTick, lateTick, isPending } = bracket
+  const [from, to, verdict] = [xOf(fromTick), xOf(toTick), xOf(lateTick ?? toTick)]
+  const laneY = Math.max(top, Math.min(bottom, yOf(node)))
+  const isInView = (x: number): boolean => x >= left && x <= right
+  const shapes: Shape[] = [line(Math.max(left, from), y, Math.min(right, to), y, 'staleText', 2)]
+  for (const x of [from, to].filter(isInView)) shapes.push(line(x, y - 1, x, y + 6, 'staleText', 2))
+  for (const x of (isPending ? [from] : [from, verdict]).filter(isInView))
+    shapes.push({ ...line(x, y, x, laneY, 'staleText', 1), dash: [2, 3] })
+  if (to > right)
+    createPen(shapes, { x: right, y }, 1).triangle({ x: 0, y: 0 }, { x: 1, y: 0 }, 8, 'staleText')
+  else if (verdict > to)
+    shapes.push({ ...line(to, y, Math.min(right, verdict), y, 'staleText', 2), dash: [2, 3] })
+  return shapes
 }

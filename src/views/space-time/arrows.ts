@@ -1,11 +1,21 @@
 /** Draws messages as arrows between lanes, batched by style because there can be thousands. */
 
 import type { Arrow } from '../../model/history.ts'
-import { between, clamp, distance } from '../../ui/draw/geometry.ts'
+import { between, clamp, distance, type Point } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import type { DiagramLayout } from './layout.ts'
 
-export type ArrowStyle = 'faint' | 'lost' | 'plain' | 'news' | 'step' | 'lit' | 'follow' | 'past' | 'future'
+export type ArrowStyle =
+  | 'faint'
+  | 'lost'
+  | 'plain'
+  | 'news'
+  | 'accusation'
+  | 'step'
+  | 'lit'
+  | 'follow'
+  | 'past'
+  | 'future'
 
 interface Stroke {
   readonly ink: Ink
@@ -21,6 +31,7 @@ const STROKES: Readonly<Record<ArrowStyle, Stroke>> = {
   lost: { ink: 'soft', width: 1, opacity: 0.45, dash: [3, 3] },
   news: { ink: 'follow', width: 1.2, opacity: 0.6, dash: [] },
   lit: { ink: 'ink', width: 1.5, opacity: 0.9, dash: [] },
+  accusation: { ink: 'staleText', width: 1.8, opacity: 1, dash: [5, 2] },
   follow: { ink: 'follow', width: 2.5, opacity: 1, dash: [] },
   future: { ink: 'ok', width: 2, opacity: 1, dash: [6, 3] },
   past: { ink: 'live', width: 2, opacity: 1, dash: [] },
@@ -60,6 +71,18 @@ export function arrowShapes(
   return shapes
 }
 
+/** Returns where an arrow starts and ends in the picture. */
+export function endsOf({ from, to, sentTick, endTick }: Arrow, layout: DiagramLayout): [Point, Point] {
+  const target = { x: layout.xOf(endTick), y: layout.yOf(to) }
+  // From a lane that is out of view, only the end is drawn, or it would seem to come from another node.
+  const inwards = to === layout.order[0] ? 0.4 : -0.4
+  const stubY = target.y + layout.laneHeight * (layout.form === 'pair' ? inwards : Math.sign(from - to) * 0.7)
+  const stub = { x: target.x - 3, y: clamp(stubY, layout.top, layout.bottom) }
+  const start = layout.shown.has(from) ? { x: layout.xOf(sentTick), y: layout.yOf(from) } : stub
+  const cutOff = start.x < layout.left ? (layout.left - start.x) / (target.x - start.x) : 0
+  return [between(start, target, cutOff), target]
+}
+
 function addGroup(shapes: Shape[], arrows: readonly Arrow[], layout: DiagramLayout, stroke: Stroke): void {
   const { ink, opacity } = stroke
   const lines: number[] = []
@@ -67,14 +90,10 @@ function addGroup(shapes: Shape[], arrows: readonly Arrow[], layout: DiagramLayo
   const hollow: number[] = []
   const crosses: number[] = []
   const head = layout.laneHeight < HEAD_LANE_PX ? 0 : Math.min(3, layout.laneHeight * 0.14) + stroke.width
-  for (const { from, to, sentTick, endTick, isStream, isReply, end } of arrows) {
-    const target = { x: layout.xOf(endTick), y: layout.yOf(to) }
-    // From a lane that is out of view, only the end is drawn, or it would seem to come from another node.
-    const stubY = target.y + Math.sign(from - to) * layout.laneHeight * 0.7
-    const stub = { x: target.x - 3, y: clamp(stubY, layout.top, layout.bottom) }
-    const start = layout.shown.has(from) ? { x: layout.xOf(sentTick), y: layout.yOf(from) } : stub
-    const cutOff = start.x < layout.left ? (layout.left - start.x) / (target.x - start.x) : 0
-    const { x: x1, y: y1 } = between(start, target, cutOff)
+  for (const arrow of arrows) {
+    const { isStream, isReply, end } = arrow
+    const [start, target] = endsOf(arrow, layout)
+    const { x: x1, y: y1 } = start
     // A head stops short of the line, where a dot would cover it.
     const short = end === 'arrived' ? Math.min(3, head) / (distance(start, target) || 1) : 0
     const { x: x2, y: y2 } = between(target, start, short)

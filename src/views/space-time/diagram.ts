@@ -1,6 +1,16 @@
 /** Gathers all that a picture of the space–time diagram depends on. */
 import { type Cluster, markedMember } from '../../model/cluster.ts'
-import type { Arrow, Cone, History, HistoryWindow, Spotlight, Story, TimeAxis } from '../../model/history.ts'
+import type {
+  Arrow,
+  Cone,
+  FaultSpan,
+  History,
+  HistoryWindow,
+  Silence,
+  Spotlight,
+  Story,
+  TimeAxis,
+} from '../../model/history.ts'
 import { type DiagramLayout, type LaneLayout, type LaneOptions, laneLayout } from './layout.ts'
 
 export interface Diagram {
@@ -9,6 +19,10 @@ export interface Diagram {
   axis(): TimeAxis
   readonly story: Story | undefined
   readonly spotlight: Spotlight | undefined
+  /** If set, it is drawn in place of the lanes. */
+  readonly silence: Silence | null
+  /** Those in view. */
+  readonly faults: readonly FaultSpan[]
   readonly cone: Cone | null
   /** The cursor's position, which may lie between two acts of a tick. */
   readonly position: number
@@ -25,6 +39,7 @@ function markedLane({ story }: History, cluster: Cluster): number | null {
 const MIN_LANE_PX = 19
 /** A step can involve every node. */
 const MAX_STEP_LANES = 4
+const MAX_FAULT_ROWS = 3
 
 type Room = Pick<LaneOptions, 'size' | 'textScale' | 'scroll'> & { readonly allLanes: boolean }
 
@@ -32,9 +47,13 @@ export function readLanes(history: History, cluster: Cluster, room: Room): LaneL
   const { order, name, motion } = cluster
   const { step, witnesses = [] } = history.story?.spotlight() ?? {}
   const explaining = motion === 'playing' ? [] : witnesses
+  const { story } = history
+  const form = story?.form() ?? 'lanes'
   const lanes = laneLayout({
     ...room,
-    order,
+    order: story?.lanes() ?? order,
+    form: form === 'lanes' && story && story.observer() !== null ? 'pair' : form,
+    faultRows: Math.min(MAX_FAULT_ROWS, story?.faults().length ?? 0),
     name,
     key: history.key(),
     hasBrackets: history.story?.hasVerdicts() ?? false,
@@ -44,11 +63,26 @@ export function readLanes(history: History, cluster: Cluster, room: Room): LaneL
   return lanes.maxScroll > 0 ? laneLayout({ ...lanes, scroll: room.scroll, key: history.key(true) }) : lanes
 }
 
-export function readDiagram(history: History, cluster: Cluster, layout: DiagramLayout): Diagram {
+/** `axis` is the least that a silence's axis spans, so that two runs can share it. */
+export function readDiagram(
+  history: History,
+  cluster: Cluster,
+  layout: DiagramLayout,
+  axis = { minMs: 0, maxMs: 0 },
+): Diagram {
   const { story } = history
   const spotlight = story?.spotlight()
+  const silence = story?.silence(layout) ?? null
+  const endTick = layout.fromTick + layout.spanTicks
   return {
     layout,
+    silence: silence && {
+      ...silence,
+      minMs: Math.min(silence.minMs, axis.minMs),
+      maxMs: Math.max(silence.maxMs, axis.maxMs),
+    },
+    faults:
+      story?.faults().filter(({ fromTick, toTick }) => toTick > layout.fromTick && fromTick < endTick) ?? [],
     window: history.window(layout),
     axis: () => history.axis(layout, layout.right - layout.left, layout.textScale),
     story,

@@ -3,7 +3,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Story } from '../../model/history.ts'
 import { useMessages } from '../../ui/messages.ts'
 import type { Diagram } from './diagram.ts'
-import { eventsInView } from './events.ts'
+import { eventsInView, remarksOf } from './events.ts'
 import '../../ui/table.css'
 
 /** Only the latest rows are shown. */
@@ -18,13 +18,12 @@ interface Props {
 export function EventTable({ story, cluster: { name }, diagram }: Props) {
   const { table } = useMessages().spaceTime
   const all = eventsInView(diagram)
-  const timeouts = story.spotlight().brackets.map(({ texts }) => texts[0])
   const rows = all.slice(-MAX_ROWS)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scroll containers must be focusable.
     <div className="space-time-table" tabIndex={0}>
       <table className="data-table">
-        <caption>{[table.caption(rows.length, all.length), ...timeouts].join(' · ')}</caption>
+        <caption>{[table.caption(rows.length, all.length), ...remarksOf(diagram)].join(' · ')}</caption>
         <thead>
           <tr>
             <th scope="col">{table.time}</th>

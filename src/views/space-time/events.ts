@@ -36,5 +36,24 @@ export function eventsInView({ layout, window, horizonTick, position }: Diagram)
   const inView = events.filter(
     ({ tick }) => tick >= layout.fromTick && tick <= layout.fromTick + layout.spanTicks,
   )
-  return sort(inView, ({ tick }) => tick)
+  return sort(
+    inView.filter(({ node }) => layout.order.includes(node)),
+    ({ tick }) => tick,
+  )
+}
+
+/** Returns what the picture says beyond its events: the faults, the timers, a race's messages and the counts. */
+export function remarksOf({ story, faults, spotlight, window, silence }: Diagram): string[] {
+  if (!story) return []
+  const causes = faults.map(({ fromTick, text }) => `${story.time(fromTick)}: ${text}`)
+  if (!silence)
+    return [
+      ...causes,
+      ...[...(spotlight?.brackets ?? []), ...window.arrows].flatMap(({ texts }) => texts?.[0] ?? []),
+    ]
+  const { limit, tally, counts } = silence.texts
+  const periods = silence.counts.map(
+    ({ fromTick, toTick, count }) => `${story.time(fromTick)}–${story.time(toTick)}: ${count}`,
+  )
+  return [...causes, limit.join(' '), tally, ...(periods.length > 0 ? [counts, ...periods] : [])]
 }

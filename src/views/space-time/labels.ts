@@ -1,23 +1,24 @@
 /** Places the diagram's words and numbers. The most telling go first, and one that finds no free place is left out. */
-import { sort } from 'd3'
+import { group, range, sort } from 'd3'
 import type { Arrow, Bracket, Note } from '../../model/history.ts'
 import { DEAD, REMOVED } from '../../sim/core/belief.ts'
-import { type Box, between, clamp, encloses, overlaps, type Point } from '../../ui/draw/geometry.ts'
+import { type Box, between, clamp, contains, encloses, overlaps, type Point } from '../../ui/draw/geometry.ts'
 import { boxOfLabel, textWidth } from '../../ui/draw/pen.ts'
 import type { Ink, Label } from '../../ui/draw/shape.ts'
+import { endsOf } from './arrows.ts'
 import type { DiagramLayout } from './layout.ts'
 
 export interface NamedArrow extends Arrow {
   readonly name: string
 }
 
-interface Wanted {
+export interface Wanted {
   /** From the longest wording to the shortest. */
   readonly texts: readonly string[]
   readonly ink: Ink
   readonly weight: number
   /** Where a text of this width may start, best first. */
-  places(width: number): readonly Point[]
+  places(width: number, text: string): readonly Point[]
 }
 
 /** Thinner lanes have no room for text. */
@@ -36,7 +37,11 @@ export function laneLabels(
   layout: DiagramLayout,
   notes: readonly Note[],
   stepTick: number | null,
-  arrows: { readonly stepped: readonly NamedArrow[]; readonly others: readonly NamedArrow[] },
+  arrows: {
+    readonly stepped: readonly NamedArrow[]
+    readonly others: readonly NamedArrow[]
+    readonly ofPair: readonly Arrow[]
+  },
 ): Label[] {
   const { left, top, bottom, size, laneHeight, textScale } = layout
   if (laneHeight < TEXT_LANE_PX * textScale) return []
@@ -52,14 +57,21 @@ export function laneLabels(
   )
   const isFirstOfKind = (arrow: NamedArrow): boolean =>
     arrows.others.find(({ kind }) => kind === arrow.kind) === arrow
+  const dots = group(
+    notes.filter(({ value, isChange, kind }) => value && isChange && kind !== 'verdict'),
+    ({ node }) => node,
+  )
+  const labelOf = (note: Note): Wanted => noteLabel(layout, note, dots.get(note.node) ?? [], isMinor(note))
+  const worded = arrows.ofPair.filter(({ texts }) => texts?.length).reverse()
   const wanted = [
-    ...major.filter(({ kind }) => kind !== 'value').map((note) => noteLabel(layout, note)),
+    ...major.filter(({ kind }) => kind !== 'value').map(labelOf),
+    ...worded.map((arrow) => raceLabel(layout, arrow, arrows.ofPair)),
     ...arrows.stepped.map((arrow) => arrowLabel(layout, arrow, 'ink', 650)),
     ...sort(arrows.others, (arrow) => !isFirstOfKind(arrow)).map((arrow) =>
       arrowLabel(layout, arrow, 'soft', 400, arrows.others),
     ),
-    ...major.filter(({ kind }) => kind === 'value').map((note) => noteLabel(layout, note)),
-    ...notes.filter(isMinor).map((note) => noteLabel(layout, note, true)),
+    ...major.filter(({ kind }) => kind === 'value').map(labelOf),
+    ...notes.filter(isMinor).map(labelOf),
   ]
   return place(wanted, fontSize(layout), {
     x: left,
@@ -76,8 +88,9 @@ function noteInk({ kind, belief }: Note): Ink {
   return kind === 'verdict' ? 'staleText' : 'follow'
 }
 
-function noteLabel(layout: DiagramLayout, note: Note, isMinor = false): Wanted {
-  const { node, tick, kind, texts } = note
+/** `dots` are the values that have a dot on the note's lane. */
+function noteLabel(layout: DiagramLayout, note: Note, dots: readonly Note[], isMinor: boolean): Wanted {
+  const { node, tick, kind, texts, value } = note
   const x = Math.max(layout.left, layout.xOf(tick))
   const above = layout.yOf(node) - 7
   const below = layout.yOf(node) + 5 + fontSize(layout)
@@ -85,14 +98,25 @@ function noteLabel(layout: DiagramLayout, note: Note, isMinor = false): Wanted {
   let rows = [above]
   if (layout.laneHeight >= TWO_ROWS_PX * layout.textScale && kind !== 'value')
     rows = isNumber || kind === 'turn' ? [above, below] : [below, above]
+  // The room between a pair's lanes is for its messages.
+  if (layout.form === 'pair' && !isNumber && node === layout.order[0]) rows = [above - 2, below]
+  if (layout.form === 'pair' && !isNumber && node === layout.order.at(-1)) rows = [below + 2, above]
+  const rivals = dots.filter((dot) => dot.value !== value).map((dot) => layout.xOf(dot.tick))
+  /** Whether the number would be read as that of another dot: one under it, or just before it. */
+  const isMisleading = (start: number, text: string): boolean => {
+    if (!value || !text.replace('#', '').startsWith(value)) return false
+    const from = start > x ? x : start - 2 * GAP_PX
+    const to = Math.max(x, start + textWidth(value, fontSize(layout), !isNumber))
+    return rivals.some((rival) => rival > from && rival < to)
+  }
   return {
     texts,
     ink: noteInk(note),
     weight: isNumber ? 400 : 650,
-    places(width) {
+    places(width, text) {
       const after = Math.min(x + GAP_PX, layout.size.width - width - 1)
       const starts = isMinor ? [after] : [after, Math.min(after, x - width / 2), x - width - GAP_PX]
-      return starts.flatMap((x) => rows.map((y) => ({ x, y })))
+      return starts.filter((start) => !isMisleading(start, text)).flatMap((x) => rows.map((y) => ({ x, y })))
     },
   }
 }
@@ -132,34 +156,77 @@ function arrowLabel(
   }
 }
 
+/** A message's words touch its arrow with a corner, where they cover the least of any arrow or lane. */
+function raceLabel(layout: DiagramLayout, arrow: Arrow, all: readonly Arrow[]): Wanted {
+  const size = fontSize(layout)
+  const [start, end] = endsOf(arrow, layout)
+  const inked = all.flatMap((other) =>
+    range(0, 1, 0.02).map((share) => between(...endsOf(other, layout), share)),
+  )
+  const laneYs = [...layout.shown].map(layout.yOf)
+  const [above, below] = [-GAP_PX, size]
+  const rises = end.y < start.y
+  const newsInk = arrow.accuses ? 'staleText' : 'follow'
+  return {
+    texts: arrow.texts ?? [],
+    ink: arrow.topic === 'news' ? newsInk : 'soft',
+    weight: arrow.topic === 'news' ? 650 : 400,
+    places(width) {
+      const places = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1].flatMap((share) => {
+        const { x, y } = between(start, end, share)
+        return [
+          { x: x + GAP_PX, y: y + (rises ? below : above) },
+          { x: x - GAP_PX - width, y: y + (rises ? above : below) },
+        ]
+      })
+      return sort(
+        places.filter(({ y }) => laneYs.every((laneY) => laneY < y - size - 1 || laneY > y + GAP_PX)),
+        ({ x, y }) =>
+          inked.filter((point) => contains({ x, y: y - size, width, height: size + 2 }, point)).length,
+      )
+    },
+  }
+}
+
 /** Labels the brackets above the lanes, in the longest wording with which all of them fit. */
 export function bracketLabels(layout: DiagramLayout, brackets: readonly Bracket[]): Label[] {
   const { xOf, left, right, size, bracketY, textScale } = layout
   const inWording = (wording: number): Label[] => {
-    const wanted = sort(brackets, ({ fromTick }) => fromTick).map(({ fromTick, toTick, texts }): Wanted => {
-      const [from, to] = [Math.max(left, xOf(fromTick)), Math.min(right, xOf(toTick))]
-      const places = (width: number): Point[] =>
-        [(from + to - width) / 2, to - width, from].map((x) => ({
-          x: clamp(x, 0, size.width - width - 1),
-          y: bracketY - 5,
-        }))
-      return {
-        texts: texts.slice(Math.min(wording, texts.length - 1)).slice(0, 1),
-        ink: 'staleText',
-        weight: 650,
-        places,
-      }
-    })
+    const wanted = sort(brackets, ({ fromTick }) => fromTick).map(
+      ({ fromTick, toTick, texts }, at): Wanted => {
+        const [from, to] = [Math.max(left, xOf(fromTick)), Math.min(right, xOf(toTick))]
+        // Words that are wider than their bracket keep clear of the next one.
+        const places = (width: number): Point[] =>
+          [
+            Math.min((from + to - width) / 2, at < brackets.length - 1 ? to - width : Infinity),
+            ...range(from, to, GAP_PX),
+          ].map((x) => ({
+            x: clamp(x, 0, size.width - width - 1),
+            y: bracketY - 5,
+          }))
+        return {
+          texts: texts.slice(Math.min(wording, texts.length - 1)).slice(0, 1),
+          ink: 'staleText',
+          weight: 650,
+          places,
+        }
+      },
+    )
     return place(wanted, 12 * textScale, { x: 0, y: 0, ...size })
   }
-  return [0, 1].map(inWording).find((labels) => labels.length === brackets.length) ?? inWording(2)
+  return [0, 1, 2].map(inWording).find((labels) => labels.length === brackets.length) ?? inWording(3)
 }
 
-function place(all: readonly Wanted[], size: number, area: Box): Label[] {
-  const taken: Box[] = []
+export function place(
+  all: readonly Wanted[],
+  size: number,
+  area: Box,
+  obstacles: readonly Box[] = [],
+): Label[] {
+  const taken = [...obstacles]
   return all.flatMap(({ texts, ink, weight, places }) => {
     for (const text of texts)
-      for (const { x, y } of places(textWidth(text, size, weight > 400))) {
+      for (const { x, y } of places(textWidth(text, size, weight > 400), text)) {
         const label: Label = { shape: 'label', x, y, text, size, weight, ink, anchor: 'start' }
         const box = boxOfLabel(label)
         if (!encloses(area, box) || taken.some((other) => overlaps(box, other))) continue

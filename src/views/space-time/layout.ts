@@ -1,6 +1,6 @@
 /** The space–time diagram's scales, from nodes and ticks to pixels. */
 
-import type { TickRange } from '../../model/history.ts'
+import type { Story, TickRange } from '../../model/history.ts'
 import { clamp, type Size } from '../../ui/draw/geometry.ts'
 import { textWidth, wrapText } from '../../ui/draw/pen.ts'
 
@@ -19,6 +19,9 @@ export interface LaneOptions {
   /** The text above the lanes. */
   readonly key: string
   readonly hasBrackets: boolean
+  /** A pair's lanes spread over the whole height. Its silence has an axis and a timeout to label instead. */
+  readonly form: 'pair' | ReturnType<Story['form']>
+  readonly faultRows: number
 }
 
 export interface LaneLayout extends LaneOptions {
@@ -28,6 +31,7 @@ export interface LaneLayout extends LaneOptions {
   readonly top: number
   readonly bottom: number
   readonly keyLines: readonly string[]
+  readonly axisY: number
   readonly bracketY: number
   readonly laneHeight: number
   readonly maxScroll: number
@@ -46,6 +50,10 @@ export const NAME_PX = 13
 export const NAME_GAP_PX = 8
 export const KEY_PX = 12
 export const KEY_LINE_PX = 15
+export const FOOT_ROW_PX = 18
+const SILENCE_LEFT_PX = 40
+const SILENCE_RIGHT_PX = 60
+const PAIR_MARGIN_PX = 26
 const AXIS_PX = 20
 const BRACKET_PX = 24
 const RIGHT_PX = 6
@@ -54,20 +62,28 @@ const MAX_LANE_PX = 80
 const LABEL_ROOM_PX = 16
 
 export function laneLayout(options: LaneOptions): LaneLayout {
-  const { order, name, size, textScale } = options
+  const { order, name, size, textScale, form } = options
+  const hasLanes = form === 'lanes' || form === 'pair'
   const widest = Math.max(0, ...order.map((node) => textWidth(name(node), NAME_PX, true)))
-  const left = (widest + NAME_GAP_PX + 2) * textScale
-  const right = Math.max(left + 1, size.width - RIGHT_PX)
+  const left = (hasLanes ? widest + NAME_GAP_PX + 2 : SILENCE_LEFT_PX) * textScale
+  const right = Math.max(left + 1, size.width - (hasLanes ? RIGHT_PX : SILENCE_RIGHT_PX * textScale))
   const keyLines = wrapText(options.key, KEY_PX * textScale, size.width)
   const top = (keyLines.length * KEY_LINE_PX + (options.hasBrackets ? BRACKET_PX : 4)) * textScale
-  const height = Math.max(1, size.height - AXIS_PX * textScale - top)
+  const axisY = size.height - (AXIS_PX + (form === 'counted-silence' ? 2 * FOOT_ROW_PX + 4 : 0)) * textScale
+  const height = Math.max(1, axisY - options.faultRows * FOOT_ROW_PX * textScale - top)
   const count = clamp(Math.floor(height / (options.minLaneHeight * textScale)), 1, order.length)
-  const laneHeight = Math.min(MAX_LANE_PX * textScale, height / count)
+  const margin = PAIR_MARGIN_PX * textScale
+  const isSpread = form === 'pair' && count > 1 && height > (count + 1) * margin
+  const laneHeight = isSpread
+    ? (height - 2 * margin) / (count - 1)
+    : Math.min(MAX_LANE_PX * textScale, height / count)
   const maxScroll = (order.length - count) * laneHeight
   const scroll = clamp(options.scroll, 0, maxScroll)
   const first = Math.round(scroll / laneHeight)
   const shown = lanesInView(options, first, count)
-  const offset = Math.max(laneHeight / 2, Math.min(LABEL_ROOM_PX * textScale, laneHeight * 0.85))
+  const offset = isSpread
+    ? margin
+    : Math.max(laneHeight / 2, Math.min(LABEL_ROOM_PX * textScale, laneHeight * 0.85))
   const ys = new Map(order.map((node, row) => [node, row <= first ? top : top + height]))
   for (const [row, node] of shown.entries()) ys.set(node, top + row * laneHeight + offset)
   return {
@@ -77,6 +93,7 @@ export function laneLayout(options: LaneOptions): LaneLayout {
     top,
     bottom: top + height,
     keyLines,
+    axisY,
     bracketY: top - 4 * textScale,
     laneHeight,
     scroll,

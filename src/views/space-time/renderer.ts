@@ -57,6 +57,8 @@ function staticSources({
   spotlight,
   story,
   axis,
+  faults,
+  silence,
 }: Diagram): readonly unknown[] {
   const { fromTick, spanTicks, left, laneHeight, shown, keyLines } = layout
   // The times of a log depend on the chosen time zone.
@@ -69,6 +71,11 @@ function staticSources({
     spanTicks,
     left,
     laneHeight,
+    layout.bottom,
+    faults.length,
+    silence?.points,
+    silence?.minMs,
+    silence?.maxMs,
     texts,
     window,
     marked,

@@ -11,6 +11,7 @@ import { filledRect, type Label, line, type Scene, type Shape } from '../../ui/d
 import { disc } from '../graph/layers/body.ts'
 import { type ArrowStyle, arrowShapes } from './arrows.ts'
 import { type Diagram, isOtherProbe } from './diagram.ts'
+import { faultShades } from './faults.ts'
 import { KEY_LINE_PX, KEY_PX, NAME_GAP_PX, NAME_PX } from './layout.ts'
 import { laneShapes } from './spans.ts'
 
@@ -18,7 +19,9 @@ import { laneShapes } from './spans.ts'
 export function staticLayer(diagram: Diagram): Scene {
   const { layout, window, story } = diagram
   const hasStory = story?.member() !== null
+  if (diagram.silence) return [...faultShades(diagram), ...keyLabels(diagram), ...axisShapes(diagram)]
   return [
+    ...faultShades(diagram),
     ...(story ? baselines(diagram) : logBackground(diagram)),
     ...laneShapes(window.lanes, layout),
     ...arrowShapes(window.arrows, layout, (arrow) => arrowStyle(diagram, arrow, hasStory)),
@@ -71,7 +74,8 @@ function logBackground({
 function arrowStyle(diagram: Diagram, arrow: Arrow, hasStory: boolean): ArrowStyle {
   const { window, cone } = diagram
   if (cone) return cone.sideOf(arrow) ?? 'faint'
-  if (window.informs?.(arrow)) return 'follow'
+  if (arrow.accuses) return 'accusation'
+  if (window.informs?.(arrow) || (arrow.texts && arrow.topic === 'news')) return 'follow'
   if (window.isUnmatched?.(arrow)) return 'lit'
   if (window.informs || (hasStory && !arrow.topic) || isOtherProbe(diagram, arrow)) return 'faint'
   if (arrow.topic === 'news') return 'news'
@@ -91,8 +95,13 @@ function coneShapes({ layout: { laneHeight, shown, fromTick, xOf, yOf }, cone }:
   ]
 }
 
-function keyLabels({ layout: { keyLines, textScale } }: Diagram): Scene {
-  const style = { size: KEY_PX * textScale, weight: 400, ink: 'soft', anchor: 'start' } as const
+function keyLabels({ layout: { keyLines, textScale }, silence }: Diagram): Scene {
+  const style = {
+    size: KEY_PX * textScale,
+    weight: 400,
+    ink: silence ? 'ink' : 'soft',
+    anchor: 'start',
+  } as const
   return keyLines.map((text, row) => ({
     shape: 'label',
     x: 0,
@@ -115,7 +124,7 @@ function laneNames({ layout, marked, story, spotlight }: Diagram): Scene {
       const place = { x: left - NAME_GAP_PX, y: yOf(node) + size * 0.36, anchor: 'end' } as const
       const label = { shape: 'label', ...place, text: name(node), size } as const
       if (node === marked) return { ...label, weight: 700, ink: story ? 'follow' : 'ink' }
-      return spotlight?.step?.nodes.includes(node)
+      return spotlight?.step?.nodes.includes(node) || node === story?.observer()
         ? { ...label, weight: 700, ink: 'ink' }
         : { ...label, weight: 400, ink: 'soft' }
     })
@@ -133,15 +142,15 @@ function scrollbar({ layout: { left, top, bottom, scroll, maxScroll } }: Diagram
   ]
 }
 
-function axisShapes({ layout: { left, bottom, size, textScale }, axis }: Diagram): Scene {
+function axisShapes({ layout: { left, axisY, size, textScale }, axis }: Diagram): Scene {
   const fontPx = 12 * textScale
   const widthOf = (text: string): number => textWidth(text, fontPx)
   return withoutOverlaps(axis().labels, widthOf).flatMap(({ x: offset, text }): Shape[] => {
     const x = left + offset
     if (Math.min(x, size.width - x) < widthOf(text) / 2) return []
     return [
-      line(x, bottom + 1, x, bottom + 5, 'soft', 1),
-      { shape: 'label', x, y: bottom + 5 + fontPx, text, size: fontPx, weight: 400, ink: 'soft' },
+      line(x, axisY + 1, x, axisY + 5, 'soft', 1),
+      { shape: 'label', x, y: axisY + 5 + fontPx, text, size: fontPx, weight: 400, ink: 'soft' },
     ]
   })
 }

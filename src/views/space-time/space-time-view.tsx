@@ -14,9 +14,10 @@ import { useMessages } from '../../ui/messages.ts'
 import { usePainter } from '../../ui/painters.ts'
 import { usePictureSource } from '../canvas/use-picture-source.ts'
 import { ViewTools } from '../caption/view-tools.tsx'
-import { LinkedViewContext } from '../compare/linked-views.ts'
+import { LinkedViewContext, useSharedExtent } from '../compare/linked-views.ts'
 import { readDiagram } from './diagram.ts'
 import { EventTable } from './event-table.tsx'
+import { remarksOf } from './events.ts'
 import { createDiagramRenderer } from './renderer.ts'
 import { type Display, Tools } from './tools.tsx'
 import { useCommands } from './use-commands.ts'
@@ -52,12 +53,15 @@ function SpaceTime({ run, cluster, history, display, setDisplay }: Props) {
   const asTable = display.asTable && story !== undefined
   const isCompared = useContext(LinkedViewContext) !== null
   const surface = useSurface(stage)
-  const viewport = useViewport(history, cluster, surface)
+  const viewport = useViewport(history, cluster, surface, run.viewState)
   const commands = useCommands(history, cluster, viewport)
   const gestures = useGestures(stage, viewport, commands.click)
 
   const [renderer] = useState(createDiagramRenderer)
-  const diagram = () => readDiagram(history, cluster, viewport.layout())
+  const silence = story?.silence(viewport.range())
+  const minMs = -useSharedExtent('negative silence', -(silence?.minMs ?? 0))
+  const maxMs = useSharedExtent('silence', silence?.maxMs ?? 0)
+  const diagram = () => readDiagram(history, cluster, viewport.layout(), { minMs, maxMs })
   usePainter(() => {
     if (canvas.current && surface) renderer.paint(canvas.current, diagram(), surface)
   })
@@ -73,7 +77,9 @@ function SpaceTime({ run, cluster, history, display, setDisplay }: Props) {
         <Tools
           viewport={viewport}
           commands={commands}
-          hasMessages={story !== undefined}
+          run={run}
+          cluster={cluster}
+          story={story}
           hidesMessages={story?.member() !== null || isCompared}
           display={display}
           setDisplay={setDisplay}
@@ -85,7 +91,7 @@ function SpaceTime({ run, cluster, history, display, setDisplay }: Props) {
         className={asTable ? 'space-time-stage hidden' : 'space-time-stage'}
         ref={stage}
         role="group"
-        aria-label={history.label}
+        aria-label={silence ? spaceTime.silence.label : history.label}
         aria-describedby={keysId}
         tabIndex={asTable ? -1 : 0}
         onKeyDown={commands.onKeyDown}
@@ -94,7 +100,7 @@ function SpaceTime({ run, cluster, history, display, setDisplay }: Props) {
         <canvas ref={canvas} />
       </div>
       <p className="unseen" id={keysId}>
-        {history.key()} {spaceTime.keys}
+        {history.key()} {surface && remarksOf(diagram()).join(' · ')} {spaceTime.keys}
       </p>
     </section>
   )

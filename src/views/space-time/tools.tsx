@@ -1,6 +1,8 @@
-/** The diagram's controls. All messages is in sight if there is room, and the rest is in a menu. */
+/** The diagram's controls. One pair and All messages are in sight if there is room, and the rest is in a menu. */
 import { useId } from 'react'
-import type { Scope } from '../../model/history.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Scope, Story } from '../../model/history.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { NARROW } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -14,16 +16,26 @@ export interface Display {
   readonly asTable: boolean
 }
 
-interface Props {
+interface Props extends SessionProps {
   readonly viewport: Viewport
   readonly commands: Commands
-  readonly hasMessages: boolean
+  readonly cluster: Cluster
+  readonly story: Story | undefined
   readonly hidesMessages: boolean
   readonly display: Display
   setDisplay(display: Display): void
 }
 
-export function Tools({ viewport, commands, hasMessages, hidesMessages, display, setDisplay }: Props) {
+export function Tools({
+  viewport,
+  commands,
+  run,
+  cluster,
+  story,
+  hidesMessages,
+  display,
+  setDisplay,
+}: Props) {
   const { spaceTime } = useMessages()
   const id = useId()
   const isNarrow = useMedia(NARROW)
@@ -34,12 +46,28 @@ export function Tools({ viewport, commands, hasMessages, hidesMessages, display,
     isOn: scope === own,
     press: () => setDisplay({ asTable, scope: scope === own ? 'member' : own }),
   })
+  const hasMessages = story?.form() === 'lanes'
+  const [member, observer] = [story?.member() ?? null, story?.observer() ?? null]
+  const showPair = (observer: number | undefined, focus: number): void =>
+    run.viewState.set({ story: { observer }, focus, followed: null })
+  const showAll = (): void => run.viewState.set({ story: null })
+  // The node whose timer ran out last has the most to tell.
+  const witness = [...(story?.spotlight().witnesses ?? []), ...cluster.order].find((node) => node !== member)
+  const onePair = story?.hasVerdicts() && member !== null && (
+    <Switch
+      name={spaceTime.onePair}
+      icon="rows"
+      isOn={observer !== null}
+      press={observer === null ? () => showPair(witness, member) : showAll}
+    />
+  )
   const allMessages = hasMessages && hidesMessages && (
     <Switch name={spaceTime.allMessages} icon="message" {...scopeSwitch('all')} />
   )
   return (
     <>
       {!isNarrow && allMessages}
+      {!isNarrow && onePair}
       <RoundButton icon="eye" label={spaceTime.options} popoverTarget={id} />
       <div id={id} popover="auto" className="menu space-time-tools">
         <div>
@@ -49,6 +77,28 @@ export function Tools({ viewport, commands, hasMessages, hidesMessages, display,
           <RoundButton icon="minus" label={spaceTime.wider} onClick={commands.zoomOut} />
         </div>
         {isNarrow && allMessages}
+        {isNarrow && onePair}
+        {observer !== null && member !== null && (
+          <>
+            <NodeChoice
+              label={spaceTime.observer}
+              cluster={cluster}
+              node={observer}
+              choose={(node) => showPair(node, node === member ? observer : member)}
+            />
+            <NodeChoice
+              label={spaceTime.member}
+              cluster={cluster}
+              node={member}
+              choose={(node) => showPair(node === observer ? member : observer, node)}
+            />
+          </>
+        )}
+        {story && observer === null && run.viewState.get().story && (
+          <button type="button" className="quiet space-time-switch" onClick={showAll}>
+            {spaceTime.wholeStory}
+          </button>
+        )}
         <Switch name={spaceTime.withCursor} icon="target" isOn={followsCursor} press={followCursor} />
         {(allLanes || maxScroll > 0) && (
           <Switch
@@ -58,19 +108,39 @@ export function Tools({ viewport, commands, hasMessages, hidesMessages, display,
             press={() => showAllLanes(!allLanes)}
           />
         )}
-        {hasMessages && (
-          <>
-            <Switch name={spaceTime.cone} icon="branch" {...scopeSwitch('cone')} />
-            <Switch
-              name={spaceTime.asTable}
-              icon="grid"
-              isOn={asTable}
-              press={() => setDisplay({ scope, asTable: !asTable })}
-            />
-          </>
+        {hasMessages && <Switch name={spaceTime.cone} icon="branch" {...scopeSwitch('cone')} />}
+        {story && (
+          <Switch
+            name={spaceTime.asTable}
+            icon="grid"
+            isOn={asTable}
+            press={() => setDisplay({ scope, asTable: !asTable })}
+          />
         )}
       </div>
     </>
+  )
+}
+
+interface NodeChoiceProps {
+  readonly label: string
+  readonly cluster: Cluster
+  readonly node: number
+  choose(node: number): void
+}
+
+function NodeChoice({ label, cluster, node, choose }: NodeChoiceProps) {
+  return (
+    <label className="space-time-choice">
+      {label}
+      <select value={node} onChange={({ target }) => choose(Number(target.value))}>
+        {cluster.order.map((each) => (
+          <option key={each} value={each}>
+            {cluster.name(each)}
+          </option>
+        ))}
+      </select>
+    </label>
   )
 }
 

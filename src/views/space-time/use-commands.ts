@@ -35,7 +35,7 @@ export function useCommands(history: History, cluster: Cluster, viewport: Viewpo
   const click = (at: Point): void => {
     const layout = viewport.layout()
     const { left, tickAt, shown, yOf, laneHeight } = layout
-    if (at.x < left) {
+    if (at.x < left && !history.story?.silence(layout)) {
       const member = [...shown].find((node) => Math.abs(yOf(node) - at.y) <= laneHeight / 2)
       if (member !== undefined) cluster.select(member === cluster.selected ? null : member)
     } else if (history.story) {
@@ -69,7 +69,8 @@ type Keys = Readonly<Record<string, () => void>>
 
 function eventAt(diagram: Diagram, at: Point): LaneEvent | undefined {
   const { xOf, yOf, shown } = diagram.layout
-  const away = ({ node, tick }: LaneEvent): number => distance(at, { x: xOf(tick), y: yOf(node) })
+  const away = ({ node, tick }: LaneEvent): number =>
+    distance(at, { x: xOf(tick), y: diagram.silence ? at.y : yOf(node) })
   return least(
     eventsInView(diagram).filter((event) => shown.has(event.node) && away(event) <= HIT_RADIUS_PX),
     away,

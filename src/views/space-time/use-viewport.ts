@@ -1,6 +1,9 @@
 /** The part of the history that is in view, and the commands that pan and zoom it. */
+
+import { useEffect } from 'react'
 import type { Cluster } from '../../model/cluster.ts'
 import type { History, TickRange } from '../../model/history.ts'
+import type { ViewStateStore } from '../../session/view-state.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -23,9 +26,19 @@ export interface Viewport {
   zoom(factor: number, aroundTick: number): void
 }
 
-export function useViewport(history: History, cluster: Cluster, surface: Surface | null): Viewport {
+export function useViewport(
+  history: History,
+  cluster: Cluster,
+  surface: Surface | null,
+  viewState: ViewStateStore,
+): Viewport {
   const options = useViewOptions()
   const { time, scroll, allLanes } = useStore(options, (all) => all)
+  const story = useStore(viewState, (state) => state.story)
+  // A new story starts in its own range, wherever the last one was dragged.
+  useEffect(() => {
+    if (story) options.set({ time: null })
+  }, [options, story])
   const size = surface ?? { width: 1, height: 1 }
   const textScale = surface?.palette.textScale ?? 1
   const lanes = readLanes(history, cluster, { size, textScale, scroll, allLanes })
@@ -41,11 +54,14 @@ export function useViewport(history: History, cluster: Cluster, surface: Surface
     options.set({ time: { fromMs: fromTick * history.msPerTick(), spanMs: spanTicks * history.msPerTick() } })
   }
   return {
-    followsCursor: time === null,
+    followsCursor: time === null && !story?.rangeMs,
     allLanes,
     range,
     layout: () => diagramLayout(lanes, range()),
-    followCursor: () => options.set({ time: null }),
+    followCursor() {
+      if (story?.rangeMs) viewState.set({ story: { ...story, rangeMs: undefined } })
+      options.set({ time: null })
+    },
     showAllLanes: (all) => options.set({ allLanes: all }),
     pan(across, down) {
       const { fromTick, spanTicks } = range()

@@ -3,9 +3,13 @@ import type { Messages } from '../../../locales/index.ts'
 import { msPerTick } from '../../../session/comparison/comparison.ts'
 import type { Run } from '../../../session/session.ts'
 import { happeningsOf } from '../../../session/steps/happenings.ts'
+import type { Probe } from '../../../session/steps/probes.ts'
+import type { Pair } from '../../../session/view-state.ts'
 import { DEAD, isSuspectedOrFailed, REMOVED, STALE, SUSPECT } from '../../../sim/core/belief.ts'
 import { clockAt } from '../../../sim/core/clock.ts'
+import { createFrameReader } from '../../../sim/trace/derived.ts'
 import { changesBelief, type EntryChange } from '../../../sim/trace/queries/entry-changes.ts'
+import { truthDuring } from '../../../sim/trace/queries/outages.ts'
 import type { Bracket } from '../../history.ts'
 import { presenterFor } from '../../presenters/registry.ts'
 import { formatStamp, isTimestamp } from '../../presenters/stamps.ts'
@@ -22,10 +26,10 @@ export function isExpiry(change: EntryChange): change is Expiry {
 export function bracketOf(run: Run, t: Messages, member: number, expiry: Expiry): Bracket | null {
   // A script may use any rule.
   if (run.schedule.scenario.code) return null
-  if (run.protocol.messageKinds.some(({ name }) => name === 'ping-req'))
-    return probingBracket(run, t, member, expiry)
-  const measure = presenterFor(run.protocol).ageMeasure({ run, frame: run.frame, t })
-  if (measure?.kind !== 'phi') return timeoutBracket(run, t, expiry)
+  const presenter = presenterFor(run.protocol)
+  if (presenter.suspicionOf) return probingBracket(run, t, member, expiry)
+  const measure = presenter.ageMeasure({ run, frame: run.frame, t })
+  if (!measure?.inTime) return timeoutBracket(run, t, expiry)
   if (expiry.belief !== STALE) return null
   return elapsedSince(run, t, expiry.previous.heardTick, expiry, (node, time) =>
     t.spaceTime.brackets.phi(node, time, measure.limit),
@@ -33,7 +37,7 @@ export function bracketOf(run: Run, t: Messages, member: number, expiry: Expiry)
 }
 
 function probingBracket(run: Run, t: Messages, member: number, expiry: Expiry): Bracket | null {
-  const { tick, position, belief, previous } = expiry
+  const { belief, previous } = expiry
   const { brackets } = t.spaceTime
   if (previous.belief === SUSPECT) {
     // After a restart or a newer incarnation, the timer may or may not have started again.
@@ -42,9 +46,38 @@ function probingBracket(run: Run, t: Messages, member: number, expiry: Expiry): 
       ? elapsedSince(run, t, previous.tick, expiry, brackets.suspicion)
       : null
   }
+  const probe = failedProbeOf(run, member, expiry)
+  return probe ? elapsedSince(run, t, probe.startTick, expiry, brackets.probe) : null
+}
+
+/** Returns the probe of the member whose failure caused a change. */
+export function failedProbeOf(run: Run, member: number, { tick, position }: EntryChange): Probe | null {
   const { happenings } = happeningsOf(run, Math.floor(tick / run.trace.ticksPerRound))
   const probe = happenings.find(({ after }) => after === position)?.failedProbe
-  return probe?.target === member ? elapsedSince(run, t, probe.startTick, expiry, brackets.probe) : null
+  return probe?.target === member ? probe : null
+}
+
+const frameAt = createFrameReader()
+
+/** Returns the whole length of a suspicion's timer that is running at the start of a tick. */
+export function pendingBracket(
+  run: Run,
+  t: Messages,
+  { observer, subject }: Pair,
+  tick: number,
+  isStopped: boolean,
+): Bracket | null {
+  // The timer is fetched anew for each round, so it would flicker.
+  if (!isStopped && run.player.store.get().playing) return null
+  const frame = frameAt(run.trace, tick)
+  if (frame.beliefs[observer * frame.nodes + subject] !== SUSPECT) return null
+  const timer = presenterFor(run.protocol).suspicionOf?.({ run, frame, t }, observer, subject)
+  if (!timer) return null
+  const { startTick: fromTick, deadlineTick: toTick, isUnconfirmed } = timer
+  const { brackets } = t.spaceTime
+  const time = t.format.exactSeconds(clockAt(toTick - fromTick, run.schedule.timeBase))
+  const texts = (isUnconfirmed ? brackets.unconfirmed : brackets.pending)(observer, time)
+  return { node: observer, fromTick, toTick, isPending: true, texts }
 }
 
 function elapsedSince(
@@ -55,11 +88,17 @@ function elapsedSince(
   describe: (node: number, time: string) => readonly string[],
 ): Bracket {
   const time = t.format.exactSeconds((tick - fromTick) * msPerTick(run.schedule.scenario))
-  return { node, fromTick, toTick: tick, texts: [...describe(node, time), time] }
+  return {
+    node,
+    fromTick,
+    toTick: tick,
+    texts: [...describe(node, time), t.spaceTime.brackets.brief(node, time)],
+  }
 }
 
 /** T_fail and T_cleanup count from when the observer's clock read the timestamp, or from when a counter arrived. */
-function timeoutBracket({ protocol, schedule }: Run, t: Messages, expiry: Expiry): Bracket | null {
+function timeoutBracket(run: Run, t: Messages, expiry: Expiry): Bracket | null {
+  const { protocol, schedule } = run
   const { node, tick, belief, previous } = expiry
   const { params } = schedule.scenario
   const limitMs = belief === REMOVED ? params.tCleanupMs : params.tFailMs
@@ -82,5 +121,10 @@ function timeoutBracket({ protocol, schedule }: Run, t: Messages, expiry: Expiry
   // If the clock jumped or drifted meanwhile, the timeout is not that long on the axis.
   const isSteady = fromTick >= 0 && Math.abs(clock.at(Math.round(fromTick)) - previous.stamp) < tickMs
   const describe = clock.at(tick) === clockAt(tick, params) ? brackets.timestamp : brackets.skewed
-  return isSteady && toTick <= tick ? { node, fromTick, toTick, texts: describe(node, limit, stamp) } : null
+  if (!isSteady || toTick > tick) return null
+  if (tick <= toTick + 1) return { node, fromTick, toTick, texts: describe(node, limit, stamp) }
+  const late = { node, fromTick, toTick, lateTick: tick }
+  if (truthDuring(run.trace, node, Math.floor(toTick) + 1) === 'frozen')
+    return { ...late, texts: brackets.paused(node, limit) }
+  return { ...late, texts: brackets.late(node, limit, t.format.exactSeconds((tick - toTick) * tickMs)) }
 }

@@ -38,8 +38,8 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
   }
   const notesOf = (change: EntryChange): Note[] => {
     const { node, tick, position, stamp, belief, previous, cause } = change
-    const at = { node, tick, position, isChange: previous !== null }
     const value = hasStamps && stamp !== ABSENT ? (values.get(stamp) as string) : null
+    const at = { node, tick, position, value, isChange: previous !== null }
     if (isSuspectedOrFailed(belief) && node !== member && belief !== previous?.belief)
       return [{ ...at, kind: 'verdict', belief, texts: verdictTexts(change) }]
     if (belief === LIVE && previous && isSuspectedOrFailed(previous.belief))
@@ -47,7 +47,11 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
         {
           ...at,
           kind: 'turn',
-          texts: [words.aliveAgain(value && isIncarnation ? `#${value}` : value), value ?? stateText(LIVE)],
+          texts: [
+            words.aliveAgain(value && isIncarnation ? `#${value}` : value),
+            words.aliveAgain(null),
+            value ?? stateText(LIVE),
+          ],
         },
       ]
     if (value === null || stamp === previous?.stamp)
@@ -61,7 +65,15 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
   }
   const lastHeard = lastToHear(run, member, changes).map(({ node, tick, position, stamp }): Note => {
     const value = stampText(stamp)
-    return { node, tick, position, isChange: true, kind: 'turn', texts: [words.heardLast(value), value] }
+    return {
+      node,
+      tick,
+      position,
+      value,
+      isChange: true,
+      kind: 'turn',
+      texts: [words.heardLast(value), value],
+    }
   })
   return [...changes.flatMap(notesOf), ...lastHeard]
 }

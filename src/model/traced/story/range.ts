@@ -4,7 +4,9 @@ import { isInTrouble } from '../../../session/steps/steps.ts'
 import { truthDuring } from '../../../sim/trace/queries/outages.ts'
 import type { RoundSpan } from '../../../sim/trace/trace.ts'
 import { observerInStep } from '../../simulated/current-step.ts'
-import { maxRounds, storyMember, type TracedSpotlight } from './spotlight.ts'
+import type { Race } from './race.ts'
+import type { TracedSpotlight } from './spotlight.ts'
+import { maxRounds, storyMember } from './subject.ts'
 
 /** About the width that a round needs for its labels. */
 const ROUND_PX = 80
@@ -13,6 +15,8 @@ const MIN_ROUNDS = 4
 const LINGER_ROUNDS = 32
 /** The room after the cursor, for the label of what has just happened. */
 const LABEL_PX = 70
+const SILENCE_ROUNDS = 64
+const SILENCE_PAGE_ROUNDS = 8
 
 /** The range pages along with the cursor, but stretches to keep the start of a failure in view. */
 export function defaultRounds(run: Run, spotlight: TracedSpotlight, width: number): RoundSpan {
@@ -34,6 +38,24 @@ export function defaultRounds(run: Run, spotlight: TracedSpotlight, width: numbe
   let span = spotlight.step ? MIN_ROUNDS / 2 : MIN_ROUNDS
   while (span * usable < now - from) span = Math.ceil(span * (spotlight.step ? 1.1 : 1.25))
   return { from, to: from + Math.min(span, maxRounds(run)) }
+}
+
+/** A race stays in view until the next one begins. */
+export function raceRounds(run: Run, { fromTick, toTick }: Race, width: number): RoundSpan {
+  const from = fromTick / run.trace.ticksPerRound
+  const span = Math.max(2, Math.ceil(toTick / run.trace.ticksPerRound - from))
+  const margin = span * Math.min(0.25, (1.5 * LABEL_PX) / width)
+  return { from: Math.max(0, from - margin / 2), to: from + span + margin }
+}
+
+/** A silence is judged against the many before it, so its range is long. It stays on the detection of a crash. */
+export function silenceRounds(run: Run, { verdictTick }: TracedSpotlight, member: number): RoundSpan {
+  const { trace, frame } = run
+  const isDetected =
+    verdictTick !== null && frame.up[member] !== 1 && verdictTick >= (frame.sinceTick[member] as number)
+  const now = (isDetected ? verdictTick : run.shownTick) / trace.ticksPerRound
+  const to = Math.max(2, Math.ceil((now + 1) / SILENCE_PAGE_ROUNDS)) * SILENCE_PAGE_ROUNDS
+  return { from: Math.max(0, to - SILENCE_ROUNDS), to }
 }
 
 /** Returns when the member stopped, and when the timeouts of the current verdict began. */

@@ -1,30 +1,19 @@
 /** Finds what the diagram points out at the cursor: the step, and the timeout behind the latest verdict. */
 import type { Messages } from '../../../locales/index.ts'
-import { focusMember } from '../../../session/focus.ts'
-import { followedIn } from '../../../session/followed.ts'
 import type { Run } from '../../../session/session.ts'
 import { isMessage, type Step } from '../../../session/steps/steps.ts'
 import { LIVE, REMOVED, SUSPECT } from '../../../sim/core/belief.ts'
-import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { type EntryChange, entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'
-import { clamp } from '../../../ui/draw/geometry.ts'
 import type { DrawnStep, Note, Spotlight } from '../../history.ts'
 import { lastValue } from '../../last-value.ts'
+import { presenterFor } from '../../presenters/registry.ts'
 import { stepAtCursor } from '../../simulated/current-step.ts'
 import { readStep, showStep } from '../step.ts'
 import { arrowOf } from './arrows.ts'
 import { bracketOf, type Expiry, isExpiry } from './brackets.ts'
 import { lastToHear } from './notes.ts'
-
-/** The member whose story is told; null if the nodes hold nothing about members, and no update is followed. */
-export function storyMember(run: Run): number | null {
-  return followedIn(run)?.member ?? (detectsFailures(run.protocol) ? focusMember(run) : null)
-}
-
-/** The longest range. Reading a round takes longer the more nodes there are. */
-export function maxRounds({ trace }: Run): number {
-  return Math.floor(clamp(4096 / trace.nodes, 64, 240))
-}
+import { type Race, raceOf } from './race.ts'
+import { fixedRange, maxRounds, storyMember, storyOptions, storyPair } from './subject.ts'
 
 /** Returns a key that changes when any round before `toRound` is added, computed again, evicted or restored. */
 export function traceKey({ trace, schedule }: Run, toRound: number): readonly unknown[] {
@@ -35,32 +24,63 @@ export function traceKey({ trace, schedule }: Run, toRound: number): readonly un
 export interface TracedSpotlight extends Spotlight {
   /** When the verdict that the brackets explain was reached. */
   readonly verdictTick: number | null
+  readonly race: Race | null
 }
 
 export function createSpotlight(run: Run, t: Messages): () => TracedSpotlight {
-  const cachedExpiries = lastValue<{ all: readonly Expiry[]; lastHeard: readonly EntryChange[] }>()
+  const cachedChanges = lastValue<{ changes: EntryChange[]; expiries: Expiry[]; lastHeard: EntryChange[] }>()
+  const cachedRace = lastValue<Race | null>()
   const cached = lastValue<TracedSpotlight>()
   return () => {
-    const member = storyMember(run)
+    const [member, pair, options, fixed] = [
+      storyMember(run),
+      storyPair(run),
+      storyOptions(run),
+      fixedRange(run),
+    ]
     const step = stepAtCursor(run)
-    const position = step?.after ?? run.shownTick
+    const position = Math.min(
+      step?.after ?? run.shownTick,
+      fixed ? fixed.fromTick + fixed.spanTicks : Infinity,
+    )
+    const isPast = (change: EntryChange): boolean => change.position <= position
     const to = Math.floor(position / run.trace.ticksPerRound) + 1
-    const { all, lastHeard } = cachedExpiries([member, ...traceKey(run, to)], () => {
-      if (member === null) return { all: [], lastHeard: [] }
-      const changes = entryChangesOf(run.trace, member, { from: to - maxRounds(run), to })
-      return { all: changes.filter(isExpiry), lastHeard: lastToHear(run, member, changes) }
-    })
-    const count = all.findLastIndex((expiry) => expiry.position <= position) + 1
-    return cached([all, count, step], () => {
-      const explained = expiriesToExplain(all.slice(0, count), step, member)
+    const { changes, expiries, lastHeard } = cachedChanges(
+      [member, pair?.observer, options, ...traceKey(run, to)],
+      () => {
+        if (member === null) return { changes: [], expiries: [], lastHeard: [] }
+        const changes = entryChangesOf(run.trace, member, { from: to - maxRounds(run), to })
+        const observers = pair ? [pair.observer] : options.lanes
+        const expiries = changes.filter(isExpiry).filter(({ node }) => observers?.includes(node) ?? true)
+        return { changes, expiries, lastHeard: lastToHear(run, member, changes) }
+      },
+    )
+    // A script may use any rule.
+    const isRace = pair && !run.schedule.scenario.code && presenterFor(run.protocol).suspicionOf
+    const race = isRace
+      ? cachedRace(
+          [
+            changes,
+            changes.findLast(isPast),
+            Math.floor(position),
+            run.details.version,
+            run.player.store.get().playing,
+          ],
+          () => raceOf(run, t, pair, changes.filter(isPast), position),
+        )
+      : null
+    const count = expiries.findLastIndex(isPast) + 1
+    return cached([expiries, count, step, race], () => {
+      const explained = expiriesToExplain(expiries.slice(0, count), step, member)
+      const hasBrackets = member !== null && !options.omit?.includes('brackets')
       return {
         step: step && drawnStep(run, t, step, member),
-        brackets:
-          member === null ? [] : explained.flatMap((expiry) => bracketOf(run, t, member, expiry) ?? []),
-        witnesses: [...explained, ...lastHeard]
-          .filter((change) => change.position <= position)
-          .map(({ node }) => node),
+        brackets: hasBrackets
+          ? (race?.brackets ?? explained.flatMap((expiry) => bracketOf(run, t, member, expiry) ?? []))
+          : [],
+        witnesses: [...explained, ...lastHeard].filter(isPast).map(({ node }) => node),
         verdictTick: explained[0]?.tick ?? null,
+        race,
       }
     })
   }

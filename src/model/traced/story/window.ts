@@ -6,11 +6,14 @@ import { isSuspectedOrFailed, UNKNOWN } from '../../../sim/core/belief.ts'
 import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { changesBelief, type EntryChange, entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'
 import { infectionIntervalsOf } from '../../../sim/trace/queries/infection.ts'
-import type { Arrow, HistoryWindow, Lane, TickRange } from '../../history.ts'
+import type { RoundSpan } from '../../../sim/trace/trace.ts'
+import type { Arrow, HistoryWindow, Lane, Note, TickRange } from '../../history.ts'
 import { allArrows, lifetimes, withFollowed } from '../window.ts'
 import { arrowKey, arrowsAbout } from './arrows.ts'
 import { entryNotes, processNotes } from './notes.ts'
-import { storyMember } from './spotlight.ts'
+import type { Race } from './race.ts'
+import { silenceMeasure } from './silence.ts'
+import { storyMember, storyOptions, storyPair } from './subject.ts'
 
 /** Returns the round before which every message in a range has arrived. */
 export function lastRound({ trace, schedule }: Run, { fromTick, spanTicks }: TickRange): number {
@@ -20,7 +23,13 @@ export function lastRound({ trace, schedule }: Run, { fromTick, spanTicks }: Tic
   )
 }
 
-export function storyWindow(run: Run, t: Messages, range: TickRange, showsAll: boolean): HistoryWindow {
+export function storyWindow(
+  run: Run,
+  t: Messages,
+  range: TickRange,
+  showsAll: boolean,
+  race: Race | null,
+): HistoryWindow {
   const { trace, protocol, schedule } = run
   const member = storyMember(run)
   const lanes = lifetimes(trace.firstFrame().up, run.events)
@@ -31,16 +40,27 @@ export function storyWindow(run: Run, t: Messages, range: TickRange, showsAll: b
 
   const rounds = { from: Math.floor(range.fromTick / trace.ticksPerRound), to: lastRound(run, range) }
   const changes = detectsFailures(protocol) ? entryChangesOf(trace, member, rounds) : []
-  const arrows = new Map(
-    [...all, ...withoutLateProbes(arrowsAbout(run, member, rounds), member, changes)].map((arrow) => [
-      arrowKey(arrow),
-      arrow,
-    ]),
+  const { omit = [] } = storyOptions(run)
+  const told = (race?.arrows ?? storyArrows(run, t, member, rounds, changes)).filter(
+    ({ topic }) => !topic || !omit.includes(PARTS[topic]),
   )
+  const arrows = new Map([...all, ...told].map((arrow) => [arrowKey(arrow), arrow]))
+  const pair = storyPair(run)
+  const isTold = ({ node, kind, position }: Note): boolean => {
+    if (race) return race.turns.some((turn) => turn.position === position && turn.node === node)
+    if (kind === 'value' && omit.includes('values')) return false
+    return !pair || node === pair.observer || storyOptions(run).lanes !== undefined
+  }
   const window = {
-    lanes: withBeliefs(lanes, member, changes),
+    lanes: withBeliefs(
+      lanes,
+      member,
+      race ? changes.filter(({ node }) => race.turns.some((turn) => turn.node === node)) : changes,
+    ),
     arrows: [...arrows.values()],
-    notes: [...facts, ...entryNotes(run, t, member, changes)].sort((a, b) => a.position - b.position),
+    notes: [...facts, ...entryNotes(run, t, member, changes).filter(isTold)].sort(
+      (a, b) => a.position - b.position,
+    ),
   }
   const followed = followedIn(run)
   if (!followed) return window
@@ -48,6 +68,23 @@ export function storyWindow(run: Run, t: Messages, range: TickRange, showsAll: b
     window,
     infectionIntervalsOf(trace, member, followed.stamp, rounds.to * trace.ticksPerRound),
   )
+}
+
+/** The name under which a story can omit the arrows of each topic. */
+const PARTS = { news: 'news', probe: 'probes', loss: 'losses' } as const
+
+function storyArrows(
+  run: Run,
+  t: Messages,
+  member: number,
+  rounds: RoundSpan,
+  changes: readonly EntryChange[],
+): Arrow[] {
+  if (silenceMeasure(run, t)) return []
+  const arrows = withoutLateProbes(arrowsAbout(run, member, rounds), member, changes)
+  const observer = storyPair(run)?.observer
+  if (observer === undefined) return arrows
+  return arrows.filter(({ from, to }) => to === observer || (from === observer && to === member))
 }
 
 /** Nodes go on probing a member that they suspect. That decides nothing, so only its losses are kept. */

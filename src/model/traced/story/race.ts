@@ -1,0 +1,160 @@
+/**
+ * Tells one suspicion as a race: the probe that failed, the way by which the member heard that it was suspected, and
+ * the way of its refutation back to the observer, whose timer runs meanwhile.
+ */
+import type { Messages } from '../../../locales/index.ts'
+import type { Run } from '../../../session/session.ts'
+import type { Pair } from '../../../session/view-state.ts'
+import { isFailed, isSuspectedOrFailed, LIVE, REMOVED, SUSPECT } from '../../../sim/core/belief.ts'
+import { clockAt } from '../../../sim/core/clock.ts'
+import type { EntryChange } from '../../../sim/trace/queries/entry-changes.ts'
+import { truthDuring } from '../../../sim/trace/queries/outages.ts'
+import type { Arrow, Bracket } from '../../history.ts'
+import { arrowKey, arrowsAbout } from './arrows.ts'
+import { bracketOf, failedProbeOf, isExpiry, pendingBracket } from './brackets.ts'
+import { fixedRange, storyOptions } from './subject.ts'
+
+export interface Race {
+  /** The observer, the nodes that passed something on, and the member. */
+  readonly lanes: readonly number[]
+  readonly arrows: readonly Arrow[]
+  /** The changes that deserve words. */
+  readonly turns: readonly EntryChange[]
+  readonly brackets: readonly Bracket[]
+  readonly fromTick: number
+  readonly toTick: number
+}
+
+/** A change, and the message that caused it. */
+interface Hop {
+  readonly change: EntryChange
+  readonly arrow: Arrow | undefined
+}
+
+/**
+ * Returns the observer's latest suspicion, or the first in a fixed range; null if it has had none. `changes` are those
+ * of all nodes up to `position`.
+ */
+export function raceOf(
+  run: Run,
+  t: Messages,
+  pair: Pair,
+  changes: readonly EntryChange[],
+  position: number,
+): Race | null {
+  const { observer, subject: member } = pair
+  const own = changes.filter(({ node }) => node === observer)
+  const starts = own.filter(
+    ({ belief, previous }) => previous?.belief === LIVE && isSuspectedOrFailed(belief),
+  )
+  const start = starts.find(({ tick }) => tick >= (fixedRange(run)?.fromTick ?? Infinity)) ?? starts.at(-1)
+  if (!start) return null
+  const end = own.find((change) => change.position > start.position && !isSuspectedOrFailed(change.belief))
+  const held = own.slice(own.indexOf(start), end && own.indexOf(end))
+  const verdict = held.find(({ belief }) => isFailed(belief))
+  const revival = end?.belief === LIVE ? end : undefined
+  const refutation = changes.find(
+    ({ node, cause, stamp }) =>
+      node === member && cause === 'deliver' && (revival ? stamp === revival.stamp : stamp > start.stamp),
+  )
+  const isDown = truthDuring(run.trace, member, start.tick) === 'down'
+  const toTick = end?.tick ?? (isDown && verdict ? verdict.tick : Math.floor(position))
+
+  const wayOf = (change: EntryChange | undefined): Hop[] =>
+    change ? wayTo(run, member, changes, change) : []
+  const toObserver = wayOf(start)
+  const origin = toObserver[0]?.change ?? start
+  const showsHelpers = isDown || storyOptions(run).lanes !== undefined
+  const probe = probeArrows(run, t, member, origin, toTick, showsHelpers)
+  const news = [toObserver, wayOf(verdict), wayOf(refutation)].flatMap((way) => accusation(t, member, way))
+  const answer = named(wayOf(revival), outcomeTexts(run, t, verdict, revival))
+  const arrows = [...new Map([...probe, ...news, ...answer].map((one) => [arrowKey(one), one])).values()]
+  const others = arrows.flatMap(({ from, to }) => [from, to]).filter((node) => node !== member)
+
+  const expired = [verdict, origin].flatMap((change) =>
+    change && isExpiry(change) ? (bracketOf(run, t, member, change) ?? []) : [],
+  )
+  const pending = verdict ? null : pendingBracket(run, t, pair, toTick, end !== undefined)
+  return {
+    lanes: [...new Set([observer, ...others, member])],
+    arrows,
+    turns: [origin, ...held, refutation, revival].filter((change) => change !== undefined),
+    brackets: pending ? [pending, ...expired] : expired.slice(verdict === origin ? 1 : 0),
+    fromTick: Math.min(start.tick, ...arrows.map(({ sentTick }) => sentTick)),
+    toTick,
+  }
+}
+
+/** Follows an update back from sender to sender, and returns its hops from where it began. */
+function wayTo(run: Run, member: number, changes: readonly EntryChange[], change: EntryChange): Hop[] {
+  const round = Math.floor(change.tick / run.trace.ticksPerRound)
+  const arrivals = change.cause === 'deliver' ? arrowsAbout(run, member, { from: round, to: round + 1 }) : []
+  const arrow = arrivals.find(({ position }) => position === change.position)
+  if (!arrow || arrow.from === member) return [{ change, arrow }]
+  // The member answers an accusation. Everyone else copies what the sender held.
+  const isSource = ({ belief, stamp }: EntryChange): boolean =>
+    change.node === member
+      ? isSuspectedOrFailed(belief) && stamp === change.stamp - 1
+      : belief === change.belief && stamp === change.stamp
+  const source = changes.findLast(
+    (one) =>
+      one.node === arrow.from &&
+      one.tick <= arrow.sentTick &&
+      one.position < change.position &&
+      isSource(one),
+  )
+  return [...(source ? wayTo(run, member, changes, source) : []), { change, arrow }]
+}
+
+/** Only the last arrow of a way gets words. */
+function named(way: readonly Hop[], texts: readonly string[]): Arrow[] {
+  return way.flatMap(({ arrow }, at) =>
+    arrow ? { ...arrow, texts: at === way.length - 1 ? texts : [] } : [],
+  )
+}
+
+function accusation(t: Messages, member: number, way: readonly Hop[]): Arrow[] {
+  const { suspected, dead } = t.spaceTime.race
+  const belief = way.find(({ change }) => change.node !== member)?.change.belief
+  const isKnown = belief !== undefined && belief !== REMOVED
+  const texts = isKnown ? (belief === SUSPECT ? suspected : dead)(member) : []
+  return named(way, texts).map((arrow) => ({ ...arrow, accuses: true }))
+}
+
+function outcomeTexts(
+  run: Run,
+  t: Messages,
+  verdict?: EntryChange,
+  revival?: EntryChange,
+): readonly string[] {
+  const { race } = t.spaceTime
+  if (!verdict || !revival) return race.inTime
+  return race.tooLate(t.format.exactSeconds(clockAt(revival.tick - verdict.tick, run.schedule.timeBase)))
+}
+
+/** Without the helpers, a probe is its first ping and the ack to that. */
+function probeArrows(
+  run: Run,
+  t: Messages,
+  member: number,
+  suspicion: EntryChange,
+  toTick: number,
+  showsHelpers: boolean,
+): Arrow[] {
+  const failed = failedProbeOf(run, member, suspicion)
+  if (!failed) return []
+  const { prober, startTick } = failed
+  const { ticksPerRound } = run.trace
+  const rounds = { from: Math.floor(startTick / ticksPerRound), to: Math.floor(toTick / ticksPerRound) + 1 }
+  const all = arrowsAbout(run, member, rounds).filter(
+    ({ probe }) => probe?.prober === prober && probe.startTick === startTick,
+  )
+  const ping = all.find(({ sentTick }) => sentTick === startTick)
+  const ack = all.find(({ from, to }) => from === member && to === prober)
+  return all
+    .filter((arrow) => showsHelpers || arrow === ping || arrow === ack)
+    .map((arrow) => {
+      const isLate = arrow === ack && arrow.end === 'arrived' && arrow.endTick > suspicion.tick
+      return { ...arrow, topic: 'probe', ...(isLate && { texts: t.spaceTime.race.lateAck }) }
+    })
+}

@@ -1,0 +1,134 @@
+/** One pair's line of the age chart, over any range and always in ms, against the timeout. */
+import { extent, nice, range } from 'd3'
+import type { Messages } from '../../../locales/index.ts'
+import { msPerTick } from '../../../session/comparison/comparison.ts'
+import type { Run } from '../../../session/session.ts'
+import type { Pair } from '../../../session/view-state.ts'
+import { type Outage, outagesAt } from '../../../sim/trace/queries/outages.ts'
+import { type SilentSpan, silencesOf } from '../../../sim/trace/queries/silences.ts'
+import { falsePositivesAt, verdictsAbout } from '../../../sim/trace/queries/verdicts.ts'
+import { clamp } from '../../../ui/draw/geometry.ts'
+import type { FaultSpan, Silence, TickRange } from '../../history.ts'
+import type { AgeMeasure } from '../../presenters/presenter.ts'
+import { type AgePoint, ageMeasureOf, linePoints } from '../../simulated/ages.ts'
+import { storyOptions, storyPair } from './subject.ts'
+
+/** The top of the axis, in timeouts. There is room for marks above the timeout, and a long silence runs off the top. */
+const MIN_TOP = 1.35
+const MAX_TOP = 2.5
+const MAX_PERIODS = 12
+
+/** Returns the measure if the story is a pair's silence, and null if it is told on lanes. */
+export function silenceMeasure(run: Run, t: Messages): AgeMeasure | null {
+  return storyPair(run) && !storyOptions(run).lanes ? ageMeasureOf({ run, frame: run.frame, t }) : null
+}
+
+export function silenceOf(
+  run: Run,
+  t: Messages,
+  pair: Pair,
+  measure: AgeMeasure,
+  { fromTick, spanTicks }: TickRange,
+  position: number,
+): Silence {
+  const { observer, subject: member } = pair
+  const words = t.spaceTime.silence
+  const until = Math.min(position, Math.floor(fromTick + spanTicks))
+  const spans = spansOf(run, pair, fromTick, until)
+  const { valueAt, limitOf } = measure.inTime ?? { valueAt: measure.valueAt, limitOf: () => measure.limit }
+  const limits = (measure.inTime ? spans : []).flatMap((span): AgePoint[] => {
+    const limit = limitOf(span)
+    return [span.fromTick, span.untilTick].map((tick) => [tick, limit])
+  })
+  if (!measure.inTime) limits.push([fromTick, measure.limit], [fromTick + spanTicks, measure.limit])
+  const lastLimit = limits.findLast(([, ms]) => ms !== null)?.[1] ?? null
+
+  const [lowest = 0, highest = 0] = extent(
+    spans.flatMap((span) =>
+      [span.fromTick, span.untilTick].map((tick) => valueAt(observer, span, tick) ?? 0),
+    ),
+  )
+  const limit = extent(limits, ([, ms]) => ms)[1] ?? Math.max(1, highest)
+  const [, needed] = nice(0, clamp(highest, MIN_TOP * limit, MAX_TOP * limit), 5)
+  const maxMs = storyOptions(run).maxSilenceMs ?? needed
+  // A timestamp from a clock that is ahead has a negative age. A corrupted one can be years ahead.
+  const minMs = clamp(lowest, -4 * spanTicks * msPerTick(run.schedule.scenario), 0)
+
+  const all = fromTick < until ? verdictsAbout(run.trace, member, Math.ceil(fromTick), until) : []
+  const verdicts = all.filter((verdict) => verdict.observer === observer)
+  const mistakes = verdicts.filter(({ kind }) => kind === 'false-positive').length
+  return {
+    points: linePoints({ valueAt }, observer, spans, maxMs, minMs),
+    limits,
+    minMs,
+    maxMs,
+    verdicts: verdicts.map(({ tick, kind }) => ({
+      tick,
+      kind,
+      limitMs: limits.findLast(([at]) => at < tick)?.[1] ?? limit,
+    })),
+    counts: countsOf(run, fromTick, spanTicks, until),
+    texts: {
+      limit:
+        lastLimit === null
+          ? []
+          : [
+              t.ages.timeout,
+              t.format.exactSeconds(measure.inTime ? Math.round(lastLimit / 10) * 10 : lastLimit),
+            ],
+      tally: spans.length > 0 ? words.tally(observer, member, mistakes) : words.nothing(observer, member),
+      counts: words.counts,
+      future: words.future,
+      time: t.format.exactSeconds,
+    },
+  }
+}
+
+/** Returns the outages of the two nodes, which have no lanes here to show them. */
+export function outageSpans(
+  run: Run,
+  t: Messages,
+  { observer, subject }: Pair,
+  position: number,
+): FaultSpan[] {
+  return outagesAt(run.trace, position).flatMap(({ node, kind, tick, endTick }) => {
+    if (kind === 'absence' || (node !== observer && node !== subject)) return []
+    const text = t.ages.outages[kind](node)
+    return { fromTick: tick, toTick: endTick ?? Infinity, nodes: [node], splits: false, text }
+  })
+}
+
+function spansOf({ trace }: Run, { observer, subject }: Pair, fromTick: number, until: number): SilentSpan[] {
+  const pauses = outagesAt(trace, until).filter(({ node, kind }) => node === observer && kind === 'pause')
+  const endOf = ({ endTick }: Outage): number => endTick ?? Math.floor(until)
+  const firstTick = Math.min(
+    fromTick,
+    ...pauses.filter((one) => endOf(one) > fromTick).map(({ tick }) => tick - 1),
+  )
+  const to = Math.ceil(until / trace.ticksPerRound)
+  const from = Math.max(0, Math.floor(firstTick / trace.ticksPerRound), trace.heldFrom(to))
+  if (from >= to || trace.missing({ from, to }) !== null) return []
+  return (silencesOf(trace, subject, from, until)[observer] ?? []).flatMap((span) => {
+    // An entry goes on ageing while its holder is paused, which is why the holder errs when it resumes.
+    const pause = pauses.find(({ tick }) => tick === span.untilTick)
+    const untilTick = pause ? endOf(pause) : span.untilTick
+    return untilTick < fromTick
+      ? []
+      : { ...span, fromTick: Math.max(span.fromTick, Math.ceil(fromTick)), untilTick }
+  })
+}
+
+/** Periods count from the start of the run, and are cut to the range. */
+function countsOf(run: Run, fromTick: number, spanTicks: number, until: number): Silence['counts'] {
+  const { countMs } = storyOptions(run)
+  if (countMs === undefined) return []
+  const asked = Math.max(1, Math.round(countMs / msPerTick(run.schedule.scenario)))
+  const period = asked * Math.ceil(spanTicks / asked / MAX_PERIODS)
+  return range(Math.floor(fromTick / period) * period, until, period).flatMap((start) => {
+    const [from, to] = [Math.max(start, Math.ceil(fromTick)), Math.min(start + period, until)]
+    const [before, after] = [from, to].map((tick) => falsePositivesAt(run.trace, tick))
+    return before && after && from < to
+      ? { fromTick: from, toTick: to, count: after.givenUp - before.givenUp }
+      : []
+  })
+}
