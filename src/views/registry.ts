@@ -136,6 +136,11 @@ export function secondaryViewOf({ view, beside }: Pick<ViewState, 'view' | 'besi
   return VIEWS.find(({ name }) => name === beside && name !== viewByName(view).name) ?? null
 }
 
+/** Whether one chart fills the view. It has a sentence of its own, which takes the place of the caption. */
+export function isSingleChart(view: string, chart: ViewState['chart']): boolean {
+  return view === 'spread' && chart !== null
+}
+
 /** Returns the legend that covers all visible views. */
 export function legendOf(viewState: Pick<ViewState, 'view' | 'beside' | 'compared'>): LegendKind | null {
   const shown = [shownView(viewState).legend, secondaryViewOf(viewState)?.legend]

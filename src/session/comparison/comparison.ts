@@ -29,6 +29,8 @@ import { recordKey, sameScenario, subtractActions } from '../equality.ts'
 export interface Comparison extends Difference {
   /** Whether an action on one run applies to both. */
   readonly both: boolean
+  /** Whether to show only the two pictures, without controls, figures or marks of difference. */
+  readonly brief?: true
 }
 
 const MAX_CHANGES = 100
@@ -45,7 +47,7 @@ export function readComparison(
   registry: Registry,
 ): Comparison | null {
   if (!isRecord(raw)) return null
-  const { name, value, changes, without, also, both } = raw
+  const { name, value, changes, without, also, both, brief } = raw
   // The original link format held a single change.
   const isOld = typeof name === 'string'
   if (isOld && value === null) return comparisonOf({ ...NO_DIFFERENCE, without: scenario.actions })
@@ -54,6 +56,7 @@ export function readComparison(
     without: readActions(without, registry),
     also: readActions(also, registry),
     both: both !== false,
+    ...(brief === true && { brief }),
   }
 }
 

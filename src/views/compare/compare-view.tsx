@@ -1,5 +1,5 @@
 /** Compare mode: the run next to a comparison run that differs in some way. */
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { WIDE } from '../../ui/layouts.ts'
@@ -14,7 +14,7 @@ import { comparisonManagerOf } from './comparison-manager.ts'
 import { nameRuns } from './describe-change.ts'
 import { areInSync, currentDivergence, describeDivergence, haveSameTimeBase } from './divergence.ts'
 import { MetricsTable } from './metrics-table.tsx'
-import { Side, SideBySide } from './side-by-side.tsx'
+import { BriefPair, Side, SideBySide } from './side-by-side.tsx'
 import '../../ui/form.css'
 import './compare.css'
 
@@ -24,7 +24,7 @@ export function CompareView({ run }: RunProps) {
   const { compare } = messages
   const manager = comparisonManagerOf(run)
   // The comparison run lives as long as this view is mounted.
-  useEffect(() => manager.retain(), [manager])
+  useLayoutEffect(() => manager.retain(), [manager])
   const { comparison, otherRun, error } = useStore(manager.store)
   const view = useViewState(run, shownView)
   const wide = useMedia(WIDE)
@@ -39,6 +39,8 @@ export function CompareView({ run }: RunProps) {
   useEffect(() => {
     if (showsBoth) ref.current?.parentElement?.scrollTo({ top: 0 })
   }, [showsBoth])
+  if (showsBoth && comparison.brief)
+    return <BriefPair run={run} otherRun={otherRun} view={view} names={names} />
   return (
     <div className="compare" ref={ref}>
       <div className="compare-bar">

@@ -4,7 +4,7 @@ import { type CSSProperties, useMemo, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
 import { countDifferingBeliefs } from '../../model/simulated/belief-diff.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useChanges, useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { WIDE } from '../../ui/layouts.ts'
@@ -12,7 +12,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { OnStage } from '../canvas/stage-pictures.tsx'
 import { Captioned } from '../caption/captioned.tsx'
-import { type View, whyUnsupported } from '../registry.ts'
+import { isSingleChart, type View, whyUnsupported } from '../registry.ts'
 import { OpenMenuContext, useOpenMenu } from '../requests/context-menu.ts'
 import type { RunNames } from './describe-change.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
@@ -60,11 +60,50 @@ export function SideBySide({ run, otherRun, view, names }: Props) {
   )
 }
 
+/** Shows only the two pictures, the comparison run's first. A narrow screen has room for one, and a switch. */
+export function BriefPair({ run, otherRun, view, names }: Props) {
+  useChanges(run)
+  useChanges(otherRun)
+  const wide = useMedia(WIDE)
+  const [here, there] = useMemo(createLinkedViews, [])
+  const [shown, setShown] = useState<LinkedView['side']>('here')
+  return (
+    <div className="brief-pair" aria-busy={!areInSync(run, otherRun)}>
+      {[there, here].map((linked) => {
+        const { side } = linked
+        const heading = names[side]
+        return (
+          <section key={side} aria-label={heading}>
+            {wide ? (
+              <h2>{heading}</h2>
+            ) : (
+              <button
+                type="button"
+                className="quiet"
+                aria-pressed={side === shown}
+                onClick={() => setShown(side)}
+              >
+                {heading}
+              </button>
+            )}
+            <div
+              className={view.scrolls ? 'compare-picture grows' : 'compare-picture'}
+              inert={!wide && side !== shown}
+            >
+              <Picture heading={heading} view={view} run={side === 'here' ? run : otherRun} linked={linked} />
+            </div>
+          </section>
+        )
+      })}
+    </div>
+  )
+}
+
 interface SideProps extends Pick<Props, 'run' | 'view'> {
   readonly heading: string
   /** Absent until a comparison has been chosen. */
   readonly other?: Run
-  readonly linked?: LinkedView
+  readonly linked?: LinkedView | undefined
   readonly style?: CSSProperties | undefined
 }
 
@@ -72,9 +111,7 @@ interface SideProps extends Pick<Props, 'run' | 'view'> {
 export function Side({ heading, view, run, other, linked, style }: SideProps) {
   // The other run may reach the cursor later.
   useChanges(other ?? run)
-  const { compare, views } = useMessages()
-  const { sign } = compare
-  const reason = whyUnsupported(view.name, useCapabilities(run), views)
+  const { sign } = useMessages().compare
   const compared = useMemo(() => (other ? createComparedRun(run, other, sign) : null), [run, other, sign])
   return (
     <section className="compare-side" aria-label={heading}>
@@ -82,23 +119,31 @@ export function Side({ heading, view, run, other, linked, style }: SideProps) {
       <RunFigures run={run} />
       <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
         <ComparedRunContext value={compared}>
-          <LinkedViewContext value={linked ?? null}>
-            <Captioned run={run} views={[view.name]}>
-              <div className="compared-view">
-                <OnStage
-                  run={run}
-                  view={view.name}
-                  place={linked?.side === 'there' ? 'second' : 'first'}
-                  heading={heading}
-                >
-                  {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
-                </OnStage>
-              </div>
-            </Captioned>
-          </LinkedViewContext>
+          <Picture heading={heading} view={view} run={run} linked={linked} />
         </ComparedRunContext>
       </div>
     </section>
+  )
+}
+
+function Picture({ heading, view, run, linked }: Omit<SideProps, 'other' | 'style'>) {
+  const reason = whyUnsupported(view.name, useCapabilities(run), useMessages().views)
+  const hasCaption = !useViewState(run, ({ chart }) => isSingleChart(view.name, chart))
+  return (
+    <LinkedViewContext value={linked ?? null}>
+      <Captioned run={run} views={hasCaption ? [view.name] : []}>
+        <div className="compared-view">
+          <OnStage
+            run={run}
+            view={view.name}
+            place={linked?.side === 'there' ? 'second' : 'first'}
+            heading={heading}
+          >
+            {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
+          </OnStage>
+        </div>
+      </Captioned>
+    </LinkedViewContext>
   )
 }
 
