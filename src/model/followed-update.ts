@@ -5,7 +5,7 @@
 
 import { max } from 'd3'
 import type { OpeningMessages } from '../locales/index.ts'
-import { followedIn } from '../session/followed.ts'
+import { followedIn, spreadsRumour } from '../session/followed.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'
 import type { Run } from '../session/session.ts'
 import type { Followed } from '../session/view-state.ts'
@@ -13,6 +13,7 @@ import { countUp } from '../sim/trace/frame.ts'
 import { type Infection, spreadOf } from '../sim/trace/queries/infection.ts'
 import { sampledSpread, spreadInSamples, theoryForSamples } from './sampled/spread.ts'
 import { describeInfectionPath, describeSpread, nameUpdate } from './simulated/describe-spread.ts'
+import { type MissedCalls, missedCalls } from './simulated/missed-calls.ts'
 import { roundsToReach, type SpreadCurve, spreadCurve } from './simulated/spread-curve.ts'
 import { type TheoryApplicability, theoryForSpread } from './simulated/spread-theory.ts'
 import { tracedSpread } from './traced/spread.ts'
@@ -33,6 +34,8 @@ interface UpdateCurve extends Pick<SpreadCurve, 'counts' | 'now'> {
   readonly applicability: TheoryApplicability
   /** How each node got the update, indexed by node; null if senders are not recorded. */
   readonly infections: readonly (Infection | null)[] | null
+  /** Only for a rumour whose messages are recorded. */
+  missedCalls?(): MissedCalls
 }
 
 /** Returns the description of the followed update, or null if the user follows none. */
@@ -51,7 +54,10 @@ export function readFollowedUpdate(run: Run, t: OpeningMessages): FollowedUpdate
   }
 }
 
-function tracedCurve({ trace, frame, events, schedule }: Run, followed: Followed): UpdateCurve | null {
+function tracedCurve(
+  { trace, frame, events, schedule, protocol }: Run,
+  followed: Followed,
+): UpdateCurve | null {
   const curve = spreadCurve(trace, followed, frame.tick)
   if (curve === null) return null
   const { scenario, activeFaults } = schedule
@@ -64,6 +70,7 @@ function tracedCurve({ trace, frame, events, schedule }: Run, followed: Followed
     ...curve,
     nodes: applicability.theory?.nodes ?? Math.max(up, max(curve.counts) ?? 0),
     applicability,
+    ...(spreadsRumour(protocol) && { missedCalls: () => missedCalls(trace, protocol.messageKinds, curve) }),
   }
 }
 

@@ -1,15 +1,20 @@
-/** The hook that tracks an element's width. */
+/** The hooks that track an element's size. */
 import { type RefObject, useEffect, useRef, useState } from 'react'
 
-/** Returns a ref and its element's width in whole pixels, or 0 before layout. */
-export function useWidth<T extends Element>(): readonly [RefObject<T | null>, number] {
+/** A ref, and its element's length in whole pixels, which is 0 before layout. */
+type Measured<T> = readonly [RefObject<T | null>, number]
+
+export const useWidth = <T extends Element>(): Measured<T> => useLength('width')
+export const useHeight = <T extends Element>(): Measured<T> => useLength('height')
+
+function useLength<T extends Element>(side: 'width' | 'height'): Measured<T> {
   const ref = useRef<T>(null)
-  const [width, setWidth] = useState(0)
+  const [length, setLength] = useState(0)
   useEffect(() => {
     if (!ref.current) return
-    const observer = new ResizeObserver(([entry]) => setWidth(Math.round(entry?.contentRect.width ?? 0)))
+    const observer = new ResizeObserver(([entry]) => setLength(Math.round(entry?.contentRect[side] ?? 0)))
     observer.observe(ref.current)
     return () => observer.disconnect()
-  }, [])
-  return [ref, width]
+  }, [side])
+  return [ref, length]
 }

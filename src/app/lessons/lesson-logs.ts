@@ -24,6 +24,7 @@ export async function showLogs(
   const outcome = readQuestionOutcome(question, { scenario: run.store.get().scenario, trace })
   store.set({ isAway: false, outcomes: store.get().outcomes.with(at, outcome) })
   replay.showEvent((phase === 'run' ? asked : replay.incident).events.length - 1)
+  if (phase === 'ask') replay.select(null)
   if (phase === 'reveal' || phase === 'why') await showEvidence(context)
   if (phase !== 'run') return
   const stop = replay.store.watch(() => {

@@ -56,6 +56,12 @@ export const enSpread = ({ number, plural }: Format) => {
       sinceOutage: 'rounds since the failure',
       numbers: 'As a table',
       thisRun: 'this run',
+      holders: 'nodes that have it',
+      secondHalf: (count: number): string => `half to all: ${rounds(count)}`,
+      missed: {
+        push: 'messages to a node that already had it',
+        pull: 'nodes that lacked it and asked in vain',
+      },
       expected: 'expected mean',
       band: '5 % to 95 % of runs',
       ends: (from: number, to: number, share: string): string =>
@@ -129,6 +135,17 @@ export const enSpread = ({ number, plural }: Format) => {
       believedMean: 'believed alive (mean)',
       believedRange: 'minimum to maximum',
       truth: 'actually up',
+      ages: {
+        heading: 'How old the timestamps are',
+        summary: (count: number, share: string): string =>
+          `In the last ${rounds(count)}, ${share} of the rows for running members were stale.`,
+        axis: 'age of a row’s timestamp',
+        bar: (from: string, to: string, share: string): string =>
+          `${from} to ${to} old: ${share} of the rows`,
+        timeout: (time: string): string => `timeout: ${time}`,
+        live: 'alive',
+        stale: (share: string): string => `wrongly stale: ${share}`,
+      },
       outagesHeading: 'Detection times',
       noOutages: 'No node has failed. Kill one to see how long the others take to detect it.',
       noticed: (

@@ -1,8 +1,16 @@
 /** The chart component: axes, series, a legend, and points that pointer and keyboard can reach. */
 import './chart.css'
-import { type KeyboardEvent, type MouseEvent, type ReactNode, useState } from 'react'
+import {
+  createContext,
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+  useContext,
+  useState,
+} from 'react'
 import { useOpeningMessages } from '../messages.ts'
 import { oneDecimal } from '../round-off.ts'
+import { useHeight } from '../use-width.ts'
 import { type ChartLayout, type ChartSpec, layoutChart } from './layout.ts'
 import { type Target, targetAfterKey, targetAt } from './navigation.ts'
 import { Legend, positionOf, type Series, SeriesMarks } from './series.tsx'
@@ -27,10 +35,16 @@ interface Props extends ChartSpec {
   children?(layout: ChartLayout): ReactNode
 }
 
+/** Whether charts take the height that a flex column leaves them, instead of their own. */
+export const ChartFillsContext = createContext(false)
+
 /** Draws series on two axes. */
 export function Chart(props: Props) {
-  const { width, height, x, y, label, series, rules = [], legendTitle, className = '', children } = props
-  const layout = layoutChart(props, useOpeningMessages().format)
+  const { width, x, y, label, series, rules = [], legendTitle, className = '', children } = props
+  const fills = useContext(ChartFillsContext)
+  const [room, roomHeight] = useHeight<HTMLDivElement>()
+  const height = roomHeight || props.height
+  const layout = layoutChart({ width, height, x, y }, useOpeningMessages().format)
   const targets = series.flatMap((one, at) =>
     one.points.flatMap((point, index) => {
       if (!point.label) return []
@@ -38,20 +52,29 @@ export function Chart(props: Props) {
       return [{ series: at, index, x: px, y: py, point }]
     }),
   )
+  const surface = (
+    <Surface width={width} height={height} label={label} targets={targets}>
+      <Axes layout={layout} xTitle={x.title} yTitle={y.title} height={height} />
+      {props.background?.(layout)}
+      {rules.map((rule, row) => (
+        <RuleMark key={rule.label ?? row} rule={rule} row={row} layout={layout} />
+      ))}
+      {series.map((one, at) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a series is identified by its index.
+        <SeriesMarks key={at} series={one} layout={layout} />
+      ))}
+      {children?.(layout)}
+    </Surface>
+  )
   return (
     <div className={`chart-figure ${className}`.trim()}>
-      <Surface width={width} height={height} label={label} targets={targets}>
-        <Axes layout={layout} xTitle={x.title} yTitle={y.title} height={height} />
-        {props.background?.(layout)}
-        {rules.map((rule, row) => (
-          <RuleMark key={rule.label ?? row} rule={rule} row={row} layout={layout} />
-        ))}
-        {series.map((one, at) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a series is identified by its index.
-          <SeriesMarks key={at} series={one} layout={layout} />
-        ))}
-        {children?.(layout)}
-      </Surface>
+      {fills ? (
+        <div className="chart-room" style={{ width }} ref={room}>
+          {surface}
+        </div>
+      ) : (
+        surface
+      )}
       <Legend series={series} title={legendTitle} />
     </div>
   )

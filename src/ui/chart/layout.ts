@@ -19,6 +19,8 @@ export interface Axis {
   readonly ticks?: readonly number[]
   /** Space inside both ends of the axis, in pixels. */
   readonly inset?: number
+  /** Space above the top of the y axis, in pixels. */
+  readonly headroom?: number
   format?(value: number): string
 }
 
@@ -81,7 +83,7 @@ export function layoutChart({ width, height, x: xAxis, y: yAxis }: ChartSpec, fo
   const linesBelow = Math.max(0, ...xTicks.map(({ row }) => row + 1)) + (xAxis.title ? 1 : 0)
   const top = 12 + (yAxis.title ? linePx : 0)
   const bottom = height - 8 - linesBelow * linePx
-  y.scale.range([bottom - (yAxis.inset ?? 0), top + (yAxis.inset ?? 0)])
+  y.scale.range([bottom - (yAxis.inset ?? 0), top + (yAxis.inset ?? 0) + (yAxis.headroom ?? 0)])
   return { left, right, top, bottom, linePx, x: x.scale, y: y.scale, xTicks, yTicks: y.ticks }
 }
 

@@ -1,9 +1,12 @@
 /** The chart of a stamp's dissemination, with the theoretical band. */
 import type { OpeningMessages } from '../../locales/index.ts'
+import type { MissedCalls } from '../../model/simulated/missed-calls.ts'
 import { roundsToReach, type SpreadCurve } from '../../model/simulated/spread-curve.ts'
 import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
+import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'
+import { fontScale } from '../../ui/draw/text-width.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { useRoundAxis } from './round-axis.ts'
@@ -12,6 +15,7 @@ interface Props {
   readonly curve: Pick<SpreadCurve, 'counts' | 'now'>
   readonly nodes: number
   readonly theory: SpreadTheory | null
+  readonly missed?: MissedCalls | undefined
   /** The chart's text alternative. */
   readonly label: string
   readonly roundMs: number
@@ -27,12 +31,15 @@ const DIGIT_PX = 10
 /** Extra rounds after the last one of interest. */
 const PADDING_ROUNDS = 1
 const MIN_ROUNDS = 4
+/** Room above the curve for its counts and the bracket. */
+const HEADROOM_PX = 40
 
 /** Plots how many nodes have the stamp per round, against the theory where it applies. */
 export function CurveChart({
   curve,
   nodes,
   theory,
+  missed,
   label,
   roundMs,
   width,
@@ -48,15 +55,21 @@ export function CurveChart({
   const last = Math.floor(extent)
   // The curve is flat once every node has the stamp.
   const counts = curve.counts.slice(0, last + 1)
-  const hasRoomForAll = width / (last + 1) >= DIGIT_PX * (format.number(nodes).length + 1)
+  // The theory's band and lines leave no room for more.
+  const isAnnotated = !isCompact && theory === null
+  const half = roundsToReach(curve, nodes / 2)
+  const hasRoomForAll = width / (last + 1) >= DIGIT_PX * (format.number(nodes).length + (isCompact ? 1 : 0.5))
   const points = counts.map((y, x) => {
-    const isWritten = isCompact && (hasRoomForAll || x === counts.length - 1)
+    const isWritten = isCompact
+      ? hasRoomForAll || x === counts.length - 1
+      : isAnnotated && x <= (full ?? last) && (hasRoomForAll || x === half || x === full)
     return { x, y, label: spread.point(x, y, nodes), text: isWritten ? format.number(y) : undefined }
   })
   // The cursor may be between two rounds.
   const now = curve.now.rounds <= extent ? [{ x: curve.now.rounds, y: curve.now.count, size: 0.4 }] : []
   const x = useRoundAxis([0, extent], roundMs, 'rounds')
-  const y = { domain: [0, useSharedExtent('nodes', nodes)], integer: true } as const
+  const headroom = isAnnotated ? HEADROOM_PX * fontScale() : 0
+  const y = { domain: [0, useSharedExtent('nodes', nodes)], integer: true, headroom } as const
   return (
     <Chart
       width={width}
@@ -64,11 +77,18 @@ export function CurveChart({
       label={label}
       x={isCompact ? { ...x, title: spread.roundsShort, inset: DIGIT_PX } : x}
       y={isCompact ? { ...y, ticks: [0, nodes] } : y}
-      rules={isCompact ? [] : now}
+      rules={isCompact || (isAnnotated && full !== null) ? [] : now}
+      background={(layout) =>
+        isAnnotated &&
+        half !== null &&
+        full !== null &&
+        full > half && <SecondHalf from={half} to={full} layout={layout} />
+      }
       series={[
         ...(theory ? theorySeries(theory, last, messages) : []),
+        ...(missed ? [missedSeries(missed, messages)] : []),
         {
-          name: isCompact ? undefined : spread.thisRun,
+          name: isCompact ? undefined : spread[theory ? 'thisRun' : 'holders'],
           mark: 'line',
           color: 'follow',
           marker: 'circle',
@@ -77,6 +97,34 @@ export function CurveChart({
       ]}
     />
   )
+}
+
+interface SecondHalfProps {
+  readonly from: number
+  readonly to: number
+  readonly layout: ChartLayout
+}
+
+/** Brackets the rounds from half of the nodes to all of them. */
+function SecondHalf({ from, to, layout: { x, left, right, top, bottom, linePx } }: SecondHalfProps) {
+  const { spread } = useOpeningMessages()
+  const y = top + linePx / 2
+  const isLeft = x(to) < (left + right) / 2
+  return (
+    <g className="second-half">
+      <rect x={x(from)} y={y} width={x(to) - x(from)} height={bottom - y} />
+      <path d={`M${x(from)},${y + 4}V${y}H${x(to)}v4`} />
+      <text x={x(isLeft ? from : to)} y={y - 5} textAnchor={isLeft ? 'start' : 'end'}>
+        {spread.secondHalf(to - from)}
+      </text>
+    </g>
+  )
+}
+
+function missedSeries({ kind, counts }: MissedCalls, { spread }: OpeningMessages): Series {
+  const name = spread.missed[kind]
+  const points = counts.map((y, x) => ({ x, y, label: `${name} · ${spread.rateAt(x + 1, y)}` }))
+  return { name, mark: 'bars', color: 'past', points }
 }
 
 /** Returns the 5–95 % band, the mean, and the range of rounds in which nine runs in ten finish. */

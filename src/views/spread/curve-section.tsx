@@ -53,6 +53,7 @@ export function CurveSection({ run, width }: Props) {
           roundMs={runTimeBase(run).roundMs}
           nodes={nodes}
           theory={applicability.theory}
+          missed={curve.missedCalls?.()}
           label={`${update.heading}. ${sentence}`}
           width={width}
         />

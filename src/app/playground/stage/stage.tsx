@@ -2,7 +2,7 @@
 import './stage.css'
 import { useCallback, useContext, useMemo, useRef, useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
-import { useRun } from '../../../model/use-run.ts'
+import { useRun, useViewState } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { COMPARE, showView } from '../../../session/view-state.ts'
 import { WIDE } from '../../../ui/layouts.ts'
@@ -16,6 +16,7 @@ import { useComparing } from '../../../views/compare/compare-button.tsx'
 import { lazy } from '../../../views/lazy.tsx'
 import {
   COMPARE_NEEDS,
+  isSingleChart,
   secondaryViewOf,
   shownView,
   simulated,
@@ -52,10 +53,11 @@ export function Stage({ run }: SessionProps) {
   const { seen } = useSwipePages(row, isPaged, names, view, show)
   const two = wide && beside !== null
   const rowClass = two ? 'stage two' : 'stage'
+  const isChart = useViewState(run, ({ chart }) => isSingleChart(view, chart))
   const shown = two ? [view, beside] : [view]
   return (
     // Each run of a comparison has a caption of its own.
-    <Captioned run={run} views={comparing ? [] : shown}>
+    <Captioned run={run} views={comparing || (isChart && !two) ? [] : shown}>
       <div className={isPaged ? 'stage pages' : rowClass} ref={row}>
         {(comparing ? [...views, COMPARE_VIEW] : views).map((each) => {
           const second = two && each.name === beside

@@ -1,0 +1,58 @@
+/** The spread view's histogram of the timestamps' ages, against the timeout. */
+import { sum } from 'd3'
+import type { AgeDistribution } from '../../model/simulated/age-distribution.ts'
+import { Chart } from '../../ui/chart/chart.tsx'
+import { useMessages } from '../../ui/messages.ts'
+import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
+
+interface Props {
+  readonly distribution: AgeDistribution
+  readonly roundMs: number
+  readonly width: number
+}
+
+const HEIGHT_PX = 220
+/** Leaves room for the timeout's label above the bars, and for its line at the end of the axis. */
+const HEADROOM = 1.2
+/** The axis ends where the bars become too low to see. */
+const MIN_VISIBLE_SHARE = 0.001
+
+export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs, width }: Props) {
+  const { spread, format } = useMessages()
+  const { ages } = spread
+  const percent = (share: number): string => format.percent(Math.round(100 * share) / 100)
+  const timeoutRounds = timeoutMs / roundMs
+  const shown = bins.slice(0, bins.findLastIndex(({ live, stale }) => live + stale >= MIN_VISIBLE_SHARE) + 1)
+  const all = shown.map(({ live, stale }, x) => ({
+    x,
+    y: live + stale,
+    label: ages.bar(format.duration(x * roundMs), format.duration((x + 1) * roundMs), percent(live + stale)),
+  }))
+  const oldest = useSharedRounds('age', Math.max(shown.length, HEADROOM * timeoutRounds), roundMs)
+  const top = useSharedExtent('entries', HEADROOM * Math.max(...all.map(({ y }) => y)))
+  const staleShare = percent(sum(bins, ({ stale }) => stale))
+  const sentence = ages.summary(rounds, staleShare)
+  return (
+    <section className="spread-part">
+      <h2>{ages.heading}</h2>
+      <p>{sentence}</p>
+      <Chart
+        width={width}
+        height={HEIGHT_PX}
+        label={sentence}
+        x={{ domain: [0, oldest], unit: 'ms', factor: roundMs, title: ages.axis }}
+        y={{ domain: [0, top], format: format.percent }}
+        rules={[{ x: timeoutRounds, label: ages.timeout(format.duration(timeoutMs)) }]}
+        series={[
+          { name: ages.live, mark: 'bars', color: 'live', points: all },
+          {
+            name: ages.stale(staleShare),
+            mark: 'bars',
+            color: 'stale',
+            points: shown.map(({ stale }, x) => ({ x, y: stale })),
+          },
+        ]}
+      />
+    </section>
+  )
+}
