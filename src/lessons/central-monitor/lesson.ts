@@ -39,6 +39,7 @@ export const lesson: Lesson = {
       finalStep: (played) => firstEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
+      evidence: () => ({ view: 'space-time', story: { rangeMs: [4500, 6500], omit: ['values'] }, tick: 260 }),
       accepted: [1100, 1500],
       mistakes: [[1000, 1000]],
       claim: { minPercent: 100, holds: ([ms = 0]) => ms <= 2000 },
@@ -52,6 +53,7 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + 21,
       lastRound: LAST_TICK / 10,
       form: { kind: 'choice', choices: 3 },
+      evidence: () => ({ view: 'spread', chart: 'believed', beside: 'graph', focus: MONITOR }),
       end: endAtTick(LAST_TICK),
       answer(played, tick) {
         const detectors = [MONITOR, DEAD].map((node) => countSuspecting(played, node, tick))

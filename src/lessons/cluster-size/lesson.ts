@@ -19,6 +19,7 @@ import { zh } from './zh.ts'
 const T_FAIL_MS = 2500
 const DEAD = 5
 const KILLED_TICK = 300
+const KILL = { at: KILLED_TICK, kind: 'kill', node: DEAD }
 const FROM_TICK = 300
 const TO_TICK = 700
 
@@ -48,7 +49,7 @@ const healthy = (nodes: number): LessonSetup => ({
 export const lesson: Lesson = {
   questions: [
     {
-      scenario: scenario(32, [{ at: KILLED_TICK, kind: 'kill', node: DEAD }]),
+      scenario: scenario(32, [KILL]),
       viewState: { view: 'graph', focus: DEAD, oneRow: true },
       roundsPerSecond: 2,
       askedTick: KILLED_TICK + 1,
@@ -58,6 +59,12 @@ export const lesson: Lesson = {
       finalStep: (played) => firstEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
+      evidence: () => ({
+        view: 'space-time',
+        story: { rangeMs: [7000, 10_500], omit: ['news', 'losses', 'values'] },
+        tick: 420,
+        comparedWith: { scenario: scenario(8, [KILL]) },
+      }),
       accepted: [2200, 2600],
       mistakes: [[9000, 11_000]],
       claim: { minPercent: 95, holds: ([ms = 0]) => ms <= 3000 },
@@ -67,6 +74,12 @@ export const lesson: Lesson = {
       askedTick: FROM_TICK,
       lastRound: TO_TICK / 10,
       form: { kind: 'choice', choices: 3 },
+      evidence: () => ({
+        view: 'space-time',
+        focus: 0,
+        story: { observer: 1, rangeMs: [7500, 17_500], countMs: 10_000 },
+        comparedWith: healthy(8),
+      }),
       end: endAtTick(TO_TICK),
       pauses: ({ trace }) => [
         clusterEventsOf(trace).find(({ kind, tick }) => kind === 'false-alarm' && tick >= FROM_TICK) ?? null,
@@ -82,8 +95,6 @@ export const lesson: Lesson = {
       claim: { minPercent: 95, holds: ([count]) => count === FAR_MORE },
     },
   ],
-  // The false positives have ended by the time of the answer.
-  finalPicture: { question: 1, tick: 510 },
   practice: {
     ...healthy(8),
     check: {

@@ -42,6 +42,11 @@ export const lesson: Lesson = {
       ...ring(crashes(TWO)),
       ...afterFault,
       viewState: ABOUT_N2,
+      evidence: () => ({
+        view: 'matrix',
+        beside: 'space-time',
+        story: { rangeMs: [2000, 4000], omit: ['values'] },
+      }),
       pauses: (played) => [firstEvent(played, 'first-noticed', 2)],
       form: { kind: 'choice', choices: 3 },
       answer: (played, tick) => [TWO.filter((node) => countSuspecting(played, node, tick) > 0).length],
@@ -66,6 +71,7 @@ export const lesson: Lesson = {
       viewState: ABOUT_N2,
       // The mistake is corrected later, so the run stops while it is in the picture.
       end: (played) => tickAfterEvent(played, 'false-alarm', 2) ?? afterFault.end(played),
+      evidence: () => ({ view: 'space-time', story: { lanes: [2, 3, 4], rangeMs: [2000, 4000] } }),
       finalStep: (played) => firstEvent(played, 'false-alarm', 2),
       form: { kind: 'choice', choices: 3 },
       answer({ trace }, tick) {

@@ -80,6 +80,7 @@ export const lesson: Lesson = {
       form: { kind: 'nodes', except: [DEAD] },
       pauses: (played) => [firstEvent(played, 'first-noticed', DEAD)],
       end: (played) => tickAfterDetection(played, DEAD),
+      evidence: () => ({ view: 'space-time', story: { rangeMs: [4000, 11_500], omit: ['news', 'losses'] } }),
       answer: (played) => [firstDetector(played)],
       markedNode: (played) => firstDetector(played),
       figures: (played, tick) => ({
@@ -97,6 +98,7 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: CUT_END_TICK / 10,
       form: { kind: 'choice', choices: 3 },
+      evidence: () => ({ view: 'space-time', story: { rangeMs: [12_500, 15_000], omit: ['values'] } }),
       end: endAtTick(CUT_END_TICK),
       answer(played, tick) {
         const count = countSuspecting(played, DEAD, tick)

@@ -49,6 +49,7 @@ export const lesson: Lesson = {
         doubters: { value: countSuspecting(played, PAUSED, RESUME_TICK), unit: 'nodes' },
         doubted: { value: countSuspectedBy(played, PAUSED, tick), unit: 'nodes' },
       }),
+      evidence: () => ({ view: 'matrix' }),
       markedNode: () => PAUSED,
       claim: { minPercent: 100, holds: ([who]) => who === ALL },
     },

@@ -13,6 +13,9 @@ import { zh } from './zh.ts'
 const RUMOUR = { member: 0, stamp: 1 }
 const NODES = 64
 const HALF = NODES / 2
+const CURVE = { view: 'spread', chart: 'curve' }
+/** The two runs share a cursor, and push has reached all nodes by then. */
+const COMPARED_TICK = 110
 
 const spreading = (exchange: 'push' | 'pull', seed: number): LessonSetup => ({
   scenario: {
@@ -47,6 +50,7 @@ export const lesson: Lesson = {
       ...spreading('push', 3),
       ...question(),
       askedTick: 60,
+      evidence: () => CURVE,
       accepted: [4, 7],
       mistakes: [[1, 1]],
       claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 4 },
@@ -55,6 +59,7 @@ export const lesson: Lesson = {
       ...spreading('pull', 3),
       ...question(),
       askedTick: 50,
+      evidence: () => ({ ...CURVE, comparedWith: spreading('push', 3), tick: COMPARED_TICK }),
       accepted: [2, 3],
       mistakes: [[4, 7]],
       claim: { minPercent: 95, holds: ([rounds = 0]) => rounds <= 3 },

@@ -52,6 +52,7 @@ export const lesson: Lesson = {
       ...gossip(MANY, 3),
       ...spreading,
       lastRound: 24,
+      evidence: () => ({ view: 'spread', chart: 'curve' }),
       form: { kind: 'curve', rounds: 40, nodes: MANY },
       answer: (played, tick) => informedByRound(played, RUMOUR, tick),
       showsPartialAnswer: true,

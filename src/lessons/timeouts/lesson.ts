@@ -16,6 +16,7 @@ const TO_ROUND = 80
 /** The closing exercise opens so long after its kill that even the slider's longest timeout has run out. */
 const PRACTICE_ROUND = 62
 const KILL = { at: FROM_ROUND * TICKS_PER_ROUND, kind: 'kill', node: 3 }
+const AGES = { view: 'spread', chart: 'timestamps' }
 
 /**
  * Returns the percentage of (observer, member) pairs that are marked stale, sampled at the start of each
@@ -63,6 +64,7 @@ export const lesson: Lesson = {
   questions: [
     {
       ...healthy(10),
+      evidence: () => AGES,
       offersSliders: true,
       accepted: [5, 15],
       mistakes: [[0, 0]],
@@ -70,6 +72,7 @@ export const lesson: Lesson = {
     },
     {
       ...healthy(40),
+      evidence: () => ({ ...AGES, comparedWith: healthy(10) }),
       accepted: [45, 60],
       mistakes: [[5, 15]],
       claim: { minPercent: 95, holds: ([share = 0]) => share >= 45 },

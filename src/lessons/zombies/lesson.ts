@@ -64,15 +64,20 @@ const death = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim
   figures: (played, tick) => ({ believers: { value: believers(played, tick), unit: 'nodes' } }),
 })
 
+const REMOVED_AT_ONCE = death({ tCleanupMs: 8000, withhold: false })
+const MINUTE = { rangeMs: [28_000, 90_000], omit: ['losses', 'values'] } as const
+
 export const lesson: Lesson = {
   questions: [
     {
-      ...death({ tCleanupMs: 8000, withhold: false }),
+      ...REMOVED_AT_ONCE,
+      evidence: () => ({ view: 'space-time', story: MINUTE }),
       pauses: (played) => [firstZombie(played)],
       claim: { minPercent: 95, holds: ([what]) => what === STILL_BELIEVED },
     },
     {
       ...death({ tCleanupMs: 16_000, withhold: true }),
+      evidence: () => ({ view: 'space-time', story: MINUTE, comparedWith: REMOVED_AT_ONCE }),
       claim: { minPercent: 95, holds: ([what]) => what === FORGOTTEN },
     },
   ],
