@@ -4,6 +4,7 @@
  * shortened.
  */
 import type { VerdictKind } from '../sim/trace/queries/failure-record.ts'
+import type { LoggedNotes } from './logged/notes.ts'
 import type { AgePoint } from './simulated/ages.ts'
 
 /** Which messages are drawn: those that concern the focus member, all, or all with the step's causal cone. */
@@ -66,6 +67,8 @@ export interface HistoryWindow {
   readonly arrows: readonly Arrow[]
   /** In order of position. */
   readonly notes: readonly Note[]
+  /** Defined only for real logs. */
+  readonly logged?: LoggedNotes
   /**
    * Tests whether a message delivered the followed update to its receiver. Defined only while one is
    * followed.

@@ -133,8 +133,22 @@ export const enReplay = ({ number, plural }: Format) => ({
     self: (name: string): string => `${name} itself`,
   },
   lanes: {
-    lead: 'A line for each member: the worst state that any log held for it. Logs show no messages.',
+    lead: 'A line for each member: the worst state that any log held for it. Logs show no messages. Select a member to see who logged what.',
     label: 'Logged states over time. The Events panel lists the same as text.',
+    about: (name: string): string => `What each host logged about ${name}. A dot is a line in its log.`,
+    belief: (name: string, belief: string): string => `${name} ${belief}`,
+    noReply: 'no reply',
+    hearsAccusation: ['learns that it was accused', 'accused'],
+    nothingAbout: (name: string): string => `logged nothing about ${name}`,
+    silentFor: (time: string): string[] => [
+      `its own log: no membership event for ${time}, not even a suspicion`,
+      `no event logged for ${time}`,
+    ],
+    silentToEnd: ['its own log: no further membership event', 'no further event'],
+    suspicion: (time: string): string[] => [
+      `declared dead ${time} after the first suspicion`,
+      `suspect for ${time}, then dead`,
+    ],
   },
   legend: {
     gone: 'left or removed',

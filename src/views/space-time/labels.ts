@@ -28,7 +28,7 @@ const TWO_ROWS_PX = 40
 const GAP_PX = 4
 const PRIORITY: readonly Note['kind'][] = ['stop', 'turn', 'process', 'verdict', 'evidence', 'value']
 
-function fontSize({ laneHeight, textScale }: DiagramLayout): number {
+export function fontSize({ laneHeight, textScale }: DiagramLayout): number {
   return clamp(laneHeight * 0.42, 11 * textScale, 13 * textScale)
 }
 

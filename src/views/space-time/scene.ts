@@ -13,6 +13,7 @@ import { type ArrowStyle, arrowShapes } from './arrows.ts'
 import { type Diagram, isOtherProbe } from './diagram.ts'
 import { faultShades } from './faults.ts'
 import { KEY_LINE_PX, KEY_PX, NAME_GAP_PX, NAME_PX } from './layout.ts'
+import { loggedShapes } from './logged.ts'
 import { laneShapes } from './spans.ts'
 
 /** Returns the lower layer: lanes, arrows and margins. */
@@ -24,6 +25,7 @@ export function staticLayer(diagram: Diagram): Scene {
     ...faultShades(diagram),
     ...(story ? baselines(diagram) : logBackground(diagram)),
     ...laneShapes(window.lanes, layout),
+    ...loggedShapes(diagram),
     ...arrowShapes(window.arrows, layout, (arrow) => arrowStyle(diagram, arrow, hasStory)),
     ...coneShapes(diagram),
     ...keyLabels(diagram),
