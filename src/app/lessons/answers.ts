@@ -7,22 +7,29 @@ import { isYesOrNo } from '../../lessons/practice.ts'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { showControls } from '../../sim/core/control-characters.ts'
-import { hasPractised, type PracticeResult, type StoredAnswers } from './course/answered.ts'
+import {
+  hasPractised,
+  type PracticeResult,
+  type StoredAnswer,
+  type StoredAnswers,
+  versionOf,
+} from './course/answered.ts'
 import type { AnsweredVersion } from './course/practice-versions.ts'
 import type { LessonState } from './lesson-state.ts'
 
 /**
- * Lists each question with the student's guess and the actual result, and then the closing exercise. `earlier` has
- * the stored answers, which include those of earlier visits.
+ * Lists each question with the student's guess and the actual result, and then the closing exercise. `stored` includes
+ * the answers of earlier visits, and `earlier` has those to earlier versions of the questions.
  */
 export function formatAnswers(
   { questions }: Lesson,
   texts: LessonText,
   { guesses, outcomes, isFinished }: Pick<LessonState, 'guesses' | 'outcomes' | 'isFinished'>,
   messages: Messages,
-  earlier: StoredAnswers = [],
+  stored: StoredAnswers = [],
   practice: PracticeResult = '',
   version: AnsweredVersion = 'current',
+  earlier: StoredAnswers = [],
 ): string {
   const parts = questions.flatMap((question, i) => {
     if (question.form.kind === 'none') return []
@@ -30,11 +37,13 @@ export function formatAnswers(
     const guess = guesses[i] ?? null
     const outcome = outcomes[i]
     // A question that was not run in this visit may have been answered in one that left no record.
-    const noGuess = outcome || earlier[i] ? messages.lessons.noGuess : messages.lessons.noRecord
+    const noGuess = outcome || stored[i] ? messages.lessons.noGuess : messages.lessons.noRecord
     const expected = guess ? messages.lessons.youSaid(formatGuess(question, guess, text, messages)) : noGuess
-    const figures = outcome?.didHappen ? outcome.figures : earlier[i]?.figures
+    const figures = outcome?.didHappen ? outcome.figures : stored[i]?.figures
     const happened = figures ? fillFigures(text.happened, figures, messages) : ''
-    return formatLines(`${i + 1}. ${text.question}`, expected, happened)
+    const before = describeEarlierAnswer(question, text, earlier[i] ?? null, messages)
+    const current = before.length > 0 && !guess && !figures ? [] : [expected, happened]
+    return formatLines(`${i + 1}. ${text.question}`, ...current, ...before)
   })
   if (texts.practice !== '')
     parts.push(
@@ -46,6 +55,25 @@ export function formatAnswers(
       ),
     )
   return parts.join('\n\n')
+}
+
+/** Quotes an answer to an earlier version of a question, and its result, in that version's words. */
+export function describeEarlierAnswer(
+  question: Question,
+  text: QuestionText,
+  answer: StoredAnswer | null,
+  messages: Messages,
+): string[] {
+  const wording = answer && text.earlier?.[versionOf(answer) - 1]
+  if (!answer || !wording) return []
+  const { lessons, course } = messages
+  const { guess, figures } = answer
+  return [
+    course.answeredVersion.earlier,
+    ...(wording.question === text.question ? [] : [wording.question]),
+    guess ? lessons.youSaid(formatGuess(question, guess, wording, messages)) : lessons.noGuess,
+    ...(figures ? [fillFigures(wording.happened, figures, messages)] : []),
+  ]
 }
 
 /** Says what the student made of the closing exercise. */
@@ -67,7 +95,7 @@ function formatLines(...lines: readonly string[]): string {
 function formatGuess(
   { form }: Question,
   guess: Answer,
-  { choices = [], events = [] }: QuestionText,
+  { choices = [], events = [] }: Pick<QuestionText, 'choices' | 'events'>,
   { lessons, format }: Messages,
 ): string {
   const [first = 0] = guess

@@ -9,11 +9,15 @@ import { type AnsweredVersion, answeredVersion, practiceVersionOf } from './prac
 const KEY_PREFIX = 'gossip-playground-answered-'
 
 /** A question that the student has run. */
-interface StoredAnswer {
+export interface StoredAnswer {
   /** Null if it was run without a prediction. */
   readonly guess: Answer | null
   /** The figures of the result; null until the result has been shown. */
   readonly figures: Figures | null
+  /** The version of the question, if not the first. */
+  readonly version?: number | undefined
+  /** The answer to an earlier version of the question, which this one has replaced. */
+  readonly earlier?: StoredAnswer | undefined
 }
 
 /** One entry for each question of a lesson. */
@@ -48,16 +52,34 @@ export function answersName(lesson: string, fragment: string): string {
 /** Returns null if the student has seen no result, or if what is stored makes no sense. */
 export function answeredIn(lesson: string): Answered | null {
   const { answers, savedAt } = read(lesson)
-  const count = [...answers, null].findIndex((answer) => !answer?.figures)
+  const count = [...answers, null].findIndex((answer) => !(answer?.figures ?? answer?.earlier?.figures))
   return count > 0 ? { count, questions: answers.length, savedAt } : null
 }
 
-/** Returns the stored answers that fit the lesson's questions, which may have changed since. */
-export function storedAnswers(name: string, { questions }: Lesson, storage?: StorageArea): StoredAnswers {
+export const versionOf = ({ version }: Pick<StoredAnswer, 'version'>): number => version ?? 1
+
+/** Returns each question's latest answer, whichever version of it that was for. */
+function latestAnswers(name: string, { questions }: Lesson, storage?: StorageArea): StoredAnswers {
   const { answers } = read(name, storage)
-  return questions.map(({ form }, i) => {
-    const answer = answers.length === questions.length ? answers[i] : null
-    return answer && (answer.guess === null || fitsForm(answer.guess, form)) ? answer : null
+  return answers.length === questions.length ? answers : questions.map(() => null)
+}
+
+/** Returns the stored answers to the lesson's questions as they are now. */
+export function storedAnswers(name: string, lesson: Lesson, storage?: StorageArea): StoredAnswers {
+  const answers = latestAnswers(name, lesson, storage)
+  return lesson.questions.map((question, i) => {
+    const answer = answers[i]
+    if (!answer || versionOf(answer) !== versionOf(question)) return null
+    return answer.guess === null || fitsForm(answer.guess, question.form) ? answer : null
+  })
+}
+
+/** Returns the stored answers to earlier versions of the lesson's questions. */
+export function earlierAnswers(name: string, lesson: Lesson): StoredAnswers {
+  const answers = latestAnswers(name, lesson)
+  return lesson.questions.map((question, i) => {
+    const candidates = [answers[i], answers[i]?.earlier].filter(isStoredAnswer)
+    return candidates.find((answer) => versionOf(answer) < versionOf(question)) ?? null
   })
 }
 
@@ -84,12 +106,14 @@ export function recordAnswer(sheet: AnswerSheet, state: LessonState): void {
   const { question, phase, guesses, outcomes } = state
   const form = lesson.questions[question]?.form
   if (phase === 'ask' || form === undefined || form.kind === 'none') return
-  const earlier = storedAnswers(name, lesson)[question]
+  const stored = storedAnswers(name, lesson)[question]
   const outcome = phase === 'reveal' || phase === 'why' ? outcomes[question] : null
   const answer: StoredAnswer = {
     // A tab that runs the question without a prediction must not erase the one made in another.
-    guess: guesses[question] ?? earlier?.guess ?? null,
-    figures: outcome?.didHappen ? outcome.figures : (earlier?.figures ?? null),
+    guess: guesses[question] ?? stored?.guess ?? null,
+    figures: outcome?.didHappen ? outcome.figures : (stored?.figures ?? null),
+    version: lesson.questions[question]?.version,
+    earlier: earlierAnswers(name, lesson)[question] ?? undefined,
   }
   record(sheet, question, (answers) => ({ answers: answers.with(question, answer) }))
 }
@@ -113,7 +137,7 @@ function record(
 ): void {
   const savedAt = Date.now()
   const update = (storage: StorageArea): void => {
-    const answers = storedAnswers(name, lesson, storage)
+    const answers = latestAnswers(name, lesson, storage)
     const changed = { ...read(name, storage), savedAt, answers, ...change(answers) }
     // A learning platform has little room, so an empty answer is left out.
     storage.setItem(
@@ -152,10 +176,11 @@ const UNITS: Readonly<Record<FigureUnit, true>> = {
 }
 
 function isStoredAnswer(value: unknown): value is StoredAnswer {
-  const { guess, figures } = (value ?? {}) as Partial<StoredAnswer>
+  const { guess, figures, version } = (value ?? {}) as Partial<StoredAnswer>
   const isFigure = (figure: Figure | null): boolean =>
     Number.isFinite(figure?.value) && Object.hasOwn(UNITS, figure?.unit ?? '')
   return (
+    (version === undefined || Number.isInteger(version)) &&
     (guess === null || (Array.isArray(guess) && guess.every(Number.isFinite))) &&
     (figures === null || (typeof figures === 'object' && Object.values(figures).every(isFigure)))
   )

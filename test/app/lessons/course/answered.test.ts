@@ -2,6 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import {
   answeredIn,
   answersName,
+  earlierAnswers,
   recordAnswer,
   recordPractice,
   storedAnswers,
@@ -126,4 +127,23 @@ test.each([
   expect([storedPractice(name), storedPracticeVersion(name, lesson)]).toEqual([stored.practice, version])
   recordPractice(sheet, 'None')
   expect(storedPracticeVersion(name, lesson)).toBe('current')
+})
+
+test('an answer to an earlier version of a question is kept apart, whatever is answered later', () => {
+  const old = { guess: [2], figures }
+  const lesson = { questions: [{ form: CHOICE }, { form: { kind: 'choice', choices: 2 }, version: 2 }] }
+  const sheet = { ...SHEET, lesson }
+  const answer = (question, guess) =>
+    recordAnswer(sheet, { question, phase: 'run', guesses: [guess, guess], outcomes: [] })
+  stubStorage(holding(old, old))
+  expect(storedAnswers('clock', lesson)).toEqual([old, null])
+  answer(0, [1])
+  recordPractice(sheet, 'yes')
+  expect(earlierAnswers('clock', lesson)).toEqual([null, old])
+  answer(1, null)
+  expect(storedAnswers('clock', lesson)[1]).toMatchObject({ guess: null, figures: null })
+  answer(1, [0])
+  expect(storedAnswers('clock', lesson)[1]).toMatchObject({ guess: [0], version: 2 })
+  expect(earlierAnswers('clock', lesson)).toEqual([null, old])
+  expect(answeredIn('clock')).toMatchObject({ count: 2 })
 })
