@@ -140,12 +140,12 @@ test('the keyboard moves, resizes, opens and removes a bar without losing the fo
   await expect.poll(async () => (await call(page, 'state')).nodes[3]?.truth).toBe('up')
 })
 
-test('overlapping items are counted, and expand on request', async ({ page }) => {
+test('overlapping items are named, and expand on request', async ({ page }) => {
   await openPage(page)
   for (let node = 1; node < 8; node++) await call(page, 'act', { at: 60 + node, kind: 'kill', node })
   const many = page.locator('.lane-group')
   await expect(many).toHaveAccessibleName(
-    /^\d actions in rounds 6\.\d\s–\s6\.\d \(1\.\d+\s–\s1\.\d+\ss\): show all$/,
+    /^Kill: \d nodes · \d actions in rounds 6\.\d\s–\s6\.\d \(1\.\d+\s–\s1\.\d+\ss\): show all$/,
   )
   await many.click()
   await expect(page.locator('.lane-bar')).toHaveCount(7)

@@ -36,7 +36,7 @@ export const enFaultMenu = ({ plural, number }: Format) => {
       at: (what: string, when: string): string => `${what}, ${when}`,
       whenOpen: (from: string): string => `from ${from} on`,
       keys: 'Left and right move it by one round; with Shift they move its end, with Alt its start. Up and down select another. Delete removes it, Enter shows more.',
-      count: (count: number): string => `${number(count)} ${plural(count, 'action', 'actions')}`,
+      repeated: (name: string, count: number): string => `${name} ×${number(count)}`,
       alike: (name: string, count: number): string => `${name}: ${number(count)} nodes`,
       many: (count: number, when: string): string => `${number(count)} actions in ${when}: show all`,
       fewer: 'Show fewer lanes',

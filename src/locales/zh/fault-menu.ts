@@ -37,7 +37,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       at: (what, when) => `${what}，${when}`,
       whenOpen: (from) => `从${from}起`,
       keys: '左右键移动一轮；按住 Shift 调整结束时间，按住 Alt 调整开始时间。上下键切换。Delete 删除，Enter 查看详情。',
-      count: (count) => `${number(count)} 项操作`,
+      repeated: (name, count) => `${name} ×${number(count)}`,
       alike: (name, count) => `${name}：${number(count)} 个节点`,
       many: (count, when) => `${when}有 ${number(count)} 项操作：全部显示`,
       fewer: '收起',

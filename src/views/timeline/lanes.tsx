@@ -13,6 +13,7 @@ import { NARROW, SHORT } from '../../ui/layouts.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useOpenMenu } from '../requests/context-menu.ts'
+import { groupLabels } from './group-labels.ts'
 import { LaneBar } from './lane-bar.tsx'
 import { createLaneEdits, createLaneKeys, type LaneKeys } from './lane-edits.ts'
 import { type LaneItem, layoutLanes, type PlacedBar, type PlacedGroup } from './lane-layout.ts'
@@ -123,21 +124,19 @@ interface GroupProps {
 
 /** A button that stands for several overlapping actions. */
 function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
-  const { acting, time, faultMessages } = useOpeningMessages()
+  const t = useOpeningMessages()
+  const { acting, time } = t
   const { ticksPerRound, roundMs } = timeBase
   const from = Math.min(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
   const until = Math.max(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
-  const kinds = new Set(activeFaults.map(({ fault }) => fault.kind))
-  const nodes = new Set(activeFaults.map(({ action }) => action.node))
-  const [kind = ''] = kinds
-  const isAlike = kinds.size === 1 && from === until && nodes.size === activeFaults.length
-  const label = isAlike
-    ? acting.lanes.alike(faultMessages[kind]?.name ?? kind, nodes.size)
-    : acting.lanes.count(activeFaults.length)
-  const fitsInside = labelWidth(label) < group.width
+  const labels = groupLabels(activeFaults, timeBase, t)
+  const room = Math.max(group.width, group.labelWidth)
+  const label = labels.find((each) => labelWidth(each) < room) ?? labels.at(-1) ?? ''
+  // A label that fits nowhere is cut short, wherever more of it can be read.
+  const isInside = labelWidth(label) < group.width || group.width >= group.labelWidth
   const all = acting.lanes.many(activeFaults.length, time.range(from, until, roundMs))
   // The name must contain the visible label, for those who speak it.
-  const name = isAlike ? `${label} · ${all}` : all
+  const name = `${label} · ${all}`
   return (
     <button
       type="button"
@@ -151,8 +150,12 @@ function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
       title={name}
       onClick={open}
     >
-      {fitsInside ? <span className="label">{label}</span> : <Icon name="list" />}
-      {!fitsInside && labelWidth(label) < group.labelWidth && <span className="label after">{label}</span>}
+      {isInside && group.width > THUMB_PX ? <span className="label">{label}</span> : <Icon name="list" />}
+      {!isInside && (
+        <span className="label after" style={{ maxWidth: group.labelWidth }}>
+          {label}
+        </span>
+      )}
     </button>
   )
 }
