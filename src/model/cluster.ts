@@ -238,6 +238,8 @@ export interface ShownStep {
   readonly calls: readonly (Call & { readonly label: string | null })[]
   /** If the step is part of a probe, the messages of that probe that arrived in earlier steps. */
   readonly earlier: readonly Call[]
+  /** The messages that its timeouts send, such as a probe's ping-reqs. They arrive in later steps. */
+  readonly retries: readonly Call[]
   readonly timeouts: readonly Timeout[]
   /** What the step's one message carries, and the lists when it was sent. Null if it carries no entries. */
   readonly copy: Pick<Merge, 'kind' | 'rows' | 'sent'> | null

@@ -79,6 +79,14 @@ test('following is switched off once nothing more concerns the member', async ()
 })
 
 describe('SWIM', () => {
+  test('the step that asks three others shows them, with an arrow to each', async () => {
+    const run = await afterFault({ protocol: 'swim' }, { at: 30 })
+    await stepUntil(run, /asks 3 others/)
+    const { nodes, retries } = readTracedCluster(run, en).step
+    expect(retries.map(({ from, to }) => `${from}>${to}`).sort()).toEqual(['0>1', '0>2', '0>4'])
+    expect(nodes.toSorted()).toEqual([0, 1, 2, 3, 4])
+  })
+
   test('tells one probe from the ping to the suspicion, and keeps its messages in the picture', async () => {
     const run = await afterFault({ protocol: 'swim' }, { at: 30 })
     expect(await stepUntil(run, /suspect/)).toEqual([

@@ -96,6 +96,10 @@ export function showStep(
     const label = merge && !message.part ? null : labelOf(message)
     return { ...callOf(message), label }
   })
+  // The messages that a timeout sends have only set out, so they are not among the step's arrivals.
+  const retries = happenings.flatMap(({ node, retries }) =>
+    retries.map(({ flight }) => ({ from: node, to: flight.to, progress: 1, isLost: false })),
+  )
   const timeouts = happenings.flatMap((happening) => timeoutsOf(happening, after, t))
   const earlier = (probeOf(happenings[0])?.arrivals ?? [])
     .filter(
@@ -104,7 +108,7 @@ export function showStep(
     .map(callOf)
   const nodes = new Set([
     ...happenings.map(({ node }) => node),
-    ...[...calls, ...earlier].flatMap(({ from, to }) => [from, to]),
+    ...[...calls, ...earlier, ...retries].flatMap(({ from, to }) => [from, to]),
     ...timeouts.map(({ member }) => member),
   ])
   const anyChange = changesBetween(before, after, true)
@@ -118,6 +122,7 @@ export function showStep(
     nodes: [...nodes],
     calls,
     earlier,
+    retries,
     timeouts,
     copy: merge,
     changes: merge?.changes ?? changes,

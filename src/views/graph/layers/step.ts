@@ -66,6 +66,7 @@ export function stepScene(input: SceneInput, tables: TableInput, step: ShownStep
   const arrows = [
     ...callShapes(input, step.earlier, 0.75 * width, 0.25),
     ...callShapes(input, calls, width, 1),
+    ...callShapes(input, left > 0 ? [] : step.retries, width, 1).map(dashed),
   ]
   return {
     covers: [...labelBoxes, ...(exchange?.covers ?? [])],
@@ -76,6 +77,11 @@ export function stepScene(input: SceneInput, tables: TableInput, step: ShownStep
       ...(exchange?.groups ?? []),
     ],
   }
+}
+
+/** A dashed arrow is a message that has been sent, and may yet be lost. */
+function dashed(shape: Shape): Shape {
+  return shape.shape === 'curves' ? { ...shape, dash: [7, 5] } : shape
 }
 
 /**
