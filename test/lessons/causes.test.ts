@@ -329,7 +329,7 @@ lesson('learning', ([fixed, phi], longer) => {
     expect(late(fixed)).toBeGreaterThan(100)
     expect(late(fixed, { actions: steady })).toBe(0)
     expect(late(longer)).toBe(0)
-    expect(late(phi)).toBeLessThan(1)
+    expect(late(phi)).toBeLessThan(mean(figures(phi, 'early', {}, 3)) / 20)
   })
 
   measured('phi detects a crash later than the fixed timeout only if the delay varies', () => {

@@ -180,10 +180,12 @@ measured('a steady delay causes one false positive for each pair, when it begins
   expect(countFalsePositivesBetween(played, 400, 1200)).toBe(0)
 })
 
-measured('phi starts cautiously, and has hundreds of false positives after a long calm', () => {
+measured('phi adapts over 90 rounds, and more slowly after a long calm', () => {
   const question = lessons.learning[0].questions[1]
-  const killed = run(question, 50, { actions: [{ at: 300, kind: 'kill', node: 1 }] })
-  expect(msUntil(killed, 300, 'first-noticed', 1)).toBeGreaterThan(900)
+  const played = run(question, 120)
+  const counts = [0, 300, 600, 900].map((tick) => countFalsePositivesBetween(played, tick, tick + 300))
+  expect(counts).toEqual([0, 120, 33, 4])
   const slowed = run(question, 190, { actions: [{ at: 1000, kind: 'latency', minTicks: 1, maxTicks: 60 }] })
   expect(countFalsePositivesBetween(slowed, 1000, 1900)).toBeGreaterThan(200)
+  expect(countFalsePositivesBetween(slowed, 1600, 1900)).toBeGreaterThan(5 * counts[3])
 })

@@ -26,6 +26,7 @@ export const en: LessonText = {
       scene:
         'Sending all the data every round is wasteful. Now each node sends only its versions, a digest. The receiver answers only if it has newer entries, or wants some. At the moment all six replicas agree.',
       question: 'How many messages will be sent in the next round?',
+      hint: 'Each node sends one digest. A digest that shows no difference gets no reply.',
       mistakes: ['The replicas agree, but they cannot know that. A node has to ask to find out.'],
       happened: 'The nodes sent {messages}.',
       why: 'No node knows that all agree, so each still sends its digest. But no digest shows a difference, so nothing follows. After a write, an exchange takes up to three messages: digest, reply and the wanted entries. Real values are far larger than versions, so this saves most of the traffic.',

@@ -77,6 +77,7 @@ export const lesson: Lesson = {
         return [holders < NODES ? DIFFERENT : value === 4 ? LATER : MAJORITY]
       },
       figures: figuresOfA,
+      evidence: () => ({ view: 'spread', chart: 'table' }),
       claim: { minPercent: 95, holds: ([what]) => what === LATER },
     },
     {
@@ -85,6 +86,7 @@ export const lesson: Lesson = {
       lastRound: QUIET_ROUND + 1,
       form: { kind: 'number', unit: 'messages', minimum: 0, maximum: 3 * NODES, step: 1 },
       mistakes: [[0, 0]],
+      evidence: () => ({ view: 'graph', beside: 'spread', chart: 'traffic' }),
       end: endAtTick(tickOf(QUIET_ROUND + 1)),
       answer: (played) => [messagesInQuietRound(played)],
       figures: (played) => ({ messages: { value: messagesInQuietRound(played), unit: 'messages' } }),
@@ -102,6 +104,7 @@ export const lesson: Lesson = {
         return [value < 0 ? GONE : holders < NODES ? ONLY_THERE : EVERYWHERE]
       },
       figures: figuresOfA,
+      evidence: () => ({ view: 'spread', chart: 'table' }),
       claim: { minPercent: 95, holds: ([what]) => what === EVERYWHERE },
     },
   ],

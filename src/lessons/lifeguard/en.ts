@@ -36,6 +36,8 @@ export const en: LessonText = {
   ],
   practice:
     'Here the nodes track their local health, but the rest of Lifeguard is off. Is that enough to keep every healthy node from being declared dead? Press Play.',
+  practiceHint:
+    'Local health slows a node’s probes, but not its suspicion timers. Watch what happens to a node that a slow one suspects.',
   modelAnswer:
     'No. Fewer healthy nodes are declared dead, but some still are. Local health slows down a slow node’s probes, but its suspicions run out as early as before.',
   notes: {

@@ -5,7 +5,7 @@
  */
 import { DEAD } from '../../sim/core/belief.ts'
 import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
-import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
+import type { Evidence, Lesson, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
 import { endAtTick } from '../trace-queries.ts'
 import { en } from './en.ts'
@@ -68,17 +68,29 @@ const withSlowNodes = (params: Readonly<Record<string, unknown>>): Omit<Question
 
 const NO_LIFEGUARD = { awareness: false, dynamicSuspicion: false, buddy: false }
 
+const plain = withSlowNodes(NO_LIFEGUARD)
+
+/** In both runs, the first slow node begins to suspect the watched member at the same tick. */
+const RACE: Evidence = {
+  view: 'space-time',
+  focus: WATCHED,
+  story: { observer: 0, rangeMs: [19_500, 29_000] },
+}
+
 export const lesson: Lesson = {
   questions: [
     {
-      ...withSlowNodes(NO_LIFEGUARD),
+      ...plain,
+      evidence: () => RACE,
       pauses: (played) => [wrongVerdicts(played)[0] ?? null],
       claim: { minPercent: 95, holds: ([who], { buried }) => who === SOME && (buried?.value ?? 0) >= 2 },
     },
-    { ...withSlowNodes({}), claim: { minPercent: 95, holds: ([who]) => who === NONE } },
+    {
+      ...withSlowNodes({}),
+      evidence: () => ({ ...RACE, comparedWith: plain }),
+      claim: { minPercent: 95, holds: ([who]) => who === NONE },
+    },
   ],
-  // The false positives have ended by the time of the answer.
-  finalPicture: { question: 0, tick: 540 },
   practice: {
     ...withSlowNodes({ ...NO_LIFEGUARD, awareness: true }),
     check: {

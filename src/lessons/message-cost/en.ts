@@ -7,6 +7,7 @@ export const en: LessonText = {
       scene:
         'The simplest way to detect failures is to use all-to-all heartbeats. In every round, each node sends a heartbeat to every other node. This cluster has 32 nodes.',
       question: 'How many messages does one node send per round?',
+      hint: 'Count only what one node sends: one heartbeat to each of the others.',
       mistakes: ['A node sends no heartbeat to itself.'],
       happened: 'Each node sent {messages} per round.',
       why: 'Each node sends one heartbeat to each of the other 31. In total that is 32 × 31, nearly a thousand messages per round. Twice as many nodes would send about four times as many messages: the load grows quadratically.',
@@ -16,6 +17,7 @@ export const en: LessonText = {
       scene:
         'These 32 nodes run SWIM. In every round, each node pings just one other node, which replies with an ack. Updates about other members are piggybacked: they travel inside the pings and acks.',
       question: 'How many messages does one node send per round now?',
+      hint: 'A node sends messages even when nothing fails. Count its ping, and its ack to another node’s ping.',
       mistakes: [
         'Acks are messages too. On average, each node is pinged once a round.',
         'Spreading updates takes no extra messages. They are piggybacked on pings and acks.',
@@ -27,6 +29,8 @@ export const en: LessonText = {
   ],
   practice:
     'These 64 nodes run SWIM. Press Play and open the “Spread” view, which may be under “More”. After round 20, how many messages does a node send per round, according to “Network load”?',
+  practiceHint:
+    'Count one node’s pings and acks, not the whole cluster’s. Does a larger cluster change either?',
   modelAnswer: 'About 2, as with 32 nodes. Each node sends one ping per round, and answers one on average.',
   notes: {
     aim: 'All-to-all heartbeats cost n(n − 1) messages a round, and SWIM about 2n. A constant load per node is what lets a cluster grow.',

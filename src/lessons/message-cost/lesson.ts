@@ -22,8 +22,13 @@ const messagesPerNode = ({ trace }: ScenarioTrace, tick: number): number => {
   return Math.round(sent / Math.max(1, rounds.length) / trace.nodes)
 }
 
-const faultFree = (protocol: string, ticksPerRound: number, nodes: number): Omit<Question, 'claim'> => ({
-  scenario: { protocol, nodes, seed: 7 },
+const faultFree = (
+  protocol: string,
+  ticksPerRound: number,
+  nodes: number,
+  params: object = {},
+): Omit<Question, 'claim'> => ({
+  scenario: { protocol, nodes, seed: 7, params },
   viewState: { view: 'graph' },
   roundsPerSecond: 4,
   askedTick: FROM_ROUND * ticksPerRound,
@@ -34,15 +39,20 @@ const faultFree = (protocol: string, ticksPerRound: number, nodes: number): Omit
   figures: (played, tick) => ({ messages: { value: messagesPerNode(played, tick), unit: 'messages' } }),
 })
 
+/** Its rounds are as long as SWIM's, so that the two loads can share a scale. */
+const allToAll = faultFree('all-to-all', 10, 32, { roundMs: 1000, tFailMs: 4000 })
+
 export const lesson: Lesson = {
   questions: [
     {
-      ...faultFree('all-to-all', 10, 32),
+      ...allToAll,
+      evidence: () => ({ view: 'graph', beside: 'spread', chart: 'traffic' }),
       mistakes: [[32, 32]],
       claim: { minPercent: 100, holds: ([messages]) => messages === 31 },
     },
     {
       ...faultFree('swim', 20, 32),
+      evidence: () => ({ view: 'spread', chart: 'traffic', comparedWith: allToAll }),
       mistakes: [
         [1, 1],
         [3, 100],

@@ -43,6 +43,8 @@ export const en: LessonText = {
   ],
   practice:
     'These are the same SWIM nodes, but the partition lasts only 8 seconds. Do the halves merge again? Press Play.',
+  practiceHint:
+    'The halves stay apart only if they have declared each other dead. Look at who is only suspected when the partition ends.',
   modelAnswer:
     'Yes. When the partition ends, most nodes have not been declared dead yet. So messages cross again, and the suspected nodes refute. The remaining wrong entries need the periodic exchange of whole lists, which takes until round 49.',
   notes: {

@@ -11,6 +11,8 @@ import { en } from './en.ts'
 import { zh } from './zh.ts'
 
 const SIDE_A = '0-5'
+/** With this seed, it is among the first to reach a seed node on the other side. */
+const FAR_NODE = 6
 
 const TOGETHER = 0
 const APART = 1
@@ -78,6 +80,11 @@ export const lesson: Lesson = {
     {
       ...partitionQuestion({ ...timestamps, durationRounds: 240, observeRounds: 60 }),
       roundsPerSecond: 2,
+      evidence: () => ({
+        view: 'space-time',
+        focus: FAR_NODE,
+        story: { rangeMs: [64_400, 67_400], omit: ['values', 'brackets'] },
+      }),
       claim: { minPercent: 95, holds: ([how]) => how === TOGETHER },
     },
     {

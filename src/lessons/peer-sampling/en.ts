@@ -77,6 +77,8 @@ export const en: LessonText = {
   ],
   practice:
     'The same partition is about to begin, but these nodes use the swapper. Do the halves merge again? Press Play, and watch the links between them.',
+  practiceHint:
+    'The halves stay apart only if they forget each other. Look for links between them just before the partition ends.',
   modelAnswer:
     'Yes. The swapper is slow to forget nodes that do not answer. So links to the other half outlast the partition, and work again when it ends.',
   notes: {

@@ -4,7 +4,7 @@
  */
 import { frameAt } from '../../sim/trace/derived.ts'
 import { measureOverlay, type Overlay } from '../../sim/trace/queries/overlay.ts'
-import type { Figure, Lesson, LessonSetup, Question, ScenarioTrace } from '../lesson.ts'
+import type { Evidence, Figure, Lesson, LessonSetup, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
 import { endAtTick } from '../trace-queries.ts'
 import { en } from './en.ts'
@@ -20,6 +20,10 @@ const MIXED_ROUND = 20
 /** The spread of in-degree varies from round to round, so it is averaged over this many. */
 const AVERAGED_ROUNDS = 10
 const PARTITION_ROUNDS = 30
+/** The survivor whose view is listed beside the overlay. */
+const WATCHED = 0
+
+const LINKS_ONLY: Evidence = { view: 'graph', selected: WATCHED, muted: ['message offer', 'message reply'] }
 
 const cluster = (params: object, actions: readonly object[], roundsPerSecond: number): LessonSetup => ({
   scenario: {
@@ -29,7 +33,7 @@ const cluster = (params: object, actions: readonly object[], roundsPerSecond: nu
     params: { viewSize: 8, overlay: 'random', ...params },
     actions,
   },
-  viewState: { view: 'graph' },
+  viewState: { view: 'graph', selected: WATCHED },
   roundsPerSecond,
 })
 const KILLS = Array.from({ length: NODES / 2 }, (_, i) => ({ at: FAULT_TICK, kind: 'kill', node: 2 * i + 1 }))
@@ -80,6 +84,7 @@ export const lesson: Lesson = {
       ...cluster({ policy: 'swapper' }, KILLS, 1),
       ...untilRound(FAULT_ROUND + 10),
       askedTick: FAULT_TICK - 1,
+      evidence: () => LINKS_ONLY,
       form: { kind: 'choice', choices: 3 },
       answer(played, tick) {
         const { parts } = overlayAt(played, tick)
@@ -102,6 +107,11 @@ export const lesson: Lesson = {
       form: { kind: 'choice', choices: 3 },
       answer: (played, tick) => [versusSwapper('dead', deadPercent(played, tick))],
       figures: (played, tick) => ({ dead: deadPercent(played, tick) }),
+      evidence: () => ({
+        view: 'spread',
+        chart: 'ages',
+        comparedWith: cluster({ policy: 'swapper' }, KILLS, 1),
+      }),
       claim: { minPercent: 95, holds: ([share]) => share === LOWER },
     },
     {
@@ -111,6 +121,11 @@ export const lesson: Lesson = {
       form: { kind: 'choice', choices: 3 },
       answer: (played) => [versusSwapper('deviation', deviationOf(played))],
       figures: (played) => ({ deviation: deviationOf(played) }),
+      evidence: () => ({
+        view: 'spread',
+        chart: 'in-degree',
+        comparedWith: cluster({ policy: 'swapper', overlay: 'ring' }, [], 2),
+      }),
       claim: { minPercent: 95, holds: ([deviation]) => deviation === HIGHER },
     },
     {
@@ -120,6 +135,7 @@ export const lesson: Lesson = {
       form: { kind: 'choice', choices: 2 },
       answer: (played, tick) => [overlayAt(played, tick).parts.length === 1 ? TOGETHER : APART],
       figures: (played, tick) => ({ parts: { value: overlayAt(played, tick).parts.length, unit: 'count' } }),
+      evidence: () => LINKS_ONLY,
       claim: { minPercent: 95, holds: ([how]) => how === APART },
     },
   ],

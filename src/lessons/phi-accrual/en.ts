@@ -23,11 +23,11 @@ export const en: LessonText = {
     },
     {
       scene:
-        'These nodes use a phi accrual detector instead of a fixed timeout. Each node records the intervals between every member’s heartbeats. It marks a member stale only when the current silence is improbably long. The nodes have recorded only 30 rounds when the network slows down as before.',
+        'These nodes have no fixed timeout. Each records the intervals between a member’s heartbeats, and computes φ (phi): how unlikely the current silence is. φ = 1 means a chance of 1 in 10, and φ = 2 of 1 in 100. At φ = 8, the member is marked stale. After 30 rounds, the network slows down as before.',
       question: 'What happens to the false positives now?',
       choices: [
         {
-          answer: 'There are a few at most, then they stop',
+          answer: 'There are many at first, then they die down',
           reply: 'Correct.',
         },
         {
@@ -35,13 +35,25 @@ export const en: LessonText = {
           reply: 'The long intervals are recorded too. In a history this short, they soon count as normal.',
         },
       ],
-      happened: 'False positives: {all} in total, {late} in the last 30 rounds.',
-      why: 'The recorded intervals now vary widely, so the detector waits longer: its timeout adapts. A real failure also takes longer to detect. These nodes had an advantage, too: with little history, they already waited longer than 0.9 seconds. After a long calm, the same slowdown causes hundreds of false positives, and adapting takes much longer.',
+      happened: 'False positives in every 30 rounds: {early}, then {middle}, then {late}.',
+      why: 'At first the long gaps look very unlikely, so φ soon reaches 8. But they are recorded too. It then takes a longer silence to reach 8: this phi accrual detector adapts its timeout. The price is that a real failure takes longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
+      earlier: [
+        {
+          question: 'What happens to the false positives now?',
+          choices: [
+            { answer: 'There are a few at most, then they stop', reply: '' },
+            { answer: 'They continue for as long as the network is slow', reply: '' },
+          ],
+          happened: 'False positives: {all} in total, {late} in the last 30 rounds.',
+        },
+      ],
       source: 'Hayashibara et al. 2004',
     },
   ],
   practice:
     'Here the timeout is fixed again, but at 2 seconds. Is that enough to avoid false positives? Press Play, and think about what it costs.',
+  practiceHint:
+    'A fixed timeout errs only if a gap between heartbeats is longer. Compare the longest gap with 2 seconds.',
   modelAnswer:
     'Yes. On this network, no gap between two heartbeats reaches 2 seconds. But detecting a crash now takes about 2 seconds, even while the network is fast.',
   notes: {

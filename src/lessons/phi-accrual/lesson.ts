@@ -4,7 +4,7 @@
  * adapts when the delays begin to vary, which a fixed timeout does not.
  */
 
-import type { Lesson, Question } from '../lesson.ts'
+import type { Evidence, Lesson, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
 import { countFalsePositivesBetween, endAtTick } from '../trace-queries.ts'
 import { en } from './en.ts'
@@ -12,10 +12,13 @@ import { zh } from './zh.ts'
 
 const TICKS_PER_ROUND = 10
 const SLOW_TICK = 30 * TICKS_PER_ROUND
+const EARLY_END_TICK = 60 * TICKS_PER_ROUND
 const LATE_TICK = 90 * TICKS_PER_ROUND
 const LAST_TICK = 120 * TICKS_PER_ROUND
-/** The detector has adapted if the last rounds have fewer false positives than this. */
-const ADAPTED_BELOW = 5
+/** The detector has adapted if the last rounds have fewer false positives than this. The first have over a hundred. */
+const ADAPTED_BELOW = 15
+
+const WATCHED = 2
 
 const ADAPTS = 0
 const CONTINUES = 1
@@ -28,7 +31,7 @@ const detector = (protocol: string, params: object): Omit<Question, 'claim'> => 
     params: { ...params, latencyMinTicks: 1, latencyMaxTicks: 2 },
     actions: [{ at: SLOW_TICK, kind: 'latency', minTicks: 1, maxTicks: 60 }],
   },
-  viewState: { view: 'graph' },
+  viewState: { view: 'graph', focus: WATCHED, muted: ['message beat'] },
   roundsPerSecond: 8,
   askedTick: SLOW_TICK,
   lastRound: LAST_TICK / TICKS_PER_ROUND,
@@ -39,18 +42,33 @@ const detector = (protocol: string, params: object): Omit<Question, 'claim'> => 
   ],
   figures: (played, tick) => ({
     all: { value: countFalsePositivesBetween(played, SLOW_TICK, tick), unit: 'count' },
+    early: { value: countFalsePositivesBetween(played, SLOW_TICK, EARLY_END_TICK), unit: 'count' },
+    middle: { value: countFalsePositivesBetween(played, EARLY_END_TICK, LATE_TICK), unit: 'count' },
     late: { value: countFalsePositivesBetween(played, LATE_TICK, tick), unit: 'count' },
   }),
 })
 
-const FIXED = { tFailMs: 900 }
+const fixed = detector('all-to-all', { tFailMs: 900 })
+
+/** One pair's silences, and the whole cluster's false positives in every 30 rounds. */
+const DEADLINE: Evidence = {
+  view: 'space-time',
+  focus: WATCHED,
+  story: { observer: 0, rangeMs: [0, 30_000], countMs: 7500, maxSilenceMs: 2000 },
+}
 
 export const lesson: Lesson = {
   questions: [
-    { ...detector('all-to-all', FIXED), claim: { minPercent: 100, holds: ([how]) => how === CONTINUES } },
+    { ...fixed, evidence: () => DEADLINE, claim: { minPercent: 100, holds: ([how]) => how === CONTINUES } },
     {
-      ...detector('phi', { carrier: 'direct', monitors: 0, pauseMs: 0 }),
-      claim: { minPercent: 95, holds: ([how]) => how === ADAPTS },
+      // It starts from the true interval. A longer estimate would hide the slowdown, and leave nothing to adapt to.
+      ...detector('phi', { carrier: 'direct', monitors: 0, pauseMs: 0, estimateMs: 250 }),
+      version: 2,
+      evidence: () => ({ ...DEADLINE, comparedWith: fixed }),
+      claim: {
+        minPercent: 95,
+        holds: ([how], { early }) => how === ADAPTS && (early?.value ?? 0) > 5 * ADAPTED_BELOW,
+      },
     },
   ],
   practice: {

@@ -21,6 +21,7 @@ export const en: LessonText = {
       scene:
         'Now there are six nodes, with the values 10, 2, 13, 5, 16 and 8. Each has just halved its weight of 1, and will halve it again every round.',
       question: 'After 25 rounds, with no message in flight, what will the weights add up to?',
+      hint: 'Sending only moves weight between nodes. Add up the weights with which they started.',
       mistakes: [
         'Halving does not make the weights shrink. Each half that leaves one node arrives at another.',
       ],

@@ -86,6 +86,7 @@ export const lesson: Lesson = {
       ...settling,
       form: { kind: 'number', unit: 'count', minimum: 0, maximum: 12, step: 0.5 },
       mistakes: [[0, 3]],
+      evidence: () => ({ view: 'spread', chart: 'weights' }),
       answer: (played, tick) => [settling.figures(played, tick).weight?.value ?? 0],
       claim: {
         minPercent: 95,
@@ -96,6 +97,7 @@ export const lesson: Lesson = {
       ...six([{ at: 3, kind: 'drop', from: 4, seq: 0 }]),
       ...settling,
       askedTick: 2,
+      evidence: () => ({ view: 'spread', chart: 'table' }),
       pauses: (played) => [firstStep(played, 0, ({ kind }) => kind === 'drop')],
       form: { kind: 'choice', choices: 3 },
       answer(played, tick) {

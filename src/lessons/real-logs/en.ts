@@ -28,14 +28,14 @@ export const en: LessonText = {
       question: 'Which cause does its silent log rule out?',
       choices: [
         {
-          answer: 'web-2 has crashed',
+          answer: 'web-2 cannot have crashed',
           reply: 'A crashed process writes nothing, so a silent log fits a crash.',
         },
         {
-          answer: 'web-2 is paused',
+          answer: 'web-2 cannot be paused',
           reply: 'A paused process writes nothing, so a silent log fits a pause.',
         },
-        { answer: 'web-2 is running, but its network is cut', reply: 'Correct.' },
+        { answer: 'web-2 cannot be running with its network cut', reply: 'Correct.' },
       ],
       happened:
         'web-2 suspected nobody. After {after} it refuted the suspicion, and {observers} marked it live.',

@@ -109,7 +109,11 @@ function howCrashDiffers(): Question {
 }
 
 export const lesson: Lesson = {
-  questions: [whenDeclared(), whatIsRuledOut(), howCrashDiffers()],
+  questions: [
+    { ...whenDeclared(), evidence: () => ({ view: 'space-time', selected: PAUSED }) },
+    { ...whatIsRuledOut(), evidence: () => ({ view: 'space-time', selected: PAUSED }) },
+    { ...howCrashDiffers(), evidence: () => ({ view: 'space-time' }) },
+  ],
   practice: simulated,
 }
 

@@ -43,6 +43,8 @@ export const en: LessonText = {
   ],
   practice:
     'In round 10 (10 s), n5 is paused for 15 seconds. Does it resume before the suspicion timers run out? Press Play.',
+  practiceHint:
+    'The others’ timers keep running while n5 is paused. Look at what they believe just before it resumes, in round 25.',
   modelAnswer:
     'No. n5 is declared dead 7 seconds into its pause of 15. A paused node cannot refute, so suspicion protects it only during a short pause.',
   notes: {

@@ -90,6 +90,10 @@ export const lesson: Lesson = {
           .filter(({ at }) => at <= tick)
           .sort((one, other) => one.at - other.at)
           .map(({ event }) => event),
+      evidence: () => ({
+        view: 'space-time',
+        story: { rangeMs: [9800, 17_800], omit: ['losses', 'values'] },
+      }),
       showsPartialAnswer: true,
       figures: (played, tick) => ({
         suspected: durationBetween(
@@ -118,7 +122,10 @@ export const lesson: Lesson = {
       // With some seeds it is never suspected, or is declared dead. No choice fits then.
       answer: (played, tick) => (hasRefuted(played, tick) ? [BY_REFUTING] : []),
       figures: (played, tick) => ({ after: durationBetween(played, RESUME_TICK, tick) }),
-      markedNode: () => SILENT,
+      evidence: () => ({
+        view: 'space-time',
+        story: { rangeMs: [14_600, 16_400], omit: ['probes', 'losses', 'brackets'] },
+      }),
       claim: { minPercent: 95, holds: ([how]) => how === BY_REFUTING },
     },
   ],

@@ -94,7 +94,7 @@ const questions: Readonly<Record<string, readonly (string | null)[]>> = {
   ],
   learning: [
     `Four times a second, each node sends a heartbeat to all the others. After 0.9 seconds without a heartbeat, a member is marked stale. ${DELAY}`,
-    `Four times a second, each node sends a heartbeat to all the others. A phi accrual detector records the intervals between each member’s heartbeats, and marks it stale only when its silence is improbably long. It has recorded only about 30 intervals. ${DELAY}`,
+    `Four times a second, each node sends a heartbeat to all the others. A phi accrual detector records the intervals between each member’s heartbeats, and marks it stale only when its silence is improbably long. It expects a heartbeat every 0.25 seconds, and has recorded only about 30 intervals. ${DELAY}`,
   ],
   incident: [
     `${SERF} Four have logged “Suspect web-2”, one second after another. The suspicion timeout is at least 4 seconds, and web-2 stays silent. When will the four log that web-2 has failed?`,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { formatAnswers } from '../../../src/app/lessons/answers.ts'
+import * as phi from '../../../src/lessons/phi-accrual/lesson.ts'
 import { lesson as rumour, texts } from '../../../src/lessons/rumour-spreading/lesson.ts'
 import { loadAllMessages } from '../../../src/locales/index.ts'
 
@@ -39,4 +40,18 @@ test('an answer to an earlier version of the exercise says so', async () => {
   const state = { guesses: [], outcomes: [] }
   const answers = formatAnswers(rumour, texts.en, state, await loadAllMessages('en'), [], '3 s', 'earlier')
   expect(answers).toContain('Your answer: 3 s\nYou gave this answer to an earlier version of the question.')
+})
+
+test('an answer to an earlier version of a question is quoted in that version’s words', async () => {
+  const figures = { all: { value: 2, unit: 'count' }, late: { value: 0, unit: 'count' } }
+  const earlier = [null, { guess: [0], figures }]
+  const state = { guesses: [], outcomes: [] }
+  const t = await loadAllMessages('en')
+  const answers = formatAnswers(phi.lesson, phi.texts.en, state, t, [], '', 'current', earlier)
+  expect(answers.split('\n\n')[1].split('\n')).toEqual([
+    '2. What happens to the false positives now?',
+    'You gave this answer to an earlier version of the question.',
+    expect.stringContaining('There are a few at most, then they stop'),
+    'False positives: 2 in total, 0 in the last 30 rounds.',
+  ])
 })
