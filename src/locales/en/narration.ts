@@ -72,6 +72,10 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         `The network is whole, but the cluster is split: ${groups.map(number).join(' + ')} nodes.${awaited ? ` ${AWAITED[awaited]}` : ''}`,
       healing: (alive: number, entries: number): string =>
         `The network is whole again. The sides list each other as alive in ${number(alive)} of ${number(entries)} entries.`,
+      sentInAll: (counts: readonly (readonly [kind: string, count: number])[]): string =>
+        `All nodes together: ${counts.map(([kind, count]) => `${number(count)} × ${kind}`).join(', ')}, and nothing else.`,
+      calledSeed: (node: number, seed: number): string =>
+        `It began when ${nodeName(node)} called the seed node ${nodeName(seed)}.`,
       reunited: (ms: number): string =>
         `The sides are one cluster again, ${seconds(ms)} after the network healed.`,
       back: (node: number, behind: number, others: number): string =>

@@ -5,7 +5,7 @@ import { nodeName } from '../node-name.ts'
 /** A sentence names this many members, and counts more. */
 const MAX_NAMED = 4
 
-export const enOverlay = ({ number, plural, list }: Format) => {
+export const enOverlay = ({ number, plural, list, tenths }: Format) => {
   const count = (amount: number, one: string, other: string): string =>
     `${number(amount)} ${plural(amount, one, other)}`
   const named = (members: readonly number[]): string => {
@@ -30,6 +30,22 @@ export const enOverlay = ({ number, plural, list }: Format) => {
       `${number(dead)} of ${count(links, 'link', 'links')} still ${plural(dead, 'leads', 'lead')} to a dead node.`,
     split: (parts: number, links: string | null): string =>
       `The overlay has split into ${number(parts)} parts.${links ? ` ${links}` : ''}`,
+    stillConnected: (nodes: number, links: string): string =>
+      `All ${number(nodes)} survivors are connected. ${links}`,
+    knows: (node: number): string => `${nodeName(node)} knows`,
+    deadMember: (member: number): string => `${nodeName(member)} dead`,
+    ages: {
+      heading: 'Entries of all views, by age',
+      axis: 'age of the entry',
+      live: 'for a running node',
+      dead: 'for a dead node',
+      summary: (live: number, liveAge: number, dead: number, deadAge: number): string =>
+        dead === 0
+          ? `${count(live, 'entry', 'entries')}, with a mean age of ${tenths(liveAge)}.`
+          : `${count(dead, 'entry is', 'entries are')} for dead nodes, with a mean age of ${tenths(deadAge)}.${live > 0 ? ` The others’ is ${tenths(liveAge)}.` : ''}`,
+    },
+    nodesByInDegree: 'Nodes, by how many views hold them',
+    deviationNow: (deviation: number): string => `The standard deviation is now ${tenths(deviation)}.`,
     fates: { heading: 'result', added: 'added', kept: 'kept', dropped: 'dropped' },
     known: (from: number, to: number, kind: string): string =>
       `${nodeName(to)} already knows everyone in ${nodeName(from)}’s ${kind}, and keeps the lower ages. Then every age goes up by one.`,

@@ -13,6 +13,7 @@ export const enTables = ({ number, plural, list }: Format) => ({
     `${nodeName(to)} receives ${nodeName(from)}’s ${kind}${rows.length > 0 ? ` and updates ${list(rows)}` : '. Its table does not change'}.`,
   empty: (from: number, to: number): string => `${nodeName(from)} has no entries to give ${nodeName(to)}.`,
   row: 'Row',
+  faultEnds: (fault: string): string => `${fault} ends`,
   keys: {
     about:
       'How many nodes hold the newest version of each key. Select a node to write or delete a key there.',
@@ -32,7 +33,8 @@ export const enTables = ({ number, plural, list }: Format) => ({
         ? 'No node has any entry.'
         : `Newest: ${keys.map(([entry, holders]) => `${entry} at ${holders}`).join('; ')}.`,
     settled: 'has the newest version of every key',
-    chart: 'Nodes that hold the newest version',
+    chart: 'Nodes that hold each version',
+    entry: (key: string, entry: string): string => `${key}: ${entry}`,
     write: (key: string): string => `Write ${key}`,
     delete: (key: string): string => `Delete ${key}`,
     paused: 'A paused node takes no writes.',
@@ -54,6 +56,13 @@ export const enTables = ({ number, plural, list }: Format) => ({
       `${low === high ? `Every estimate is ${low}` : `Estimates range from ${low} to ${high}`}. The true mean is ${mean}.`,
     settled: (percent: string): string => `estimate within ${percent} of the true mean`,
     chart: 'Estimates of the mean',
+    totals: (now: string, start: string): string =>
+      `Total sum / total weight: ${start} at the start, ${now} now.`,
+    weights: 'Where the weight is',
+    totalWeight: (now: string, start: string): string =>
+      `The total weight was ${start} at the start and is ${now} now, counting messages in flight.`,
+    layer: 'each stripe: one node’s weight',
+    allWeights: 'all nodes together',
     range: 'lowest to highest estimate',
     lowest: 'lowest',
     highest: 'highest',

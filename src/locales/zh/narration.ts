@@ -48,6 +48,9 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         `网络是连通的，但集群已分裂：${groups.map(number).join(' + ')} 个节点。${awaited ? AWAITED[awaited] : ''}`,
       healing: (alive, entries) =>
         `网络已恢复。关于另一侧的 ${number(entries)} 个条目中，${number(alive)} 个为存活。`,
+      sentInAll: (counts) =>
+        `所有节点合计：${counts.map(([kind, count]) => `${kind} × ${number(count)}`).join('，')}，没有其他消息。`,
+      calledSeed: (node, seed) => `起因是 ${nodeName(node)} 联系了种子节点 ${nodeName(seed)}。`,
       reunited: (ms) => `网络恢复 ${seconds(ms)}后，各侧重新合为一个集群。`,
       back: (node, behind, others) =>
         `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个尚未得知。`,

@@ -6,7 +6,7 @@ import { nodeName } from '../node-name.ts'
 /** A sentence names this many members, and counts more. */
 const MAX_NAMED = 4
 
-export const zhOverlay = ({ number }: Format): ReturnType<typeof enOverlay> => {
+export const zhOverlay = ({ number, tenths }: Format): ReturnType<typeof enOverlay> => {
   const did = (verb: string, members: readonly number[]): string => {
     if (members.length === 0) return `没有${verb}条目`
     if (members.length > MAX_NAMED) return `${verb} ${number(members.length)} 个条目`
@@ -26,6 +26,21 @@ export const zhOverlay = ({ number }: Format): ReturnType<typeof enOverlay> => {
       `存活节点各在 ${least === most ? '' : `${number(least)} 到 `}${number(most)} 个视图中。`,
     deadLinks: (dead, links) => `${number(links)} 条连线中，有 ${number(dead)} 条仍指向宕机节点。`,
     split: (parts, links) => `覆盖网已分裂成 ${number(parts)} 块。${links ?? ''}`,
+    stillConnected: (nodes, links) => `${number(nodes)} 个幸存节点全部连通。${links}`,
+    knows: (node) => `${nodeName(node)} 认识`,
+    deadMember: (member) => `${nodeName(member)} 宕机`,
+    ages: {
+      heading: '所有视图中各年龄的条目数',
+      axis: '条目的年龄',
+      live: '指向运行中的节点',
+      dead: '指向宕机节点',
+      summary: (live, liveAge, dead, deadAge) =>
+        dead === 0
+          ? `共 ${number(live)} 个条目，平均年龄 ${tenths(liveAge)}。`
+          : `${number(dead)} 个条目指向宕机节点，平均年龄 ${tenths(deadAge)}。${live > 0 ? `其余条目平均 ${tenths(liveAge)}。` : ''}`,
+    },
+    nodesByInDegree: '各入度的节点数',
+    deviationNow: (deviation) => `当前标准差为 ${tenths(deviation)}。`,
     fates: { heading: '结果', added: '加入', kept: '保留', dropped: '丢弃' },
     known: (from, to, kind) =>
       `${nodeName(from)} 的${kind}中没有 ${nodeName(to)} 不认识的成员，只保留较小的年龄。随后所有年龄加一。`,

@@ -12,6 +12,7 @@ import type { MessageEntry, SuspicionTimer } from '../../sim/core/round-details.
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
 import type { HeldEntry } from '../../sim/trace/queries/silences.ts'
 import type { Headings, MemberListRow, MemberLists, Merge } from '../lists/member-lists.ts'
+import type { ProtocolChart, SampleRounds } from './chart.ts'
 import type { TablePresenter, TableSource } from './tables/presenter.ts'
 
 export type Source = TableSource
@@ -44,6 +45,8 @@ export interface Presenter {
   readonly SummaryRow?: ComponentType<RunProps>
   /** Replaces the default cluster summary, which compares the nodes' beliefs with their actual states. */
   readonly Summary?: ComponentType<RunProps>
+  /** The protocol's own charts in the Spread view. */
+  charts?(source: Source, sample: SampleRounds): readonly ProtocolChart[]
   /** Replaces the graph's default caption, which describes the focus member. */
   describeStatus?(source: Source): string
   /**

@@ -26,6 +26,7 @@ function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
     Summary: ({ run }) => createElement(TableSummary, { run, present: table }),
     metric: (source) => progressMetric(source, table(source)),
     describeStatus: (source) => table(source).status(),
+    charts: (source, sample) => table(source).charts(sample),
     retell(merge, source) {
       const { flight, kind, before, changed } = merge
       const names = changed.flatMap((row) => before.table?.rowNames[row] ?? [])

@@ -1,12 +1,15 @@
 /** The caption's sentences about a partition: while it lasts, while its sides wait for each other, and when they meet. */
+import { least } from 'd3'
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { cutSides } from '../../sim/trace/queries/partitions.ts'
 import { type Healing, separatedPairs, settlementBefore } from '../../sim/trace/queries/reunion.ts'
+import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { believedSidesOf, NO_SIDE, sideSizes } from '../../sim/trace/queries/sides.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
@@ -34,7 +37,9 @@ export function healingInWords(run: Run, t: OpeningMessages): string | null {
   const lost = entries.filter((pair) => frame.beliefs[pair] !== LIVE)
   if (settlement) {
     const ms = clockAt(settlement.tick, runTimeBase(run)) - clockAt(healed.tick, runTimeBase(run))
-    return ms > 0 && lost.length === 0 ? t.narration.reunited(ms) : null
+    if (ms <= 0 || lost.length > 0) return null
+    const call = firstSeedCall(run, healed, settlement.tick)
+    return t.narration.reunited(ms) + (call ? t.steps.space + t.narration.calledSeed(call.from, call.to) : '')
   }
   // The settlement's rounds may have been evicted, but convergence proves that there was one.
   if (run.events.some(({ kind, tick }) => kind === 'agreed' && healed.tick <= tick && tick < frame.tick))
@@ -57,6 +62,23 @@ export function apartInWords(run: Run, { narration }: OpeningMessages): string |
   const groups = sideSizes(believedSidesOf(run.frame))
   if (groups.filter((size) => size > 1).length < 2) return null
   return narration.apart(groups, ignoresDead(run) ? 'nothing' : null)
+}
+
+/** The caption is read often, so it looks for the first contact only in a reunion that took no longer. */
+const MAX_CONTACT_ROUNDS = 12
+
+/** Returns the first message between the sides, if it was a call to a seed node. */
+function firstSeedCall(run: Run, { tick, sides }: Healing, reunionTick: number): InFlightMessage | null {
+  const { trace, schedule } = run
+  const from = Math.floor(tick / trace.ticksPerRound)
+  const last = Math.floor(reunionTick / trace.ticksPerRound)
+  if (awaitedBy(run, true) !== 'seed' || last - from > MAX_CONTACT_ROUNDS) return null
+  if (trace.missing({ from, to: last + 1 }) !== null) return null
+  const across = messagesSentBetween(trace, from, last).filter(
+    (message) => message.dueTick >= tick && !message.loss && sides[message.from] !== sides[message.to],
+  )
+  const first = least(across, ({ dueTick }) => dueTick)
+  return first && first.to < Number(schedule.scenario.params.seeds) ? first : null
 }
 
 function ignoresDead({ protocol, schedule }: Run): boolean {

@@ -17,6 +17,7 @@ import { fittingLines, type TableFormat, tableFormat } from './tables/table.ts'
 export const NUMBER_SIZE = 13
 export const NUMBER_HEIGHT = LINE_HEIGHT - 2
 const COUNT_SIZE: Size = { width: 30, height: NUMBER_HEIGHT }
+const TABLE_BRIEF_SIZE: Size = { width: 62, height: NUMBER_HEIGHT }
 const MAX_LABELLED_WHILE_MOVING = 16
 const MAX_COMPACT_ROWS = 6
 const MAX_SHORT_STRIP = 8
@@ -74,6 +75,7 @@ export function listFormats(
       return { width: textWidth(cluster.name(node), NUMBER_SIZE, true), height: LINE_HEIGHT }
     if (lists?.capacity) return COUNT_SIZE
     if (isWord && cluster.size <= MAX_FULLY_LINKED) return STACKED_ROW.size
+    if (lists?.table) return TABLE_BRIEF_SIZE
     return { width: isWord ? 78 : 54, height: NUMBER_HEIGHT }
   }
   const numbers: ListSizes =

@@ -16,6 +16,7 @@ import { faultShapes, sideTints } from './layers/faults.ts'
 import { listShapes } from './layers/lists.ts'
 import { messageShapes } from './layers/messages.ts'
 import { markShapes, nodeShapes } from './layers/nodes.ts'
+import { selectedViewGroups } from './layers/selected-view.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
 import { stepScene, timedOutLinks } from './layers/step.ts'
 import type { SceneInput } from './scene-input.ts'
@@ -87,7 +88,11 @@ export function graphScene(input: SceneInput): GraphScene {
   const covers = cards.map(({ box }) => box)
   return {
     shapes,
-    groups: [...uncovered(groups, covers), ...cards.map((card) => cardGroup(input, card))],
+    groups: [
+      ...uncovered(groups, covers),
+      ...selectedViewGroups(input),
+      ...cards.map((card) => cardGroup(input, card)),
+    ],
     cards,
   }
 }

@@ -1,9 +1,13 @@
-/** The Spread view's chart for a protocol with node tables. */
+/** The Spread view's charts of what a protocol's nodes hold, such as their tables or partial views. */
 
+import { max, range, sort } from 'd3'
+import type { Messages } from '../../locales/index.ts'
+import { actionLabel } from '../../locales/label.ts'
+import type { ProtocolChart, SampleRounds } from '../../model/presenters/chart.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
-import type { RoundSample } from '../../model/presenters/tables/presenter.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import type { Run } from '../../session/session.ts'
+import { useViewState } from '../../model/use-run.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { type Column, DataTable } from '../../ui/data-table.tsx'
@@ -11,8 +15,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { useRoundAxis } from '../spread/round-axis.ts'
 
-interface Props {
-  readonly run: Run
+interface Props extends RunProps {
   /** How many recent rounds to show. */
   readonly rounds: number
   readonly width: number
@@ -21,48 +24,93 @@ interface Props {
 const HEIGHT_PX = 260
 const pastFrame = createFrameReader()
 
-/** Charts the tables at the end of each recent round. */
+/** Shows the protocol's own charts, starting with the one that the view state names. */
 export function TableSection({ run, rounds, width }: Props) {
   const t = useMessages()
+  const wanted = useViewState(run, ({ chart }) => chart)
   const { trace, frame } = run
-  const { roundMs } = runTimeBase(run)
-  const presenter = presenterFor(run.protocol).table?.({ run, frame, t })
   const last = Math.floor(frame.tick / trace.ticksPerRound)
   const first = Math.max(last - rounds, trace.heldFrom(last))
-  const samples: RoundSample[] = []
-  for (let round = first; presenter && round <= last && frame.tick >= 1; round++) {
-    // The nodes start in the first tick.
-    const values = presenter.chart.sample(pastFrame(trace, Math.max(1, round * trace.ticksPerRound)))
-    if (values) samples.push({ round, values })
-  }
-  const length = useSharedRounds('tables', Math.max(last - first, 10), roundMs)
-  const x = useRoundAxis([first, first + length], roundMs, 'roundAxis')
-  const max = useSharedExtent('tables', Math.max(1, ...samples.flatMap(({ values }) => values)))
-  if (!presenter) return null
-  const { heading, columns, series } = presenter.chart
-  const status = frame.tick > 0 ? presenter.status() : t.narration.start
+  // The nodes start in the first tick.
+  const sample: SampleRounds = (read) =>
+    range(first, frame.tick >= 1 ? last + 1 : first).map((round) => ({
+      round,
+      value: read(pastFrame(trace, Math.max(1, round * trace.ticksPerRound))),
+    }))
+  const charts = presenterFor(run.protocol).charts?.({ run, frame, t }, sample) ?? []
+  return sort(charts, ({ name }) => name !== wanted).map((chart) => (
+    <ChartSection key={chart.name} run={run} chart={chart} first={first} last={last} width={width} />
+  ))
+}
+
+interface ChartProps extends RunProps {
+  readonly chart: ProtocolChart
+  /** The rounds to show. */
+  readonly first: number
+  readonly last: number
+  readonly width: number
+}
+
+function ChartSection({ run, chart, first, last, width }: ChartProps) {
+  const t = useMessages()
+  const { name, heading, xTitle, series, columns } = chart
+  const { roundMs } = runTimeBase(run)
+  const length = useSharedRounds(name, Math.max(last - first, 10), roundMs)
+  const roundAxis = useRoundAxis([first, first + length], roundMs, 'roundAxis')
+  const xs = sort(new Set(columns.flatMap(({ points }) => points.map(({ x }) => x))))
+  const maxX = useSharedExtent(`${name} x`, xs.at(-1) ?? 1)
+  const maxY = useSharedExtent(
+    `${name} y`,
+    max(
+      series.flatMap(({ points }) => points),
+      ({ y }) => y,
+    ) || 1,
+  )
+  const summary = run.frame.tick > 0 ? chart.summary : t.narration.start
   return (
     <section className="spread-part">
       <h2>{heading}</h2>
-      <p>{status}</p>
+      <p>{summary}</p>
       <Chart
         width={width}
         height={HEIGHT_PX}
-        label={`${heading}. ${status}`}
-        x={x}
-        y={{ domain: [0, max], integer: true }}
-        series={series(samples)}
+        label={`${heading}. ${summary}`}
+        x={xTitle ? { domain: [-0.5, maxX + 0.5], integer: true, title: xTitle } : roundAxis}
+        y={{ domain: [0, 1.05 * maxY], integer: true }}
+        series={series}
+        rules={xTitle ? [] : faultRules(run, first, last, t)}
       />
       <details>
         <summary>{t.spread.numbers}</summary>
         <DataTable
-          rows={samples}
+          rows={xs}
           columns={[
-            [t.spread.table.round, ({ round }) => round],
-            ...columns.map((name, at): Column<RoundSample> => [name, ({ values }) => values[at]]),
+            [xTitle ?? t.spread.table.round, (x) => x],
+            ...columns.map(
+              ({ name, points }): Column<number> => [
+                name,
+                (x) => points.find((point) => point.x === x)?.y ?? 0,
+              ],
+            ),
           ]}
         />
       </details>
     </section>
   )
+}
+
+/** More labels would hide the curves. */
+const MAX_RULES = 4
+
+/** Marks where each fault began and ended. */
+function faultRules(run: Run, first: number, last: number, t: Messages): { x: number; label: string }[] {
+  const timeBase = runTimeBase(run)
+  const rules = run.schedule.activeFaults.flatMap(({ action, from, until }) => {
+    const start = { x: from / timeBase.ticksPerRound, label: actionLabel(t.faultMessages, action, timeBase) }
+    if (action.forTicks === undefined) return [start]
+    const name = t.faultMessages[action.kind]?.name ?? action.kind
+    return [start, { x: until / timeBase.ticksPerRound, label: t.tables.faultEnds(name) }]
+  })
+  const shown = rules.filter(({ x }) => x >= first && x < last)
+  return shown.length > MAX_RULES ? [] : sort(shown, ({ x }) => x)
 }

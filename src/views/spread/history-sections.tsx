@@ -1,6 +1,11 @@
 /** The spread view's per-round charts: members believed live, and traffic per node. */
 
+import { rollups } from 'd3'
+import type { Messages } from '../../locales/index.ts'
+import { kindName } from '../../locales/label.ts'
+import type { Run, RunProps } from '../../session/session.ts'
 import type { Believed, RoundStats } from '../../sim/trace/queries/round-stats.ts'
+import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { Axis } from '../../ui/chart/layout.ts'
 import { DataTable } from '../../ui/data-table.tsx'
@@ -20,8 +25,9 @@ const BELIEVED_HEIGHT_PX = 180
 const AMOUNTS = ['messages', 'bytes'] as const
 
 /** Charts the messages and bytes sent per node and round, or per second next to a run with another period. */
-export function TrafficSection({ rounds, roundMs, width }: Props) {
-  const { spread } = useMessages()
+export function TrafficSection({ run, rounds, roundMs, width }: Props & RunProps) {
+  const t = useMessages()
+  const { spread } = t
   const x = useHistoryAxis(rounds, roundMs)
   const perSecond = useOtherRoundMs(roundMs) !== roundMs
   const scale = perSecond ? 1000 / roundMs : 1
@@ -38,7 +44,9 @@ export function TrafficSection({ rounds, roundMs, width }: Props) {
   return (
     <section className="spread-part">
       <h2>{spread.ratesHeading}</h2>
-      <p>{sentence}</p>
+      <p>
+        {sentence} {describeKinds(run, last.round, t)}
+      </p>
       <div className="spread-pair">
         {AMOUNTS.map((amount) => {
           const points = rounds.map((one) => {
@@ -71,6 +79,17 @@ export function TrafficSection({ rounds, roundMs, width }: Props) {
       </details>
     </section>
   )
+}
+
+/** Counts a round's messages by kind; null if it has none, or is no longer in memory. */
+function describeKinds({ trace, protocol }: Run, round: number, t: Messages): string | null {
+  if (trace.missing({ from: round, to: round + 1 }) !== null) return null
+  const counts = rollups(
+    messagesSentBetween(trace, round, round),
+    ({ length }) => length,
+    ({ kind }) => kindName(t.messageKinds, protocol.messageKinds[kind]),
+  )
+  return counts.length > 0 ? t.narration.sentInAll(counts) : null
 }
 
 function useHistoryAxis(rounds: readonly RoundStats[], roundMs: number): Axis {

@@ -11,6 +11,7 @@ import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { noteOf } from '../notes.ts'
 import { LIMIT, type NodePair, OUTERMOST, type Presenter, type Source, type Topology } from '../presenter.ts'
 import { startedFrame } from '../started-frame.ts'
+import { ageChart, inDegreeChart } from './charts.ts'
 import { retellExchange } from './exchange.ts'
 import { OverlaySummary } from './summary.tsx'
 
@@ -32,6 +33,7 @@ export const partialView: Partial<Presenter> = {
   Summary: OverlaySummary,
   retell: retellExchange,
   frameOf: startedFrame,
+  charts: (source) => [ageChart(source), inDegreeChart(source)],
 
   compared(frame) {
     const { deadLinks, inDegreeDeviation, clustering } = measureOverlay(frame)
@@ -103,6 +105,7 @@ export const partialView: Partial<Presenter> = {
     const deadLinks = sum(degrees) - sum(alive)
     const links = deadLinks > 0 ? t.overlay.deadLinks(deadLinks, sum(degrees)) : null
     if (parts > 1) return t.overlay.split(parts, links)
+    if (links && alive.length > 1) return t.overlay.stillConnected(alive.length, links)
     return links ?? t.overlay.inDegrees(Math.min(...alive), Math.max(...alive))
   },
 }

@@ -1,9 +1,11 @@
 /** Presents anti-entropy's table: each key's value and version. */
+import { sort } from 'd3'
 import { ABSENT } from '../../../sim/core/belief.ts'
 import { type Entry, entryIn, KEYS, TOMBSTONE, WANTED } from '../../../sim/core/node-table.ts'
 import { cellsOf, newestEntry, nodesUp } from '../../../sim/trace/queries/node-tables.ts'
-import { seriesStyle } from '../../../ui/chart/series.tsx'
+import { type Point, seriesStyle } from '../../../ui/chart/series.tsx'
 import type { MessageRow } from '../../lists/member-lists.ts'
+import type { SampleRounds } from '../chart.ts'
 import type { TablePresenter, TableSource } from './presenter.ts'
 
 const NO_ENTRY = '–'
@@ -37,8 +39,14 @@ export function presentKeys({ run, frame, t }: TableSource): TablePresenter {
       return version === ABSENT ? [] : [[entry, keys.holders(holders, up)] as const]
     })
   }
+  const writtenKeys = (): number[] => [...KEYS.keys()].filter((key) => newest()[key]?.version !== ABSENT)
+  /** While only one key is in use, even the short forms of a table have room for its version. */
+  const onlyKey = (): number | null => {
+    const [first = 0, ...others] = writtenKeys()
+    return others.length === 0 ? first : null
+  }
   const progress = (node: number): number => {
-    const written = [...KEYS.keys()].filter((key) => newest()[key]?.version !== ABSENT)
+    const written = writtenKeys()
     const current = written.filter((key) => entryAt(node, key).version === newest()[key]?.version)
     return written.length === 0 ? 0 : current.length / written.length
   }
@@ -52,8 +60,21 @@ export function presentKeys({ run, frame, t }: TableSource): TablePresenter {
       const entry = entryAt(node, key)
       return { value: valueText(entry.value), detail: versionText(entry.version), inWords: inWords(entry) }
     },
-    lines: (node) => [KEYS, values(node)],
-    brief: (node) => values(node).join(' '),
+    lines(node) {
+      const key = onlyKey()
+      if (key === null) return [KEYS, values(node)]
+      const { value, version } = entryAt(node, key)
+      return [
+        [KEYS[key] as string, keys.version],
+        [valueText(value), versionText(version)],
+      ]
+    },
+    brief(node) {
+      const key = onlyKey()
+      if (key === null) return values(node).join(' ')
+      const { value, version } = entryAt(node, key)
+      return version === ABSENT ? NO_ENTRY : `${valueText(value)} @${versionText(version)}`
+    },
     progress,
     isSettled: (node) => progress(node) === 1,
     settled: keys.settled,
@@ -73,20 +94,49 @@ export function presentKeys({ run, frame, t }: TableSource): TablePresenter {
     },
     status: () => keys.status(spreads()),
     figures: spreads,
-    chart: {
-      heading: keys.chart,
-      columns: KEYS,
-      sample: (past) =>
-        KEYS.map((_, key) => newestEntry(past, key)).map(({ version, holders }) =>
-          version === ABSENT ? 0 : holders,
-        ),
-      series: (samples) =>
-        KEYS.map((name, key) => ({
-          ...seriesStyle(key),
-          name,
-          mark: 'line' as const,
-          points: samples.map(({ round, values }) => ({ x: round, y: values[key] as number })),
-        })).filter(({ points }) => points.some(({ y }) => y > 0)),
+    charts(sample) {
+      const columns = holdersByVersion(sample).map(({ key, entry, points }) => ({
+        name: keys.entry(KEYS[key] as string, inWords(entry)),
+        points,
+      }))
+      const series = columns.map((column, index) => ({
+        ...column,
+        ...seriesStyle(index),
+        mark: 'line' as const,
+      }))
+      return [{ name: 'table', heading: keys.chart, summary: keys.status(spreads()), series, columns }]
     },
   }
+}
+
+/** More lines could not be told apart. */
+const MAX_VERSIONS = 7
+
+interface Holders {
+  readonly key: number
+  readonly entry: Entry
+  readonly points: readonly Point[]
+}
+
+/** Counts the nodes that held each of the latest versions, round by round. A line leaves out the rounds with none. */
+function holdersByVersion(sample: SampleRounds): Holders[] {
+  const rounds = sample((past) =>
+    KEYS.map((_, key) => nodesUp(past).map((node) => entryIn(cellsOf(past, node), key))),
+  )
+  const versions = KEYS.flatMap((_, key) => {
+    const entries = rounds.flatMap(({ value }) => value[key] ?? [])
+    const distinct = [...new Map(entries.map((entry) => [entry.version, entry])).values()]
+    // Having no entry is worth a line only where a tombstone may have been dropped.
+    const wasDeleted = distinct.some(({ value }) => value === TOMBSTONE)
+    return distinct.filter(({ version }) => version !== ABSENT || wasDeleted).map((entry) => ({ key, entry }))
+  })
+  const latest = sort(versions, ({ entry }) => entry.version).slice(-MAX_VERSIONS)
+  return latest.map(({ key, entry }) => {
+    const points = rounds.map(({ round, value }) => ({
+      x: round,
+      y: value[key]?.filter(({ version }) => version === entry.version).length ?? 0,
+    }))
+    const isDrawn = (at: number): boolean => [at - 1, at, at + 1].some((near) => points[near]?.y)
+    return { key, entry, points: points.filter((_, at) => isDrawn(at)) }
+  })
 }

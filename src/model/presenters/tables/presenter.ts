@@ -5,8 +5,8 @@
 import type { OpeningMessages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Frame } from '../../../sim/trace/frame.ts'
-import type { Series } from '../../../ui/chart/series.tsx'
 import type { Merge, MessageRow, TableText } from '../../lists/member-lists.ts'
+import type { ProtocolChart, SampleRounds } from '../chart.ts'
 
 export interface TableSource {
   readonly run: Run
@@ -39,20 +39,5 @@ export interface TablePresenter extends TableText {
   describeMerge(merge: Merge): string | null
   /** The cluster's state as labelled figures. */
   figures(): readonly (readonly [label: string, figure: string])[]
-  readonly chart: TableChart
-}
-
-/**
- * The chart in the Spread view. `sample` extracts numbers from each round's frame, and `series` plots them.
- */
-interface TableChart {
-  readonly heading: string
-  readonly columns: readonly string[]
-  sample(frame: Frame): readonly number[] | null
-  series(samples: readonly RoundSample[]): Series[]
-}
-
-export interface RoundSample {
-  readonly round: number
-  readonly values: readonly number[]
+  charts(sample: SampleRounds): readonly ProtocolChart[]
 }

@@ -1,4 +1,5 @@
 /** Presents push-sum's table: a node's sum, weight and estimate, and the totals. */
+import { cumsum } from 'd3'
 import { ABSENT } from '../../../sim/core/belief.ts'
 import { type Share, shareIn, startingValue } from '../../../sim/core/node-table.ts'
 import type { Frame } from '../../../sim/trace/frame.ts'
@@ -11,7 +12,9 @@ import {
   startingShares,
   totalOf,
 } from '../../../sim/trace/queries/node-tables.ts'
+import type { Series } from '../../../ui/chart/series.tsx'
 import { clamp } from '../../../ui/draw/geometry.ts'
+import type { ProtocolChart, SampleRounds } from '../chart.ts'
 import type { TablePresenter, TableSource } from './presenter.ts'
 
 const NONE = '–'
@@ -41,6 +44,8 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
     return [sum, weight, estimateOf(frame, node)].map(text)
   }
   const both = (share: Share | null): string => (share ? `${text(share.sum)} / ${text(share.weight)}` : NONE)
+  const withRatio = (share: Share | null): string =>
+    share && share.weight > 0 ? `${both(share)} ≈ ${text(share.sum / share.weight)}` : both(share)
   const totals = () => {
     const [atNodes, inFlight] = [sharesAtNodes(frame), sharesInFlight(run.trace, frame, run.schedule)]
     return { atNodes, inFlight, total: inFlight && totalOf([atNodes, inFlight]) }
@@ -84,8 +89,6 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
     },
     figures() {
       const { atNodes, inFlight, total } = totals()
-      const withRatio = (share: Share | null): string =>
-        share && share.weight > 0 ? `${both(share)} ≈ ${text(share.sum / share.weight)}` : both(share)
       return [
         [shares.atNodes, both(atNodes)],
         [shares.inFlight, both(inFlight)],
@@ -93,34 +96,77 @@ export function presentShares({ run, frame, t }: TableSource): TablePresenter {
         [shares.atStart, withRatio(startingShares(frame))],
       ]
     },
-    chart: {
-      heading: shares.chart,
-      columns: [shares.lowest, shares.highest, shares.mean],
-      sample(past) {
-        const range = estimateRange(past)
-        return range && [...range, trueMean(past)]
-      },
-      series: (samples) => [
+    charts(sample) {
+      const { total } = totals()
+      const start = startingShares(frame)
+      const ratios = total ? shares.totals(withRatio(total), withRatio(start)) : ''
+      const weights = total ? shares.totalWeight(text(total.weight), text(start.weight)) : ''
+      return [
+        { name: 'table', heading: shares.chart, summary: ratios, ...estimateSeries(sample, shares) },
         {
-          name: shares.range,
-          mark: 'band',
-          color: 'follow',
-          points: samples.map(({ round, values: [y = 0, high = 0] }) => ({ x: round, y, high })),
+          name: 'weights',
+          heading: shares.weights,
+          summary: weights,
+          ...weightSeries(sample, frame.nodes, shares),
         },
-        // Also draw the band's two edges as lines, because the band itself vanishes once the estimates agree.
-        ...[0, 1].map((edge) => ({
-          mark: 'line' as const,
-          color: 'follow',
-          points: samples.map(({ round, values }) => ({ x: round, y: values[edge] as number })),
-        })),
-        {
-          name: shares.mean,
-          mark: 'step',
-          color: 'ink',
-          dash: 'dotted',
-          points: samples.map(({ round, values: [, , y = 0] }) => ({ x: round, y })),
-        },
-      ],
+      ]
     },
   }
+}
+
+type ShareMessages = TableSource['t']['tables']['shares']
+type ChartData = Pick<ProtocolChart, 'series' | 'columns'>
+
+function estimateSeries(sample: SampleRounds, t: ShareMessages): ChartData {
+  const rounds = sample((past) => ({ range: estimateRange(past), mean: trueMean(past) }))
+  const band = rounds.flatMap(({ round, value: { range } }) =>
+    range ? { x: round, y: range[0], high: range[1] } : [],
+  )
+  const lowest = { name: t.lowest, points: band.map(({ x, y }) => ({ x, y })) }
+  const highest = { name: t.highest, points: band.map(({ x, high }) => ({ x, y: high })) }
+  const mean = {
+    name: t.mean,
+    points: rounds.flatMap(({ round, value }) => (value.range ? { x: round, y: value.mean } : [])),
+  }
+  return {
+    columns: [lowest, highest, mean],
+    series: [
+      { name: t.range, mark: 'band', color: 'follow', points: band },
+      // Also draw the band's two edges as lines, because the band itself vanishes once the estimates agree.
+      { mark: 'line', color: 'follow', points: lowest.points },
+      { mark: 'line', color: 'follow', points: highest.points },
+      { ...mean, mark: 'step', color: 'ink', dash: 'dotted' },
+    ],
+  }
+}
+
+/** With more nodes, the layers would be too thin to follow. */
+const MAX_LAYERS = 16
+
+/** Stacks the nodes' weights, which shows that one gains what another gives away. */
+function weightSeries(sample: SampleRounds, nodes: number, t: ShareMessages): ChartData {
+  const weightOf = (past: Frame, node: number): number =>
+    past.up[node] === 1 ? Math.max(0, shareIn(cellsOf(past, node)).weight) : 0
+  // Round 0 is sampled just after the first halves have left.
+  const rounds = sample((past) => cumsum(past.up.keys(), (node: number) => weightOf(past, node))).filter(
+    ({ round }) => round > 0,
+  )
+  const layers = Array.from(
+    { length: nodes <= MAX_LAYERS ? nodes : 0 },
+    (_, node): Series => ({
+      name: node === 0 ? t.layer : undefined,
+      mark: 'band',
+      color: node % 2 === 0 ? 'follow' : 'line',
+      points: rounds.map(({ round, value }) => ({
+        x: round,
+        y: value[node - 1] ?? 0,
+        high: value[node] ?? 0,
+      })),
+    }),
+  )
+  const total = {
+    name: t.allWeights,
+    points: rounds.map(({ round, value }) => ({ x: round, y: value.at(-1) ?? 0 })),
+  }
+  return { columns: [total], series: [...layers, { ...total, mark: 'line', color: 'ink' }] }
 }

@@ -1,0 +1,50 @@
+import { range, sum } from 'd3'
+import { expect, test } from 'vitest'
+import { lesson as replicas } from '../../../src/lessons/anti-entropy/lesson.ts'
+import { lesson as sampling } from '../../../src/lessons/peer-sampling/lesson.ts'
+import { lesson as averaging } from '../../../src/lessons/push-sum/lesson.ts'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { presenterFor } from '../../../src/model/presenters/registry.ts'
+import { frameAt } from '../../../src/sim/trace/derived.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+/** Returns the columns of the chart that a question ends on. */
+async function columnsOf({ scenario, lastRound, evidence }) {
+  const run = openLocalRun(scenarioOf(scenario))
+  const { ticksPerRound } = run.trace
+  await drawAt(run, lastRound * ticksPerRound)
+  const sample = (read) =>
+    range(1, lastRound + 1).map((round) => ({
+      round,
+      value: read(frameAt(run.trace, round * ticksPerRound)),
+    }))
+  const charts = presenterFor(run.protocol).charts({ run, frame: run.frame, t: enLazy }, sample)
+  return charts.find(({ name }) => name === evidence().chart).columns
+}
+
+test('a deleted key’s chart has the tombstone, the time without an entry, and the value’s return', async () => {
+  const columns = await columnsOf(replicas.questions[2])
+  const holders = (text) => {
+    const { points } = columns.find(({ name }) => name.startsWith(text))
+    return [18, 23, 31].map((round) => points.find(({ x }) => x === round)?.y ?? 0)
+  }
+  expect(['a: tombstone', 'a: no entry', 'a: 1'].map(holders)).toEqual([
+    [5, 0, 0],
+    [0, 5, 0],
+    [1, 1, 6],
+  ])
+})
+
+test('the weights add up to the number of nodes in every round', async () => {
+  const [{ points }] = await columnsOf(averaging.questions[1])
+  expect(points.map(({ y }) => y)).toEqual(Array(25).fill(6))
+})
+
+test('the age chart counts every survivor’s entries, and those for dead nodes are older', async () => {
+  const [live, dead] = await columnsOf(sampling.questions[1])
+  const count = ({ points }) => sum(points, ({ y }) => y)
+  const meanAge = (column) => sum(column.points, ({ x, y }) => x * y) / count(column)
+  expect([count(live), count(dead)]).toEqual([120, 8])
+  expect(meanAge(dead)).toBeGreaterThan(2 * meanAge(live))
+})
