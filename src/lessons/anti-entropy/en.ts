@@ -73,7 +73,7 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The version column on both sides: 10.00 against 12.00. Ask what would happen if n0’s clock were 5 seconds ahead.',
+      'The versions, 10.00 against 12.00, and how the majority’s line falls when the partition ends. Ask what would happen if n0’s clock were 5 seconds ahead.',
       'A digest’s card: a version, but no value.',
       'Second 21, when the tombstones vanish everywhere at once. Then the old version, 0.00, spreading from n5.',
     ],

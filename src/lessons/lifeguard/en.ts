@@ -54,8 +54,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The first healthy node to be declared dead, marked ≠. The verdict is a slow node’s, which has not received the refutation yet.',
-      'The same delay. Healthy nodes are still suspected, but now their refutations arrive in time.',
+      'The race at the slow node n0: its timer runs out while n10’s refutation is still on its way.',
+      'The same late ack, and the same late refutation. Only the timer is longer, so the refutation wins.',
     ],
   },
 }

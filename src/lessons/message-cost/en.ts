@@ -46,8 +46,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The 31 arrows from n0. Every node sends as many, which are too many to draw.',
-      'Now the whole round fits, with one arrow from each node. Follow one ping and its ack.',
+      'The 31 arrows from n0. Every node sends as many: 992 heartbeats in a round.',
+      'The two loads on one scale: 992 heartbeats against 32 pings and 32 acks.',
     ],
   },
 }

@@ -62,7 +62,7 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The first message that crosses to a seed node, and how quickly the rings recover after it.',
+      'The first message that crosses to a seed node, and how quickly the lines turn to alive after it.',
       'That no message crosses between the halves, although nothing blocks it.',
     ],
   },

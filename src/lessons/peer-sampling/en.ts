@@ -103,8 +103,8 @@ export const en: LessonText = {
     ],
     pointAt: [
       'The dashed links, which lead to dead nodes and hardly become fewer. The solid ones still connect all survivors.',
-      'The dashed links, which disappear round by round.',
-      'The ring as it melts, and the shades of the nodes, which show their in-degrees.',
+      'The ages of the entries. Those for dead nodes are the oldest, and only the swapper still has many.',
+      'The two histograms of in-degree. The healer’s is wider.',
       'The links between the halves: the last is gone long before the partition ends.',
     ],
   },

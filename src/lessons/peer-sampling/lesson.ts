@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       figures: (played, tick) => ({ dead: deadPercent(played, tick) }),
       evidence: () => ({
         view: 'spread',
-        chart: 'ages',
+        chart: 'entry-ages',
         comparedWith: cluster({ policy: 'swapper' }, KILLS, 1),
       }),
       claim: { minPercent: 95, holds: ([share]) => share === LOWER },

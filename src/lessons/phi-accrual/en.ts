@@ -70,8 +70,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'Stale marks that come and go around running nodes, right to the end.',
-      'The same slow network, and hardly any stale marks. Much of the difference comes from phi’s cautious start, and not from adapting.',
+      'The silences that reach the flat timeout, right to the end, and the cluster’s counts, which do not fall.',
+      'The silence at which φ reaches 8. It rises above the gaps, and the cluster’s counts fall.',
     ],
   },
 }

@@ -72,8 +72,8 @@ export const en: LessonText = {
     ],
     pointAt: [
       'The message’s card, and n0’s estimate, which does not move when it sends.',
-      'The weights, which keep changing after the estimates have stopped.',
-      'The line under the graph: the estimates agree, but not with the true mean, and no node turns fully purple.',
+      'The stripes, one for each node’s weight. They keep changing, but the top of the stack stays at 6.',
+      'The gap between the estimates and the true mean, and the totals before and after the loss.',
     ],
   },
 }

@@ -81,9 +81,9 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The four suspicions on the timeline, one second apart, and then the four failures in one second.',
+      'The four suspicions, one second apart, and then the four failures in one column.',
       'The gap in the log of web-2, and the line “Refuting a suspect message” that ends it.',
-      'The two outages on the timeline. Only the paused agent caused TCP timeouts: its kernel still accepted connections.',
+      'The two suspicions, of 4 and 5 seconds. Only the paused agent caused TCP timeouts: its kernel still accepted connections.',
     ],
   },
 }

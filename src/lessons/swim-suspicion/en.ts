@@ -64,8 +64,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The ping without an ack, the three ping-reqs, and then n5’s row changing table by table.',
-      'n5’s incarnation number. It rises in n5’s own table first, and clears the suspicion wherever it arrives.',
+      'The ping without an ack, and the three ping-reqs. In Space–time, read the five events from left to right.',
+      'n5’s refutation, with incarnation #1. Follow its arrows: each one ends a suspicion.',
     ],
   },
 }

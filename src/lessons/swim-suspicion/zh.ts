@@ -59,8 +59,8 @@ export const zh: LessonText = {
       },
     ],
     pointAt: [
-      '没有 ack 的 ping、三条 ping-req，然后是 n5 那一行在各表中依次变化。',
-      'n5 的 incarnation 编号：先在它自己的表中增大，传到哪里，哪里的怀疑就消除。',
+      '没有 ack 的 ping 和三条 ping-req。在时空图中，从左到右依次读出这五件事。',
+      'n5 用 incarnation 编号 #1 作出的反驳。沿箭头看：传到哪里，哪里的怀疑就消除。',
     ],
   },
 }

@@ -27,7 +27,7 @@ export function ageChart(source: Source): ProtocolChart {
   const [ofLive, ofDead] = [counted(live), counted(dead)]
   const crosses = ofDead.filter(({ y }) => y > 0)
   return {
-    name: 'ages',
+    name: 'entry-ages',
     heading: t.heading,
     summary: t.summary(live.length, mean(live) ?? 0, dead.length, mean(dead) ?? 0),
     xTitle: t.axis,

@@ -6,28 +6,20 @@ import { actionLabel } from '../../locales/label.ts'
 import type { ProtocolChart, SampleRounds } from '../../model/presenters/chart.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { useViewState } from '../../model/use-run.ts'
+import type { ReactNode } from 'react'
 import type { Run, RunProps } from '../../session/session.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { type Column, DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
-import { useRoundAxis } from '../spread/round-axis.ts'
-
-interface Props extends RunProps {
-  /** How many recent rounds to show. */
-  readonly rounds: number
-  readonly width: number
-}
+import { useRoundAxis } from './round-axis.ts'
 
 const HEIGHT_PX = 260
 const pastFrame = createFrameReader()
 
-/** Shows the protocol's own charts, starting with the one that the view state names. */
-export function TableSection({ run, rounds, width }: Props) {
-  const t = useMessages()
-  const wanted = useViewState(run, ({ chart }) => chart)
+/** Returns the protocol's own charts by name. `rounds` is how many recent rounds they show. */
+export function protocolSections(run: Run, rounds: number, width: number, t: Messages): Record<string, ReactNode> {
   const { trace, frame } = run
   const last = Math.floor(frame.tick / trace.ticksPerRound)
   const first = Math.max(last - rounds, trace.heldFrom(last))
@@ -38,9 +30,7 @@ export function TableSection({ run, rounds, width }: Props) {
       value: read(pastFrame(trace, Math.max(1, round * trace.ticksPerRound))),
     }))
   const charts = presenterFor(run.protocol).charts?.({ run, frame, t }, sample) ?? []
-  return sort(charts, ({ name }) => name !== wanted).map((chart) => (
-    <ChartSection key={chart.name} run={run} chart={chart} first={first} last={last} width={width} />
-  ))
+  return Object.fromEntries(charts.map((chart) => [chart.name, <ChartSection key={chart.name} run={run} chart={chart} first={first} last={last} width={width} />]))
 }
 
 interface ChartProps extends RunProps {
