@@ -1,12 +1,12 @@
 /** The Spread view's charts of what a protocol's nodes hold, such as their tables or partial views. */
 
 import { max, range, sort } from 'd3'
+import type { ReactNode } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import type { ProtocolChart, SampleRounds } from '../../model/presenters/chart.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import type { ReactNode } from 'react'
 import type { Run, RunProps } from '../../session/session.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
@@ -19,7 +19,12 @@ const HEIGHT_PX = 260
 const pastFrame = createFrameReader()
 
 /** Returns the protocol's own charts by name. `rounds` is how many recent rounds they show. */
-export function protocolSections(run: Run, rounds: number, width: number, t: Messages): Record<string, ReactNode> {
+export function protocolSections(
+  run: Run,
+  rounds: number,
+  width: number,
+  t: Messages,
+): Record<string, ReactNode> {
   const { trace, frame } = run
   const last = Math.floor(frame.tick / trace.ticksPerRound)
   const first = Math.max(last - rounds, trace.heldFrom(last))
@@ -30,7 +35,12 @@ export function protocolSections(run: Run, rounds: number, width: number, t: Mes
       value: read(pastFrame(trace, Math.max(1, round * trace.ticksPerRound))),
     }))
   const charts = presenterFor(run.protocol).charts?.({ run, frame, t }, sample) ?? []
-  return Object.fromEntries(charts.map((chart) => [chart.name, <ChartSection key={chart.name} run={run} chart={chart} first={first} last={last} width={width} />]))
+  return Object.fromEntries(
+    charts.map((chart) => [
+      chart.name,
+      <ChartSection key={chart.name} run={run} chart={chart} first={first} last={last} width={width} />,
+    ]),
+  )
 }
 
 interface ChartProps extends RunProps {

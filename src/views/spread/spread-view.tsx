@@ -15,12 +15,12 @@ import { believedIn, roundStatsBefore } from '../../sim/trace/queries/round-stat
 import { ChartFillsContext } from '../../ui/chart/chart.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { useWidth } from '../../ui/use-width.ts'
-import { TableSection } from '../node-tables/table-section.tsx'
 import { AgesSection } from './ages-section.tsx'
 import { CurveSection } from './curve-section.tsx'
 import { FocusSection } from './focus-section.tsx'
 import { BelievedSection, TrafficSection } from './history-sections.tsx'
 import { OutagesSection } from './outages-section.tsx'
+import { protocolSections } from './protocol-sections.tsx'
 import { useOtherRoundMs } from './round-axis.ts'
 
 /** The number of recent rounds that fit in a chart. */
@@ -87,7 +87,7 @@ function traceSections({ run, cluster, width, rounds, t }: TraceInput): Record<s
       />
     ),
     timestamps: ages && <AgesSection distribution={ages} roundMs={roundMs} width={width} />,
-    table: !cluster.hasMemberLists && <TableSection run={run} rounds={rounds} width={width} />,
-    traffic: <TrafficSection rounds={recent} roundMs={roundMs} width={width} />,
+    ...protocolSections(run, rounds, width, t),
+    traffic: <TrafficSection run={run} rounds={recent} roundMs={roundMs} width={width} />,
   }
 }
