@@ -144,6 +144,8 @@ export interface Note extends LaneEvent {
   readonly belief?: number
   /** The stamp that the texts quote, if any. */
   readonly value?: string | null
+  /** The notes of a race read from left to right, so they get shorter rather than leave their place. */
+  readonly isRace?: true
   /** False for what a node already held at the start of the range. */
   readonly isChange: boolean
   /** From the longest wording to the shortest. */
@@ -183,7 +185,8 @@ export interface Silence {
   readonly verdicts: readonly {
     readonly tick: number
     readonly kind: VerdictKind
-    readonly limitMs: number
+    /** How high the line is around it, which its mark must not hide. */
+    readonly peakMs: number
   }[]
   /** The false positives of the whole cluster. */
   readonly counts: readonly { readonly fromTick: number; readonly toTick: number; readonly count: number }[]

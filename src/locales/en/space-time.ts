@@ -17,11 +17,11 @@ export const enSpaceTime = ({ number }: Format) => ({
       `What ${nodeName(observer)} believes about ${nodeName(member)}.`,
     silence: {
       timestamp: (observer: number, member: number): string =>
-        `Blue: the age of ${nodeName(member)}’s timestamp at ${nodeName(observer)}.`,
+        `Age of ${nodeName(member)}’s timestamp at ${nodeName(observer)}.`,
       counter: (observer: number, member: number): string =>
-        `Blue: time since ${nodeName(observer)} got a new heartbeat of ${nodeName(member)}.`,
+        `Time since ${nodeName(observer)} got a new heartbeat of ${nodeName(member)}.`,
       phi: (observer: number, member: number, threshold: number): string =>
-        `Blue: time since ${nodeName(observer)} got a new heartbeat of ${nodeName(member)}. The timeout (φ = ${number(threshold)}) is learned from the gaps.`,
+        `Time since ${nodeName(observer)} got a new heartbeat of ${nodeName(member)}. The timeout (φ = ${number(threshold)}) is learned from the gaps.`,
     },
     rumour: 'A thick line has the rumour, and a purple arrow brought it.',
     stubs: 'Short arrows come from nodes out of view.',
@@ -89,6 +89,8 @@ export const enSpaceTime = ({ number }: Format) => ({
     brief: (node: number, time: string): string => `${nodeName(node)}: ${time}`,
   },
   race: {
+    suspects: (member: number): string => `suspects ${nodeName(member)}`,
+    refutes: (stamp: string) => [`refutes it with incarnation ${stamp}`, `refutes with #${stamp}`, 'refutes'],
     lateAck: ['ack, too late', 'late ack'],
     suspected: (member: number) => [`“${nodeName(member)} is suspect”`, '“suspect”'],
     dead: (member: number) => [`“${nodeName(member)} is dead”`, '“dead”'],
@@ -103,7 +105,7 @@ export const enSpaceTime = ({ number }: Format) => ({
   silence: {
     label: 'Chart of one member’s silence against the timeout; time runs to the right',
     tally: (observer: number, member: number, count: number): string =>
-      `${count === 0 ? 'No' : number(count)} false positive${count === 1 ? '' : 's'} by ${nodeName(observer)} about ${nodeName(member)} in view`,
+      `False positives (≠) of ${nodeName(observer)} about ${nodeName(member)} here: ${number(count)}`,
     nothing: (observer: number, member: number): string =>
       `No entry of ${nodeName(observer)} for ${nodeName(member)} in view`,
     counts: 'False positives in the whole cluster',

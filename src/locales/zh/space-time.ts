@@ -15,12 +15,10 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     followed: (stamp) => `紫色粗线：正在跟踪的${stamp}。浅色：其余的。`,
     pair: (observer, member) => `${nodeName(observer)} 对 ${nodeName(member)} 的判断。`,
     silence: {
-      timestamp: (observer, member) =>
-        `蓝线：${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳有多旧。`,
-      counter: (observer, member) =>
-        `蓝线：${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。`,
+      timestamp: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳有多旧。`,
+      counter: (observer, member) => `${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。`,
       phi: (observer, member, threshold) =>
-        `蓝线：${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。超时（φ = ${number(threshold)}）根据以往的间隔算出。`,
+        `${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。超时（φ = ${number(threshold)}）根据以往的间隔算出。`,
     },
     rumour: '粗线表示已收到谣言，紫色箭头是带来谣言的消息。',
     stubs: '短箭头来自视野外的节点。',
@@ -80,16 +78,18 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     brief: (node, time) => `${nodeName(node)}：${time}`,
   },
   race: {
+    suspects: (member) => `怀疑 ${nodeName(member)}`,
+    refutes: (stamp) => [`以 incarnation 编号 ${stamp} 反驳`, `以 #${stamp} 反驳`, '反驳'],
     lateAck: ['ack 来得太晚', 'ack 迟到'],
-    suspected: (member) => [`“怀疑 ${nodeName(member)}”`, '“怀疑”'],
+    suspected: (member) => [`“${nodeName(member)} 可疑”`, '“可疑”'],
     dead: (member) => [`“${nodeName(member)} 已失效”`, '“失效”'],
-    inTime: ['“我还活着”及时到达', '“存活”及时到达', '“存活”'],
-    tooLate: (time) => [`“我还活着”晚到了 ${time}`, `“存活”晚到 ${time}`, '“存活”迟到', '“存活”'],
+    inTime: ['“我仍存活”及时到达', '“存活”及时到达', '“存活”'],
+    tooLate: (time) => [`“我仍存活”晚到了 ${time}`, `“存活”晚到 ${time}`, '“存活”迟到', '“存活”'],
   },
   silence: {
     label: '一个成员的静默时长与超时的对比图，时间向右',
     tally: (observer, member, count) =>
-      `图中 ${nodeName(observer)} 对 ${nodeName(member)} ${count === 0 ? '没有误报' : `误报 ${number(count)} 次`}`,
+      `图中 ${nodeName(observer)} 对 ${nodeName(member)} 的误报（≠）：${number(count)} 次`,
     nothing: (observer, member) => `图中没有 ${nodeName(observer)} 记录的 ${nodeName(member)} 条目`,
     counts: '整个集群的误报次数',
     future: ['低于 0：时间戳在未来', '在未来'],

@@ -54,7 +54,9 @@ export function tracedHistory(
   const roundsInView = (width: number): RoundSpan => {
     const [lit, pair] = [primarySpotlight(), storyPair(primary)]
     if (pair && silenceMeasure(primary, t)) return silenceRounds(primary, lit, pair.subject)
-    return lit.race ? raceRounds(primary, lit.race, width) : defaultRounds(primary, lit, width)
+    return pair && lit.race
+      ? raceRounds(primary, lit.race, pair.subject, width)
+      : defaultRounds(primary, lit, width)
   }
   return {
     label: t.spaceTime.label,

@@ -5,7 +5,7 @@ import { filledRect, line, type Scene, type Shape } from '../../ui/draw/shape.ts
 import { disc } from '../graph/layers/body.ts'
 import { arrowShapes } from './arrows.ts'
 import { type Diagram, isOtherProbe } from './diagram.ts'
-import { faultBars } from './faults.ts'
+import { faultShapes } from './faults.ts'
 import { bracketLabels, laneLabels, type NamedArrow } from './labels.ts'
 import type { DiagramLayout } from './layout.ts'
 import { silenceShapes } from './silence.ts'
@@ -14,7 +14,7 @@ import { spanShapes } from './spans.ts'
 export function annotations(diagram: Diagram): Scene {
   const { layout, window, story, spotlight, cone, position } = diagram
   if (!story || !spotlight) return []
-  if (diagram.silence) return [...silenceShapes(diagram, diagram.silence), ...faultBars(diagram)]
+  if (diagram.silence) return [...faultShapes(diagram), ...silenceShapes(diagram, diagram.silence)]
   const { step } = spotlight
   const { fromTick, spanTicks, shown, xOf, yOf } = layout
   const isInView = ({ node, tick }: LaneEvent): boolean =>
@@ -50,11 +50,11 @@ export function annotations(diagram: Diagram): Scene {
   })
   const ringRadius = Math.min(7, layout.laneHeight / 3)
   return [
-    ...faultBars(diagram),
     ...brackets.flatMap((bracket) => bracketShapes(layout, bracket)),
     ...(cone ? [] : markShapes(layout, notes)),
     ...arrowShapes(stepped, layout, () => 'step'),
     ...labels.map((label) => filledRect(boxOfLabel(label), 'paper', 0.8)),
+    ...faultShapes(diagram),
     ...(step?.events ?? [])
       .filter(isInView)
       .map(({ node, tick }) => disc({ x: xOf(tick), y: yOf(node) }, ringRadius, null, 'ink', 2)),

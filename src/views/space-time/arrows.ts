@@ -73,7 +73,9 @@ export function arrowShapes(
 
 /** Returns where an arrow starts and ends in the picture. */
 export function endsOf({ from, to, sentTick, endTick }: Arrow, layout: DiagramLayout): [Point, Point] {
-  const target = { x: layout.xOf(endTick), y: layout.yOf(to) }
+  // A flat arrow would hide its head in the bar of the observer's belief.
+  const clearance = layout.form === 'pair' && to === layout.order[0] ? 6 : 0
+  const target = { x: layout.xOf(endTick), y: layout.yOf(to) + clearance }
   // From a lane that is out of view, only the end is drawn, or it would seem to come from another node.
   const inwards = to === layout.order[0] ? 0.4 : -0.4
   const stubY = target.y + layout.laneHeight * (layout.form === 'pair' ? inwards : Math.sign(from - to) * 0.7)

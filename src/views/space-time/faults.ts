@@ -1,27 +1,36 @@
-/** Draws lasting faults: a shade behind the lanes that they touch, and a named bar under the plot. */
+/** Draws lasting faults: a shade on the lanes that they touch, and a named bar under the plot. */
 import { pairs } from 'd3'
 import type { FaultSpan } from '../../model/history.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../ui/draw/pen.ts'
 import { filledRect, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Diagram } from './diagram.ts'
-import { type DiagramLayout, FOOT_ROW_PX, KEY_PX } from './layout.ts'
+import { FOOT_ROW_PX, KEY_PX } from './layout.ts'
 
-const SHADE_OPACITY = 0.09
+const SHADE_OPACITY = 0.07
 /** More shades on top of each other would hide the lanes. */
 const MAX_SHADES = 6
 
-function edgesOf({ xOf, left, right }: DiagramLayout, { fromTick, toTick }: FaultSpan): [number, number] {
-  return [clamp(xOf(fromTick), left, right), clamp(xOf(toTick), left, right)]
+export function faultShapes(diagram: Diagram): Scene {
+  return [...shades(diagram), ...bars(diagram)]
 }
 
-export function faultShades({ layout, faults, silence }: Diagram): Scene {
+/** A fault is drawn up to the cursor. */
+function edgesOf({ layout: { xOf, left, right }, position }: Diagram, fault: FaultSpan): [number, number] {
+  return [
+    clamp(xOf(fault.fromTick), left, right),
+    clamp(xOf(Math.min(fault.toTick, Math.floor(position))), left, right),
+  ]
+}
+
+function shades(diagram: Diagram): Scene {
+  const { layout, faults, silence } = diagram
   const { top, bottom, yOf, laneHeight, textScale } = layout
   const shown = [...layout.shown]
   return faults.slice(-MAX_SHADES).flatMap((fault): Scene => {
-    const [from, to] = edgesOf(layout, fault)
+    const [from, to] = edgesOf(diagram, fault)
     const shade = (upper: number, lower: number): Shape =>
-      filledRect({ x: from, y: upper, width: to - from, height: lower - upper }, 'soft', SHADE_OPACITY)
+      filledRect({ x: from, y: upper, width: to - from, height: lower - upper }, 'alarm', SHADE_OPACITY)
     const touches = (node: number): boolean => fault.nodes.includes(node)
     if (silence || shown.every(touches)) return [shade(top, bottom)]
     // A lane's labels are above its line, so most of its band is too.
@@ -41,20 +50,22 @@ export function faultShades({ layout, faults, silence }: Diagram): Scene {
 }
 
 /** The latest faults get a row each. The first row counts those that have none. */
-export function faultBars({ layout, faults, position, horizonTick }: Diagram): Scene {
+function bars(diagram: Diagram): Scene {
+  const { layout, faults } = diagram
   const { bottom, size, textScale, faultRows } = layout
   const shapes: Shape[] = []
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
   const [height, fontPx] = [FOOT_ROW_PX * textScale, KEY_PX * textScale]
   const more = Math.max(0, faults.length - faultRows)
   for (const [row, fault] of faults.slice(more).entries()) {
-    const toTick = Math.min(fault.toTick, Math.max(position, horizonTick ?? 0))
-    const [from, to] = edgesOf(layout, { ...fault, toTick })
+    const [from, to] = edgesOf(diagram, fault)
     const y = bottom + row * height + 2
     const text = row === 0 && more > 0 ? `${fault.text} (+${more})` : fault.text
     const x = Math.max(0, Math.min(from + 4, size.width - textWidth(text, fontPx) - 1))
-    pen.rect({ x: from, y, width: to - from, height: height - 2 }, { fill: 'soft', opacity: SHADE_OPACITY })
-    pen.strokes([from, y, Math.max(to, from + 2), y], 'alarm', 2, fault.splits ? [8, 5] : [])
+    pen.rect(
+      { x: from, y, width: Math.max(2, to - from), height: height - 2 },
+      { fill: 'alarm', opacity: 2 * SHADE_OPACITY },
+    )
     pen.text(text, x, y + height / 2 - 1, { size: fontPx, ink: 'alarmText', maxWidth: size.width - 1 })
   }
   return shapes

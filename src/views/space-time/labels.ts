@@ -18,7 +18,12 @@ export interface Wanted {
   readonly ink: Ink
   readonly weight: number
   /** Where a text of this width may start, best first. */
-  places(width: number, text: string): readonly Point[]
+  places(width: number, text: string): readonly Place[]
+}
+
+interface Place extends Point {
+  /** Widths are overestimated, so a text that stands before its mark is aligned at its end. */
+  readonly isBefore?: boolean
 }
 
 /** Thinner lanes have no room for text. */
@@ -54,6 +59,7 @@ export function laneLabels(
     ({ kind }) => kind !== 'stop',
     ({ tick }) => tick !== stepTick,
     ({ kind }) => PRIORITY.indexOf(kind),
+    ({ isRace, tick }) => (isRace ? -tick : 0),
   )
   const isFirstOfKind = (arrow: NamedArrow): boolean =>
     arrows.others.find(({ kind }) => kind === arrow.kind) === arrow
@@ -99,7 +105,8 @@ function noteLabel(layout: DiagramLayout, note: Note, dots: readonly Note[], isM
   if (layout.laneHeight >= TWO_ROWS_PX * layout.textScale && kind !== 'value')
     rows = isNumber || kind === 'turn' ? [above, below] : [below, above]
   // The room between a pair's lanes is for its messages.
-  if (layout.form === 'pair' && !isNumber && node === layout.order[0]) rows = [above - 2, below]
+  if (layout.form === 'pair' && !isNumber && node === layout.order[0])
+    rows = note.isRace ? [above - 2] : [above - 2, below]
   if (layout.form === 'pair' && !isNumber && node === layout.order.at(-1)) rows = [below + 2, above]
   const rivals = dots.filter((dot) => dot.value !== value).map((dot) => layout.xOf(dot.tick))
   /** Whether the number would be read as that of another dot: one under it, or just before it. */
@@ -115,8 +122,15 @@ function noteLabel(layout: DiagramLayout, note: Note, dots: readonly Note[], isM
     weight: isNumber ? 400 : 650,
     places(width, text) {
       const after = Math.min(x + GAP_PX, layout.size.width - width - 1)
-      const starts = isMinor ? [after] : [after, Math.min(after, x - width / 2), x - width - GAP_PX]
-      return starts.filter((start) => !isMisleading(start, text)).flatMap((x) => rows.map((y) => ({ x, y })))
+      const hasShorter = note.isRace && text !== texts.at(-1)
+      if (hasShorter && after < x - GAP_PX) return []
+      const starts =
+        isMinor || hasShorter ? [after] : [after, Math.min(after, x - width / 2), x - width - GAP_PX]
+      return starts
+        .filter((start) => !isMisleading(start, text))
+        .flatMap((start) =>
+          rows.map((y) => ({ x: start, y, isBefore: !isNumber && kind !== 'turn' && start + width < x })),
+        )
     },
   }
 }
@@ -176,7 +190,7 @@ function raceLabel(layout: DiagramLayout, arrow: Arrow, all: readonly Arrow[]): 
         const { x, y } = between(start, end, share)
         return [
           { x: x + GAP_PX, y: y + (rises ? below : above) },
-          { x: x - GAP_PX - width, y: y + (rises ? above : below) },
+          { x: x - GAP_PX - width, y: y + (rises ? above : below), isBefore: true },
         ]
       })
       return sort(
@@ -225,14 +239,17 @@ export function place(
 ): Label[] {
   const taken = [...obstacles]
   return all.flatMap(({ texts, ink, weight, places }) => {
-    for (const text of texts)
-      for (const { x, y } of places(textWidth(text, size, weight > 400), text)) {
-        const label: Label = { shape: 'label', x, y, text, size, weight, ink, anchor: 'start' }
+    for (const text of texts) {
+      const width = textWidth(text, size, weight > 400)
+      for (const { x, y, isBefore } of places(width, text)) {
+        const at = isBefore ? ({ x: x + width, anchor: 'end' } as const) : ({ x, anchor: 'start' } as const)
+        const label: Label = { shape: 'label', ...at, y, text, size, weight, ink }
         const box = boxOfLabel(label)
         if (!encloses(area, box) || taken.some((other) => overlaps(box, other))) continue
         taken.push({ ...box, x: box.x - GAP_PX, width: box.width + 2 * GAP_PX })
         return label
       }
+    }
     return []
   })
 }

@@ -36,7 +36,19 @@ export function createDiagramRenderer(): DiagramRenderer {
         return scene
       })
       const lastNote = window.notes.findLast((note) => note.position <= position)
-      const above = cachedAbove([below, spotlight, lastNote, Math.ceil(position)], () => annotations(diagram))
+      const above = cachedAbove(
+        [
+          below,
+          spotlight,
+          lastNote,
+          Math.ceil(position),
+          diagram.faults.length,
+          diagram.silence?.points,
+          diagram.silence?.minMs,
+          diagram.silence?.maxMs,
+        ],
+        () => annotations(diagram),
+      )
       painted = cachedFrame([above, position, horizonTick], () => {
         const scene = [...cursorLayer(diagram), ...above]
         const context = clearedContext(canvas, surface)
@@ -57,8 +69,6 @@ function staticSources({
   spotlight,
   story,
   axis,
-  faults,
-  silence,
 }: Diagram): readonly unknown[] {
   const { fromTick, spanTicks, left, laneHeight, shown, keyLines } = layout
   // The times of a log depend on the chosen time zone.
@@ -72,10 +82,6 @@ function staticSources({
     left,
     laneHeight,
     layout.bottom,
-    faults.length,
-    silence?.points,
-    silence?.minMs,
-    silence?.maxMs,
     texts,
     window,
     marked,

@@ -11,7 +11,6 @@ import { filledRect, type Label, line, type Scene, type Shape } from '../../ui/d
 import { disc } from '../graph/layers/body.ts'
 import { type ArrowStyle, arrowShapes } from './arrows.ts'
 import { type Diagram, isOtherProbe } from './diagram.ts'
-import { faultShades } from './faults.ts'
 import { KEY_LINE_PX, KEY_PX, NAME_GAP_PX, NAME_PX } from './layout.ts'
 import { loggedShapes } from './logged.ts'
 import { laneShapes } from './spans.ts'
@@ -20,9 +19,8 @@ import { laneShapes } from './spans.ts'
 export function staticLayer(diagram: Diagram): Scene {
   const { layout, window, story } = diagram
   const hasStory = story?.member() !== null
-  if (diagram.silence) return [...faultShades(diagram), ...keyLabels(diagram), ...axisShapes(diagram)]
+  if (diagram.silence) return [...keyLabels(diagram), ...axisShapes(diagram)]
   return [
-    ...faultShades(diagram),
     ...(story ? baselines(diagram) : logBackground(diagram)),
     ...laneShapes(window.lanes, layout),
     ...loggedShapes(diagram),
@@ -101,7 +99,7 @@ function keyLabels({ layout: { keyLines, textScale }, silence }: Diagram): Scene
   const style = {
     size: KEY_PX * textScale,
     weight: 400,
-    ink: silence ? 'ink' : 'soft',
+    ink: silence ? 'live' : 'soft',
     anchor: 'start',
   } as const
   return keyLines.map((text, row) => ({

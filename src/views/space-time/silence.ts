@@ -2,10 +2,9 @@
 import { pairs, type ScaleLinear, scaleLinear } from 'd3'
 import type { Silence } from '../../model/history.ts'
 import type { AgePoint } from '../../model/simulated/ages.ts'
-import { WRONG_SIGN } from '../../model/verdicts.ts'
 import { between, boxAround, clamp, type Point } from '../../ui/draw/geometry.ts'
-import { boxOfLabel, createPen, type Pen } from '../../ui/draw/pen.ts'
-import { filledRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { createPen, type Pen } from '../../ui/draw/pen.ts'
+import type { Scene, Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import type { Diagram } from './diagram.ts'
 import { place, type Wanted } from './labels.ts'
@@ -59,7 +58,7 @@ export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
     })
 
   const hasErred = verdicts.some(({ kind }) => kind === 'false-positive')
-  pen.text(hasErred ? `${WRONG_SIGN} ${texts.tally}` : texts.tally, 0, bracketY - 8 * textScale, {
+  pen.text(texts.tally, 0, bracketY - 8 * textScale, {
     size: fontPx,
     ink: hasErred ? 'alarmText' : 'soft',
     maxWidth: size.width - 1,
@@ -78,14 +77,14 @@ function segmentsOf(points: readonly AgePoint[], { xOf, top }: DiagramLayout, y:
   )
 }
 
-/** Marks every verdict just above the timeout, and words the first of each kind. */
+/** Marks every verdict just above the line, and words the first of each kind. */
 function verdictShapes({ layout, window }: Diagram, { verdicts, texts }: Silence, y: Scale): Scene {
   const { xOf, left, right, top, bottom, textScale } = layout
   const [r, fontPx] = [MARK_PX * textScale, KEY_PX * textScale]
   const marks = verdicts.map((verdict) => ({
     ...verdict,
     x: xOf(verdict.tick),
-    y: Math.max(top + r, y(verdict.limitMs) - r - 3),
+    y: Math.max(top + r, y(verdict.peakMs) - r - 3),
   }))
   const wanted = marks
     .filter((mark) => marks.find(({ kind }) => kind === mark.kind) === mark)
@@ -95,7 +94,7 @@ function verdictShapes({ layout, window }: Diagram, { verdicts, texts }: Silence
         ink: MARKS[kind].text,
         weight: 650,
         places: (width) => [
-          { x: x - width - r - 3, y: y + fontPx * 0.3 },
+          { x: x - width - r - 3, y: y + fontPx * 0.3, isBefore: true },
           { x: clamp(x - width / 2, left, right - width - 1), y: y - r - 5 },
           { x: x + r + 3, y: y + fontPx * 0.3 },
         ],
@@ -106,7 +105,7 @@ function verdictShapes({ layout, window }: Diagram, { verdicts, texts }: Silence
       texts: texts.future,
       ink: 'live',
       weight: 400,
-      places: (width) => [{ x: right - width - 1, y: bottom - 6 }],
+      places: (width) => [{ x: right - width - 1, y: bottom - 6, isBefore: true }],
     })
   const area = { x: left, y: top, width: right - left, height: bottom - top }
   const labels = place(
@@ -120,7 +119,7 @@ function verdictShapes({ layout, window }: Diagram, { verdicts, texts }: Silence
     shapes.push(disc(mark, r, MARKS[mark.kind].ink, 'paper', 1))
     createPen(shapes, mark, r).strokes(MARKS[mark.kind].sign, 'paper', 0.19)
   }
-  return [...labels.map((label) => filledRect(boxOfLabel(label), 'paper', 0.6)), ...shapes, ...labels]
+  return [...shapes, ...labels]
 }
 
 /** The cluster's counts stand under the axis, apart from all that is the pair's. */

@@ -2,7 +2,7 @@
 import { bisectRight, groups } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
-import { ABSENT, isSuspectedOrFailed, LIVE } from '../../../sim/core/belief.ts'
+import { ABSENT, isSuspectedOrFailed, LIVE, SUSPECT } from '../../../sim/core/belief.ts'
 import { classifyBelief } from '../../../sim/core/truth.ts'
 import { changesBelief, type EntryChange } from '../../../sim/trace/queries/entry-changes.ts'
 import { truthDuring } from '../../../sim/trace/queries/outages.ts'
@@ -76,6 +76,21 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
     }
   })
   return [...changes.flatMap(notesOf), ...lastHeard]
+}
+
+/** Words the turns of a race. Its key does not explain incarnation numbers, so only the refutation quotes one. */
+export function raceNotes(run: Run, t: Messages, member: number, turns: readonly EntryChange[]): Note[] {
+  const { race, notes } = t.spaceTime
+  const { stateText } = readMemberLists(run, t)
+  const textsOf = ({ node, belief, value, texts }: Note): readonly string[] => {
+    if (node === member) return race.refutes(value ?? '')
+    if (belief === undefined) return [notes.aliveAgain(null), stateText(LIVE)]
+    if (belief === SUSPECT) return [race.suspects(member), stateText(belief)]
+    return [...texts.filter((text) => !text.endsWith(WRONG_SIGN)), stateText(belief)]
+  }
+  return entryNotes(run, t, member, turns)
+    .filter(({ kind }) => kind !== 'value')
+    .map((note) => ({ ...note, isRace: true, texts: textsOf(note) }))
 }
 
 /** Returns the last arrivals of news of a member that is down. They are known to be the last only at the verdict. */

@@ -9,17 +9,17 @@ import { isFailed, isSuspectedOrFailed, LIVE, REMOVED, SUSPECT } from '../../../
 import { clockAt } from '../../../sim/core/clock.ts'
 import type { EntryChange } from '../../../sim/trace/queries/entry-changes.ts'
 import { truthDuring } from '../../../sim/trace/queries/outages.ts'
-import type { Arrow, Bracket } from '../../history.ts'
+import type { Arrow, Bracket, Note } from '../../history.ts'
 import { arrowKey, arrowsAbout } from './arrows.ts'
 import { bracketOf, failedProbeOf, isExpiry, pendingBracket } from './brackets.ts'
+import { raceNotes } from './notes.ts'
 import { fixedRange, storyOptions } from './subject.ts'
 
 export interface Race {
   /** The observer, the nodes that passed something on, and the member. */
   readonly lanes: readonly number[]
   readonly arrows: readonly Arrow[]
-  /** The changes that deserve words. */
-  readonly turns: readonly EntryChange[]
+  readonly notes: readonly Note[]
   readonly brackets: readonly Bracket[]
   readonly fromTick: number
   readonly toTick: number
@@ -71,15 +71,22 @@ export function raceOf(
   const arrows = [...new Map([...probe, ...news, ...answer].map((one) => [arrowKey(one), one])).values()]
   const others = arrows.flatMap(({ from, to }) => [from, to]).filter((node) => node !== member)
 
-  const expired = [verdict, origin].flatMap((change) =>
+  const declared = wayOf(verdict)[0]?.change
+  const turns = new Set([origin, declared, ...held, refutation, revival])
+  const expired = [...new Set([declared, origin])].flatMap((change) =>
     change && isExpiry(change) ? (bracketOf(run, t, member, change) ?? []) : [],
   )
   const pending = verdict ? null : pendingBracket(run, t, pair, toTick, end !== undefined)
   return {
     lanes: [...new Set([observer, ...others, member])],
     arrows,
-    turns: [origin, ...held, refutation, revival].filter((change) => change !== undefined),
-    brackets: pending ? [pending, ...expired] : expired.slice(verdict === origin ? 1 : 0),
+    notes: raceNotes(
+      run,
+      t,
+      member,
+      [...turns].filter((change) => change !== undefined),
+    ),
+    brackets: pending ? [pending, ...expired] : expired,
     fromTick: Math.min(start.tick, ...arrows.map(({ sentTick }) => sentTick)),
     toTick,
   }

@@ -41,8 +41,10 @@ export function defaultRounds(run: Run, spotlight: TracedSpotlight, width: numbe
 }
 
 /** A race stays in view until the next one begins. */
-export function raceRounds(run: Run, { fromTick, toTick }: Race, width: number): RoundSpan {
-  const from = fromTick / run.trace.ticksPerRound
+export function raceRounds(run: Run, { fromTick, toTick }: Race, member: number, width: number): RoundSpan {
+  const earliest = toTick - maxRounds(run) * run.trace.ticksPerRound
+  const stops = stopBefore(run, member, fromTick).filter((tick) => tick > earliest)
+  const from = Math.min(fromTick, ...stops) / run.trace.ticksPerRound
   const span = Math.max(2, Math.ceil(toTick / run.trace.ticksPerRound - from))
   const margin = span * Math.min(0.25, (1.5 * LABEL_PX) / width)
   return { from: Math.max(0, from - margin / 2), to: from + span + margin }
@@ -62,15 +64,7 @@ export function silenceRounds(run: Run, { verdictTick }: TracedSpotlight, member
 function storyTicks(run: Run, { brackets, verdictTick, step }: TracedSpotlight, pagedTick: number): number[] {
   const member = storyMember(run)
   if (member === null) return []
-  const stopBefore = (tick: number): number[] => {
-    if (truthDuring(run.trace, member, tick) === 'up') return []
-    const stop = run.events.findLast(
-      (event) =>
-        (event.kind === 'down' || event.kind === 'froze') && event.node === member && event.tick <= tick,
-    )
-    return stop ? [stop.tick] : []
-  }
-  const stops = stopBefore(Math.max(0, Math.ceil(step?.position ?? run.shownTick) - 1))
+  const stops = stopBefore(run, member, Math.max(0, Math.ceil(step?.position ?? run.shownTick) - 1))
   if (verdictTick === null) return stops
   if (run.shownTick - verdictTick > LINGER_ROUNDS * run.trace.ticksPerRound)
     return stops.filter((tick) => tick > verdictTick)
@@ -84,6 +78,16 @@ function storyTicks(run: Run, { brackets, verdictTick, step }: TracedSpotlight, 
           isInTrouble(run.frame, member) ||
           observerInStep(run, member) !== undefined)
   return isCurrent
-    ? [...stops, ...stopBefore(verdictTick), ...brackets.map(({ fromTick }) => fromTick)]
+    ? [...stops, ...stopBefore(run, member, verdictTick), ...brackets.map(({ fromTick }) => fromTick)]
     : stops
+}
+
+/** Returns when the member was killed or paused, if it is not running at a tick. */
+function stopBefore({ trace, events }: Run, member: number, tick: number): number[] {
+  if (truthDuring(trace, member, tick) === 'up') return []
+  const stop = events.findLast(
+    (event) =>
+      (event.kind === 'down' || event.kind === 'froze') && event.node === member && event.tick <= tick,
+  )
+  return stop ? [stop.tick] : []
 }

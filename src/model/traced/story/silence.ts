@@ -16,6 +16,8 @@ import { storyOptions, storyPair } from './subject.ts'
 /** The top of the axis, in timeouts. There is room for marks above the timeout, and a long silence runs off the top. */
 const MIN_TOP = 1.35
 const MAX_TOP = 2.5
+/** The share of the range that a verdict's mark covers. */
+const NEARBY = 0.015
 const MAX_PERIODS = 12
 
 /** Returns the measure if the story is a pair's silence, and null if it is told on lanes. */
@@ -49,13 +51,19 @@ export function silenceOf(
     ),
   )
   const limit = extent(limits, ([, ms]) => ms)[1] ?? Math.max(1, highest)
-  const [, needed] = nice(0, clamp(highest, MIN_TOP * limit, MAX_TOP * limit), 5)
+  const [, needed] = nice(0, clamp(1.15 * highest, MIN_TOP * limit, MAX_TOP * limit), 5)
   const maxMs = storyOptions(run).maxSilenceMs ?? needed
   // A timestamp from a clock that is ahead has a negative age. A corrupted one can be years ahead.
   const minMs = clamp(lowest, -4 * spanTicks * msPerTick(run.schedule.scenario), 0)
 
   const all = fromTick < until ? verdictsAbout(run.trace, member, Math.ceil(fromTick), until) : []
   const verdicts = all.filter((verdict) => verdict.observer === observer)
+  const peakAt = (tick: number): number => {
+    const span = spans.findLast((one) => one.fromTick < tick)
+    if (!span) return limit
+    const peak = valueAt(observer, span, Math.min(span.untilTick, Math.ceil(tick + NEARBY * spanTicks)))
+    return Math.max(peak ?? 0, limitOf(span) ?? 0)
+  }
   const mistakes = verdicts.filter(({ kind }) => kind === 'false-positive').length
   return {
     points: linePoints({ valueAt }, observer, spans, maxMs, minMs),
@@ -65,7 +73,7 @@ export function silenceOf(
     verdicts: verdicts.map(({ tick, kind }) => ({
       tick,
       kind,
-      limitMs: limits.findLast(([at]) => at < tick)?.[1] ?? limit,
+      peakMs: peakAt(tick),
     })),
     counts: countsOf(run, fromTick, spanTicks, until),
     texts: {

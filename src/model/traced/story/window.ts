@@ -46,21 +46,17 @@ export function storyWindow(
   )
   const arrows = new Map([...all, ...told].map((arrow) => [arrowKey(arrow), arrow]))
   const pair = storyPair(run)
-  const isTold = ({ node, kind, position }: Note): boolean => {
-    if (race) return race.turns.some((turn) => turn.position === position && turn.node === node)
+  const isTold = ({ node, kind }: Note): boolean => {
     if (kind === 'value' && omit.includes('values')) return false
     return !pair || node === pair.observer || storyOptions(run).lanes !== undefined
   }
+  const notes = race?.notes ?? entryNotes(run, t, member, changes).filter(isTold)
+  // In a race, the nodes that only pass something on have plain lanes.
+  const beliefs = race ? changes.filter(({ node }) => notes.some((note) => note.node === node)) : changes
   const window = {
-    lanes: withBeliefs(
-      lanes,
-      member,
-      race ? changes.filter(({ node }) => race.turns.some((turn) => turn.node === node)) : changes,
-    ),
+    lanes: withBeliefs(lanes, member, beliefs),
     arrows: [...arrows.values()],
-    notes: [...facts, ...entryNotes(run, t, member, changes).filter(isTold)].sort(
-      (a, b) => a.position - b.position,
-    ),
+    notes: [...facts, ...notes].sort((a, b) => a.position - b.position),
   }
   const followed = followedIn(run)
   if (!followed) return window
