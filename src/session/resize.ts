@@ -1,13 +1,13 @@
 /** The command that starts the same protocol with another number of nodes. */
 import { carryOverActions } from '../sim/core/carry-over.ts'
 import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
+import type { Params } from '../sim/core/parameter.ts'
 import { err } from '../sim/core/result.ts'
 import { checkSupported, readScenario, type Scenario } from '../sim/core/scenario.ts'
 import { checkBranchLimit, rootBranch } from './branches.ts'
 import { sameScenario } from './equality.ts'
 import { spreadsRumour } from './followed.ts'
 import type { CommandContext } from './reconciler.ts'
-import { resizeOverlay } from './rerun/overlay-params.ts'
 import { scaleUp } from './samples/scale-up.ts'
 
 /** A later round would take too long to open. */
@@ -15,6 +15,14 @@ const MAX_ROUNDS = 32
 
 export function createResize(parts: CommandContext): (nodes: number) => Promise<void> {
   const { registry, loadRegistry, store, commands, wanted, reportError } = parts
+
+  /** Returns the values that suit another size; none if the user has chosen their own. */
+  const resizedParams = (scenario: Scenario, nodes: number): Params => {
+    const { paramsForSize } = scenarioDeclaration(scenario, registry)
+    if (!paramsForSize) return {}
+    const suited = Object.entries(paramsForSize(scenario.nodes))
+    return suited.every(([name, value]) => scenario.params[name] === value) ? paramsForSize(nodes) : {}
+  }
 
   /**
    * A large cluster gets settings that suit it, and one that is too large for relay gets gossip and a notice. The next
@@ -26,7 +34,7 @@ export function createResize(parts: CommandContext): (nodes: number) => Promise<
       .get()
       .history.findLast(({ resize }) => resize && sameScenario(resize.started, settings))
     const earlier = step?.resize ?? scenario
-    const params = { ...earlier.params, ...resizeOverlay(scenario, nodes) }
+    const params = { ...earlier.params, ...resizedParams(scenario, nodes) }
     const size = checkSupported({ ...scenario, nodes, params, actions: [] }, registry)
     const notice =
       !size.ok && size.error.code === 'too-large-for-relay' ? err('relay-replaced', size.error.values) : null

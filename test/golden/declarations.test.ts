@@ -67,6 +67,9 @@ test.each(published)('the declaration of $name matches its golden file', (declar
     atScale: _atScale,
     realName: _realName,
     probesAtRandom: _probes,
+    probeKinds: _probeKinds,
+    onlyStreams: _onlyStreams,
+    paramsForSize: _paramsForSize,
     ...rest
   } = declaration
   const defaults = factsUnder(declaration, {})

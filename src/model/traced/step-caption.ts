@@ -164,7 +164,7 @@ function describeMerge(context: Context): string[] {
   const hasVerdicts = detectsFailures(run.protocol) && step.happenings[0].changes.length > 0
   const [member] = changed
   const old = member === undefined ? null : changes(to, member)
-  const isPing = run.protocol.messageKinds[flight.kind]?.name === 'ping'
+  const isPing = flight.kind === run.protocol.probeKinds?.ping
   const isAllAgreed = rows.length > 0 && rows.every(({ isAgreed }) => isAgreed)
   if (isPing && isAllAgreed && old === null) return [t.steps.agreed(to)]
   if (hasVerdicts || old === null) return []
@@ -234,7 +234,7 @@ function describeRetries({ run, t, before }: Context, { node, tick, retries }: H
   const { steps, format } = t
   const receivers = (wanted: string): number[] =>
     distinct(retries.filter(({ kind }) => kind === wanted).map(({ flight }) => flight.to))
-  const [helpers, nacked, pinged] = [receivers('ping-req'), receivers('nack'), receivers('ping')]
+  const [helpers, nacked, pinged] = [receivers('request'), receivers('nack'), receivers('ping')]
   const probe = retries.find(({ kind, part }) => kind !== 'nack' && part)?.part?.probe
   const sentences: string[] = []
   if (probe || helpers.length > 0) {

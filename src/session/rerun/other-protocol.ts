@@ -12,7 +12,6 @@ import {
 import { type Params, valueIn } from '../../sim/core/parameter.ts'
 import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
-import { overlayParamsFor } from './overlay-params.ts'
 
 /** The parameters that together set the latency. */
 export const LATENCY: readonly string[] = [
@@ -59,14 +58,17 @@ export function paramsForProtocol(base: Scenario, protocol: string, registry: Re
   const read = readScenario({ protocol }, registry)
   if (!read.ok) return {}
   const defaults = read.value.params
-  const { mainParameter, parameters, demonstrated, checkTiming } = findProtocol(read.value, registry)
+  const { mainParameter, parameters, demonstrated, paramsForSize, checkTiming } = findProtocol(
+    read.value,
+    registry,
+  )
   const { roundMs } = base.params
   const main = parameters.find(({ name }) => name === mainParameter?.(defaults, base.nodes).name)
   const isScaled = main?.kind === 'number' && main.unit === 'ms' && roundMs !== defaults.roundMs
   const chosen = (withoutDefaults(base, registry) as Scenario).params
   const params = {
     ...demonstrated,
-    ...overlayParamsFor(protocol, base.nodes),
+    ...paramsForSize?.(base.nodes),
     ...(isScaled && { [main.name]: Math.round((valueIn(defaults, main) * roundMs) / defaults.roundMs) }),
     ...sharedParams(settingsOf(base, registry), protocol, registry),
     ...pickParams(chosen, Object.keys(pickParams(defaults, NETWORK))),

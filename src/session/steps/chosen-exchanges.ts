@@ -25,7 +25,7 @@ export function openingMessage(
   const onlyPings = protocol.partnerPool?.(params) === 'probed'
   const messages = messagesSentBetween(trace, first, last)
     .filter(({ from, seq }) => from === call.node && unprompted.includes(seq))
-    .filter(({ kind }) => !onlyPings || protocol.messageKinds[kind]?.name === 'ping')
+    .filter(({ kind }) => !onlyPings || kind === protocol.probeKinds?.ping)
   return messages.find(({ to }) => to === call.to) ?? messages[0]
 }
 

@@ -33,7 +33,7 @@ export interface Happening extends Omit<Act, 'kind' | 'sent'> {
 
 interface Retry {
   readonly flight: InFlightMessage
-  readonly kind: string
+  readonly kind: 'ping' | 'request' | 'nack'
   readonly part?: ProbePart
 }
 
@@ -55,8 +55,8 @@ export function happeningsOf(source: StepSource, round: number): RoundHappenings
   const { trace, schedule, protocol } = source
   const { scenario } = schedule
   // A script may use the same kinds of messages for something else.
-  const isBuiltIn = scenario.code === undefined
-  const hasProbes = isBuiltIn && protocol.messageKinds.some(({ name }) => name === 'ping-req')
+  const kinds = scenario.code ? undefined : protocol.probeKinds
+  const hasProbes = kinds?.request !== undefined
   const start = frameAtStart(trace, round * trace.ticksPerRound)
   const firstRound = Math.max(0, hasProbes ? round - PROBE_ROUNDS : round)
   const flights = messagesSentBetween(
@@ -67,24 +67,25 @@ export function happeningsOf(source: StepSource, round: number): RoundHappenings
   const byKey = new Map<number, InFlightMessage>()
   for (const flight of flights) byKey.set(messageKey(trace.nodes, flight.from, flight.seq), flight)
   const flightOf = (from: number, seq: number) => byKey.get(messageKey(trace.nodes, from, seq))
-  const kindOf = ({ kind }: InFlightMessage): string => protocol.messageKinds[kind]?.name ?? ''
   const rounds = Array.from({ length: round - firstRound + 1 }, (_, i) => actsOf(trace, firstRound + i))
   const probes: Probes = traceProbes(hasProbes ? rounds.flat() : [], {
     flightOf: (from, seq) => flightOf(from, originalSeq(seq)),
-    kindOf,
-    isAllTcp: scenario.params.tcpPackets === true && scenario.params.dialect !== 'paper',
+    kinds,
+    isAllTcp: protocol.onlyStreams?.(scenario.params) ?? false,
   })
 
   const retriesOf = ({ node, tick, sent }: Act): Retry[] =>
-    sent.flatMap((seq) => {
+    sent.flatMap((seq): Retry[] => {
       const flight = flightOf(node, seq)
-      if (!isBuiltIn || !flight || seq !== originalSeq(seq)) return []
-      const [kind, part] = [kindOf(flight), probes.partOf(node, seq)]
+      if (!kinds || !flight || seq !== originalSeq(seq)) return []
+      const part = probes.partOf(node, seq)
+      if (flight.kind === kinds.request) return [{ flight, kind: 'request', part }]
+      if (flight.kind === kinds.nack) return [{ flight, kind: 'nack', part }]
       // Without probes, as in Redis, only a timeout sends a ping between two of the node's rounds.
       const isRetry = hasProbes
-        ? kind === 'ping-req' || kind === 'nack' || part?.role === 'tcp-ping'
-        : kind === 'ping' && tick % trace.ticksPerRound !== roundPhaseOf(scenario, node)
-      return isRetry ? [{ flight, kind, part }] : []
+        ? part?.role === 'tcp-ping'
+        : flight.kind === kinds.ping && tick % trace.ticksPerRound !== roundPhaseOf(scenario, node)
+      return isRetry ? [{ flight, kind: 'ping', part }] : []
     })
   const failedProbeOf = (wake: Act): Probe | undefined => {
     const probe = probes.probeAt(wake)

@@ -3,6 +3,7 @@
  * caused each message: a ping that a ping-req causes is an indirect ping, an ack answers the ping that caused it,
  * and so on.
  */
+import type { Declaration } from '../../sim/core/protocol.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { Act } from '../../sim/trace/queries/acts.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
@@ -36,7 +37,7 @@ export interface Probes {
 
 export interface ProbeSource {
   flightOf(from: number, seq: number): InFlightMessage | undefined
-  kindOf(flight: InFlightMessage): string | undefined
+  readonly kinds: Declaration['probeKinds']
   /** Whether every message goes over TCP. Otherwise a ping over TCP is the fallback. */
   readonly isAllTcp: boolean
 }
@@ -47,7 +48,7 @@ export function wasPausedDuring({ frozenTick }: Frame, { prober, startTick }: Pr
 }
 
 /** Follows the probes through consecutive acts. The messages of a probe that began earlier have no part. */
-export function traceProbes(acts: readonly Act[], { flightOf, kindOf, isAllTcp }: ProbeSource): Probes {
+export function traceProbes(acts: readonly Act[], { flightOf, kinds, isAllTcp }: ProbeSource): Probes {
   const all: Probe[] = []
   const parts = new Map<InFlightMessage | undefined, ProbePart>()
   const probeAtWake = new Map<Act, Probe | undefined>()
@@ -62,16 +63,15 @@ export function traceProbes(acts: readonly Act[], { flightOf, kindOf, isAllTcp }
     return at < 0 ? undefined : open.splice(at, 1)[0]
   }
   const partAfterTimer = (flight: InFlightMessage): ProbePart | undefined => {
-    const { from, to, sentTick, isStream } = flight
+    const { from, to, kind, sentTick, isStream } = flight
     const partIn = (probe: Probe | undefined, role: ProbeRole) => probe && { probe, role }
-    const kind = kindOf(flight)
-    if (kind === 'ping-req') return partIn(running.get(from), 'ping-req')
-    if (kind === 'nack')
+    if (kind === kinds?.request) return partIn(running.get(from), 'ping-req')
+    if (kind === kinds?.nack)
       return partIn(
         takeRelay(from, ({ prober }) => prober === to),
         'nack',
       )
-    if (kind !== 'ping') return undefined
+    if (kind !== kinds?.ping) return undefined
     if (isStream && !isAllTcp) return partIn(running.get(from), 'tcp-ping')
     const probe = { prober: from, target: to, startTick: sentTick, ackedAt: Infinity, arrivals: [] }
     all.push(probe)
@@ -79,12 +79,12 @@ export function traceProbes(acts: readonly Act[], { flightOf, kindOf, isAllTcp }
     return { probe, role: 'ping' }
   }
   const partAfterMessage = (flight: InFlightMessage, { probe, role }: ProbePart): ProbePart | undefined => {
-    const kind = kindOf(flight)
-    if (kind === 'ping' && role === 'ping-req') {
+    const { kind } = flight
+    if (kind === kinds?.ping && role === 'ping-req') {
       relays.set(flight.from, [...(relays.get(flight.from) ?? []), probe])
       return { probe, role: 'indirect-ping' }
     }
-    if (kind !== 'ack') return undefined
+    if (kind !== kinds?.ack) return undefined
     if (role !== 'ack') return { probe, role: 'ack' }
     takeRelay(flight.from, (other) => other === probe)
     return { probe, role: 'indirect-ack' }

@@ -45,6 +45,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly messageKinds: readonly MessageKind[]
   /** The indexes of the message kinds that can occur with these parameters. Defaults to all. */
   kindsUnder?(params: SettingsOf<Parameters>): readonly number[]
+  /** Set if nodes probe each other. The kinds of messages that take part, as indexes. */
+  readonly probeKinds?: ProbeKinds
   /** If a body is a list of records, their numeric fields. The first names a member. `send` checks them. */
   readonly entryFields?: readonly [member: string, ...others: string[]]
   /** The names of the extra per-member values in `Members.notes`. */
@@ -53,6 +55,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly atScale?: AtScale
   /** Whether some messages use streams. Defaults to false. */
   streams?(params: SettingsOf<Parameters>): boolean
+  /** Whether all of them do. Otherwise a ping over a stream is a probe's fallback. */
+  onlyStreams?(params: SettingsOf<Parameters>): boolean
   /**
    * Whether a reply of this kind opens a connection of its own, so that a firewall around the caller stops
    * it. By default it uses the caller's.
@@ -74,6 +78,8 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   mainParameter?(params: SettingsOf<Parameters>, nodes: number): MainParameter
   /** Values to start with beside the picture, where the defaults would hide what the main parameter does. */
   readonly demonstrated?: Params
+  /** Values to start with that depend on the cluster's size. They follow it until the user changes one. */
+  paramsForSize?(nodes: number): Params
   /** Its fixed values for what other protocols have as parameters. */
   readonly fixed?: Params
   /** Named sets of parameter values. */
@@ -208,6 +214,15 @@ export interface MessageKind {
   readonly letter: string
   /** Whether the name comes from a custom protocol, and so is not translated. */
   readonly isOwn?: true
+}
+
+interface ProbeKinds {
+  readonly ping: number
+  readonly ack: number
+  /** Asks a helper to ping the target. Set if probes can be indirect. */
+  readonly request?: number
+  /** A helper's report that the target has not answered. */
+  readonly nack?: number
 }
 
 /** Returns the message kinds that can occur with these parameters. */

@@ -65,6 +65,12 @@ export const peerSamplingDeclaration: Declaration<typeof PARAMETERS> = {
     maximum: Math.max(8, Math.min(nodes - 1, 32)),
     step: 1,
   }),
+  // At their default size, the views would hold the whole of a small cluster.
+  paramsForSize(nodes) {
+    // In a ring of views of two, all links are mutual, and no exchange would change them.
+    if (nodes <= 5) return { viewSize: 2, overlay: 'random' }
+    return { viewSize: nodes <= 16 ? 4 : 8, overlay: 'ring' }
+  },
   holds: {
     kind: 'partial-view',
     sizeParameter: 'viewSize',

@@ -42,6 +42,7 @@ import {
   type GossipEntry,
   heartbeatMessage,
   MEET,
+  PING,
   PONG,
   REDIS_MESSAGES,
   type RedisBody,
@@ -74,6 +75,7 @@ export const redisDeclaration: Declaration<typeof REDIS_PARAMETERS> = {
   stamp: 'incarnation',
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
   messageKinds: REDIS_MESSAGES,
+  probeKinds: { ping: PING, ack: PONG },
   notes: ['confirmations'],
   presets: [
     { name: 'standard', params: {} },

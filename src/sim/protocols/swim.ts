@@ -124,6 +124,8 @@ export const swimDeclaration: Declaration<typeof SWIM_PARAMETERS> = {
   beliefs: [LIVE, SUSPECT, DEAD, REMOVED],
   partnerPool: ({ targets }) => (targets === 'random' ? 'probed' : null),
   messageKinds: SWIM_MESSAGES,
+  probeKinds: { ping: PING, ack: ACK, request: PING_REQ, nack: NACK },
+  onlyStreams: usesTcpPackets,
   notes: ['confirmations', 'health', 'conflicts'],
   presets: SWIM_PRESETS,
   systemOf: swimSystemOf,

@@ -1,6 +1,7 @@
 /** Puts the run's caption under a view. The row also holds the view's own tools. */
 import './captioned.css'
 import { type ReactNode, useState } from 'react'
+import { useCapabilities } from '../../model/capabilities.ts'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
@@ -40,8 +41,9 @@ export function Captioned({ run, views, children }: Props) {
 function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean }) {
   const t = useOpeningMessages()
   const cluster = useCluster(run)
-  // A replay of logs quotes its event below the stage. Its caption is only a note on the graph's arrows.
-  if (run.replay && !hasGraph) return null
+  const { hasRounds } = useCapabilities(run)
+  // Without rounds to narrate, the caption is only a note on the graph's arrows.
+  if (!hasRounds && !hasGraph) return null
   const phase = cluster?.phase?.()
   return (
     <div className={cluster?.step || cluster?.spread ? 'caption-words long' : 'caption-words'}>

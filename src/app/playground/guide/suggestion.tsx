@@ -127,7 +127,8 @@ function SizePrompt({ run }: RunProps) {
     stopsWhenSpread.current = false
     void trySuggestion(run, 'kill', node)
   }
-  const isScaledUp = run.samples !== null && timeoutRoundsOf(scenario) === safeTimeoutRounds(scenario)
+  const isScaledUp =
+    scenario.nodes > run.registry.maximumNodes && timeoutRoundsOf(scenario) === safeTimeoutRounds(scenario)
   const isImpossible = !isRunning(run.frame, node)
   const otherSize = scenario.actions.length === 0 ? spreadTimeAtOtherSize(scenario) : undefined
   return (

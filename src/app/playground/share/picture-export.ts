@@ -1,5 +1,6 @@
 /** Renders what the stage shows as a standalone picture, or as a frame of a video. */
 import type { Messages } from '../../../locales/index.ts'
+import { capabilitiesOf } from '../../../model/capabilities.ts'
 import type { Run } from '../../../session/session.ts'
 import { showControls } from '../../../sim/core/control-characters.ts'
 import { paintScene } from '../../../ui/draw/canvas.ts'
@@ -13,7 +14,8 @@ export function layOutStage(state: 'painted' | 'settled', t: Messages): PictureL
   const panels: Panel[] = []
   for (const picture of shownPictures()) {
     const painted = picture[state]()
-    if (!painted || picture.run.replay) return null
+    // The footer names the round.
+    if (!painted || !capabilitiesOf(picture.run).hasRounds) return null
     panels.push({ ...picture, ...painted, run: picture.run as Run })
   }
   const [first, ...others] = panels
