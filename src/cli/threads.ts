@@ -1,5 +1,6 @@
 /** The page's engine on Node's worker threads, with the same coordinator, shards and channels. */
 import { Worker, workerData } from 'node:worker_threads'
+import { stormError } from '../sim/core/message-storm.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import type { Engine } from '../sim/engine/engine.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
@@ -37,6 +38,8 @@ export function openThreads(
     async advance(round) {
       const chunks = await run.advance(round)
       if (loss) throw loss
+      const storm = await run.storm?.()
+      if (storm) throw stormError(storm)
       return chunks
     },
     dispose() {

@@ -133,9 +133,32 @@ test('every way of opening bare ticks under a φ preset warns, unless the file n
   await expect(page.getByText('measured before some rules were corrected')).toBeVisible()
   await expect(page.locator('.measure-results')).toContainText(/Cassandra24\.40\ss/)
   await expect(warning).toHaveCount(0)
+  await page.getByRole('button', { name: 'Run again' }).click()
+  await page.getByRole('button', { name: 'Keep them' }).click()
+  await expect(page.locator('.measure-results')).toContainText(/Cassandra24\.40\ss/)
   const plan = JSON.stringify({ ...JSON.parse(results.split('\n')[0]), trials: 1 })
   await page.evaluate((hash) => location.assign(hash), `#plan=${Buffer.from(plan).toString('base64url')}`)
   await expect(warning).toContainText(/read as 10\sms.*was 300\sms/)
+})
+
+test('an unfinished sweep of 1.2.0 continues with its runs, which gain the newer outcomes', async ({
+  page,
+}) => {
+  const results = readFileSync(inProject('test/support/unfinished-sweep-1.2.0.jsonl'), 'utf8')
+  const notice = page.getByText('“First detected” is now called “First suspected or given up”')
+  await openPage(page)
+  await drop(page, results)
+  await expect(notice).toBeVisible()
+  await page.getByRole('button', { name: 'Continue' }).click()
+  expect(Number(await page.locator('.measure-count progress').getAttribute('value'))).toBeGreaterThanOrEqual(
+    15,
+  )
+  await expect(notice).toHaveCount(0)
+  await page.reload()
+  const kept = await page.evaluate(() => sessionStorage.getItem('gossip-playground-measured'))
+  const [before, after] = [results, kept].map((text) => JSON.parse(text.split('\n')[1]).values)
+  expect(after).toMatchObject(before)
+  expect(after.allDetected).toHaveLength(10)
 })
 
 test('a screen reader hears of a dropped scenario once its nodes have started', async ({ page }) => {

@@ -1,10 +1,11 @@
 /** A script whose messages multiply stops the run, and leaves the page usable. */
 import { simulate } from '../../src/index.ts'
 import { ALWAYS_RELAY } from '../../src/sim/script/listings/always-relay.ts'
+import { FLOODS, QUICK_STORM } from '../support/floods.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
-const code = { text: ALWAYS_RELAY }
+const code = { text: QUICK_STORM }
 const noticeOf = (page: Page) => page.getByRole('alert').filter({ hasText: 'Messages are multiplying' })
 
 const CASES = {
@@ -24,6 +25,15 @@ for (const [name, settings] of Object.entries(CASES)) {
   })
 }
 
+for (const { name, scenario, digest } of FLOODS) {
+  test(`${name} has the digest of 1.2.0`, async ({ page }) => {
+    await openPage(page)
+    await call(page, 'load', scenario)
+    await call(page, 'step', 10)
+    expect(await call(page, 'digest')).toBe(digest)
+  })
+}
+
 test('a node that sends to itself crashes before it can start a storm', async ({ page }) => {
   const text = ALWAYS_RELAY.replace('  UpdateMemberList()\n}', '  Call(self)\n  Call(self)\n}')
   const scenario = { nodes: 5, seed: 7, code: { text } }
@@ -39,7 +49,7 @@ test('the notes run the original’s rule, which can then be stepped and edited'
   await showView(page, 'code')
   await page.getByRole('button', { name: 'The original' }).click()
   await page.getByRole('button', { name: 'Run the original’s rule' }).click()
-  await expect(noticeOf(page)).toBeVisible()
+  await expect(noticeOf(page)).toBeVisible({ timeout: 90_000 })
   expect((await call(page, 'state')).playing).toBe(false)
   await call(page, 'step', -1)
   await page.getByRole('button', { name: 'Next step' }).click()

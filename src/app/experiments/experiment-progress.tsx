@@ -1,14 +1,12 @@
 /** The progress bar and controls of an experiment. */
-import type { ReactNode } from 'react'
-import { areCurrent, missingOutcomes } from '../../experiments/sweep/block.ts'
-import { editionOf } from '../../experiments/sweep/table.ts'
-import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { type ReactNode, useState } from 'react'
+import { missingOutcomes } from '../../experiments/sweep/block.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { updateRoute } from '../route.ts'
 import { formOf } from './form-state.ts'
 import { formRoute } from './links.ts'
-import { type MeasurementProgress, measurement, runsOf } from './measurement.ts'
+import { canResume, type MeasurementProgress, measurement, runsOf } from './measurement.ts'
 import { questionOf } from './questions.ts'
 
 interface Props {
@@ -16,12 +14,12 @@ interface Props {
 }
 
 /** Shows the progress and the time left. Every button keeps its place from the first run to the last. */
-export function ExperimentProgress({ progress: { plan, text, found, done, state, storm, leftMs } }: Props) {
+export function ExperimentProgress({ progress }: Props) {
+  const { plan, text, done, state, storm, leftMs } = progress
   const { measure, errors } = useMessages()
   const all = runsOf(plan)
   const isRunning = state === 'running'
   const count = state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)
-  const resumeLabel = areCurrent(plan, found) ? measure.goOn : measure.rerun
   const clear = (): void => {
     updateRoute(formRoute(formOf(plan)))
     measurement.clear()
@@ -36,10 +34,10 @@ export function ExperimentProgress({ progress: { plan, text, found, done, state,
       <button
         type="button"
         className="measure-pause"
-        disabled={state === 'done'}
+        disabled={state === 'done' || !canResume(progress)}
         onClick={isRunning ? measurement.pause : measurement.resume}
       >
-        {isRunning || state === 'done' ? measure.pause : resumeLabel}
+        {isRunning || state === 'done' ? measure.pause : measure.goOn}
       </button>
       {/* A ready-made question takes seconds and has no form to return to. */}
       {!questionOf(text) && (
@@ -64,29 +62,63 @@ export function ExperimentProgress({ progress: { plan, text, found, done, state,
   )
 }
 
-/** Says what the results of an earlier version lack, and offers to measure them again. */
-export function OlderResultsNotice({ progress: { plan, found } }: Props) {
+/** By outcome, the older one that had its label up to release 1.2.0. */
+const LABEL_TAKEN_FROM: Readonly<Record<string, string>> = {
+  allDetected: 'allSuspicion',
+  firstDetected: 'firstSuspicion',
+  falsePositives: 'falseAlarms',
+}
+
+/** Says how the results of an earlier version differ, and offers to bring them up to date. */
+export function OlderResultsNotice({ progress }: Props) {
   const { measure, format } = useMessages()
-  if (areCurrent(plan, found)) return null
-  const missing = missingOutcomes(plan, found).map((name) => `“${measure.outcomes[name]}”`)
+  const { plan, found, state, done } = progress
+  const missing = missingOutcomes(plan, found)
+  if (missing.length === 0 && canResume(progress)) return null
+  const labelOf = (name: string): string => `“${measure.outcomes[name]}”`
+  const renamed = missing.flatMap((name) => {
+    const older = LABEL_TAKEN_FROM[name]
+    return older && older in plan.measure.outcomes ? [measure.renamed(labelOf(name), labelOf(older))] : []
+  })
   return (
     <p className="refused">
-      {missing.length > 0 && measure.lacks(format.list(missing))}{' '}
-      {editionOf(found) !== RULES_EDITION && measure.olderRules}{' '}
-      <button type="button" onClick={measurement.resume}>
-        {measure.rerun}
-      </button>
+      {missing.length > 0 && measure.lacks(renamed, format.list(missing.map(labelOf)))}{' '}
+      {canResume(progress) ? (
+        <button type="button" disabled={state === 'running'} onClick={measurement.resume}>
+          {measure.complete}
+        </button>
+      ) : (
+        <RunAgain runs={done} />
+      )}
     </p>
   )
 }
 
+/** Asks first, because this version cannot reproduce the runs of an earlier rules edition. */
+function RunAgain({ runs }: { readonly runs: number }) {
+  const { measure } = useMessages()
+  const [isAsking, setAsking] = useState(false)
+  return (
+    <>
+      <span aria-live="polite">{isAsking ? measure.replaces(runs) : measure.olderRules}</span>{' '}
+      <button type="button" onClick={() => setAsking(!isAsking)}>
+        {isAsking ? measure.keep : measure.rerun}
+      </button>{' '}
+      {isAsking && (
+        <button type="button" onClick={measurement.restart}>
+          {measure.replace}
+        </button>
+      )}
+    </>
+  )
+}
+
 /** An experiment's answer, which is shown once all runs are done. */
-export function Answer({
-  progress: { state, done, plan },
-  children,
-}: Props & { readonly children: ReactNode }) {
+export function Answer({ progress, children }: Props & { readonly children: ReactNode }) {
   const { experiments } = useMessages()
-  const pending = state === 'running' ? experiments.pending : experiments.stopped
+  const { state, done, plan } = progress
+  const stopped = canResume(progress) ? experiments.stopped : experiments.cannotResume
+  const pending = state === 'running' ? experiments.pending : stopped
   return (
     <p className="measure-answer" role="status">
       {state === 'done' ? children : <span className="hint">{pending}</span>}

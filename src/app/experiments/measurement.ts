@@ -15,7 +15,7 @@ import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import { editionOf } from '../../experiments/sweep/table.ts'
 import { createStore, type Watched } from '../../session/store.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
-import { type MessageStorm, readStorm } from '../../sim/core/message-storm.ts'
+import type { MessageStorm } from '../../sim/core/message-storm.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { updateRoute } from '../route.ts'
 import { planRoute } from './links.ts'
@@ -46,7 +46,10 @@ export interface Measurement extends Watched<{ readonly progress: MeasurementPro
   /** Restores the results from before a reload. An unfinished experiment comes back paused. */
   restore(registry: Registry): void
   pause(): void
+  /** Runs the missing trials, and adds the newer outcomes to older ones. */
   resume(): void
+  /** Discards the results, and measures the plan under the current rules. */
+  restart(): void
   /** Stops and keeps the results. */
   cancel(): void
   /** Discards the results. */
@@ -63,6 +66,11 @@ export const MAX_PAGE_BLOCKS = 20_000
 /** Returns the total number of runs in a plan. */
 export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): number {
   return trials * cells.length
+}
+
+/** Results of two rules editions must not be mixed. */
+export function canResume({ found }: MeasurementProgress): boolean {
+  return editionOf(found) === RULES_EDITION
 }
 
 function createMeasurement(): Measurement {
@@ -89,9 +97,9 @@ function createMeasurement(): Measurement {
     isScheduled = false
     const { progress } = store.get()
     if (progress === null || gathered === null) return
-    const { plan, state } = progress
+    const { state } = progress
     const { count: done } = gathered
-    const isDone = done === runsOf(plan)
+    const isDone = gathered.missing().every((count) => count === 0)
     const isRunning = state === 'running' && !isDone
     const leftMs = isRunning ? timeLeft.leftMs(gathered.missing(), measuring?.threads ?? 1) : null
     change({ found: foundIn(gathered), done, leftMs, ...(isDone ? { state: 'done' } : {}) })
@@ -107,7 +115,10 @@ function createMeasurement(): Measurement {
   const measure = ({ text, plan }: MeasurementProgress, { has }: TrialCollector): void => {
     measuring = startSweepPool(text, pendingBatches(plan, has), {
       tried: onTrial,
-      failed: (message) => change({ state: 'failed', storm: readStorm(message), leftMs: null }),
+      failed(storm) {
+        end()
+        change({ state: 'failed', storm, leftMs: null })
+      },
     })
   }
   const persist = (): void => {
@@ -129,9 +140,8 @@ function createMeasurement(): Measurement {
   }
   const resume = (): void => {
     const { progress } = store.get()
-    // Results of two versions must not be mixed.
-    if (progress && !areCurrent(progress.plan, progress.found)) open(progress.text, progress.plan, [])
-    if (progress === null || gathered === null || store.get().progress?.state === 'done') return
+    if (progress === null || gathered === null || measuring !== null || !canResume(progress)) return
+    if (gathered.missing().every((count) => count === 0)) return
     change({ state: 'running' })
     measure(progress, gathered)
   }
@@ -165,6 +175,11 @@ function createMeasurement(): Measurement {
       change({ state: 'paused', leftMs: null })
     },
     resume,
+    restart() {
+      const { progress } = store.get()
+      if (progress) open(progress.text, progress.plan, [])
+      resume()
+    },
     cancel() {
       end()
       publish()

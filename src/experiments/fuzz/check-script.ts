@@ -170,6 +170,7 @@ const MAX_SHRUNK = 5
 
 /** Shrinks the smallest failing cases until one has values to show: a run may differ only in a node's timers. */
 function smallestExample(cases: readonly FailingCase[], invariant: Invariant): Example {
+  if (invariant === noStorm) return stormExample(cases[0] as FailingCase)
   const roundOf = ({ scenario, tick }: FailingCase): number => tick / scenario.params.ticksPerRound
   const bySize = cases.toSorted((a, b) => a.scenario.nodes - b.scenario.nodes || roundOf(a) - roundOf(b))
   let smallest: Example | undefined
@@ -179,6 +180,14 @@ function smallestExample(cases: readonly FailingCase[], invariant: Invariant): E
     smallest ??= example
   }
   return smallest as Example
+}
+
+/** Each storm takes seconds, so the only smaller case that is tried is the one without faults. */
+function stormExample(failing: FailingCase): Example {
+  const faultless = { ...failing, scenario: { ...failing.scenario, actions: [] } }
+  const stormTick = findViolations(faultless, []).get(NO_STORM)
+  const { scenario, tick } = stormTick === undefined ? failing : { ...faultless, tick: stormTick }
+  return explain({ scenario, tick, rounds: tick / scenario.params.ticksPerRound })
 }
 
 /** Removes the faults, and then the nodes, that the violation does not need. */
@@ -199,9 +208,7 @@ function minimise(failing: FailingCase, invariant: Invariant): FailingCase {
 function explain(failing: FailingCase): Example {
   const { scenario, tick } = failing
   if (scenario.code?.declares) return unexplained(failing)
-  const whole = runUnlessStorm(failing)
-  const rounds = Math.floor(tick / scenario.params.ticksPerRound)
-  const run = 'stormTick' in whole ? runFuzzCase({ scenario, rounds }, LOCAL_REGISTRY) : whole
+  const run = runFuzzCase(failing, LOCAL_REGISTRY)
   const [trace, expected] = [traceOf(run), traceOf(runBuiltIn(failing))]
   const divergence = findTraceDivergence(trace, expected, endTickOf(run))
   if (divergence === null) return unexplained(failing)

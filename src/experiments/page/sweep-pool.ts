@@ -1,4 +1,5 @@
 /** Runs a sweep in the browser on a pool of workers, leaving one core for the page. */
+import type { MessageStorm } from '../../sim/core/message-storm.ts'
 import { connectWorker, type WorkerClient } from '../../sim/engine/workers/rpc.ts'
 import { startWorker } from '../../sim/engine/workers/start-worker.ts'
 import type { SweepCalls, TrialBatch, TrialResult } from '../sweep/batches.ts'
@@ -13,8 +14,8 @@ export interface SweepPool {
 
 export interface SweepListener {
   tried(tried: TrialResult): void
-  /** Called when a worker fails. No more results follow. */
-  failed(message: string): void
+  /** Called when a worker fails, or a trial ends in a storm. No more results follow. */
+  failed(storm: MessageStorm | null): void
 }
 
 const MAX_THREADS = 16
@@ -29,19 +30,23 @@ export function startSweepPool(
   const end = (): void => {
     for (const client of clients) client.dispose()
   }
-  const onLost = (message: string): void => {
+  const fail = (storm: MessageStorm | null): void => {
     end()
-    failed(message)
+    failed(storm)
   }
   const clients = Array.from({ length: threads }, (_, at) =>
     connectWorker<SweepCalls, TrialResult>(() => startWorker(sweepScript, `sweep ${at}`), {
       onEvent: tried,
-      onLost,
+      onLost: () => fail(null),
     }),
   )
   const queue = batches.values()
   const drain = async ({ call }: WorkerClient<SweepCalls>): Promise<void> => {
-    for (const batch of queue) if ((await call('run', { text, ...batch })) === null) return
+    for (const batch of queue) {
+      const result = await call('run', { text, ...batch })
+      if (result === null) return
+      if (result.storm) return fail(result.storm)
+    }
   }
   // Two batches per worker are under way, so that none idles while the main thread is busy.
   for (const client of [...clients, ...clients]) void drain(client)

@@ -1,5 +1,6 @@
 /** Worker entry: runs a batch of sweep trials and posts each result as it finishes. */
 import '../../sim/engine/workers/sandbox.ts'
+import { catchStorm } from '../../sim/core/message-storm.ts'
 import { emitEvent, serveCalls } from '../../sim/engine/workers/rpc.ts'
 import type { SweepCalls, TrialResult } from '../sweep/batches.ts'
 import { parsePlanCached, runSweepTrial } from '../sweep/task.ts'
@@ -9,10 +10,13 @@ declare const self: DedicatedWorkerGlobalScope
 serveCalls<SweepCalls>(self, {
   run({ text, cell, first, trials }) {
     const plan = parsePlanCached(text)
-    for (let trial = first; trial < first + trials; trial++) {
-      const began = performance.now()
-      const outcomes = runSweepTrial(plan, cell, trial)
-      emitEvent<TrialResult>(self, { cell, trial, outcomes, tookMs: performance.now() - began })
-    }
+    const storm = catchStorm(() => {
+      for (let trial = first; trial < first + trials; trial++) {
+        const began = performance.now()
+        const outcomes = runSweepTrial(plan, cell, trial)
+        emitEvent<TrialResult>(self, { cell, trial, outcomes, tookMs: performance.now() - began })
+      }
+    })
+    return { storm }
   },
 })

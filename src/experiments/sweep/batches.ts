@@ -1,12 +1,21 @@
 /** Splits a sweep into batches for the page's workers, and collects their trials into blocks. */
-import { type BlockResult, blocksInCell, type Outcomes, TRIALS_PER_BLOCK, toBlockResult } from './block.ts'
+import type { MessageStorm } from '../../sim/core/message-storm.ts'
+import {
+  type BlockResult,
+  blocksInCell,
+  missingOutcomes,
+  type Outcomes,
+  TRIALS_PER_BLOCK,
+  toBlockResult,
+} from './block.ts'
 import type { SweepPlan } from './plan.ts'
 
 export interface TrialCollector {
   /** The number of trials collected. */
   readonly count: number
-  /** Returns the number of missing trials per cell. */
+  /** Returns the number of trials per cell that are left to run. */
   missing(): readonly number[]
+  /** False for a trial that lacks the newer outcomes. It is kept until running it again has added them. */
   has(cell: number, trial: number): boolean
   add(cell: number, trial: number, outcomes: Outcomes): void
   /** Returns the blocks begun so far, each up to its first missing trial. */
@@ -17,14 +26,17 @@ export interface TrialCollector {
 export function createTrialCollector(plan: SweepPlan, before: readonly BlockResult[] = []): TrialCollector {
   const cells = plan.cells.map(() => new Map<number, Outcomes>())
   const names = Object.keys(plan.measure.outcomes)
-  for (const { cell, block, values } of before)
-    for (let at = 0; at < (values[names[0] ?? '']?.length ?? 0); at++)
-      cells[cell]?.set(
-        block * TRIALS_PER_BLOCK + at,
-        Object.fromEntries(
-          names.filter((name) => values[name]).map((name) => [name, values[name]?.[at] ?? null]),
-        ),
-      )
+  const complete = plan.cells.map(() => new Set<number>())
+  for (const result of before) {
+    const { cell, block, values } = result
+    const measured = names.filter((name) => values[name])
+    const isComplete = missingOutcomes(plan, [result]).length === 0
+    for (let at = 0; at < (values[names[0] ?? '']?.length ?? 0); at++) {
+      const trial = block * TRIALS_PER_BLOCK + at
+      cells[cell]?.set(trial, Object.fromEntries(measured.map((name) => [name, values[name]?.[at] ?? null])))
+      if (isComplete) complete[cell]?.add(trial)
+    }
+  }
   /** Cached by cell and block, because the results of a long plan are read several times a second. */
   const cache: (BlockResult | undefined)[][] = plan.cells.map(() => [])
   const trialsOf = (cell: number, block: number): readonly Outcomes[] => {
@@ -44,10 +56,11 @@ export function createTrialCollector(plan: SweepPlan, before: readonly BlockResu
     get count() {
       return cells.reduce((sum, { size }) => sum + size, 0)
     },
-    missing: () => cells.map(({ size }) => plan.trials - size),
-    has: (cell, trial) => cells[cell]?.has(trial) ?? false,
+    missing: () => complete.map(({ size }) => plan.trials - size),
+    has: (cell, trial) => complete[cell]?.has(trial) ?? false,
     add(cell, trial, outcomes) {
       cells[cell]?.set(trial, outcomes)
+      complete[cell]?.add(trial)
       delete cache[cell]?.[Math.floor(trial / TRIALS_PER_BLOCK)]
     },
     found: () =>
@@ -85,8 +98,8 @@ export interface TrialResult {
   readonly tookMs: number
 }
 
-/** The worker sends each `TrialResult` as an event. */
-export type SweepCalls = { run(task: BatchTask): void }
+/** The worker sends each `TrialResult` as an event. A storm ends the batch. */
+export type SweepCalls = { run(task: BatchTask): { readonly storm: MessageStorm | null } }
 
 /** The boundaries of each cell's first batches. Later batches end at block boundaries. */
 const EARLY = [0, 1, 3]

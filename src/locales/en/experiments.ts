@@ -20,6 +20,7 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
   lead: 'One run is one random sample. Pick a question, and the page answers it from many runs in a few seconds.',
   pending: 'The answer appears here when all runs are done.',
   stopped: 'The runs have stopped. Continue them below the chart to get the answer.',
+  cannotResume: 'These runs are unfinished, and cannot be continued under the current rules.',
   own: 'For your own cluster',
   timeoutAbout:
     'Weigh detection time against false positives, for the playground’s cluster or for Consul, Cassandra, Redis and others.',

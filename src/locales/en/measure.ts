@@ -74,8 +74,14 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     pause: 'Pause',
     olderRules:
       'These results were measured before some rules were corrected. Run the experiment again to measure the same settings under the current rules.',
-    lacks: (outcomes: string): string =>
-      `These results are from an earlier version, which did not measure ${outcomes}.`,
+    renamed: (before: string, now: string): string => `Its ${before} is now called ${now}. `,
+    lacks: (renamed: readonly string[], outcomes: string): string =>
+      `These runs are from an earlier version. ${renamed.join('')}They do not have the new way of counting ${outcomes} yet.`,
+    complete: 'Complete the runs',
+    replaces: (runs: number): string =>
+      `Replace the older runs (${number(runs)})? They cannot be measured again, so download the table first if you need it.`,
+    keep: 'Keep them',
+    replace: 'Replace them',
     rerun: 'Run again',
     goOn: 'Continue',
     cancel: 'Cancel',

@@ -6,6 +6,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
   lead: '一次运行只是一个随机样本。选择一个问题，页面会在几秒内通过多次运行给出答案。',
   pending: '全部运行完成后，答案将显示在这里。',
   stopped: '运行已停止。在图表下方继续运行，即可得到答案。',
+  cannotResume: '这些运行尚未完成，且无法按现行规则继续。',
   own: '针对你自己的集群',
   timeoutAbout: '为演练场中的集群，或 Consul、Cassandra、Redis 等系统，权衡检测时间与误报。',
   custom: '自己设计实验',

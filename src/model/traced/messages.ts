@@ -2,6 +2,7 @@
  * Lists the messages of a full trace that are visible at the cursor, and flags those that carry an update.
  */
 
+import { range } from 'd3'
 import { followedIn } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { GONE } from '../../sim/core/event.ts'
@@ -13,13 +14,17 @@ import {
   isInFlight,
   messageProgress,
 } from '../../sim/trace/queries/in-flight-message.ts'
-import { arrivalsOf, messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
+import {
+  arrivalsOf,
+  isFlooded,
+  messagesSentBetween,
+  sampleSentBetween,
+} from '../../sim/trace/queries/sent-messages.ts'
 import { messageKey, readEvents } from '../../sim/trace/reader.ts'
 import { type Call, LOST_AT, type ShownMessage } from '../cluster.ts'
 import { messageRows } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { infectingMessagesOf } from '../simulated/followed.ts'
-import { recentFlights } from '../simulated/messages-in-flight.ts'
 
 /** How long the marker of a lost message stays visible, in rounds. */
 const LOSS_ROUNDS = 0.8
@@ -29,16 +34,33 @@ const LOSS_ROUNDS = 0.8
  */
 const MAX_NODES_WITH_CONTENTS = 24
 
+/** Whether a script has sent too many messages in these rounds to draw them all, or to fetch their contents. */
+function hasFlood({ trace, schedule }: Run, first: number, last: number): boolean {
+  if (!schedule.scenario.code) return false
+  return range(Math.max(0, first), last + 1).some((round) => isFlooded(trace, round))
+}
+
+function flightsToDraw(run: Run, first: number, last: number): readonly InFlightMessage[] {
+  return (hasFlood(run, first, last) ? sampleSentBetween : messagesSentBetween)(run.trace, first, last)
+}
+
 export function tracedMessages(run: Run, lists: MemberLists, focus: number): ShownMessage[] {
-  const { frame, shownTick, trace, details } = run
+  const { frame, shownTick, trace, details, schedule } = run
   const round = Math.floor(shownTick / trace.ticksPerRound)
-  const hasContents = frame.nodes <= MAX_NODES_WITH_CONTENTS
+  const firstRound = round - schedule.flightRounds - 1
+  const isFlood = hasFlood(run, firstRound, round + 1)
+  const hasContents = frame.nodes <= MAX_NODES_WITH_CONTENTS && !isFlood
   // Do not fetch the contents of messages older than the cache can hold. Three of its rounds are reserved:
   // the partial rounds at both ends of the range, and the prefetched one.
   const oldestTick = shownTick - (details.capacity - 3) * trace.ticksPerRound
   const contentOf = (flight: InFlightMessage) =>
-    flight.sentTick < oldestTick ? null : details.contentOf(flight, Math.max(shownTick, flight.bornTick + 1))
-  if (hasContents) for (const wanted of [round, round + 1]) details.prefetch(Math.min(wanted, trace.rounds))
+    isFlood || flight.sentTick < oldestTick
+      ? null
+      : details.contentOf(flight, Math.max(shownTick, flight.bornTick + 1))
+  // A script's next round may be a storm.
+  const lastRound = schedule.scenario.code ? trace.rounds - 1 : trace.rounds
+  if (hasContents && lastRound >= 0)
+    for (const wanted of [round, round + 1]) details.prefetch(Math.min(wanted, lastRound))
 
   const followed = followedIn(run)
   const infecting = followed && infectingMessagesOf(run, followed)
@@ -53,7 +75,7 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
   }
   const isUnread = unreadAt(run)
   const shown: ShownMessage[] = []
-  for (const flight of recentFlights(run)) {
+  for (const flight of flightsToDraw(run, firstRound, round)) {
     const { from, to, seq, kind, isStream, loss, bornTick, sentTick } = flight
     const isLost = loss !== null && loss.tick < shownTick && bornTick < shownTick
     const mark = isLost ? 1 - (shownTick - loss.tick) / (LOSS_ROUNDS * trace.ticksPerRound) : null
@@ -90,9 +112,10 @@ function shownProgress(flight: InFlightMessage, shownTick: number): number {
   return loss !== null && loss.tick < shownTick ? reach : reach * messageProgress(flight, shownTick)
 }
 
-export function tracedCalls({ trace, shownTick, protocol }: Run): Call[] {
+export function tracedCalls(run: Run): Call[] {
+  const { trace, shownTick, protocol } = run
   const round = Math.ceil(shownTick / trace.ticksPerRound) - 1
-  return messagesSentBetween(trace, round, round)
+  return flightsToDraw(run, round, round)
     .filter(({ kind, bornTick }) => bornTick < shownTick && protocol.messageKinds[kind]?.shape !== 'answer')
     .map((flight) => {
       const { from, to, kind, loss } = flight

@@ -9,6 +9,18 @@ export interface TickWindow {
   readonly downs: readonly ProcessEnd[]
   readonly starts: readonly StartOrder[]
   readonly opens: readonly NodeOpening[]
+  /** The memory that is left for this round's messages, if they are limited. */
+  readonly roomBytes?: number
+}
+
+/** What a node needs to know of a window. */
+export type WindowBounds = Pick<TickWindow, 'from' | 'until' | 'roomBytes'>
+
+/** Returns the window for the next node, with the room that the nodes before it have left. */
+export function remainingAfter(window: WindowBounds, reports: readonly WindowReport[]): WindowBounds {
+  const { from, until, roomBytes } = window
+  if (roomBytes === undefined) return { from, until }
+  return { from, until, roomBytes: reports.reduce((room, { load }) => room - (load?.bytes ?? 0), roomBytes) }
 }
 
 export interface ProcessEnd {
@@ -65,6 +77,14 @@ export interface WindowReport {
   /** When the process quits by itself, or NEVER. */
   readonly quitTick: number
   readonly words: Uint32Array
+  /** What the messages weigh, if they are limited. */
+  readonly load?: MessageLoad
+}
+
+export interface MessageLoad {
+  bytes: number
+  /** Whether one message has caused several. Heavy traffic alone is no storm. */
+  multiplies: boolean
 }
 
 /**

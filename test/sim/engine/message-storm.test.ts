@@ -1,4 +1,4 @@
-/** Code whose messages multiply stops at the same tick everywhere, and no listing comes near the limit. */
+/** Code whose messages multiply stops at the same tick everywhere, and finite floods run as they did in 1.2.0. */
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -6,23 +6,27 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-script.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
-import { catchStorm } from '../../../src/sim/core/message-storm.ts'
+import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
-import { flightLimit } from '../../../src/sim/engine/node/flight-limit.ts'
+import { createRoundLoad, estimateBytes } from '../../../src/sim/engine/message-load.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { followRun } from '../../../src/sim/engine/traced/call-replay.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
-import { ALWAYS_RELAY } from '../../../src/sim/script/listings/always-relay.ts'
-import { PROTOCOL_LISTINGS, scriptOf } from '../../../src/sim/script/listings/registry.ts'
+import {
+  isFlooded,
+  messagesSentBetween,
+  sampleSentBetween,
+} from '../../../src/sim/trace/queries/sent-messages.ts'
 import { measured } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
+import { FLOODS, QUICK_STORM } from '../../support/floods.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
-import { hear, play, scenarioOf } from '../../support/play.ts'
+import { scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
 
-const input = { nodes: 5, code: { text: ALWAYS_RELAY } }
+const input = { nodes: 5, code: { text: QUICK_STORM } }
 const scenario = scenarioOf(input)
 const storm = catchStorm(() => createLocalEngine({ scenario, registry }).run(200))
 const tick = storm?.values.tick ?? 0
@@ -32,25 +36,65 @@ const open = (first: Scenario) =>
   openLocalRun(first, { startEngine: (next) => createLocalRun(next, registry) })
 
 measured('the stop does not depend on checkpoints or on how far the engine is asked to run', () => {
-  expect(storm?.values.limit).toBe(4040)
+  expect(rounds).toBeGreaterThan(1)
   const first = createLocalEngine({ scenario, registry })
   first.run(10 * rounds)
   const resumed = createLocalEngine({ scenario, registry, from: first.checkpoint() })
-  for (let until = 10 * rounds; until <= tick; until++) resumed.run(until)
-  expect(catchStorm(() => resumed.run(tick + 1))).toEqual(storm)
+  const tickByTick = () => {
+    for (let until = tick; until <= tick + 10; until++) resumed.run(until)
+  }
+  expect(catchStorm(tickByTick)).toEqual(storm)
 })
 
-test('steady traffic above the limit is no storm', () => {
-  const text = `
-    let memberList = perMember(ABSENT)
-    let beliefs = perMember(UNKNOWN)
-    function onRound() { if (self === 0) for (const i of range(900)) send(1, 'request', null, 8) }
-    function onMessage(from, kind, list) { if (kind === 'request') send(from, 'reply', null, 8) }`
-  const heavy = scenarioOf({ nodes: 40, params: { latencyMinTicks: 1, latencyMaxTicks: 1 }, code: { text } })
-  let sent = 0
-  hear(play(heavy, 2), { send: () => void sent++ })
-  expect(flightLimit(heavy, 1)).toBeLessThan(900)
-  expect(sent).toBe(4 * 900)
+measured.each(FLOODS)('$name has the digest of 1.2.0', ({ scenario, digest }) => {
+  expect(simulate(scenario, { rounds: 10 }).digest).toBe(digest)
+})
+
+measured('the graph’s sample of a flooded round is small, and has every link', async () => {
+  const { player, trace } = open(scenarioOf(FLOODS[3].scenario))
+  await player.seek(20)
+  const sample = sampleSentBetween(trace, 1, 1)
+  expect([0, 1].map((round) => isFlooded(trace, round))).toEqual([false, true])
+  expect(sampleSentBetween(trace, 0, 0)).toEqual(messagesSentBetween(trace, 0, 0))
+  expect(sample.length).toBeLessThan(21_000)
+  expect(new Set(sample.map(({ from, to }) => `${from} ${to}`)).size).toBe(12 * 11)
+})
+
+const sending = (megabytes, multiplies) => [
+  { posted: [0, 0, 0, 0], load: { bytes: megabytes * 1e6, multiplies } },
+]
+
+test('heavy traffic is a storm only in a round in which messages multiply', () => {
+  const load = createRoundLoad(20, 7, 0)
+  expect(load.add(sending(2000, false))).toBeNull()
+  expect(load.add(sending(1, true))?.values).toMatchObject({ tick: 20, before: 7 })
+})
+
+test('only messages that are still in flight count in the next round', () => {
+  const load = createRoundLoad(0, 0, 0)
+  expect(load.add(sending(300, true))).toBeNull()
+  expect([0, 1, 2].map((inFlight) => load.nextRound(10, inFlight).startBytes)).toEqual([0, 150e6, 300e6])
+})
+
+test('a body of any shape is weighed', () => {
+  const list = Array.from({ length: 1000 }, (_, i) => i)
+  const cyclic = { list }
+  cyclic.self = cyclic
+  for (const body of [
+    list,
+    cyclic,
+    new Set(list),
+    new Map([[0, list]]),
+    new Float64Array(list),
+    'x'.repeat(8000),
+  ])
+    expect(estimateBytes(body)).toBeGreaterThan(8000)
+})
+
+test('the figures survive a copy to another thread, and are not read from the text', () => {
+  const error = stormError(storm)
+  expect(readStorm(structuredClone(error))).toEqual(storm)
+  expect(readStorm(new Error(error.message))).toBeNull()
 })
 
 measured.each([2, 5])('%i workers stop there too, and go on once the storm is prevented', async (shards) => {
@@ -89,7 +133,7 @@ test('a session stops after the last whole round, says why, and can step back', 
 
 measured('the search for a line ends at the storm', () => {
   const after = { kind: 'wake', node: 0, tick: 10, from: -1, seq: -1 } as const
-  expect(followRun(scenario, ALWAYS_RELAY, registry).find(after, 1)).toBeNull()
+  expect(followRun(scenario, QUICK_STORM, registry).find(after, 1)).toBeNull()
 })
 
 measured('the library throws, for a script and for a registered protocol', () => {
@@ -98,7 +142,7 @@ measured('the library throws, for a script and for a registered protocol', () =>
     name: 'echo-twice',
     start: () => ({}),
     onRound: (_, { id }) => [{ to: 1 - id, body: 0 }],
-    onMessage: (_, { from }) => [0, 1].map((body) => ({ to: from, body })),
+    onMessage: (_, { from }) => [0, 1].map(() => ({ to: from, body: new Float64Array(10_000) })),
     members: () => [],
   })
   const simulation = createSimulation({ protocol: 'echo-twice', nodes: 2 })
@@ -123,36 +167,3 @@ measured('the script check reports the storm in a run without needless faults', 
   const result = [...checkScriptInvariants({ scenario, runs: 50, hasTrueClocks: false })].at(-1)
   expect(result?.broken[0]).toMatchObject({ invariant: 'storm', scenario: { actions: [] } })
 })
-
-const NODES = 12
-const HEAVY = [
-  ...PROTOCOL_LISTINGS.map(({ protocol, without }) => ({ protocol, params: { ...without } })),
-  { protocol: 'timestamps', params: { spread: 'broadcast', exchange: 'push-pull' } },
-  { protocol: 'timestamps', params: { fanout: 64, exchange: 'push-pull', latencyMinTicks: 100 } },
-  { protocol: 'timestamps', params: { spread: 'relay', exchange: 'push-pull' } },
-  { protocol: 'ring', params: { watchers: 8 } },
-]
-
-measured.each(HEAVY)(
-  '$protocol $params uses under a third of the limit, with duplicates and a pause',
-  (heavy) => {
-    const actions = [
-      { at: 0, kind: 'duplicates', percent: 100, forTicks: 0 },
-      { at: 50, kind: 'freeze', node: 0, forTicks: 250 },
-      { at: 50, kind: 'slow', node: 1, every: 30, forTicks: 0 },
-    ]
-    const builtIn = scenarioOf({ ...heavy, nodes: NODES, actions })
-    const scripted = scenarioOf({ ...builtIn, code: { text: scriptOf(builtIn) } })
-    const engine = createLocalEngine({ scenario: scripted, registry, records: false })
-    let peak = 0
-    for (let until = 1; until <= 400; until++) {
-      engine.run(until)
-      for (const host of engine.hosts) {
-        const flights = host?.snapshot().flights
-        if (flights) peak = Math.max(peak, flights.total / flightLimit(scripted, flights.longestTicks))
-      }
-    }
-    expect(peak).toBeGreaterThan(0)
-    expect(peak).toBeLessThan(1 / 3)
-  },
-)

@@ -17,7 +17,7 @@ import { RouteLink } from '../../route-link.tsx'
 import { ExperimentProgress, OlderResultsNotice } from '../experiment-progress.tsx'
 import { formState } from '../form-state.ts'
 import { openRun, trialUrl } from '../links.ts'
-import { type MeasurementProgress, measurement } from '../measurement.ts'
+import { canResume, type MeasurementProgress, measurement } from '../measurement.ts'
 import { compareFragment } from './compare-link.ts'
 import { TimeoutChart } from './timeout-chart.tsx'
 import '../../../ui/table.css'
@@ -40,7 +40,12 @@ export function TimeoutResults({ progress, registry }: Props) {
       <ExperimentProgress progress={progress} />
       {advice ? (
         <>
-          <Recommendation advice={advice} isDone={state === 'done'} registry={registry}>
+          <Recommendation
+            advice={advice}
+            isDone={state === 'done'}
+            canExtend={canResume(progress)}
+            registry={registry}
+          >
             <p className="note">{timeout.up}</p>
             {width > 0 && (
               <TimeoutChart
@@ -63,12 +68,13 @@ export function TimeoutResults({ progress, registry }: Props) {
 interface RecommendationProps {
   readonly advice: Advice
   readonly isDone: boolean
+  readonly canExtend: boolean
   readonly registry: Registry
   /** The chart. */
   readonly children: ReactNode
 }
 
-function Recommendation({ advice, isDone, registry, children }: RecommendationProps) {
+function Recommendation({ advice, isDone, canExtend, registry, children }: RecommendationProps) {
   const messages = useMessages()
   const { timeout } = messages
   const { question, current, alternative, recommended, moreTrials } = advice
@@ -118,7 +124,7 @@ function Recommendation({ advice, isDone, registry, children }: RecommendationPr
             {timeout.compare}
           </RouteLink>
         )}
-        {isDone && moreTrials !== null && (
+        {isDone && canExtend && moreTrials !== null && (
           <button type="button" onClick={() => measurement.extend(moreTrials, registry)}>
             {timeout.moreRuns(moreTrials - question.trials)}
           </button>

@@ -4,15 +4,13 @@
  */
 import type { Members } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
-import { LINK_COPY } from '../../core/event.ts'
 import type { ClaimedIdentity, Fault } from '../../core/fault.ts'
 import { nodeScheduleOf } from '../../core/node-schedule.ts'
 import type { MemberSummary, Message, NodeState, Protocol } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { scheduleOf } from '../../core/schedule.ts'
-import type { NodeOpening, StartOrder, TickWindow, WindowReport } from '../tick-window.ts'
+import type { NodeOpening, StartOrder, WindowBounds, WindowReport } from '../tick-window.ts'
 import { createNodeEnvironment } from './environment.ts'
-import { countSent, emptyFlightCount, type FlightCount } from './flight-limit.ts'
 import { createInbox, createOutbox, type OutboxOptions } from './mailbox.ts'
 import { createNodeRecorder, type NodeRecorder } from './node-recorder.ts'
 import { createProcess, type Process } from './process.ts'
@@ -24,7 +22,7 @@ export interface Host {
   /** Starts the node at a tick. `memory` is the previous process's state to resume from, or null. */
   start(start: Omit<StartOrder, 'node' | 'memory'>, memory: NodeState | null): void
   /** Runs the window's ticks. All messages due in it must have been received. */
-  open(window: Pick<TickWindow, 'from' | 'until'>, opening?: Omit<NodeOpening, 'node'>): HostReport
+  open(window: WindowBounds, opening?: Omit<NodeOpening, 'node'>): HostReport
   /** Lets idle time pass up to the end of a tick. */
   elapse(tick: number): void
   /** Switches to a scenario that agrees with the old one up to now. */
@@ -58,7 +56,6 @@ export interface HostSnapshot {
   readonly nextSeq: number
   readonly seeds: readonly number[]
   readonly identity: ClaimedIdentity
-  readonly flights: FlightCount | null
 }
 
 export interface HostOptions extends Pick<OutboxOptions, 'onTransmit'> {
@@ -80,25 +77,13 @@ export function createHost(options: HostOptions): Host {
   const world = createNodeEnvironment(scenario, node, nodeScheduleOf(scheduleOf(scenario, faults), node))
   const { env, setTick, setSeeds, setIdentity } = world
   const record = options.record ?? (records ? createNodeRecorder(node, nodes) : null)
-  // The messages of a built-in protocol cannot multiply without end, so they are not counted.
-  let flights = scenario.code || protocol.isUserCode ? emptyFlightCount() : null
-  const outbox = createOutbox({
-    protocol,
-    node,
-    nodes,
-    world,
-    record,
-    onTransmit(message, isLost) {
-      if (flights && message.seq < LINK_COPY) countSent(flights, message, scenario)
-      onTransmit?.(message, isLost)
-    },
-  })
+  const outbox = createOutbox({ protocol, node, nodes, world, record, onTransmit })
   let inbox = createInbox()
   let process: Process | null = null
 
   /** Creates the process at the environment's current tick. */
   const host = (state: NodeState): Process => {
-    process = createProcess({ protocol, node, world, inbox, outbox, record, flights }, state)
+    process = createProcess({ protocol, node, world, inbox, outbox, record }, state)
     return process
   }
   const running = (): Process => {
@@ -111,7 +96,6 @@ export function createHost(options: HostOptions): Host {
     receive: (message) => inbox.put(message),
     start({ tick, firstSeq, through, identity }, memory) {
       outbox.restart(firstSeq)
-      flights &&= emptyFlightCount()
       if (identity && protocol.names?.(scenario.params)) setIdentity(identity)
       setSeeds(through === undefined ? world.schedule.seeds : [through])
       // A node that starts on its phase begins its first round at once.
@@ -121,10 +105,10 @@ export function createHost(options: HostOptions): Host {
     },
     open(window, opening = {}) {
       const { state, run } = running()
-      run(window, opening)
+      const load = run(window, opening)
       const { wakeTick, sendTick, quitTick = NEVER } = state
       const { messages, posted } = outbox.take()
-      return { node, messages, posted, wakeTick, sendTick, quitTick, words: record?.take() ?? NO_WORDS }
+      return { node, messages, posted, wakeTick, sendTick, quitTick, load, words: record?.take() ?? NO_WORDS }
     },
     elapse: (tick) => running().elapse(tick),
     follow(next) {
@@ -142,7 +126,6 @@ export function createHost(options: HostOptions): Host {
         state,
         inbox: inbox.all(),
         nextSeq,
-        flights,
         seeds: env.seeds,
         identity: { name: env.self, address: env.advertisedNode },
       }
@@ -153,7 +136,6 @@ export function createHost(options: HostOptions): Host {
       setIdentity(identity)
       setTick(tick, tick + 1)
       inbox = createInbox(held)
-      flights &&= structuredClone(snapshot.flights)
       outbox.restart(nextSeq)
       host(state)
       record?.restart(protocol.members(state, env))

@@ -22,19 +22,32 @@ export interface Inbox {
 export function createInbox(messages: readonly Message[] = []): Inbox {
   let held = [...messages]
   let isSorted = false
+  /** Read messages are removed together, because `shift` copies the whole of a long array. */
+  let read = 0
+  const dropRead = (): void => {
+    if (read > 0) held = held.slice(read)
+    read = 0
+  }
+  const dueTick = (): number => held[read]?.dueTick ?? Number.POSITIVE_INFINITY
   return {
     get dueTick() {
-      return held[0]?.dueTick ?? Number.POSITIVE_INFINITY
+      return dueTick()
     },
     put(message) {
       isSorted = held.push(message) === 1
     },
     sort() {
+      dropRead()
       if (!isSorted) held.sort(byDueTick)
       isSorted = true
     },
-    takeDue: (tick) => ((held[0]?.dueTick ?? Number.POSITIVE_INFINITY) <= tick ? held.shift() : undefined),
+    takeDue(tick) {
+      if (dueTick() <= tick) return held[read++]
+      dropRead()
+      return undefined
+    },
     edit(change, flip) {
+      dropRead()
       const at = held.findIndex(({ from, seq }) => from === change.from && seq === change.seq)
       const message = held[at]
       if (message === undefined) return false
@@ -54,7 +67,7 @@ export function createInbox(messages: readonly Message[] = []): Inbox {
       }
       return true
     },
-    all: () => held,
+    all: () => held.slice(read),
   }
 }
 
@@ -67,7 +80,8 @@ function byDueTick(a: Message, b: Message): number {
 export interface Outbox {
   /** The next sequence number. */
   readonly nextSeq: number
-  post(outgoing: Outgoing, tick: number): void
+  /** Returns how many copies enter the network: two if it duplicates the message. */
+  post(outgoing: Outgoing, tick: number): number
   /** The messages to deliver that have not been taken yet. */
   readonly messages: readonly Message[]
   /** Returns the messages to deliver, and a (`packPosting` word, due tick) pair for every message sent. */
@@ -108,7 +122,9 @@ export function createOutbox({ node, record, onTransmit, ...options }: OutboxOpt
     },
     post(outgoing, tick) {
       const seq = nextSeq++
+      const before = posted.length
       dispatch(node, seq, outgoing, tick)
+      return (posted.length - before) / 2
     },
     take() {
       const taken = { messages, posted }

@@ -1,9 +1,9 @@
 /** Runs a protocol's handlers through the ticks of a window, for one process of a node. */
 import type { NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
-import type { InboxEdit, NodeOpening, TickWindow } from '../tick-window.ts'
+import { estimateBytes, overflows } from '../message-load.ts'
+import type { InboxEdit, MessageLoad, NodeOpening, WindowBounds } from '../tick-window.ts'
 import { corruptStamp } from './dispatch.ts'
 import type { NodeEnvironment } from './environment.ts'
-import { type FlightCount, noteDelay } from './flight-limit.ts'
 import type { Inbox, Outbox } from './mailbox.ts'
 import type { NodeRecorder } from './node-recorder.ts'
 
@@ -11,8 +11,8 @@ export interface Process {
   readonly state: NodeState
   /** Records the start of the process. */
   begin(): void
-  /** Runs the window's ticks: all messages due in it must be in the inbox. */
-  run(window: Pick<TickWindow, 'from' | 'until'>, how: Omit<NodeOpening, 'node'>): void
+  /** Runs the window's ticks: all messages due in it must be in the inbox. Weighs what it sends, if room is limited. */
+  run(window: WindowBounds, how: Omit<NodeOpening, 'node'>): MessageLoad | undefined
   /** Lets idle time pass up to the end of a tick. */
   elapse(tick: number): void
 }
@@ -25,12 +25,11 @@ export interface ProcessParts {
   readonly inbox: Inbox
   readonly outbox: Outbox
   readonly record: NodeRecorder | null
-  readonly flights?: FlightCount | null
 }
 
 /** Creates a process at the environment's current tick. */
 export function createProcess(parts: ProcessParts, state: NodeState): Process {
-  const { protocol, node, world, inbox, outbox, record, flights } = parts
+  const { protocol, node, world, inbox, outbox, record } = parts
   const { env, setTick } = world
   /** Ticks before this one are settled and cannot be run again. */
   let openTick = env.tick
@@ -38,21 +37,29 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
   let commandTick = -1
   /** When a clock fault next begins or ends. */
   let clockChangeTick = 0
+  let load: MessageLoad | undefined
+  let room = 0
 
-  const post = (outgoing: readonly Outgoing[]): void => {
-    for (let i = 0; i < outgoing.length; i++) outbox.post(outgoing[i] as Outgoing, env.tick)
+  const post = (outgoing: readonly Outgoing[], isReaction = false): void => {
+    let sent = 0
+    for (let i = 0; i < outgoing.length; i++) {
+      const message = outgoing[i] as Outgoing
+      const copies = outbox.post(message, env.tick)
+      if (load) load.bytes += copies * estimateBytes(message.body)
+      sent += copies
+    }
+    if (load && isReaction && sent > 1) load.multiplies = true
   }
   /** Reads the due messages. `late` allows overdue ones, which the node could not read in time. */
   const readDue = (tick: number, late: boolean): void => {
     for (let message = inbox.takeDue(tick); message !== undefined; message = inbox.takeDue(tick)) {
       if (message.dueTick < tick && !late)
         throw new Error(`node ${node} missed a message due at tick ${message.dueTick}`)
-      if (flights) noteDelay(flights, tick - message.sentTick)
+      // The coordinator will end the run, but the rest of this window could exhaust the memory first.
+      if (load && overflows(load, room)) continue
       const outgoing = protocol.onMessage(state, message, env)
       record?.read(tick, message, protocol.members(state, env))
-      if (flights) flights.caused = 0
-      post(outgoing)
-      if (flights) flights.caused = null
+      post(outgoing, true)
     }
   }
   /** Records and sends the result of a step that no message triggered. */
@@ -113,7 +120,9 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     state,
     elapse,
     begin: () => record?.began(env.tick, protocol.members(state, env)),
-    run({ from, until }, { thawed, frozen, leaves, joins, removes, writes, edits }) {
+    run({ from, until, roomBytes }, { thawed, frozen, leaves, joins, removes, writes, edits }) {
+      load = roomBytes === undefined ? undefined : { bytes: 0, multiplies: false }
+      room = roomBytes ?? 0
       clockChangeTick = world.schedule.clock.nextChange(env.tick)
       if (edits) editInbox(parts, edits)
       inbox.sort()
@@ -126,6 +135,7 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
         for (let tick = nextTick(); tick < until; tick = nextTick()) runTick(tick, false)
       }
       openTick = until
+      return load
     },
   }
 }

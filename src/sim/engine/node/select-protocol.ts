@@ -33,6 +33,11 @@ export function canReplyIn(scenario: Scenario, registry: Pick<EngineRegistry, 'p
   return scenario.code !== undefined || findProtocol(scenario, registry).canReply(scenario.params)
 }
 
+/** Whether a script or a registered protocol runs. The messages of a built-in protocol cannot multiply without end. */
+export function runsUserCode(scenario: Scenario, registry: Pick<EngineRegistry, 'protocols'>): boolean {
+  return scenario.code !== undefined || findProtocol(scenario, registry).isUserCode === true
+}
+
 /** The source location of an error that does not come from the node's own script. */
 const NO_LOCATION = { line: 0, column: 0, length: 0, piece: '', values: {} }
 

@@ -8,9 +8,11 @@ import { NEVER } from '../../core/clock.ts'
 import type { Digest } from '../../core/digest.ts'
 import { CRASHED, DROP, GONE, headWord, LINK_COPY } from '../../core/event.ts'
 import type { Fault } from '../../core/fault.ts'
+import type { MessageStorm } from '../../core/message-storm.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { scheduleOf } from '../../core/schedule.ts'
 import { thawTick } from '../../core/scheduled-events.ts'
+import { createRoundLoad } from '../message-load.ts'
 import {
   isDuplicatePosting,
   isStreamPosting,
@@ -31,6 +33,8 @@ export type { Chunk } from './trace-writer.ts'
 export interface Coordinator {
   /** The first tick that is not settled yet. */
   readonly now: number
+  /** Once set, no more windows are planned, and the nodes are stuck in the middle of a round. */
+  readonly storm: MessageStorm | null
   isUp(node: number): boolean
   /** The last tick that has elapsed for a node, whether or not it was active. */
   lastTick(node: number): number
@@ -55,6 +59,7 @@ export interface CoordinatorSnapshot {
   readonly digest: Digest
   readonly nodes: readonly NodeStatus[]
   readonly traffic: TrafficSnapshot
+  readonly loadBytes?: number
 }
 
 export interface CoordinatorOptions {
@@ -62,6 +67,8 @@ export interface CoordinatorOptions {
   readonly faults: readonly Fault[]
   /** Whether handling a message can itself send one. */
   readonly canReply: boolean
+  /** Whether a message storm ends the run. */
+  readonly isLimited?: boolean
   /**
    * Set if the reports' words stay valid after their window, so that the next window can start before they
    * are written.
@@ -75,6 +82,7 @@ export function createCoordinator({
   scenario,
   faults,
   canReply,
+  isLimited,
   defersWrite,
   from,
 }: CoordinatorOptions): Coordinator {
@@ -93,6 +101,8 @@ export function createCoordinator({
   let lost: readonly number[] = []
   /** Whether a process may have ended in the last window with streams still in flight. */
   let hasEnded = true
+  let load = isLimited ? createRoundLoad(now, traffic.count(), from?.loadBytes ?? 0) : null
+  let storm: MessageStorm | null = null
 
   const begin = (): void => {
     started = true
@@ -110,11 +120,14 @@ export function createCoordinator({
     get now() {
       return now
     },
+    get storm() {
+      return storm
+    },
     isUp: (node) => nodes[node]?.up === true,
     lastTick: (node) => (pauses.isFrozen(node) ? (nodes[node] as NodeStatus).frozenFrom : now) - 1,
 
     plan(limit) {
-      if (now >= limit) return null
+      if (now >= limit || storm) return null
       if (!started) begin()
       if (hasEnded) dropStreams()
       const commanded = breaks.applyDue(now)
@@ -122,11 +135,11 @@ export function createCoordinator({
       if (commanded !== null) return { from: now, until: now, ...orders.takeProcesses(), opens: [commanded] }
       const { active, sends } = lookahead.horizon(now)
       // A script error crashes its node at the window's start, which must not depend on the engine or on
-      // `limit`.
-      const roundEnd = scenario.code ? (Math.floor(now / ticksPerRound) + 1) * ticksPerRound : NEVER
+      // `limit`. The load, too, is counted by round.
+      const roundEnd = scenario.code || load ? (Math.floor(now / ticksPerRound) + 1) * ticksPerRound : NEVER
       const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + schedule.latency.min)
       const opens = active < until || orders.hasPending() ? lookahead.busyNodes(until, now) : []
-      return { from: now, until, ...orders.takeProcesses(), opens }
+      return { from: now, until, ...orders.takeProcesses(), opens, roomBytes: load?.roomBytes() }
     },
 
     markCrashed(nodes) {
@@ -134,6 +147,8 @@ export function createCoordinator({
     },
 
     settle(window, reports) {
+      storm = load?.add(reports) ?? null
+      if (storm) return
       const { from: start, until, opens } = window
       // Lost nodes come first, in the order in which their crashes were added to the scenario.
       const unreported = new Set([
@@ -151,6 +166,7 @@ export function createCoordinator({
       if (until > start) orders.clear()
       accounting.closeWindow(window)
       now = until
+      if (load && until > start && now % ticksPerRound === 0) load = load.nextRound(now, traffic.count())
       writer.enqueue(reports, now)
       if (!defersWrite) writer.write()
     },
@@ -160,7 +176,13 @@ export function createCoordinator({
 
     snapshot() {
       if (now % ticksPerRound !== 0) throw new Error('a checkpoint can be taken only between two rounds')
-      return structuredClone({ now, digest: writer.digest, nodes, traffic: traffic.snapshot() })
+      return structuredClone({
+        now,
+        digest: writer.digest,
+        nodes,
+        traffic: traffic.snapshot(),
+        loadBytes: load?.startBytes,
+      })
     },
   }
 }

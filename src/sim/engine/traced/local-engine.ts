@@ -1,13 +1,14 @@
 /** The traced engine on one thread: for tests, the command line and runtimes without workers. */
 import { unpackDiagnostic } from '../../core/diagnostic.ts'
-import { catchStorm, firstStorm, type MessageStorm, stormError } from '../../core/message-storm.ts'
+import { stormError } from '../../core/message-storm.ts'
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Crash } from '../engine.ts'
 import type { Host, HostReport } from '../node/host.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'
-import { canReplyIn } from '../node/select-protocol.ts'
+import { canReplyIn, runsUserCode } from '../node/select-protocol.ts'
 import type { EngineRegistry } from '../registry.ts'
+import { remainingAfter } from '../tick-window.ts'
 import { type Checkpoint, liveHostSnapshots } from './checkpoint.ts'
 import { type Coordinator, type CoordinatorSnapshot, createCoordinator } from './coordinator.ts'
 import { createShard, type ShardOptions } from './shard.ts'
@@ -46,8 +47,9 @@ export interface LocalOptions extends Pick<ShardOptions, 'onTransmit'> {
 export function createLocalEngine(options: LocalOptions): LocalEngine {
   const { scenario, registry, records = true, recordOf, onTransmit, from } = options
   const canReply = canReplyIn(scenario, registry)
+  const isLimited = runsUserCode(scenario, registry)
   const coordinate = (next: Scenario, snapshot?: CoordinatorSnapshot): Coordinator =>
-    createCoordinator({ scenario: next, faults: registry.faults, canReply, from: snapshot })
+    createCoordinator({ scenario: next, faults: registry.faults, canReply, isLimited, from: snapshot })
   let coordinator = coordinate(scenario, from?.coordinator)
   const shard = createShard({ scenario, registry, records, recordOf, onTransmit })
   const memories = [...(from?.memories ?? shard.hosts.map(() => null))]
@@ -79,9 +81,8 @@ export function createLocalEngine(options: LocalOptions): LocalEngine {
 
   /** The current window's reports, whose messages have not been delivered yet. */
   let reports: HostReport[] = []
-  let storm: MessageStorm | null = null
   const settleWindow = (limit: number): boolean => {
-    if (storm) throw stormError(storm.values)
+    if (coordinator.storm) throw stormError(coordinator.storm)
     const window = coordinator.plan(limit)
     if (window === null) return false
     for (const { node } of window.downs) end(node)
@@ -91,13 +92,9 @@ export function createLocalEngine(options: LocalOptions): LocalEngine {
     const lost = new Set(crashes.slice(crashCount).flatMap(({ nodes }) => nodes))
     for (const opening of window.opens) {
       if (lost.has(opening.node)) continue
-      const own = catchStorm(() => {
-        const report = guarded(opening.node, () => shard.open(window, opening))
-        if (report) reports.push(report)
-      })
-      if (own) storm = firstStorm([storm, own])
+      const report = guarded(opening.node, () => shard.open(remainingAfter(window, reports), opening))
+      if (report) reports.push(report)
     }
-    if (storm) throw stormError(storm.values)
     for (const { node, leaves } of window.opens) if (leaves) end(node)
     for (const { messages } of reports) for (const message of messages) shard.receive(message)
     coordinator.settle(window, reports)

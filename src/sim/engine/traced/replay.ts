@@ -197,6 +197,7 @@ export function replayFinalStates(
   until: number,
 ): readonly (NodeState | null)[] {
   const engine = createLocalEngine({ scenario, registry, from: checkpoint })
-  engine.run(until)
+  // A node may crash in the very window in which a storm ends the run.
+  catchStorm(() => engine.run(until))
   return engine.memories
 }

@@ -9,7 +9,7 @@ import { createHost, type Host, type HostOptions, type HostReport, type HostSnap
 import type { NodeRecorder } from '../node/node-recorder.ts'
 import { protocolForNode } from '../node/select-protocol.ts'
 import type { EngineRegistry } from '../registry.ts'
-import type { NodeOpening, StartOrder, TickWindow } from '../tick-window.ts'
+import type { NodeOpening, StartOrder, WindowBounds } from '../tick-window.ts'
 
 export interface Shard {
   /** By node; null if it is down or in another shard. */
@@ -27,7 +27,7 @@ export interface Shard {
    * Runs a window on one node.
    * @throws if the node has no process or its protocol throws.
    */
-  open(window: Pick<TickWindow, 'from' | 'until'>, opening: NodeOpening): HostReport
+  open(window: WindowBounds, opening: NodeOpening): HostReport
   /** Switches to a scenario that agrees with the old one up to now. */
   follow(scenario: Scenario): void
   /** Returns the running nodes' snapshots. Post them before the nodes run again. */

@@ -25,6 +25,8 @@ export interface TrafficSnapshot {
 
 export interface Traffic {
   post(dueTick: number, row: UnreadMessage): void
+  /** The number of messages that are not due yet. */
+  count(): number
   dueTicks(): IterableIterator<number>
   /** Visits every message due before a tick. */
   eachBefore(until: number, visit: (row: UnreadMessage, dueTick: number) => void): void
@@ -85,6 +87,7 @@ export function createTraffic(snapshot?: TrafficSnapshot): Traffic {
       if (rows) rows.push(from, seq, to, life, isStream)
       else pending.set(dueTick, [from, seq, to, life, isStream])
     },
+    count: () => [...pending.values()].reduce((sum, rows) => sum + rows.length / WIDTH, 0),
     dueTicks: () => pending.keys(),
     eachBefore(until, visit) {
       for (const [dueTick, rows] of pending)

@@ -8,13 +8,36 @@ import type { InFlightMessage } from './in-flight-message.ts'
 
 /** Returns the messages sent from round `first` to `last` inclusive, in sending order. */
 export function messagesSentBetween(trace: Trace, first: number, last: number): readonly InFlightMessage[] {
+  return joinRounds(traffic(trace).between(first, last), trace.nodes)
+}
+
+/** The same, but of a flooded round only a sample, which is small enough to draw on every frame. */
+export function sampleSentBetween(trace: Trace, first: number, last: number): readonly InFlightMessage[] {
+  return joinRounds(sampledTraffic(trace).between(first, last), trace.nodes)
+}
+
+const FLOOD_MESSAGES = 20_000
+
+export function isFlooded(trace: Trace, round: number): boolean {
+  return sentCounts(trace).of(round) > FLOOD_MESSAGES
+}
+
+const sentCounts = perTrace((trace) => createRoundIndex(trace, countSent))
+
+function countSent(words: Uint32Array): number {
+  let count = 0
+  readEvents(words, { send: () => void count++ })
+  return count
+}
+
+function joinRounds(rounds: Iterable<Traffic>, nodes: number): readonly InFlightMessage[] {
   const flights: InFlightMessage[] = []
   const changes: MessageChange[] = []
-  for (const round of traffic(trace).between(first, last)) {
+  for (const round of rounds) {
     for (const flight of round.flights) flights.push(flight)
     for (const mishap of round.mishaps) changes.push(mishap)
   }
-  return changes.length === 0 ? flights : applyChanges(flights, changes, trace.nodes)
+  return changes.length === 0 ? flights : applyChanges(flights, changes, nodes)
 }
 
 /** Returns a round's messages as they were sent, without later changes. */
@@ -25,7 +48,10 @@ export function messagesSentIn(words: Uint32Array): readonly InFlightMessage[] {
 /** A view needs only a few rounds, and each holds many messages. */
 const MAX_ROUNDS = 16
 
-const traffic = perTrace((trace) => createRoundIndex(trace, readTraffic, MAX_ROUNDS))
+const traffic = perTrace((trace) => createRoundIndex(trace, (words) => readTraffic(words), MAX_ROUNDS))
+const sampledTraffic = perTrace((trace) =>
+  createRoundIndex(trace, (words) => readTraffic(words, FLOOD_MESSAGES / countSent(words)), MAX_ROUNDS),
+)
 
 /** The messages sent in a round, and the changes to any in-flight message. */
 interface Traffic {
@@ -43,7 +69,11 @@ interface MessageChange {
   readonly value: number
 }
 
-function readTraffic(words: Uint32Array): Traffic {
+/** Its multiples spread evenly, whereas every nth message of a broadcast could always have the same receiver. */
+const GOLDEN_RATIO = 1.618033988749895
+
+/** Reads a round, and keeps about this share of its messages. */
+function readTraffic(words: Uint32Array, share = 1): Traffic {
   const flights: InFlightMessage[] = []
   const changes: MessageChange[] = []
   const note = (
@@ -57,8 +87,20 @@ function readTraffic(words: Uint32Array): Traffic {
   }
   readEvents(words, {
     send(sentTick, from, seq, to, dueTick, kind, bytes, isStream) {
-      const unharmed = { bornTick: sentTick, moves: [], loss: null }
-      flights.push({ from, to, seq, kind, bytes, isStream, sentTick, dueTick, ...unharmed })
+      if ((seq * GOLDEN_RATIO) % 1 >= share) return
+      flights.push({
+        from,
+        to,
+        seq,
+        kind,
+        bytes,
+        isStream,
+        sentTick,
+        dueTick,
+        bornTick: sentTick,
+        moves: [],
+        loss: null,
+      })
     },
     moved: (tick, from, seq, _to, dueTick) => note('move', tick, from, seq, dueTick),
     copied: (tick, from, seq, _to, dueTick) => note('copy', tick, from, seq, dueTick),

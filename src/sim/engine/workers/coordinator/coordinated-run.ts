@@ -1,9 +1,8 @@
 /** A run whose nodes live in workers: advances it, forks it and recovers from lost workers. */
 import { unpackDiagnostic } from '../../../core/diagnostic.ts'
-import { firstStorm, type MessageStorm, readStorm } from '../../../core/message-storm.ts'
 import { type Scenario, withAction } from '../../../core/scenario.ts'
 import type { Crash, Engine } from '../../engine.ts'
-import { canReplyIn } from '../../node/select-protocol.ts'
+import { canReplyIn, runsUserCode } from '../../node/select-protocol.ts'
 import type { EngineRegistry } from '../../registry.ts'
 import { CHECKPOINT_ROUNDS, type Checkpoint, createCheckpoints } from '../../traced/checkpoint.ts'
 import { type Coordinator, type CoordinatorSnapshot, createCoordinator } from '../../traced/coordinator.ts'
@@ -23,21 +22,25 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
   const { ticksPerRound } = scenario.params
   const coordinate = (next: Scenario, from?: CoordinatorSnapshot): Coordinator => {
     const canReply = canReplyIn(next, registry)
-    return createCoordinator({ scenario: next, faults: registry.faults, canReply, defersWrite: true, from })
+    const isLimited = runsUserCode(next, registry)
+    return createCoordinator({
+      scenario: next,
+      faults: registry.faults,
+      canReply,
+      isLimited,
+      defersWrite: true,
+      from,
+    })
   }
   let coordinator = coordinate(scenario)
   /** The end of the last window sent to the nodes. */
   let windowEnd = 0
-  /** Once set, the coordinator and the nodes are stuck in the middle of a round, until a fork restores them. */
-  let storm: MessageStorm | null = null
   const checkpoints = createCheckpoints(scenario.nodes)
   const inspect = createInspector(registry, checkpoints)
   const mesh = createMesh({ ...options, crashed: recordCrashes })
 
   /** Adds unscheduled crashes to the scenario. */
   function recordCrashes(lost: readonly NodeLoss[]): void {
-    storm ??= firstStorm(lost.map(({ message }) => readStorm(message)))
-    if (storm) return
     const tick = coordinator.now
     const crashes = lost.map((loss) => crashOf(loss, tick))
     // Add all of them before replaying, or a node that threw would throw again.
@@ -64,26 +67,26 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
       const running = mesh.settle(window, inBackground)
       // Write the previous window while the nodes run this one.
       coordinator.write()
-      const reports = await running
-      if (storm) return
-      coordinator.settle(window, reports)
+      coordinator.settle(window, await running)
     }
   }
 
   return {
     async advance(round, inBackground = false) {
       const chunks: Chunk[] = []
-      while (coordinator.now < round * ticksPerRound && !storm) {
+      while (coordinator.now < round * ticksPerRound && !coordinator.storm) {
         const settled = coordinator.now / ticksPerRound
         if (settled > 0 && settled % CHECKPOINT_ROUNDS === 0) checkpoints.add(await checkpoint())
         const nextCheckpoint = (Math.floor(settled / CHECKPOINT_ROUNDS) + 1) * CHECKPOINT_ROUNDS
         await settle(Math.min(round, nextCheckpoint) * ticksPerRound, inBackground)
         chunks.push(...coordinator.takeChunks())
       }
+      // This frees the storm's messages. A fork starts new workers.
+      if (coordinator.storm) mesh.terminate()
       return chunks
     },
 
-    storm: async () => storm,
+    storm: async () => coordinator.storm,
 
     async replay(from, to) {
       return replayRounds(scenario, registry, checkpoints.nearest(from * ticksPerRound), from, to)
@@ -92,11 +95,11 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
     inspect: async (round) => inspect(scenario, round),
 
     async fork(next, tick) {
+      const { storm } = coordinator
       let round = coordinator.now / ticksPerRound
       let from = coordinator.now > 0 && !storm ? coordinator.snapshot() : undefined
       if (tick < coordinator.now || storm) {
         round = Math.floor(Math.min(tick, coordinator.now) / ticksPerRound)
-        storm = null
         const began = round * ticksPerRound
         const found = replayToCheckpoint(scenario, registry, checkpoints.nearest(began), round)
         checkpoints.cut(began - 1)

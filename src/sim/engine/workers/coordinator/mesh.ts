@@ -4,8 +4,9 @@
  */
 import type { NodeState } from '../../../core/protocol.ts'
 import type { Scenario } from '../../../core/scenario.ts'
+import { isHeavy } from '../../message-load.ts'
 import type { HostSnapshot } from '../../node/host.ts'
-import type { StartOrder, TickWindow, WindowReport } from '../../tick-window.ts'
+import { remainingAfter, type StartOrder, type TickWindow, type WindowReport } from '../../tick-window.ts'
 import { type Checkpoint, liveHostSnapshots } from '../../traced/checkpoint.ts'
 import { packWork, type ShardWork } from '../shard/packing.ts'
 import { createPlacement, createSupervisor, type SupervisorOptions } from './supervisor.ts'
@@ -32,6 +33,9 @@ export interface Mesh {
 
 export type MeshOptions = Omit<SupervisorOptions, 'placement' | 'remember'>
 
+/** In the background, few shards run at a time so that they do not starve the page's thread. */
+const BACKGROUND_CONCURRENCY = 2
+
 /** Creates a mesh without workers. A shard's worker lives as long as it has a process. */
 export function createMesh(options: MeshOptions): Mesh {
   const { scenario: first, shards } = options
@@ -42,7 +46,7 @@ export function createMesh(options: MeshOptions): Mesh {
   const remember = (node: number, memory: NodeState | null): void => {
     memories = memories.with(node, memory)
   }
-  const { workers, responses, lifecycle, ask, setBackground } = createSupervisor({
+  const { workers, responses, lifecycle, ask, setConcurrency } = createSupervisor({
     ...options,
     placement,
     remember,
@@ -74,8 +78,9 @@ export function createMesh(options: MeshOptions): Mesh {
       workers.broadcast({ type: 'follow', scenario })
     },
 
-    async settle({ from, until, downs, starts, opens }, inBackground) {
-      setBackground(inBackground)
+    async settle({ downs, starts, opens, ...bounds }, inBackground) {
+      if (isHeavy(bounds)) setConcurrency(1)
+      else setConcurrency(inBackground ? BACKGROUND_CONCURRENCY : shards)
       if (downs.length > 0) await lifecycle.end(downs)
       ensureWorkers(starts.map(({ node }) => node))
       window++
@@ -84,8 +89,7 @@ export function createMesh(options: MeshOptions): Mesh {
       const workOf = (shard: number): ShardWork => ({
         window,
         expect: responses.posted(shard),
-        from,
-        until,
+        ...remainingAfter(bounds, responses.reports()),
         opens: opening.get(shard) ?? [],
         starts: starting.get(shard)?.map(withMemory) ?? [],
       })
@@ -109,7 +113,7 @@ export function createMesh(options: MeshOptions): Mesh {
     async restore(checkpoint) {
       window++
       // The user waits for a rewind, so run at full speed.
-      setBackground(false)
+      setConcurrency(shards)
       memories = checkpoint.memories
       const hosts = placement.sort(liveHostSnapshots(checkpoint), ([node]) => node)
       workers.terminate(workers.running().filter((shard) => !hosts.has(shard)))

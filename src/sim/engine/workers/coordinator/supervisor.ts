@@ -22,7 +22,8 @@ export interface Supervisor {
    * Sends a request to each shard, with limited concurrency, and waits until each has responded or is lost.
    */
   ask(shards: Iterable<number>, send: (shard: number) => void): Promise<void>
-  setBackground(inBackground: boolean): void
+  /** Sets how many shards work at a time. */
+  setConcurrency(shards: number): void
 }
 
 export interface SupervisorOptions {
@@ -39,8 +40,6 @@ export interface SupervisorOptions {
 }
 
 const RESPONSE_TIMEOUT_MS = 15_000
-/** In the background, few shards run at a time so that they do not starve the page's thread. */
-const BACKGROUND_CONCURRENCY = 2
 
 export function createSupervisor({
   scenario,
@@ -102,8 +101,8 @@ export function createSupervisor({
     responses,
     lifecycle,
     ask,
-    setBackground(inBackground) {
-      concurrency = inBackground ? BACKGROUND_CONCURRENCY : Number.POSITIVE_INFINITY
+    setConcurrency(count) {
+      concurrency = count
     },
   }
 }
@@ -124,6 +123,8 @@ interface ShardResponses {
   posted(shard: number): number
   /** Resets the block count of a shard whose worker starts or is restored. */
   begin(shard: number): void
+  /** The reports that have arrived in this window. */
+  reports(): readonly WindowReport[]
   /** Ends the window and returns its nodes' reports. */
   takeReports(): readonly WindowReport[]
   takeCopies(): ReadonlyMap<number, HostSnapshot>
@@ -148,6 +149,7 @@ function createShardResponses(shards: number): ShardResponses {
     begin(shard) {
       posted[shard] = 0
     },
+    reports: () => reports,
     takeReports() {
       for (const { shard } of calls) posted[shard] = (posted[shard] as number) + 1
       const taken = reports

@@ -65,20 +65,22 @@ export function unpackBlock(block: MessageBlock): Message[] {
   const row = blockRow(block)
   const bodies = 'row' in block ? block.bodies : []
   const messages: Message[] = []
+  // Read as doubles, the fields would each be boxed on the heap.
+  const integerAt = (at: number): number => Math.trunc(row[at] as number)
   let bodyIndex = 0
   for (let at = 1; at < row.length; ) {
     const length = row[at + 8] as number
     const list = at + MESSAGE_HEAD
     messages.push({
-      from: row[at] as number,
-      to: row[at + 1] as number,
-      seq: row[at + 2] as number,
-      kind: row[at + 3] as number,
+      from: integerAt(at),
+      to: integerAt(at + 1),
+      seq: integerAt(at + 2),
+      kind: integerAt(at + 3),
       body: length === NO_LIST ? bodies[bodyIndex++] : listIn(row, list, length),
-      bytes: row[at + 4] as number,
+      bytes: integerAt(at + 4),
       transport: row[at + 5] === 1 ? 'stream' : 'datagram',
-      sentTick: row[at + 6] as number,
-      dueTick: row[at + 7] as number,
+      sentTick: integerAt(at + 6),
+      dueTick: integerAt(at + 7),
     })
     at = list + Math.max(0, length)
   }
@@ -119,7 +121,8 @@ export interface BlockRecipient {
   readonly isFirst: boolean
 }
 
-const REPORT_HEAD = 6
+const REPORT_HEAD = 8
+const MAX_WORD = 0xffffffff
 /** Report lengths are rounded up to this many words, so that the buffer can usually be reused. */
 const REPORT_STEP = 256
 
@@ -132,6 +135,7 @@ const REPORT_STEP = 256
  * | 1           | the number of shards that were sent a block                          |
  * | 1 per shard | twice its index, plus one if the channel is new                      |
  * | 6 per node  | node; wake, send and quit tick; length of postings; length of events |
+ * | 2 more      | its load in bytes; 1 if its messages multiply                        |
  * | its data    | two words per posting (receiver and fate, due tick), then the events |
  */
 export function packReports(
@@ -153,13 +157,15 @@ export function packReports(
     packed[at++] = 2 * shard + (isFirst ? 1 : 0)
   }
   for (let i = 0; i < reports.length; i++) {
-    const { node, wakeTick, sendTick, quitTick, posted, words } = reports[i] as WindowReport
+    const { node, wakeTick, sendTick, quitTick, posted, words, load } = reports[i] as WindowReport
     packed[at++] = node
     packed[at++] = wakeTick
     packed[at++] = sendTick
     packed[at++] = quitTick
     packed[at++] = posted.length
     packed[at++] = words.length
+    packed[at++] = Math.min(load?.bytes ?? 0, MAX_WORD)
+    packed[at++] = load?.multiplies ? 1 : 0
     for (let j = 0; j < posted.length; j++) packed[at++] = posted[j] as number
     packed.set(words, at)
     at += words.length
@@ -184,6 +190,7 @@ export function unpackReports(packed: Uint32Array): { reports: WindowReport[]; c
       quitTick: read(at + 3),
       posted: packed.subarray(at + REPORT_HEAD, wordsAt),
       words: packed.subarray(wordsAt, end),
+      load: read(at + 6) > 0 ? { bytes: read(at + 6), multiplies: read(at + 7) === 1 } : undefined,
     })
     at = end
   }
@@ -201,7 +208,7 @@ export interface WindowBarrier {
 }
 
 /** What the nodes of a shard have to do in a window. */
-export interface ShardWork extends WindowBarrier, Pick<TickWindow, 'from' | 'until' | 'opens'> {
+export interface ShardWork extends WindowBarrier, Pick<TickWindow, 'from' | 'until' | 'opens' | 'roomBytes'> {
   readonly starts: readonly { readonly start: StartOrder; readonly memory: NodeState | null }[]
 }
 
@@ -224,8 +231,8 @@ const ORDER_HEAD = 5
 
 /** Packs the work as an array of numbers if possible. */
 export function packWork(work: ShardWork): WorkOrder {
-  const { window, expect, from, until, starts, opens } = work
-  if (starts.length > 0 || !opens.every(isPlain)) return { type: 'open', ...work }
+  const { window, expect, from, until, starts, opens, roomBytes } = work
+  if (starts.length > 0 || roomBytes !== undefined || !opens.every(isPlain)) return { type: 'open', ...work }
   return [window, expect, from, until, opens.length, ...opens.map(({ node }) => node)]
 }
 

@@ -6,7 +6,7 @@ import type { Message } from '../../../core/protocol.ts'
 import type { Scenario } from '../../../core/scenario.ts'
 import { shardOf } from '../../../core/shards.ts'
 import type { HostReport } from '../../node/host.ts'
-import type { NodeOpening } from '../../tick-window.ts'
+import { type NodeOpening, remainingAfter } from '../../tick-window.ts'
 import { createShard, type Shard, type ShardRegistry } from '../../traced/shard.ts'
 import type { FromShard, Thread, ToShard } from '../thread-messages.ts'
 import {
@@ -138,7 +138,7 @@ function runShardWindow(options: ShardWorkOptions, work: ShardWork): void {
   for (let i = 0; i < work.opens.length; i++) {
     const opening = work.opens[i] as NodeOpening
     try {
-      reports.push(shard.open(work, opening))
+      reports.push(shard.open(remainingAfter(work, reports), opening))
     } catch (error) {
       endNode(options, opening.node, error)
     }

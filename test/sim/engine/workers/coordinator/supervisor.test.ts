@@ -103,9 +103,9 @@ describe('a worker', () => {
   })
 
   test('that is lost while queued gets no request', () => {
-    const { dummies, ask, setBackground } = open()
+    const { dummies, ask, setConcurrency } = open()
     const say = vi.fn()
-    setBackground(true)
+    setConcurrency(2)
     void ask([0, 1, 2], say)
     dummies[2].throws('lost')
     dummies[0].says(DONE)

@@ -135,7 +135,7 @@ test('lists travel in one row and are copied out unless there is only one', () =
 
 test('reports of similar length reuse the same buffer', () => {
   const pool = createBufferPool<Uint32Array>(Uint32Array)
-  const [one, other, long] = [0, 247, 248].map((length) =>
+  const [one, other, long] = [0, 245, 246].map((length) =>
     packReports(
       [{ node: 0, posted: [], wakeTick: 0, sendTick: 0, quitTick: 0, words: new Uint32Array(length) }],
       [],
