@@ -135,8 +135,6 @@ export const enErrors = (
       `There is not enough memory for this many nodes. ${figure(maximum)} would fit.`,
     'worker-lost': ({ worker, workers, names }) =>
       `${workers === 1 ? 'The worker' : `Worker ${figure(worker)} of ${figure(workers)}`}, which ran ${names}, failed and may be out of memory. The rounds so far are kept. Try fewer nodes.`,
-    'worker-not-loaded': () =>
-      'Part of the page could not be downloaded. Check your connection and try again, or reload the page.',
     'message-storm': ({ tick, before, limitMb }) =>
       `Messages are multiplying, so the run stopped at tick ${figure(tick)}. Within one more round, the ${figure(before)} in flight would grow beyond the limit of ${figure(limitMb)} MB. Check what the code sends when it receives a message.`,
     'no-cluster': () => 'The cluster is not running, so nothing was done. Reload the page: the run is kept.',

@@ -6,6 +6,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 import { scheduleOf } from '../../sim/core/schedule.ts'
 import { shardName } from '../../sim/core/shards.ts'
 import { isFastEngineFault, supportsFastEngine } from '../../sim/engine/fast/fast-engine.ts'
+import { loadWithRetry, NOT_DOWNLOADED } from '../../sim/engine/workers/downloads.ts'
 import type { SampleRequest } from '../../sim/engine/workers/large-cluster/cluster-thread.ts'
 import type { ClusterWorkers } from '../../sim/engine/workers/large-cluster/cluster-workers.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
@@ -28,11 +29,21 @@ export interface Runner {
 
 /** Starts at most `workers` workers for a scenario. */
 export function startRunner(start: StartWorkers, scenario: Scenario, workers: number): Runner {
-  const cluster = start(shardsFor(scenario, workers))
+  const shards = shardsFor(scenario, workers)
+  let cluster: ClusterWorkers | null = start(shards)
   let round = -1
   let pending: Promise<void> | null = null
   let abandon = (): void => undefined
-  let isDisposed = false
+  const life = new AbortController()
+  const { signal } = life
+  const send: ClusterWorkers['run'] = async (request) => {
+    cluster ??= start(shards)
+    const response = await cluster.run(request)
+    if (!('shard' in response) || response.thrown !== undefined) return response
+    // The workers have ended, and the next try starts new ones.
+    cluster = null
+    throw new Error(NOT_DOWNLOADED)
+  }
   return {
     get round() {
       return round
@@ -47,9 +58,11 @@ export function startRunner(start: StartWorkers, scenario: Scenario, workers: nu
         abandon = resolve
         const handle = (response: Awaited<ReturnType<ClusterWorkers['run']>>): void => {
           pending = null
-          if (!isDisposed) onResponse('round' in response ? response : errorOf(response, scenario.nodes))
+          if (!signal.aborted) onResponse('round' in response ? response : errorOf(response, scenario.nodes))
         }
-        cluster.run(request).then(handle).then(resolve, reject)
+        loadWithRetry(() => send(request), { kind: 'cluster', signal })
+          .then(handle)
+          .then(resolve, reject)
       })
       return pending
     },
@@ -68,9 +81,9 @@ export function startRunner(start: StartWorkers, scenario: Scenario, workers: nu
       return begun(from) === begun(to) && setup(from) === setup(to)
     },
     dispose() {
-      isDisposed = true
+      life.abort()
       pending = null
-      cluster.dispose()
+      cluster?.dispose()
       abandon()
     },
   }
@@ -93,8 +106,7 @@ function errorOf(
   nodes: number,
 ): InputError {
   if ('fits' in failure) return { code: 'out-of-memory', values: { maximum: failure.fits } }
-  const { shard, shards, thrown } = failure
-  if (thrown === undefined) return { code: 'worker-not-loaded', values: {} }
+  const { shard, shards, thrown = '' } = failure
   const values = { worker: shard + 1, workers: shards, names: shardName(shard, nodes, shards), thrown }
   return { code: 'worker-lost', values }
 }

@@ -66,7 +66,6 @@ export type InputErrorCode =
   | 'too-large-for-device'
   | 'out-of-memory'
   | 'worker-lost'
-  | 'worker-not-loaded'
   | 'message-storm'
 
 /** The errors and warnings of the file reader. */

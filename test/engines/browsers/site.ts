@@ -24,7 +24,7 @@ declare global {
   }
 }
 
-const watched = (): Plugin => ({
+const watched = (isDropped: (path: string) => boolean): Plugin => ({
   name: 'watched',
   configurePreviewServer({ middlewares }) {
     const answer = (response: ServerResponse, type: string, text: string) => {
@@ -33,7 +33,8 @@ const watched = (): Plugin => ({
     }
     middlewares.use((request, response, next) => {
       const path = request.url?.split('?')[0]
-      if (path === '/watch.js') answer(response, 'text/javascript', WATCH)
+      if (isDropped(path ?? '')) request.socket.destroy()
+      else if (path === '/watch.js') answer(response, 'text/javascript', WATCH)
       else if (path === '/') {
         const page = readFileSync(`${root}/dist/index.html`, 'utf8')
         answer(response, 'text/html', page.replace('<title>', '<script src="/watch.js"></script><title>'))
@@ -42,10 +43,12 @@ const watched = (): Plugin => ({
   },
 })
 
-/** Serves the built page with error recording on a free port. */
-export async function serveWatched(): Promise<{ readonly url: string; close(): Promise<void> }> {
+/** Serves the built page with error recording on a free port. A dropped path loses its connection. */
+export async function serveWatched(
+  isDropped = (_path: string) => false,
+): Promise<{ readonly url: string; close(): Promise<void> }> {
   const where = { port: 0, host: '127.0.0.1' }
-  const server = await preview({ root, logLevel: 'warn', preview: where, plugins: [watched()] })
+  const server = await preview({ root, logLevel: 'warn', preview: where, plugins: [watched(isDropped)] })
   keepConnections(server.httpServer)
   return { url: server.resolvedUrls?.local[0] ?? '', close: () => server.close() }
 }

@@ -1,6 +1,8 @@
 /** The session's commands on a large cluster, with workers that respond when the test says so. */
+
 import fc from 'fast-check'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { failedDownloads, retryDownloads } from '../../../src/session/downloads.ts'
 import { MAX_SAMPLES } from '../../../src/session/samples/sample-store.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
@@ -178,14 +180,21 @@ test('a selected node and the matrix are sampled at the cursor, also during a re
   expect(stateOf(run).cursorTick).toBe(10)
 })
 
+test('a seek waits for workers that could not be downloaded, and arrives after a retry', async () => {
+  const { run, idle, respond, finish } = await openStubCluster()
+  const seek = run.player.seek(30)
+  await idle()
+  await respond({ shard: 0, shards: 1 })
+  expect(failedDownloads.get()).toMatchObject([{ kind: 'cluster', isRepeated: false }])
+  retryDownloads()
+  await finish(seek)
+  expect(stateOf(run)).toMatchObject({ status: 'ready', cursorTick: 30 })
+})
+
 const FAILURES = [
   [
     { shard: 1, shards: 2, thrown: 'RangeError' },
     { code: 'worker-lost', values: { worker: 2, workers: 2, names: 'n4–n7' } },
-  ],
-  [
-    { shard: 0, shards: 1 },
-    { code: 'worker-not-loaded', values: {} },
   ],
   [{ fits: 4 }, { code: 'out-of-memory', values: { maximum: 4 } }],
 ] as const

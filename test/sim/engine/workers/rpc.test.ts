@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest'
+import { failedDownloads, retryDownloads } from '../../../../src/sim/engine/workers/downloads.ts'
 import { connectWorker, emitEvent, serveCalls } from '../../../../src/sim/engine/workers/rpc.ts'
 import { DummyWorker, turn } from '../../../support/dummy-worker.ts'
 
@@ -44,4 +45,21 @@ test('nothing is reported after dispose', async () => {
   worker.throws('late')
   expect([onResult, onEvent, onLost].flatMap(({ mock }) => mock.calls)).toEqual([])
   expect(worker.isEnded).toBe(true)
+})
+
+test('calls wait for a script that did not arrive, until it does or the client is disposed', () => {
+  const workers = [0, 1].map(() => Object.assign(new DummyWorker(), { postMessage: vi.fn() }))
+  const unused = [...workers]
+  const onLost = vi.fn()
+  const { call, dispose } = connectWorker(() => unused.shift(), { onLost })
+  void call('first')
+  workers[0].throws(undefined)
+  void call('second')
+  expect(failedDownloads.get()).toMatchObject([{ isRepeated: false }])
+  retryDownloads()
+  expect(workers[1].postMessage.mock.calls.map(([{ method }]) => method)).toEqual(['first', 'second'])
+  workers[1].throws(undefined)
+  expect(failedDownloads.get()).toMatchObject([{ isRepeated: true }])
+  dispose()
+  expect([failedDownloads.get(), onLost.mock.calls]).toEqual([[], []])
 })

@@ -75,7 +75,8 @@ export function createSupervisor({
   const failToStart = (shard: number): void => requests.fail(new Error(`${nameOf(shard)} did not start`))
   const onError = (shard: number, message = NOT_DOWNLOADED): void => {
     // A script that did not arrive is no crash of the node.
-    if (message.endsWith(NOT_DOWNLOADED)) requests.fail(new Error(NOT_DOWNLOADED))
+    if (message.endsWith(NOT_DOWNLOADED))
+      requests.fail(new Error(`${nameOf(shard)} did not start: ${message}`))
     else lifecycle.lose(shard, message)
   }
   const workers = createShardWorkers({

@@ -1,0 +1,42 @@
+/** What stays usable while the network is down. test/engines/browsers/downloads.test.ts drops each file in turn. */
+import { expect, test } from '@playwright/test'
+import { switchToChinese } from './controls.ts'
+import { openEditor } from './editor.ts'
+import { call, openPage } from './fixture.ts'
+
+test('a retry without a connection keeps the page, its draft and its undo history', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'act', { kind: 'kill', node: 1 })
+  const editor = await openEditor(page)
+  await editor.fill('my draft')
+  await page.route('**/*', (route) => route.abort())
+  await switchToChinese(page)
+  const notice = page.locator('.download-notice')
+  await expect(notice).toContainText('That language could not be downloaded')
+  const probe = page.waitForEvent('requestfailed', (request) => request.url().includes('favicon'))
+  await notice.getByRole('button').click()
+  await probe
+  await expect(notice).toBeVisible()
+
+  await page.unroute('**/*')
+  await switchToChinese(page)
+  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
+  await expect(notice).toHaveCount(0)
+  await expect(editor).toHaveText('my draft')
+  expect((await call(page, 'state')).nodes[1].truth).toBe('down')
+  await call(page, 'undo')
+  expect((await call(page, 'state')).nodes[1].truth).toBe('up')
+})
+
+test('the run goes on after going back from a protocol that could not be downloaded', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'step', 3)
+  await page.route(/swim\.worker/, (route) => route.abort())
+  const protocol = page.locator('.control-bar select').first()
+  await protocol.selectOption('swim')
+  await expect(page.locator('.download-notice')).toContainText('The code that runs the nodes')
+  await protocol.selectOption('timestamps')
+  await expect(page.locator('.download-notice')).toHaveCount(0)
+  await call(page, 'step', 1)
+  expect(await call(page, 'state')).toMatchObject({ round: 4 })
+})
