@@ -113,11 +113,11 @@ export interface Arrow {
   readonly end: 'arrived' | 'lost' | 'under-way'
   /** The position just after its end, where that is known more exactly than by its tick. */
   readonly position?: number
-  /** Why it concerns the focus member: it brought news of it, probed it, or was lost on the way to it. */
+  /** Why it concerns the focus member: it brought news of it, probed it, or was lost on the way to or from it. */
   readonly topic?: 'news' | 'probe' | 'loss' | undefined
   /** The probe of the focus member that it is part of. Such a message can also bring news. */
   readonly probe?: { readonly prober: number; readonly startTick: number } | undefined
-  /** In a race: what it says, from the longest wording to the shortest. Empty if a later hop says it. */
+  /** In a race: what it says, from the longest wording to the shortest. Empty if another arrow says it. */
   readonly texts?: readonly string[]
   /** In a race: whether its news is a suspicion or a verdict. */
   readonly accuses?: boolean
@@ -193,7 +193,7 @@ export interface Silence {
   readonly texts: {
     /** The timeout's name and its latest value. */
     readonly limit: readonly string[]
-    /** Counts the pair's own false positives. */
+    /** The pair's own false positives, or else its detection time. */
     readonly tally: string
     readonly counts: string
     /** Explains a negative age. */

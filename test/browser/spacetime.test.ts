@@ -61,6 +61,25 @@ test('the table leads to a step by keyboard, which is cleared with its run', asy
   expect(await page.pageErrors()).toEqual([])
 })
 
+test('a pair is chosen by keyboard, is described in words, and opens from a link', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'act', { kind: 'kill', node: 3, at: 63 })
+  await call(page, 'step', 40)
+  await showView(page, 'space-time')
+  await page.getByRole('button', { name: 'One pair' }).press('Enter')
+  await page.getByRole('button', { name: 'Diagram options' }).press('Enter')
+  await page.getByRole('combobox', { name: 'Observer' }).press('Home')
+  const stage = page.locator('.space-time-stage')
+  const description = /n3’s timestamp at n0.*n3 down.*timeout.*n0 detects the failure after/
+  await expect(stage).toHaveAccessibleDescription(description)
+  const link = await call(page, 'link')
+  await page.getByRole('button', { name: 'One pair' }).press('Enter')
+  await expect(stage).toHaveAccessibleDescription(/each node’s timestamp/)
+  await openPage(page, link)
+  await expect(stage).toHaveAccessibleDescription(description)
+  expect(await page.pageErrors()).toEqual([])
+})
+
 test('a plain wheel over an embedded space-time diagram scrolls the host page', async ({ page, baseURL }) => {
   await openPage(page)
   await showView(page, 'space-time')

@@ -14,14 +14,12 @@ export const enSpaceTime = ({ number }: Format) => ({
     news: (member: number): string => `Purple arrows: news of ${nodeName(member)}. ×: lost.`,
     followed: (stamp: string): string => `Thick purple: the followed ${stamp}. Faint: others.`,
     pair: (observer: number, member: number): string =>
-      `What ${nodeName(observer)} believes about ${nodeName(member)}.`,
+      `${nodeName(observer)}’s view of ${nodeName(member)}.`,
     silence: {
       timestamp: (observer: number, member: number): string =>
         `Age of ${nodeName(member)}’s timestamp at ${nodeName(observer)}.`,
       counter: (observer: number, member: number): string =>
         `Time since ${nodeName(observer)} got a new heartbeat of ${nodeName(member)}.`,
-      phi: (observer: number, member: number, threshold: number): string =>
-        `Time since ${nodeName(observer)} got a new heartbeat of ${nodeName(member)}. The timeout (φ = ${number(threshold)}) is learned from the gaps.`,
     },
     rumour: 'A thick line has the rumour, and a purple arrow brought it.',
     stubs: 'Short arrows come from nodes out of view.',
@@ -38,7 +36,12 @@ export const enSpaceTime = ({ number }: Format) => ({
     wrong: (member: number, state: string, truth: string): string =>
       `${nodeName(member)} ${state}, but it is ${truth}`,
     aliveAgain: (stamp: string | null): string => (stamp === null ? 'alive again' : `${stamp}: alive again`),
-    heardLast: (stamp: string): string => `${stamp}, heard last`,
+    heardLast: (stamp: string) => [`${stamp}, heard last`, 'heard last', stamp],
+    detected: (time: string) => [
+      `all have detected it after ${time}`,
+      `detected after ${time}`,
+      `after ${time}`,
+    ],
     refutes: (stamp: string) => [`refutes with #${stamp}`, 'refutes'],
     started: 'started',
     paused: 'paused',
@@ -73,9 +76,9 @@ export const enSpaceTime = ({ number }: Format) => ({
       `${nodeName(node)} allows ${time} for a refutation`,
       `${nodeName(node)} allows ${time}`,
     ],
-    unconfirmed: (node: number, time: string) => [
-      `${nodeName(node)} allows ${time}: no other node has confirmed its suspicion`,
-      `${nodeName(node)} allows ${time}: unconfirmed`,
+    confirmed: (node: number, time: string, count: number) => [
+      `${nodeName(node)} allows ${time}: ${count === 0 ? 'no' : number(count)} other ${count > 1 ? 'nodes confirm' : 'node confirms'} the suspicion`,
+      `${nodeName(node)} allows ${time} (${number(count)} confirmation${count === 1 ? '' : 's'})`,
       `${nodeName(node)} allows ${time}`,
     ],
     paused: (node: number, time: string) => [
@@ -91,6 +94,12 @@ export const enSpaceTime = ({ number }: Format) => ({
   race: {
     suspects: (member: number): string => `suspects ${nodeName(member)}`,
     refutes: (stamp: string) => [`refutes it with incarnation ${stamp}`, `refutes with #${stamp}`, 'refutes'],
+    wrongly: (state: string): string => `wrongly ${state}`,
+    asks: (count: number) => [
+      `ping-req: asks ${number(count)} ${count === 1 ? 'other' : 'others'} to try`,
+      'ping-req',
+    ],
+    alive: ['“I am alive”', '“alive”'],
     lateAck: ['ack, too late', 'late ack'],
     suspected: (member: number) => [`“${nodeName(member)} is suspect”`, '“suspect”'],
     dead: (member: number) => [`“${nodeName(member)} is dead”`, '“dead”'],
@@ -108,6 +117,9 @@ export const enSpaceTime = ({ number }: Format) => ({
       `False positives (≠) of ${nodeName(observer)} about ${nodeName(member)} here: ${number(count)}`,
     nothing: (observer: number, member: number): string =>
       `No entry of ${nodeName(observer)} for ${nodeName(member)} in view`,
+    detected: (observer: number, time: string): string =>
+      `${nodeName(observer)} detects the failure after ${time}`,
+    learned: (time: string, threshold: number) => ['learned', 'timeout', time, `φ = ${number(threshold)}`],
     counts: 'False positives in the whole cluster',
     future: ['Below 0: the timestamp is in the future', 'in the future'],
   },

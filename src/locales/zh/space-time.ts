@@ -17,8 +17,6 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     silence: {
       timestamp: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳有多旧。`,
       counter: (observer, member) => `${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。`,
-      phi: (observer, member, threshold) =>
-        `${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。超时（φ = ${number(threshold)}）根据以往的间隔算出。`,
     },
     rumour: '粗线表示已收到谣言，紫色箭头是带来谣言的消息。',
     stubs: '短箭头来自视野外的节点。',
@@ -33,7 +31,8 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     belief: (member, state) => `${nodeName(member)} ${state}`,
     wrong: (member, state, truth) => `${nodeName(member)} ${state}，实际${truth}`,
     aliveAgain: (stamp) => (stamp === null ? '恢复存活' : `${stamp}：恢复存活`),
-    heardLast: (stamp) => `${stamp}，最晚收到`,
+    heardLast: (stamp) => [`${stamp}，最晚收到`, '最晚收到', stamp],
+    detected: (time) => [`${time}后全部检测到`, `${time}后`],
     refutes: (stamp) => [`以 #${stamp} 反驳`, '反驳'],
     started: '启动',
     paused: '暂停',
@@ -62,9 +61,9 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
       `${nodeName(node)}：${time}内未反驳`,
     ],
     pending: (node, time) => [`${nodeName(node)} 最多等待反驳 ${time}`, `${nodeName(node)} 最多等 ${time}`],
-    unconfirmed: (node, time) => [
-      `${nodeName(node)} 最多等待 ${time}：没有其他节点确认这次怀疑`,
-      `无人确认，${nodeName(node)} 最多等 ${time}`,
+    confirmed: (node, time, count) => [
+      `${nodeName(node)} 最多等待 ${time}：${count === 0 ? '没有' : `${number(count)} 个`}其他节点确认了这次怀疑`,
+      `${nodeName(node)} 最多等 ${time}（${number(count)} 次确认）`,
       `${nodeName(node)} 最多等 ${time}`,
     ],
     paused: (node, time) => [
@@ -80,6 +79,9 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
   race: {
     suspects: (member) => `怀疑 ${nodeName(member)}`,
     refutes: (stamp) => [`以 incarnation 编号 ${stamp} 反驳`, `以 #${stamp} 反驳`, '反驳'],
+    wrongly: (state) => `误判${state}`,
+    asks: (count) => [`ping-req：请 ${number(count)} 个节点代为探测`, 'ping-req'],
+    alive: ['“我仍存活”', '“存活”'],
     lateAck: ['ack 来得太晚', 'ack 迟到'],
     suspected: (member) => [`“${nodeName(member)} 可疑”`, '“可疑”'],
     dead: (member) => [`“${nodeName(member)} 已失效”`, '“失效”'],
@@ -91,13 +93,15 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     tally: (observer, member, count) =>
       `图中 ${nodeName(observer)} 对 ${nodeName(member)} 的误报（≠）：${number(count)} 次`,
     nothing: (observer, member) => `图中没有 ${nodeName(observer)} 记录的 ${nodeName(member)} 条目`,
+    detected: (observer, time) => `${nodeName(observer)} 在 ${time}后检测到故障`,
+    learned: (time, threshold) => ['自适应', '超时', time, `φ = ${number(threshold)}`],
     counts: '整个集群的误报次数',
     future: ['低于 0：时间戳在未来', '在未来'],
   },
   faults: {
     delay(receivers, min, max) {
       const to = receivers.length > 0 ? `发往 ${receivers.map(nodeName).join('、')} 的` : ''
-      return `${to}消息需要 ${min === max ? min : `${min}至 ${max}`}`
+      return `${to}消息需要 ${min === max ? min : `${min} – ${max}`}`
     },
   },
   onePair: '只看一对',

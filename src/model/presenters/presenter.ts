@@ -189,8 +189,8 @@ export interface AgeMeasure {
 }
 
 interface Suspicion extends SuspicionTimer {
-  /** Whether confirmations would shorten the timer, and none has come. */
-  readonly isUnconfirmed: boolean
+  /** How many other nodes have confirmed it; null if that has no effect on the timer. */
+  readonly confirmations: number | null
 }
 
 export interface DialCircle {

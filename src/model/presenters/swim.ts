@@ -69,12 +69,10 @@ export const swim: Partial<Presenter> = {
 
   suspicionOf(source, observer, member) {
     const { details, schedule } = source.run
-    const { dynamicSuspicion, dialect } = schedule.scenario.params
     const timer = details.timerOf(observer, member, source.frame.tick)
-    const canShrink = dynamicSuspicion === true && dialect !== 'paper'
-    return (
-      timer && { ...timer, isUnconfirmed: canShrink && !noteOf(source, 'confirmations', observer, member) }
-    )
+    const canShrink = schedule.scenario.params.dynamicSuspicion === true
+    const confirmations = canShrink ? noteOf(source, 'confirmations', observer, member) : null
+    return timer && { ...timer, confirmations }
   },
 
   whyStillCalled(belief, { dialect }) {

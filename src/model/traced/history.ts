@@ -51,6 +51,8 @@ export function tracedHistory(
     const others = (chosen ?? spotlight().race?.lanes ?? []).filter((node) => node !== pair.subject)
     return [...new Set([pair.observer, ...others, pair.subject])]
   }
+  const hasStubs = (): boolean =>
+    (lanes()?.length ?? Infinity) < run.trace.nodes && !spotlight().race && !silenceMeasure(run, t)
   const roundsInView = (width: number): RoundSpan => {
     const [lit, pair] = [primarySpotlight(), storyPair(primary)]
     if (pair && silenceMeasure(primary, t)) return silenceRounds(primary, lit, pair.subject)
@@ -61,7 +63,10 @@ export function tracedHistory(
   return {
     label: t.spaceTime.label,
     key: (hidesLanes) =>
-      keyOf(run, t, scope, compared !== null) + (hidesLanes ? t.steps.space + t.spaceTime.key.stubs : ''),
+      keyOf(run, t, scope, compared !== null) +
+      ((hidesLanes || hasStubs()) && !storyOptions(run).omit?.includes('news')
+        ? t.steps.space + t.spaceTime.key.stubs
+        : ''),
     cursor: () => run.shownTick,
     seek: (tick) => void run.player.seek(tick),
     horizon: () => furthestTickShown(run),
@@ -158,7 +163,8 @@ function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string
   const { key } = t.spaceTime
   const member = storyMember(run)
   const [pair, measure] = [storyPair(run), silenceMeasure(run, t)]
-  if (pair && measure) return key.silence[measure.kind](pair.observer, pair.subject, measure.limit)
+  if (pair && measure)
+    return key.silence[measure.kind === 'timestamp' ? 'timestamp' : 'counter'](pair.observer, pair.subject)
   if (scope === 'cone') return stepAtCursor(run) ? key.cone : key.noStep
   const rest = scope === 'all' ? [key.others, ...(isCompared ? [key.unmatched] : [])] : [key.hidden]
   if (member === null) return [key.all, ...rest.slice(1)].join(t.steps.space)

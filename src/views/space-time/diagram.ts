@@ -41,7 +41,11 @@ const MIN_LANE_PX = 19
 const MAX_STEP_LANES = 4
 const MAX_FAULT_ROWS = 3
 
-type Room = Pick<LaneOptions, 'size' | 'textScale' | 'scroll'> & { readonly allLanes: boolean }
+type Room = Pick<LaneOptions, 'size' | 'textScale' | 'scroll'> & {
+  readonly allLanes: boolean
+  /** The faults to leave room for, if another run on the same scale has more. */
+  readonly faults?: number
+}
 
 export function readLanes(history: History, cluster: Cluster, room: Room): LaneLayout {
   const { order, name, motion } = cluster
@@ -53,7 +57,7 @@ export function readLanes(history: History, cluster: Cluster, room: Room): LaneL
     ...room,
     order: story?.lanes() ?? order,
     form: form === 'lanes' && story && story.observer() !== null ? 'pair' : form,
-    faultRows: Math.min(MAX_FAULT_ROWS, story?.faults().length ?? 0),
+    faultRows: Math.min(MAX_FAULT_ROWS, room.faults ?? story?.faults().length ?? 0),
     name,
     key: history.key(),
     hasBrackets: history.story?.hasVerdicts() ?? false,

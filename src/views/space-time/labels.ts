@@ -219,7 +219,7 @@ export function bracketLabels(layout: DiagramLayout, brackets: readonly Bracket[
             y: bracketY - 5,
           }))
         return {
-          texts: texts.slice(Math.min(wording, texts.length - 1)).slice(0, 1),
+          texts: texts.slice(Math.min(wording, texts.length - 1)).slice(0, wording > 0 ? 2 : 1),
           ink: 'staleText',
           weight: 650,
           places,

@@ -28,7 +28,7 @@ export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
   const { layout } = diagram
   const { left, right, top, bottom, size, textScale, bracketY } = layout
   const { minMs, maxMs, texts, limits, verdicts } = silence
-  const y = scaleLinear([minMs, maxMs], [bottom, top + 8 * textScale])
+  const y = scaleLinear([minMs, maxMs], [bottom, top + 2 * MARK_PX * textScale])
   const fontPx = KEY_PX * textScale
   const shapes: Shape[] = []
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
@@ -44,13 +44,11 @@ export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
   }
   pen.strokes(segmentsOf(silence.points, layout, y), 'live', (right - left < 500 ? 1.2 : 1.8) * textScale)
   pen.strokes(segmentsOf(limits, layout, y), 'stale', 2.5 * textScale)
-  const limitY = clamp(
-    y(limits.findLast(([, ms]) => ms !== null)?.[1] ?? 0),
-    top + 1.2 * fontPx,
-    bottom - 1.2 * fontPx,
-  )
+  const linePx = 1.2 * fontPx
+  const half = (texts.limit.length * linePx) / 2
+  const limitY = clamp(y(limits.findLast(([, ms]) => ms !== null)?.[1] ?? 0), top + half, bottom - half)
   for (const [row, text] of texts.limit.entries())
-    pen.text(text, right + 4, limitY + (row - 0.5) * fontPx * 1.2, {
+    pen.text(text, right + 4, limitY - half + (row + 0.5) * linePx, {
       size: fontPx,
       ink: 'staleText',
       bold: true,
@@ -60,7 +58,7 @@ export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
   const hasErred = verdicts.some(({ kind }) => kind === 'false-positive')
   pen.text(texts.tally, 0, bracketY - 8 * textScale, {
     size: fontPx,
-    ink: hasErred ? 'alarmText' : 'soft',
+    ink: hasErred ? 'alarmText' : 'ink',
     maxWidth: size.width - 1,
   })
   drawCounts(pen, layout, silence)
@@ -78,7 +76,7 @@ function segmentsOf(points: readonly AgePoint[], { xOf, top }: DiagramLayout, y:
 }
 
 /** Marks every verdict just above the line, and words the first of each kind. */
-function verdictShapes({ layout, window }: Diagram, { verdicts, texts }: Silence, y: Scale): Scene {
+function verdictShapes({ layout, window, position }: Diagram, { verdicts, texts }: Silence, y: Scale): Scene {
   const { xOf, left, right, top, bottom, textScale } = layout
   const [r, fontPx] = [MARK_PX * textScale, KEY_PX * textScale]
   const marks = verdicts.map((verdict) => ({
@@ -90,14 +88,11 @@ function verdictShapes({ layout, window }: Diagram, { verdicts, texts }: Silence
     .filter((mark) => marks.find(({ kind }) => kind === mark.kind) === mark)
     .map(
       ({ tick, kind, x, y }): Wanted => ({
-        texts: window.notes.find((note) => note.tick === tick && note.kind === 'verdict')?.texts ?? [],
+        texts:
+          window.notes.find((note) => note.tick === tick && note.kind === 'verdict')?.texts.slice(0, 1) ?? [],
         ink: MARKS[kind].text,
         weight: 650,
-        places: (width) => [
-          { x: x - width - r - 3, y: y + fontPx * 0.3, isBefore: true },
-          { x: clamp(x - width / 2, left, right - width - 1), y: y - r - 5 },
-          { x: x + r + 3, y: y + fontPx * 0.3 },
-        ],
+        places: (width) => [{ x: x - width - r - 3, y: y + fontPx * 0.3, isBefore: true }],
       }),
     )
   if (bottom - y(0) > 2 * fontPx)
@@ -105,7 +100,7 @@ function verdictShapes({ layout, window }: Diagram, { verdicts, texts }: Silence
       texts: texts.future,
       ink: 'live',
       weight: 400,
-      places: (width) => [{ x: right - width - 1, y: bottom - 6, isBefore: true }],
+      places: (width) => [{ x: Math.min(right, xOf(position)) - width - 4, y: bottom - 6, isBefore: true }],
     })
   const area = { x: left, y: top, width: right - left, height: bottom - top }
   const labels = place(

@@ -7,7 +7,7 @@ import type { ViewStateStore } from '../../session/view-state.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'
 import { useStore } from '../../ui/use-store.ts'
-import { useViewOptions } from '../compare/linked-views.ts'
+import { useSharedExtent, useViewOptions } from '../compare/linked-views.ts'
 import { readLanes } from './diagram.ts'
 import { type DiagramLayout, diagramLayout } from './layout.ts'
 
@@ -41,7 +41,8 @@ export function useViewport(
   }, [options, story])
   const size = surface ?? { width: 1, height: 1 }
   const textScale = surface?.palette.textScale ?? 1
-  const lanes = readLanes(history, cluster, { size, textScale, scroll, allLanes })
+  const faults = useSharedExtent('faults', history.story?.faults().length ?? 0)
+  const lanes = readLanes(history, cluster, { size, textScale, scroll, allLanes, faults })
 
   const range = (): TickRange => {
     const chosen = options.get().time

@@ -1,3 +1,4 @@
+import { least } from 'd3'
 import { describe, expect, test } from 'vitest'
 import { zhLazy } from '../../../src/locales/zh-lazy.ts'
 import { lastToHear } from '../../../src/model/traced/story/notes.ts'
@@ -7,12 +8,13 @@ import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { entryChangesOf } from '../../../src/sim/trace/queries/entry-changes.ts'
 import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
+import { notesUpTo } from '../../../src/views/space-time/annotations.ts'
 import { eventsInView } from '../../../src/views/space-time/events.ts'
 import { measured, someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { some } from '../../support/some.ts'
-import { drawSpaceTime, LAPTOP, PHONE } from '../../support/space-time.ts'
+import { drawSpaceTime, LAPTOP, openStory, PHONE } from '../../support/space-time.ts'
 
 const KILL = { at: 49, kind: 'kill', node: 3 }
 const QUICK = { exchange: 'push-pull', tFailMs: 2000 }
@@ -191,4 +193,52 @@ test('a followed update reaches each other node once, and each arrow leads to it
     expect(cluster.step?.isDelivery).toBe(true)
     expect(delivery.arrow && cone?.sideOf(delivery.arrow)).toBe('past')
   }
+})
+
+describe.each([LAPTOP, PHONE])('a demonstration at a width of $width', (size) => {
+  const kill = { ...KILL, at: 100 }
+  const draw = async (seed: number, tFailMs: number, actions: object[], nodes = 5) =>
+    drawSpaceTime(await openStory({ nodes, seed, params: { ...QUICK, tFailMs }, actions }, 190, 3, null), {
+      size,
+    })
+
+  test.each([5, 12])('has no number at the dot of another value among %i nodes', async (nodes) => {
+    const { labels, window, layout, position } = await draw(11, 2000, [kill], nodes)
+    const dots = notesUpTo(window.notes, position).filter(({ isChange, value }) => isChange && value)
+    for (const label of some(labels.filter(({ text }) => /^\d\.\d\d($|[,:])/.test(text)))) {
+      const text = label.text.slice(0, 4)
+      const { x, y, width, height } = boxOfLabel({ ...label, text })
+      const lane = least(layout.shown, (node) => Math.abs(layout.yOf(node) - y - height))
+      const under = dots.filter(
+        ({ node, tick }) => node === lane && layout.xOf(tick) > x && layout.xOf(tick) < x + width,
+      )
+      expect(under.filter(({ value }) => value !== text)).toEqual([])
+    }
+  })
+
+  test('draws a partition between its sides, from when it began', async () => {
+    const { scene, texts, layout } = await draw(9, 1500, [{ at: 100, kind: 'partition', members: '0,1' }])
+    const [x, y] = scene.flatMap((shape) =>
+      shape.shape === 'strokes' && shape.ink === 'alarm' ? shape.points : [],
+    )
+    expect(texts.join()).toContain('Partition')
+    expect(x).toBe(layout.xOf(100))
+    expect(y).toBeGreaterThan(layout.yOf(1))
+    expect(y).toBeLessThan(layout.yOf(2))
+  })
+
+  test('draws a wrong clock, and says whose timeout the bracket is', async () => {
+    const { texts, faults } = await draw(11, 2000, [{ at: 50, kind: 'offset', node: 1, aheadMs: 1000 }, kill])
+    expect(faults).toMatchObject([{ fromTick: 50, nodes: [1] }])
+    expect(texts.join()).toMatch(/n1’s clock 1\ss ahead.*n4’s 2\ss timeout/)
+  })
+
+  test('says why a paused node’s verdict came after its bracket', async () => {
+    const { texts, spotlight } = await draw(4, 1500, [
+      kill,
+      { at: 95, kind: 'freeze', node: 1, forTicks: 90 },
+    ])
+    expect(spotlight?.brackets).toMatchObject([{ node: 1, toTick: 140, lateTick: 185 }])
+    expect(texts.join('\n')).toMatch(/^n1.*timeout.*paused$/m)
+  })
 })

@@ -1,4 +1,4 @@
-/** Finds the messages that concern one member: those with news of it, its probes, and those that it never read. */
+/** Finds the messages that concern one member: those with news of it, its probes, and those lost to or from it. */
 import { type Happening, happeningsOf, type StepSource } from '../../../session/steps/happenings.ts'
 import type { RoundSpan } from '../../../sim/trace/trace.ts'
 import type { Arrow } from '../../history.ts'
@@ -40,7 +40,7 @@ function topicOf({ protocol }: StepSource, happening: Happening, member: number)
   const { kind, node, from, learned, changes, part, flight } = happening
   if (learned.includes(member) || changes.some((change) => change.member === member)) return 'news'
   if (part?.probe.target === member) return 'probe'
-  if (kind === 'drop' && node === member) return 'loss'
+  if (kind === 'drop' && (node === member || from === member)) return 'loss'
   // In Redis, a pong changes no entry, but it is how a node knows that the member is alive.
   const name = protocol.messageKinds[flight?.kind ?? -1]?.name
   return !part && kind === 'deliver' && from === member && name === 'ack' ? 'news' : undefined

@@ -73,10 +73,13 @@ export function pendingBracket(
   if (frame.beliefs[observer * frame.nodes + subject] !== SUSPECT) return null
   const timer = presenterFor(run.protocol).suspicionOf?.({ run, frame, t }, observer, subject)
   if (!timer) return null
-  const { startTick: fromTick, deadlineTick: toTick, isUnconfirmed } = timer
+  const { startTick: fromTick, deadlineTick: toTick, confirmations } = timer
   const { brackets } = t.spaceTime
   const time = t.format.exactSeconds(clockAt(toTick - fromTick, run.schedule.timeBase))
-  const texts = (isUnconfirmed ? brackets.unconfirmed : brackets.pending)(observer, time)
+  const texts =
+    confirmations === null
+      ? brackets.pending(observer, time)
+      : brackets.confirmed(observer, time, confirmations)
   return { node: observer, fromTick, toTick, isPending: true, texts }
 }
 

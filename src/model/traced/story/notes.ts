@@ -3,15 +3,17 @@ import { bisectRight, groups } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import { ABSENT, isSuspectedOrFailed, LIVE, SUSPECT } from '../../../sim/core/belief.ts'
+import { clockAt } from '../../../sim/core/clock.ts'
 import { classifyBelief } from '../../../sim/core/truth.ts'
 import { changesBelief, type EntryChange } from '../../../sim/trace/queries/entry-changes.ts'
-import { truthDuring } from '../../../sim/trace/queries/outages.ts'
+import { outagesAt, truthDuring } from '../../../sim/trace/queries/outages.ts'
 import type { Note } from '../../history.ts'
 import { readMemberLists } from '../../lists/rows.ts'
 import { hasMeaningfulAge } from '../../presenters/stamps.ts'
 import { exitReasonKey } from '../../simulated/actual-state.ts'
 import { WRONG_SIGN } from '../../verdicts.ts'
 import { isExpiry } from './brackets.ts'
+import { storyOptions } from './subject.ts'
 
 /** Whether member lists show the protocol's stamp. Redis's never changes, so they show something else. */
 export function showsStamps(run: Run, t: Messages): boolean {
@@ -72,21 +74,42 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
       value,
       isChange: true,
       kind: 'turn',
-      texts: [words.heardLast(value), value],
+      texts: words.heardLast(value),
     }
   })
-  return [...changes.flatMap(notesOf), ...lastHeard]
+  const notes = changes.flatMap(notesOf)
+  return storyOptions(run).omit?.includes('values')
+    ? notes.filter(({ kind }) => kind !== 'value')
+    : [...notes, ...lastHeard]
+}
+
+/** Says on the member's lane how long it took until all had detected each of its crashes. */
+export function detectionNotes(
+  { trace, schedule }: Run,
+  t: Messages,
+  member: number,
+  changes: readonly EntryChange[],
+): Note[] {
+  return outagesAt(trace, changes.at(-1)?.position ?? 0).flatMap(
+    ({ node, kind, tick, detectedTick }): Note[] => {
+      const last = changes.findLast((change) => change.tick === detectedTick && changesBelief(change))
+      if (node !== member || kind !== 'crash' || !last) return []
+      const texts = t.spaceTime.notes.detected(t.format.roughly(clockAt(last.tick - tick, schedule.timeBase)))
+      return [{ node, tick: last.tick, position: last.position, isChange: true, kind: 'process', texts }]
+    },
+  )
 }
 
 /** Words the turns of a race. Its key does not explain incarnation numbers, so only the refutation quotes one. */
 export function raceNotes(run: Run, t: Messages, member: number, turns: readonly EntryChange[]): Note[] {
   const { race, notes } = t.spaceTime
   const { stateText } = readMemberLists(run, t)
-  const textsOf = ({ node, belief, value, texts }: Note): readonly string[] => {
+  const textsOf = ({ node, tick, belief, value, texts }: Note): readonly string[] => {
     if (node === member) return race.refutes(value ?? '')
     if (belief === undefined) return [notes.aliveAgain(null), stateText(LIVE)]
     if (belief === SUSPECT) return [race.suspects(member), stateText(belief)]
-    return [...texts.filter((text) => !text.endsWith(WRONG_SIGN)), stateText(belief)]
+    const isWrong = truthDuring(run.trace, member, tick) !== 'down'
+    return isWrong ? [...texts.slice(0, 1), race.wrongly(stateText(belief)), stateText(belief)] : texts
   }
   return entryNotes(run, t, member, turns)
     .filter(({ kind }) => kind !== 'value')

@@ -2,6 +2,7 @@
  * Tells one suspicion as a race: the probe that failed, the way by which the member heard that it was suspected, and
  * the way of its refutation back to the observer, whose timer runs meanwhile.
  */
+import { greatest } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Pair } from '../../../session/view-state.ts'
@@ -65,9 +66,14 @@ export function raceOf(
   const toObserver = wayOf(start)
   const origin = toObserver[0]?.change ?? start
   const showsHelpers = isDown || storyOptions(run).lanes !== undefined
-  const probe = probeArrows(run, t, member, origin, toTick, showsHelpers)
+  const probe = probeArrows(run, t, member, origin, toTick, showsHelpers).filter(
+    (arrow) => (arrow.position ?? 0) <= position,
+  )
   const news = [toObserver, wayOf(verdict), wayOf(refutation)].flatMap((way) => accusation(t, member, way))
-  const answer = named(wayOf(revival), outcomeTexts(run, t, verdict, revival))
+  // A member that was restarted, or was taken back without refuting, did not race the timer.
+  const outcome = refutation && !isDown ? outcomeTexts(run, t, verdict, revival) : t.spaceTime.race.alive
+  const wayBack = wayOf(revival)
+  const answer = [...named(wayBack.slice(0, -1), []), ...named(wayBack.slice(-1), outcome)]
   const arrows = [...new Map([...probe, ...news, ...answer].map((one) => [arrowKey(one), one])).values()]
   const others = arrows.flatMap(({ from, to }) => [from, to]).filter((node) => node !== member)
 
@@ -113,11 +119,11 @@ function wayTo(run: Run, member: number, changes: readonly EntryChange[], change
   return [...(source ? wayTo(run, member, changes, source) : []), { change, arrow }]
 }
 
-/** Only the last arrow of a way gets words. */
+/** Only the slowest hop of a way gets words, since its arrow has the most room. */
 function named(way: readonly Hop[], texts: readonly string[]): Arrow[] {
-  return way.flatMap(({ arrow }, at) =>
-    arrow ? { ...arrow, texts: at === way.length - 1 ? texts : [] } : [],
-  )
+  const arrows = way.flatMap(({ arrow }) => arrow ?? [])
+  const slowest = greatest(arrows, ({ sentTick, endTick }) => endTick - sentTick)
+  return arrows.map((arrow) => ({ ...arrow, texts: arrow === slowest ? texts : [] }))
 }
 
 function accusation(t: Messages, member: number, way: readonly Hop[]): Arrow[] {
@@ -158,9 +164,19 @@ function probeArrows(
   )
   const ping = all.find(({ sentTick }) => sentTick === startTick)
   const ack = all.find(({ from, to }) => from === member && to === prober)
+  const requests = all.filter(({ from, to }) => from === prober && to !== member)
   return all
     .filter((arrow) => showsHelpers || arrow === ping || arrow === ack)
     .map((arrow) => {
+      if (requests.includes(arrow))
+        return {
+          ...arrow,
+          topic: 'probe',
+          texts:
+            arrow === requests.at(-1)
+              ? t.spaceTime.race.asks(new Set(requests.map(({ to }) => to)).size)
+              : [],
+        }
       const isLate = arrow === ack && arrow.end === 'arrived' && arrow.endTick > suspicion.tick
       return { ...arrow, topic: 'probe', ...(isLate && { texts: t.spaceTime.race.lateAck }) }
     })

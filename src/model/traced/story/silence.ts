@@ -6,7 +6,7 @@ import type { Run } from '../../../session/session.ts'
 import type { Pair } from '../../../session/view-state.ts'
 import { type Outage, outagesAt } from '../../../sim/trace/queries/outages.ts'
 import { type SilentSpan, silencesOf } from '../../../sim/trace/queries/silences.ts'
-import { falsePositivesAt, verdictsAbout } from '../../../sim/trace/queries/verdicts.ts'
+import { falsePositivesAt, type Verdict, verdictsAbout } from '../../../sim/trace/queries/verdicts.ts'
 import { clamp } from '../../../ui/draw/geometry.ts'
 import type { FaultSpan, Silence, TickRange } from '../../history.ts'
 import type { AgeMeasure } from '../../presenters/presenter.ts'
@@ -50,7 +50,7 @@ export function silenceOf(
       [span.fromTick, span.untilTick].map((tick) => valueAt(observer, span, tick) ?? 0),
     ),
   )
-  const limit = extent(limits, ([, ms]) => ms)[1] ?? Math.max(1, highest)
+  const limit = extent(limits, ([, ms]) => ms)[1] ?? Math.max(run.schedule.timeBase.roundMs, highest)
   const [, needed] = nice(0, clamp(1.15 * highest, MIN_TOP * limit, MAX_TOP * limit), 5)
   const maxMs = storyOptions(run).maxSilenceMs ?? needed
   // A timestamp from a clock that is ahead has a negative age. A corrupted one can be years ahead.
@@ -64,7 +64,6 @@ export function silenceOf(
     const peak = valueAt(observer, span, Math.min(span.untilTick, Math.ceil(tick + NEARBY * spanTicks)))
     return Math.max(peak ?? 0, limitOf(span) ?? 0)
   }
-  const mistakes = verdicts.filter(({ kind }) => kind === 'false-positive').length
   return {
     points: linePoints({ valueAt }, observer, spans, maxMs, minMs),
     limits,
@@ -77,19 +76,36 @@ export function silenceOf(
     })),
     counts: countsOf(run, fromTick, spanTicks, until),
     texts: {
-      limit:
-        lastLimit === null
-          ? []
-          : [
-              t.ages.timeout,
-              t.format.exactSeconds(measure.inTime ? Math.round(lastLimit / 10) * 10 : lastLimit),
-            ],
-      tally: spans.length > 0 ? words.tally(observer, member, mistakes) : words.nothing(observer, member),
+      limit: lastLimit === null ? [] : limitTexts(t, measure, lastLimit),
+      tally: spans.length > 0 ? tallyOf(run, t, pair, verdicts) : words.nothing(observer, member),
       counts: words.counts,
       future: words.future,
       time: t.format.exactSeconds,
     },
   }
+}
+
+function limitTexts(
+  { ages, format, spaceTime }: Messages,
+  measure: AgeMeasure,
+  ms: number,
+): readonly string[] {
+  return measure.inTime
+    ? spaceTime.silence.learned(format.roughly(ms), measure.limit)
+    : [ages.timeout, format.exactSeconds(ms)]
+}
+
+function tallyOf(run: Run, t: Messages, { observer, subject }: Pair, verdicts: readonly Verdict[]): string {
+  const { tally, detected } = t.spaceTime.silence
+  const mistakes = verdicts.filter(({ kind }) => kind === 'false-positive').length
+  const detection = verdicts.find(({ kind }) => kind === 'detection')
+  const outage = detection && outagesAt(run.trace, detection.tick).findLast(({ node }) => node === subject)
+  if (mistakes > 0 || outage?.kind !== 'crash' || outage.endTick !== null || !detection)
+    return tally(observer, subject, mistakes)
+  return detected(
+    observer,
+    t.format.roughly((detection.tick - outage.tick) * msPerTick(run.schedule.scenario)),
+  )
 }
 
 /** Returns the outages of the two nodes, which have no lanes here to show them. */

@@ -62,7 +62,7 @@ export function createSpotlight(run: Run, t: Messages): () => TracedSpotlight {
           [
             changes,
             changes.findLast(isPast),
-            Math.floor(position),
+            step ? position : Math.floor(position),
             run.details.version,
             run.player.store.get().playing,
           ],

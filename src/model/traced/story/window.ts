@@ -10,7 +10,7 @@ import type { RoundSpan } from '../../../sim/trace/trace.ts'
 import type { Arrow, HistoryWindow, Lane, Note, TickRange } from '../../history.ts'
 import { allArrows, lifetimes, withFollowed } from '../window.ts'
 import { arrowKey, arrowsAbout } from './arrows.ts'
-import { entryNotes, processNotes } from './notes.ts'
+import { detectionNotes, entryNotes, processNotes } from './notes.ts'
 import type { Race } from './race.ts'
 import { silenceMeasure } from './silence.ts'
 import { storyMember, storyOptions, storyPair } from './subject.ts'
@@ -40,16 +40,15 @@ export function storyWindow(
 
   const rounds = { from: Math.floor(range.fromTick / trace.ticksPerRound), to: lastRound(run, range) }
   const changes = detectsFailures(protocol) ? entryChangesOf(trace, member, rounds) : []
-  const { omit = [] } = storyOptions(run)
+  const { omit = [], lanes: chosen, rangeMs } = storyOptions(run)
   const told = (race?.arrows ?? storyArrows(run, t, member, rounds, changes)).filter(
     ({ topic }) => !topic || !omit.includes(PARTS[topic]),
   )
   const arrows = new Map([...all, ...told].map((arrow) => [arrowKey(arrow), arrow]))
   const pair = storyPair(run)
-  const isTold = ({ node, kind }: Note): boolean => {
-    if (kind === 'value' && omit.includes('values')) return false
-    return !pair || node === pair.observer || storyOptions(run).lanes !== undefined
-  }
+  const isTold = ({ node }: Note): boolean => !pair || node === pair.observer || chosen !== undefined
+  // A fixed range is read without the figures that stand beside a playing run.
+  if (rangeMs && !pair) facts.push(...detectionNotes(run, t, member, changes))
   const notes = race?.notes ?? entryNotes(run, t, member, changes).filter(isTold)
   // In a race, the nodes that only pass something on have plain lanes.
   const beliefs = race ? changes.filter(({ node }) => notes.some((note) => note.node === node)) : changes
@@ -79,7 +78,11 @@ function storyArrows(
   if (silenceMeasure(run, t)) return []
   const arrows = withoutLateProbes(arrowsAbout(run, member, rounds), member, changes)
   const observer = storyPair(run)?.observer
-  if (observer === undefined) return arrows
+  // Among all lanes, the member's own lost messages would be clutter.
+  if (observer === undefined)
+    return storyOptions(run).lanes
+      ? arrows
+      : arrows.filter(({ topic, to }) => topic !== 'loss' || to === member)
   return arrows.filter(({ from, to }) => to === observer || (from === observer && to === member))
 }
 
