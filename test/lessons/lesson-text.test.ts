@@ -15,8 +15,9 @@ const lengthOf = (text: string, language: 'en' | 'zh') =>
 
 const sentencesOf = (text: string) => text.split(/(?<=[.!?:]["”]?)\s+|(?<=[。！？：])/u)
 
-const textsOf = ({ questions, practice }: LessonText) => [
+const textsOf = ({ questions, practice, practiceHint }: LessonText) => [
   practice,
+  ...[practiceHint, ...questions.map(({ hint }) => hint)].filter((hint) => hint !== undefined),
   ...questions.flatMap(({ scene, question, happened, why, choices = [], events = [], mistakes = [] }) => [
     scene,
     question,
@@ -30,7 +31,7 @@ const textsOf = ({ questions, practice }: LessonText) => [
 
 for (const { name, load, minutes } of LESSONS)
   describe(`the lesson "${name}"`, async () => {
-    const [{ questions }, words] = await load()
+    const [{ questions, practice }, words] = await load()
 
     test('stays within the time limit', () => expect(minutes).toBeLessThanOrEqual(MAX_MINUTES))
 
@@ -52,6 +53,12 @@ for (const { name, load, minutes } of LESSONS)
           expect(text.questions[at]?.choices?.length ?? 0).toBe(form.kind === 'choice' ? form.choices : 0)
           expect(text.questions[at]?.events?.length ?? 0).toBe(form.kind === 'order' ? form.events : 0)
         }
+      })
+
+      test(`has a hint for every wrong number, yes or no in ${language}`, () => {
+        expect(text.practiceHint !== undefined).toBe(practice.check !== undefined)
+        for (const [at, { form }] of questions.entries())
+          expect(text.questions[at]?.hint !== undefined).toBe(form.kind === 'number')
       })
 
       test(`has short sentences and a short explanation in ${language}`, () => {

@@ -1,0 +1,69 @@
+/** On a phone every question is read, answered and resolved below its picture, without scrolling. */
+import type { Locator } from '@playwright/test'
+import { LESSONS } from '../../src/lessons/registry.ts'
+import { LANGUAGES } from '../../src/locales/language.ts'
+import { expect, test } from './fixture.ts'
+
+const INPUTS = '.choice-answer, .nodes-guess button:enabled, .number-guess input, .drawing'
+
+/** Expects that the elements are on the screen from top to bottom, with nothing over them. */
+async function expectInSight(elements: Locator): Promise<void> {
+  await expect(elements.first()).toBeVisible()
+  const covered = () =>
+    elements.evaluateAll((all) =>
+      all.flatMap((one) => {
+        const { x, width, top, bottom } = one.getBoundingClientRect()
+        const hits = [top + 2, bottom - 2].map((y) => document.elementFromPoint(x + width / 2, y))
+        return hits.every((hit) => one.contains(hit)) ? [] : [one.textContent]
+      }),
+    )
+  await expect.poll(covered, 'what is out of sight').toEqual([])
+}
+
+for (const language of LANGUAGES)
+  test.describe(`at 390×664 in ${language}`, () => {
+    test.use({
+      viewport: { width: 390, height: 664 },
+      hasTouch: true,
+      reducedMotion: 'reduce',
+      locale: language,
+    })
+
+    for (const { name, load } of LESSONS)
+      test(`"${name}" is answered with the picture in view, and no result moves it`, async ({ page }) => {
+        const [{ questions }, texts] = await load()
+        const stage = page.locator('main')
+        const prime = page.locator('.lesson-foot .prime')
+        const scene = page.locator('.lesson-scene')
+        const inputs = page.locator(INPUTS)
+        const skip = page.locator('.lesson-foot:has([role=status]) .quiet')
+        const result = page.locator('.lesson-happened')
+        await page.goto(`/?lesson=${name}`)
+        for (const [at, { form, offersSliders }] of questions.entries()) {
+          await expect(scene).toHaveText(texts[language].questions[at].scene)
+          await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
+          await expectInSight(stage.or(scene).or(prime))
+          const box = await stage.boundingBox()
+          expect(box?.height).toBeGreaterThan(300)
+
+          await prime.tap()
+          await expectInSight(page.locator('.lesson-place > h2').or(inputs).or(prime))
+          for (const input of form.kind === 'order' ? await inputs.all() : [inputs.last()]) await input.tap()
+          expect(await stage.boundingBox(), 'while answering').toEqual(box)
+
+          await prime.tap()
+          await expect(skip.or(result)).toBeVisible()
+          // A short run may have ended already.
+          await skip.evaluateAll(([button]: HTMLElement[]) => button?.click())
+          await result.waitFor()
+          await expectInSight(result.or(page.locator('.lesson-reply')).or(prime))
+          expect(await stage.boundingBox(), 'with the result').toEqual(box)
+
+          await prime.tap()
+          await expectInSight(stage.or(page.locator('.lesson-why h3')))
+          // The sliders add a row to the header.
+          if (!offersSliders) expect(await stage.boundingBox(), 'with the explanation').toEqual(box)
+          if (at < questions.length - 1) await prime.tap()
+        }
+      })
+  })

@@ -1,0 +1,39 @@
+/** Chinese has one word for each state of a node, and keeps what happened apart from what others conclude. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { loadAllMessages } from '../../src/locales/index.ts'
+
+// Many messages are functions, so their source is searched.
+const lines = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .map((path) => path.replaceAll('\\', '/'))
+  .filter((path) => /^locales\/zh\/|^lessons\/.*\/zh\.ts$/.test(path))
+  .flatMap((path) =>
+    readFileSync(`src/${path}`, 'utf8')
+      .split('\n')
+      .map((text) => ({ path, text })),
+  )
+
+const linesWith = (pattern: RegExp) => lines.filter(({ text }) => pattern.test(text))
+
+test('the states have their standard names', async () => {
+  const { beliefs, ends } = await loadAllMessages('zh')
+  expect(beliefs).toMatchObject({ live: '存活', stale: '过期', suspect: '可疑', dead: '失效' })
+  expect(ends).toMatchObject({ killed: '被终止', crashed: '崩溃' })
+})
+
+test.each([
+  ['终止 for Kill', /杀死|杀掉/],
+  ['宕机 for a node that is down', /停机|挂了|挂掉|(\} |实际|其实|down: ')已?停止|(没有节点|并未)失效/],
+  ['失效 for what others conclude', /死亡|(判为|判定为?|认定|推定为|报为)(故障|宕机)/],
+  ['可疑 for a suspect', /疑似|'被怀疑'/],
+  ['过期 for a stale member', /陈旧/],
+  ['暂停 for a pause', /冻结|卡住/],
+])('it is always %s', (_, synonyms) => {
+  expect(linesWith(synonyms)).toEqual([])
+})
+
+test('崩溃 is only for code that throws', () => {
+  const aboutExceptions = /\/(code-[a-z]+|events|fault-menu|faults|shell)\.ts$/
+  expect(linesWith(/崩溃/).length).toBeGreaterThan(0)
+  expect(linesWith(/崩溃/).filter(({ path }) => !aboutExceptions.test(path))).toEqual([])
+})
