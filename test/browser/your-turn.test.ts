@@ -146,3 +146,16 @@ test('a lesson that an earlier release stored as finished stays so, and is not c
   await page.getByRole('link', { name: 'Lessons' }).click()
   await expect(page.locator('.course-lesson').first().locator('> small')).toContainText('done')
 })
+
+test('an answer to an earlier version of a question is shown with the result, and copied', async ({
+  page,
+}) => {
+  await openPage(page)
+  const record = JSON.stringify({ savedAt: 1, answers: [null, { guess: [0], figures: null }] })
+  await page.evaluate((text) => localStorage.setItem('gossip-playground-answered-learning', text), record)
+  const note = /earlier version of the question.*You said/s
+  await page.goto('/?lesson=learning&at=2-reveal')
+  await expect(page.locator('.lesson')).toContainText(note)
+  await openExercise(page, 'learning', 3)
+  expect(await copyAnswers(page)).toMatch(note)
+})

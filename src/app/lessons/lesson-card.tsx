@@ -14,7 +14,13 @@ import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
 import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
 import { useShellPreparing, useShellStep } from '../shell-mode.ts'
-import { type AnswerSheet, recordPractice, storedPractice, storedPracticeVersion } from './course/answered.ts'
+import {
+  type AnswerSheet,
+  earlierAnswers,
+  recordPractice,
+  storedPractice,
+  storedPracticeVersion,
+} from './course/answered.ts'
 import { readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
 import { isPlaylist, phasesOf } from './lesson-state.ts'
@@ -103,6 +109,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
           texts={text}
           session={session}
           state={state}
+          earlier={earlierAnswers(sheet.name, lesson)[question] ?? null}
         />
       )}
       {isFinished && (

@@ -23,6 +23,7 @@ import { formatAnswers } from './answers.ts'
 import {
   type AnswerSheet,
   answersName,
+  earlierAnswers,
   recordAnswer,
   storedAnswers,
   storedPractice,
@@ -158,6 +159,7 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
           stored,
           storedPractice(storedAs),
           storedPracticeVersion(storedAs, found.lesson),
+          earlierAnswers(storedAs, found.lesson),
         )
       }
       const sheet = { name: storedAs, lesson: found.lesson, toText }

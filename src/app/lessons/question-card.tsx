@@ -10,6 +10,8 @@ import { readScenario } from '../../sim/core/scenario.ts'
 import { UPRIGHT } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
+import { describeEarlierAnswer } from './answers.ts'
+import type { StoredAnswer } from './course/answered.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
 import { CurveGuess } from './guess/curve-guess.tsx'
 import { type GuessProps, LiveCount } from './guess/guess-parts.tsx'
@@ -27,10 +29,12 @@ interface Props {
   readonly texts: QuestionText
   readonly session: LessonSession
   readonly state: LessonState
+  /** The student's answer to an earlier version of the question. It may give the result away. */
+  readonly earlier: StoredAnswer | null
 }
 
 /** The question stays in place while the content below it changes with the phase. */
-export function QuestionCard({ run, question, texts, session, state }: Props) {
+export function QuestionCard({ run, question, texts, session, state, earlier }: Props) {
   useChanges(run)
   const messages = useMessages()
   const { lessons } = messages
@@ -95,6 +99,11 @@ export function QuestionCard({ run, question, texts, session, state }: Props) {
         change={phase === 'ask' ? session.guess : null}
       />
       {showsOthers && <OtherRunsNote form={question.form} answer={outcome?.answer} others={others} />}
+      {isOver && earlier && (
+        <p className="note">
+          {describeEarlierAnswer(question, texts, earlier, messages).join(messages.steps.space)}
+        </p>
+      )}
       {phase === 'ask' && !hasRead && <ListHint run={run} />}
       <PhaseButtons
         // Remount, so that a click meant for one phase's button cannot hit the next phase's.
