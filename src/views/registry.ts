@@ -32,6 +32,8 @@ export interface View {
   /** What the recording must be able to tell. Otherwise the view is disabled, and says why. */
   readonly needs: readonly Need[]
   readonly legend?: LegendKind
+  /** Whether it shows a stretch of time, and so can do without the caption, which is about an instant. */
+  readonly showsHistory?: true
   /** Whether the view scrolls. Otherwise it fills its container. */
   readonly scrolls?: true
   /** Whether the view stays mounted while hidden, to keep positions that the user has set. */
@@ -55,8 +57,8 @@ const Table = lazy(async () => (await import('./table/table-view.tsx')).TableVie
 export const VIEWS: readonly View[] = [
   { name: 'graph', Component: GraphView, needs: [], legend: 'all', keepMounted: true },
   { name: 'matrix', Component: Matrix, needs: ['hasMemberLists'], legend: 'beliefs', keepMounted: true },
-  { name: 'space-time', Component: SpaceTime, needs: ['hasAllPairs'] },
-  { name: 'spread', Component: simulated(Spread), needs: ['hasRounds'], scrolls: true },
+  { name: 'space-time', Component: SpaceTime, needs: ['hasAllPairs'], showsHistory: true },
+  { name: 'spread', Component: simulated(Spread), needs: ['hasRounds'], showsHistory: true, scrolls: true },
   { name: 'code', Component: simulated(Code), needs: ['hasRounds', 'hasTrace'] },
   { name: 'table', Component: simulated(Table), needs: ['hasRounds', 'hasTrace'], scrolls: true },
 ]
@@ -134,11 +136,6 @@ export function shownView({ view, compared }: Pick<ViewState, 'view' | 'compared
 /** Returns the second view of a split view, or null if there is none or its name is unknown. */
 export function secondaryViewOf({ view, beside }: Pick<ViewState, 'view' | 'beside'>): View | null {
   return VIEWS.find(({ name }) => name === beside && name !== viewByName(view).name) ?? null
-}
-
-/** Whether one chart fills the view. It has a sentence of its own, which takes the place of the caption. */
-export function isSingleChart(view: string, chart: ViewState['chart']): boolean {
-  return view === 'spread' && chart !== null
 }
 
 /** Returns the legend that covers all visible views. */

@@ -4,9 +4,12 @@ import { COMPARE } from '../../session/view-state.ts'
 import { type LessonContext, parseScenario } from './lesson-state.ts'
 
 /** Selects the node of the answer, and switches to the question's evidence if it names any. */
-export async function showEvidence({ run, store, shownIndex }: LessonContext): Promise<void> {
+export async function showEvidence(context: LessonContext): Promise<void> {
+  const { run, store, shownIndex, currentSetup } = context
+  // A lecturer may have opened another run before revealing the answer.
+  if (!context.isRunLoaded() && !context.showsLogs()) return
   const outcome = store.get().outcomes[shownIndex()]
-  run.viewState.set({ selected: outcome?.marked ?? null })
+  run.viewState.set({ selected: outcome?.marked ?? currentSetup().viewState.selected ?? null })
   if (!outcome?.evidence) return
   const { comparedWith, tick, ...viewState } = outcome.evidence
   run.viewState.set({ beside: null, twin: null, ...viewState })

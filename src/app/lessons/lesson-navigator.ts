@@ -70,6 +70,11 @@ export function createLessonNavigator(
     if (request === latestRequest) store.set({ isPreparing: false })
   }
 
+  /** The last answer's comparison would otherwise start again for the next run. */
+  const endComparison = (): void => {
+    if (store.get().outcomes[viewed]?.evidence?.comparedWith) viewState.set({ twin: null })
+  }
+
   /** Loads the current question's run, unless a newer navigation supersedes this one. */
   const loadRun = async (request: number): Promise<void> => {
     const at = shownIndex()
@@ -78,8 +83,7 @@ export function createLessonNavigator(
     isLoading = true
     player.pause()
     store.set({ isPaused: false })
-    // The last answer's comparison would otherwise start again for the next run.
-    if (phase !== 'run' && store.get().outcomes[viewed]?.evidence?.comparedWith) viewState.set({ twin: null })
+    if (phase !== 'run') endComparison()
     if (run.incident) await run.closeIncident(context.showsLogs())
     const scenario = scenarios[at] as Scenario
     const name = nameOf(scenarios.findIndex((one) => isSameScenario(one, scenario)))
@@ -199,6 +203,7 @@ export function createLessonNavigator(
     },
     cancel() {
       latestRequest++
+      endComparison()
       return loading
     },
   }

@@ -9,7 +9,6 @@ import {
   countSuspecting,
   durationBetween,
   endAtTick,
-  firstEvent,
   hasGoneThrough,
   tickAfterDetection,
 } from '../trace-queries.ts'
@@ -36,10 +35,13 @@ export const lesson: Lesson = {
       lastRound: 60,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 10_000, step: 100 },
       end: (played) => tickAfterDetection(played, DEAD),
-      finalStep: (played) => firstEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
-      evidence: () => ({ view: 'space-time', story: { rangeMs: [4500, 6500], omit: ['values'] }, tick: 260 }),
+      evidence: () => ({
+        view: 'space-time',
+        story: { rangeMs: [4750, 6500], omit: ['losses', 'values'] },
+        tick: 260,
+      }),
       accepted: [1100, 1500],
       mistakes: [[1000, 1000]],
       claim: { minPercent: 100, holds: ([ms = 0]) => ms <= 2000 },

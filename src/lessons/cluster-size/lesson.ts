@@ -10,7 +10,6 @@ import {
   countFalsePositivesBetween,
   durationBetween,
   endAtTick,
-  firstEvent,
   tickAfterDetection,
 } from '../trace-queries.ts'
 import { en } from './en.ts'
@@ -56,14 +55,16 @@ export const lesson: Lesson = {
       lastRound: 50,
       form: { kind: 'number', unit: 'ms', minimum: 0, maximum: 20_000, step: 500 },
       end: (played) => tickAfterDetection(played, DEAD),
-      finalStep: (played) => firstEvent(played, 'all-noticed', DEAD),
       answer: (played, tick) => [durationBetween(played, KILLED_TICK, tick).value],
       figures: (played, tick) => ({ after: durationBetween(played, KILLED_TICK, tick) }),
       evidence: () => ({
         view: 'space-time',
-        story: { rangeMs: [7000, 10_500], omit: ['news', 'losses', 'values'] },
+        story: {
+          lanes: [2, 3, 4, DEAD, 8, 9, 10, 31],
+          rangeMs: [7000, 10_500],
+          omit: ['news', 'losses', 'values'],
+        },
         tick: 420,
-        comparedWith: { scenario: scenario(8, [KILL]) },
       }),
       accepted: [2200, 2600],
       mistakes: [[9000, 11_000]],
@@ -77,7 +78,7 @@ export const lesson: Lesson = {
       evidence: () => ({
         view: 'space-time',
         focus: 0,
-        story: { observer: 1, rangeMs: [7500, 17_500], countMs: 10_000 },
+        story: { observer: 1, rangeMs: [7500, 17_500], countMs: 17_500 },
         comparedWith: healthy(8),
       }),
       end: endAtTick(TO_TICK),

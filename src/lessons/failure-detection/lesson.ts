@@ -80,7 +80,16 @@ export const lesson: Lesson = {
       form: { kind: 'nodes', except: [DEAD] },
       pauses: (played) => [firstEvent(played, 'first-noticed', DEAD)],
       end: (played) => tickAfterDetection(played, DEAD),
-      evidence: () => ({ view: 'space-time', story: { rangeMs: [4000, 11_500], omit: ['news', 'losses'] } }),
+      evidence: () => ({
+        view: 'space-time',
+        story: {
+          observer: AHEAD,
+          lanes: [0, 1, 2, 3, 4, DEAD],
+          rangeMs: [3500, 12_000],
+          omit: ['news', 'losses', 'values'],
+        },
+        tick: 480,
+      }),
       answer: (played) => [firstDetector(played)],
       markedNode: (played) => firstDetector(played),
       figures: (played, tick) => ({
@@ -98,7 +107,12 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: CUT_END_TICK / 10,
       form: { kind: 'choice', choices: 3 },
-      evidence: () => ({ view: 'space-time', story: { rangeMs: [12_500, 15_000], omit: ['values'] } }),
+      evidence: () => ({
+        view: 'space-time',
+        story: { observer: CUT_OFF, rangeMs: [2500, 15_000] },
+        beside: 'graph',
+        followed: { member: DEAD, stamp: 13_250 },
+      }),
       end: endAtTick(CUT_END_TICK),
       answer(played, tick) {
         const count = countSuspecting(played, DEAD, tick)

@@ -45,6 +45,7 @@ export const lesson: Lesson = {
     {
       ...gossip('grid', 64, 10),
       ...spreading,
+      markedNode: () => 63,
       accepted: [23, 33],
       mistakes: [[56, LAST_ROUND]],
       claim: { minPercent: 90, holds: ([rounds = 0]) => rounds >= 20 && rounds <= 36 },

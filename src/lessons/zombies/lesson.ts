@@ -60,24 +60,20 @@ const death = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim
   lastRound: MINUTE_LATER_TICK / TICKS_PER_ROUND,
   form: { kind: 'choice', choices: 2 },
   end: endAtTick(MINUTE_LATER_TICK),
+  evidence: () => ({ view: 'space-time', story: { rangeMs: [28_000, 90_000], omit: ['losses', 'values'] } }),
   answer: (played, tick) => [believers(played, tick) > 0 ? STILL_BELIEVED : FORGOTTEN],
   figures: (played, tick) => ({ believers: { value: believers(played, tick), unit: 'nodes' } }),
 })
 
-const REMOVED_AT_ONCE = death({ tCleanupMs: 8000, withhold: false })
-const MINUTE = { rangeMs: [28_000, 90_000], omit: ['losses', 'values'] } as const
-
 export const lesson: Lesson = {
   questions: [
     {
-      ...REMOVED_AT_ONCE,
-      evidence: () => ({ view: 'space-time', story: MINUTE }),
+      ...death({ tCleanupMs: 8000, withhold: false }),
       pauses: (played) => [firstZombie(played)],
       claim: { minPercent: 95, holds: ([what]) => what === STILL_BELIEVED },
     },
     {
       ...death({ tCleanupMs: 16_000, withhold: true }),
-      evidence: () => ({ view: 'space-time', story: MINUTE, comparedWith: REMOVED_AT_ONCE }),
       claim: { minPercent: 95, holds: ([what]) => what === FORGOTTEN },
     },
   ],

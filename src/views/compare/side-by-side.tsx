@@ -4,7 +4,7 @@ import { type CSSProperties, useMemo, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
 import { countDifferingBeliefs } from '../../model/simulated/belief-diff.ts'
-import { useChanges, useViewState } from '../../model/use-run.ts'
+import { useChanges } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { WIDE } from '../../ui/layouts.ts'
@@ -12,7 +12,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { OnStage } from '../canvas/stage-pictures.tsx'
 import { Captioned } from '../caption/captioned.tsx'
-import { isSingleChart, type View, whyUnsupported } from '../registry.ts'
+import { type View, whyUnsupported } from '../registry.ts'
 import { OpenMenuContext, useOpenMenu } from '../requests/context-menu.ts'
 import type { RunNames } from './describe-change.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
@@ -90,7 +90,13 @@ export function BriefPair({ run, otherRun, view, names }: Props) {
               className={view.scrolls ? 'compare-picture grows' : 'compare-picture'}
               inert={!wide && side !== shown}
             >
-              <Picture heading={heading} view={view} run={side === 'here' ? run : otherRun} linked={linked} />
+              <Picture
+                heading={heading}
+                view={view}
+                run={side === 'here' ? run : otherRun}
+                linked={linked}
+                hasCaption={!view.showsHistory}
+              />
             </div>
           </section>
         )
@@ -119,16 +125,19 @@ export function Side({ heading, view, run, other, linked, style }: SideProps) {
       <RunFigures run={run} />
       <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
         <ComparedRunContext value={compared}>
-          <Picture heading={heading} view={view} run={run} linked={linked} />
+          <Picture heading={heading} view={view} run={run} linked={linked} hasCaption />
         </ComparedRunContext>
       </div>
     </section>
   )
 }
 
-function Picture({ heading, view, run, linked }: Omit<SideProps, 'other' | 'style'>) {
+interface PictureProps extends Omit<SideProps, 'other' | 'style'> {
+  readonly hasCaption: boolean
+}
+
+function Picture({ heading, view, run, linked, hasCaption }: PictureProps) {
   const reason = whyUnsupported(view.name, useCapabilities(run), useMessages().views)
-  const hasCaption = !useViewState(run, ({ chart }) => isSingleChart(view.name, chart))
   return (
     <LinkedViewContext value={linked ?? null}>
       <Captioned run={run} views={hasCaption ? [view.name] : []}>

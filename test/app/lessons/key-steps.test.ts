@@ -51,8 +51,8 @@ async function playThrough({ run, session }) {
 /** For each question, what the caption says at each stop. Null stands for an end without a spotlight. */
 const STOPS = {
   noticing: [['they mark it stale'], ['n3 marks it stale', null]],
-  growing: [['mark it stale'], ['stale', null]],
-  watchman: [['marks n5 dead']],
+  growing: [[null], ['stale', null]],
+  watchman: [[null]],
   completeness: [['n4 marks it dead', null], [null], ['n3 marks it dead']],
   pause: [['n5 marks them stale']],
   clock: [['they mark it stale'], ['they mark it stale']],

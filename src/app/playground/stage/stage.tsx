@@ -16,7 +16,6 @@ import { useComparing } from '../../../views/compare/compare-button.tsx'
 import { lazy } from '../../../views/lazy.tsx'
 import {
   COMPARE_NEEDS,
-  isSingleChart,
   secondaryViewOf,
   shownView,
   simulated,
@@ -53,7 +52,8 @@ export function Stage({ run }: SessionProps) {
   const { seen } = useSwipePages(row, isPaged, names, view, show)
   const two = wide && beside !== null
   const rowClass = two ? 'stage two' : 'stage'
-  const isChart = useViewState(run, ({ chart }) => isSingleChart(view, chart))
+  // A chart that fills the stage has a sentence of its own.
+  const isChart = useViewState(run, ({ chart }) => view === 'spread' && chart !== null)
   const shown = two ? [view, beside] : [view]
   return (
     // Each run of a comparison has a caption of its own.
