@@ -98,8 +98,7 @@ test('a key acts at once on the node that is selected', async ({ page }) => {
   await page.locator('.graph-node[data-node="1"]').click()
   await page.keyboard.press('Delete')
   await page.locator('.graph-node[data-node="3"]').click()
-  await expect(page.getByRole('button', { name: 'Restart n1' }).first()).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Restart n3' })).toHaveCount(0)
+  await expect(page.getByRole('button', { name: /^n\d, killed/ })).toHaveAccessibleName(/^n1/)
 })
 
 test('stops that are added before the playlist arrives keep their own moments', async ({ page }) => {

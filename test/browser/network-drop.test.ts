@@ -31,7 +31,8 @@ test('a retry without a connection keeps the page, its draft and its undo histor
 test('the run goes on after going back from a protocol that could not be downloaded', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 3)
-  await page.route(/swim\.worker/, (route) => route.abort())
+  // Playwright does not see the requests for the nodes' own workers, which the coordinator starts.
+  await page.route(/coordinator\.worker/, (route) => route.abort())
   const protocol = page.locator('.control-bar select').first()
   await protocol.selectOption('swim')
   await expect(page.locator('.download-notice')).toContainText('The code that runs the nodes')
