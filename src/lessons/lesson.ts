@@ -68,7 +68,7 @@ interface LessonViewState {
   readonly selected?: number
   /** One node's belief about a member. Its observer must be `selected`. */
   readonly pair?: { readonly observer: number; readonly subject: number }
-  /** The legend items to leave out: a belief's name, or `message` and a kind, as in `message ping`. */
+  /** The marks to leave out, such as `stale` or `message ping`. `model/muted.ts` has the names. */
   readonly muted?: readonly string[]
   readonly arrange?: 'links' | 'age' | 'tree' | 'always-links'
   /** The chart that the Spread view shows first, at the stage's size. */

@@ -5,6 +5,9 @@ import type { MessageKind } from '../sim/core/protocol.ts'
 /** The name stored in the `muted` list when nodes that are down are hidden. */
 export const MUTED_DOWN = 'down'
 
+/** The name that hides the spread curve's bracket from half of the nodes to all. */
+export const MUTED_SECOND_HALF = 'second half'
+
 /**
  * Returns the name stored in the `muted` list for a hidden message kind. A belief is stored under its own
  * name.

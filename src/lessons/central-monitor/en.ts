@@ -55,8 +55,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The star of messages around n0. It declares n5 dead first, and the others follow.',
-      'Two dead nodes that every table still lists as alive.',
+      'n0’s timeout, and then the replies that carry its verdict to the others.',
+      'The line of nodes that are up drops twice, but the believed one stays at 12. On the graph, every heartbeat ends at n0.',
     ],
   },
 }

@@ -58,7 +58,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'n3’s row in the other tables: its time left runs out although n3 keeps sending.',
-      'n3’s timestamp, a minute ahead of the others, and its bar of time left, which stays full. In “Your turn”, counters pass the first test.',
+      'The age of n3’s timestamp drops to −60 seconds, and has to climb to the timeout. In “Your turn”, counters pass the first test.',
     ],
   },
 }

@@ -15,7 +15,7 @@ export const en: LessonText = {
     },
     {
       scene:
-        'This time no node is killed: all 32 are healthy. Still, a node sometimes marks another node stale, which is a false positive. With 8 nodes, that happens once or twice in 40 rounds. Among 32 nodes there are 18 times as many pairs.',
+        'This time no node is killed: all 32 are healthy. Still, a node sometimes marks another node stale, which is a false positive. With 8 nodes, that happens once or twice in 40 rounds, on average. Among 32 nodes there are 18 times as many pairs.',
       question: 'How many false positives do 32 nodes produce in 40 rounds?',
       choices: [
         {
@@ -54,8 +54,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The ring around n5, which is complete within 2.5 seconds, as it would be with 8 nodes.',
-      'Stale marks that come and go around running nodes. Compare with the 8 nodes of “Your turn”.',
+      'n5’s last timestamp reaches the lines at different times, yet they turn stale together. Eight of the 32 nodes are shown.',
+      'With 32 nodes, one pair’s age comes closer to the timeout. The count below it is for all 992 pairs.',
     ],
   },
 }

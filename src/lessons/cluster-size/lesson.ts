@@ -60,7 +60,8 @@ export const lesson: Lesson = {
       evidence: () => ({
         view: 'space-time',
         story: {
-          lanes: [2, 3, 4, DEAD, 8, 9, 10, 31],
+          observer: 0,
+          lanes: [0, 2, 3, 4, DEAD, 8, 9, 10],
           rangeMs: [7000, 10_500],
           omit: ['news', 'losses', 'values'],
         },

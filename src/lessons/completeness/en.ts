@@ -64,9 +64,9 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The failure notices that leave n4 and n5, and the indicator that turns from pending to holding.',
-      'n2, which every table still lists as alive. The indicator says pending: a run cannot show “never”, only an argument can.',
-      'The false positive at n3. Play on: the accuracy indicator stays violated after n2 is believed alive again.',
+      'n2’s heartbeats go to n3 and n4, and n4 survives to time it out. In Matrix, both columns are crossed out.',
+      'n2’s heartbeats went only to nodes that crashed with it. The indicator says pending: a run cannot show “never”, only an argument can.',
+      'The heartbeats that reach n4 but not n3. Play on: the accuracy indicator stays violated after n2 is believed alive again.',
     ],
   },
 }

@@ -17,10 +17,10 @@ const LAST_TICK = 300
 const TWO = [2, 3]
 const THREE = [2, 3, 4]
 const ABOUT_N2 = { view: 'graph', focus: 2, oneRow: true } as const
-/** Which crashes were detected, beside where n2's heartbeats went. */
+/** Where n2's heartbeats went, beside which crashes were detected. */
 const WATCHERS_OF_N2: Evidence = {
-  view: 'matrix',
-  beside: 'space-time',
+  view: 'space-time',
+  beside: 'matrix',
   story: { lanes: [1, 2, 3, 4, 5, 6], rangeMs: [1750, 4250], omit: ['losses', 'values'] },
 }
 

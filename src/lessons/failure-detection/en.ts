@@ -74,8 +74,8 @@ export const en: LessonText = {
     ],
     pointAt: [
       'n5’s row: the timestamp stops, becomes the same in every table, and its time left runs out.',
-      'n5’s time left in the tables of n1 and n3: the same timestamp, 2 seconds apart.',
-      'n5’s row in n0’s table, which keeps being refreshed. Pause and open a message to n0 to show by whom.',
+      'Every line gets the same timestamp, 4.75. n3’s turns stale 1 second before most, and n1’s 1 second after.',
+      'n5’s row in n0’s table, which keeps being refreshed. At the end, the arrows lead from n5 around the cut, through n2.',
     ],
   },
 }

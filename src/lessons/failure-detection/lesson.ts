@@ -107,12 +107,8 @@ export const lesson: Lesson = {
       askedTick: KILLED_TICK + ASK_AFTER_TICKS,
       lastRound: CUT_END_TICK / 10,
       form: { kind: 'choice', choices: 3 },
-      evidence: () => ({
-        view: 'space-time',
-        story: { observer: CUT_OFF, rangeMs: [2500, 15_000] },
-        beside: 'graph',
-        followed: { member: DEAD, stamp: 13_250 },
-      }),
+      // One timestamp's path leads around the cut.
+      evidence: () => ({ view: 'graph', followed: { member: DEAD, stamp: 13_250 }, selected: CUT_OFF }),
       end: endAtTick(CUT_END_TICK),
       answer(played, tick) {
         const count = countSuspecting(played, DEAD, tick)

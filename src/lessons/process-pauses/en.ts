@@ -44,6 +44,8 @@ export const en: LessonText = {
         reply: 'Here the overdue timer fires before they are read. Real programs often do the same.',
       },
     ],
-    pointAt: ['n5’s table at the moment it resumes. Then step on, and watch the false positives clear.'],
+    pointAt: [
+      'The cross in Matrix: n5’s column is what the others believe, and its row what it believes. Step on, and watch both clear.',
+    ],
   },
 }

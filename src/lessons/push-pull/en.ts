@@ -47,8 +47,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The last two or three uninformed nodes, which wait outside the tree round after round.',
-      'The same moment with pull. Work out ½, ¼, 1/16, 1/256 on the board.',
+      'The bars under the bracket: in the last round, 60 of 62 messages go to nodes that already know.',
+      'The two brackets. With pull, hardly a node asks in vain at the end. Work out ½, ¼, 1/16, 1/256 on the board.',
     ],
   },
 }

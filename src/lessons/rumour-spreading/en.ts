@@ -48,7 +48,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'Step back to the last two rounds. Count the dotted lines: calls to nodes that already know.',
-      'The two halves of the S: doubling at first, then a slow tail. The other runs have the same shape.',
+      'The counts along the S: doubling at first, then a slow tail, where the bars of wasted messages grow.',
     ],
   },
 }

@@ -52,7 +52,8 @@ export const lesson: Lesson = {
       ...gossip(MANY, 3),
       ...spreading,
       lastRound: 24,
-      evidence: () => ({ view: 'spread', chart: 'curve' }),
+      // The next lesson asks how long the second half takes.
+      evidence: () => ({ view: 'spread', chart: 'curve', muted: ['second half'] }),
       form: { kind: 'curve', rounds: 40, nodes: MANY },
       answer: (played, tick) => informedByRound(played, RUMOUR, tick),
       showsPartialAnswer: true,

@@ -43,8 +43,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'A ring with the sign ≠: the node is running, but some mark it stale. Select the node to see who is wrong about it.',
-      'How much more of every ring is marked stale, although nothing is broken.',
+      'While it runs, the rings with the sign ≠. Then the bars to the right of the timeout, which add up to the answer.',
+      'The timeout is in the same place, but with 40 nodes the ages have moved to the right of it.',
     ],
   },
 }

@@ -50,7 +50,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'The node at the front, in a round in which it sends backwards. All the messages behind it are wasted.',
-      'The front that moves diagonally. Then open the experiment on topologies, which plots all six against size.',
+      'The front that moves diagonally, and then the path of 14 hops to n63. The experiment on topologies plots all six against size.',
     ],
   },
 }

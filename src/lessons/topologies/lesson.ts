@@ -45,6 +45,7 @@ export const lesson: Lesson = {
     {
       ...gossip('grid', 64, 10),
       ...spreading,
+      // Selecting the far corner highlights the rumour's path to it.
       markedNode: () => 63,
       accepted: [23, 33],
       mistakes: [[56, LAST_ROUND]],

@@ -61,8 +61,8 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'One table in which n5’s row vanishes and returns with the same counter and a full time left.',
-      'The stale rows. Many courses count T_cleanup from T_fail: here 8 + 8 seconds, so tCleanupMs is 16,000.',
+      'Follow one line: n5 is removed, and an arrow from another node brings it back, always with counter 30.',
+      'The stale stretches overlap, so nobody is left to send n5’s row. Many courses count T_cleanup from T_fail: here 8 + 8 seconds, so tCleanupMs is 16,000.',
     ],
   },
 }

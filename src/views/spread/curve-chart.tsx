@@ -16,6 +16,7 @@ interface Props {
   readonly nodes: number
   readonly theory: SpreadTheory | null
   readonly missed?: MissedCalls | undefined
+  readonly marksSecondHalf?: boolean
   /** The chart's text alternative. */
   readonly label: string
   readonly roundMs: number
@@ -40,6 +41,7 @@ export function CurveChart({
   nodes,
   theory,
   missed,
+  marksSecondHalf,
   label,
   roundMs,
   width,
@@ -57,8 +59,10 @@ export function CurveChart({
   const counts = curve.counts.slice(0, last + 1)
   // The theory's band and lines leave no room for more.
   const isAnnotated = !isCompact && theory === null
-  const half = roundsToReach(curve, nodes / 2)
-  const hasRoomForAll = width / (last + 1) >= DIGIT_PX * (format.number(nodes).length + (isCompact ? 1 : 0.5))
+  const half = isAnnotated && marksSecondHalf ? roundsToReach(curve, nodes / 2) : null
+  const digits = format.number(nodes).length
+  const countPx = DIGIT_PX * (isCompact ? digits + 1 : (digits + 0.5) * fontScale())
+  const hasRoomForAll = width / (last + 1) >= countPx
   const points = counts.map((y, x) => {
     const isWritten = isCompact
       ? hasRoomForAll || x === counts.length - 1
@@ -79,10 +83,7 @@ export function CurveChart({
       y={isCompact ? { ...y, ticks: [0, nodes] } : y}
       rules={isCompact || (isAnnotated && full !== null) ? [] : now}
       background={(layout) =>
-        isAnnotated &&
-        half !== null &&
-        full !== null &&
-        full > half && <SecondHalf from={half} to={full} layout={layout} />
+        half !== null && full !== null && full > half && <SecondHalf from={half} to={full} layout={layout} />
       }
       series={[
         ...(theory ? theorySeries(theory, last, messages) : []),

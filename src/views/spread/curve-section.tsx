@@ -3,6 +3,7 @@
 import { nodeName } from '../../locales/node-name.ts'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { readFollowedUpdate } from '../../model/followed-update.ts'
+import { MUTED_SECOND_HALF } from '../../model/muted.ts'
 import { stampName } from '../../model/presenters/stamps.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
@@ -30,7 +31,7 @@ interface Props {
 export function CurveSection({ run, width }: Props) {
   const t = useMessages()
   const { spread } = t
-  useViewState(run, (viewState) => viewState)
+  const { muted } = useViewState(run, (viewState) => viewState)
   const update = readFollowedUpdate(run, t)
   if (update === null) return <FollowOffer run={run} />
   const curve = update.curve()
@@ -53,6 +54,7 @@ export function CurveSection({ run, width }: Props) {
           roundMs={runTimeBase(run).roundMs}
           nodes={nodes}
           theory={applicability.theory}
+          marksSecondHalf={!muted.includes(MUTED_SECOND_HALF)}
           missed={curve.missedCalls?.()}
           label={`${update.heading}. ${sentence}`}
           width={width}

@@ -57,7 +57,7 @@ export function Stage({ run }: SessionProps) {
   const shown = two ? [view, beside] : [view]
   return (
     // Each run of a comparison has a caption of its own.
-    <Captioned run={run} views={comparing || (isChart && !two) ? [] : shown}>
+    <Captioned run={run} views={comparing || (isChart && beside === null) ? [] : shown}>
       <div className={isPaged ? 'stage pages' : rowClass} ref={row}>
         {(comparing ? [...views, COMPARE_VIEW] : views).map((each) => {
           const second = two && each.name === beside
