@@ -1,5 +1,6 @@
 /** The page's keyboard shortcuts. */
 
+import { capabilitiesOf } from '../../model/capabilities.ts'
 import type { Run, Session } from '../../session/session.ts'
 import { err } from '../../sim/core/result.ts'
 import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
@@ -96,7 +97,10 @@ export function installShortcuts(run: Session, listener: KeyboardListener): () =
       return () => {
         const { simulation } = run
         // A held key would request rounds faster than thousands of nodes can run them.
-        const isBehind = simulation?.samples && simulation.player.store.get().destinationTick !== null
+        const isBehind =
+          simulation &&
+          !capabilitiesOf(run).hasTrace &&
+          simulation.player.store.get().destinationTick !== null
         if (repeat && (NO_REPEAT.has(key) || isBehind)) return
         if (isCommon) COMMANDS[key]?.(run, listener)
         else if (simulation) SIMULATION_COMMANDS[key]?.(simulation, listener)

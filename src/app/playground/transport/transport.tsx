@@ -1,7 +1,7 @@
 /** The playback controls: buttons, speed, the round and time readout, and the progress bar. */
 
 import { type ReactNode, useId, useState } from 'react'
-import { useCapabilities } from '../../../model/capabilities.ts'
+import { capabilitiesOf, useCapabilities } from '../../../model/capabilities.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { memberInTrouble } from '../../../model/traced/step.ts'
@@ -205,7 +205,7 @@ function Position({ run }: RunProps) {
   const { tick } = run.frame
   const replay = run.samples?.progress
   // A large cluster takes a while for each round, so say how far it is.
-  const reached = run.samples && destination !== null ? run.trace.rounds : null
+  const reached = !capabilitiesOf(run).hasTrace && destination !== null ? run.trace.rounds : null
   const detail = (): string => {
     if (replay) return transport.replaying(replay.round, replay.until)
     if (destination === null) return transport.time(clockAt(tick, timeBase))

@@ -40,6 +40,8 @@ export interface SupervisorOptions {
 }
 
 const RESPONSE_TIMEOUT_MS = 15_000
+/** A script may send a million messages in one window, and a slow device must not pass for a crash. */
+const SCRIPT_TIMEOUT_MS = 120_000
 
 export function createSupervisor({
   scenario,
@@ -86,7 +88,7 @@ export function createSupervisor({
     threw: onError,
   })
   const requests = createPendingRequests({
-    timeoutMs: RESPONSE_TIMEOUT_MS,
+    timeoutMs: scenario.code ? SCRIPT_TIMEOUT_MS : RESPONSE_TIMEOUT_MS,
     isThere: workers.isThere,
     onTimeout(silent) {
       const absent = silent.find((shard) => !workers.hasAnswered(shard))
