@@ -4,7 +4,7 @@
  * shortened.
  */
 import type { VerdictKind } from '../sim/trace/queries/failure-record.ts'
-import type { LoggedNotes } from './logged/notes.ts'
+import type { LoggedNotes } from './logged-notes.ts'
 import type { AgePoint } from './simulated/ages.ts'
 
 /** Which messages are drawn: those that concern the focus member, all, or all with the step's causal cone. */

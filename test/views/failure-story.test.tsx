@@ -136,7 +136,7 @@ test('the caption tells what the sides of a healed partition wait for, and their
     expect.stringContaining('wait until a stale seed node is removed'),
     expect.stringContaining('wait for a call to a seed node'),
     'The network is whole again. The sides list each other as alive in # of # entries.',
-    'The sides are one cluster again, # s after the network healed.',
+    'The sides are one cluster again, # s after the network healed. It began when n# called the seed node n#',
     expect.stringContaining('is at timestamp'),
   ])
 })

@@ -5,7 +5,7 @@ export const en: LessonText = {
   questions: [
     {
       scene:
-        'Each node holds a copy of the data, a replica, and compares it with a random node’s every round. This is anti-entropy. During a partition, n0 wrote a = 9, and two seconds later n5 wrote a = 4. The partition is about to heal.',
+        'Each node holds a copy of the data, a replica, and compares it with a random node’s every round. This is anti-entropy. During a partition, n0 wrote a = 9, and two seconds later n5 wrote a = 4. Each value carries the time of its write. The partition is about to heal.',
       question: 'Which value will the nodes hold in a few rounds?',
       choices: [
         {

@@ -54,7 +54,7 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'The race at the slow node n0: its timer runs out while n10’s refutation is still on its way.',
+      'The race at the slow node n1: its timer runs out while n10’s refutation is still on its way.',
       'The same late ack, and the same late refutation. Only the timer is longer, so the refutation wins.',
     ],
   },

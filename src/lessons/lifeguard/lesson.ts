@@ -70,18 +70,19 @@ const NO_LIFEGUARD = { awareness: false, dynamicSuspicion: false, buddy: false }
 
 const plain = withSlowNodes(NO_LIFEGUARD)
 
-/** In both runs, the first slow node begins to suspect the watched member at the same tick. */
+/** In both runs, the slow node n1 begins to suspect the watched member at the same tick. */
 const RACE: Evidence = {
   view: 'space-time',
   focus: WATCHED,
-  story: { observer: 0, rangeMs: [19_500, 29_000] },
+  story: { observer: 1, rangeMs: [19_500, 29_000] },
 }
 
 export const lesson: Lesson = {
   questions: [
     {
       ...plain,
-      evidence: () => RACE,
+      // The false positives are over by the end of the run.
+      evidence: () => ({ ...RACE, tick: 29 * TICKS_PER_ROUND }),
       pauses: (played) => [wrongVerdicts(played)[0] ?? null],
       claim: { minPercent: 95, holds: ([who], { buried }) => who === SOME && (buried?.value ?? 0) >= 2 },
     },

@@ -10,6 +10,7 @@ import { endAtTick } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
+const TICKS_PER_ROUND = 20
 const FROM_ROUND = 20
 const TO_ROUND = 40
 
@@ -22,36 +23,37 @@ const messagesPerNode = ({ trace }: ScenarioTrace, tick: number): number => {
   return Math.round(sent / Math.max(1, rounds.length) / trace.nodes)
 }
 
-const faultFree = (
-  protocol: string,
-  ticksPerRound: number,
-  nodes: number,
-  params: object = {},
-): Omit<Question, 'claim'> => ({
+const faultFree = (protocol: string, nodes: number, params: object = {}): Omit<Question, 'claim'> => ({
   scenario: { protocol, nodes, seed: 7, params },
   viewState: { view: 'graph' },
   roundsPerSecond: 4,
-  askedTick: FROM_ROUND * ticksPerRound,
+  askedTick: FROM_ROUND * TICKS_PER_ROUND,
   lastRound: TO_ROUND,
   form: { kind: 'number', unit: 'messages', minimum: 0, maximum: 100, step: 1 },
-  end: endAtTick(TO_ROUND * ticksPerRound),
+  end: endAtTick(TO_ROUND * TICKS_PER_ROUND),
   answer: (played, tick) => [messagesPerNode(played, tick)],
   figures: (played, tick) => ({ messages: { value: messagesPerNode(played, tick), unit: 'messages' } }),
 })
 
-/** Its rounds are as long as SWIM's, so that the two loads can share a scale. */
-const allToAll = faultFree('all-to-all', 10, 32, { roundMs: 1000, tFailMs: 4000 })
+/** It has SWIM's timing, so that the two loads can share a scale. */
+const allToAll = faultFree('all-to-all', 32, {
+  roundMs: 1000,
+  ticksPerRound: TICKS_PER_ROUND,
+  latencyMinTicks: 1,
+  latencyMaxTicks: 2,
+  tFailMs: 4000,
+})
 
 export const lesson: Lesson = {
   questions: [
     {
       ...allToAll,
-      evidence: () => ({ view: 'graph', beside: 'spread', chart: 'traffic' }),
+      evidence: () => ({ view: 'spread', beside: 'graph', chart: 'traffic' }),
       mistakes: [[32, 32]],
       claim: { minPercent: 100, holds: ([messages]) => messages === 31 },
     },
     {
-      ...faultFree('swim', 20, 32),
+      ...faultFree('swim', 32),
       evidence: () => ({ view: 'spread', chart: 'traffic', comparedWith: allToAll }),
       mistakes: [
         [1, 1],
@@ -61,7 +63,7 @@ export const lesson: Lesson = {
     },
   ],
   practice: {
-    ...faultFree('swim', 20, 64),
+    ...faultFree('swim', 64),
     check: {
       kind: 'number',
       lastRound: TO_ROUND,

@@ -11,8 +11,8 @@ import { en } from './en.ts'
 import { zh } from './zh.ts'
 
 const SIDE_A = '0-5'
-/** With this seed, it is among the first to reach a seed node on the other side. */
-const FAR_NODE = 6
+/** With this seed, it is the first to reach a seed node on the other side. */
+const FAR_NODE = 8
 
 const TOGETHER = 0
 const APART = 1

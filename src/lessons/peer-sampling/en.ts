@@ -103,7 +103,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'The dashed links, which lead to dead nodes and hardly become fewer. The solid ones still connect all survivors.',
-      'The ages of the entries. Those for dead nodes are the oldest, and only the swapper still has many.',
+      'The ages of the entries. The swapper keeps old ones, and many are for dead nodes. The healer’s few dead ones are still young: entries age only in an exchange.',
       'The two histograms of in-degree. The healer’s is wider.',
       'The links between the halves: the last is gone long before the partition ends.',
     ],

@@ -35,16 +35,15 @@ export const enOverlay = ({ number, plural, list, tenths }: Format) => {
     knows: (node: number): string => `${nodeName(node)} knows`,
     deadMember: (member: number): string => `${nodeName(member)} dead`,
     ages: {
-      heading: 'Entries of all views, by age',
+      heading: 'Ages of the entries',
       axis: 'age of the entry',
       live: 'for a running node',
       dead: 'for a dead node',
-      summary: (live: number, liveAge: number, dead: number, deadAge: number): string =>
-        dead === 0
-          ? `${count(live, 'entry', 'entries')}, with a mean age of ${tenths(liveAge)}.`
-          : `${count(dead, 'entry is', 'entries are')} for dead nodes, with a mean age of ${tenths(deadAge)}.${live > 0 ? ` The others’ is ${tenths(liveAge)}.` : ''}`,
+      entries: 'entries in all views',
+      summary: (dead: number, all: number, oldest: number): string =>
+        `Entries for dead nodes: ${number(dead)} of ${number(all)}. Highest age: ${number(oldest)}.`,
     },
-    nodesByInDegree: 'Nodes, by how many views hold them',
+    nodesByInDegree: 'In-degrees',
     deviationNow: (deviation: number): string => `The standard deviation is now ${tenths(deviation)}.`,
     fates: { heading: 'result', added: 'added', kept: 'kept', dropped: 'dropped' },
     known: (from: number, to: number, kind: string): string =>

@@ -133,7 +133,7 @@ export const enReplay = ({ number, plural }: Format) => ({
     self: (name: string): string => `${name} itself`,
   },
   lanes: {
-    lead: 'A line for each member: the worst state that any log held for it. Logs show no messages. Select a member to see who logged what.',
+    lead: 'Each member’s worst state in any log. Select a member to see who logged what.',
     label: 'Logged states over time. The Events panel lists the same as text.',
     about: (name: string): string => `What each host logged about ${name}. A dot is a line in its log.`,
     belief: (name: string, belief: string): string => `${name} ${belief}`,
@@ -147,7 +147,7 @@ export const enReplay = ({ number, plural }: Format) => ({
     silentToEnd: ['its own log: no further membership event', 'no further event'],
     suspicion: (time: string): string[] => [
       `declared dead ${time} after the first suspicion`,
-      `suspect for ${time}, then dead`,
+      `dead after ${time}`,
     ],
   },
   legend: {

@@ -30,14 +30,13 @@ export const zhOverlay = ({ number, tenths }: Format): ReturnType<typeof enOverl
     knows: (node) => `${nodeName(node)} 认识`,
     deadMember: (member) => `${nodeName(member)} 宕机`,
     ages: {
-      heading: '所有视图中各年龄的条目数',
+      heading: '条目年龄的分布',
       axis: '条目的年龄',
       live: '指向运行中的节点',
       dead: '指向宕机节点',
-      summary: (live, liveAge, dead, deadAge) =>
-        dead === 0
-          ? `共 ${number(live)} 个条目，平均年龄 ${tenths(liveAge)}。`
-          : `${number(dead)} 个条目指向宕机节点，平均年龄 ${tenths(deadAge)}。${live > 0 ? `其余条目平均 ${tenths(liveAge)}。` : ''}`,
+      entries: '所有视图中的条目数',
+      summary: (dead, all, oldest) =>
+        `${number(all)} 个条目中，有 ${number(dead)} 个指向宕机节点。最大年龄：${number(oldest)}。`,
     },
     nodesByInDegree: '各入度的节点数',
     deviationNow: (deviation) => `当前标准差为 ${tenths(deviation)}。`,

@@ -109,7 +109,7 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
     self: (name) => `${name} 自身`,
   },
   lanes: {
-    lead: '每个成员一条线，表示各份日志对它最严重的判断。日志不记录消息。选中一个成员，可查看谁记录了什么。',
+    lead: '各份日志对每个成员最严重的判断。选中一个成员，可查看谁记录了什么。',
     label: '日志中的状态随时间的变化。“事件记录”面板以文字列出相同内容。',
     about: (name) => `各主机关于 ${name} 的日志。每个圆点是一行日志。`,
     belief: (name, belief) => `${name} ${belief}`,
@@ -118,7 +118,7 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
     nothingAbout: (name) => `没有关于 ${name} 的记录`,
     silentFor: (time) => [`它自己的日志：${time}内没有成员事件，也没有怀疑过谁`, `${time}内未记录事件`],
     silentToEnd: ['它自己的日志：此后没有成员事件', '此后没有事件'],
-    suspicion: (time) => [`首次怀疑 ${time}后被判定失效`, `可疑 ${time}后失效`],
+    suspicion: (time) => [`首次怀疑 ${time}后被判定失效`, `${time}后失效`],
   },
   legend: {
     gone: '已离开或已移除',

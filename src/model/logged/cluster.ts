@@ -9,7 +9,7 @@ import { type Accusation, type ActualState, type Cluster, WHOLE_NETWORK } from '
 import { NO_CHANGES } from '../lists/changes.ts'
 import { bandsOf } from '../presenters/metrics.ts'
 import { NO_VERDICTS } from '../verdicts.ts'
-import { describeLoggedCell, describeMember, drawnBelief, fullName } from './text.ts'
+import { beliefWords, describeLoggedCell, describeMember, drawnBelief, fullName } from './text.ts'
 
 export function readLoggedCluster(replay: Replay, t: OpeningMessages): Cluster {
   const { frame, order, shortNames, states } = replay
@@ -17,12 +17,8 @@ export function readLoggedCluster(replay: Replay, t: OpeningMessages): Cluster {
   const focus = replay.focus ?? order[0] ?? 0
   const name = (member: number): string => shortNames[member] ?? ''
   const belief = (observer: number, member: number): number => drawnBelief(frame.belief(observer, member))
-  const { beliefs, graph } = t.replay
-  const words: Readonly<Record<number, string>> = {
-    [LIVE]: beliefs.live,
-    [SUSPECT]: beliefs.suspect,
-    [DEAD]: beliefs.dead,
-  }
+  const { graph } = t.replay
+  const words = beliefWords(t)
   const bands = bandsOf({
     beliefs: [LIVE, SUSPECT, DEAD],
     belief: (observer) => (observer === focus ? UNKNOWN : belief(observer, focus)),

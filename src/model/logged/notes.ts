@@ -1,44 +1,28 @@
 /** Reads the words of an incident's space–time diagram: what each host logged about a member, and who logged nothing. */
-import { pairs } from 'd3'
+
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import { DEAD, SUSPECT } from '../../sim/core/belief.ts'
+import { DEAD, LIVE, SUSPECT } from '../../sim/core/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
+import type { LineNote, LoggedNotes, Period } from '../logged-notes.ts'
 import type { LoggedLane } from './lanes.ts'
-import { describeEvent, drawnBelief } from './text.ts'
-
-/** A line of a host's log. */
-export interface LineNote {
-  readonly node: number
-  readonly tick: number
-  /** An index into BELIEFS; null for a line that states no belief. */
-  readonly belief: number | null
-  /** From the longest wording to the shortest. */
-  readonly texts: readonly string[]
-}
-
-/** A stretch of a lane: a `silence` has no lines, and a `suspicion` ends in a verdict. */
-export interface Period {
-  readonly kind: 'silence' | 'suspicion'
-  readonly node: number
-  readonly fromTick: number
-  readonly toTick: number
-  readonly texts: readonly string[]
-}
-
-export interface LoggedNotes {
-  /** In time order. */
-  readonly lines: readonly LineNote[]
-  readonly periods: readonly Period[]
-}
+import { beliefWords, describeEvent, drawnBelief } from './text.ts'
 
 const tickOf = ({ axis }: Replay, event: number): number => axis.positions[event] as number
 const eventAt = ({ incident }: Replay, event: number): LoggedEvent => incident.events[event] as LoggedEvent
 
-/** Measures the suspicions in each member's lane. */
+/** Names the states in each member's lane, and times its suspicions. */
 export function clusterNotes(replay: Replay, lanes: readonly LoggedLane[], t: Messages): LoggedNotes {
+  const words = beliefWords(t)
   return {
-    lines: [],
+    // Every lane starts with a join, which needs no word.
+    lines: lanes.flatMap(({ changes }, node) =>
+      changes.flatMap(({ event, belief }, at) => {
+        const word = words[belief]
+        if (!word || (at === 0 && belief === LIVE)) return []
+        return { node, tick: tickOf(replay, event), belief, texts: [word] }
+      }),
+    ),
     periods: lanes.flatMap((lane, member) =>
       suspicionsOf(replay, lane, t).map((period) => ({ ...period, node: member })),
     ),
@@ -82,19 +66,19 @@ function wordingsOf(replay: Replay, event: LoggedEvent, member: number, t: Messa
 
 /** Returns each time from a first suspicion to the first verdict, on the lane of the host that suspected first. */
 function suspicionsOf(replay: Replay, { changes }: LoggedLane, t: Messages): Period[] {
-  return pairs(changes)
-    .filter(([from, to]) => from.belief === SUSPECT && to.belief === DEAD)
-    .map(([from, to]) => {
-      const first = eventAt(replay, from.event)
-      const duration = t.format.duration(eventAt(replay, to.event).timeMs - first.timeMs)
-      return {
-        kind: 'suspicion',
-        node: first.observer,
-        fromTick: tickOf(replay, from.event),
-        toTick: tickOf(replay, to.event),
-        texts: [...t.replay.lanes.suspicion(duration), duration],
-      }
-    })
+  return changes.flatMap((from, at) => {
+    const to = changes[at + 1]
+    if (from.belief !== SUSPECT || to?.belief !== DEAD) return []
+    const first = eventAt(replay, from.event)
+    const duration = t.format.duration(eventAt(replay, to.event).timeMs - first.timeMs)
+    return {
+      kind: 'suspicion',
+      node: first.observer,
+      fromTick: tickOf(replay, from.event),
+      toTick: tickOf(replay, to.event),
+      texts: [...t.replay.lanes.suspicion(duration), duration],
+    }
+  })
 }
 
 const ACCUSING: readonly LoggedEvent['kind'][] = ['suspect', 'dead', 'probe-failed', 'tcp-failed']

@@ -22,6 +22,11 @@ export function drawnBelief(belief: LoggedBelief | null): number {
   return belief === null ? UNKNOWN : DRAWN_AS[belief]
 }
 
+/** The words for the beliefs that logs and the simulator share, by index into BELIEFS. */
+export function beliefWords({ replay: { beliefs } }: OpeningMessages): Readonly<Record<number, string>> {
+  return { [LIVE]: beliefs.live, [SUSPECT]: beliefs.suspect, [DEAD]: beliefs.dead }
+}
+
 /**
  * Log lines without a year are parsed as if from the year 2000. That year is a placeholder, so it is not
  * shown.

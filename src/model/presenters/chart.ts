@@ -10,6 +10,7 @@ export interface ProtocolChart {
   readonly summary: string
   /** What a histogram's x axis counts. Without it, the axis has the recent rounds. */
   readonly xTitle?: string
+  readonly yTitle?: string
   readonly series: readonly Series[]
   /** The columns of its table of numbers. */
   readonly columns: readonly ChartColumn[]

@@ -1,6 +1,6 @@
 /** Draws an incident's log lines on their hosts' lanes, with the silences and suspicions between them. */
 import { sort } from 'd3'
-import type { LineNote, Period } from '../../model/logged/notes.ts'
+import type { LineNote, Period } from '../../model/logged-notes.ts'
 import { DEAD, LIVE, SUSPECT } from '../../sim/core/belief.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { filledRect, type Ink, line, type Scene } from '../../ui/draw/shape.ts'
@@ -13,6 +13,9 @@ import type { DiagramLayout } from './layout.ts'
 const ROW_PX = 19
 /** Lines that are closer share a dot, and shorter periods are left out. Logs can have thousands on one pixel. */
 const MIN_GAP_PX = 6
+const BRACKET_LANE_PX = 26
+/** In a narrower plot, one long label would take the room of its neighbours. */
+const NARROW_PX = 600
 const BRACKET_DROP_PX = 9
 const INKS: Readonly<Record<number, Ink>> = { [LIVE]: 'live', [SUSPECT]: 'staleText', [DEAD]: 'ink' }
 
@@ -24,7 +27,11 @@ export function loggedShapes({ layout, window: { logged } }: Diagram): Scene {
   const lines = linesInView(layout, logged.lines)
   const periods = logged.periods.filter((period) => {
     const [from, to] = extentOf(layout, period)
-    return shown.has(period.node) && to - from >= MIN_GAP_PX && (period.kind === 'silence' || rows > 1)
+    return (
+      shown.has(period.node) &&
+      to - from >= MIN_GAP_PX &&
+      (period.kind === 'silence' || laneHeight >= BRACKET_LANE_PX * textScale)
+    )
   })
   const wanted = [
     ...periods.map((period) => periodLabel(layout, period)),
@@ -89,16 +96,17 @@ function periodLabel(layout: DiagramLayout, period: Period): Wanted {
 }
 
 function lineLabel(layout: DiagramLayout, note: LineNote, rows: number): Wanted {
-  const { left, right, xOf, yOf } = layout
+  const { xOf, yOf } = layout
   const size = fontSize(layout)
   const offsets = rows > 1 ? [-size, size + BRACKET_DROP_PX] : [-7]
   return {
-    texts: note.texts,
+    texts: layout.right - layout.left < NARROW_PX * layout.textScale ? note.texts.slice(-1) : note.texts,
     ink: inkOf(note),
     weight: note.belief === null ? 400 : 650,
     places(width) {
-      const x = clamp(xOf(note.tick) - width / 2, left, right - width - 1)
-      return offsets.map((offset) => ({ x, y: yOf(note.node) + offset }))
+      // Beside the dot, because the cursor runs through it.
+      const xs = [xOf(note.tick) + 4, xOf(note.tick) - width - 4]
+      return offsets.flatMap((offset) => xs.map((x) => ({ x, y: yOf(note.node) + offset })))
     },
   }
 }

@@ -1,12 +1,13 @@
 /** The spread view's per-round charts: members believed live, and traffic per node. */
 
 import { rollups } from 'd3'
+import { useContext } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import type { Believed, RoundStats } from '../../sim/trace/queries/round-stats.ts'
 import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
-import { Chart } from '../../ui/chart/chart.tsx'
+import { Chart, ChartFillsContext } from '../../ui/chart/chart.tsx'
 import type { Axis } from '../../ui/chart/layout.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -29,6 +30,8 @@ export function TrafficSection({ run, rounds, roundMs, width }: Props & RunProps
   const t = useMessages()
   const { spread } = t
   const x = useHistoryAxis(rounds, roundMs)
+  // A chart that fills the stage is about one thing.
+  const amounts = useContext(ChartFillsContext) ? AMOUNTS.slice(0, 1) : AMOUNTS
   const perSecond = useOtherRoundMs(roundMs) !== roundMs
   const scale = perSecond ? 1000 / roundMs : 1
   const labels = perSecond ? spread.perSecond : spread
@@ -45,10 +48,10 @@ export function TrafficSection({ run, rounds, roundMs, width }: Props & RunProps
     <section className="spread-part">
       <h2>{spread.ratesHeading}</h2>
       <p>
-        {sentence} {describeKinds(run, last.round, t)}
+        {sentence} <strong>{describeKinds(run, last.round, t)}</strong>
       </p>
       <div className="spread-pair">
-        {AMOUNTS.map((amount) => {
+        {amounts.map((amount) => {
           const points = rounds.map((one) => {
             const y = perNode(one, amount)
             return { x: one.round, y, label: spread.rateAt(one.round, y) }
@@ -56,7 +59,7 @@ export function TrafficSection({ run, rounds, roundMs, width }: Props & RunProps
           return (
             <Chart
               key={amount}
-              width={width > 560 ? (width - 24) / 2 : width}
+              width={amounts.length > 1 && width > 560 ? (width - 24) / 2 : width}
               height={TRAFFIC_HEIGHT_PX}
               label={`${labels[amount]}. ${sentence}`}
               x={x}

@@ -16,6 +16,7 @@ import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { useRoundAxis } from './round-axis.ts'
 
 const HEIGHT_PX = 260
+const NARROW_PX = 560
 const pastFrame = createFrameReader()
 
 /** Returns the protocol's own charts by name. `rounds` is how many recent rounds they show. */
@@ -53,7 +54,7 @@ interface ChartProps extends RunProps {
 
 function ChartSection({ run, chart, first, last, width }: ChartProps) {
   const t = useMessages()
-  const { name, heading, xTitle, series, columns } = chart
+  const { name, heading, xTitle, yTitle, series, columns } = chart
   const { roundMs } = runTimeBase(run)
   const length = useSharedRounds(name, Math.max(last - first, 10), roundMs)
   const roundAxis = useRoundAxis([first, first + length], roundMs, 'roundAxis')
@@ -66,6 +67,9 @@ function ChartSection({ run, chart, first, last, width }: ChartProps) {
       ({ y }) => y,
     ) || 1,
   )
+  const rules = xTitle ? [] : faultRules(run, first, last, width < NARROW_PX, t)
+  // Labels lie above the highest curve.
+  const headroom = xTitle ? 1.05 : 1.3
   const summary = run.frame.tick > 0 ? chart.summary : t.narration.start
   return (
     <section className="spread-part">
@@ -76,9 +80,9 @@ function ChartSection({ run, chart, first, last, width }: ChartProps) {
         height={HEIGHT_PX}
         label={`${heading}. ${summary}`}
         x={xTitle ? { domain: [-0.5, maxX + 0.5], integer: true, title: xTitle } : roundAxis}
-        y={{ domain: [0, 1.05 * maxY], integer: true }}
+        y={{ domain: [0, headroom * maxY], integer: true, title: yTitle }}
         series={series}
-        rules={xTitle ? [] : faultRules(run, first, last, t)}
+        rules={rules}
       />
       <details>
         <summary>{t.spread.numbers}</summary>
@@ -100,16 +104,25 @@ function ChartSection({ run, chart, first, last, width }: ChartProps) {
 }
 
 /** More labels would hide the curves. */
-const MAX_RULES = 4
+const MAX_RULES = 3
 
 /** Marks where each fault began and ended. */
-function faultRules(run: Run, first: number, last: number, t: Messages): { x: number; label: string }[] {
+function faultRules(
+  run: Run,
+  first: number,
+  last: number,
+  isBrief: boolean,
+  t: Messages,
+): { x: number; label?: string }[] {
   const timeBase = runTimeBase(run)
-  const rules = run.schedule.activeFaults.flatMap(({ action, from, until }) => {
+  // A write has a curve of its own.
+  const faults = run.schedule.activeFaults.filter(({ fault }) => !fault.table)
+  const rules = faults.flatMap(({ action, from, until }) => {
     const start = { x: from / timeBase.ticksPerRound, label: actionLabel(t.faultMessages, action, timeBase) }
     if (action.forTicks === undefined) return [start]
     const name = t.faultMessages[action.kind]?.name ?? action.kind
-    return [start, { x: until / timeBase.ticksPerRound, label: t.tables.faultEnds(name) }]
+    const end = { x: until / timeBase.ticksPerRound }
+    return isBrief ? [{ ...start, label: name }, end] : [start, { ...end, label: t.tables.faultEnds(name) }]
   })
   const shown = rules.filter(({ x }) => x >= first && x < last)
   return shown.length > MAX_RULES ? [] : sort(shown, ({ x }) => x)

@@ -41,10 +41,16 @@ test('the weights add up to the number of nodes in every round', async () => {
   expect(points.map(({ y }) => y)).toEqual(Array(25).fill(6))
 })
 
-test('the age chart counts every survivor’s entries, and those for dead nodes are older', async () => {
-  const [live, dead] = await columnsOf(sampling.questions[1])
-  const count = ({ points }) => sum(points, ({ y }) => y)
-  const meanAge = (column) => sum(column.points, ({ x, y }) => x * y) / count(column)
-  expect([count(live), count(dead)]).toEqual([120, 8])
-  expect(meanAge(dead)).toBeGreaterThan(2 * meanAge(live))
+test('the age chart counts every survivor’s entries, and only the swapper keeps old ones', async () => {
+  const question = sampling.questions[1]
+  const healer = await columnsOf(question)
+  const swapper = await columnsOf({ ...question, ...question.evidence().comparedWith })
+  const countFrom = (age, columns) => columns.map(({ points }) => sum(points.slice(age), ({ y }) => y))
+  expect([countFrom(0, healer), countFrom(0, swapper)]).toEqual([
+    [120, 8],
+    [77, 51],
+  ])
+  expect(countFrom(9, healer)).toEqual([0, 0])
+  const [live, dead] = countFrom(9, swapper)
+  expect(dead).toBeGreaterThan(live)
 })

@@ -110,3 +110,18 @@ test.each(['anti-entropy', 'push-sum'])(
     )
   },
 )
+
+test('while only one key is in use, every level of detail shows its version', async () => {
+  const run = await open('anti-entropy', 21, {
+    actions: [{ at: 20, kind: 'write', node: 1, key: 'a', value: 7 }],
+  })
+  expect(await levelsOf(run, 1)).toMatchObject({ strip: 'a|version|7|0.50', number: '7 @0.50' })
+})
+
+test('a large overlay lists the selected node’s entries with their ages', async () => {
+  const run = await open('peer-sampling', 100, { nodes: 32, params: { viewSize: 8, overlay: 'random' } })
+  run.viewState.set({ selected: 0 })
+  const { scene } = await drawGraph(run)
+  const card = scene.groups.find(({ kind }) => kind === 'selected view')
+  expect(textsOf(card.shapes).join('|')).toMatch(/^n0 knows\|age(\|n\d+\|\d+){8}$/)
+})

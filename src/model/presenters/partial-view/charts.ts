@@ -1,5 +1,5 @@
 /** Charts what the partial views hold: how old their entries are, and how many of them each node has. */
-import { max, mean, range } from 'd3'
+import { max, range } from 'd3'
 import { nodesUp } from '../../../sim/trace/queries/node-tables.ts'
 import { measureOverlay, viewOf } from '../../../sim/trace/queries/overlay.ts'
 import type { Point } from '../../../ui/chart/series.tsx'
@@ -21,7 +21,8 @@ export function ageChart(source: Source): ProtocolChart {
       const ages = frame.up[member] === 1 ? live : dead
       if (age !== null) ages.push(age)
     }
-  const allAges = range((max([...live, ...dead]) ?? 0) + 1)
+  const oldest = max([...live, ...dead]) ?? 0
+  const allAges = range(oldest + 1)
   const counted = (ages: readonly number[]): Point[] =>
     allAges.map((x) => ({ x, y: ages.filter((age) => age === x).length }))
   const [ofLive, ofDead] = [counted(live), counted(dead)]
@@ -29,10 +30,11 @@ export function ageChart(source: Source): ProtocolChart {
   return {
     name: 'entry-ages',
     heading: t.heading,
-    summary: t.summary(live.length, mean(live) ?? 0, dead.length, mean(dead) ?? 0),
+    summary: t.summary(dead.length, live.length + dead.length, oldest),
     xTitle: t.axis,
+    yTitle: t.entries,
     series: [
-      { name: t.live, mark: 'bars', color: 'live', points: centred(counted([...live, ...dead])) },
+      { name: t.live, mark: 'bars', color: 'past', points: centred(counted([...live, ...dead])) },
       { mark: 'bars', color: 'alarm', points: centred(ofDead) },
       {
         name: dead.length > 0 ? t.dead : undefined,
@@ -57,6 +59,7 @@ export function inDegreeChart({ frame, t: { overlay: t } }: Source): ProtocolCha
     heading: t.nodesByInDegree,
     summary: t.deviationNow(inDegreeDeviation),
     xTitle: t.inDegree,
+    yTitle: t.nodes,
     series: [{ mark: 'bars', color: 'follow', points: centred(points) }],
     columns: [{ name: t.nodes, points }],
   }

@@ -1,5 +1,5 @@
 /** Presents anti-entropy's table: each key's value and version. */
-import { sort } from 'd3'
+import { max, sort } from 'd3'
 import { ABSENT } from '../../../sim/core/belief.ts'
 import { type Entry, entryIn, KEYS, TOMBSTONE, WANTED } from '../../../sim/core/node-table.ts'
 import { cellsOf, newestEntry, nodesUp } from '../../../sim/trace/queries/node-tables.ts'
@@ -31,11 +31,15 @@ export function presentKeys({ run, frame, t }: TableSource): TablePresenter {
     const time = format.seconds(Math.floor(version))
     return value === TOMBSTONE ? keys.deletedBy(writer, time) : keys.writtenBy(value, writer, time)
   }
+  const shortName = (key: number, { value, version }: Entry): string => {
+    const name = KEYS[key] as string
+    if (version === ABSENT) return keys.noEntry
+    return value === TOMBSTONE ? keys.tombstoneOf(name) : `${name} = ${valueText(value)}`
+  }
   const spreads = (): (readonly [string, string])[] => {
     const up = nodesUp(frame).length
     return newest().flatMap(({ value, version, holders }, key) => {
-      const name = KEYS[key] as string
-      const entry = value === TOMBSTONE ? keys.tombstoneOf(name) : `${name} = ${valueText(value)}`
+      const entry = shortName(key, { value, version })
       return version === ABSENT ? [] : [[entry, keys.holders(holders, up)] as const]
     })
   }
@@ -97,16 +101,33 @@ export function presentKeys({ run, frame, t }: TableSource): TablePresenter {
     charts(sample) {
       const columns = holdersByVersion(sample).map(({ key, entry, points }) => ({
         name: keys.entry(KEYS[key] as string, inWords(entry)),
-        points,
+        points: withText(points, shortName(key, entry)),
       }))
       const series = columns.map((column, index) => ({
         ...column,
         ...seriesStyle(index),
         mark: 'line' as const,
       }))
-      return [{ name: 'table', heading: keys.chart, summary: keys.status(spreads()), series, columns }]
+      return [
+        {
+          name: 'table',
+          heading: keys.chart,
+          yTitle: t.overlay.nodes,
+          summary: keys.status(spreads()),
+          series,
+          columns,
+        },
+      ]
     },
   }
+}
+
+/** Names a line in the middle of its last stretch at its highest. */
+function withText(points: readonly Point[], text: string): Point[] {
+  const highest = max(points, ({ y }) => y)
+  const last = points.findLastIndex(({ y }) => y === highest)
+  const first = points.findLastIndex(({ y }, at) => at < last && y !== highest) + 1
+  return points.map((point, at) => (at === Math.floor((first + last) / 2) ? { ...point, text } : point))
 }
 
 /** More lines could not be told apart. */

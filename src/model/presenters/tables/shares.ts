@@ -156,7 +156,7 @@ function weightSeries(sample: SampleRounds, nodes: number, t: ShareMessages): Ch
     (_, node): Series => ({
       name: node === 0 ? t.layer : undefined,
       mark: 'band',
-      color: node % 2 === 0 ? 'follow' : 'line',
+      color: node % 2 === 0 ? 'follow' : 'ok',
       points: rounds.map(({ round, value }) => ({
         x: round,
         y: value[node - 1] ?? 0,

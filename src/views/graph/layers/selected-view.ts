@@ -1,30 +1,29 @@
 /** Lists the selected node's partial view in a corner, where the overlay has no room for a table beside each node. */
 import { sort } from 'd3'
-import { scaled } from '../../../ui/draw/geometry.ts'
+import { type Box, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen } from '../../../ui/draw/pen.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
+import { distanceToBox } from '../layout/list-placement.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawCard } from '../tables/table.ts'
 
-const WIDTH = 104
-const LINE_HEIGHT = 16
-const PADDING = 6
+const WIDTH = 90
+const LINE_HEIGHT = 15
+const PADDING = 4
 const TEXT_SIZE = 12
-/** In a narrower picture, the card would cover the nodes. */
-const MIN_CARDS_ACROSS = 6
 
-export function selectedViewGroups({ cluster, level, viewport, observer, t }: SceneInput): Group[] {
+export function selectedViewGroups(input: SceneInput): Group[] {
+  const { cluster, level, viewport, observer, t } = input
   const { lists, selected } = cluster
   if (!lists?.capacity || selected === null || level === 'table') return []
-  const { room, textScale } = viewport
   const rows = (lists.wholeList(selected)?.members ?? []).map((member) => lists.row(selected, member))
   const size = { width: WIDTH, height: (rows.length + 1) * LINE_HEIGHT + 2 * PADDING }
-  const { width, height } = scaled(size, textScale)
-  if (rows.length === 0 || height > room.height || MIN_CARDS_ACROSS * width > room.width) return []
+  const corner = freeCorner(input, scaled(size, viewport.textScale))
+  if (rows.length === 0 || !corner) return []
 
   const shapes: Shape[] = []
-  const pen = createPen(shapes, { x: room.x + PADDING, y: room.y + (room.height - height) / 2 }, textScale)
+  const pen = createPen(shapes, corner, viewport.textScale)
   const lineY = (line: number): number => PADDING + (line + 0.5) * LINE_HEIGHT
   const right = { size: TEXT_SIZE, anchor: 'end' } as const
   drawCard(pen, size, true)
@@ -43,4 +42,14 @@ export function selectedViewGroups({ cluster, level, viewport, observer, t }: Sc
     pen.text(value, WIDTH - PADDING, lineY(line + 1), { ...right, ink })
   }
   return [{ kind: 'selected view', label: lists.title(selected), shapes }]
+}
+
+/** Returns a place at the bottom, or else halfway up a side, that covers no node. The tools are at the top. */
+function freeCorner({ viewport: { room }, positions, radius }: SceneInput, size: Size): Box | undefined {
+  const spare = room.height - size.height
+  if (spare < 0) return undefined
+  const xs = [room.x + PADDING, room.x + room.width - size.width - PADDING]
+  return [room.y + spare, room.y + spare / 2]
+    .flatMap((y) => xs.map((x) => ({ x, y, ...size })))
+    .find((box) => positions.every((position) => distanceToBox(position, box) > radius))
 }
