@@ -101,6 +101,8 @@ export const DISPLAY_KEYS = [
   'compared',
   'step',
   'arrange',
+  'story',
+  'chart',
 ] as const satisfies readonly (keyof ViewState)[]
 export const EVENT_KEYS = ['news', 'node'] as const
 export const FORM_KEYS = {

@@ -294,6 +294,8 @@ const DISPLAY = object<['speed', ...typeof DISPLAY_KEYS]>({
     enum: ['links', 'age', 'tree', 'always-links'],
     description: 'How the graph arranges its nodes.',
   },
+  story: AS_SAVED,
+  chart: { type: 'string', description: 'The chart that fills the Spread view.' },
 })
 
 const QUESTION = object<typeof QUESTION_KEYS>(
