@@ -11,8 +11,8 @@ import type { Trace } from '../sim/trace/trace.ts'
 export interface Lesson {
   readonly questions: readonly Question[]
   readonly practice: Practice
-  /** What the finished lesson shows: a question's run, by default the last, at its answer unless a tick is given. */
-  readonly finalPicture?: { readonly question: number; readonly tick?: number }
+  /** What the finished lesson shows: a question's answer, by default the last one's. */
+  readonly finalPicture?: { readonly question: number }
   /** Whether the panel shows the live indicators of completeness and accuracy. */
   readonly showsDetectorProperties?: boolean
 }

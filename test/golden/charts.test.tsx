@@ -11,6 +11,7 @@ import {
   spreadCurve,
 } from '../../src/model/simulated/spread-curve.ts'
 import { theoryForSpread } from '../../src/model/simulated/spread-theory.ts'
+import { findProtocol } from '../../src/sim/core/protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { scheduleOf } from '../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
@@ -174,7 +175,14 @@ function spreadOf(sight: Sight): string {
         width={600}
       />,
     ),
-    inEnglish(<TrafficSection rounds={rounds} roundMs={timeBase.roundMs} width={600} />),
+    inEnglish(
+      <TrafficSection
+        run={{ trace, protocol: findProtocol(scenario, LOCAL_REGISTRY) }}
+        rounds={rounds}
+        roundMs={timeBase.roundMs}
+        width={600}
+      />,
+    ),
   )
   return `${parts.join('\n').replaceAll('><', '>\n<')}\n`
 }

@@ -137,11 +137,6 @@ export function createLessonNavigator(
     if (request === latestRequest && store.get().phase !== 'stopped') await showEvidence(context)
   }
 
-  const seekFreely = (tick: number): Promise<void> => {
-    player.hold(null)
-    return player.seek(tick)
-  }
-
   /** Opens the closing exercise at its start, unless the student has been there and moved on. */
   const showPractice = async (): Promise<void> => {
     player.hold(null)
@@ -177,9 +172,7 @@ export function createLessonNavigator(
       passedTick = -1
       await loadRun(request)
       if (request !== latestRequest) return
-      const finalTick = context.currentQuestion() === null ? lesson.finalPicture?.tick : undefined
       if (!question) await showPractice()
-      else if (finalTick !== undefined) await seekFreely(finalTick)
       else await (phase === 'ask' || phase === 'run' ? showStart : showEnd)(question, request)
       markPrepared(request)
     },

@@ -60,7 +60,6 @@ export const lesson: Lesson = {
       evidence: () => ({
         view: 'space-time',
         story: {
-          observer: 0,
           lanes: [0, 2, 3, 4, DEAD, 8, 9, 10],
           rangeMs: [7000, 10_500],
           omit: ['news', 'losses', 'values'],

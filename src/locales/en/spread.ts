@@ -59,8 +59,8 @@ export const enSpread = ({ number, plural }: Format) => {
       holders: 'nodes that have it',
       secondHalf: (count: number): string => `half to all: ${rounds(count)}`,
       missed: {
-        push: 'messages to a node that already had it',
-        pull: 'nodes that lacked it and asked in vain',
+        push: 'calls to nodes that already had it',
+        pull: 'nodes that asked and still lack it',
       },
       expected: 'expected mean',
       band: '5 % to 95 % of runs',

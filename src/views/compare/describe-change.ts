@@ -18,7 +18,9 @@ const MAX_NAMED = 2
 
 /** Describes one change, with its unit. */
 function describeChange({ name, value }: Variation, run: Run, messages: Messages): string {
-  const parameter = [LOSS, ...parametersOf(run.protocol)].find((one) => one.name === name)
+  // The parameter may belong to the other run's protocol only.
+  const protocols = [run.protocol, ...run.registry.protocols]
+  const parameter = [LOSS, ...protocols.flatMap((one) => parametersOf(one))].find((one) => one.name === name)
   if (isTickDuration(parameter) && typeof value === 'number') {
     const { ticksPerRound, roundMs } = runTimeBase(run)
     return messages.compare.is(

@@ -66,6 +66,8 @@ export function BriefPair({ run, otherRun, view, names }: Props) {
   useChanges(otherRun)
   const wide = useMedia(WIDE)
   const [here, there] = useMemo(createLinkedViews, [])
+  const { computing } = useMessages().transport
+  const isStarting = otherRun.frame.tick === 0 && run.frame.tick > 0
   const [shown, setShown] = useState<LinkedView['side']>('here')
   return (
     <div className="brief-pair" aria-busy={!areInSync(run, otherRun)}>
@@ -90,13 +92,17 @@ export function BriefPair({ run, otherRun, view, names }: Props) {
               className={view.scrolls ? 'compare-picture grows' : 'compare-picture'}
               inert={!wide && side !== shown}
             >
-              <Picture
-                heading={heading}
-                view={view}
-                run={side === 'here' ? run : otherRun}
-                linked={linked}
-                hasCaption={!view.showsHistory}
-              />
+              {side === 'there' && isStarting ? (
+                <p className="note">{computing}</p>
+              ) : (
+                <Picture
+                  heading={heading}
+                  view={view}
+                  run={side === 'here' ? run : otherRun}
+                  linked={linked}
+                  hasCaption={!view.showsHistory}
+                />
+              )}
             </div>
           </section>
         )

@@ -32,6 +32,8 @@ const DIGIT_PX = 10
 /** Extra rounds after the last one of interest. */
 const PADDING_ROUNDS = 1
 const MIN_ROUNDS = 4
+/** The width that the time axis needs for its full title. */
+const LONG_TITLE_PX = 300
 /** Room above the curve for its counts and the bracket. */
 const HEADROOM_PX = 40
 
@@ -72,6 +74,7 @@ export function CurveChart({
   // The cursor may be between two rounds.
   const now = curve.now.rounds <= extent ? [{ x: curve.now.rounds, y: curve.now.count, size: 0.4 }] : []
   const x = useRoundAxis([0, extent], roundMs, 'rounds')
+  const title = x.unit || width >= LONG_TITLE_PX * fontScale() ? x.title : spread.roundsShort
   const headroom = isAnnotated ? HEADROOM_PX * fontScale() : 0
   const y = { domain: [0, useSharedExtent('nodes', nodes)], integer: true, headroom } as const
   return (
@@ -79,7 +82,7 @@ export function CurveChart({
       width={width}
       height={height}
       label={label}
-      x={isCompact ? { ...x, title: spread.roundsShort, inset: DIGIT_PX } : x}
+      x={isCompact ? { ...x, title: spread.roundsShort, inset: DIGIT_PX } : { ...x, title }}
       y={isCompact ? { ...y, ticks: [0, nodes] } : y}
       rules={isCompact || (isAnnotated && full !== null) ? [] : now}
       background={(layout) =>

@@ -4,10 +4,13 @@ import { startLesson } from '../../../src/app/lessons/lesson-session.ts'
 import { lesson as noticing } from '../../../src/lessons/failure-detection/lesson.ts'
 import { LESSONS } from '../../../src/lessons/registry.ts'
 import { lesson as rumour } from '../../../src/lessons/rumour-spreading/lesson.ts'
+import { comparisonScenario, msPerTick, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { focusMember } from '../../../src/session/focus.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { detectionCountsOf } from '../../../src/sim/trace/queries/detection.ts'
+import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
+import { play, traceOf } from '../../support/play.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 
 const names = { branchName: (question: number) => `lesson ${question}`, studentBranchName: 'home' }
@@ -247,11 +250,33 @@ describe('the end of a lesson', () => {
     expect(detectionCountsOf(run.frameAtCursor(), 3)).toMatchObject({ truth: 'down', believers: 0 })
   })
 
-  test.each(['patience', 'growing', 'clock', 'accused'])('%s finishes on a false positive', async (name) => {
+  test.each(['patience', 'clock'])('%s finishes on a false positive', async (name) => {
     const { run, session } = await openPractice(name)
     session.finish()
     await settled(run)
     expect(hasFalsePositive(run)).toBe(true)
+  })
+
+  test.each([
+    ['growing', [true, false]],
+    ['accused', [false, true]],
+  ])('%s finishes on two runs, of which one shows a false positive', async (name, expected) => {
+    const { run, session } = await openPractice(name)
+    session.finish()
+    await settled(run)
+    const { scenario } = run.store.get()
+    const { focus, story, twin } = run.viewState.get()
+    const other = comparisonScenario(
+      scenario,
+      readComparison(twin, scenario, run.registry),
+      run.registry,
+    ).value
+    const [from, to] = story.rangeMs.map((ms) => ms / msPerTick(scenario))
+    const errs = (trace) =>
+      verdictsAbout(trace, focus, from, to).some(
+        ({ kind, observer }) => kind === 'false-positive' && observer === story.observer,
+      )
+    expect([run.trace, traceOf(other, play(other, run.trace.rounds))].map(errs)).toEqual(expected)
   })
 
   test('shows the last answer', async () => {
