@@ -465,3 +465,20 @@ test('a question in which chance plays no part mentions neither seeds nor other 
   await expect(page.locator('.lesson .tally')).toHaveCount(0)
   await expect(page.locator('.chip .summary')).toBeHidden()
 })
+
+test('a second run ends beside the first, on one scale, and a phone switches between them', async ({
+  page,
+}) => {
+  await page.goto('/?lesson=patience&at=2-reveal')
+  const charts = page.locator('.brief-pair .spread-part:first-child')
+  await expect(charts).toContainText(['wrongly stale: 10%', 'wrongly stale: 53%'], { timeout: 60_000 })
+  const ticksOf = (side: number) => charts.nth(side).locator('.tick').allTextContents()
+  await expect(async () => expect(await ticksOf(0)).toEqual(await ticksOf(1))).toPass()
+  expect(await violations(page)).toEqual([])
+
+  await page.setViewportSize({ width: 390, height: 664 })
+  await expect(charts.first()).toBeHidden()
+  await page.getByRole('button', { name: 'Nodes: 10' }).click()
+  await expect(charts.first()).toBeInViewport({ ratio: 0.99 })
+  await expect(charts.last()).toBeHidden()
+})

@@ -19,3 +19,12 @@ test.each([
     there,
   })
 })
+
+test('a parameter that only the other run’s protocol has keeps its unit', () => {
+  const changes = [
+    { name: 'protocol', value: 'heartbeats' },
+    { name: 'tFailMs', value: 4000 },
+  ]
+  const run = openLocalRun(scenarioOf({ protocol: 'swim' }))
+  expect(nameRuns({ ...NO_DIFFERENCE, changes }, run, enLazy).there).toMatch(/\(T_fail\): 4\ss/)
+})
