@@ -31,6 +31,8 @@ import { runFragment, startRouting } from './route.ts'
 import { Shell } from './shell.tsx'
 import { syncRootMode } from './shell-mode.ts'
 import { readUrlOptions } from './url-options.ts'
+// This comes last, because it overrides the shell's layout within the same cascade layer.
+import './browser/printing.css'
 
 /** The engine and the registry. They are injected so that the page imports neither. */
 export interface Runtime extends Required<Pick<RunOptions, 'registry' | 'startEngine' | 'startPreview'>> {

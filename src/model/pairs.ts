@@ -1,7 +1,4 @@
-/**
- * The data that the matrix view needs besides a cluster's beliefs, for each kind of recording. It is separate
- * from `Cluster` so that this code is loaded only with the matrix.
- */
+/** The data that the matrix view needs besides a cluster's beliefs, for each kind of recording. */
 import type { Messages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'

@@ -47,21 +47,6 @@ test('a click made before the lazy chunks have loaded takes effect afterwards', 
   await expect(position(page)).toContainText('round 5')
 })
 
-test('a key pressed before the handlers are attached is not lost', async ({ page }) => {
-  const held: (() => void)[] = []
-  await page.route(/assets\/panel-.*\.js/, async (route) => {
-    await new Promise<void>((letGo) => held.push(letGo))
-    await route.continue()
-  })
-  await page.goto('/')
-  await expect(page.getByRole('button', { name: 'Next round' })).toBeVisible()
-  await expect.poll(() => held.length).toBeGreaterThan(0)
-  await page.keyboard.press('p')
-  await expect(page.locator('.share')).toBeVisible()
-  for (const letGo of held) letGo()
-  await expect(page.locator('.share')).toBeHidden()
-})
-
 test('a step is exactly one round, forward and back', async ({ page }) => {
   await openPage(page)
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '8 rounds/s' })

@@ -2,7 +2,6 @@
 import { paintOnPaper } from '../../ui/draw/picture-source.ts'
 import { paintAll } from '../../ui/painters.ts'
 import { shownPictures } from '../../views/canvas/stage-pictures.tsx'
-import './printing.css'
 
 const PRINT_PIXEL_RATIO = 3
 

@@ -1,4 +1,4 @@
-/** Saves a session to a file and opens one. Loaded on demand. */
+/** Saves a session to a file and opens one. */
 import type { Result } from '../../sim/core/result.ts'
 import type { Run } from '../session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from './file.ts'

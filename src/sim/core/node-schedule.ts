@@ -1,4 +1,4 @@
-/** One node's part of the schedule. It is a separate module because only workers need it. */
+/** One node's part of the schedule. */
 
 import type { ChosenCall } from './chosen-calls.ts'
 import { createNetwork, type Network } from './network.ts'
