@@ -7,7 +7,7 @@ export interface Context {
   stdin(): AsyncIterable<Uint8Array>
   /** Whether standard error is a terminal, which can show a progress bar. */
   readonly isTerminal: boolean
-  /** The file that worker threads load. Without it, a sweep runs on the calling thread. */
+  /** The file that worker threads load. Without it, all work runs on the calling thread. */
   readonly workerFile?: string
   /**
    * Replaces the default reaction to Ctrl-C, SIGTERM and a closed standard output, which is to exit at once.

@@ -2,6 +2,7 @@
 
 import type { OnProgress } from '../experiments/progress.ts'
 import { type Death, newDeath, type RunReport, reportDeath } from '../experiments/run.ts'
+import { withScriptErrors } from '../formats/script-errors.ts'
 import { hasSparseLists, withLargeClusters } from '../session/samples/limits.ts'
 import { isDeadOrRemoved, isFailed, isSuspectedOrFailed, UNKNOWN } from '../sim/core/belief.ts'
 import { RULES_EDITION } from '../sim/core/digest.ts'
@@ -101,7 +102,17 @@ function sampleRounds(scenario: Scenario, rounds: number, onProgress?: OnProgres
   const killed = deaths
     .filter(({ tick, restartTick }) => tick !== restartTick)
     .map((death) => ({ ...reportDeath(death, detectedTicks.get(death) ?? null, params), detectionMs: null }))
-  return { rules: RULES_EDITION, protocol, nodes, seed, rounds, messages, killed, ...UNTRACED }
+  const report: LargeRunReport = {
+    rules: RULES_EDITION,
+    protocol,
+    nodes,
+    seed,
+    rounds,
+    messages,
+    killed,
+    ...UNTRACED,
+  }
+  return withScriptErrors(report, engine.crashes ?? [], scenario)
 }
 
 /** Records the detection stages that the running nodes' beliefs have newly reached. */

@@ -2,7 +2,7 @@
 import { Worker, workerData } from 'node:worker_threads'
 import { stormError } from '../sim/core/message-storm.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import type { Engine } from '../sim/engine/engine.ts'
+import type { Crash, Engine } from '../sim/engine/engine.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createCoordinatedRun } from '../sim/engine/workers/coordinator/coordinated-run.ts'
 import type { ShardWorker } from '../sim/engine/workers/coordinator/shard-workers.ts'
@@ -17,7 +17,9 @@ export function openThreads(
   scenario: Scenario,
   shards: number,
   program: string,
-): Pick<Engine, 'advance' | 'dispose'> {
+): Pick<Engine, 'advance' | 'dispose'> & { readonly crashes: readonly Crash[] } {
+  /** Those that a script caused. */
+  const crashes: Crash[] = []
   const workers: ShardWorker[] = []
   let loss: Error | null = null
   const run = createCoordinatedRun({
@@ -29,12 +31,14 @@ export function openThreads(
       workers.push(worker)
       return worker
     },
-    crashed({ nodes, message, recurs }) {
-      if (!recurs)
-        loss ??= new CliError(`The thread running n${nodes.join(', n')} crashed: ${message}`, EXIT_FAILURE)
+    crashed(crash) {
+      const { nodes, message, recurs } = crash
+      if (recurs) crashes.push(crash)
+      else loss ??= new CliError(`The thread running n${nodes.join(', n')} crashed: ${message}`, EXIT_FAILURE)
     },
   })
   return {
+    crashes,
     async advance(round) {
       const chunks = await run.advance(round)
       if (loss) throw loss

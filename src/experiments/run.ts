@@ -4,6 +4,7 @@ import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../sim/core
 import { REASONS } from '../sim/core/event.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { absentNodes } from '../sim/core/schedule.ts'
+import type { Crash } from '../sim/engine/engine.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
 import type { Chunk } from '../sim/engine/traced/trace-writer.ts'
@@ -42,6 +43,14 @@ export interface RunReport {
   readonly falsePositives: number
   /** How often a running member went from live to suspected or worse. */
   readonly falseAlarms: number
+  /** The errors in the scenario's script that crashed a node, earliest first. Absent if there are none. */
+  readonly scriptErrors?: readonly {
+    readonly node: number
+    readonly round: number
+    /** Null if a built-in node failed on a message from a scripted one. */
+    readonly line: number | null
+    readonly message: string
+  }[]
 }
 
 /**
@@ -155,13 +164,15 @@ export const MAX_ROUNDS = 1_000_000
 interface RunOptions {
   readonly registry?: EngineRegistry
   readonly onProgress?: OnProgress
+  /** Adds the crashes that a script caused to the report. Their wording is the caller's. */
+  addCrashes?(report: RunReport, crashes: readonly Crash[], scenario: Scenario): RunReport
 }
 
 /** Runs a scenario on this thread and reports on it. */
 export function runScenario(
   scenario: Scenario,
   rounds: number,
-  { registry = LOCAL_REGISTRY, onProgress }: RunOptions = {},
+  { registry = LOCAL_REGISTRY, onProgress, addCrashes }: RunOptions = {},
 ): RunReport {
   const engine = createLocalEngine({ scenario, registry })
   const { read, report } = createReporter(scenario)
@@ -169,7 +180,7 @@ export function runScenario(
     read(engine.run(round * scenario.params.ticksPerRound))
     onProgress?.(round, rounds)
   }
-  return report(rounds)
+  return addCrashes?.(report(rounds), engine.crashes, scenario) ?? report(rounds)
 }
 
 // Collects the failures of a run from its events: when each was suspected and removed.

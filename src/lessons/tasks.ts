@@ -1,7 +1,7 @@
 /**
  * Debugging tasks. Each plants one bug in a protocol's script, and the student finds it from the cluster's
- * behaviour. Any script counts as fixed if it violates no invariant and the cluster behaves as with the
- * original.
+ * behaviour. Any script counts as fixed if it cures the symptom (experiments/grading/symptom-tests.ts) and the
+ * cluster still works.
  */
 export interface Task {
   readonly name: string

@@ -9,6 +9,7 @@ import {
 } from '../experiments/run.ts'
 import { describeError } from '../formats/describe-error.ts'
 import { readActionInput, readScenarioFile } from '../formats/reader.ts'
+import { withScriptErrors } from '../formats/script-errors.ts'
 import { divergence } from '../session/divergence.ts'
 import { withEdits } from '../session/edit-actions.ts'
 import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
@@ -65,7 +66,7 @@ export function simulate(
     throw new Error('The options must be an object such as { rounds: 100 }.')
   const rounds = orThrow(readInteger('rounds', options.rounds ?? DEFAULT_ROUNDS, 1, MAX_ROUNDS))
   const registry = currentRegistry()
-  return runScenario(readInput(scenario, registry), rounds, { registry })
+  return runScenario(readInput(scenario, registry), rounds, { registry, addCrashes: withScriptErrors })
 }
 
 /**
@@ -101,7 +102,7 @@ export function createSimulation(input: ScenarioInput | string | Uint8Array = {}
       nodes: Array.from({ length: scenario.nodes }, (_, id) => ({ id, truth: truthOf(run.frame, id) })),
       ...toPlainFrame(run.frame, tableOf(scenarioDeclaration(scenario, registry))),
     }),
-    report: () => run.reporter.report(round()),
+    report: () => withScriptErrors(run.reporter.report(round()), run.engine.crashes, scenario),
   }
 }
 

@@ -232,7 +232,7 @@ test('an exercise provides a buggy script and detects when it is fixed', async (
   expect(Object.values(JSON.parse(drafts ?? ''))).toEqual([TIMESTAMPS])
   // The script was never run manually: the tests use the editor's contents.
   await page.getByRole('button', { name: 'Run tests' }).click()
-  await expect(page.getByText('Fixed: every invariant holds')).toBeVisible({ timeout: 90_000 })
+  await expect(page.getByText('Fixed: the symptom is gone')).toBeVisible({ timeout: 90_000 })
   await page.getByRole('button', { name: 'Next task: No messages' }).click()
   await expect(page.getByRole('heading', { name: 'No messages' })).toBeVisible()
 })
@@ -294,8 +294,10 @@ test("a wrong script is tested, its divergence is shown, and the user's run can 
   page,
 }) => {
   test.setTimeout(120_000)
-  await openPage(page, '/?lesson=challenge-text-backward')
-  const judge = page.getByRole('button', { name: 'Run tests' })
+  const text = TIMESTAMPS.replace('list[id] > memberList[id]', 'list[id] < memberList[id]')
+  const shared = JSON.stringify({ scenario: { nodes: 8, code: { text } }, view: 'code' })
+  await openPage(page, `/#run=${Buffer.from(shared).toString('base64url')}`)
+  const judge = page.getByRole('button', { name: 'What did I break?' })
   await judge.click()
   const show = page.getByRole('button', { name: 'Show me' }).first()
   await expect(show).toBeEnabled({ timeout: 90_000 })

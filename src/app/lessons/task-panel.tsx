@@ -8,7 +8,7 @@ import { useRun } from '../../model/use-run.ts'
 import { protocolListingOf } from '../../sim/script/listings/registry.ts'
 import { DESKTOP } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { BackToOwnRun, CannotRun, ScriptResults } from '../playground/script/script-results.tsx'
+import { ScriptResults } from '../playground/script/script-results.tsx'
 import { useScriptTests } from '../playground/script/use-script-tests.ts'
 import { navigate } from '../route.ts'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
@@ -28,12 +28,6 @@ interface OpenProps extends Omit<LessonPanelProps, 'name'> {
   readonly task: Task
 }
 
-/**
- * Invariants and agreement are checked over 100 runs. Clocks are not skewed, since no task's bug involves
- * that.
- */
-const TEST_OPTIONS = { runs: 100, hasTrueClocks: true }
-
 function OpenTask({ run, task, learn }: OpenProps) {
   const { lessons, ownText, taskMessages } = useMessages()
   const taskText = taskMessages[task.name]
@@ -41,9 +35,8 @@ function OpenTask({ run, task, learn }: OpenProps) {
   const experiment = useMemo(() => taskExperiment(task), [task])
   useChallengeRun(run, experiment, { title, home: lessons.home })
   const text = useRun(run, ({ scenario }) => scenario.code?.text)
-  const { verdict, diagnostic, example, isLost, start } = useScriptTests(run, TEST_OPTIONS)
-  const isTesting = verdict?.isOver === false && !isLost
-  const isFixed = verdict?.isOver === true && verdict.broken.length === 0
+  const tests = useScriptTests(run, task.name)
+  const isFixed = tests.grade?.passed === true
   useEffect(() => {
     if (isFixed) markCompleted(TASK_PREFIX + task.name)
   }, [task, isFixed])
@@ -65,17 +58,13 @@ function OpenTask({ run, task, learn }: OpenProps) {
           <button
             type="button"
             className="prime"
-            disabled={text === undefined || isTesting}
-            onClick={() => void start()}
+            disabled={text === undefined || tests.isTesting}
+            onClick={() => void tests.start()}
           >
             {ownText.judge}
           </button>
         )}
-        {verdict && !isFixed && <ScriptResults run={run} verdict={verdict} example={example} />}
-        {verdict?.isOver && !isFixed && <p>{ownText.notYet}</p>}
-        {example.invariant !== null && <BackToOwnRun leave={example.leave} />}
-        {diagnostic && <CannotRun diagnostic={diagnostic} />}
-        {isLost && <p>{ownText.lost}</p>}
+        {!isFixed && <ScriptResults run={run} tests={tests} />}
         <details>
           <summary>{lessons.challenges.hint}</summary>
           <p>{taskText?.hint}</p>

@@ -2,8 +2,11 @@
 import { Command } from 'commander'
 import { writtenEvent } from '../../formats/incident.ts'
 import { ALL_KINDS, type Content } from '../../formats/reader.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { compileErrorOf } from '../compile-script.ts'
 import type { Context } from '../context.ts'
-import { loadFile } from '../input.ts'
+import { CliError } from '../errors.ts'
+import { loadFile, nameOf } from '../input.ts'
 import { RUN_REGISTRY } from '../large-run.ts'
 import { examples, printReport } from '../output.ts'
 
@@ -17,8 +20,20 @@ export function checkCommand(context: Context): Command {
     .addHelpText('after', examples('check lesson.json'))
     .action(async (path: string) => {
       const content = await loadFile(path, ALL_KINDS, context, RUN_REGISTRY)
+      for (const [place, scenario] of scenariosIn(content)) {
+        const error = compileErrorOf(scenario)
+        if (error) throw new CliError(`${nameOf(path)}: ${place}${error}`)
+      }
       printReport(context, { kind: content.kind, ...cleanFormOf(content) })
     })
+}
+
+/** Returns the scenarios that a file would run, each with the prefix that locates an error in it. */
+function scenariosIn(content: Content): readonly (readonly [string, Scenario])[] {
+  if (content.kind === 'lesson')
+    return content.scenarios.map((scenario, i) => [`question ${i + 1}: `, scenario])
+  if (content.kind === 'plan') return content.plan.cells.map(({ scenario }) => ['', scenario])
+  return 'scenario' in content ? [['', content.scenario]] : []
 }
 
 function cleanFormOf(content: Content): object {

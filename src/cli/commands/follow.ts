@@ -1,8 +1,7 @@
 /** The `follow` command: traces one handler call of a node, line by line. */
 import { Command } from 'commander'
 import { followNode, TIMEOUT_ROUNDS } from '../../experiments/follow.ts'
-import { enCodeErrors } from '../../locales/en/code-errors.ts'
-import { createFormat } from '../../locales/format.ts'
+import { describeDiagnostic } from '../../formats/script-errors.ts'
 import { scenarioDeclaration, scriptForNode } from '../../sim/core/custom-protocol.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
@@ -51,8 +50,7 @@ function scriptToTrace(scenario: Scenario, node: number): string {
     )
   const compiled = compile(text, scenarioDeclaration(scenario, LOCAL_REGISTRY))
   if (compiled.ok) return text
-  const { diagnostic } = enCodeErrors(createFormat('en'))
   throw new CliError(
-    `The scenario's script does not compile. ${compiled.diagnostics.map(diagnostic).join(' ')}`,
+    `The scenario's script does not compile. ${compiled.diagnostics.map(describeDiagnostic).join(' ')}`,
   )
 }

@@ -8,6 +8,7 @@ import {
   type RunReport,
   runScenario,
 } from '../../experiments/run.ts'
+import { withScriptErrors } from '../../formats/script-errors.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
@@ -52,7 +53,7 @@ export function runCommand(context: Context): Command {
         if (!isTraced) return runLargeScenario(scenario, rounds, onProgress)
         return shards > 1 && workerFile !== undefined
           ? runInThreads(scenario, options, workerFile, onProgress)
-          : runScenario(scenario, rounds, { onProgress })
+          : runScenario(scenario, rounds, { onProgress, addCrashes: withScriptErrors })
       })
       printReport(context, report)
     })
@@ -74,5 +75,5 @@ async function runInThreads(
   } finally {
     engine.dispose()
   }
-  return report(rounds)
+  return withScriptErrors(report(rounds), engine.crashes, scenario)
 }

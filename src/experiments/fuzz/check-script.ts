@@ -1,5 +1,5 @@
 /**
- * Fuzzes a user's protocol script: checks the invariants in small clusters with random faults, and finds the
+ * Fuzzes an edited listing: checks the invariants in small clusters with random faults, and finds the
  * line behind each violation.
  */
 
@@ -53,12 +53,10 @@ interface FailingCase extends FuzzCase {
 }
 
 /** The request sent to the worker. */
-export interface ScriptCheckRequest {
+interface ScriptCheckRequest {
   /** Contains the script. */
   readonly scenario: Scenario
   readonly runs: number
-  /** Leaves out clock faults, so that the script need not handle a clock that is set back. */
-  readonly hasTrueClocks: boolean
 }
 
 /** The results after some number of runs. */
@@ -92,8 +90,6 @@ const same: Invariant = {
   name: 'same',
   sentence: 'the cluster behaves as it does with the built-in protocol',
   check({ scenario, rounds, chunks }) {
-    // A user-defined protocol has no built-in version to compare with.
-    if (scenario.code?.declares) return
     const others = runBuiltIn({ scenario, rounds }).chunks
     const first = chunks.findIndex(({ digest }, round) => {
       const other = others[round]?.digest
@@ -120,14 +116,13 @@ export const SCRIPT_INVARIANTS: readonly Invariant[] = [noStorm, alive, ...INVAR
 const SEED = 1
 
 /** Generates fuzz case `number`, with every node running the scenario's script. */
-function generateCase(about: Scenario, number: number, hasTrueClocks: boolean): FuzzCase {
+function generateCase(about: Scenario, number: number): FuzzCase {
   const { protocol, code } = about
   const declaration = scenarioDeclaration(about, LOCAL_REGISTRY)
   // A script need not know the later parameters, so they keep the values that its own scenario has.
   const parameters = declaration.parameters.filter(({ name }) => !LATER_PARAMETERS.has(name))
   const protocols = [{ ...declaration, parameters }]
-  const faults = LOCAL_REGISTRY.faults.filter(({ category }) => !hasTrueClocks || category !== 'clock')
-  const { scenario, rounds } = generateFuzzCase(SEED, number, { ...LOCAL_REGISTRY, protocols, faults })
+  const { scenario, rounds } = generateFuzzCase(SEED, number, { ...LOCAL_REGISTRY, protocols })
   // Relay is never drawn, so a script is checked with it only if its own scenario relays.
   const relay = about.params.spread === 'relay' && { spread: 'relay' }
   // Turn off the features that the listings omit for readability.
@@ -136,11 +131,7 @@ function generateCase(about: Scenario, number: number, hasTrueClocks: boolean): 
 }
 
 /** Checks the scenario's script against the invariants and yields the results after each run. */
-export function* checkScriptInvariants({
-  scenario,
-  runs,
-  hasTrueClocks,
-}: ScriptCheckRequest): Generator<ScriptCheckResult> {
+export function* checkScriptInvariants({ scenario, runs }: ScriptCheckRequest): Generator<ScriptCheckResult> {
   const failing = new Map<string, FailingCase[]>()
   /** The simplest invariant comes first. A storm is reported alone. */
   const report = (exampleOf: (cases: readonly FailingCase[], invariant: Invariant) => Example) =>
@@ -151,7 +142,7 @@ export function* checkScriptInvariants({
   let done = 0
   // A storm is slow to run, so the first one ends the check.
   while (done < runs && !failing.has(NO_STORM)) {
-    const schedule = generateCase(scenario, done++, hasTrueClocks)
+    const schedule = generateCase(scenario, done++)
     for (const [invariant, tick] of findViolations(schedule))
       failing.set(invariant, [...(failing.get(invariant) ?? []), { ...schedule, tick }])
     yield { runs: done, broken: report(([first]) => unexplained(first as FailingCase)), isOver: false }
@@ -176,7 +167,7 @@ function smallestExample(cases: readonly FailingCase[], invariant: Invariant): E
   let smallest: Example | undefined
   for (const failing of bySize.slice(0, MAX_SHRUNK)) {
     const example = explain(minimise(failing, invariant))
-    if (example.differences.length > 0 || example.scenario.code?.declares) return example
+    if (example.differences.length > 0) return example
     smallest ??= example
   }
   return smallest as Example
@@ -207,7 +198,6 @@ function minimise(failing: FailingCase, invariant: Invariant): FailingCase {
 /** Finds where a run diverges from the built-in protocol, the values that differ, and the line responsible. */
 function explain(failing: FailingCase): Example {
   const { scenario, tick } = failing
-  if (scenario.code?.declares) return unexplained(failing)
   const run = runFuzzCase(failing, LOCAL_REGISTRY)
   const [trace, expected] = [traceOf(run), traceOf(runBuiltIn(failing))]
   const divergence = findTraceDivergence(trace, expected, endTickOf(run))

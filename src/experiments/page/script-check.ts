@@ -1,25 +1,30 @@
-/** Checks a protocol script against the invariants in a worker, on behalf of the page. */
+/** Tests a protocol script in a worker, on behalf of the page. */
 import { connectWorker } from '../../sim/engine/workers/rpc.ts'
 import { startWorker } from '../../sim/engine/workers/start-worker.ts'
-import type { ScriptCheckCalls, ScriptCheckRequest, ScriptCheckResult } from '../fuzz/check-script.ts'
+import type { ScriptCheckCalls, ScriptCheckResult } from '../fuzz/check-script.ts'
+import type { Grade, GradeCalls, GradeRequest } from '../grading/grade.ts'
 import checkScript from './script-check.worker.ts?worker&url'
 
-export type { ScriptCheckRequest, ScriptCheckResult } from '../fuzz/check-script.ts'
+export type { ScriptCheckResult } from '../fuzz/check-script.ts'
+
+const FUZZ_RUNS = 50
 
 /**
- * Starts checking the scenario's script. The callback gets each interim result, or null if the worker fails.
+ * Starts testing the scenario's script. A task or a protocol of its own is graded. Any other script is an edited
+ * listing, and is checked against its protocol's invariants. The callback gets each result, or null if the worker fails.
  */
 export function startScriptCheck(
-  request: ScriptCheckRequest,
-  onResult: (verdict: ScriptCheckResult | null) => void,
+  { scenario, task }: GradeRequest,
+  onResult: (result: Grade | ScriptCheckResult | null) => void,
 ): { end(): void } {
-  const { call, dispose } = connectWorker<ScriptCheckCalls, ScriptCheckResult>(
+  const { call, dispose } = connectWorker<ScriptCheckCalls & GradeCalls, Grade | ScriptCheckResult>(
     () => startWorker(checkScript, 'script check'),
     {
       onEvent: onResult,
       onLost: () => onResult(null),
     },
   )
-  void call('check', request)
+  if (task !== undefined || scenario.code?.declares) void call('grade', { scenario, task })
+  else void call('check', { scenario, runs: FUZZ_RUNS })
   return { end: dispose }
 }

@@ -3,6 +3,9 @@
 import type { Format } from '../format.ts'
 import type { ByName, TaskText } from '../types.ts'
 
+/** An entry of a member list, and the timeouts that apply to it. */
+type Entry = Readonly<Record<'node' | 'member' | 'belief' | 'age' | 'tFail' | 'tCleanup', string>>
+
 export const enScriptTests = ({ number, plural, list }: Format) => ({
   heading: 'The nodes run a custom script',
   whatBroke: 'What did I break?',
@@ -11,16 +14,70 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
   tasks: 'Find the bug in the code',
   tasksLead:
     'Each task is the protocol’s script with one bug. Watch the cluster, step through the code, and fix it.',
-  taskLead:
-    'Find the bug, fix it, and press “Run tests”. Close the editor to step through a call line by line.',
+  taskLead: 'Step through the code to find the bug. Then edit the code and run the tests.',
   judge: 'Run tests',
   cannotRun: 'Your script cannot run yet.',
-  fixed: 'Fixed: every invariant holds, and the cluster behaves like the built-in protocol.',
+  fixed: 'Fixed: the symptom is gone, and the cluster still detects crashes.',
+  grading: {
+    running: 'Running the tests …',
+    summary: (passed: number, total: number): string => `${number(passed)} of ${number(total)} tests passed.`,
+    status: { passed: 'Passed', failed: 'Failed', skipped: 'Not run' },
+    tests: {
+      symptom: 'The bug is fixed',
+      join: 'All members become known',
+      accuracy: 'False positives are rare without loss',
+      crash: 'All nodes detect one crash',
+      crashes: 'All nodes detect three crashes',
+      loss: 'Lost messages cause no error',
+    },
+    measured: 'Not graded: 6 nodes for 50 s',
+    figures: {
+      detectionMs: 'Detection time',
+      messagesPerNodePerSecond: 'Messages per node per second',
+      falsePositives: 'False positives without loss',
+      falsePositivesWithLoss: '… at 10% loss',
+      falsePositivesWithWrongClock: '… with one clock 10 s behind',
+    },
+    failingCase: (nodes: number, faults: readonly string[], when: string, finding: string): string =>
+      `${number(nodes)} nodes, ${faults.join(', ') || 'no faults'}. At ${when}, ${finding}`,
+    faults: {
+      kill: (nodes: readonly string[], when: string): string => `with ${list(nodes)} killed at ${when}`,
+      freeze: (nodes: readonly string[], when: string): string =>
+        `${list(nodes)} paused at ${when} and later resumed`,
+      loss: (): string => '10% loss',
+    },
+    /** Each continues “At 5 s, …”. */
+    findings: {
+      unheard: ({ node, member }: Entry): string => `${node} has not learned that ${member} is alive.`,
+      undetected: ({ node, member, belief }: Entry): string => `${node} still lists ${member} as ${belief}.`,
+      accused: ({ node, member, belief }: Entry): string =>
+        `${node} lists ${member} as ${belief}, although ${member} is running.`,
+      misjudged: ({ node, member, belief, age, tFail }: Entry): string =>
+        `${node} lists ${member} as ${belief}, although its timestamp is ${age} old and T_fail is ${tFail}.`,
+      kept: ({ node, member, age, tCleanup }: Entry): string =>
+        `${node} still holds ${member}’s timestamp, although it is ${age} old and T_cleanup is ${tCleanup}.`,
+      dropped: ({ node, member, age, tCleanup }: Entry): string =>
+        `${node} deletes ${member}’s timestamp, although it is only ${age} old and T_cleanup is ${tCleanup}.`,
+      gossiped: ({ node, member, belief, age }: Entry): string =>
+        `${node} sends ${member}’s timestamp, which is ${age} old, although it lists ${member} as ${belief}.`,
+      unmerged: (node: string, member: string, actual: string, expected: string): string =>
+        `${node} reads a list. Its timestamp for ${member} should then be ${expected}, the newest that it has seen, but is ${actual}.`,
+      fanout: (node: string, actual: number, expected: number): string =>
+        `${node} contacts ${number(actual)} ${plural(actual, 'member', 'members')}, although the fanout is ${number(expected)}.`,
+      'few-peers': (node: string, actual: number, expected: number): string =>
+        `${node} has contacted only ${number(actual)} of its ${number(expected)} peers so far.`,
+      storm: (limit: number): string =>
+        `a message storm ends the test, which allows ${number(limit)} messages in a round. Check what the code sends when it receives a message.`,
+      error: (node: string, diagnostic: string): string => `the script crashes on ${node}. ${diagnostic}`,
+    },
+  },
+  differsIn: (differing: number, runs: number): string =>
+    `${number(differing)} of ${number(runs)} runs differ from the built-in protocol’s. That need not be a bug.`,
   trying: (runs: number): string => `Small clusters with random faults: ${number(runs)} tested …`,
   over: (invariants: number, runs: number): string =>
     invariants === 0
       ? `Nothing: in ${number(runs)} runs with random faults every invariant held, and the cluster behaved like the built-in protocol.`
-      : `${plural(invariants, 'One invariant', `${number(invariants)} invariants`)} did not always hold. The test made ${number(runs)} runs with random faults.`,
+      : `${plural(invariants, 'One check', `${number(invariants)} checks`)} did not always pass. The test made ${number(runs)} runs with random faults.`,
   brokenIn: (breaking: number, runs: number): string =>
     `Violated in ${number(breaking)} of ${number(runs)} runs:`,
   smallest: {
@@ -37,8 +94,6 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
     up: 'runs',
     down: 'is down',
   },
-  notYet:
-    'Not yet. “Show me” goes to a moment where the bug appears. Edit the script and run the tests again.',
   nextTask: (title: string): string => `Next task: ${title}`,
   allFixed: 'You have fixed all of them.',
   /** Describes where a run diverges from the built-in protocol. `here` and `there` are clauses without a full stop. */
@@ -90,7 +145,6 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
     quarantined: 'No node accepts updates about a removed member during its quarantine.',
     voted: 'No member is declared dead before two members have suspected it.',
     unique: 'No node lists two processes with the same name at once.',
-    same: 'The cluster behaves as it does with the built-in protocol.',
   },
 })
 

@@ -11,15 +11,67 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
   task: '找出错误',
   tasks: '找出代码中的错误',
   tasksLead: '协议的代码中有一处错误。请观察集群的行为，逐行调试并修复。',
-  taskLead: '找出并修复错误，然后点击“运行测试”。关闭编辑器后可以逐行调试。',
+  taskLead: '逐行调试，找出错误，然后修改代码并运行测试。',
   judge: '运行测试',
   cannotRun: '你的代码还不能运行。',
-  fixed: '已修复：所有不变量都成立，集群的行为与内置协议一致。',
+  fixed: '已修复：问题不再出现，集群仍能检测到宕机。',
+  grading: {
+    running: '正在运行测试 …',
+    summary: (passed, total) => `${number(total)} 项测试中通过了 ${number(passed)} 项。`,
+    status: { passed: '通过', failed: '未通过', skipped: '未运行' },
+    tests: {
+      symptom: '错误已修复',
+      join: '每个节点都得知全部成员',
+      accuracy: '不丢包时极少误报',
+      crash: '一个节点宕机，其余都能检测到',
+      crashes: '三个节点宕机，其余都能检测到',
+      loss: '丢包时代码不出错',
+    },
+    measured: '不计入评分：6 个节点运行 50 秒',
+    figures: {
+      detectionMs: '检测时间',
+      messagesPerNodePerSecond: '每个节点每秒的消息数',
+      falsePositives: '误报：不丢包',
+      falsePositivesWithLoss: '误报：丢包 10%',
+      falsePositivesWithWrongClock: '误报：一个时钟慢 10 秒',
+    },
+    failingCase: (nodes, faults, when, finding) =>
+      `${number(nodes)} 个节点，${faults.join('，') || '没有故障'}。${when}时，${finding}`,
+    faults: {
+      kill: (nodes, when) => `${list(nodes)} 在 ${when}时被终止`,
+      freeze: (nodes, when) => `${list(nodes)} 在 ${when}时暂停，之后恢复`,
+      loss: () => '丢包 10%',
+    },
+    findings: {
+      unheard: ({ node, member }) => `${node} 仍未得知 ${member} 存活。`,
+      undetected: ({ node, member, belief }) => `${node} 仍把 ${member} 列为“${belief}”。`,
+      accused: ({ node, member, belief }) => `${node} 把 ${member} 列为“${belief}”，但 ${member} 正在运行。`,
+      misjudged: ({ node, member, belief, age, tFail }) =>
+        `${node} 把 ${member} 列为“${belief}”，但其时间戳距今 ${age}，而 T_fail 为 ${tFail}。`,
+      kept: ({ node, member, age, tCleanup }) =>
+        `${node} 仍保留 ${member} 的时间戳，但它距今已有 ${age}，而 T_cleanup 为 ${tCleanup}。`,
+      dropped: ({ node, member, age, tCleanup }) =>
+        `${node} 删除了 ${member} 的时间戳，但它距今只有 ${age}，而 T_cleanup 为 ${tCleanup}。`,
+      gossiped: ({ node, member, belief, age }) =>
+        `${node} 已把 ${member} 列为“${belief}”，却仍发送其时间戳（距今 ${age}）。`,
+      unmerged: (node, member, actual, expected) =>
+        `${node} 处理了一份列表。它记录的 ${member} 时间戳应为见过的最新值 ${expected}，实际为 ${actual}。`,
+      fanout: (node, actual, expected) =>
+        `${node} 联系了 ${number(actual)} 个成员，但扇出为 ${number(expected)}。`,
+      'few-peers': (node, actual, expected) =>
+        `${node} 只联系过其他 ${number(expected)} 个成员中的 ${number(actual)} 个。`,
+      storm: (limit) =>
+        `消息风暴使测试中止（每轮最多 ${number(limit)} 条消息）。请检查代码在收到消息时发送了什么。`,
+      error: (node, diagnostic) => `代码在 ${node} 上崩溃。${diagnostic}`,
+    },
+  },
+  differsIn: (differing, runs) =>
+    `${number(runs)} 次运行中有 ${number(differing)} 次与内置协议不同。这不一定是错误。`,
   trying: (runs) => `正在小集群中注入随机故障：已测试 ${number(runs)} 次 …`,
   over: (invariants, runs) =>
     invariants === 0
       ? `没有：在 ${number(runs)} 次带随机故障的运行中，所有不变量都成立，集群的行为与内置协议一致。`
-      : `在 ${number(runs)} 次带随机故障的运行中，有 ${number(invariants)} 个不变量不成立。`,
+      : `在 ${number(runs)} 次带随机故障的运行中，有 ${number(invariants)} 项检查未通过。`,
   brokenIn: (breaking, runs) => `${number(runs)} 次运行中有 ${number(breaking)} 次不成立：`,
   smallest: {
     run: (nodes, faults, when) =>
@@ -35,7 +87,6 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     up: '运行中',
     down: '已宕机',
   },
-  notYet: '测试未通过。点击“查看”可跳到出错的时刻，修改代码后请重新测试。',
   nextTask: (title) => `下一题：${title}`,
   allFixed: '全部错误均已修复。',
   parts: (when, here, there) => {
@@ -82,7 +133,6 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     quarantined: '隔离期结束之前，节点不接受关于已移除成员的更新。',
     voted: '至少有两个成员认为其可疑之后，才会判定一个成员失效。',
     unique: '没有节点同时列出两个同名的进程。',
-    same: '集群的行为与内置协议一致。',
   },
 })
 

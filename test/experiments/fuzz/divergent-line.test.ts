@@ -29,10 +29,10 @@ test.each(someOf(CASES, 1))(
     const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
     if (!read.ok) throw new Error(JSON.stringify(read.error))
     const foundIn = (runs: number) =>
-      [...checkScriptInvariants({ scenario: read.value, runs, hasTrueClocks: true })]
+      [...checkScriptInvariants({ scenario: read.value, runs })]
         .at(-1)
         ?.broken.find(({ invariant }) => invariant === 'same')
-    // Which run exposes it depends on the available faults. An exercise is checked with a hundred.
+    // Which run exposes it depends on the available faults.
     const found = foundIn(10) ?? foundIn(100)
     if (!found?.line) throw new Error('no line is found')
     const { scenario, line, differences } = found
@@ -49,7 +49,7 @@ test.each(someOf(CASES, 1))(
 test('the smallest failing run has the values that the built-in protocol and the script reach', () => {
   const text = plantBug(TIMESTAMPS, TASKS.find(({ name }) => name === 'mute') as (typeof TASKS)[number])
   const scenario = scenarioOf({ code: { text } })
-  const result = [...checkScriptInvariants({ scenario, runs: 2, hasTrueClocks: true })].at(-1)
+  const result = [...checkScriptInvariants({ scenario, runs: 2 })].at(-1)
   expect(result?.broken.find(({ invariant }) => invariant === 'same')).toMatchObject({
     scenario: { nodes: 2, actions: [] },
     differences: [

@@ -164,6 +164,6 @@ measured.each([
 })
 
 measured('the script check reports the storm in a run without needless faults', () => {
-  const result = [...checkScriptInvariants({ scenario, runs: 50, hasTrueClocks: false })].at(-1)
+  const result = [...checkScriptInvariants({ scenario, runs: 50 })].at(-1)
   expect(result?.broken[0]).toMatchObject({ invariant: 'storm', scenario: { actions: [] } })
 })

@@ -14,7 +14,38 @@ import { readScenario } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
 import { describePlainEvent } from '../../../views/compare/divergence.ts'
-import type { CounterexampleState, ViolatedInvariant } from './use-script-tests.ts'
+import { GradeResults } from './grade-results.tsx'
+import type { CounterexampleState, ScriptTests, ViolatedInvariant } from './use-script-tests.ts'
+
+/** Everything that follows the button that starts the tests. */
+export function ScriptResults({ run, tests }: { readonly run: Run; readonly tests: ScriptTests }) {
+  const { ownText } = useMessages()
+  const { grade, verdict, diagnostic, example, isLost } = tests
+  return (
+    <>
+      <p className="note script-summary" aria-live="polite">
+        {summaryOf(tests, ownText)}
+      </p>
+      {grade && <GradeResults grade={grade} example={example} />}
+      {verdict && <Violations run={run} verdict={verdict} example={example} />}
+      {example.name !== null && (
+        <button type="button" onClick={() => void example.leave()}>
+          {ownText.back}
+        </button>
+      )}
+      {diagnostic && <CannotRun diagnostic={diagnostic} />}
+      {isLost && <p>{ownText.lost}</p>}
+    </>
+  )
+}
+
+function summaryOf({ grade, verdict, isTesting }: ScriptTests, ownText: Messages['ownText']): string | null {
+  if (verdict)
+    return verdict.isOver ? ownText.over(verdict.broken.length, verdict.runs) : ownText.trying(verdict.runs)
+  if (!grade) return isTesting ? ownText.grading.running : null
+  const passed = grade.tests.filter(({ status }) => status === 'passed')
+  return ownText.grading.summary(passed.length, grade.tests.length)
+}
 
 interface Props {
   readonly run: Run
@@ -23,34 +54,33 @@ interface Props {
 }
 
 /** Lists the violated invariants, each with a button that opens a counterexample. */
-export function ScriptResults({ run, verdict: { runs, broken, isOver }, example }: Props) {
+function Violations({ run, verdict: { runs, broken, isOver }, example }: Props) {
   const { ownText } = useMessages()
   const smallest = isOver ? broken.toSorted(bySize)[0] : undefined
-  const detailed = broken.find(({ invariant }) => invariant === example.invariant) ?? smallest
+  const detailed = broken.find(({ invariant }) => invariant === example.name) ?? smallest
   return (
-    <>
-      <p className="note" aria-live="polite">
-        {isOver ? ownText.over(broken.length, runs) : ownText.trying(runs)}
-      </p>
-      <ul>
-        {(smallest ? [smallest, ...broken.filter((one) => one !== smallest)] : broken).map((one) => (
-          <li key={one.invariant}>
+    <ul className="script-violations">
+      {(smallest ? [smallest, ...broken.filter((one) => one !== smallest)] : broken).map((one) => (
+        <li key={one.invariant}>
+          {one.invariant === 'same' ? (
+            <p>{ownText.differsIn(one.runs, runs)}</p>
+          ) : (
             <p>
               <strong>{ownText.brokenIn(one.runs, runs)}</strong>{' '}
               <q>{lookUpLabel(ownText.invariants, one.invariant)}</q>
             </p>
-            {one === detailed && <SmallestRun run={run} broken={one} />}
-            {example.invariant === one.invariant ? (
-              <CounterexampleNote run={run} broken={one} />
-            ) : (
-              <button type="button" disabled={!isOver} onClick={() => void example.show(one)}>
-                {ownText.show}
-              </button>
-            )}
-          </li>
-        ))}
-      </ul>
-    </>
+          )}
+          {one === detailed && <SmallestRun run={run} broken={one} />}
+          {example.name === one.invariant ? (
+            <CounterexampleNote run={run} broken={one} />
+          ) : (
+            <button type="button" disabled={!isOver} onClick={() => void example.show(one)}>
+              {ownText.show}
+            </button>
+          )}
+        </li>
+      ))}
+    </ul>
   )
 }
 
@@ -142,7 +172,7 @@ function describeDifference(
 }
 
 /** Explains why a script cannot be tested. */
-export function CannotRun({ diagnostic }: { readonly diagnostic: Diagnostic }) {
+function CannotRun({ diagnostic }: { readonly diagnostic: Diagnostic }) {
   const { code, ownText } = useMessages()
   return (
     <p role="alert">
@@ -175,15 +205,5 @@ function CounterexampleNote({ run, broken: { tick, divergence } }: Counterexampl
         </button>
       )}
     </div>
-  )
-}
-
-/** Returns from a counterexample to the user's own run. */
-export function BackToOwnRun({ leave }: { leave(): Promise<void> }) {
-  const { ownText } = useMessages()
-  return (
-    <button type="button" className="prime" onClick={() => void leave()}>
-      {ownText.back}
-    </button>
   )
 }

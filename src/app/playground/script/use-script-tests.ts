@@ -1,19 +1,25 @@
-/** Hooks that test a script against the invariants and open a counterexample. */
+/** Hooks that test a script and open a counterexample. */
 import { useEffect, useState } from 'react'
-import {
-  type ScriptCheckRequest,
-  type ScriptCheckResult,
-  startScriptCheck,
-} from '../../../experiments/page/script-check.ts'
+import type { FailingCase, Grade } from '../../../experiments/grading/grade.ts'
+import { type ScriptCheckResult, startScriptCheck } from '../../../experiments/page/script-check.ts'
 import { useRun } from '../../../model/use-run.ts'
 import { readDraft, settleDraft } from '../../../session/drafts.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
+import type { Scenario } from '../../../sim/core/scenario.ts'
 import { compile } from '../../../sim/script/program.ts'
 
-interface ScriptTests {
-  /** The current script's results; null before it is tested. */
+/** Returns what the results depend on: the script, and the values of the settings that it declares. */
+function subjectOf({ code, params }: Scenario): string {
+  return JSON.stringify([code?.text, code?.declares?.settings.map(({ name }) => params[name])])
+}
+
+export interface ScriptTests {
+  /** The results of a task or a protocol of its own; null until they arrive. */
+  readonly grade: Grade | null
+  /** The results so far of an edited listing. */
   readonly verdict: ScriptCheckResult | null
+  readonly isTesting: boolean
   /** Why the latest draft cannot be tested; null if it can, or before a test. */
   readonly diagnostic: Diagnostic | null
   /** The run that shows a violation. */
@@ -23,43 +29,35 @@ interface ScriptTests {
   start(): Promise<void>
 }
 
-/** Shown until the first results arrive. */
-const EMPTY_VERDICT: ScriptCheckResult = { runs: 0, broken: [], isOver: false }
-
-/**
- * Checks the page's script against the invariants in `runs` runs. The results are hidden when the script
- * changes.
- */
-export function useScriptTests(
-  run: Run,
-  { runs, hasTrueClocks }: Omit<ScriptCheckRequest, 'scenario'>,
-): ScriptTests {
-  const text = useRun(run, ({ scenario }) => scenario.code?.text)
+/** Tests the page's script, as the fix for `task` if there is one. The results are hidden when the script changes. */
+export function useScriptTests(run: Run, task?: string): ScriptTests {
+  const subject = useRun(run, ({ scenario }) => subjectOf(scenario))
   const example = useCounterexample(run)
-  const [request, setRequest] = useState<{ readonly text: string } | null>(null)
-  const [result, setResult] = useState<ScriptCheckResult | 'lost' | null>(null)
+  const [request, setRequest] = useState<{ readonly scenario: Scenario } | null>(null)
+  const [result, setResult] = useState<Grade | ScriptCheckResult | 'lost' | null>(null)
   const [diagnostic, setDiagnostic] = useState<Diagnostic | null>(null)
-  const isRequested = text !== undefined && request?.text === text
   useEffect(() => {
     if (request === null) return
-    const { scenario } = run.store.get()
-    const tests = startScriptCheck({ scenario, runs, hasTrueClocks }, (verdict) =>
-      setResult(verdict ?? 'lost'),
-    )
+    const tests = startScriptCheck({ ...request, task }, (latest) => setResult(latest ?? 'lost'))
     return () => tests.end()
-  }, [request, run, runs, hasTrueClocks])
+  }, [request, task])
+  const isRequested = request !== null && subjectOf(request.scenario) === subject
+  const shown = isRequested && result !== 'lost' ? result : null
+  const verdict = shown && 'broken' in shown ? shown : null
   return {
-    verdict: isRequested && result !== 'lost' ? result : null,
+    grade: shown && 'tests' in shown ? shown : null,
+    verdict,
+    isTesting: isRequested && (result === null || verdict?.isOver === false),
     diagnostic,
     example,
     isLost: isRequested && result === 'lost',
     async start() {
       const compileError = await loadScriptDraft(run, example.leave)
       setDiagnostic(compileError)
-      const { code } = run.store.get().scenario
+      const { scenario } = run.store.get()
       // A new object, so that the same script can be tested again.
-      setRequest(compileError || !code ? null : { text: code.text })
-      setResult(EMPTY_VERDICT)
+      setRequest(compileError || !scenario.code ? null : { scenario })
+      setResult(null)
     },
   }
 }
@@ -86,17 +84,18 @@ async function loadScriptDraft(run: Run, leave: () => Promise<void>): Promise<Di
 
 export type ViolatedInvariant = ScriptCheckResult['broken'][number]
 
-/** A run that violates an invariant. It replaces the user's own run until they go back. */
+/** A run that fails a test or violates an invariant. It replaces the user's own run until they go back. */
 export interface CounterexampleState {
-  /** The violated invariant; null while the user's own run is shown. */
-  readonly invariant: string | null
+  /** The test or the invariant; null while the user's own run is shown. */
+  readonly name: string | null
   show(broken: ViolatedInvariant): Promise<void>
+  showCase(name: string, failure: FailingCase): Promise<void>
   leave(): Promise<void>
 }
 
-/** The invariant, and the branch to return to. */
+/** The test or the invariant, and the branch to return to. */
 interface Shown {
-  readonly invariant: string
+  readonly name: string
   readonly home: number
 }
 
@@ -106,13 +105,20 @@ function useCounterexample(run: Run): CounterexampleState {
   const branch = useRun(run, (state) => state.branch)
   // Editing a counterexample creates a branch, which is still not the user's own run.
   const away = shown !== null && shown.home !== branch ? shown : null
+  const open = async (name: string, scenario: Scenario): Promise<boolean> => {
+    const opened = await run.load(scenario)
+    if (opened.ok) setShown({ name, home: away?.home ?? branch })
+    return opened.ok
+  }
   return {
-    invariant: away?.invariant ?? null,
+    name: away?.name ?? null,
+    async showCase(name, { scenario, finding }) {
+      if (!(await open(name, scenario))) return
+      run.viewState.set({ selected: finding.node, ...('member' in finding && { focus: finding.member }) })
+      await run.player.seek(finding.tick + 1)
+    },
     async show({ invariant, scenario, tick, divergence, line }) {
-      const home = away?.home ?? branch
-      const opened = await run.load(scenario)
-      if (!opened.ok) return
-      setShown({ invariant, home })
+      if (!(await open(invariant, scenario))) return
       const first = line ?? divergence?.first ?? divergence?.second
       if (first) run.viewState.set({ selected: first.node })
       await run.player.seek(line?.position ?? (divergence?.tick ?? tick) + 1)

@@ -15,6 +15,7 @@ import {
   scheduledEventsOf,
 } from '../../core/scheduled-events.ts'
 import type { NodeRange } from '../../core/shards.ts'
+import type { Crash } from '../engine.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'
 import type { EngineRegistry } from '../registry.ts'
 import type { Checkpoint } from '../traced/checkpoint.ts'
@@ -27,6 +28,8 @@ export interface FastEngine {
   run(tick: number): void
   /** By node; null where it is down. */
   readonly hosts: readonly (FastNodeReader | null)[]
+  /** The crashes caused by scripts, where the traced engine stands in for this one. */
+  readonly crashes?: readonly Crash[]
   /** The bodies of all unread messages. */
   bodies(): Iterable<unknown>
   /** Switches to a scenario that agrees with the old one up to now and passes `supportsFastEngine`. */

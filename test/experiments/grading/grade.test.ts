@@ -1,0 +1,68 @@
+import { expect, test, vi } from 'vitest'
+import { gradeScript } from '../../../src/experiments/grading/grade.ts'
+import { runScenario } from '../../../src/experiments/run.ts'
+import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
+import { scenarioOf } from '../../support/play.ts'
+import { STORM, submission, WORKS } from './submissions.ts'
+
+vi.setConfig({ testTimeout: TIMEOUT_MS })
+
+function grade(text: string, params = {}) {
+  const declares = { messages: ['push', 'gossip'], settings: [{ name: 'timeoutMs', default: 3000 }] }
+  return gradeScript({ scenario: scenarioOf({ protocol: 'own', params, code: { text, declares } }) })
+}
+
+const eachRound = (statement: string): string => WORKS.replace('const peer', `${statement}\n  const peer`)
+
+test.each(someOf([['works', 2000]] as const, 1))(
+  '%s passes, and a wrong clock is reported apart',
+  (name, timeoutMs) => {
+    const { passed, figures } = grade(submission(name))
+    expect(passed).toBe(true)
+    expect(figures?.detectionMs).toBeGreaterThanOrEqual(timeoutMs - 250)
+    expect(figures?.detectionMs).toBeLessThan(timeoutMs + 2000)
+    expect(figures?.messagesPerNodePerSecond).toBeGreaterThan(3)
+    expect(figures?.messagesPerNodePerSecond).toBeLessThanOrEqual(4)
+    expect(figures?.falsePositivesWithWrongClock).toBeGreaterThan(figures?.falsePositives as number)
+  },
+)
+
+const FAULTY = [
+  ['does nothing', submission('does-nothing'), ['join: unheard']],
+  ['never detects', submission('never-detects'), ['crash: undetected', 'crashes: undetected']],
+  ['only suspects', WORKS.replace('DEAD', 'SUSPECT'), ['crash: undetected', 'crashes: undetected']],
+  ['has too short a timeout', WORKS.replace('2000', '1000'), ['accuracy: accused']],
+  [
+    'accuses once, briefly',
+    eachRound('if (round() === 50 && self === 0) beliefs[1] = DEAD'),
+    ['accuracy: accused'],
+  ],
+  [
+    'revives the dead',
+    eachRound('if (round() % 8 === 0) beliefs = perMember(LIVE)'),
+    ['crash: undetected', 'crashes: undetected'],
+  ],
+  [
+    'gives everyone up by the clock',
+    eachRound('if (now() > 30000) beliefs = perMember(DEAD)'),
+    ['accuracy: accused', 'crash: accused', 'crashes: accused'],
+  ],
+  ['crashes', submission('off-by-one'), ['join: error']],
+  ['storms', STORM, ['join: storm']],
+] as const
+
+test.each(someOf(FAULTY, 2))('a script that %s fails', (_, text, expected) => {
+  const { passed, tests } = grade(text)
+  expect(passed).toBe(false)
+  expect(tests.flatMap(({ name, failure }) => (failure ? `${name}: ${failure.finding.code}` : []))).toEqual(
+    expected,
+  )
+})
+
+test('the tests use the value of a setting, and the failing run shows its first false positive at that tick', () => {
+  const { failure } = grade(WORKS.replace('2000', 'timeoutMs'), { timeoutMs: 750 }).tests[1] ?? {}
+  if (!failure) throw new Error('no false positive was found')
+  const rounds = Math.floor(failure.finding.tick / 10)
+  expect(runScenario(failure.scenario, rounds).falsePositives).toBe(0)
+  expect(runScenario(failure.scenario, rounds + 1).falsePositives).toBeGreaterThan(0)
+})
