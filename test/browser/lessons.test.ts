@@ -303,8 +303,8 @@ for (const { form, address } of FORMS)
     letIn()
     await expect(count).toHaveText(/\d{2,} simulation/, { timeout: 30_000 })
     expect(await heights()).toEqual(before)
-    // A bare percentage would look like a poll of the class.
-    if (form === 'nodes') await expect(page.locator('small .tally').first()).toHaveText(/^\d+%\sof runs$/)
+    if (form !== 'number' && form !== 'curve')
+      await expect(count).toHaveText(/^The same answer in [1-9]\d* of/)
   })
 
 test.describe('on a phone', () => {
@@ -455,7 +455,7 @@ test('a wrong order marks the misplaced events, and names the first mistake', as
     'you: 5',
   ])
   await expect(page.locator('.lesson-reply')).toHaveText(
-    `✗ “${events[second]}” comes before “${events[third]}”.`,
+    `In fact, “${events[second]}” comes before “${events[third]}”.`,
   )
 })
 

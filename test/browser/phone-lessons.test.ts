@@ -29,6 +29,18 @@ for (const language of LANGUAGES)
       locale: language,
     })
 
+    test('the feedback on a closing task does not move the picture', async ({ page }) => {
+      await page.goto('/?lesson=pause&at=2-ask')
+      await expectInSight(page.locator('.your-turn > p'))
+      const box = await page.locator('main').boundingBox()
+      for (const [choice, feedback] of ['.lesson-reply', '.lesson-model'].entries()) {
+        await page.locator('.choice-answer').nth(choice).tap()
+        await page.locator('.lesson-foot .prime').tap()
+        await expectInSight(page.locator(feedback))
+        expect(await page.locator('main').boundingBox()).toEqual(box)
+      }
+    })
+
     for (const { name, load } of LESSONS)
       test(`"${name}" is answered with the picture in view, and no result moves it`, async ({ page }) => {
         const [{ questions }, texts] = await load()

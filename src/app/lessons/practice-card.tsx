@@ -9,7 +9,7 @@ import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { hasPractised, type PracticeResult } from './course/answered.ts'
 import type { AnsweredVersion } from './course/practice-versions.ts'
-import { bringIntoView } from './in-sight.tsx'
+import { readFrom } from './in-sight.tsx'
 import { parseScenario } from './lesson-state.ts'
 import { ModelAnswer, useVerdict, VerdictLine, VersionNote } from './practice-feedback.tsx'
 import { isSameScenario } from './student-run.ts'
@@ -102,9 +102,10 @@ function AnswerTask(props: Props) {
   const isDone = check ? isChecked && isAccepted(verdict) : submitted !== null
   const hasAnswer = hasPractised(answer)
   const original = useMemo(() => parseScenario(practice, run), [practice, run])
+  const feedback = useRef<HTMLDivElement>(null)
   const foot = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    if (isDone || (isChecked && verdict)) bringIntoView(foot.current)
+    if (isDone || (isChecked && verdict)) readFrom(feedback.current, foot.current)
   }, [isDone, isChecked, verdict])
   const submit = (): void => {
     if (hasAnswer) setSubmitted(answer)
@@ -131,7 +132,7 @@ function AnswerTask(props: Props) {
         </label>
       )}
       <VersionNote version={props.version} />
-      <div role="status" className="lesson-feedback">
+      <div role="status" className="lesson-feedback" ref={feedback}>
         {isChecked && <VerdictLine verdict={verdict} hint={texts.practiceHint} />}
         {isChecked && !isSameScenario(run.store.get().scenario, original) && (
           <p className="note">{lessons.practice.otherRun}</p>

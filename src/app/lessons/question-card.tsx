@@ -14,7 +14,7 @@ import { describeEarlierAnswer } from './answers.ts'
 import type { StoredAnswer } from './course/answered.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
 import { CurveGuess } from './guess/curve-guess.tsx'
-import { type GuessProps, LiveCount } from './guess/guess-parts.tsx'
+import type { GuessProps } from './guess/guess-props.ts'
 import { NodesGuess } from './guess/nodes-guess.tsx'
 import { NumberGuess } from './guess/number-guess.tsx'
 import { OrderGuess } from './guess/order-guess.tsx'
@@ -95,7 +95,6 @@ export function QuestionCard({ run, question, texts, session, state, earlier }: 
         truth={shownAnswer()}
         isOver={isOver}
         others={others}
-        showsOthers={showsOthers}
         change={phase === 'ask' ? session.guess : null}
       />
       {showsOthers && <OtherRunsNote form={question.form} answer={outcome?.answer} others={others} />}
@@ -214,17 +213,18 @@ interface OtherRunsProps extends Pick<GuessProps, 'form' | 'others'> {
   readonly answer: Answer | undefined
 }
 
-/** A choice or an order nearly always comes out the same, so one sentence sums up its runs. The other forms draw theirs. */
+/**
+ * Numbers and curves draw the other runs. For the other forms, this sentence sums them up. It reserves its full size,
+ * so that no button moves under a finger as the runs finish.
+ */
 function OtherRunsNote({ form, answer, others }: OtherRunsProps) {
   const { lessons } = useMessages()
   const describe = (same: number, count: number): string =>
-    form.kind === 'choice' || form.kind === 'order' ? lessons.sameAnswer(same, count) : lessons.others(count)
+    form.kind === 'number' || form.kind === 'curve' ? lessons.others(count) : lessons.sameAnswer(same, count)
   const same = others.filter((other) => other.join() === answer?.join())
   return (
-    <p className="note">
-      <LiveCount longest={describe(OTHER_RUNS, OTHER_RUNS)}>
-        {others.length > 0 && describe(same.length, others.length)}
-      </LiveCount>
+    <p className="note tally" data-longest={describe(OTHER_RUNS, OTHER_RUNS)}>
+      <span>{others.length > 0 && describe(same.length, others.length)}</span>
     </p>
   )
 }

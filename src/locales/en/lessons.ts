@@ -183,8 +183,6 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
     `${number(count)} simulation ${plural(count, 'run, with', 'runs, each with')} another random seed`,
   sameAnswer: (same: number, count: number): string =>
     `The same answer in ${number(same)} of ${number(count)} simulation ${plural(count, 'run, with', 'runs, each with')} another random seed`,
-  /** The line break keeps the label narrow. */
-  shareOfRuns: (share: number): string => `${percent(share)}\nof runs`,
   youSaid: (answer: string): string => `You said ${answer}.`,
   verdicts: { right: 'Correct.', close: 'Close enough.', wrong: 'That is not right.' },
   tooHigh: 'It is too high.',
@@ -221,7 +219,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   unset: 'Move the slider',
   order: {
     help: 'Press them in order. Press again to undo.',
-    before: (earlier: string, later: string): string => `“${earlier}” comes before “${later}”.`,
+    before: (earlier: string, later: string): string => `In fact, “${earlier}” comes before “${later}”.`,
     you: (place: number): string => `you: ${number(place)}`,
   },
   curve: {

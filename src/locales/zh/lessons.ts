@@ -175,7 +175,6 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   thisRun: '这次运行',
   others: (count) => `另外 ${number(count)} 次模拟运行，随机种子各不相同`,
   sameAnswer: (same, count) => `换用其他随机种子模拟 ${number(count)} 次，其中 ${number(same)} 次答案相同`,
-  shareOfRuns: (share) => `${percent(share)}\n的运行`,
   youSaid: (answer) => `你的预测：${answer}。`,
   verdicts: { right: '正确。', close: '足够接近。', wrong: '不正确。' },
   tooHigh: '偏大了。',
@@ -210,7 +209,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   unset: '请移动滑块',
   order: {
     help: '按先后依次点按，再按一次可以取消。',
-    before: (earlier, later) => `“${earlier}”发生在“${later}”之前。`,
+    before: (earlier, later) => `实际上，“${earlier}”发生在“${later}”之前。`,
     you: (place) => `你：${number(place)}`,
   },
   curve: {

@@ -4,7 +4,7 @@ import { useId } from 'react'
 import type { ChoiceForm } from '../../../lessons/lesson.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import type { GuessProps } from './guess-parts.tsx'
+import type { GuessProps } from './guess-props.ts'
 
 /** Each wrong choice is a common misconception, and gets its own feedback. */
 export function ChoiceGuess(props: GuessProps<ChoiceForm>) {

@@ -11,7 +11,7 @@ import { SMALL_PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useMedia } from '../../../ui/use-media.ts'
 import { useWidth } from '../../../ui/use-width.ts'
-import type { GuessProps } from './guess-parts.tsx'
+import type { GuessProps } from './guess-props.ts'
 import './guess.css'
 
 const HEIGHT_PX = 250

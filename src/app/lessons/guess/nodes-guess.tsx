@@ -6,12 +6,9 @@ import { nodeName } from '../../../locales/node-name.ts'
 import { useRun, useViewState } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { type GuessProps, LiveCount } from './guess-parts.tsx'
+import type { GuessProps } from './guess-props.ts'
 
-/**
- * The student picks a node here or in the graph. Afterwards it shows the actual node, and each node's share
- * of the runs with other seeds.
- */
+/** The student picks a node here or in the graph. Afterwards it shows the actual node. */
 export function NodesGuess({
   form: { except },
   texts,
@@ -19,8 +16,6 @@ export function NodesGuess({
   guess,
   truth,
   isOver,
-  others,
-  showsOthers,
   change,
 }: GuessProps<NodesForm> & { readonly run: Run }) {
   const { lessons } = useMessages()
@@ -31,8 +26,6 @@ export function NodesGuess({
   useEffect(() => {
     if (change && selected !== null && selected !== guessed && !except.includes(selected)) change([selected])
   }, [change, selected, guessed, except])
-  const shareOf = (node: number): number => others.filter(([other]) => other === node).length / others.length
-  const largest = Math.max(...Array.from({ length: nodes }, (_, node) => shareOf(node)))
   return (
     <fieldset className="nodes-guess" aria-label={texts.question}>
       {Array.from({ length: nodes }, (_, node) => {
@@ -51,14 +44,6 @@ export function NodesGuess({
           >
             <span translate="no">{nodeName(node)}</span>
             {marks.length > 0 && <small>{marks.join(' · ')}</small>}
-            {showsOthers && !except.includes(node) && (
-              <small className="share">
-                <i style={{ width: `${others.length > 0 ? (100 * shareOf(node)) / largest : 0}%` }} />
-                <LiveCount longest={lessons.shareOfRuns(1)}>
-                  {others.length > 0 && lessons.shareOfRuns(shareOf(node))}
-                </LiveCount>
-              </small>
-            )}
           </button>
         )
       })}

@@ -3,10 +3,10 @@ import './guess.css'
 import { ticks } from 'd3'
 import type { Answer, NumberForm } from '../../../lessons/lesson.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import type { GuessProps } from './guess-parts.tsx'
+import type { GuessProps } from './guess-props.ts'
 
 /** The maximum heights of a stack of dots and of one dot. */
-const STACK_PX = 96
+const STACK_PX = 72
 const DOT_PX = 5
 
 /** A slider. Afterwards the same scale shows this run's answer and those of the runs with other seeds. */
@@ -81,7 +81,11 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
             <i
               key={`${other} ${below}`}
               className="other"
-              style={{ left: toPercent(other), bottom: `${below * dotPx}px`, height: `${dotPx - 1}px` }}
+              style={{
+                left: toPercent(other),
+                bottom: `${below * dotPx}px`,
+                height: `${Math.max(1, dotPx - 1)}px`,
+              }}
             />
           ))}
           {value !== undefined && (

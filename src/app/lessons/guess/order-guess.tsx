@@ -2,7 +2,7 @@
 import './guess.css'
 import type { Answer, OrderForm } from '../../../lessons/lesson.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import type { GuessProps } from './guess-parts.tsx'
+import type { GuessProps } from './guess-props.ts'
 
 /** The student clicks the events in the expected order. Afterwards they are listed in the actual order. */
 export function OrderGuess(props: GuessProps<OrderForm>) {
@@ -46,7 +46,7 @@ export function OrderGuess(props: GuessProps<OrderForm>) {
   const [earlier, later] = [happened, guess].map((order) => events[order?.[firstMistake] ?? -1])
   return (
     <>
-      {isOver && earlier && later && <p className="lesson-reply">{`✗ ${t.before(earlier, later)}`}</p>}
+      {isOver && earlier && later && <p className="lesson-reply">{t.before(earlier, later)}</p>}
       <ol className="choice-guess order-guess">
         {[...happened, ...waiting].map((event) => {
           const [rank, guessed] = [rankIn(happened, event), rankIn(guess, event)]
