@@ -54,7 +54,7 @@ export function followNode(
 
 /** Formats the steps for JSON output in a terminal. */
 function formatSteps({ steps, isWhole, diagnostic }: ReplayedCall, text: string): object {
-  const lines = steps.map(({ line, start, end, locals, answer, changes, rng, sent }) => ({
+  const lines = steps.map(({ line, start, end, locals, answer, changes, rng, sent, logged }) => ({
     line,
     code: text.slice(start, end),
     ...(answer !== undefined && { answer: toJson(answer) }),
@@ -62,6 +62,7 @@ function formatSteps({ steps, isWhole, diagnostic }: ReplayedCall, text: string)
       locals: Object.fromEntries(locals.map(({ name, value }) => [name, toJson(value)])),
     }),
     ...(changes.length > 0 && { changes: changes.map(({ path, after }) => [path, toJson(after ?? null)]) }),
+    ...(logged.length > 0 && { logged }),
     ...(rng.length > 0 && { rng }),
     ...(sent.length > 0 && { sentTo: sent.map(({ to }) => to) }),
   }))
@@ -71,7 +72,8 @@ function formatSteps({ steps, isWhole, diagnostic }: ReplayedCall, text: string)
 /** Converts a script value for JSON, which has no typed arrays or non-finite numbers. */
 function toJson(value: Value): unknown {
   if (typeof value === 'number') return Number.isFinite(value) ? value : String(value)
-  if (typeof value !== 'object' || value === null) return value
+  if (typeof value !== 'object' || value === null) return value ?? null
+  if (value instanceof Map || value instanceof Set) return [...value].map(toJson)
   if (Array.isArray(value) || value instanceof Float64Array) return Array.from(value as Value[], toJson)
   return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, toJson(field)]))
 }

@@ -12,7 +12,27 @@ const KINDS: Readonly<Record<string, string>> = {
   text: 'a string',
   list: 'a list',
   table: 'a list with a number for each member',
-  record: 'a record',
+  record: 'an object',
+  undefined: '`undefined`',
+  map: 'a Map',
+  set: 'a Set',
+  function: 'a function',
+}
+
+/** What to write instead of a feature that the language lacks. */
+const ALTERNATIVES: Readonly<Record<string, string>> = {
+  class: ' Use a plain object, such as `{ id, time }`, and pass it to your functions.',
+  async: ' Call `send(…)`, and handle the reply in `onMessage`.',
+  timeout:
+    ' Declare `let timer` at the top, set `timer = elapsed() + 500`, and put the code in `function onTimer()`.',
+  interval: ' Put the code in `function onRound()`, which runs once per round.',
+  exception: ' Check for the problem with `if`, and report it with `console.log`.',
+}
+
+const CHARACTERS: Readonly<Record<string, string>> = {
+  quote: 'a curly quote',
+  'full-width': 'full-width punctuation',
+  other: 'a typographic symbol',
 }
 
 const SIZES: Readonly<Record<string, string>> = {
@@ -37,12 +57,12 @@ export const enCodeErrors = ({ number, plural }: Format) => {
     'no-end': (_, piece) => `${code(piece)} is never closed.`,
     'too-long': ({ maximum }) => `The script is too long: ${figure(maximum)} characters at most.`,
     'too-deep': () => 'This is nested too deeply. Split it into several functions.',
-    'not-in-language': (_, piece) => `${code(piece)} is not part of this language.`,
+    'not-in-language': ({ feature }, piece) =>
+      `${code(piece)} is not part of this language.${ALTERNATIVES[String(feature)] ?? ''}`,
     otherwise: ({ wrote, write }) => `Write ${code(write)} here, not ${code(wrote)}.`,
     'lonely-else': () => '`else` must come right after the `}` of an `if (…) { … }`.',
-    'no-print': () =>
-      'There is no print function. Run the script and step through a call: the values appear beside each line.',
-    'only-functions': () => 'Only functions, let and const are allowed here. Put this line into a function.',
+    'wrong-character': ({ wrote, write, kind }) =>
+      `${code(wrote)} is ${CHARACTERS[String(kind)]}. Write ${code(write)} instead.`,
     'unknown-name': ({ name, meant: other }) => `${code(name)} is not defined.${meant(other)}`,
     'new-name': ({ name, meant: other }) =>
       other
@@ -67,7 +87,14 @@ export const enCodeErrors = ({ number, plural }: Format) => {
       length === 0
         ? `${code(piece)}: the list is empty.`
         : `${code(piece)}: the list has no entry ${figure(index)}. The first is 0, and the last ${figure(Number(length) - 1)}.`,
-    'no-field': ({ name, meant: other }) => `This record has no field ${code(name)}.${meant(other)}`,
+    'no-method': ({ name, found, meant: other }, piece) =>
+      `In ${code(piece)} there is ${KINDS[String(found)]}, which has no method ${code(name)}.${meant(other)}`,
+    'wrong-access': ({ found, write }, piece) =>
+      `In ${code(piece)} there is ${KINDS[String(found)]}. Use ${code(write)} with it.`,
+    'stored-function': () =>
+      "A function cannot be kept in the node’s state, copied or sent. Store data such as `{ action: 'ping' }`, and choose the function with `if` or `switch`.",
+    'not-a-key': ({ name, key, maximum }) =>
+      `${code(name)} has an entry for ${code(key)}, but the members are the numbers 0 to ${figure(maximum)}.`,
     'too-many-steps': ({ maximum }) =>
       `This took more than ${figure(maximum)} steps and was stopped. Is there an infinite loop?`,
     'too-many-calls': () => 'Too many nested calls. Does a function call itself forever?',
@@ -75,19 +102,26 @@ export const enCodeErrors = ({ number, plural }: Format) => {
       maximum === undefined
         ? `${SIZES[String(what)]} is too large, or contains itself.`
         : `${SIZES[String(what)]} is too large: ${figure(maximum)} at most.`,
-    'to-itself': () => 'A node cannot send a message to itself.',
+    'to-itself': ({ key }) =>
+      `A node cannot send a message to itself.${key ? ' An object’s keys are strings, so compare `Number(id)` with `self`.' : ''}`,
     'not-a-member': ({ value, maximum }) =>
       `This message offers ${code(value)} as a member, but the members are the numbers 0 to ${figure(maximum)}.`,
     'not-entries': ({ node, fields }) =>
-      `Node ${node} runs the built-in protocol, so the body must be a list of records with the numbers ${code(`{ ${fields} }`)}.`,
+      `Node ${node} runs the built-in protocol, so the body must be a list of objects with the numbers ${code(`{ ${fields} }`)}.`,
     'unknown-kind': ({ name, kinds }) =>
       `There is no message kind called ${code(name)}. The kinds are ${kinds}.`,
     'unknown-transport': ({ name }) =>
       `The transport must be ${code("'datagram'")} or ${code("'stream'")}, not ${code(name)}.`,
     'not-per-member': ({ name }) =>
-      `${code(name)} must be a list with a number for each member, such as perMember(0).`,
+      `${code(name)} must be a list, an object or a Map that has a number for each known member.`,
     'no-sense': () => 'It received a malformed message from a node that runs a custom script.',
-    'not-to-be-shown': ({ name, value }) => `${figure(value)} is not allowed in ${code(name)}.`,
+    'not-to-be-shown': ({ name, value, allowed }) => {
+      const problem = `${code(value)} is not allowed in ${code(name)}.`
+      if (allowed) return `${problem} Use one of ${allowed}.`
+      if (typeof value === 'number' && !Number.isInteger(value))
+        return `${problem} Round it with ${code('Math.floor')}.`
+      return `${problem} It holds one whole number per member. Keep anything else in another variable.`
+    },
   }
   return {
     /** Formats a diagnostic, prefixed with its line number. */

@@ -11,7 +11,25 @@ const KINDS: Readonly<Record<string, string>> = {
   text: '字符串',
   list: '列表',
   table: '每个成员对应一个数字的列表',
-  record: '记录',
+  record: '对象',
+  undefined: '未定义的值（`undefined`）',
+  map: '映射（Map）',
+  set: '集合（Set）',
+  function: '函数',
+}
+
+const ALTERNATIVES: Readonly<Record<string, string>> = {
+  class: '请使用 `{ id, time }` 这样的普通对象，并把它传给函数。',
+  async: '请调用 `send(…)`，并在 `onMessage` 中处理回复。',
+  timeout: '请在开头声明 `let timer`，设置 `timer = elapsed() + 500`，并把代码放进 `function onTimer()`。',
+  interval: '请把代码放进 `function onRound()`，它每轮运行一次。',
+  exception: '请用 `if` 检查问题，并用 `console.log` 报告。',
+}
+
+const CHARACTERS: Readonly<Record<string, string>> = {
+  quote: '弯引号',
+  'full-width': '全角标点',
+  other: '排版符号',
 }
 
 const SIZES: Readonly<Record<string, string>> = {
@@ -36,11 +54,12 @@ export const zhCodeErrors = ({ number }: Format) => {
     'no-end': (_, piece) => `以${code(piece)}开头的内容没有结尾。`,
     'too-long': ({ maximum }) => `代码过长：最多 ${figure(maximum)} 个字符。`,
     'too-deep': () => '这里嵌套过深。请拆成几个函数。',
-    'not-in-language': (_, piece) => `这门语言中没有${code(piece)}。`,
+    'not-in-language': ({ feature }, piece) =>
+      `这门语言中没有${code(piece)}。${ALTERNATIVES[String(feature)] ?? ''}`,
     otherwise: ({ wrote, write }) => `这里应写${code(write)}，而不是${code(wrote)}。`,
     'lonely-else': () => '`else` 必须紧跟在 `if (…) { … }` 的 `}` 之后。',
-    'no-print': () => '这门语言没有打印函数。运行后逐行查看调用，变量的值会显示在每行旁边。',
-    'only-functions': () => '这里只能写函数、let 和 const。请把这一行放进函数里。',
+    'wrong-character': ({ wrote, write, kind }) =>
+      `${code(wrote)}是${CHARACTERS[String(kind)]}。请改用半角的${code(write)}。`,
     'unknown-name': ({ name, meant: other }) => `这里没有名为${code(name)}的变量。${meant(other)}`,
     'new-name': ({ name, meant: other }) =>
       other
@@ -65,24 +84,38 @@ export const zhCodeErrors = ({ number }: Format) => {
       length === 0
         ? `${code(piece)}：列表为空。`
         : `${code(piece)}：列表中没有第 ${figure(index)} 项。编号从 0 到 ${figure(Number(length) - 1)}。`,
-    'no-field': ({ name, meant: other }) => `这个记录没有字段${code(name)}。${meant(other)}`,
+    'no-method': ({ name, found, meant: other }, piece) =>
+      `${code(piece)}中的值是${KINDS[String(found)]}，它没有方法${code(name)}。${meant(other)}`,
+    'wrong-access': ({ found, write }, piece) =>
+      `${code(piece)}中的值是${KINDS[String(found)]}。请使用${code(write)}。`,
+    'stored-function': () =>
+      "函数不能保存在节点状态中，也不能复制或发送。请保存 `{ action: 'ping' }` 这样的数据，再用 `if` 或 `switch` 选择函数。",
+    'not-a-key': ({ name, key, maximum }) =>
+      `${code(name)}中有${code(key)}的条目，但成员只能是 0 到 ${figure(maximum)} 的整数。`,
     'too-many-steps': ({ maximum }) => `运行超过 ${figure(maximum)} 步，已被停止。是否存在死循环？`,
     'too-many-calls': () => '函数调用层数过多。是否存在无限递归？',
     'too-large': ({ what, maximum }) =>
       maximum === undefined
         ? `${SIZES[String(what)]}过大，或包含了自身。`
         : `${SIZES[String(what)]}过大：最多 ${figure(maximum)}。`,
-    'to-itself': () => '节点不能给自己发消息。',
+    'to-itself': ({ key }) =>
+      `节点不能给自己发消息。${key ? '对象的键是字符串，请用 `Number(id)` 与 `self` 比较。' : ''}`,
     'not-a-member': ({ value, maximum }) =>
       `这条消息把 ${code(value)} 当作成员发送，但成员只能是 0 到 ${figure(maximum)} 的整数。`,
     'not-entries': ({ node, fields }) =>
-      `节点 ${node} 运行内置协议，因此消息内容必须是由 ${code(`{ ${fields} }`)} 记录组成的列表，且各字段均为数字。`,
+      `节点 ${node} 运行内置协议，因此消息内容必须是由 ${code(`{ ${fields} }`)} 对象组成的列表，且各字段均为数字。`,
     'unknown-kind': ({ name, kinds }) => `没有名为${code(name)}的消息类型。可用的类型：${kinds}。`,
     'unknown-transport': ({ name }) =>
       `消息以${code("'datagram'")}或${code("'stream'")}传输，而不是${code(name)}。`,
-    'not-per-member': ({ name }) => `${code(name)}必须是每个成员对应一个数字的列表，例如 perMember(0)。`,
+    'not-per-member': ({ name }) => `${code(name)}必须是列表、对象或 Map，每个已知成员对应一个数字。`,
     'no-sense': () => '它收到一条格式错误的消息，发送方运行的是自定义代码。',
-    'not-to-be-shown': ({ name, value }) => `${code(name)}中不能出现 ${figure(value)}。`,
+    'not-to-be-shown': ({ name, value, allowed }) => {
+      const problem = `${code(name)}中不能出现${code(value)}。`
+      if (allowed) return `${problem}可用的值：${allowed}。`
+      if (typeof value === 'number' && !Number.isInteger(value))
+        return `${problem}请用${code('Math.floor')}取整。`
+      return `${problem}每个成员只对应一个整数，其他内容请放在另一个变量中。`
+    },
   }
   return {
     /** Formats a diagnostic, prefixed with its line number. */

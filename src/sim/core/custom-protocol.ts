@@ -36,6 +36,12 @@ export const MAX_SETTINGS = 12
 export const MAX_KINDS = 8
 export const MAX_SETTING_VALUE = 1_000_000_000
 const NAME = /^[a-z]\w{0,29}$/i
+const KIND_NAME = /^[a-z][\w-]{0,29}$/i
+
+/** Whether a message kind may have this name. Unlike a setting, it is no identifier, so `ping-req` is valid. */
+export function isKindName(name: string): boolean {
+  return KIND_NAME.test(name)
+}
 
 const cache = new WeakMap<CustomDeclaration, Declaration>()
 
@@ -74,7 +80,8 @@ export function readCustomDeclaration(raw: unknown): Result<CustomDeclaration> {
     read.push(setting.value)
   }
   const shared = CLUSTER_PARAMETERS.map(({ name }) => name)
-  const invalid = invalidName([...shared, ...read.map(({ name }) => name)]) ?? invalidName(messages)
+  const invalid =
+    invalidName([...shared, ...read.map(({ name }) => name)], NAME) ?? invalidName(messages, KIND_NAME)
   return invalid === null ? ok({ stamp, settings: read, messages }) : err('not-a-name', { name: invalid })
 }
 
@@ -94,9 +101,9 @@ function readSetting({ name, ...given }: Partial<CustomSetting>): Result<CustomS
 }
 
 /** Returns the first invalid or duplicate name, or null. */
-function invalidName(names: readonly unknown[]): string | null {
+function invalidName(names: readonly unknown[], pattern: RegExp): string | null {
   const invalid = names.find(
-    (name, i) => typeof name !== 'string' || !NAME.test(name) || names.indexOf(name) < i,
+    (name, i) => typeof name !== 'string' || !pattern.test(name) || names.indexOf(name) < i,
   )
   return invalid === undefined ? null : abbreviateValue(invalid)
 }

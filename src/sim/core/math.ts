@@ -1,4 +1,4 @@
-/** Replacements for Math.exp, Math.log and Math.log10 that give the same bits in every JavaScript engine. */
+/** Replacements for the transcendental functions of Math that give the same bits in every JavaScript engine. */
 
 /** ln 2 in two parts. The first has few enough digits for its integer multiples to be exact. */
 const LN2_HIGH = 0.6931471803691238
@@ -87,4 +87,60 @@ const POWER_BITS = new DataView(new ArrayBuffer(8))
 function powerOfTwo(exponent: number): number {
   POWER_BITS.setUint32(0, (exponent + 1023) << 20)
   return POWER_BITS.getFloat64(0)
+}
+
+/** The logarithm to base 2; a power of two gives its exponent exactly. */
+export function log2(x: number): number {
+  if (!(x > 0 && Number.isFinite(x))) return ln(x)
+  const { fraction, exponent } = split(x)
+  return exponent + ln(fraction) / (LN2_HIGH + LN2_LOW)
+}
+
+/** Above this exponent, repeated squaring loses more precision than the logarithm does. */
+const MAX_SQUARED_EXPONENT = 1023
+
+/** Raises to a power. Whole powers and whole roots are exact if a double can hold them. */
+export function pow(base: number, exponent: number): number {
+  const size = Math.abs(exponent)
+  if (Number.isInteger(exponent) && size <= MAX_SQUARED_EXPONENT) {
+    let power = 1
+    for (let bits = size, square = base; bits > 0; bits >>= 1, square *= square) if (bits & 1) power *= square
+    return exponent < 0 ? 1 / power : power
+  }
+  if (base < 0 && Number.isFinite(base) && size % 1 > 0) return Number.NaN
+  if (exponent === 0.5) return Math.sqrt(Math.abs(base))
+  const power = exp(exponent * ln(Math.abs(base)))
+  const whole = Math.round(power)
+  if (size < 1 && Number.isInteger(1 / exponent) && pow(whole, 1 / exponent) === base) return whole
+  return base < 0 && size % 2 === 1 ? -power : power
+}
+
+export function cbrt(x: number): number {
+  return Math.sign(x) * pow(Math.abs(x), 1 / 3)
+}
+
+/** π / 2 in two parts, like ln 2. */
+const HALF_PI_HIGH = 1.5707963267341256
+const HALF_PI_LOW = 6.077100506506192e-11
+/** Terms of the series of sine and cosine; up to π / 4, the next one is below 1e-17. */
+const SINE_TERMS = 9
+
+export function sin(x: number): number {
+  return shiftedSine(x, 0)
+}
+
+export function cos(x: number): number {
+  return shiftedSine(x, 1)
+}
+
+/** sin(x + quarters · π / 2). The error is below 1e-15 up to |x| = 1e6, and grows beyond that. */
+function shiftedSine(x: number, quarters: number): number {
+  const k = Math.round(x / (HALF_PI_HIGH + HALF_PI_LOW))
+  const r = x - k * HALF_PI_HIGH - k * HALF_PI_LOW
+  const quadrant = (k + quarters) & 3
+  const isSine = quadrant % 2 === 0
+  let sum = 1
+  for (let n = 2 * SINE_TERMS + Number(isSine); n > 1; n -= 2) sum = 1 - (r * r * sum) / (n * (n - 1))
+  const value = isSine ? r * sum : sum
+  return quadrant < 2 ? value : -value
 }

@@ -9,7 +9,7 @@ import { pickSome } from '../core/rng.ts'
 import { neighboursOf } from '../core/topology.ts'
 import { MAX_MESSAGES } from './limits.ts'
 import { allocate, type Machine, rngFor, spend } from './machine.ts'
-import { fieldOf } from './member-access.ts'
+import { readEntry } from './member-access.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import {
   copyValue,
@@ -19,14 +19,16 @@ import {
   expectString,
   expectTable,
   type Fields,
+  isCollection,
   isRecordValue,
   isTable,
   rejectNaN,
+  toIndex,
   type Value,
 } from './value.ts'
 
 /** A built-in function of the teaching language. */
-interface Builtin {
+export interface Builtin {
   /** The minimum and maximum number of arguments. */
   readonly arity: readonly [number, number]
   run(given: readonly Value[], machine: Machine, at: SourceRange): Value
@@ -41,7 +43,7 @@ const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
   /** The integers from 0 to `count − 1`. */
   range: {
     arity: [1, 1],
-    run([count = null], machine, at) {
+    run([count], machine, at) {
       const length = expectInteger(count, 0, Number.MAX_SAFE_INTEGER, at)
       allocate(machine, length, at)
       const numbers: number[] = []
@@ -52,7 +54,7 @@ const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
   /** A table with the same number for each member. */
   perMember: {
     arity: [1, 1],
-    run([value = null], machine, at) {
+    run([value], machine, at) {
       allocate(machine, machine.env.nodes, at)
       return new Float64Array(machine.env.nodes).fill(expectNumber(value, at))
     },
@@ -60,7 +62,7 @@ const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
   /** Concatenates two tables. */
   join: {
     arity: [2, 2],
-    run([one = null, other = null], machine, at) {
+    run([one, other], machine, at) {
       const [first, second] = [expectTable(one, at), expectTable(other, at)]
       allocate(machine, first.length + second.length, at)
       const joined = new Float64Array(first.length + second.length)
@@ -69,11 +71,11 @@ const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
       return joined
     },
   },
-  mean: { arity: [1, 1], run: ([list = null], machine, at) => meanOf(list, machine, at) },
+  mean: { arity: [1, 1], run: ([list], machine, at) => meanOf(list, machine, at) },
   /** The standard deviation. */
   deviation: {
     arity: [1, 1],
-    run([list = null], machine, at) {
+    run([list], machine, at) {
       const mean = meanOf(list, machine, at)
       const square = meanOf(list, machine, at, (one) => one * one)
       // Rounding can make the difference slightly negative.
@@ -83,7 +85,7 @@ const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
   /** The indexes at which a list holds a value; for a per-member table, the members. */
   having: {
     arity: [2, 2],
-    run([list = null, value = null], machine, at) {
+    run([list, value], machine, at) {
       const entries = isTable(list) ? list : expectList(list, at)
       allocate(machine, entries.length, at)
       const found: number[] = []
@@ -94,12 +96,12 @@ const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
   /** Sorts records by a numeric field, stably. */
   sorted: {
     arity: [2, 2],
-    run([list = null, field = null], machine, at) {
+    run([list, field], machine, at) {
       const from = expectList(list, at)
       const name = expectString(field, at)
       allocate(machine, from.length, at)
       spend(machine, HALVINGS * from.length, at)
-      const keys = from.map((one) => expectNumber(fieldOf(one, name, at), at))
+      const keys = from.map((one) => expectNumber(readEntry(one, name, at), at))
       return [...keys.keys()]
         .sort((a, b) => (keys[a] as number) - (keys[b] as number))
         .map((i) => from[i] as Value)
@@ -112,7 +114,7 @@ function meanOf(list: Value, machine: Machine, at: SourceRange, made = (one: num
   const entries = isTable(list) ? list : expectList(list, at)
   spend(machine, entries.length, at)
   let sum = 0
-  for (let i = 0; i < entries.length; i++) sum += made(expectNumber(entries[i] ?? null, at))
+  for (let i = 0; i < entries.length; i++) sum += made(expectNumber(entries[i], at))
   return rejectNaN(sum / entries.length, at)
 }
 
@@ -121,8 +123,8 @@ function meanOf(list: Value, machine: Machine, at: SourceRange, made = (one: num
 const ANY_COUNT = 100
 
 const ARITHMETIC: Readonly<Record<string, Builtin>> = {
-  min: numeric((args) => args.reduce((min, one) => Math.min(min, one)), ANY_COUNT),
-  max: numeric((args) => args.reduce((max, one) => Math.max(max, one)), ANY_COUNT),
+  min: numeric((args) => Math.min(...args), ANY_COUNT),
+  max: numeric((args) => Math.max(...args), ANY_COUNT),
   floor: numeric(([value = 0]) => Math.floor(value)),
   ceil: numeric(([value = 0]) => Math.ceil(value)),
   abs: numeric(([value = 0]) => Math.abs(value)),
@@ -151,11 +153,18 @@ const MAX_DELAY_MS = 1_000_000_000_000
 /** The largest message size that `send` accepts. */
 const MAX_BYTES = 1_000_000_000
 
+/** The node's wall clock in ms, which can be set or wrong. */
+export const NOW: Builtin = { arity: [0, 0], run: (_, { env }) => env.clockMs }
+
+export const COPY: Builtin = {
+  arity: [1, 1],
+  run: ([value], machine, at) => copyValue(value, at, (entries) => allocate(machine, entries, at)),
+}
+
 export const BUILTINS: Readonly<Record<string, Builtin>> = {
   ...ARITHMETIC,
   ...LIST_BUILTINS,
-  /** The node's wall clock in ms, which can be set or wrong. */
-  now: { arity: [0, 0], run: (_, { env }) => env.clockMs },
+  now: NOW,
   /** The node's monotonic clock in ms. */
   elapsed: { arity: [0, 0], run: (_, { env }) => env.monotonicMs },
   /** The current tick, which no clock fault affects. */
@@ -163,7 +172,7 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   /** The tick at which the monotonic clock will have advanced by the given ms, at its current rate. */
   after: {
     arity: [1, 1],
-    run: ([ms = null], { env }, at) => tickIn(expectInteger(ms, 0, MAX_DELAY_MS, at), env),
+    run: ([ms], { env }, at) => tickIn(expectInteger(ms, 0, MAX_DELAY_MS, at), env),
   },
   /** The node's current round number. Nodes may start their rounds at different ticks. */
   round: { arity: [0, 0], run: (_, { env }) => Math.floor(env.nextRoundTick / env.params.ticksPerRound) },
@@ -172,18 +181,15 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
     arity: [0, 0],
     run(_, machine) {
       machine.isRoundDue = true
-      return null
+      return machine.noValue
     },
   },
   /** A generation number above all earlier ones, even if the clock was set back. */
   newGeneration: { arity: [0, 0], run: (_, { env }) => env.generation() },
-  copy: {
-    arity: [1, 1],
-    run: ([value = null], machine, at) => copyValue(value, at, (entries) => allocate(machine, entries, at)),
-  },
+  copy: COPY,
 
-  /** `send(to, kind, body, bytes?, transport?)` */
-  send: { arity: [3, 5], run: send },
+  /** `send(to, kind, body?, bytes?, transport?)` */
+  send: { arity: [2, 5], run: send },
 
   /** The node's neighbours in the topology; on the full graph, all other nodes. */
   neighbours: {
@@ -197,14 +203,14 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   /** A uniform integer below a bound. Each purpose has an independent stream. */
   random: {
     arity: [1, 2],
-    run([sides = null, purpose = 'dice'], machine, at) {
+    run([sides, purpose = 'dice'], machine, at) {
       return rngFor(machine, expectString(purpose, at)).below(expectInteger(sides, 1, MAX_RANDOM_BOUND, at))
     },
   },
   /** `count` distinct random entries of a list, or all of them if there are fewer. */
   pick: {
     arity: [2, 3],
-    run([list = null, count = null, purpose = 'dice'], machine, at) {
+    run([list, count, purpose = 'dice'], machine, at) {
       const from = expectList(list, at)
       allocate(machine, from.length, at)
       const size = expectInteger(count, 0, Number.MAX_SAFE_INTEGER, at)
@@ -224,11 +230,11 @@ function picksPartner(purpose: string, { partnerPool, env }: Machine): boolean {
   return purpose === 'target' || purpose === 'partner'
 }
 
-function send(args: readonly Value[], machine: Machine, at: SourceRange): null {
-  const [to = null, kind = null, content = null, size, transport = 'datagram'] = args
+function send(args: readonly Value[], machine: Machine, at: SourceRange): Value {
+  const [to, kind, content, size, transport = 'datagram'] = args
   const { env, kinds, outgoing } = machine
-  const receiver = expectInteger(to, 0, env.nodes - 1, at)
-  if (receiver === env.self) fail(at, 'to-itself')
+  const receiver = expectInteger(toIndex(to), 0, env.nodes - 1, at)
+  if (receiver === env.self) fail(at, 'to-itself', typeof to === 'string' ? { key: to } : {})
   const index = kinds.indexOf(expectString(kind, at))
   if (index < 0) fail(at, 'unknown-kind', { name: String(kind), kinds: kinds.join(', ') })
   if (outgoing.length >= MAX_MESSAGES) fail(at, 'too-large', { what: 'messages', maximum: MAX_MESSAGES })
@@ -240,7 +246,7 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): null {
     fail(at, 'unknown-transport', { name: expectString(transport, at) })
   const message = { to: receiver, kind: index, body, bytes }
   outgoing.push(transport === 'stream' ? { ...message, transport } : message)
-  return null
+  return machine.noValue
 }
 
 /**
@@ -265,7 +271,7 @@ function defaultBodyBytes(body: Value, machine: Machine, at: SourceRange): numbe
   if (typeof body === 'number') return Number.isFinite(body) ? BYTES_PER_NUMBER : 0
   if (typeof body === 'string') return body.length
   if (typeof body !== 'object' || body === null) return 1
-  const parts = Object.values(body)
+  const parts = isCollection(body) ? [...body.values()] : Object.values(body)
   spend(machine, parts.length, at)
   return parts.reduce((bytes: number, part: Value) => bytes + defaultBodyBytes(part, machine, at), 0)
 }

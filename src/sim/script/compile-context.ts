@@ -3,8 +3,8 @@
 import type { Identifier } from 'acorn'
 import type { Machine } from './machine.ts'
 import type { AnyNode } from './parse.ts'
-import { fail, type SourceRange } from './script-error.ts'
-import type { Value } from './value.ts'
+import type { SourceRange } from './script-error.ts'
+import type { Closure, Value } from './value.ts'
 
 /** A compiled expression. */
 export type Evaluate = (locals: Locals) => Value
@@ -18,21 +18,18 @@ export const BREAK = 1
 export const CONTINUE = 2
 export const RETURN = 3
 
-/** A function defined by the script. */
-export interface ScriptFunction {
-  readonly name: string
-  /** The number of parameters. */
+/** A top-level function. It belongs to the program, and is no part of a node's state. */
+export interface Routine {
+  readonly closure: Closure
+  /** The number of parameters; Infinity with a rest parameter. */
   readonly arity: number
-  /** Its syntax depth, which estimates its use of the JavaScript stack. */
-  readonly levels: number
-  /** Set after all functions are declared, since any may call any other. */
-  body: Execute
 }
 
-/** Observes a program line by line. A program compiled without one has no tracing overhead. */
+/** Observes a program. One that is compiled without `step` has no tracing overhead. */
 export interface LineListener {
   /** Called before a line runs, and again when a function that it called has returned. */
-  step(moment: LineMoment): void
+  readonly step?: (moment: LineMoment) => void
+  readonly log?: Machine['log']
 }
 
 export interface LineMoment {
@@ -43,23 +40,27 @@ export interface LineMoment {
   /** The local variables in scope. */
   readonly names: readonly Binding[]
   readonly locals: Locals
+  /** The number of frames around `locals`. */
+  readonly depth: number
   /** The return value of the call that just finished. */
   readonly answer?: Value
 }
 
 /** The compiler's context at one position in the script. */
 export interface CompileContext {
-  readonly text: string
+  readonly tree: AnyNode
+  /** Whether the script uses only the syntax of release 1.3; see `legacy.ts`. */
+  readonly isLegacy: boolean
   readonly machine: Machine
-  readonly routines: ReadonlyMap<string, ScriptFunction>
+  readonly routines: ReadonlyMap<string, Routine>
   /** Predefined names: `self`, the parameters and the belief constants. */
   readonly predefined: ReadonlyMap<string, (machine: Machine) => Value>
-  /** Whether a name is reserved by a function, builtin or predefined name. */
-  isTaken(name: string): boolean
-  readonly listener: LineListener | null
+  readonly onStep: LineListener['step']
   readonly scope: Scope
   /** The enclosing function; empty at the top level. */
   readonly routine: string
+  /** Function bodies are compiled last, because they may use variables that are declared below them. */
+  readonly deferred: (() => void)[]
   /** The recursive entry points, passed here to avoid import cycles. */
   expression(node: AnyNode, context: CompileContext): Evaluate
   statement(node: AnyNode, context: CompileContext): Execute
@@ -67,10 +68,22 @@ export interface CompileContext {
 
 // Lexical scopes. Names are resolved to slots at compile time, so lookups at run time are by index.
 
+/** A frame of local variables, by slot. Slot 0 holds the enclosing frame. */
+export type Locals = Value[]
+
+/** Returns the frame that lies a number of levels further out. */
+export function outerFrame(locals: Locals, levels: number): Locals {
+  let frame = locals
+  for (let i = 0; i < levels; i++) frame = frame[0] as Locals
+  return frame
+}
+
 /** A variable and its slot. */
 export interface Binding {
   readonly name: string
   readonly isGlobal: boolean
+  /** The number of frames around its own. */
+  readonly depth: number
   readonly slot: number
   readonly isConstant: boolean
   /** Where it was declared. */
@@ -79,11 +92,13 @@ export interface Binding {
 
 /** The variables visible at one position in a script. */
 interface Scope {
+  /** The number of frames around this scope's own. */
+  readonly depth: number
   find(name: string): Binding | undefined
-  /** Declares a variable until the end of the block. */
+  /** Declares a variable until the end of the block. A repeated `var` is the same variable. */
   declare(id: Identifier, isConstant: boolean): Binding
-  /** Returns a nested block scope. */
-  inner(): Scope
+  /** Returns a nested scope, whose variables are in this scope's frame or in a new one. */
+  inner(hasFrame: boolean): Scope
   /** The variables declared in this block itself. */
   own(): readonly Binding[]
   /** The visible local variables, outermost first. */
@@ -92,45 +107,26 @@ interface Scope {
   names(): readonly string[]
 }
 
-/** The slots shared by a function's blocks, or by the top level. */
-interface SlotSpace {
-  readonly isGlobal: boolean
-  /** Whether a name is reserved. */
-  isTaken(name: string): boolean
-  /** The number of slots allocated. */
-  slots: number
-}
-
-/** Creates the global scope. */
-export function outerScope(isTaken: (name: string) => boolean): Scope {
-  return createScope(null, { isGlobal: true, isTaken, slots: 0 })
-}
-
-/** Creates a function's scope inside the global one. */
-export function functionScope(outer: Scope, isTaken: (name: string) => boolean): Scope {
-  return createScope(outer, { isGlobal: false, isTaken, slots: 0 })
-}
-
-function createScope(parent: Scope | null, space: SlotSpace): Scope {
+/** Creates a scope; without arguments, the global one. */
+export function createScope(parent: Scope | null = null, frame = { depth: 0, slots: 1 }): Scope {
   const own = new Map<string, Binding>()
-  const { isGlobal } = space
+  const isGlobal = parent === null
+  const { depth } = frame
   const scope: Scope = {
+    depth,
     find: (name) => own.get(name) ?? parent?.find(name),
     declare(id, isConstant) {
       const { name } = id
-      if (own.has(name) || space.isTaken(name)) fail(id, 'taken-name', { name })
-      const binding = { name, isGlobal, slot: space.slots++, isConstant, at: id }
+      const slot = isGlobal ? own.size : frame.slots++
+      const binding = own.get(name) ?? { name, isGlobal, depth, slot, isConstant, at: id }
       own.set(name, binding)
       return binding
     },
-    inner: () => createScope(scope, space),
+    inner: (hasFrame) => createScope(scope, hasFrame ? { depth: depth + 1, slots: 1 } : frame),
     own: () => [...own.values()],
     visible: () =>
-      isGlobal ? [] : [...(parent?.visible() ?? []).filter(({ name }) => !own.has(name)), ...own.values()],
+      isGlobal ? [] : [...parent.visible().filter(({ name }) => !own.has(name)), ...own.values()],
     names: () => [...own.keys(), ...(parent?.names() ?? [])],
   }
   return scope
 }
-
-/** A function's local variables, by slot. */
-export type Locals = Value[]

@@ -1,11 +1,13 @@
 /** Calls a script's hooks for a node, then reads its wake-up times and member list from its globals. */
-import { ABSENT, type Members, UNKNOWN } from '../core/belief.ts'
+import { ABSENT, beliefName, DEAD, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
 import { NEVER } from '../core/clock.ts'
 import { withCells } from '../core/node-table.ts'
 import type { Declaration, Env, NodeState, Outgoing } from '../core/protocol.ts'
+import { memberOf } from './machine.ts'
 import type { Program } from './program.ts'
 import { type Hook, SPECIAL_GLOBALS } from './script-api.ts'
-import { isTable, type Table, type Value, valueKind } from './value.ts'
+import { formatLogLine } from './text.ts'
+import { isList, isNullish, isRecordValue, isTable, type Table, type Value, valueKind } from './value.ts'
 
 /** The state of a scripted node, as plain data. */
 export interface ScriptState extends NodeState {
@@ -13,6 +15,8 @@ export interface ScriptState extends NodeState {
   roundTick: number
   /** The script's global variables, in declaration order. */
   readonly globals: Value[]
+  /** 1 for each member that has ever been listed. Not kept if `beliefs` is a per-member table. */
+  wasListed?: Uint8Array
 }
 
 type HookCall<Result> = (hook: Hook, values: readonly unknown[], state: ScriptState, env: Env) => Result
@@ -34,7 +38,7 @@ export function createDriver(program: Program, special: SpecialGlobals): Driver 
   /** Each node's last member list; only a hook call can change it. */
   const memberCache = new WeakMap<ScriptState, Members>()
   const readMembers = (state: ScriptState, env: Env): Members => {
-    const members = special.members(state.globals, env)
+    const members = special.members(state, env)
     memberCache.set(state, members)
     return members
   }
@@ -113,7 +117,7 @@ interface SpecialGlobals {
   /** Whether a timer has expired. It fires once and must then be set again. */
   fires(globals: Value[], name: string, hasExpired: (time: number) => boolean): boolean
   /** @throws if the member list is invalid. */
-  members(globals: readonly Value[], env: Env): Members
+  members(state: ScriptState, env: Env): Members
 }
 
 /** Resolves these globals for a program. */
@@ -123,19 +127,50 @@ export function createSpecialGlobals(
 ): SpecialGlobals {
   const slotOf = (name: string): number => program.names.indexOf(name)
   const validBeliefs = [UNKNOWN, ...beliefs]
+  /** The belief about a deleted member: the nearest to "removed" that the protocol has. */
+  const removed = [REMOVED, DEAD, STALE].find((belief) => validBeliefs.includes(belief)) ?? UNKNOWN
+  const isBelief = (belief: number): boolean => validBeliefs.includes(belief)
 
-  /** Reads a global that must hold one valid number per member. */
+  /** Reads a list, object or Map of valid numbers by member. A member without an entry is ABSENT. */
   const tableOf = (
     globals: readonly Value[],
     name: string,
     nodes: number,
     isValid: (entry: number) => boolean,
   ): Table => {
-    const table = globals[slotOf(name)] ?? null
-    if (!isTable(table) || table.length !== nodes) return program.failAtGlobal(name, 'not-per-member')
-    const wrong = table.find((entry) => !isValid(entry))
-    if (wrong !== undefined) program.failAtGlobal(name, 'not-to-be-shown', { value: wrong })
+    const variable = globals[slotOf(name)]
+    if (isTable(variable) && variable.length === nodes && variable.every(isValid)) return variable
+    const table = new Float64Array(nodes).fill(ABSENT)
+    for (const [key, entry] of entriesOf(variable) ?? program.failAtGlobal(name, 'not-per-member')) {
+      if (isNullish(entry)) continue
+      const member = memberOf(key, nodes)
+      if (member < 0)
+        program.failAtGlobal(name, 'not-a-key', { key: describe(key), maximum: nodes - 1 }, member)
+      if (typeof entry !== 'number' || !isValid(entry)) {
+        const allowed = isValid === isBelief ? validBeliefs.map(beliefName).join(', ').toUpperCase() : ''
+        program.failAtGlobal(name, 'not-to-be-shown', { value: describe(entry), allowed }, member)
+      }
+      table[member] = entry
+    }
     return table
+  }
+  /** Where the script states no belief, a listed member is alive and a deleted one removed. */
+  const beliefsOf = (state: ScriptState, stamps: Table): Uint8Array => {
+    const { beliefs: name } = SPECIAL_GLOBALS
+    const nodes = stamps.length
+    const stated = slotOf(name) < 0 ? null : tableOf(state.globals, name, nodes, isBelief)
+    // A per-member table has no gaps.
+    if (stated && stated === state.globals[slotOf(name)]) return new Uint8Array(stated)
+    state.wasListed ??= new Uint8Array(nodes)
+    const result = new Uint8Array(nodes)
+    for (let member = 0; member < nodes; member++) {
+      const belief = stated?.[member] ?? ABSENT
+      const isListed = stamps[member] !== ABSENT
+      if (isListed) state.wasListed[member] = 1
+      if (belief !== ABSENT) result[member] = belief
+      else if (state.wasListed[member]) result[member] = isListed ? LIVE : removed
+    }
+    return result
   }
   /** A note is either one number about the node itself or one per member. */
   const noteOf = (globals: readonly Value[], name: string, { self, nodes }: Env): Int32Array => {
@@ -176,20 +211,31 @@ export function createSpecialGlobals(
       globals[slot] = Number.POSITIVE_INFINITY
       return true
     },
-    members: (globals, env) =>
-      holds.kind === 'table'
-        ? withCells(
-            holds.variables.flatMap((name) => cellsOf(globals, name, holds.rows)),
-            env,
-          )
-        : {
-            stamps: tableOf(globals, SPECIAL_GLOBALS.stamps, env.nodes, isStamp),
-            beliefs: Uint8Array.from(
-              tableOf(globals, SPECIAL_GLOBALS.beliefs, env.nodes, (belief) => validBeliefs.includes(belief)),
-            ),
-            ...(notes.length > 0 && { notes: notes.map((name) => noteOf(globals, name, env)) }),
-          },
+    members(state, env) {
+      const { globals } = state
+      if (holds.kind === 'table')
+        return withCells(
+          holds.variables.flatMap((name) => cellsOf(globals, name, holds.rows)),
+          env,
+        )
+      const stamps = tableOf(globals, SPECIAL_GLOBALS.stamps, env.nodes, isStamp)
+      return {
+        stamps,
+        beliefs: beliefsOf(state, stamps),
+        ...(notes.length > 0 && { notes: notes.map((name) => noteOf(globals, name, env)) }),
+      }
+    },
   }
+}
+
+function entriesOf(value: Value): Iterable<[Value, Value]> | null {
+  if (isList(value) || value instanceof Map) return value.entries()
+  return isRecordValue(value) ? Object.entries(value) : null
+}
+
+function describe(value: Value): string | number {
+  if (typeof value === 'number' && Number.isFinite(value)) return value
+  return typeof value === 'string' ? `'${value}'` : formatLogLine([value])
 }
 
 function isStamp(stamp: number): boolean {

@@ -1,4 +1,4 @@
-/** Hints for error messages: what a Python programmer or a typo probably meant. */
+/** Hints for error messages: what the author probably meant. A hint never changes the meaning. */
 
 /** The teaching language's equivalents, by the word or operator written. */
 const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
@@ -10,20 +10,95 @@ const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
   ['or', '||'],
   ['not', '!'],
   ['is', '==='],
-  ['==', '==='],
-  ['!=', '!=='],
-  ['**', '*'],
   ['#', '//'],
   ['True', 'true'],
   ['False', 'false'],
   ['None', 'null'],
-  ['in', 'list.includes(…)'],
   ['len', 'list.length'],
-  ['append', 'push'],
-  ['int', 'floor'],
-  ['remove', 'splice'],
-  ['index', 'indexOf'],
+  ['int', 'Math.trunc'],
+  ['str', 'String'],
+  ['print', 'console.log'],
+  ['alert', 'console.log'],
+  ['performance', 'elapsed()'],
+  ['new Date', 'Date.now()'],
+  ['new Object', '{}'],
+  ['.append', 'push'],
+  ['.index', 'indexOf'],
+  ['.contains', 'includes'],
+  ['.put', 'set'],
+  ['.items', 'Object.entries(object)'],
+  ['.length', 'list.length'],
+  ['.size', 'map.size'],
 ])
+
+/** What to write for a method that belongs to another type, by the value's type and the method's name. */
+const METHOD_EQUIVALENTS: ReadonlyMap<string, string> = new Map([
+  ['list.add', 'push'],
+  ['list.has', 'includes'],
+  ['set.push', 'add'],
+  ['set.includes', 'has'],
+  ['record.get', 'object[key]'],
+  ['record.set', 'object[key] = value'],
+  ['record.has', 'key in object'],
+  ['record.delete', 'delete object[key]'],
+  ['record.keys', 'Object.keys(object)'],
+  ['record.values', 'Object.values(object)'],
+  ['record.entries', 'Object.entries(object)'],
+])
+
+export function equivalentMethod(kind: string, name: string): string | undefined {
+  return METHOD_EQUIVALENTS.get(`${kind}.${name}`)
+}
+
+/** The parts of JavaScript whose error message shows what to write instead, with their names and syntax nodes. */
+const MISSING_FEATURES: Readonly<Record<string, readonly string[]>> = {
+  class: ['ClassDeclaration', 'ClassExpression', 'ThisExpression'],
+  async: ['AwaitExpression', 'Promise'],
+  timeout: ['setTimeout', 'clearTimeout'],
+  interval: ['setInterval', 'clearInterval'],
+  exception: ['TryStatement', 'ThrowStatement'],
+}
+
+/** Returns the missing feature to which a name or a type of syntax node belongs, or an empty string. */
+export function missingFeature(name: string): string {
+  return Object.entries(MISSING_FEATURES).find(([, names]) => names.includes(name))?.[0] ?? ''
+}
+
+/** Characters from word processors and input methods that Unicode normalisation does not turn into ASCII. */
+const LOOKALIKES: Readonly<Record<string, string>> = {
+  '‘': "'",
+  '’': "'",
+  '“': '"',
+  '”': '"',
+  '–': '-',
+  '—': '-',
+  '−': '-',
+  '×': '*',
+  '≤': '<=',
+  '≥': '>=',
+  '≠': '!==',
+  '\u3001': ',',
+  '\u3002': '.',
+  '\u300a': '<',
+  '\u300b': '>',
+  '\u3010': '[',
+  '\u3011': ']',
+}
+
+interface Lookalike extends SyntaxHint {
+  readonly start: number
+  readonly kind: 'quote' | 'full-width' | 'other'
+}
+
+/** Finds the character behind a syntax error that only looks like ASCII. An unclosed string may end in one. */
+export function lookalikeAt(text: string, at: number, isUnclosed: boolean): Lookalike | null {
+  const start = isUnclosed ? at + (/^['"].*?(?=[‘’“”])/.exec(text.slice(at))?.[0].length ?? 0) : at
+  const wrote = text.charAt(start)
+  const write = LOOKALIKES[wrote] ?? wrote.normalize('NFKC')
+  if (write === wrote || !/^[!-~]+$/.test(write)) return null
+  if (wrote >= '\u3000') return { start, wrote, write, kind: 'full-width' }
+  return { start, wrote, write, kind: /['"]/.test(write) ? 'quote' : 'other' }
+}
 
 /** Keywords that need parentheses around their condition or list. */
 const HEADS: ReadonlyMap<string, string> = new Map([
@@ -69,10 +144,15 @@ export function syntaxHintAt(text: string, at: number): SyntaxHint | null {
 
 // Suggests the name that a typo probably meant.
 
+const STANDARD_OWNERS: readonly object[] = [Object, Number, Array.prototype, String.prototype, Set.prototype]
+
 /** Returns the closest of `names`, or undefined if none is close enough. */
 export function similarName(name: string, names: Iterable<string>): string | undefined {
+  const member = name.slice(name.indexOf('.') + 1)
+  // A name that JavaScript has is no typo, and a similar one would do something else.
+  if (member in Math || STANDARD_OWNERS.some((owner) => member in owner)) return undefined
   let nearest: string | undefined
-  let min = Math.floor(name.length / 3) + 1
+  let min = Math.floor(member.length / 3) + 1
   for (const candidate of names) {
     const distance = editDistance(name.toLowerCase(), candidate.toLowerCase())
     if (distance >= min) continue

@@ -1,9 +1,19 @@
 /** Records the lines of a program as they run, with the effects of each. */
 import type { Env, Outgoing } from '../core/protocol.ts'
 import type { Rng } from '../core/rng.ts'
-import type { Binding, LineListener, LineMoment, Locals } from './compile-context.ts'
-import { lineAndColumn, type SourceRange } from './script-error.ts'
-import { copyValue, type Fields, isTable, type Value, valueKind } from './value.ts'
+import { type Binding, type LineListener, type LineMoment, outerFrame } from './compile-context.ts'
+import { lineAndColumn, NO_RANGE, type SourceRange } from './script-error.ts'
+import {
+  Closure,
+  copyValue,
+  isCollection,
+  isPrimitive,
+  isRecordValue,
+  isTable,
+  toIndex,
+  type Value,
+  valueKind,
+} from './value.ts'
 
 /** One executed line, or the rest of it after a call has returned. */
 export interface LineStep extends SourceRange {
@@ -24,6 +34,8 @@ export interface LineStep extends SourceRange {
   readonly changes: readonly ValueChange[]
   readonly rng: readonly RandomDraw[]
   readonly sent: readonly Outgoing[]
+  /** What the line printed with `console.log`. */
+  readonly logged: readonly string[]
 }
 
 export interface NamedValue {
@@ -63,8 +75,10 @@ export function createLineRecorder(text: string): LineRecorder {
   const steps: LineStep[] = []
   const copies = new Map<Binding, Value>()
   let names: readonly string[] = []
-  let stored: (Value | undefined)[] = []
+  /** Snapshots of the globals, with holes for those that have not been declared yet. */
+  let stored: Value[] = []
   let rng: RandomDraw[] = []
+  let logged: string[] = []
   const callerOf = createCallers()
   /** The running line, and the number of messages sent before it. */
   let open: {
@@ -76,28 +90,33 @@ export function createLineRecorder(text: string): LineRecorder {
 
   const changesOf = (globals: readonly Value[]): ValueChange[] => {
     const changes: ValueChange[] = []
-    stored = names.map((name, slot) =>
-      snapshotValue(stored[slot], globals[slot], name, (change) => changes.push(change)),
-    )
+    stored = globals
+      .slice(0, names.length)
+      .map((value, slot) => snapshotValue(stored[slot], value, names[slot], (change) => changes.push(change)))
     return changes
   }
   /** Attributes everything since the last step to the running line. */
   const close = (): void => {
     if (open === null) return
     const { step, moment, outgoing, sent } = open
-    steps.push({ ...step, changes: changesOf(moment.machine.globals), rng, sent: outgoing.slice(sent) })
+    steps.push({
+      ...step,
+      changes: changesOf(moment.machine.globals),
+      rng,
+      logged,
+      sent: outgoing.slice(sent),
+    })
+    logged = []
     rng = []
     open = null
   }
   const named = (): LineStep['globals'] =>
-    names.flatMap((name, slot) => {
-      const value = stored[slot]
-      return value === undefined ? [] : [{ name, value }]
-    })
-  const localsOf = ({ names: bindings, locals }: LineMoment): LineStep['locals'] =>
+    names.flatMap((name, slot) => (slot in stored ? [{ name, value: stored[slot] }] : []))
+  const localsOf = ({ names: bindings, locals, depth }: LineMoment): LineStep['locals'] =>
     bindings.flatMap((binding) => {
-      const value = snapshotValue(copies.get(binding), locals[binding.slot])
-      if (value === undefined) return []
+      const frame = outerFrame(locals, depth - binding.depth)
+      if (!(binding.slot in frame) || frame[binding.slot] instanceof Closure) return []
+      const value = snapshotValue(copies.get(binding), frame[binding.slot])
       copies.set(binding, value)
       return [{ name: binding.name, value }]
     })
@@ -105,7 +124,7 @@ export function createLineRecorder(text: string): LineRecorder {
   return {
     begin(itsNames, globals) {
       names = itsNames
-      stored = names.map((_, slot) => snapshotValue(undefined, globals[slot]))
+      stored = globals.map((value) => snapshotValue(undefined, value))
     },
     step(moment) {
       if (steps.length >= MAX_STEPS) return
@@ -123,12 +142,16 @@ export function createLineRecorder(text: string): LineRecorder {
         caller,
         locals: localsOf(moment),
         globals: named(),
-        ...(answer !== undefined && { answer: snapshotValue(undefined, answer) as Value }),
+        ...(answer !== undefined && { answer: snapshotValue(undefined, answer) }),
         changes: [],
         rng: [],
         sent: [],
+        logged: [],
       }
       open = { moment, step, outgoing: machine.outgoing, sent: machine.outgoing.length }
+    },
+    log(line) {
+      if (steps.length < MAX_STEPS) logged.push(line)
     },
     recordingRng: (env) => (purpose) => {
       const { below, next } = env.rng(purpose)
@@ -146,19 +169,20 @@ export function createLineRecorder(text: string): LineRecorder {
 }
 
 /**
- * Returns a tracker for the step that called the current function. Frames are identified by their locals
- * array.
+ * Returns a tracker for the step that called the current function. Frames are identified by their stack
+ * depth, so the repeated calls of a callback read like the passes of a loop.
  */
 function createCallers(): (moment: LineMoment, last: number) => number {
   let outgoing: readonly Outgoing[] = []
-  let stack: readonly { readonly locals: Locals; readonly caller: number }[] = []
-  return ({ locals, machine }, last) => {
+  let stack: readonly { readonly levels: number; readonly caller: number }[] = []
+  return ({ machine }, last) => {
     // Each hook call starts with a new `outgoing` array.
     if (machine.outgoing !== outgoing) stack = []
     outgoing = machine.outgoing
-    const at = stack.findIndex((one) => one.locals === locals)
-    if (at >= 0) stack = stack.slice(0, at + 1)
-    else stack = [...stack, { locals, caller: stack.length === 0 ? -1 : last }]
+    const { levels } = machine
+    stack = stack.filter((one) => one.levels <= levels)
+    if (stack.at(-1)?.levels !== levels)
+      stack = [...stack, { levels, caller: stack.length === 0 ? -1 : last }]
     return stack.at(-1)?.caller ?? -1
   }
 }
@@ -170,10 +194,13 @@ interface ValueChange {
   /** Its path, such as `memberList[3]` or `probe.target`. */
   readonly path: string
   /** Undefined if the entry did not exist. */
-  readonly before: Value | undefined
+  readonly before: Value
   /** Undefined if the entry no longer exists. */
-  readonly after: Value | undefined
+  readonly after: Value
 }
+
+/** Stands for a function, which cannot be copied. */
+const FUNCTION = '[function]'
 
 type OnChange = (change: ValueChange) => void
 
@@ -182,18 +209,32 @@ type OnChange = (change: ValueChange) => void
  * little memory. Reports each changed entry to `onChange`. Throws if values are nested too deeply.
  */
 export function snapshotValue(
-  copied: Value | undefined,
-  now: Value | undefined,
+  copied: Value,
+  now: Value,
   path = '',
   onChange: OnChange = () => undefined,
-): Value | undefined {
+): Value {
   if (copied === now) return copied
-  if (copied !== undefined && now !== undefined && valueKind(copied) === valueKind(now)) {
-    if (isTable(copied) && isTable(now)) return snapshotTable(copied, now, path, onChange)
-    if (Array.isArray(copied) && Array.isArray(now)) return snapshotList(copied, now, path, onChange)
-    if (valueKind(now) === 'record') return snapshotRecord(copied as Fields, now as Fields, path, onChange)
+  if (now instanceof Closure) return snapshotValue(copied, FUNCTION, path, onChange)
+  if (isTable(copied) && isTable(now)) return snapshotTable(copied, now, path, onChange)
+  if (Array.isArray(copied) && Array.isArray(now)) return snapshotList(copied, now, path, onChange)
+  if (isRecordValue(copied) && isRecordValue(now)) {
+    const before = new Map(Object.entries(copied))
+    const fields = snapshotMap(before, new Map(Object.entries(now)), path, onChange)
+    return fields === before ? copied : Object.fromEntries(fields)
   }
-  const after = now === undefined ? now : copyValue(now, { start: 0, end: 0 }, () => undefined)
+  if (hasPlainKeys(copied) && hasPlainKeys(now)) return snapshotMap(copied, now, path, onChange)
+  if (isCollection(copied) && isCollection(now) && valueKind(copied) === valueKind(now)) {
+    // These entries have no path, so the collection changes as a whole.
+    const before = [...copied]
+    if (snapshotValue(before, [...now]) === before) return copied
+  }
+  const after = copyValue(
+    now,
+    NO_RANGE,
+    () => undefined,
+    (closure) => closure && FUNCTION,
+  )
   onChange({ path, before: copied, after })
   return after
 }
@@ -227,11 +268,28 @@ function snapshotList(
   return isSame ? (copied as Value[]) : (entries.slice(0, now.length) as Value[])
 }
 
-function snapshotRecord(copied: Fields, now: Fields, path: string, onChange: OnChange): Fields {
-  const names = [...new Set([...Object.keys(copied), ...Object.keys(now)])]
-  const fields = names.map(
-    (name) => [name, snapshotValue(copied[name], now[name], `${path}.${name}`, onChange)] as const,
-  )
-  const isSame = fields.every(([name, field]) => field === copied[name])
-  return isSame ? copied : (Object.fromEntries(fields.filter(([, field]) => field !== undefined)) as Fields)
+function hasPlainKeys(value: Value): value is Map<Value, Value> {
+  return value instanceof Map && [...value.keys()].every(isPrimitive)
+}
+
+function snapshotMap<Key extends Value>(
+  copied: Map<Key, Value>,
+  now: Map<Key, Value>,
+  path: string,
+  onChange: OnChange,
+): Map<Key, Value> {
+  const entries = new Map<Key, Value>()
+  let isSame = true
+  for (const key of new Set([...now.keys(), ...copied.keys()])) {
+    const entry = snapshotValue(copied.get(key), now.get(key), path + accessor(key), onChange)
+    if (now.has(key)) entries.set(key, entry)
+    isSame &&= entry === copied.get(key) && now.has(key) === copied.has(key)
+  }
+  return isSame ? copied : entries
+}
+
+function accessor(key: Value): string {
+  const index = toIndex(key)
+  if (typeof index !== 'string') return `[${index}]`
+  return /^[\p{L}_$][\p{L}\w$]*$/u.test(index) ? `.${index}` : `['${index}']`
 }

@@ -1,10 +1,11 @@
 /** The interpreter's state during one call: the node's globals, its environment and the remaining fuel. */
 
+import { isMember } from '../core/member-set.ts'
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
 import type { Rng } from '../core/rng.ts'
 import { fuelFor, MAX_LEVELS, MAX_LIST_LENGTH, MAX_STRING_LENGTH } from './limits.ts'
 import { fail, type SourceRange } from './script-error.ts'
-import type { Value } from './value.ts'
+import { toIndex, type Value } from './value.ts'
 
 /** Shared by all nodes of a thread, since only one runs at a time. Mutated in place. */
 export interface Machine {
@@ -26,10 +27,27 @@ export interface Machine {
   levels: number
   /** The return value of the last function to finish. */
   returnValue: Value
+  /** The call in which that function ran. */
+  returnedTo: SourceRange | null
+  /** What a variable without a value holds, and a call without a result returns. Null in a legacy script. */
+  readonly noValue: null | undefined
+  /** Receives the output of `console.log`. */
+  readonly log: ((text: string, at: SourceRange, env: Env) => void) | undefined
+  /** The stream of `Math.random` in this call. */
+  random: Rng | null
+  /** The slot after the script's own globals. It counts the streams that `Math.random` has opened in a tick. */
+  randomSlot: number
+  /** Where each global was last assigned, by slot. */
+  readonly assignedAt: SourceRange[]
+  /** Where each entry of the member list and of the beliefs has been written since then. */
+  readonly entryWrites: { readonly slot: number; readonly ranges: Map<number, SourceRange> }[]
 }
 
 /** Creates a machine. `resetMachine` prepares it for each call. */
-export function createMachine({ messageKinds, entryFields, partnerPool }: Declaration): Machine {
+export function createMachine(
+  { messageKinds, entryFields, partnerPool }: Declaration,
+  { noValue, log }: Pick<Machine, 'noValue' | 'log'>,
+): Machine {
   return {
     kinds: messageKinds.map(({ name }) => name),
     entryFields,
@@ -41,6 +59,13 @@ export function createMachine({ messageKinds, entryFields, partnerPool }: Declar
     fuel: 0,
     levels: 0,
     returnValue: null,
+    returnedTo: null,
+    noValue,
+    log,
+    random: null,
+    randomSlot: 0,
+    assignedAt: [],
+    entryWrites: [],
     // Replaced before anything runs.
     env: {} as Env,
   }
@@ -54,7 +79,7 @@ export function resetMachine(machine: Machine, globals: Value[], env: Env): void
     isRoundDue: false,
     fuel: fuelFor(env.nodes),
     levels: 0,
-    returnValue: null,
+    random: null,
     outgoing: [],
   })
   machine.streams.clear()
@@ -68,8 +93,12 @@ export function spend(machine: Machine, steps: number, at: SourceRange): void {
 
 /** Checks the size of a list or record and consumes fuel for it, before it is allocated. */
 export function allocate(machine: Machine, entries: number, at: SourceRange): void {
-  if (entries > MAX_LIST_LENGTH) fail(at, 'too-large', { what: 'list', maximum: MAX_LIST_LENGTH })
+  checkListLength(entries, at)
   spend(machine, entries + 1, at)
+}
+
+export function checkListLength(entries: number, at: SourceRange): void {
+  if (entries > MAX_LIST_LENGTH) fail(at, 'too-large', { what: 'list', maximum: MAX_LIST_LENGTH })
 }
 
 /** Returns the string, or ends the program if it is too long. */
@@ -92,4 +121,41 @@ export function rngFor(machine: Machine, purpose: string): Rng {
     machine.streams.set(purpose, rng)
   }
   return rng
+}
+
+const TWO_32 = 4294967296
+
+/** `Math.random()`. Streams are keyed by tick, so each call within a tick needs a purpose of its own. */
+export function randomFraction(machine: Machine): number {
+  if (machine.random === null) {
+    const { globals, randomSlot, env } = machine
+    const last = globals[randomSlot] as { tick: number; count: number } | undefined
+    const count = last?.tick === env.tick ? last.count + 1 : 0
+    globals[randomSlot] = { tick: env.tick, count }
+    machine.random = env.rng(`Math.random ${count}`)
+  }
+  return machine.random.next() / TWO_32
+}
+
+// Globals are only validated after a call, since they may hold anything in between. These notes trace an invalid
+// value back to the line that stored it.
+
+export function noteAssignment(machine: Machine, slot: number, at: SourceRange): void {
+  machine.assignedAt[slot] = at
+  for (const writes of machine.entryWrites) if (writes.slot === slot) writes.ranges.clear()
+}
+
+/** Notes a write to an entry of `owner`. Without a key, any entry may have changed. */
+export function noteWrite(machine: Machine, owner: Value, key: Value, at: SourceRange): void {
+  for (const { slot, ranges } of machine.entryWrites) {
+    if (machine.globals[slot] !== owner) continue
+    if (key === undefined) noteAssignment(machine, slot, at)
+    else ranges.set(memberOf(key, machine.env.nodes), at)
+  }
+}
+
+/** Returns the member that a key stands for, or −1. */
+export function memberOf(key: Value, nodes: number): number {
+  const member = toIndex(key)
+  return typeof member === 'number' && isMember(member, nodes) ? member : -1
 }

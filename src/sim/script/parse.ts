@@ -2,7 +2,7 @@
 import { type AnyNode, type Program, parse, type Token } from 'acorn'
 import { MAX_SCRIPT_LENGTH } from '../core/custom-protocol.ts'
 import type { DiagnosticCode } from '../core/diagnostic.ts'
-import { syntaxHintAt } from './hints.ts'
+import { lookalikeAt, syntaxHintAt } from './hints.ts'
 import { MAX_TREE_DEPTH } from './limits.ts'
 import { fail, NO_RANGE, ScriptError } from './script-error.ts'
 
@@ -19,7 +19,7 @@ export function parseScript(text: string): Program {
   return tree
 }
 
-const OPENS = new Set(['(', '[', '{'])
+const OPENS = new Set(['(', '[', '{', '${'])
 const CLOSES = new Set([')', ']', '}'])
 const SIGNS = new Set(['+/-', '++/--', '!/~'])
 
@@ -50,6 +50,12 @@ function parseSafely(text: string): Program | null {
     const found = /^(\w+|\S)/.exec(text.slice(pos))?.[0] ?? ''
     const at = { start: pos, end: pos + found.length }
     const code = codeOf(error)
+    const lookalike = lookalikeAt(text, pos, code === 'no-end')
+    if (lookalike) {
+      const { start, ...values } = lookalike
+      fail({ start, end: start + 1 }, 'wrong-character', values)
+    }
+    if (found === 'await') fail(at, 'not-in-language', { feature: 'async' })
     const otherwise = code === 'syntax' ? syntaxHintAt(text, pos) : null
     if (otherwise) throw new ScriptError(at, 'otherwise', { ...otherwise })
     throw new ScriptError(at, found === 'else' ? 'lonely-else' : code, { name: found })
@@ -65,20 +71,40 @@ function codeOf({ message }: SyntaxError): DiagnosticCode {
 /** Returns a node's direct children. */
 export function childrenOf(node: AnyNode): AnyNode[] {
   // Every worker calls this for every syntax node, and `flat` is several times slower.
-  const none: readonly unknown[] = []
-  return none
-    .concat(...Object.values(node))
-    .filter((child): child is AnyNode => typeof child === 'object' && child !== null && 'type' in child)
+  const children: AnyNode[] = []
+  for (const value of Object.values(node)) {
+    if (typeof value !== 'object' || value === null) continue
+    if (Array.isArray(value)) {
+      for (const child of value) if (child) children.push(child)
+    } else if ('type' in value) children.push(value)
+  }
+  return children
+}
+
+/** Lists a node and those below it, parents first. `enters` says whether to look inside a node. */
+export function descendantsOf(root: AnyNode, enters = (_: AnyNode): boolean => true): AnyNode[] {
+  const nodes: AnyNode[] = []
+  const visit = (node: AnyNode): void => {
+    nodes.push(node)
+    if (enters(node)) for (const child of childrenOf(node)) visit(child)
+  }
+  visit(root)
+  return nodes
+}
+
+export type FunctionNode = Extract<AnyNode, { params: unknown }>
+
+export function isFunction(node: AnyNode): node is FunctionNode {
+  return 'params' in node
+}
+
+/** Counts the operations of a statement or expression. A function's body only counts when it is called. */
+export function countNodes(node: AnyNode): number {
+  return isFunction(node) ? 1 : childrenOf(node).reduce((sum, child) => sum + countNodes(child), 1)
 }
 
 /** Returns a node's depth, itself included. Counting stops one past the limit. */
-export function depthOf(node: AnyNode): number {
-  let depth = 0
-  for (
-    let level: AnyNode[] = [node];
-    level.length > 0 && depth <= MAX_TREE_DEPTH;
-    level = level.flatMap(childrenOf)
-  )
-    depth++
-  return depth
+export function depthOf(node: AnyNode, level = 1): number {
+  if (level > MAX_TREE_DEPTH) return level
+  return childrenOf(node).reduce((depth, child) => Math.max(depth, depthOf(child, level + 1)), level)
 }

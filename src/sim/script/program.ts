@@ -1,37 +1,29 @@
 /**
- * Compiles a script in the teaching language, which looks like TypeScript, into closures over its syntax
+ * Compiles a script in the teaching language, a subset of JavaScript, into closures over its syntax
  * tree. The source is never evaluated, so it can reach only what it is given here.
  */
 
-import type { FunctionDeclaration, Program as Tree } from 'acorn'
+import type { Identifier, Program as Tree } from 'acorn'
 import { type Diagnostic, type DiagnosticCode, packDiagnostic } from '../core/diagnostic.ts'
 import { tableOf } from '../core/holding.ts'
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
-import { BUILTINS } from './builtins.ts'
-import { callFunction } from './calls.ts'
 import {
   type Binding,
   type CompileContext,
+  createScope,
   type Execute,
-  functionScope,
   type LineListener,
-  outerScope,
-  type ScriptFunction,
+  type Routine,
 } from './compile-context.ts'
 import { compileExpression } from './expressions.ts'
+import { compileFunction, declaredNames, hoistVariables } from './functions.ts'
+import { isLegacyScript } from './legacy.ts'
 import { allocate, createMachine, resetMachine } from './machine.ts'
-import { type AnyNode, depthOf, parseScript } from './parse.ts'
-import {
-  HOOKS,
-  type Hook,
-  isHook,
-  predefinedNames,
-  REDEFINABLE_NAMES,
-  SPECIAL_GLOBALS,
-} from './script-api.ts'
+import { type FunctionNode, isFunction, parseScript } from './parse.ts'
+import { HOOKS, type Hook, isHook, predefinedNames, SPECIAL_GLOBALS } from './script-api.ts'
 import { fail, NO_RANGE, ScriptError, toDiagnostic } from './script-error.ts'
 import { compileStatement } from './statements.ts'
-import { checkStateSize, copyValue, type Value } from './value.ts'
+import { checkState, copyValue, type Value } from './value.ts'
 
 export interface Program {
   readonly text: string
@@ -40,8 +32,8 @@ export interface Program {
   has(hook: Hook): boolean
   /** Returns a hook's number of parameters, or 0 if it is not defined. */
   arity(hook: Hook): number
-  /** Ends the program with an error at the declaration of a global. */
-  failAtGlobal(name: string, code: DiagnosticCode, values?: Diagnostic['values']): never
+  /** Ends the program with an error at the line that last wrote a global, or its entry for a member. */
+  failAtGlobal(name: string, code: DiagnosticCode, values?: Diagnostic['values'], member?: number): never
   /** Initialises the globals. If the program fails, throws an error that `unpackDiagnostic` can decode. */
   begin(env: Env): CallOutcome
   /** Calls a hook if it is defined, mutating `globals`. Throws like `begin`. */
@@ -78,7 +70,7 @@ export function compile(
     resetMachine(machine, globals, env)
     try {
       act()
-      checkStateSize(globals, NO_RANGE)
+      checkState(globals, NO_RANGE)
     } catch (error) {
       if (error instanceof ScriptError) end(error)
       throw error
@@ -91,14 +83,17 @@ export function compile(
     names: built.globals.map(({ name }) => name),
     has: (hook) => routines.has(hook) && isHook(hook, declaration),
     arity: (hook) => routines.get(hook)?.arity ?? 0,
-    failAtGlobal(name, code, values) {
-      const at = built.globals.find((binding) => binding.name === name)?.at ?? NO_RANGE
+    failAtGlobal(name, code, values, member) {
+      const slot = program.names.indexOf(name)
+      const writes = machine.entryWrites.find((one) => one.slot === slot)
+      const written = member === undefined ? undefined : writes?.ranges.get(member)
+      const at = written ?? machine.assignedAt[slot] ?? built.globals[slot]?.at ?? NO_RANGE
       return end(new ScriptError(at, code, { name, ...values }))
     },
     begin(env) {
       const globals: Value[] = []
       return run(globals, env, () => {
-        for (const act of first) act(globals)
+        for (const act of first) act([])
       })
     },
     call: (hook, values, globals, env) =>
@@ -106,9 +101,14 @@ export function compile(
         const routine = routines.get(hook)
         // Copy the arguments: they may be shared with other nodes, and may not be values of the language.
         const given = values.map((value) =>
-          copyValue(value, NO_RANGE, (entries) => allocate(machine, entries, NO_RANGE)),
+          copyValue(
+            value,
+            NO_RANGE,
+            (entries) => allocate(machine, entries, NO_RANGE),
+            () => machine.noValue,
+          ),
         )
-        if (routine) callFunction(routine, given.slice(0, routine.arity), context, NO_RANGE)
+        routine?.closure.call(given, NO_RANGE)
       }),
   }
   return { ok: true, program }
@@ -121,7 +121,7 @@ interface CompiledParts {
   readonly context: CompileContext
   /** The global variables, by slot. */
   readonly globals: readonly Binding[]
-  /** The globals' initialisers. */
+  /** The top-level statements. */
   readonly first: readonly Execute[]
 }
 
@@ -146,76 +146,99 @@ function compileParts(
   }
   const tree = attempt(() => parseScript(text))
   if (tree === null) return { built: null, diagnostics }
-  const { context, routines } = createContext(text, declaration, follower)
-  const functions = functionsOf(tree)
-  for (const node of functions) attempt(() => declareFunction(node, context, routines, declaration))
-  const first = tree.body
-    .filter((node) => node.type !== 'FunctionDeclaration')
-    .flatMap((node) => attempt(() => compileTopLevel(node, context)) ?? [])
-  for (const node of functions) attempt(() => compileBody(node, context))
-  for (const name of tableOf(declaration)?.variables ?? [SPECIAL_GLOBALS.stamps, SPECIAL_GLOBALS.beliefs])
-    attempt(() => context.scope.find(name) ?? fail(NO_RANGE, 'missing-name', { name }))
-  return { built: { context, globals: context.scope.own(), first }, diagnostics }
+  const { context, routines } = createContext(tree, declaration, follower)
+  const { scope, machine } = context
+  const { functions, statements } = splitTopLevel(tree)
+  const bodies: CompileContext['deferred'][] = []
+  const compilePart = (act: (context: CompileContext) => void): void => {
+    attempt(() => {
+      const deferred: CompileContext['deferred'] = []
+      act({ ...context, deferred })
+      bodies.push(deferred)
+    })
+  }
+
+  for (const [id, node] of functions)
+    compilePart((part) => routines.set(id.name, compileRoutine(id, node, part, declaration)))
+  for (const node of statements) hoistVariables(node, context)
+  const first: Execute[] = []
+  for (const node of statements) {
+    compilePart((part) => first.push(compileStatement(node, part)))
+    // Even a faulty declaration declares its names, or each use of them would be another error.
+    if (node.type === 'VariableDeclaration') for (const id of declaredNames(node)) scope.declare(id, false)
+  }
+  for (const deferred of bodies)
+    attempt(() => {
+      for (const compileBody of deferred) compileBody()
+    })
+  for (const name of tableOf(declaration)?.variables ?? [SPECIAL_GLOBALS.stamps])
+    attempt(() => scope.find(name) ?? fail(NO_RANGE, 'missing-name', { name }))
+
+  const globals = scope.own()
+  machine.randomSlot = globals.length
+  for (const { name, slot } of globals)
+    if (name === SPECIAL_GLOBALS.stamps || name === SPECIAL_GLOBALS.beliefs)
+      machine.entryWrites.push({ slot, ranges: new Map() })
+  return { built: { context, globals, first }, diagnostics }
 }
 
 function createContext(
-  text: string,
+  tree: Tree,
   declaration: Declaration,
   listener: LineListener | null,
-): { readonly context: CompileContext; readonly routines: Map<string, ScriptFunction> } {
-  const routines = new Map<string, ScriptFunction>()
-  const predefined = predefinedNames(declaration)
-  const isTaken = (name: string): boolean =>
-    routines.has(name) ||
-    ((predefined.has(name) || Object.hasOwn(BUILTINS, name)) && !REDEFINABLE_NAMES.includes(name))
+): { readonly context: CompileContext; readonly routines: Map<string, Routine> } {
+  const routines = new Map<string, Routine>()
+  const isLegacy = isLegacyScript(tree, !tableOf(declaration))
   const context: CompileContext = {
-    text,
+    tree,
+    isLegacy,
     routines,
-    predefined,
-    isTaken,
-    listener,
+    predefined: predefinedNames(declaration),
+    onStep: listener?.step,
     routine: '',
-    machine: createMachine(declaration),
-    scope: outerScope(isTaken),
+    deferred: [],
+    machine: createMachine(declaration, { noValue: isLegacy ? null : undefined, log: listener?.log }),
+    scope: createScope(),
     expression: compileExpression,
     statement: compileStatement,
   }
   return { context, routines }
 }
 
-function functionsOf({ body }: Tree): readonly FunctionDeclaration[] {
-  return body.filter((node): node is FunctionDeclaration => node.type === 'FunctionDeclaration')
-}
-
-/** Declares a function before any body is compiled, so that it can be called from above. */
-function declareFunction(
-  node: FunctionDeclaration,
-  context: CompileContext,
-  routines: Map<string, ScriptFunction>,
-  declaration: Declaration,
-): void {
-  const { id, params, async, generator } = node
-  const { name } = id
-  if (async || generator) fail(node, 'not-in-language')
-  if (context.isTaken(name)) fail(id, 'taken-name', { name })
-  const max = isHook(name, declaration) ? HOOKS[name] : params.length
-  if (params.length > max) fail(id, 'arguments', { name, count: params.length, least: 0, most: max })
-  const levels = depthOf(node)
-  routines.set(name, { name, arity: params.length, levels, body: () => 0 })
-}
-
-/** Compiles a top-level statement. Only variable declarations are allowed. */
-function compileTopLevel(node: AnyNode, context: CompileContext): Execute {
-  return node.type === 'VariableDeclaration' ? context.statement(node, context) : fail(node, 'only-functions')
-}
-
-function compileBody({ id, params, body }: FunctionDeclaration, outer: CompileContext): void {
-  const routine = outer.routines.get(id.name)
-  if (routine === undefined) return
-  const scope = functionScope(outer.scope, outer.isTaken)
-  for (const param of params) {
-    if (param.type === 'Identifier') scope.declare(param, false)
-    else fail(param, 'not-in-language')
+/** Separates the top-level functions, including those written as `const f = () => …`, from the statements. */
+function splitTopLevel({ body }: Tree): {
+  functions: Map<Identifier, FunctionNode>
+  statements: Tree['body']
+} {
+  const functions = new Map<Identifier, FunctionNode>()
+  const statements: Tree['body'] = []
+  for (const node of body) {
+    if (node.type === 'FunctionDeclaration') functions.set(node.id, node)
+    else if (node.type === 'VariableDeclaration') {
+      const declarations: typeof node.declarations = []
+      for (const one of node.declarations) {
+        if (one.id.type === 'Identifier' && one.init && isFunction(one.init)) functions.set(one.id, one.init)
+        else declarations.push(one)
+      }
+      if (declarations.length > 0) statements.push({ ...node, declarations })
+    } else statements.push(node)
   }
-  routine.body = outer.statement(body, { ...outer, scope, routine: id.name })
+  return { functions, statements }
+}
+
+function compileRoutine(
+  id: Identifier,
+  node: FunctionNode,
+  context: CompileContext,
+  declaration: Declaration,
+): Routine {
+  const { name } = id
+  const count = node.params.length
+  if (isHook(name, declaration) && count > HOOKS[name])
+    fail(id, 'arguments', { name, count, least: 0, most: HOOKS[name] })
+  const hasRest = node.params.at(-1)?.type === 'RestElement'
+  return {
+    closure: compileFunction(node, context, name)([]),
+    arity: hasRest ? Number.POSITIVE_INFINITY : count,
+  }
 }

@@ -4,7 +4,6 @@
  */
 import { ABSENT, BELIEFS, UNKNOWN } from '../core/belief.ts'
 import { parametersOf } from '../core/cluster-parameters.ts'
-import { LATER_PARAMETERS } from '../core/later-parameters.ts'
 import type { Declaration } from '../core/protocol.ts'
 import type { Machine } from './machine.ts'
 import type { Value } from './value.ts'
@@ -60,22 +59,6 @@ export const SPECIAL_GLOBALS = {
   /** Whether the node runs rounds. Defaults to true. */
   awake: 'awake',
 } as const
-
-/** Names added after the language was published. Older scripts may use them for something of their own. */
-export const REDEFINABLE_NAMES: readonly string[] = [
-  'neighbours',
-  'lateJoiners',
-  ...LATER_PARAMETERS.keys(),
-  // The parameters of rules edition 6.
-  'tcpPackets',
-  'rejoinMs',
-  'reconnectAll',
-  'leftTimeoutMs',
-  'seedGossip',
-  'digestExchange',
-  'rememberRemoved',
-  'redisVersion',
-]
 
 /** Returns the predefined names: the node's identity, its parameters and the belief constants. */
 export function predefinedNames(declaration: Declaration): ReadonlyMap<string, (machine: Machine) => Value> {

@@ -1,13 +1,17 @@
 /** Compiles statements to closures. */
 import type {
   BlockStatement,
+  DoWhileStatement,
+  ForInStatement,
   ForOfStatement,
   ForStatement,
   IfStatement,
   ReturnStatement,
+  SwitchStatement,
   VariableDeclaration,
   WhileStatement,
 } from 'acorn'
+import { compilePattern } from './assignments.ts'
 import {
   BREAK,
   CONTINUE,
@@ -18,11 +22,14 @@ import {
   NORMAL,
   RETURN,
 } from './compile-context.ts'
-import { compileTest } from './expressions.ts'
+import { compileFunction } from './functions.ts'
+import { missingFeature } from './hints.ts'
 import { spend } from './machine.ts'
-import { type AnyNode, childrenOf } from './parse.ts'
+import { expectIterable, keysOf } from './member-access.ts'
+import { failNoMethod } from './methods.ts'
+import { type AnyNode, countNodes, descendantsOf, isFunction } from './parse.ts'
 import { fail } from './script-error.ts'
-import { failWrongType, isTable } from './value.ts'
+import { isCollection, isList, type Value } from './value.ts'
 
 export function compileStatement(node: AnyNode, context: CompileContext): Execute {
   switch (node.type) {
@@ -40,61 +47,89 @@ export function compileStatement(node: AnyNode, context: CompileContext): Execut
     case 'IfStatement':
       return compileIf(node, context)
     case 'BlockStatement':
-      return block(node, { ...context, scope: context.scope.inner() })
+      return compileBlock(node, context)
+    case 'SwitchStatement':
+      return compileSwitch(node, context)
     case 'WhileStatement':
+    case 'DoWhileStatement':
       return compileWhile(node, context)
     case 'ForStatement':
       return compileFor(node, context)
     case 'ForOfStatement':
-      return compileForOf(node, context)
     case 'ForInStatement':
-      return fail(node, 'otherwise', { wrote: 'for (… in …)', write: 'for (const one of …)' })
+      return compileForEach(node, context)
     case 'BreakStatement':
     case 'ContinueStatement': {
-      if (node.label) fail(node, 'not-in-language')
       const next = node.type === 'BreakStatement' ? BREAK : CONTINUE
       return line(node, context, () => () => next)
     }
+    // A function has been hoisted by its block.
+    case 'FunctionDeclaration':
     case 'EmptyStatement':
       return () => NORMAL
     default:
-      return fail(node, 'not-in-language')
+      return fail(node, 'not-in-language', { feature: missingFeature(node.type) })
   }
 }
 
-/** Compiles a `let` or `const` declaration. */
-function compileDeclaration(node: VariableDeclaration, context: CompileContext): Execute {
-  const { machine, scope } = context
-  if (node.kind === 'var') fail(node, 'otherwise', { wrote: 'var', write: 'let' })
-  const parts = node.declarations.map(({ id, init }) => {
-    if (id.type !== 'Identifier') return fail(id, 'not-in-language')
-    // Compile the initialiser first: a variable is not in scope in it.
-    const value: Evaluate = init ? context.expression(init, context) : () => null
-    return { place: scope.declare(id, node.kind === 'const'), value }
+function compileDeclaration({ kind, declarations }: VariableDeclaration, context: CompileContext): Execute {
+  const parts = declarations
+    .filter(({ init }) => init || kind !== 'var')
+    .map(({ id, init }) => ({
+      // Compile the initialiser first: a variable is not in scope in it.
+      value: compileOptional(init, context),
+      store: compilePattern(id, context, kind),
+    }))
+  return (locals) => {
+    for (const { store, value } of parts) store(locals, value(locals))
+    return NORMAL
+  }
+}
+
+function compileOptional(node: AnyNode | null | undefined, context: CompileContext): Evaluate {
+  return node ? context.expression(node, context) : () => context.machine.noValue
+}
+
+/** Opens a scope. If a function inside may capture its variables, each pass through it needs a new frame. */
+function openScope(node: AnyNode, outer: CompileContext): { context: CompileContext; hasFrame: boolean } {
+  const hasFrame = !outer.isLegacy && descendantsOf(node, (one) => !isFunction(one)).some(isFunction)
+  return { context: { ...outer, scope: outer.scope.inner(hasFrame) }, hasFrame }
+}
+
+/** Declares a block's functions, and returns the statements that create them. */
+function hoistFunctions(statements: readonly AnyNode[], context: CompileContext): Execute[] {
+  return statements.flatMap((node) => {
+    if (node.type !== 'FunctionDeclaration' || !node.id) return []
+    const store = compilePattern(node.id, context, 'let')
+    const create = compileFunction(node, context)
+    return (locals: Locals) => {
+      spend(context.machine, 1, node)
+      store(locals, create(locals))
+      return NORMAL
+    }
   })
-  return (locals) => {
-    for (const { place: binding, value } of parts) {
-      const values = binding.isGlobal ? machine.globals : locals
-      values[binding.slot] = value(locals)
-    }
-    return NORMAL
-  }
 }
 
-function block(node: BlockStatement, context: CompileContext): Execute {
-  const acts = node.body.map((statement) => context.statement(statement, context))
-  return (locals) => {
-    for (const act of acts) {
-      const next = act(locals)
-      if (next !== NORMAL) return next
-    }
-    return NORMAL
+function runAll(statements: readonly Execute[], locals: Locals): ReturnType<Execute> {
+  for (const statement of statements) {
+    const next = statement(locals)
+    if (next !== NORMAL) return next
   }
+  return NORMAL
+}
+
+function compileBlock(node: BlockStatement, outer: CompileContext): Execute {
+  const { context, hasFrame } = openScope(node, outer)
+  const statements = [
+    ...hoistFunctions(node.body, context),
+    ...node.body.map((one) => compileStatement(one, context)),
+  ]
+  return (locals) => runAll(statements, hasFrame ? [locals] : locals)
 }
 
 function compileReturn(node: ReturnStatement, context: CompileContext): Execute {
   const { machine } = context
-  const value: Evaluate = node.argument ? context.expression(node.argument, context) : () => null
+  const value = compileOptional(node.argument, context)
   return line(node, context, () => (locals) => {
     machine.returnValue = value(locals)
     return RETURN
@@ -102,9 +137,9 @@ function compileReturn(node: ReturnStatement, context: CompileContext): Execute 
 }
 
 function compileIf(node: IfStatement, context: CompileContext): Execute {
-  const test = compileTest(node.test, context)
-  const yes = branch(node.consequent, context)
-  const no: Execute = node.alternate ? branch(node.alternate, context) : () => NORMAL
+  const test = context.expression(node.test, context)
+  const yes = compileStatement(node.consequent, context)
+  const no: Execute = node.alternate ? compileStatement(node.alternate, context) : () => NORMAL
   const trace = head([node.test], context)
   return (locals) => {
     trace(locals)
@@ -112,38 +147,70 @@ function compileIf(node: IfStatement, context: CompileContext): Execute {
   }
 }
 
-function compileWhile(node: WhileStatement, context: CompileContext): Execute {
-  const test = compileTest(node.test, context)
-  const body = branch(node.body, { ...context })
+function compileSwitch(node: SwitchStatement, outer: CompileContext): Execute {
+  const discriminant = outer.expression(node.discriminant, outer)
+  const trace = head([node.discriminant], outer)
+  const context = { ...outer, scope: outer.scope.inner(true) }
+  const functions = hoistFunctions(
+    node.cases.flatMap(({ consequent }) => consequent),
+    context,
+  )
+  const cases = node.cases.map(({ test, consequent }) => ({
+    test: test && context.expression(test, context),
+    body: consequent.map((one) => compileStatement(one, context)),
+  }))
+  const steps = node.cases.reduce((sum, { test }) => sum + (test ? countNodes(test) : 0), 0)
+  const fallback = cases.findIndex(({ test }) => !test)
+  return (enclosing) => {
+    trace(enclosing)
+    spend(context.machine, steps, node.discriminant)
+    const value = discriminant(enclosing)
+    const locals = [enclosing]
+    runAll(functions, locals)
+    const match = cases.findIndex(({ test }) => test && test(locals) === value)
+    if (match < 0 && fallback < 0) return NORMAL
+    for (const { body } of cases.slice(match < 0 ? fallback : match)) {
+      const next = runAll(body, locals)
+      if (next !== NORMAL) return next === BREAK ? NORMAL : next
+    }
+    return NORMAL
+  }
+}
+
+function compileWhile(node: WhileStatement | DoWhileStatement, context: CompileContext): Execute {
+  const test = context.expression(node.test, context)
+  const body = compileStatement(node.body, context)
   const trace = head([node.test], context)
   return (locals) => {
-    for (;;) {
+    let next = node.type === 'DoWhileStatement' ? body(locals) : NORMAL
+    while (next !== BREAK && next !== RETURN) {
       trace(locals)
-      if (!test(locals)) return NORMAL
-      const next = body(locals)
-      if (next === BREAK) return NORMAL
-      if (next === RETURN) return next
+      next = test(locals) ? body(locals) : BREAK
     }
+    return next === RETURN ? RETURN : NORMAL
   }
 }
 
 function compileFor(node: ForStatement, outer: CompileContext): Execute {
-  const context = { ...outer, scope: outer.scope.inner() }
-  const { init, test, update, body } = node
-  if (init?.type !== 'VariableDeclaration' || !test || !update) return fail(node, 'not-in-language')
-  const begin = compileDeclaration(init, context)
-  const condition = compileTest(test, context)
-  const step = context.expression(update, context)
-  const act = branch(body, context)
-  const traceFirst = head([init, test], outer)
-  const trace = head([test, update], context)
-  return (locals) => {
-    traceFirst(locals)
+  const { context, hasFrame } = openScope(node, outer)
+  const { init, update, start } = node
+  const test: AnyNode = node.test ?? { type: 'Literal', value: true, start, end: node.body.start }
+  const begin =
+    init?.type === 'VariableDeclaration' ? compileDeclaration(init, context) : compileOptional(init, context)
+  const condition = context.expression(test, context)
+  const step = compileOptional(update, context)
+  const body = compileStatement(node.body, context)
+  const traceFirst = head(init ? [init, test] : [test], outer)
+  const trace = head(update ? [test, update] : [test], context)
+  return (enclosing) => {
+    traceFirst(enclosing)
+    let locals = hasFrame ? [enclosing] : enclosing
     begin(locals)
     while (condition(locals)) {
-      const next = act(locals)
+      const next = body(locals)
       if (next === BREAK) return NORMAL
       if (next === RETURN) return next
+      if (hasFrame) locals = locals.slice()
       trace(locals)
       step(locals)
     }
@@ -151,27 +218,29 @@ function compileFor(node: ForStatement, outer: CompileContext): Execute {
   }
 }
 
-function compileForOf(node: ForOfStatement, outer: CompileContext): Execute {
-  const context = { ...outer, scope: outer.scope.inner() }
-  const { left, right, body } = node
-  if (left.type === 'Identifier')
-    return fail(left, 'otherwise', { wrote: `(${left.name} of …)`, write: `(const ${left.name} of …)` })
-  const id = left.type === 'VariableDeclaration' ? left.declarations[0]?.id : undefined
-  if (left.type !== 'VariableDeclaration' || left.kind === 'var' || id?.type !== 'Identifier' || node.await)
-    return fail(node, 'not-in-language')
-  const all = outer.expression(right, outer)
-  const { slot } = context.scope.declare(id, left.kind === 'const')
-  const act = branch(body, context)
+function compileForEach(node: ForOfStatement | ForInStatement, outer: CompileContext): Execute {
+  const { context, hasFrame } = openScope(node, outer)
+  const { left, right } = node
+  const isOf = node.type === 'ForOfStatement'
+  if (isOf && node.await) fail(node, 'not-in-language', { feature: 'async' })
+  if (left.type === 'Identifier' && !outer.scope.find(left.name)) {
+    const wrote = `${left.name} ${isOf ? 'of' : 'in'} …`
+    fail(left, 'otherwise', { wrote: `(${wrote})`, write: `(const ${wrote})` })
+  }
+  const values = isOf ? compileIterable(right, outer) : compileKeys(right, outer)
+  const store =
+    left.type === 'VariableDeclaration'
+      ? compilePattern(left.declarations[0]?.id ?? left, context, left.kind)
+      : compilePattern(left, context)
+  const body = compileStatement(node.body, context)
   const traceFirst = head([left, right], outer)
   const trace = head([left, right], context)
-  return (locals) => {
-    traceFirst(locals)
-    const list = all(locals)
-    if (!Array.isArray(list) && !isTable(list)) return failWrongType(list, 'list', right)
-    // Entries appended during the loop are visited too.
-    for (let at = 0; at < list.length; at++) {
-      locals[slot] = list[at] ?? null
-      const next = act(locals)
+  return (enclosing) => {
+    traceFirst(enclosing)
+    for (const value of values(enclosing)) {
+      const locals = hasFrame ? [enclosing] : enclosing
+      store(locals, value)
+      const next = body(locals)
       if (next === BREAK) return NORMAL
       if (next === RETURN) return next
       trace(locals)
@@ -180,9 +249,31 @@ function compileForOf(node: ForOfStatement, outer: CompileContext): Execute {
   }
 }
 
-/** Compiles the body of an `if` or a loop in its own scope. */
-function branch(node: AnyNode, context: CompileContext): Execute {
-  return context.statement(node, { ...context, scope: context.scope.inner() })
+/** Compiles what a `for…of` visits. The loop sees the entries that are added and deleted while it runs. */
+function compileIterable(node: AnyNode, context: CompileContext): (locals: Locals) => Iterable<Value> {
+  const callee = node.type === 'CallExpression' && node.arguments.length === 0 ? node.callee : null
+  if (callee?.type === 'MemberExpression' && !callee.computed && callee.property.type === 'Identifier') {
+    const { name } = callee.property
+    // Anywhere else, these methods return a copy.
+    if (name === 'keys' || name === 'values' || name === 'entries') {
+      const object = context.expression(callee.object, context)
+      return (locals) => {
+        const owner = object(locals)
+        return isList(owner) || isCollection(owner) ? owner[name]() : failNoMethod(owner, name, node)
+      }
+    }
+  }
+  const value = context.expression(node, context)
+  return (locals) => expectIterable(value(locals), node)
+}
+
+/** Compiles what a `for…in` visits. A key that is deleted before its turn is skipped. */
+function compileKeys(node: AnyNode, context: CompileContext): (locals: Locals) => Iterable<Value> {
+  const object = context.expression(node, context)
+  return function* (locals) {
+    const owner = object(locals)
+    for (const key of keysOf(owner, context.machine, node)) if (Object.hasOwn(Object(owner), key)) yield key
+  }
 }
 
 /** Wraps a statement so that it consumes fuel and notifies the line listener. */
@@ -198,17 +289,13 @@ function line(node: AnyNode, context: CompileContext, compile: () => Execute): E
 
 /** Returns the fuel charge and listener call that precede a line, or each test of a loop. */
 function head(parts: readonly AnyNode[], context: CompileContext): (locals: Locals) => void {
-  const { machine, listener, routine, scope } = context
+  const { machine, onStep, routine, scope } = context
   const steps = parts.reduce((sum, part) => sum + countNodes(part), 0)
   const at = { start: parts[0]?.start ?? 0, end: parts.at(-1)?.end ?? 0 }
-  if (listener === null) return () => spend(machine, steps, at)
+  if (!onStep) return () => spend(machine, steps, at)
   const names = scope.visible()
   return (locals) => {
     spend(machine, steps, at)
-    listener.step({ at, machine, routine, names, locals })
+    onStep({ at, machine, routine, names, locals, depth: scope.depth })
   }
-}
-
-function countNodes(node: AnyNode): number {
-  return childrenOf(node).reduce((sum, child) => sum + countNodes(child), 1)
 }

@@ -7,7 +7,7 @@ import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { BUILTINS } from '../../../src/sim/script/builtins.ts'
 import { PROTOCOL_LISTINGS } from '../../../src/sim/script/listings/registry.ts'
-import { METHODS } from '../../../src/sim/script/member-access.ts'
+import { METHOD_NAMES } from '../../../src/sim/script/methods.ts'
 import { HOOKS, predefinedNames, SPECIAL_GLOBALS } from '../../../src/sim/script/script-api.ts'
 import { helpFor, helpForLine } from '../../../src/views/code/token-help.tsx'
 
@@ -17,7 +17,7 @@ test('the reference documents exactly the functions of the language', () => {
 
 test('list methods, shared variables and beliefs are documented too', () => {
   const beliefs = BELIEFS.map((belief) => belief.toUpperCase())
-  for (const name of [...Object.keys(METHODS), ...Object.values(SPECIAL_GLOBALS), ...beliefs])
+  for (const name of [...METHOD_NAMES, ...Object.values(SPECIAL_GLOBALS), ...beliefs])
     expect(enKeywords).toHaveProperty(name)
 })
 

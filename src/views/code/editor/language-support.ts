@@ -11,7 +11,7 @@ import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
 import type { Params } from '../../../sim/core/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import { BUILTINS } from '../../../sim/script/builtins.ts'
-import { METHODS } from '../../../sim/script/member-access.ts'
+import { METHOD_NAMES } from '../../../sim/script/methods.ts'
 import { HOOKS, predefinedNames } from '../../../sim/script/script-api.ts'
 import { helpFor } from '../token-help.tsx'
 import { SCRIPT_KEYWORDS, tokenizeLine } from '../tokens.ts'
@@ -40,7 +40,7 @@ export function completeNames({ protocol, params, messages }: ScriptContext): Co
     const help = helpFor(label, params, messages)
     return help ? { label, info: () => renderHelp(help) } : { label }
   }
-  const methods = ['length', ...Object.keys(METHODS)].map(toOption)
+  const methods = ['length', ...METHOD_NAMES].map(toOption)
   const handlers = Object.keys(HOOKS).map(toOption)
   const builtIn = [...Object.keys(BUILTINS), ...predefinedNames(protocol).keys(), ...SCRIPT_KEYWORDS]
   return (context): CompletionResult | null => {

@@ -1,0 +1,57 @@
+/**
+ * Recognises scripts that release 1.3 could run. Its language had no `undefined`: a variable without a value, and
+ * a call without a result, were `null`. Functions and variables also had separate names. Such scripts keep those
+ * rules, so that their stored runs keep their digests.
+ */
+import { type AnyNode, childrenOf, descendantsOf } from './parse.ts'
+import { SPECIAL_GLOBALS } from './script-api.ts'
+
+const words = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/))
+
+const SYNTAX = words(`Program FunctionDeclaration VariableDeclaration VariableDeclarator BlockStatement
+  ExpressionStatement ReturnStatement IfStatement WhileStatement ForStatement ForOfStatement BreakStatement
+  ContinueStatement EmptyStatement Literal Identifier BinaryExpression LogicalExpression UnaryExpression
+  ConditionalExpression MemberExpression CallExpression AssignmentExpression UpdateExpression ArrayExpression
+  ObjectExpression Property`)
+const OPERATORS = words('+ - * / % < <= > >= === !== && || ! = += -= *= /= %= ++ --')
+const METHODS = words('push pop shift splice concat includes indexOf')
+const LATER_NAMES = words('undefined Math Number String Boolean Array parseInt parseFloat structuredClone')
+
+export function isLegacyScript(tree: AnyNode, hasMemberList: boolean): boolean {
+  // Adding a `console.log` to a script must not change its run.
+  const nodes = descendantsOf(tree, (node) => !isLogging(node))
+  const topLevel = childrenOf(tree)
+  const ownNames = new Set<string>()
+  for (const node of nodes) {
+    if (!isLegacySyntax(node)) return false
+    if (node.type === 'FunctionDeclaration' && !topLevel.includes(node)) return false
+    for (const id of namesGivenBy(node)) if (id?.type === 'Identifier') ownNames.add(id.name)
+  }
+  if (hasMemberList && !ownNames.has(SPECIAL_GLOBALS.beliefs)) return false
+  return !nodes.some(
+    (node) => node.type === 'Identifier' && LATER_NAMES.has(node.name) && !ownNames.has(node.name),
+  )
+}
+
+function isLegacySyntax(node: AnyNode): boolean {
+  if (!SYNTAX.has(node.type)) return false
+  if ('operator' in node) return OPERATORS.has(node.operator)
+  if (node.type === 'VariableDeclaration') return node.kind !== 'var'
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return true
+  const { property } = node.callee
+  return isLogging(node) || (property.type === 'Identifier' && METHODS.has(property.name))
+}
+
+function isLogging(node: AnyNode): boolean {
+  if (node.type !== 'CallExpression' || node.callee.type !== 'MemberExpression') return false
+  const { object } = node.callee
+  return object.type === 'Identifier' && object.name === 'console'
+}
+
+/** The identifiers with which a node names a variable, function or field. */
+function namesGivenBy(node: AnyNode): readonly (AnyNode | null)[] {
+  if (node.type === 'VariableDeclarator') return [node.id]
+  if (node.type === 'FunctionDeclaration') return [node.id, ...node.params]
+  if (node.type === 'Property') return [node.key]
+  return node.type === 'MemberExpression' && !node.computed ? [node.property] : []
+}

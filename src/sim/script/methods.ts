@@ -1,0 +1,240 @@
+/**
+ * The methods of lists, maps, sets, strings and numbers. Most are the host's own, behind a check of their arguments.
+ * Those whose result depends on the engine, or whose work has no simple bound, are written out.
+ */
+import { equivalentMethod } from './hints.ts'
+import { MAX_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
+import { allocate, checkListLength, checkStringLength, type Machine, noteWrite, spend } from './machine.ts'
+import { hasEntry, toList } from './member-access.ts'
+import { fail, type SourceRange } from './script-error.ts'
+import { joinList, toText } from './text.ts'
+import {
+  expectFunction,
+  expectInteger,
+  expectNumber,
+  expectPrimitive,
+  isList,
+  isTable,
+  type List,
+  type Table,
+  toNumber,
+  type Value,
+  type ValueKind,
+  valueKind,
+} from './value.ts'
+
+type Method<Owner = Value> = (
+  owner: Owner,
+  args: readonly Value[],
+  machine: Machine,
+  at: SourceRange,
+) => Value
+type Methods<Owner> = Readonly<Record<string, Method<Owner>>>
+
+/** Checks an argument and converts it for the host. */
+type Parameter = (value: Value, at: SourceRange) => unknown
+
+const any: Parameter = (value) => value
+const index: Parameter = (value, at) => expectPrimitive(value, 'number', at)
+const text: Parameter = (value, at) => expectPrimitive(value, 'text', at)
+const count: Parameter = (value, at) => expectInteger(value, 0, MAX_STRING_LENGTH, at)
+const digits: Parameter = (value, at) => expectInteger(value ?? 0, 0, 100, at)
+const callback: Parameter = (value, at) => {
+  const closure = expectFunction(value, at)
+  return (...args: Value[]) => closure.call(args, at)
+}
+
+/** The work of these methods does not grow with their owner. */
+const CONSTANT_TIME = ['push', 'pop', 'at']
+
+/** Wraps a method of the host. Its last parameter also stands for any further arguments. */
+function hostMethod(prototype: object, name: string, parameters: readonly Parameter[]): Method {
+  const method = Reflect.get(prototype, name) as (...args: unknown[]) => Value
+  const scans = !CONSTANT_TIME.includes(name)
+  return (owner, args, machine, at) => {
+    if (scans && (isList(owner) || typeof owner === 'string')) spend(machine, owner.length, at)
+    if (args.length === 0) parameters[0]?.(undefined, at)
+    const checked = args.map((value, i) => (parameters[i] ?? parameters.at(-1))?.(value, at))
+    const result = method.apply(owner, checked)
+    if (Array.isArray(owner)) checkListLength(owner.length, at)
+    return typeof result === 'string' ? checkStringLength(result, at) : result
+  }
+}
+
+function hostMethods(prototype: object, names: string, ...parameters: Parameter[]): Methods<Value> {
+  return Object.fromEntries(names.split(' ').map((name) => [name, hostMethod(prototype, name, parameters)]))
+}
+
+/** Wraps methods that may put a value anywhere in a list, so that an invalid member list is blamed on them. */
+function inserting(names: string, ...parameters: Parameter[]): Methods<List> {
+  const wrap = (name: string): Method => {
+    const method = hostMethod(Array.prototype, name, parameters)
+    return (list, args, machine, at) => {
+      noteWrite(machine, list, undefined, at)
+      return method(list, args, machine, at)
+    }
+  }
+  return Object.fromEntries(names.split(' ').map((name) => [name, wrap(name)]))
+}
+
+/** These return lists, because an iterator is not plain data. */
+const ITERATORS: Methods<List | Map<Value, Value> | Set<Value>> = {
+  keys: (owner, _, machine, at) => toList([...owner.keys()], machine, at),
+  values: (owner, _, machine, at) => toList([...owner.values()], machine, at),
+  entries: (owner, _, machine, at) => toList([...owner.entries()], machine, at),
+}
+
+const COMMON: Methods<Value> = {
+  toString(owner: Value, args: readonly Value[], machine: Machine, at: SourceRange) {
+    // Engines write fractions differently in other bases.
+    return args.length === 0 ? toText(owner, machine, at) : fail(at, 'not-in-language')
+  },
+  hasOwnProperty: (owner: Value, [key]: readonly Value[], _: Machine, at: SourceRange) =>
+    hasEntry(owner, key, at),
+}
+
+const map = hostMethod(Array.prototype, 'map', [callback, any])
+
+/** The methods that keep a list's length, which per-member tables have too. */
+const FIXED_LIST: Methods<List> = {
+  ...COMMON,
+  ...ITERATORS,
+  ...hostMethods(
+    Array.prototype,
+    'forEach filter some every find findIndex findLast findLastIndex',
+    callback,
+    any,
+  ),
+  ...hostMethods(Array.prototype, 'includes indexOf lastIndexOf', any, index),
+  ...hostMethods(Array.prototype, 'at slice reverse', index),
+  map,
+  reduce: reducer('reduce'),
+  reduceRight: reducer('reduceRight'),
+  concat,
+  flat: (list, [depth = 1], machine, at) => flatten(list, toNumber(depth, at), machine, at),
+  flatMap: (list, args, machine, at) => flatten(map(list, args, machine, at) as List, 1, machine, at),
+  join: (list, [separator = ','], machine, at) => joinList(list, toText(separator, machine, at), machine, at),
+  sort: (list, args, machine, at) => Object.assign(list, toSorted(list, args, machine, at)),
+  toSorted,
+  toReversed: (list, _, machine, at) => toList(list, machine, at).reverse(),
+}
+
+const LIST: Methods<Value[]> = {
+  ...FIXED_LIST,
+  ...hostMethods(Array.prototype, 'pop shift'),
+  ...inserting('push unshift', any),
+  ...inserting('splice', index, index, any),
+  ...inserting('fill', any, index),
+}
+
+const TABLE: Methods<Table> = {
+  ...FIXED_LIST,
+  ...hostMethods(Float64Array.prototype, 'slice', index),
+  ...inserting('fill', expectNumber, index),
+}
+
+const MAP: Methods<Map<Value, Value>> = {
+  ...ITERATORS,
+  ...hostMethods(Map.prototype, 'get has delete clear', any),
+  ...hostMethods(Map.prototype, 'forEach', callback, any),
+  set(owner, [key, value], machine, at) {
+    noteWrite(machine, owner, key, at)
+    checkListLength(owner.set(key, value).size, at)
+    return owner
+  },
+}
+
+const SET: Methods<Set<Value>> = {
+  ...ITERATORS,
+  ...hostMethods(Set.prototype, 'has delete clear', any),
+  ...hostMethods(Set.prototype, 'forEach', callback, any),
+  add(owner, [value], _, at) {
+    checkListLength(owner.add(value).size, at)
+    return owner
+  },
+}
+
+const STRING: Methods<string> = {
+  ...COMMON,
+  ...hostMethods(String.prototype, 'includes indexOf lastIndexOf startsWith endsWith split replace', text),
+  ...hostMethods(String.prototype, 'at charAt slice substring trim toUpperCase toLowerCase', index),
+  ...hostMethods(String.prototype, 'padStart padEnd repeat', count, text),
+  charCodeAt: (owner, [place = 0], _, at) => owner.charCodeAt(expectInteger(place, 0, owner.length - 1, at)),
+}
+
+const METHODS: Partial<Record<ValueKind, Methods<never>>> = {
+  list: LIST,
+  table: TABLE,
+  map: MAP,
+  set: SET,
+  text: STRING,
+  number: { ...COMMON, ...hostMethods(Number.prototype, 'toFixed', digits) },
+  truth: COMMON,
+  record: COMMON,
+}
+
+export const METHOD_NAMES: readonly string[] = [...new Set(Object.values(METHODS).flatMap(Object.keys))]
+
+/** Returns the method of that name which a value has, if any. */
+export function methodOf(owner: Value, name: string): Method | undefined {
+  const methods = METHODS[valueKind(owner)]
+  return methods && Object.hasOwn(methods, name) ? (methods[name] as Method) : undefined
+}
+
+export function failNoMethod(owner: Value, name: string, at: SourceRange): never {
+  const found = valueKind(owner)
+  return fail(at, 'no-method', { name, found, meant: equivalentMethod(found, name) ?? '' })
+}
+
+function reducer(name: string): Method<List> {
+  const reduce = hostMethod(Array.prototype, name, [callback, any])
+  return (list, args, machine, at) => {
+    // A list of nothing but holes is empty too.
+    if (args.length < 2 && !list.some(() => true)) fail(at, 'no-entry', { index: 0, length: 0 })
+    return reduce(list, args, machine, at)
+  }
+}
+
+function flatten(list: List, levels: number, machine: Machine, at: SourceRange): Value[] {
+  const flat: Value[] = []
+  const add = (entries: List, depth: number): void => {
+    if (depth > MAX_VALUE_DEPTH) fail(at, 'too-large', { what: 'list' })
+    spend(machine, entries.length, at)
+    entries.forEach((entry: Value) => {
+      if (depth + 1 <= levels && isList(entry)) add(entry, depth + 1)
+      else checkListLength(flat.push(entry), at)
+    })
+  }
+  add(list, 0)
+  return flat
+}
+
+function concat(list: List, args: readonly Value[], machine: Machine, at: SourceRange): Value[] {
+  const parts = [list, ...args]
+  const length = parts.reduce((sum: number, part) => sum + (isList(part) ? part.length : 1), 0)
+  allocate(machine, length, at)
+  const none: Value[] = []
+  return none.concat(...parts.map((part) => (isTable(part) ? [...part] : part)))
+}
+
+function toSorted(list: List, [compare]: readonly Value[], machine: Machine, at: SourceRange): Value[] {
+  const closure = compare === undefined ? undefined : expectFunction(compare, at)
+  return mergeSort(toList(list, machine, at), (a, b) => {
+    spend(machine, 1, at)
+    if (a === undefined || b === undefined) return a !== undefined
+    if (closure === undefined) return toText(a, machine, at) < toText(b, machine, at)
+    return expectNumber(closure.call([a, b], at), at) < 0
+  })
+}
+
+/** Engines compare in different orders, which shows in the steps taken and with a random comparator. */
+function mergeSort(list: Value[], isBefore: (a: Value, b: Value) => boolean): Value[] {
+  if (list.length < 2) return list
+  const left = mergeSort(list.slice(0, list.length >> 1), isBefore)
+  const right = mergeSort(list.slice(left.length), isBefore)
+  const merged: Value[] = []
+  let [i, j] = [0, 0]
+  while (i < left.length && j < right.length)
+    merged.push(isBefore(right[j], left[i]) ? right[j++] : left[i++])
+  return merged.concat(left.slice(i), right.slice(j))
+}

@@ -1,0 +1,67 @@
+/** The operators. They are JavaScript's, except that NaN is an error, and that objects are not converted to numbers. */
+import { pow } from '../core/math.ts'
+import { checkStringLength, type Machine } from './machine.ts'
+import { hasEntry } from './member-access.ts'
+import type { SourceRange } from './script-error.ts'
+import { toText } from './text.ts'
+import { Closure, expectPrimitive, isNullish, isPrimitive, rejectNaN, toNumber, type Value } from './value.ts'
+
+type Operator = (left: Value, right: Value, at: SourceRange, machine: Machine) => Value
+
+export const BINARY_OPERATORS: Readonly<Record<string, Operator>> = {
+  '+': add,
+  '-': (left, right, at) => rejectNaN(toNumber(left, at) - toNumber(right, at), at),
+  '*': (left, right, at) => rejectNaN(toNumber(left, at) * toNumber(right, at), at),
+  '/': (left, right, at) => rejectNaN(toNumber(left, at) / toNumber(right, at), at),
+  '%': (left, right, at) => rejectNaN(toNumber(left, at) % toNumber(right, at), at),
+  '**': (left, right, at) => rejectNaN(pow(toNumber(left, at), toNumber(right, at)), at),
+  '&': (left, right, at) => operand(left, at) & operand(right, at),
+  '|': (left, right, at) => operand(left, at) | operand(right, at),
+  '^': (left, right, at) => operand(left, at) ^ operand(right, at),
+  '<<': (left, right, at) => operand(left, at) << operand(right, at),
+  '>>': (left, right, at) => operand(left, at) >> operand(right, at),
+  '>>>': (left, right, at) => operand(left, at) >>> operand(right, at),
+  '<': (left, right, at) => operand(left, at) < operand(right, at),
+  '<=': (left, right, at) => operand(left, at) <= operand(right, at),
+  '>': (left, right, at) => operand(left, at) > operand(right, at),
+  '>=': (left, right, at) => operand(left, at) >= operand(right, at),
+  '===': (left, right) => left === right,
+  '!==': (left, right) => left !== right,
+  '==': isLooselyEqual,
+  '!=': (left, right, at) => !isLooselyEqual(left, right, at),
+  in: (key, owner, at) => hasEntry(owner, key, at),
+}
+
+export const UNARY_OPERATORS: Readonly<Record<string, (value: Value, at: SourceRange) => Value>> = {
+  '!': (value) => !value,
+  '-': (value, at) => -toNumber(value, at),
+  '+': toNumber,
+  '~': (value, at) => ~operand(value, at),
+  typeof: (value) => (value instanceof Closure ? 'function' : typeof value),
+  void: () => undefined,
+}
+
+/** For each logical operator, whether the left operand is already the result. */
+export const SHORT_CIRCUITS: Readonly<Record<string, (left: Value) => boolean>> = {
+  '&&': (left) => !left,
+  '||': (left) => Boolean(left),
+  '??': (left) => !isNullish(left),
+}
+
+/** Any primitive will do, since the host's operator converts it. Only TypeScript insists on a number. */
+function operand(value: Value, at: SourceRange): number {
+  return expectPrimitive(value, 'number', at) as number
+}
+
+function add(left: Value, right: Value, at: SourceRange, machine: Machine): Value {
+  if (typeof left !== 'string' && typeof right !== 'string')
+    return rejectNaN(toNumber(left, at) + toNumber(right, at), at)
+  return checkStringLength(toText(left, machine, at) + toText(right, machine, at), at)
+}
+
+function isLooselyEqual(left: Value, right: Value, at: SourceRange): boolean {
+  if (isNullish(left) || isNullish(right)) return isNullish(left) && isNullish(right)
+  if (!isPrimitive(left) && !isPrimitive(right)) return left === right
+  // biome-ignore lint/suspicious/noDoubleEquals: this implements the script's `==`.
+  return operand(left, at) == operand(right, at)
+}
