@@ -35,7 +35,7 @@ export const en: LessonText = {
           reply: 'The long intervals are recorded too. In a history this short, they soon count as normal.',
         },
       ],
-      happened: 'False positives in every 30 rounds: {early}, then {middle}, then {late}.',
+      happened: 'False positives per 30 rounds: {early}, then {middle}, then {late}.',
       why: 'At first the long gaps look very unlikely, so φ soon reaches 8. But they are recorded too. It then takes a longer silence to reach 8: this phi accrual detector adapts its timeout. The price is that a real failure takes longer to detect. After a long calm, adapting is slower, because the old intervals outweigh the new.',
       earlier: [
         {

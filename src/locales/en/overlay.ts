@@ -29,7 +29,7 @@ export const enOverlay = ({ number, plural, list, tenths }: Format) => {
     deadLinks: (dead: number, links: number): string =>
       `${number(dead)} of ${count(links, 'link', 'links')} still ${plural(dead, 'leads', 'lead')} to a dead node.`,
     split: (parts: number, links: string | null): string =>
-      `The overlay has split into ${number(parts)} parts.${links ? ` ${links}` : ''}`,
+      `The overlay has split into ${number(parts)} parts. ${links ?? 'No node knows a member of another part.'}`,
     stillConnected: (nodes: number, links: string): string =>
       `All ${number(nodes)} survivors are connected. ${links}`,
     knows: (node: number): string => `${nodeName(node)} knows`,

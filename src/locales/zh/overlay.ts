@@ -25,7 +25,7 @@ export const zhOverlay = ({ number, tenths }: Format): ReturnType<typeof enOverl
     inDegrees: (least, most) =>
       `存活节点各在 ${least === most ? '' : `${number(least)} 到 `}${number(most)} 个视图中。`,
     deadLinks: (dead, links) => `${number(links)} 条连线中，有 ${number(dead)} 条仍指向宕机节点。`,
-    split: (parts, links) => `覆盖网已分裂成 ${number(parts)} 块。${links ?? ''}`,
+    split: (parts, links) => `覆盖网已分裂成 ${number(parts)} 块。${links ?? '没有节点认识其他块的成员。'}`,
     stillConnected: (nodes, links) => `${number(nodes)} 个幸存节点全部连通。${links}`,
     knows: (node) => `${nodeName(node)} 认识`,
     deadMember: (member) => `${nodeName(member)} 宕机`,

@@ -139,7 +139,7 @@ measured('parts that have forgotten each other stand apart, and the caption says
   const xs = input.positions.map(({ x }) => x)
   expect(Math.max(...xs.slice(0, 16))).toBeLessThan(Math.min(...xs.slice(16)))
   expect(input.cluster.caption()).toBe(
-    'The network is split: 16 + 16 nodes. The overlay has split into 2 parts.',
+    'The network is split: 16 + 16 nodes. The overlay has split into 2 parts. No node knows a member of another part.',
   )
 })
 

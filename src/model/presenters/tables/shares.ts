@@ -156,7 +156,7 @@ function weightSeries(sample: SampleRounds, nodes: number, t: ShareMessages): Ch
     (_, node): Series => ({
       name: node === 0 ? t.layer : undefined,
       mark: 'band',
-      color: node % 2 === 0 ? 'follow' : 'ok',
+      color: 'follow',
       points: rounds.map(({ round, value }) => ({
         x: round,
         y: value[node - 1] ?? 0,
@@ -168,5 +168,8 @@ function weightSeries(sample: SampleRounds, nodes: number, t: ShareMessages): Ch
     name: t.allWeights,
     points: rounds.map(({ round, value }) => ({ x: round, y: value.at(-1) ?? 0 })),
   }
-  return { columns: [total], series: [...layers, { ...total, mark: 'line', color: 'ink' }] }
+  const edges = layers.map(
+    ({ points }): Series => ({ mark: 'line', color: 'follow', points: points.map(({ x, y }) => ({ x, y })) }),
+  )
+  return { columns: [total], series: [...layers, ...edges, { ...total, mark: 'line', color: 'ink' }] }
 }

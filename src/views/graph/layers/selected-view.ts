@@ -48,7 +48,7 @@ export function selectedViewGroups(input: SceneInput): Group[] {
 function freeCorner({ viewport: { room }, positions, radius }: SceneInput, size: Size): Box | undefined {
   const spare = room.height - size.height
   if (spare < 0) return undefined
-  const xs = [room.x + PADDING, room.x + room.width - size.width - PADDING]
+  const xs = [room.x + room.width - size.width - PADDING, room.x + PADDING]
   return [room.y + spare, room.y + spare / 2]
     .flatMap((y) => xs.map((x) => ({ x, y, ...size })))
     .find((box) => positions.every((position) => distanceToBox(position, box) > radius))
