@@ -196,6 +196,8 @@ export interface Silence {
     /** The pair's own false positives, or else its detection time. */
     readonly tally: string
     readonly counts: string
+    /** Stands in for both of those where there is room for one line. */
+    readonly countsBelow: string
     /** Explains a negative age. */
     readonly future: Note['texts']
     time(ms: number): string
@@ -240,6 +242,8 @@ export interface Story {
   silence(range: TickRange): Silence | null
   /** Those that have begun by the cursor. */
   faults(): readonly FaultSpan[]
+  /** The first sentence of the key. */
+  briefKey(): string
   hasVerdicts(): boolean
   spotlight(): Spotlight
   cone(range: TickRange): Cone | null

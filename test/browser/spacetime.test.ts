@@ -1,5 +1,6 @@
 /** Information flow: following a timestamp, lanes and causal cones, and the measured and expected curves. */
 import { once } from 'node:events'
+import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { showView } from './controls.ts'
@@ -61,7 +62,9 @@ test('the table leads to a step by keyboard, which is cleared with its run', asy
   expect(await page.pageErrors()).toEqual([])
 })
 
-test('a pair is chosen by keyboard, is described in words, and opens from a link', async ({ page }) => {
+test('a pair is chosen by keyboard, is described in words, opens from a link and is exported', async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'act', { kind: 'kill', node: 3, at: 63 })
   await call(page, 'step', 40)
@@ -77,6 +80,10 @@ test('a pair is chosen by keyboard, is described in words, and opens from a link
   await expect(stage).toHaveAccessibleDescription(/each node’s timestamp/)
   await openPage(page, link)
   await expect(stage).toHaveAccessibleDescription(description)
+  await page.locator('.share').click()
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Picture (SVG)' }).click()
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('n0 detects the failure after')
   expect(await page.pageErrors()).toEqual([])
 })
 

@@ -120,6 +120,7 @@ export const enSpaceTime = ({ number }: Format) => ({
     detected: (observer: number, time: string): string =>
       `${nodeName(observer)} detects the failure after ${time}`,
     learned: (time: string, threshold: number) => ['learned', 'timeout', time, `φ = ${number(threshold)}`],
+    countsBelow: 'Boxes: false positives (≠) in the whole cluster',
     counts: 'False positives in the whole cluster',
     future: ['Below 0: the timestamp is in the future', 'in the future'],
   },

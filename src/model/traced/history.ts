@@ -63,7 +63,7 @@ export function tracedHistory(
   return {
     label: t.spaceTime.label,
     key: (hidesLanes) =>
-      keyOf(run, t, scope, compared !== null) +
+      keyOf(run, t, scope, compared !== null).join(t.steps.space) +
       ((hidesLanes || hasStubs()) && !storyOptions(run).omit?.includes('news')
         ? t.steps.space + t.spaceTime.key.stubs
         : ''),
@@ -140,6 +140,7 @@ export function tracedHistory(
         const outages = pair && silenceMeasure(run, t) ? outageSpans(run, t, pair, now) : []
         return [...lasting.filter(({ fromTick }) => fromTick < now), ...outages]
       },
+      briefKey: () => keyOf(run, t, scope, false)[0] ?? '',
       hasVerdicts: () => detectsFailures(run.protocol),
       spotlight,
       cone({ fromTick, spanTicks }) {
@@ -159,24 +160,24 @@ export function tracedHistory(
   }
 }
 
-function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string {
+function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string[] {
   const { key } = t.spaceTime
   const member = storyMember(run)
   const [pair, measure] = [storyPair(run), silenceMeasure(run, t)]
   if (pair && measure)
-    return key.silence[measure.kind === 'timestamp' ? 'timestamp' : 'counter'](pair.observer, pair.subject)
-  if (scope === 'cone') return stepAtCursor(run) ? key.cone : key.noStep
+    return [key.silence[measure.kind === 'timestamp' ? 'timestamp' : 'counter'](pair.observer, pair.subject)]
+  if (scope === 'cone') return [stepAtCursor(run) ? key.cone : key.noStep]
   const rest = scope === 'all' ? [key.others, ...(isCompared ? [key.unmatched] : [])] : [key.hidden]
-  if (member === null) return [key.all, ...rest.slice(1)].join(t.steps.space)
-  if (pair) return [key.pair(pair.observer, member), ...rest].join(t.steps.space)
-  if (spreadsRumour(run.protocol)) return [key.rumour, ...rest].join(t.steps.space)
+  if (member === null) return [key.all, ...rest.slice(1)]
+  if (pair) return [key.pair(pair.observer, member), ...rest]
+  if (spreadsRumour(run.protocol)) return [key.rumour, ...rest]
   const stamp = stampName(run.protocol, t)
   const withStamps =
     run.protocol.stamp === 'incarnation' ? key.incarnations(member) : key.stamps(member, stamp)
   const { omit = [] } = storyOptions(run)
   const lines = showsStamps(run, t) && !omit.includes('values') ? withStamps : key.beliefs(member)
-  if (omit.includes('news')) return lines
-  return [lines, followedIn(run) ? key.followed(stamp) : key.news(member), ...rest].join(t.steps.space)
+  if (omit.includes('news')) return [lines]
+  return [lines, followedIn(run) ? key.followed(stamp) : key.news(member), ...rest]
 }
 
 async function stepTo(run: Run, { node, tick, from, seq }: LaneEvent): Promise<void> {

@@ -19,7 +19,12 @@ export function annotations(diagram: Diagram): Scene {
   const { fromTick, spanTicks, shown, xOf, yOf } = layout
   const isInView = ({ node, tick }: LaneEvent): boolean =>
     shown.has(node) && tick >= fromTick && tick <= fromTick + spanTicks
-  const notes = [...notesUpTo(window.notes, position), ...(step?.notes ?? [])].filter(isInView)
+  const past = notesUpTo(window.notes, position)
+  const notes = [
+    ...(position > fromTick ? heldAt(past, fromTick) : []),
+    ...past,
+    ...(step?.notes ?? []),
+  ].filter(isInView)
   const brackets = spotlight.brackets.filter(
     (one) => one.toTick > fromTick && one.fromTick < fromTick + spanTicks,
   )
@@ -61,6 +66,14 @@ export function annotations(diagram: Diagram): Scene {
     ...labels,
     ...bracketLabels(layout, brackets),
   ]
+}
+
+/** Moves the notes that still hold at the start of the range there, so that no lane begins unexplained. */
+function heldAt(notes: readonly Note[], fromTick: number): Note[] {
+  const latest = new Map(notes.filter(({ tick }) => tick <= fromTick).map((note) => [note.node, note]))
+  return [...latest.values()]
+    .filter(({ kind, tick }) => tick < fromTick && (kind === 'verdict' || kind === 'value'))
+    .map((note) => ({ ...note, tick: fromTick, isChange: false }))
 }
 
 /** Of several values that a node takes in one tick, only the last is kept. */

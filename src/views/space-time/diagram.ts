@@ -11,7 +11,7 @@ import type {
   Story,
   TimeAxis,
 } from '../../model/history.ts'
-import { type DiagramLayout, type LaneLayout, type LaneOptions, laneLayout } from './layout.ts'
+import { type DiagramLayout, isLow, type LaneLayout, type LaneOptions, laneLayout } from './layout.ts'
 
 export interface Diagram {
   readonly layout: DiagramLayout
@@ -53,18 +53,21 @@ export function readLanes(history: History, cluster: Cluster, room: Room): LaneL
   const explaining = motion === 'playing' ? [] : witnesses
   const { story } = history
   const form = story?.form() ?? 'lanes'
+  const isBrief = story !== undefined && (isLow(room) || form !== 'lanes')
   const lanes = laneLayout({
     ...room,
     order: story?.lanes() ?? order,
     form: form === 'lanes' && story && story.observer() !== null ? 'pair' : form,
     faultRows: Math.min(MAX_FAULT_ROWS, room.faults ?? story?.faults().length ?? 0),
     name,
-    key: history.key(),
+    key: isBrief ? story.briefKey() : history.key(),
     hasBrackets: history.story?.hasVerdicts() ?? false,
     minLaneHeight: room.allLanes ? 0 : MIN_LANE_PX,
     pinned: [markedLane(history, cluster) ?? [], step?.nodes.slice(-MAX_STEP_LANES) ?? [], explaining].flat(),
   })
-  return lanes.maxScroll > 0 ? laneLayout({ ...lanes, scroll: room.scroll, key: history.key(true) }) : lanes
+  return lanes.maxScroll > 0 && !isBrief
+    ? laneLayout({ ...lanes, scroll: room.scroll, key: history.key(true) })
+    : lanes
 }
 
 /** `axis` is the least that a silence's axis spans, so that two runs can share it. */

@@ -54,8 +54,18 @@ export function laneLabels(
     notes.filter(({ kind }) => kind === 'value' || kind === 'evidence').map((note) => [note.node, note]),
   )
   const isMinor = (note: Note): boolean => note.kind === 'value' && latest.get(note.node) !== note
+  // Of words that recur on a lane, as a zombie's do, the first and the last explain the rest.
+  const alike = group(
+    notes,
+    ({ node }) => node,
+    ({ texts }) => texts[0],
+  )
+  const isRepeat = (note: Note): boolean => {
+    const all = alike.get(note.node)?.get(note.texts[0])
+    return note !== all?.[0] && note !== all?.at(-1)
+  }
   const major = sort(
-    notes.filter((note) => !isMinor(note)),
+    notes.filter((note) => !isMinor(note) && !isRepeat(note)),
     ({ kind }) => kind !== 'stop',
     ({ tick }) => tick !== stepTick,
     ({ kind }) => PRIORITY.indexOf(kind),
@@ -106,7 +116,7 @@ function noteLabel(layout: DiagramLayout, note: Note, dots: readonly Note[], isM
     rows = isNumber || kind === 'turn' ? [above, below] : [below, above]
   // The room between a pair's lanes is for its messages.
   if (layout.form === 'pair' && !isNumber && node === layout.order[0])
-    rows = note.isRace ? [above - 2] : [above - 2, below]
+    rows = note.isRace ? [above] : [above, below]
   if (layout.form === 'pair' && !isNumber && node === layout.order.at(-1)) rows = [below + 2, above]
   const rivals = dots.filter((dot) => dot.value !== value).map((dot) => layout.xOf(dot.tick))
   /** Whether the number would be read as that of another dot: one under it, or just before it. */
@@ -185,11 +195,15 @@ function raceLabel(layout: DiagramLayout, arrow: Arrow, all: readonly Arrow[]): 
     texts: arrow.texts ?? [],
     ink: arrow.topic === 'news' ? newsInk : 'soft',
     weight: arrow.topic === 'news' ? 650 : 400,
-    places(width) {
-      const places = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1].flatMap((share) => {
+    places(width, text) {
+      // Arrows meet at their ends, where a long text could belong to any of them.
+      const shares = [0.5, 0.6, 0.4, 0.7, 0.3, ...(text === arrow.texts?.[0] ? [] : [0.8, 0.2, 0.9, 0.1])]
+      const places = shares.flatMap((share) => {
         const { x, y } = between(start, end, share)
+        // A text is narrower than its estimate, so it may still fit if it ends at the edge.
+        const excess = clamp(x + GAP_PX + width + 1 - layout.size.width, 0, 0.15 * width)
         return [
-          { x: x + GAP_PX, y: y + (rises ? below : above) },
+          { x: x + GAP_PX - excess, y: y + (rises ? below : above), isBefore: excess > 0 },
           { x: x - GAP_PX - width, y: y + (rises ? above : below), isBefore: true },
         ]
       })

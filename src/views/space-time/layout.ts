@@ -57,9 +57,14 @@ const PAIR_MARGIN_PX = 26
 const AXIS_PX = 20
 const BRACKET_PX = 24
 const RIGHT_PX = 6
-const MAX_LANE_PX = 80
+const MAX_LANE_PX = 120
 /** A line lies low in its lane, because its labels are above it. */
 const LABEL_ROOM_PX = 16
+
+/** Whether the picture is as low as in a lesson on a phone, where words must give way to it. */
+export function isLow({ size, textScale }: Pick<LaneOptions, 'size' | 'textScale'>): boolean {
+  return size.height < 240 * textScale
+}
 
 export function laneLayout(options: LaneOptions): LaneLayout {
   const { order, name, size, textScale, form } = options
@@ -68,8 +73,11 @@ export function laneLayout(options: LaneOptions): LaneLayout {
   const left = (hasLanes ? widest + NAME_GAP_PX + 2 : SILENCE_LEFT_PX) * textScale
   const right = Math.max(left + 1, size.width - (hasLanes ? RIGHT_PX : SILENCE_RIGHT_PX * textScale))
   const keyLines = wrapText(options.key, KEY_PX * textScale, size.width)
-  const top = (keyLines.length * KEY_LINE_PX + (options.hasBrackets ? BRACKET_PX : 4)) * textScale
-  const axisY = size.height - (AXIS_PX + (form === 'counted-silence' ? 2 * FOOT_ROW_PX + 4 : 0)) * textScale
+  const bracketPx = options.hasBrackets ? BRACKET_PX : 4
+  const headPx = hasLanes ? bracketPx : KEY_LINE_PX + 2
+  const top = (keyLines.length * KEY_LINE_PX + headPx) * textScale
+  const countsPx = isLow(options) ? FOOT_ROW_PX : 2 * FOOT_ROW_PX + 4
+  const axisY = size.height - (AXIS_PX + (form === 'counted-silence' ? countsPx : 0)) * textScale
   const height = Math.max(1, axisY - options.faultRows * FOOT_ROW_PX * textScale - top)
   const count = clamp(Math.floor(height / (options.minLaneHeight * textScale)), 1, order.length)
   const margin = PAIR_MARGIN_PX * textScale

@@ -8,7 +8,7 @@ import type { Scene, Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import type { Diagram } from './diagram.ts'
 import { place, type Wanted } from './labels.ts'
-import { type DiagramLayout, FOOT_ROW_PX, KEY_PX } from './layout.ts'
+import { type DiagramLayout, FOOT_ROW_PX, isLow, KEY_PX } from './layout.ts'
 
 type Scale = ScaleLinear<number, number>
 
@@ -26,9 +26,9 @@ const MARK_PX = 8
 
 export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
   const { layout } = diagram
-  const { left, right, top, bottom, size, textScale, bracketY } = layout
+  const { left, right, top, bottom, size, textScale } = layout
   const { minMs, maxMs, texts, limits, verdicts } = silence
-  const y = scaleLinear([minMs, maxMs], [bottom, top + 2 * MARK_PX * textScale])
+  const y = scaleLinear([minMs, maxMs], [bottom, top + Math.min(2 * MARK_PX * textScale, (bottom - top) / 8)])
   const fontPx = KEY_PX * textScale
   const shapes: Shape[] = []
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
@@ -46,7 +46,11 @@ export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
   pen.strokes(segmentsOf(limits, layout, y), 'stale', 2.5 * textScale)
   const linePx = 1.2 * fontPx
   const half = (texts.limit.length * linePx) / 2
-  const limitY = clamp(y(limits.findLast(([, ms]) => ms !== null)?.[1] ?? 0), top + half, bottom - half)
+  const limitY = clamp(
+    y(limits.findLast(([, ms]) => ms !== null)?.[1] ?? 0),
+    top + half,
+    Math.max(top + half, bottom - half),
+  )
   for (const [row, text] of texts.limit.entries())
     pen.text(text, right + 4, limitY - half + (row + 0.5) * linePx, {
       size: fontPx,
@@ -56,11 +60,16 @@ export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
     })
 
   const hasErred = verdicts.some(({ kind }) => kind === 'false-positive')
-  pen.text(texts.tally, 0, bracketY - 8 * textScale, {
-    size: fontPx,
-    ink: hasErred ? 'alarmText' : 'ink',
-    maxWidth: size.width - 1,
-  })
+  pen.text(
+    isLow(layout) && silence.counts.length > 0 ? texts.countsBelow : texts.tally,
+    0,
+    top - 9 * textScale,
+    {
+      size: fontPx,
+      ink: hasErred ? 'alarmText' : 'ink',
+      maxWidth: size.width - 1,
+    },
+  )
   drawCounts(pen, layout, silence)
   return [...shapes, ...verdictShapes(diagram, silence, y)]
 }
@@ -126,7 +135,8 @@ function drawCounts(
   if (counts.length === 0) return
   const [height, fontPx] = [FOOT_ROW_PX * textScale, KEY_PX * textScale]
   const y = size.height - height - 1
-  pen.text(texts.counts, left, y - height / 2, { size: fontPx, maxWidth: size.width - left - 1 })
+  if (!isLow({ size, textScale }))
+    pen.text(texts.counts, left, y - height / 2, { size: fontPx, maxWidth: size.width - left - 1 })
   for (const { fromTick, toTick, count } of counts) {
     const [x, width] = [xOf(fromTick) + 1, xOf(toTick) - xOf(fromTick) - 2]
     if (width < fontPx) continue

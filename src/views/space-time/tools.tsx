@@ -1,5 +1,5 @@
 /** The diagram's controls. One pair and All messages are in sight if there is room, and the rest is in a menu. */
-import { useId } from 'react'
+import { useContext, useId } from 'react'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Scope, Story } from '../../model/history.ts'
 import type { SessionProps } from '../../session/session.ts'
@@ -8,6 +8,7 @@ import { NARROW } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { useMedia } from '../../ui/use-media.ts'
+import { LinkedViewContext } from '../compare/linked-views.ts'
 import type { Commands } from './use-commands.ts'
 import type { Viewport } from './use-viewport.ts'
 
@@ -39,6 +40,10 @@ export function Tools({
   const { spaceTime } = useMessages()
   const id = useId()
   const isNarrow = useMedia(NARROW)
+  // The caption of a compared run has half the width.
+  const isCompared = useContext(LinkedViewContext) !== null
+  const hasRoomForOne = !isNarrow && !(isCompared && run.viewState.get().story)
+  const hasRoomForTwo = !isNarrow && !isCompared
   const { followsCursor, followCursor, allLanes, showAllLanes, pan } = viewport
   const { left, right, maxScroll } = viewport.layout()
   const { scope, asTable } = display
@@ -66,8 +71,8 @@ export function Tools({
   )
   return (
     <>
-      {!isNarrow && allMessages}
-      {!isNarrow && onePair}
+      {hasRoomForOne && allMessages}
+      {hasRoomForTwo && onePair}
       <RoundButton icon="eye" label={spaceTime.options} popoverTarget={id} />
       <div id={id} popover="auto" className="menu space-time-tools">
         <div>
@@ -76,8 +81,8 @@ export function Tools({
           <RoundButton icon="plus" label={spaceTime.closer} onClick={commands.zoomIn} />
           <RoundButton icon="minus" label={spaceTime.wider} onClick={commands.zoomOut} />
         </div>
-        {isNarrow && allMessages}
-        {isNarrow && onePair}
+        {!hasRoomForOne && allMessages}
+        {!hasRoomForTwo && onePair}
         {observer !== null && member !== null && (
           <>
             <NodeChoice

@@ -10,7 +10,7 @@ import { drawAt } from '../../support/open-run.ts'
 import { some } from '../../support/some.ts'
 import { drawSpaceTime, LAPTOP, openStory } from '../../support/space-time.ts'
 
-const SMALL = { width: 366, height: 270 }
+const SMALL = { width: 366, height: 200 }
 const SCREENS = [
   { size: LAPTOP },
   { size: SMALL },
@@ -122,14 +122,17 @@ describe('a silence', () => {
 })
 
 test('a story keeps to its lanes and range, and leaves out what it omits', async () => {
-  const story: StoryOptions = { lanes: [3, 1], rangeMs: [1000, 9000], omit: ['news', 'losses', 'values'] }
+  const story: StoryOptions = { lanes: [3, 1], rangeMs: [1100, 9100], omit: ['news', 'losses', 'values'] }
   const actions = [{ at: 100, kind: 'kill', node: 3 }]
   const { layout, window, spotlight, texts } = drawSpaceTime(
     await openStory({ nodes: 5, actions }, 500, 3, story),
   )
-  expect(layout).toMatchObject({ order: [3, 1], fromTick: 40, spanTicks: 320 })
-  expect([...window.arrows, ...window.notes.filter(({ kind }) => kind === 'value')]).toEqual([])
+  expect(layout).toMatchObject({ order: [3, 1], fromTick: 44, spanTicks: 320 })
+  expect([...window.arrows, ...window.notes.filter(({ kind, value }) => kind === 'value' && value)]).toEqual(
+    [],
+  )
   expect(spotlight?.brackets).toMatchObject([{ node: 1 }])
+  expect(texts).toContain('n3 alive')
   expect(texts.join()).toMatch(/all have detected it after 4\.8\ss/)
 })
 

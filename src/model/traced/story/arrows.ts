@@ -42,8 +42,8 @@ function topicOf({ protocol }: StepSource, happening: Happening, member: number)
   if (part?.probe.target === member) return 'probe'
   if (kind === 'drop' && (node === member || from === member)) return 'loss'
   // In Redis, a pong changes no entry, but it is how a node knows that the member is alive.
-  const name = protocol.messageKinds[flight?.kind ?? -1]?.name
-  return !part && kind === 'deliver' && from === member && name === 'ack' ? 'news' : undefined
+  const isAck = flight !== undefined && flight.kind === protocol.probeKinds?.ack
+  return !part && kind === 'deliver' && from === member && isAck ? 'news' : undefined
 }
 
 /** Returns null for a timer, and for a message whose sending is no longer in memory. */

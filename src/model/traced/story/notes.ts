@@ -78,9 +78,14 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
     }
   })
   const notes = changes.flatMap(notesOf)
-  return storyOptions(run).omit?.includes('values')
-    ? notes.filter(({ kind }) => kind !== 'value')
-    : [...notes, ...lastHeard]
+  if (!storyOptions(run).omit?.includes('values')) return [...notes, ...lastHeard]
+  // Without its numbers, a lane still says what its line means.
+  return notes.flatMap((note) => {
+    if (note.kind !== 'value') return note
+    return note.isChange || note.node === member
+      ? []
+      : { ...note, value: null, texts: [words.belief(member, stateText(LIVE))] }
+  })
 }
 
 /** Says on the member's lane how long it took until all had detected each of its crashes. */

@@ -79,6 +79,7 @@ export function silenceOf(
       limit: lastLimit === null ? [] : limitTexts(t, measure, lastLimit),
       tally: spans.length > 0 ? tallyOf(run, t, pair, verdicts) : words.nothing(observer, member),
       counts: words.counts,
+      countsBelow: words.countsBelow,
       future: words.future,
       time: t.format.exactSeconds,
     },
@@ -142,17 +143,14 @@ function spansOf({ trace }: Run, { observer, subject }: Pair, fromTick: number, 
   })
 }
 
-/** Periods count from the start of the run, and are cut to the range. */
 function countsOf(run: Run, fromTick: number, spanTicks: number, until: number): Silence['counts'] {
   const { countMs } = storyOptions(run)
   if (countMs === undefined) return []
   const asked = Math.max(1, Math.round(countMs / msPerTick(run.schedule.scenario)))
   const period = asked * Math.ceil(spanTicks / asked / MAX_PERIODS)
-  return range(Math.floor(fromTick / period) * period, until, period).flatMap((start) => {
-    const [from, to] = [Math.max(start, Math.ceil(fromTick)), Math.min(start + period, until)]
+  return range(Math.ceil(fromTick), until, period).flatMap((from) => {
+    const to = Math.min(from + period, until)
     const [before, after] = [from, to].map((tick) => falsePositivesAt(run.trace, tick))
-    return before && after && from < to
-      ? { fromTick: from, toTick: to, count: after.givenUp - before.givenUp }
-      : []
+    return before && after ? { fromTick: from, toTick: to, count: after.givenUp - before.givenUp } : []
   })
 }
