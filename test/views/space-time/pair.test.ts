@@ -38,7 +38,7 @@ describe('a race', () => {
       expect(layout.order).toEqual([1, 8, 10])
       expect(window.arrows.map(({ from, to }) => `${from}>${to}`).join(' ')).toBe('1>10 10>1 1>8 8>10 10>1')
       for (const word of [
-        /ack, too late/,
+        size === SMALL ? /late ack/ : /ack, too late/,
         /suspect”/,
         /refutes/,
         /dead/,
