@@ -1,8 +1,8 @@
 /** Listing of all-to-all heartbeating, the baseline in van Renesse, Minsky and Hayden 1998. */
-export const ALL_TO_ALL = `let memberList = perMember(ABSENT)
+export const ALL_TO_ALL = `let memberList = perMember(ABSENT) // Each member's counter.
 let beliefs = perMember(UNKNOWN)
-let heard = perMember(0)
-let timer = Infinity
+let heard = perMember(0) // When it last rose, in local time.
+let timer = Infinity // When the next entry expires.
 
 function start() {
   memberList[self] = newGeneration()
@@ -16,17 +16,17 @@ function onRound() {
   broadcast('beat')
 }
 
-function onLeave() {
+function onLeave() { // Spare the others the wait for T_fail.
   broadcast('farewell')
 }
 
-function broadcast(kind) {
+function broadcast(kind) { // Send the counter to everyone.
   const list = perMember(ABSENT)
   list[self] = memberList[self]
   for (const id of range(nodes)) if (id !== self) send(id, kind, list)
 }
 
-function onMessage(from, kind, list) {
+function onMessage(from, kind, list) { // The higher counter wins.
   if (list[from] > memberList[from]) {
     memberList[from] = list[from]
     heard[from] = elapsed()
@@ -40,7 +40,7 @@ function onMessage(from, kind, list) {
   }
 }
 
-function onTimer() {
+function onTimer() { // Silence beyond T_fail means stale.
   for (const id of range(nodes)) {
     if (id === self || memberList[id] === ABSENT) continue
     const isSilent = elapsed() - heard[id] > tFailMs
@@ -49,7 +49,7 @@ function onTimer() {
   }
 }
 
-function resume() {
+function resume() { // Time spent down does not count as silence.
   const away = elapsed() - heard[self]
   for (const id of range(nodes)) heard[id] += away
   timer += away

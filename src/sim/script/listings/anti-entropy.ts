@@ -1,22 +1,22 @@
 /** Listing of anti-entropy (Demers et al. 1987). A message is the three values, then the three versions. */
 export const ANTI_ENTROPY = `const KEYS = 3
-const TOMBSTONE = -1
-const WANTED = -2
+const TOMBSTONE = -1 // The value of a deleted key.
+const WANTED = -2 // In a reply, asks for the key's value.
 const NONE = [ABSENT, ABSENT, ABSENT]
 let values = copy(NONE)
-let versions = copy(NONE)
+let versions = copy(NONE) // When each key was written.
 
 function start() {
   if (self === 0 && tick() === 0) onWrite(0, 1)
 }
 
-function onWrite(key, value) {
+function onWrite(key, value) { // The node's id breaks ties.
   const time = max(now(), floor(versions[key]) + 1)
   versions[key] = time + self / nodes
   values[key] = value === null ? TOMBSTONE : value
 }
 
-function onRound() {
+function onRound() { // Drop old tombstones, then call a partner.
   for (const key of having(values, TOMBSTONE)) {
     if (versions[key] < now() - tombstoneMs) {
       values[key] = ABSENT
@@ -44,7 +44,7 @@ function onMessage(from, kind, body) {
   }
 }
 
-function merge(body) {
+function merge(body) { // For each key, the later write wins.
   for (const key of range(KEYS)) {
     const theirVersion = body[KEYS + key]
     if (theirVersion > versions[key]) {
@@ -54,7 +54,7 @@ function merge(body) {
   }
 }
 
-function replyToDigest(id, body) {
+function replyToDigest(id, body) { // Only the keys that differ.
   const someValues = copy(NONE)
   const someVersions = copy(NONE)
   for (const key of range(KEYS)) {
@@ -69,7 +69,7 @@ function replyToDigest(id, body) {
   if (!isEmpty(someValues)) post(id, 'reply', someValues, someVersions)
 }
 
-function sendWanted(id, body) {
+function sendWanted(id, body) { // The last step after a digest.
   const someValues = copy(NONE)
   const someVersions = copy(NONE)
   for (const key of range(KEYS)) {

@@ -1,8 +1,8 @@
 /** Listing of centralised heartbeating, as in load balancers. */
-export const CENTRAL = `const MONITOR = 0
-let memberList = perMember(ABSENT)
+export const CENTRAL = `const MONITOR = 0 // The only node that detects failures.
+let memberList = perMember(ABSENT) // Each member's counter.
 let beliefs = perMember(UNKNOWN)
-let heard = perMember(0)
+let heard = perMember(0) // When it last rose, in local time.
 let timer = Infinity
 
 function start() {
@@ -11,7 +11,7 @@ function start() {
   heard[self] = elapsed()
 }
 
-function onRound() {
+function onRound() { // A heartbeat also asks for the list.
   memberList[self] += 1
   heard[self] = elapsed()
   if (self !== MONITOR) sendToMonitor('request')
@@ -35,7 +35,7 @@ function onMessage(from, kind, list) {
   if (kind === 'request') sendList(from)
 }
 
-function recordHeartbeat(id, count) {
+function recordHeartbeat(id, count) { // Runs on the monitor.
   if (count <= memberList[id]) return
   memberList[id] = count
   heard[id] = elapsed()
@@ -48,13 +48,13 @@ function markDead(id) {
   beliefs[id] = DEAD
 }
 
-function sendList(id) {
+function sendList(id) { // The counters, followed by the beliefs.
   let known = 0
   for (const count of memberList) if (count !== ABSENT) known += 1
   send(id, 'reply', join(memberList, beliefs), known * 9)
 }
 
-function adoptList(list) {
+function adoptList(list) { // Believe what the monitor believes.
   if (list[MONITOR] < memberList[MONITOR]) return
   for (const id of range(nodes)) {
     const isOld = list[id] === ABSENT || list[id] < memberList[id]
@@ -64,7 +64,7 @@ function adoptList(list) {
   }
 }
 
-function onTimer() {
+function onTimer() { // Silence beyond T_fail means dead.
   for (const id of range(nodes)) {
     if (id === self || memberList[id] === ABSENT) continue
     const isSilent = elapsed() - heard[id] > tFailMs
@@ -73,7 +73,7 @@ function onTimer() {
   }
 }
 
-function resume() {
+function resume() { // Time spent down does not count as silence.
   const away = elapsed() - heard[self]
   for (const id of range(nodes)) heard[id] += away
   timer += away

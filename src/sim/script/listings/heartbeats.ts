@@ -2,10 +2,10 @@
  * Listing of heartbeat gossip (van Renesse, Minsky and Hayden 1998). T_fail and T_cleanup are the paper's
  * names; it names no functions.
  */
-export const HEARTBEATS = `let memberList = perMember(ABSENT)
+export const HEARTBEATS = `let memberList = perMember(ABSENT) // Each member's counter.
 let beliefs = perMember(UNKNOWN)
-let heard = perMember(0)
-let timer = Infinity
+let heard = perMember(0) // When it last rose, in local time.
+let timer = Infinity // When the next entry expires.
 
 function start() {
   memberList[self] = 0
@@ -13,13 +13,13 @@ function start() {
   heard[self] = elapsed()
 }
 
-function onRound() {
+function onRound() { // Count one heartbeat, then spread it.
   memberList[self] += 1
   heard[self] = elapsed()
   gossip()
 }
 
-function onMessage(from, kind, list) {
+function onMessage(from, kind, list) { // The higher counter wins.
   for (const id of range(nodes)) {
     if (id === self || list[id] <= memberList[id]) continue
     memberList[id] = list[id]
@@ -29,7 +29,7 @@ function onMessage(from, kind, list) {
   }
 }
 
-function onTimer() {
+function onTimer() { // Stale after T_fail, gone after T_cleanup.
   for (const id of range(nodes)) {
     if (id === self || memberList[id] === ABSENT) continue
     const silent = elapsed() - heard[id]
@@ -46,7 +46,7 @@ function forget(id) {
   memberList[id] = ABSENT
 }
 
-function gossip() {
+function gossip() { // Send the counters to random members.
   const list = copy(memberList)
   for (const id of range(nodes)) {
     if (withhold && beliefs[id] !== LIVE) list[id] = ABSENT
@@ -64,12 +64,12 @@ function choosePartners() {
   return pick(found, fanout, 'target')
 }
 
-function isCandidate(id) {
+function isCandidate(id) { // A live member, or an unknown seed.
   if (memberList[id] === ABSENT) return seeds.includes(id)
   return beliefs[id] === LIVE
 }
 
-function resume() {
+function resume() { // Time spent down does not count as silence.
   const away = elapsed() - heard[self]
   for (const id of range(nodes)) heard[id] += away
   timer += away

@@ -2,12 +2,12 @@
 export const PEER_SAMPLING = `const HALF = floor(viewSize / 2)
 const HEALING = policy === 'healer' ? HALF : 0
 const SWAPPING = policy === 'swapper' ? HALF : 0
-let view = []
+let view = [] // The few members that this node knows, with ages.
 let memberList = perMember(ABSENT)
 let beliefs = perMember(UNKNOWN)
 let ages = perMember(0)
 
-function onRound() {
+function onRound() { // Offer entries to one member of the view.
   for (const partner of pick(view, 1, 'partner')) {
     sendOffer(partner.member, 'offer')
     if (exchange === 'push') increaseAges()
@@ -23,7 +23,7 @@ function onMessage(from, kind, offer) {
   increaseAges()
 }
 
-function sendOffer(to, kind) {
+function sendOffer(to, kind) { // Itself, and part of its view.
   view = pick(view, view.length, 'shuffle')
   const oldest = removeOldest(HEALING)
   view = view.concat(oldest)
@@ -34,7 +34,7 @@ function sendOffer(to, kind) {
   send(to, kind, offer, 8 * offer.length)
 }
 
-function trimView() {
+function trimView() { // Drop old, then sent, then random entries.
   removeOldest(min(HEALING, excess()))
   // The entries at the front are those just offered.
   view.splice(0, min(SWAPPING, excess()))
@@ -45,7 +45,7 @@ function excess() {
   return max(0, view.length - viewSize)
 }
 
-function keepYounger(entry) {
+function keepYounger(entry) { // One entry per member.
   if (entry.member === self) return
   for (const held of view) {
     if (held.member !== entry.member) continue
@@ -89,7 +89,7 @@ function start() {
   showView()
 }
 
-function firstMembers() {
+function firstMembers() { // The view that a node starts with.
   if (tick() > 0) return seeds
   if (overlay === 'star') return seeds.length > 0 ? [seeds[0]] : []
   const others = []

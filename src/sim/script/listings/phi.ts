@@ -1,10 +1,10 @@
 /** Listing of φ accrual (Hayashibara et al. 2004), in Apache Pekko's form. */
 export const PHI = `const MAX_PAUSE_ROUNDS = 5
 const MAX_INT32 = 2147483647
-let memberList = perMember(ABSENT)
+let memberList = perMember(ABSENT) // Each member's counter.
 let beliefs = perMember(UNKNOWN)
-let histories = []
-let meanUs = perMember(0)
+let histories = [] // The intervals between its heartbeats.
+let meanUs = perMember(0) // For the charts, as is sdUs.
 let sdUs = perMember(0)
 let lastCheck = 0
 let lastPause = ABSENT
@@ -32,7 +32,7 @@ function checkMembers() {
   }
 }
 
-function phi(id) {
+function phi(id) { // 1: a 10% chance of so long a silence. 2: 1%.
   const history = histories[id]
   const silenceMs = elapsed() - history.lastArrival
   const expectedMs = history.mean + pauseMs
@@ -42,13 +42,13 @@ function phi(id) {
   return -log10(chanceOfLaterArrival)
 }
 
-function normalTail(z) {
+function normalTail(z) { // A logistic approximation.
   const odds = exp(-z * (1.5976 + 0.070566 * z * z))
   if (z > 0) return odds / (1 + odds)
   return 1 - 1 / (1 + odds)
 }
 
-function onMessage(from, kind, list) {
+function onMessage(from, kind, list) { // The higher counter wins.
   for (const id of range(nodes)) {
     if (id === self || list[id] <= memberList[id]) continue
     if (countsAsHeartbeat(id, kind)) recordHeartbeat(id, list[id])
@@ -78,13 +78,13 @@ function recordHeartbeat(id, counter) {
   beliefs[id] = LIVE
 }
 
-function addEstimates(history) {
+function addEstimates(history) { // A guess to start from.
   const sdMs = floor(estimateMs / 4)
   addInterval(history, estimateMs - sdMs)
   addInterval(history, estimateMs + sdMs)
 }
 
-function addInterval(history, intervalMs) {
+function addInterval(history, intervalMs) { // A sliding window.
   history.intervals.push(intervalMs)
   if (history.intervals.length > window) history.intervals.shift()
   history.mean = max(0.001, mean(history.intervals))
@@ -96,7 +96,7 @@ function toMicroseconds(ms) {
   return min(rounded, MAX_INT32)
 }
 
-function detectOwnPause() {
+function detectOwnPause() { // It makes everyone seem silent.
   const sinceCheckMs = elapsed() - lastCheck
   if (sinceCheckMs > MAX_PAUSE_ROUNDS * roundMs) lastPause = elapsed()
   lastCheck = elapsed()
@@ -123,7 +123,7 @@ function choosePartners() {
   return pick(candidates, fanout, 'target')
 }
 
-function maybeChooseStale() {
+function maybeChooseStale() { // So that a partition can heal.
   const live = having(beliefs, LIVE)
   const stale = having(beliefs, STALE)
   const shouldTry = random(live.length + 1, 'gone') < stale.length
@@ -143,7 +143,7 @@ function onLeave() {
   broadcast('farewell')
 }
 
-function resume() {
+function resume() { // Time spent down does not count as silence.
   const downtimeMs = elapsed() - lastCheck
   for (const history of histories) history.lastArrival += downtimeMs
   lastCheck = elapsed()

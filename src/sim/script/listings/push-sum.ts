@@ -1,6 +1,6 @@
 /** Listing of push-sum (Kempe, Dobra and Gehrke 2003). */
-export const PUSH_SUM = `const MIN_WEIGHT = 1e-100
-let sum = 0
+export const PUSH_SUM = `const MIN_WEIGHT = 1e-100 // Endless halving would reach zero.
+let sum = 0 // sum / weight estimates the cluster's average.
 let weight = 0
 
 function start() {
@@ -8,11 +8,11 @@ function start() {
   weight = 1
 }
 
-function ownValue() {
+function ownValue() { // This node's input to the average.
   return (10 + 11 * self) % 19
 }
 
-function onRound() {
+function onRound() { // Keep one half, and send the other.
   if (weight < MIN_WEIGHT) return
   for (const partner of pick(neighbours(), 1, 'partner')) {
     sum = sum / 2
@@ -21,7 +21,7 @@ function onRound() {
   }
 }
 
-function onMessage(from, kind, share) {
+function onMessage(from, kind, share) { // Add the half received.
   sum += share[0]
   weight += share[1]
 }

@@ -1,9 +1,9 @@
 /** Listing of Redis Cluster's failure detector, with the function names of cluster_legacy.c. */
 export const REDIS = `const BAN_MS = 60000
-let memberList = perMember(ABSENT)
-let beliefs = perMember(UNKNOWN)
+let memberList = perMember(ABSENT) // Configuration epochs.
+let beliefs = perMember(UNKNOWN) // SUSPECT: PFAIL. DEAD: FAIL.
 let peers = []
-let confirmations = perMember(0)
+let confirmations = perMember(0) // Failure reports per member.
 let banEnds = perMember(ABSENT)
 let lastCron = 0
 let isCronDelayed = false
@@ -38,7 +38,7 @@ function onRound() {
   else pingLeastRecent()
 }
 
-function pingLeastRecent() {
+function pingLeastRecent() { // Of five random peers.
   let oldest = null
   let oldestPong = Infinity
   for (const id of pick(knownPeers(), 5, 'ping')) {
@@ -68,13 +68,13 @@ function cronTicks() {
   return max(1, floor(ticksPerRound / 10))
 }
 
-function shouldDelayCron() {
+function shouldDelayCron() { // After a pause, messages go first.
   const cronMs = (cronTicks() * roundMs) / ticksPerRound
   const wasPaused = now() - lastCron > 2 * cronMs
   return wasPaused && !isCronDelayed
 }
 
-function clusterCron(id) {
+function clusterCron(id) { // Connect, ping or check a timeout.
   const peer = peers[id]
   if (peer.linkCreated === ABSENT) {
     peer.linkCreated = now()
@@ -88,7 +88,7 @@ function clusterCron(id) {
   }
 }
 
-function checkNodeTimeout(id) {
+function checkNodeTimeout(id) { // PFAIL is one node's opinion.
   const peer = peers[id]
   const silentMs = silenceOf(peer)
   const hasTimedOut = silentMs > nodeTimeoutMs
@@ -107,7 +107,7 @@ function silenceOf(peer) {
   return now() - max(peer.pingSent, peer.dataReceived)
 }
 
-function freeClusterLink(peer) {
+function freeClusterLink(peer) { // The next cron reconnects.
   peer.linkCreated = ABSENT
 }
 
@@ -130,7 +130,7 @@ function clusterSendPing(to, kind) {
   clusterSendMessage(to, kind, entries.concat(bans), bytes)
 }
 
-function chooseGossip(to) {
+function chooseGossip(to) { // A random sample, and all in PFAIL.
   const known = knownPeers()
   const candidates = []
   for (const id of known) {
@@ -183,7 +183,7 @@ function clusterAddNode(id, belief) {
   peers[id].pingKind = 'ping'
 }
 
-function receivePong(id) {
+function receivePong(id) { // Clears PFAIL at once, FAIL later.
   const peer = peers[id]
   peer.pongReceived = now()
   peer.pingSent = ABSENT
@@ -217,7 +217,7 @@ function receiveEntry(entry, from, kind) {
   }
 }
 
-function adoptPongTime(id, pongTime) {
+function adoptPongTime(id, pongTime) { // Saves a ping.
   const peer = peers[id]
   if (peer.pingSent !== ABSENT || confirmations[id] > 0) return
   const isInFuture = pongTime > now() + 500
@@ -238,7 +238,7 @@ function countReports(id) {
   confirmations[id] = nodes - withoutReport.length
 }
 
-function markNodeAsFailingIfNeeded(id) {
+function markNodeAsFailingIfNeeded(id) { // FAIL needs a quorum.
   if (beliefs[id] !== SUSPECT) return
   const votesWithOwn = confirmations[id] + 1
   if (votesWithOwn < quorum()) return
@@ -253,7 +253,7 @@ function markAsFailing(id) {
   peers[id].failTime = now()
 }
 
-function quorum() {
+function quorum() { // A majority of the masters.
   let masters = 1
   for (const id of knownPeers()) {
     if (isMaster(id)) masters += 1
@@ -291,7 +291,7 @@ function onRemove(id) {
   forget(id, BAN_MS)
 }
 
-function forget(id, ttlMs) {
+function forget(id, ttlMs) { // Banned, so gossip cannot add it.
   if (id === self || !isListed(beliefs[id])) return
   peers[id] = createClusterNode()
   memberList[id] = ABSENT

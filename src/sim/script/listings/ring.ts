@@ -2,10 +2,10 @@
 export const RING = `const FORWARD = 1
 const BACKWARD = -1
 const INCLUDED = 1
-let memberList = perMember(ABSENT)
+let memberList = perMember(ABSENT) // Each member's counter.
 let beliefs = perMember(LIVE)
-let watched = []
-let deadlines = perMember(0)
+let watched = [] // The predecessors that this node monitors.
+let deadlines = perMember(0) // When each counts as dead.
 let mustSayHello = true
 let lastBeat = 0
 let timer = Infinity
@@ -17,7 +17,7 @@ function start() {
   watchPredecessors()
 }
 
-function onRound() {
+function onRound() { // Send a heartbeat to the successors.
   memberList[self] += 1
   lastBeat = elapsed()
   if (mustSayHello) {
@@ -29,7 +29,7 @@ function onRound() {
   }
 }
 
-function watchPredecessors() {
+function watchPredecessors() { // A new one gets a full T_fail.
   const previous = watched
   watched = []
   timer = Infinity
@@ -51,7 +51,7 @@ function nearest(id, direction, count, skipDead) {
   return found
 }
 
-function onTimer() {
+function onTimer() { // Tell everyone who missed a deadline.
   for (const id of watched) {
     if (elapsed() <= deadlines[id]) continue
     beliefs[id] = DEAD
@@ -81,11 +81,11 @@ function receiveHeartbeat(from, kind, counter) {
   else if (wasDead) broadcast('back', from)
 }
 
-function isNextLiveAfter(id) {
+function isNextLiveAfter(id) { // So that only one node reacts.
   return nearest(id, FORWARD, 1, true).includes(self)
 }
 
-function receiveGone(id, counter) {
+function receiveGone(id, counter) { // A node refutes its death.
   if (id === self) {
     mustSayHello = true
   } else if (counter >= memberList[id]) {
@@ -94,7 +94,7 @@ function receiveGone(id, counter) {
   }
 }
 
-function receiveBack(id, counter) {
+function receiveBack(id, counter) { // Needs a newer counter.
   if (id === self || counter <= memberList[id]) return
   memberList[id] = counter
   beliefs[id] = LIVE
@@ -104,7 +104,7 @@ function broadcast(kind, id) {
   for (const to of range(nodes)) sendEntries(to, kind, [id])
 }
 
-function sendEntries(to, kind, ids) {
+function sendEntries(to, kind, ids) { // Counters, then flags.
   if (to === self || ids.length === 0) return
   const counters = perMember(ABSENT)
   const flags = perMember(ABSENT)
@@ -135,7 +135,7 @@ function onLeave() {
   broadcast('gone', self)
 }
 
-function resume() {
+function resume() { // Time spent down does not count as silence.
   const downtimeMs = elapsed() - lastBeat
   for (const id of watched) deadlines[id] += downtimeMs
   start()

@@ -3,14 +3,14 @@
  * removed.
  */
 export const RUMOUR = `const ORIGIN = 0
-const SUSCEPTIBLE = 0
-const INFECTIVE = 1
-const REMOVED = 2
+const SUSCEPTIBLE = 0 // Has not heard the rumour.
+const INFECTIVE = 1 // Knows it and spreads it.
+const REMOVED = 2 // Knows it, but has lost interest.
 let memberList = perMember(ABSENT)
 let beliefs = perMember(LIVE)
 let phase = SUSCEPTIBLE
-let heardIn = 0
-let misses = 0
+let heardIn = 0 // The round in which the rumour arrived.
+let misses = 0 // Rounds in a row with only useless calls.
 let told = 0
 let wasUseful = false
 let wasUseless = false
@@ -28,7 +28,7 @@ function infect(rumour) {
   awake = true
 }
 
-function onRound() {
+function onRound() { // Push to, or pull from, one neighbour.
   if (phase === INFECTIVE && (wasUseful || wasUseless)) updateInterest()
   wasUseful = false
   wasUseless = false
@@ -48,12 +48,12 @@ function updateInterest() {
   }
 }
 
-function losesInterest() {
+function losesInterest() { // After k misses, or with chance 1/k.
   if (interest === 'counter') return misses >= k
   return random(k, 'coin') === 0
 }
 
-function sendRumour(id) {
+function sendRumour(id) { // Not in the round of its arrival.
   if (phase !== INFECTIVE || heardIn === round()) return
   told += 1
   if (!feedback) wasUseless = true

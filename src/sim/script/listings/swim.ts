@@ -2,16 +2,16 @@
  * Listing of SWIM (Das, Gupta and Motivala 2002), with the paper's ping, ping-req, ack, alive, suspect and
  * confirm. The built-in protocol reads the same messages, which fixes the fields of a body and an update.
  */
-export const SWIM = `let memberList = perMember(ABSENT)
+export const SWIM = `let memberList = perMember(ABSENT) // Incarnation numbers.
 let beliefs = perMember(UNKNOWN)
 let members = [self]
-let probe = null
+let probe = null // The probe that is waiting for an ack.
 let isProbeDue = false
 let pingCount = 0
-let relays = []
+let relays = [] // Pings sent on behalf of other nodes.
 let suspects = []
 let suspicionEnds = perMember(Infinity)
-let updateQueue = []
+let updateQueue = [] // Updates to piggyback on messages.
 let wake = Infinity
 
 function start() {
@@ -32,7 +32,7 @@ function onWake() {
   scheduleWake()
 }
 
-function probeIfDue() {
+function probeIfDue() { // Ping one random member each round.
   if (!isProbeDue || probe !== null) return
   isProbeDue = false
   for (const id of pick(peersExcept(self), 1, 'target')) startProbe(id)
@@ -50,7 +50,7 @@ function startProbe(target) {
   sendWithUpdates(target, 'ping', probe.ping, target)
 }
 
-function checkTimeouts() {
+function checkTimeouts() { // An expired suspicion means dead.
   for (const id of copy(suspects)) {
     if (tick() < suspicionEnds[id]) continue
     applyUpdate(id, DEAD, memberList[id])
@@ -61,7 +61,7 @@ function checkTimeouts() {
   else if (tick() >= probe.indirectAt) probeIndirectly()
 }
 
-function probeIndirectly() {
+function probeIndirectly() { // No ack yet: ask others to ping.
   probe.indirectAt = Infinity
   const candidates = peersExcept(probe.target)
   for (const helper of pick(candidates, indirectChecks, 'helpers')) {
@@ -69,7 +69,7 @@ function probeIndirectly() {
   }
 }
 
-function failProbe() {
+function failProbe() { // No ack within the round, by any path.
   const belief = suspicion ? SUSPECT : DEAD
   if (memberList[probe.target] >= probe.incarnation) {
     applyUpdate(probe.target, belief, probe.incarnation)
@@ -77,14 +77,14 @@ function failProbe() {
   probe = null
 }
 
-function scheduleWake() {
+function scheduleWake() { // Wake at the earliest deadline.
   if (probe !== null) wake = min(probe.indirectAt, probe.endAt)
   else if (isProbeDue) wake = tick()
   else wake = Infinity
   for (const id of suspects) wake = min(wake, suspicionEnds[id])
 }
 
-function onMessage(from, kind, body) {
+function onMessage(from, kind, body) { // Any kind has updates.
   if (kind === 'ping') receivePing(from, body)
   if (kind === 'ping-req') receivePingReq(from, body)
   if (kind === 'ack') receiveAck(body.ping)
@@ -100,7 +100,7 @@ function receivePing(from, body) {
   sendWithUpdates(from, 'ack', body.ping, from)
 }
 
-function receivePingReq(from, body) {
+function receivePingReq(from, body) { // Ping for another node.
   pingCount += 1
   relays.push({
     ping: pingCount,
@@ -111,7 +111,7 @@ function receivePingReq(from, body) {
   sendWithUpdates(body.target, 'ping', pingCount, body.target)
 }
 
-function receiveAck(ping) {
+function receiveAck(ping) { // End the probe, or relay the ack.
   if (probe !== null && probe.ping === ping) probe = null
   for (const relay of relays) {
     if (relay.ping !== ping || tick() > relay.endAt) continue
@@ -137,7 +137,7 @@ function applyUpdate(id, belief, incarnation) {
   if (belief === DEAD || belief === REMOVED) removeFrom(members, id)
 }
 
-function overrides(id, belief, incarnation) {
+function overrides(id, belief, incarnation) { // Is it newer?
   if (!members.includes(id)) return belief === LIVE
   if (belief === DEAD || belief === REMOVED) return true
   if (incarnation > memberList[id]) return true
@@ -145,12 +145,12 @@ function overrides(id, belief, incarnation) {
   return isNewSuspicion && incarnation === memberList[id]
 }
 
-function refute(incarnation) {
+function refute(incarnation) { // Alive, with a higher number.
   if (incarnation < memberList[self]) return
   setBelief(self, LIVE, incarnation + 1)
 }
 
-function startSuspicion(id) {
+function startSuspicion(id) { // Give the member time to refute.
   suspects.push(id)
   suspicionEnds[id] = after(suspicionMult * logClusterSize() * roundMs)
 }
@@ -185,7 +185,7 @@ function beliefIn(update) {
   return hasLeft ? REMOVED : DEAD
 }
 
-function enqueue(latest) {
+function enqueue(latest) { // Keep one update per member.
   const updates = [latest]
   for (const update of updateQueue) {
     if (update.member !== latest.member) updates.push(update)
@@ -211,7 +211,7 @@ function sendWithUpdates(to, kind, ping, target) {
   send(to, kind, createBody(ping, target, updates), bytes)
 }
 
-function sendAllMembers(to, kind) {
+function sendAllMembers(to, kind) { // Used for joining.
   const updates = []
   for (const id of members) {
     updates.push(createUpdate(id, beliefs[id], memberList[id]))
@@ -276,7 +276,7 @@ function onLeave() {
   }
 }
 
-function resume(last) {
+function resume(last) { // Come back with a higher incarnation.
   for (const id of last.members) {
     if (id === self) continue
     members.push(id)
