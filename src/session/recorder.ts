@@ -213,6 +213,11 @@ export function createRecorder({
       store.set({ scenario })
       if (from !== null) {
         const drawn = Math.min(Math.max(cursor.store.get().cursorTick, shownTick), Math.max(seenTick, tick))
+        // The engine computes that whole round again, and reports the script's crashes that still happen.
+        const roundStart = from - (from % scenario.params.ticksPerRound)
+        store.set({
+          crashes: store.get().crashes.filter((crash) => !crash.recurs || crash.tick < roundStart),
+        })
         await recording.fork(scenario, from, Math.ceil(drawn / scenario.params.ticksPerRound))
         cursor.rewind(from)
       }

@@ -32,6 +32,7 @@ import { type Device, megabytesToConfirm, withLargeClusters } from './samples/li
 import type { RoundSamples } from './samples/round-samples.ts'
 import type { StartWorkers } from './samples/runner.ts'
 import { createScheduleCommands, type ScheduleCommands } from './schedule-commands.ts'
+import { firstScriptCrash } from './script-crash.ts'
 import { isRunFragment, readFragment, type SharedRun } from './share/link.ts'
 import { createShareCommands, type ShareCommands } from './share/share-commands.ts'
 import { initialRunState, type RunState } from './state.ts'
@@ -140,6 +141,8 @@ export interface RunOptions {
   readonly shared?: SharedRun
   /** Whether the page chose this run. A file or link then replaces it, unless it has been used. */
   readonly isOpening?: boolean
+  /** Whether playback goes on past a script's first crash, as it must when a program drives it. */
+  readonly playsThroughCrash?: boolean
   /** An error to show from the start, such as a broken link. */
   readonly error?: InputError | null
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
@@ -196,7 +199,11 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   }
   const positionAfter = ({ at }: Action): number =>
     run.samples ? wanted.tick : positionAfterAction(run, at, shown().member)
-  const player = createPlayer(parts, shown)
+  const player = createPlayer(parts, shown, () => {
+    const crash = options.playsThroughCrash ? null : firstScriptCrash(store.get().crashes)
+    // The debugger shows the selected node's last call.
+    return crash && { position: crash.position, onHit: () => viewState.set({ selected: crash.node }) }
+  })
   const opened = Promise.resolve(shared && (isLinked ? openShared : sharing.openLink)(shared))
 
   const run: Common & Simulation & Record<keyof Shown, unknown> = {

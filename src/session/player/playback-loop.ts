@@ -2,6 +2,7 @@
  * Advances playback on each animation frame, prefetches the coming rounds and measures the speed achieved.
  */
 
+import { NEVER } from '../../sim/core/clock.ts'
 import { createRoundIndex, perTrace } from '../../sim/trace/derived.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
@@ -17,6 +18,12 @@ interface PlaybackLoop {
   draw(elapsedMs: number, glides: boolean): void
 }
 
+/** A position at which forward playback pauses. Playing again goes on from it. */
+export interface Breakpoint {
+  readonly position: number
+  onHit(): void
+}
+
 /** After a longer gap, as in a hidden tab, playback continues where it was. */
 const MAX_FRAME_MS = 100
 /** Backward playback needs no computing, so its top speed has to be capped. */
@@ -28,7 +35,12 @@ const BACKGROUND_ROUNDS_PER_SECOND = 4
 const SLOW_PREFETCH_MS = 1000
 
 /** Creates the loop. It holds still while `mustWait`: for a search, or for the recording to catch up. */
-export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, mustWait: () => boolean): PlaybackLoop {
+export function createPlaybackLoop(
+  cursor: Cursor,
+  enqueue: Enqueue,
+  mustWait: () => boolean,
+  breakpoint: () => Breakpoint | null,
+): PlaybackLoop {
   const { store, busy } = cursor
   const meter = createSpeedMeter()
   let isPrefetching = false
@@ -82,11 +94,13 @@ export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, mustWait: (
       const { playing, backward, cursorTick, roundsPerSecond, lastTick, awaitedTick, destinationTick } =
         store.get()
       const { shownTick } = cursor
+      const stop = playing && !backward ? breakpoint() : null
+      const stopTick = stop && shownTick < stop.position ? stop.position : NEVER
       const options = {
         ticksPerRound,
         roundsPerSecond: backward ? Math.min(roundsPerSecond, TOP_BACKWARD_SPEED) : roundsPerSecond,
         heldFromTick: backward ? trace.heldFrom(roundShown()) * ticksPerRound : 0,
-        settledTick: Math.min(trace.heldTo(roundShown()) * ticksPerRound, lastTick, awaitedTick),
+        settledTick: Math.min(trace.heldTo(roundShown()) * ticksPerRound, lastTick, awaitedTick, stopTick),
         glides,
         slowTickMs:
           store.get().lastMove === 'slow-round' ? slowTickMs(trace, shownTick, roundsPerSecond) : null,
@@ -100,8 +114,10 @@ export function createPlaybackLoop(cursor: Cursor, enqueue: Enqueue, mustWait: (
       if (playing && !backward)
         meter.note(elapsedMs, (moved.shownTick - shownTick) / ticksPerRound, roundsPerSecond)
       else meter.reset()
-      cursor.put(moved)
-      if (moved.playing) prefetch()
+      const isHit = moved.shownTick >= stopTick
+      cursor.put(isHit ? { ...moved, playing: false } : moved)
+      if (isHit) stop?.onHit()
+      else if (moved.playing) prefetch()
       stalledMs = playing && isPrefetching && moved.shownTick === shownTick ? stalledMs + elapsed : 0
       store.set({
         computing: busy.isSlow || stalledMs > SLOW_PREFETCH_MS,

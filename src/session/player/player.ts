@@ -12,7 +12,7 @@ import { goToStep, type Moment } from '../steps/show-step.ts'
 import type { Watched } from '../store.ts'
 import type { Followed } from '../view-state.ts'
 import type { Controls } from './controls.ts'
-import { createPlaybackLoop } from './playback-loop.ts'
+import { type Breakpoint, createPlaybackLoop } from './playback-loop.ts'
 import { type EventFilter, type PlayerState, SPEEDS } from './player-state.ts'
 import { findNextEvent, findPreviousEvent, nextStep } from './search.ts'
 
@@ -58,9 +58,15 @@ export interface Player extends Controls {
 export function createPlayer(
   { store: runStore, viewState, cursor, commands, wanted }: CommandContext,
   shown: () => StepSource & { readonly member: number | null; readonly update: Followed | null },
+  breakpoint: () => Breakpoint | null,
 ): Player {
   const { store } = cursor
-  const { play, draw } = createPlaybackLoop(cursor, wanted.read, () => wanted.isPending || commands.isHeld)
+  const { play, draw } = createPlaybackLoop(
+    cursor,
+    wanted.read,
+    () => wanted.isPending || commands.isHeld,
+    breakpoint,
+  )
   const onError = (error: InputError): void => runStore.set({ error })
   /** The work that `playAfter` is waiting for. */
   let awaited: unknown = null
