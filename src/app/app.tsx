@@ -1,6 +1,7 @@
 /** The root component: the header, the page that the address names, and the open dialog. */
 
 import { Activity, useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { useCapabilities } from '../model/capabilities.ts'
 import { useRun, useShown } from '../model/use-run.ts'
 import { spreadsRumour } from '../session/followed.ts'
 import type { RunProps } from '../session/session.ts'
@@ -10,9 +11,10 @@ import { useOpeningMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import { lazy } from '../views/lazy.tsx'
 import { Legend } from '../views/legend/legend.tsx'
-import { shownView, useSupportedViews } from '../views/registry.ts'
+import { isUnsupported, shownView, useSupportedViews } from '../views/registry.ts'
 import { type MenuRequest, OpenMenuContext } from '../views/requests/context-menu.ts'
 import { type PartitionDraft, PartitionDraftContext } from '../views/requests/partition-draft.ts'
+import { closeScriptEditor, scriptEditor } from '../views/requests/script-editor.ts'
 import { TasksContext } from '../views/requests/tasks-context.ts'
 import { firstScreen } from './first-screen.ts'
 import { Header } from './header/header.tsx'
@@ -37,6 +39,10 @@ const ReplayTransport = lazy(
 const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
+/** CodeMirror is as large as the opening page, and most visitors never edit. */
+const EditPane = lazy(async () => (await import('../views/code/editor/edit-pane.tsx')).EditPane, undefined, {
+  prefetch: false,
+})
 const PAGE_COMPONENTS = {
   lessons: lazy(async () => (await import('./lessons/lessons-page.tsx')).LessonsPage, DialogLoading),
   worksheet: lazy(async () => (await import('./lessons/exercises/worksheet.tsx')).Worksheet, DialogLoading, {
@@ -63,6 +69,10 @@ export function App({ run }: RunProps) {
   const { replay, simulation } = useShown(run)
   const protocol = useRun(run, () => run.simulation?.protocol)
   const hasFigures = protocol && (detectsFailures(protocol) || spreadsRumour(protocol))
+  const canEdit = !isUnsupported('code', useCapabilities(run))
+  const editing = useStore(scriptEditor, ({ request }) => (canEdit ? request : null))
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a lesson brings its own run and view.
+  useEffect(closeScriptEditor, [lesson])
   const isBreaking = open !== null && typeof open === 'object' && 'breaking' in open
   const Page = page === 'playground' ? null : PAGE_COMPONENTS[page]
   const main = useRef<HTMLElement>(null)
@@ -98,6 +108,7 @@ export function App({ run }: RunProps) {
         data-view={view}
         data-incident={replay !== null || undefined}
         data-figures={hasFigures || undefined}
+        data-editing={(editing !== null && !Page) || undefined}
         data-breaking={isBreaking || undefined}
         data-preparing={isPreparing || undefined}
       >
@@ -114,6 +125,16 @@ export function App({ run }: RunProps) {
         {/* The playground keeps its state while it is hidden, but does no work. */}
         <Activity mode={Page ? 'hidden' : 'visible'}>
           {simulation && <ProgressBar run={simulation} />}
+          {editing && (
+            <TasksContext value={openTasks}>
+              <EditPane
+                run={run}
+                line={editing.line}
+                isPrimary={lesson === null}
+                onRun={() => main.current?.scrollIntoView({ block: 'center' })}
+              />
+            </TasksContext>
+          )}
           <main ref={main} tabIndex={-1}>
             <StageHead run={run} openBreaking={openBreaking} />
             <PartitionDraftContext value={cutting}>

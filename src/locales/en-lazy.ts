@@ -5,6 +5,7 @@ import { enCodeErrors } from './en/code-errors.ts'
 import { enBuiltins, enKeywords } from './en/code-reference.ts'
 import { enScriptTests, enTasks } from './en/code-tasks.ts'
 import { enCodeView } from './en/code-view.ts'
+import { enCodeWarning } from './en/code-warnings.ts'
 import { enCourse } from './en/course.ts'
 import { enErrors } from './en/errors.ts'
 import { enExercises, enExerciseTitles } from './en/exercises.ts'
@@ -36,6 +37,7 @@ export const enLazy = {
   errors: enErrors(format, { ...faultFields, ...parameters }),
   code: enCodeErrors(format),
   codeView: enCodeView(format),
+  codeWarning: enCodeWarning(format),
   codeNames: enBuiltins,
   codeMessages: enKeywords,
   ownText: enScriptTests(format),

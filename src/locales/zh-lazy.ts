@@ -6,6 +6,7 @@ import { zhCodeErrors } from './zh/code-errors.ts'
 import { zhBuiltins, zhKeywords } from './zh/code-reference.ts'
 import { zhScriptTests, zhTasks } from './zh/code-tasks.ts'
 import { zhCodeView } from './zh/code-view.ts'
+import { zhCodeWarning } from './zh/code-warnings.ts'
 import { zhCourse } from './zh/course.ts'
 import { zhErrors } from './zh/errors.ts'
 import { zhExercises, zhExerciseTitles } from './zh/exercises.ts'
@@ -37,6 +38,7 @@ export const zhLazy: Messages = {
   errors: zhErrors(format, { ...faultFields, ...parameters }),
   code: zhCodeErrors(format),
   codeView: zhCodeView(format),
+  codeWarning: zhCodeWarning(format),
   codeNames: zhBuiltins,
   codeMessages: zhKeywords,
   ownText: zhScriptTests(format),

@@ -1,6 +1,7 @@
 /** Persists script drafts and the user's own protocol. */
 import { type Code, CUSTOM_PROTOCOL, readCode } from '../sim/core/custom-protocol.ts'
 import { RULES_EDITION } from '../sim/core/digest.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
 import { type ReplacedText, replacedTexts, saveText } from './replaced-texts.ts'
 import { readJson, type StorageArea, type WorkFile } from './storage.ts'
 import { taskOfSource } from './task-sources.ts'
@@ -19,9 +20,14 @@ type Drafts = Map<string, string>
 const taskVersions = new Map<string, string>()
 
 /**
- * Returns the draft based on `origin`, or null. For a built-in listing, `origin` is the protocol's name,
- * since the listing may change; for any other script it is the source itself.
+ * Returns the `origin` of a scenario's draft. For a built-in listing it is the protocol's name, since the listing may
+ * change; for any other script it is the source itself.
  */
+export function draftKeyOf({ code, protocol }: Scenario): string {
+  return code?.text ?? protocol
+}
+
+/** Returns the draft based on `origin`, or null. */
 export function readDraft(origin: string): string | null {
   return readDrafts().get(keyOf(origin)) ?? null
 }
@@ -60,18 +66,22 @@ function writeDraft(storage: StorageArea, key: string, draft: string | null): vo
 
 /**
  * Clears the draft of `origin` once it runs and is therefore in the link. A protocol's own draft is kept, and
- * updated to the newest version. So is a task's, whose link holds no script.
+ * updated to the newest version. So is a task's, whose link holds no script. Edits that were made after `text` become
+ * its draft.
  */
 export function settleDraft(protocol: string, origin: string, text: string): void {
+  if (origin === text) return
   const key = keyOf(origin)
   if (key.startsWith(TASK_KEY_PREFIX)) {
     if (taskOfSource(text) === undefined) taskVersions.set(text, key)
     return
   }
   taskVersions.delete(text)
+  const latest = readDraft(origin) ?? text
+  if (latest !== text) saveDraft(text, latest, text)
   if (origin === protocol) return
   if (readDraft(protocol) === origin) saveDraft(protocol, text)
-  saveDraft(origin, null, text)
+  saveDraft(origin, null, latest)
 }
 
 /** A task's draft is stored under the task's name, since its source may change. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { plantBug, TASKS } from '../../src/lessons/tasks.ts'
-import { readDraft, saveDraft, settleDraft } from '../../src/session/drafts.ts'
+import { readDraft, replacedDrafts, saveDraft, settleDraft } from '../../src/session/drafts.ts'
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import RELEASES from '../published/tasks.json'
 
@@ -28,6 +28,13 @@ test('the newest running version is kept as the draft', () => {
   saveDraft('first', 'second')
   settleDraft('timestamps', 'first', 'second')
   expect([readDraft('timestamps'), readDraft('first')]).toEqual(['second', null])
+})
+
+test('an edit made while a script was starting becomes that script’s draft', () => {
+  saveDraft('first', 'second')
+  saveDraft('first', 'third')
+  settleDraft('own', 'first', 'second')
+  expect([readDraft('first'), readDraft('second'), replacedDrafts('first')]).toEqual([null, 'third', []])
 })
 
 test('running someone else’s script does not make it the user’s draft', () => {

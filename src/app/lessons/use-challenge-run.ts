@@ -31,7 +31,9 @@ export function useChallengeRun(
       await run.load(challenge.scenario)
       if (!isMounted) return
       run.rename(run.store.get().branch, currentNames().title)
-      applyLessonView(run, challenge.viewState)
+      // The student may have chosen another view while the nodes started.
+      const { view, beside } = run.viewState.get()
+      applyLessonView(run, { ...challenge.viewState, view, beside })
       run.player.setSpeed(challenge.roundsPerSecond)
       setInitialActions(run.store.get().scenario.actions.length)
     }

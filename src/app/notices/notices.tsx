@@ -2,12 +2,13 @@
 
 import { useState } from 'react'
 import { useRun, useViewState } from '../../model/use-run.ts'
-import type { SessionProps } from '../../session/session.ts'
+import type { RunProps, SessionProps } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
-import { unpackDiagnostic } from '../../sim/core/diagnostic.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useStore } from '../../ui/use-store.ts'
+import { debugCrash, useScriptCrash } from '../../views/code/use-script-crash.ts'
+import { scriptEditor } from '../../views/requests/script-editor.ts'
 import { ErrorNotice, FailureNotice, MemoryNotice, StormNotice } from './error-notice.tsx'
 import './notices.css'
 
@@ -15,27 +16,22 @@ import './notices.css'
 export function Notices({ run }: SessionProps) {
   const t = useMessages()
   const { error, status, failure, question, crashes } = useStore(run.store)
-  const [read, setRead] = useState<typeof crashes>([])
-  const crash = read === crashes ? undefined : crashes.at(-1)
-  const diagnostic = crash && unpackDiagnostic(crash.message)
+  const [read, setRead] = useState<(typeof crashes)[number]>()
+  const crash = crashes.findLast(({ recurs }) => !recurs)
   const isStorm = error?.code === 'message-storm'
   return (
     <div className="notices-stack">
-      <CustomScriptNotice run={run} isHidden={isStorm} />
+      {run.simulation && <ScriptNotice run={run.simulation} isHidden={isStorm} />}
       {question && <MemoryNotice question={question} />}
       {failure && run.simulation && <FailureNotice run={run.simulation} failure={failure} />}
       {status === 'failed' && !failure && (
         <Notice text={t.news.failed} label={t.later.again} act={() => location.reload()} />
       )}
-      {crash && (
+      {crash && crash !== read && (
         <Notice
-          text={
-            diagnostic
-              ? t.codeView.crashedBecause(crash.nodes[0] ?? 0, t.code.diagnostic(diagnostic))
-              : t.acting.crashNotice(crash.nodes, crash.message)
-          }
+          text={t.acting.crashNotice(crash.nodes, crash.message)}
           label={t.dismiss}
-          act={() => setRead(crashes)}
+          act={() => setRead(crash)}
         />
       )}
       {isStorm && <StormNotice run={run} storm={error} />}
@@ -44,14 +40,27 @@ export function Notices({ run }: SessionProps) {
   )
 }
 
-/** Points out that the run uses a custom script, until the user has viewed it. */
-function CustomScriptNotice({ run, isHidden }: SessionProps & { readonly isHidden: boolean }) {
-  const { codeView } = useMessages()
-  const text = useRun(run, ({ scenario, replay }) => (replay ? undefined : scenario.code?.text))
-  const isShown = useViewState(run, ({ view, beside }) => view === 'code' || beside === 'code')
-  const [seen, setSeen] = useState<string | undefined>()
-  if (isShown && seen !== text) setSeen(text)
-  if (text === undefined || isHidden || isShown || seen === text) return null
+/** Points out that the run uses a custom script, or that the script has crashed, until the user has viewed it. */
+function ScriptNotice({ run, isHidden }: RunProps & { readonly isHidden: boolean }) {
+  const { code, codeView, dismiss } = useMessages()
+  const text = useRun(run, ({ scenario }) => scenario.code?.text)
+  const crash = useScriptCrash(run)
+  const crashText = crash && codeView.crashedBecause(crash.node, code.diagnostic(crash.diagnostic))
+  const isEditing = useStore(scriptEditor, ({ request }) => request !== null)
+  const isShown = useViewState(run, ({ view, beside }) => view === 'code' || beside === 'code') || isEditing
+  const [seen, setSeen] = useState<{ readonly text?: string; readonly crashText?: string | null }>({})
+  const isSeen = seen.text === text && (crashText === null || seen.crashText === crashText)
+  const markSeen = (): void => setSeen({ text, crashText })
+  if (isShown && !isSeen) markSeen()
+  if (text === undefined || isHidden || isShown || isSeen) return null
+  if (crash && crashText)
+    return (
+      <Notice text={crashText} label={codeView.showCrash} act={() => debugCrash(run, crash)}>
+        <button type="button" className="quiet" onClick={markSeen}>
+          {dismiss}
+        </button>
+      </Notice>
+    )
   return (
     <Notice
       text={codeView.customScriptNotice}

@@ -1,4 +1,4 @@
-/** Splits a line of a script or of the Go listing into tokens, to highlight and explain them. */
+/** Splits a line of a script into tokens, to highlight and explain them. */
 
 type TokenKind = 'keyword' | 'function' | 'number' | 'string' | 'comment' | 'word' | 'plain'
 
@@ -8,9 +8,11 @@ export interface Token {
 }
 
 export const SCRIPT_KEYWORDS: readonly string[] =
-  'const let function return if else for of while break continue true false null'.split(' ')
+  'const let function return if else for of while break continue true false null var switch case default do in new typeof delete undefined'.split(
+    ' ',
+  )
 
-const KEYWORDS = new Set([...SCRIPT_KEYWORDS, 'func', 'range', 'var', 'type', 'struct', 'map', 'nil'])
+const KEYWORDS = new Set(SCRIPT_KEYWORDS)
 
 /**
  * Matches a comment, a string, a number, an identifier (noting a following parenthesis), an operator, or

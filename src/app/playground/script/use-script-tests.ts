@@ -3,11 +3,12 @@ import { useEffect, useState } from 'react'
 import type { FailingCase, Grade } from '../../../experiments/grading/grade.ts'
 import { type ScriptCheckResult, startScriptCheck } from '../../../experiments/page/script-check.ts'
 import { useRun } from '../../../model/use-run.ts'
-import { readDraft, settleDraft } from '../../../session/drafts.ts'
 import type { Run } from '../../../session/session.ts'
+import { customDeclarationOf } from '../../../sim/core/custom-protocol.ts'
 import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { compile } from '../../../sim/script/program.ts'
+import { draftCode, runDraft } from '../../../views/code/editor/run-draft.ts'
 
 /** Returns what the results depend on: the script, and the values of the settings that it declares. */
 function subjectOf({ code, params }: Scenario): string {
@@ -68,17 +69,14 @@ export function useScriptTests(run: Run, task?: string): ScriptTests {
  * null.
  */
 async function loadScriptDraft(run: Run, leave: () => Promise<void>): Promise<Diagnostic | null> {
-  const { code } = run.store.get().scenario
+  const code = draftCode(run)
   if (!code) return null
-  const draft = readDraft(code.text)
-  const compiled = draft === null ? null : compile(draft, run.protocol)
-  if (compiled?.ok === false) return compiled.diagnostics[0] ?? null
+  const compiled = compile(code.text, code.declares ? customDeclarationOf(code.declares) : run.protocol)
+  if (!compiled.ok) return compiled.diagnostics[0] ?? null
   await leave()
-  const { scenario } = run.store.get()
-  const text = draft ?? code.text
-  if (text === scenario.code?.text) return null
-  const opened = await run.load({ ...scenario, code: { ...(scenario.code ?? code), text } })
-  if (opened.ok && draft !== null) settleDraft(scenario.protocol, code.text, draft)
+  const running = run.store.get().scenario.code
+  const edited = { ...code, members: running?.members ?? code.members }
+  if (JSON.stringify(edited) !== JSON.stringify(running)) await runDraft(run, edited)
   return null
 }
 

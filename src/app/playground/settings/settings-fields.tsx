@@ -16,7 +16,7 @@ import { Explained } from '../../../ui/explained.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
-import { savedOrBlankScript } from '../../../views/code/editor/custom-script.ts'
+import { savedOrStarterScript } from '../../../views/code/editor/custom-script.ts'
 import { isTickDuration } from '../../../views/fields/rounds-input.ts'
 import { fieldHint, topologyWarning } from './field-hints.ts'
 import { ParameterField, RoundsField } from './parameter-field.tsx'
@@ -100,7 +100,7 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
             change({
               protocol,
               own: {},
-              code: protocol === CUSTOM_PROTOCOL ? savedOrBlankScript() : undefined,
+              code: protocol === CUSTOM_PROTOCOL ? savedOrStarterScript() : undefined,
             })
           }
           preset={(params) => change({ own: toDraftValues(params) })}

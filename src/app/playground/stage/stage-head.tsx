@@ -23,6 +23,7 @@ import {
   useSupportedViews,
   whyUnsupported,
 } from '../../../views/registry.ts'
+import { scriptEditor } from '../../../views/requests/script-editor.ts'
 import { route } from '../../route.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, PresenterTools, RunTools } from './run-tools.tsx'
@@ -58,7 +59,8 @@ export function StageHead({ run, openBreaking }: Props) {
   const hasTools = useViewState(run, ({ hide }) => !hide.includes('tools'))
   const compact = useMedia(COMPACT)
   const short = useMedia(SHORT)
-  const foldsTabs = !useViewState(run, isEmbedded) && compact && short
+  const isEditing = useStore(scriptEditor, ({ request }) => request !== null)
+  const foldsTabs = (!useViewState(run, isEmbedded) && compact && short) || isEditing
   const two = wide && beside !== null
   const has = useCapabilities(run)
   // During an incident the view state is that of the waiting run, which keeps its views.

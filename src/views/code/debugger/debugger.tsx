@@ -13,6 +13,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../inline-code.tsx'
 import { TasksButton } from '../tasks-button.tsx'
 import { LineGlossary } from '../token-help.tsx'
+import { debugCrash, useScriptCrash } from '../use-script-crash.ts'
 import { describeCall, formatScriptValue } from './format-value.ts'
 import { Listing } from './listing.tsx'
 import { OriginalNote } from './original-note.tsx'
@@ -34,7 +35,8 @@ interface Props {
 
 /** Steps through the nodes' handler calls line by line. */
 export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
-  const { codeView } = useMessages()
+  const { code, codeView } = useMessages()
+  const crash = useScriptCrash(run)
   const calls = useCall(run)
   const replay = useCallReplay(run, text, calls.call)
   const { shown } = replay
@@ -63,6 +65,8 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
   }
   /** Replaying a distant call takes a moment. */
   const isLoading = calls.call !== null && shown?.call.position !== calls.call.position
+  const isCrashElsewhere =
+    crash !== null && !(calls.call?.kind === 'down' && calls.call.node === crash.node && steps.length > 0)
   const subject = calls.call ? shown?.call : calls.step?.happenings.at(-1)
   const stepNodes = subject && [subject.from, subject.node].filter((node) => node >= 0).join(' ')
   return (
@@ -78,10 +82,19 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
         )}
         <TasksButton />
       </CallBar>
-      {(hasDraft || stepper.missed !== null) && (
-        <p className="code-status" role="status">
-          {stepper.missed === null ? codeView.draftNotRunning : codeView.lineNotReached(stepper.missed)}
-        </p>
+      {(hasDraft || stepper.missed !== null || isCrashElsewhere) && (
+        <div className="code-status" role="status">
+          {isCrashElsewhere && (
+            <p>
+              {codeView.crashedBecause(crash.node, code.diagnostic(crash.diagnostic))}
+              <button type="button" onClick={() => debugCrash(run, crash)}>
+                {codeView.showCrash}
+              </button>
+            </p>
+          )}
+          {stepper.missed !== null && <p>{codeView.lineNotReached(stepper.missed)}</p>}
+          {hasDraft && <p>{codeView.draftNotRunning}</p>}
+        </div>
       )}
       <Listing
         text={text}
@@ -126,14 +139,15 @@ function StepSummary({ text, followed, at, next }: StepSummaryProps) {
   const caller = steps[step.caller]
   const { localChanges, stateChanges, rng, sent, calls, ends } = stepEffects(followed, at)
   const assigned = [...localChanges, ...stateChanges]
+  const isLast = at === steps.length - 1
+  const crashes = isLast && diagnostic
   const effects = [
     ...(step.answer === undefined ? [] : [codeView.returned(formatScriptValue(step.answer, '', messages))]),
     ...rng.map(({ result, sides }) => codeView.randomDraw(result, sides)),
     ...(sent.length > 0 ? [codeView.sends(messages.format.list(sent.map(({ to }) => nodeName(to))))] : []),
     ...(calls === null ? [] : [codeView.thenCalls(calls)]),
-    ...(ends && step.routine !== '' ? [codeView.ends(step.routine)] : []),
+    ...(ends && !crashes && step.routine !== '' ? [codeView.ends(step.routine)] : []),
   ]
-  const isLast = at === steps.length - 1
   return (
     <div className="code-step-summary" aria-live="polite">
       <h2>{codeView.lineOf(step.line, step.routine)}</h2>
@@ -151,11 +165,13 @@ function StepSummary({ text, followed, at, next }: StepSummaryProps) {
         {effects.map((one) => (
           <li key={one}>{one}</li>
         ))}
-        {assigned.length + effects.length === 0 && <li className="note">{codeView.nothing}</li>}
+        {assigned.length + effects.length === 0 && !crashes && <li className="note">{codeView.nothing}</li>}
       </ul>
-      {isLast && diagnostic && (
+      {crashes && (
         <p className="refused">
-          <InlineCode>{messages.code.diagnostic(diagnostic)}</InlineCode>
+          <span>
+            <InlineCode>{messages.code.diagnostic(diagnostic)}</InlineCode>
+          </span>
         </p>
       )}
       {isLast && !isWhole && <p className="note">{codeView.truncated(steps.length)}</p>}

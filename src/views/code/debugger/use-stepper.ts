@@ -61,6 +61,7 @@ export function useStepper(run: Run, { shown, find }: CallReplayState, calls: Ca
     [shown, focus],
   )
   let entry = calls.step ? deciding : 0
+  if (followed?.diagnostic) entry = last
   if (entered && entered.position === position) entry = entered.atEnd ? last : 0
   const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : entry
   const setAt = (step: number): void => {

@@ -5,21 +5,23 @@ import { openSearchPanel } from '@codemirror/search'
 import { Compartment } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
-import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
 import type { Params } from '../../../sim/core/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import { isFocusUnclaimed } from '../../../ui/focus.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { EDITING, translatedInterface } from './extensions.ts'
 import { languageSupport, offsetOf, type SourcePosition, toEditorDiagnostic } from './language-support.ts'
+import type { Problem } from './problems.tsx'
 
-/** Each command but `follow` also focuses the editor. */
+/** Each command but `follow` and `reveal` also focuses the editor. */
 export interface EditorCommands {
   goTo(position: SourcePosition): void
   /** Replaces the whole script, as one undo step. */
   replace(source: string): void
   /** Shows an edit that was made elsewhere. The focus, the cursor and the scroll position stay. */
   follow(source: string): void
+  /** Scrolls a line into view. */
+  reveal(line: number): void
   openSearch(): void
 }
 
@@ -32,16 +34,16 @@ interface Props {
   /** The declaration and parameters whose names the script can use. */
   readonly protocol: Declaration
   readonly params: Params
-  readonly diagnostics: readonly Diagnostic[]
+  readonly problems: readonly Problem[]
   onChange(source: string): void
-  onCursorMove(line: number, source: string): void
+  onCursorMove(line: number): void
 }
 
 /** The extensions that depend on props. */
 const configuration = new Compartment()
 
 export function CodeEditor(props: Props) {
-  const { ref, protocol, params, diagnostics } = props
+  const { ref, protocol, params, problems } = props
   const messages = useMessages()
   const host = useRef<HTMLDivElement>(null)
   const [view, setView] = useState<EditorView | null>(null)
@@ -65,9 +67,9 @@ export function CodeEditor(props: Props) {
   }, [view, protocol, params, messages])
   useEffect(() => {
     if (!view) return
-    const marks = diagnostics.map((diagnostic) => toEditorDiagnostic(view.state.doc, diagnostic, messages))
+    const marks = problems.map((problem) => toEditorDiagnostic(view.state.doc, problem))
     view.dispatch(setDiagnostics(view.state, marks))
-  }, [view, diagnostics, messages])
+  }, [view, problems])
   useImperativeHandle(
     ref,
     () => ({
@@ -90,6 +92,11 @@ export function CodeEditor(props: Props) {
           changes: changeBetween(live.state.doc.toString(), source),
           annotations: isolateHistory.of('full'),
         })
+      },
+      reveal(line) {
+        const live = liveView.current
+        const offset = live ? offsetOf(live.state.doc, { line, column: 1 }) : 0
+        live?.dispatch({ effects: EditorView.scrollIntoView(offset, { yMargin: 48 }) })
       },
       openSearch: () => view && openSearchPanel(view),
     }),
@@ -116,9 +123,8 @@ function createView(host: HTMLElement, props: () => Props): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   const listener = EditorView.updateListener.of(({ state, docChanged, selectionSet }) => {
     if (!docChanged && !selectionSet) return
-    const source = state.doc.toString()
-    if (docChanged) props().onChange(source)
-    props().onCursorMove(state.doc.lineAt(state.selection.main.head).number, source)
+    if (docChanged) props().onChange(state.doc.toString())
+    props().onCursorMove(state.doc.lineAt(state.selection.main.head).number)
   })
   const { initialSource, initialLine } = props()
   const extensions = [configuration.of([]), EDITING, listener]

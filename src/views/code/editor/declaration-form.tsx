@@ -2,51 +2,65 @@
 import { useId, useMemo, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import {
+  type Code,
   type CustomDeclaration,
   type CustomSetting,
   customDeclarationOf,
+  MAX_KINDS,
   MAX_SETTINGS,
   readCustomDeclaration,
 } from '../../../sim/core/custom-protocol.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
-import type { InputError, Result } from '../../../sim/core/result.ts'
+import { sentKinds } from '../../../sim/script/sent-kinds.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
 import { NumberField } from '../../fields/number-field.tsx'
+import { savedCode } from './run-draft.ts'
 
 interface Props {
   readonly draft: DeclarationDraft
-  readonly error: InputError | null
+  /** The message kinds that the script is seen to send. */
+  readonly sent: readonly string[]
   change(draft: DeclarationDraft): void
 }
 
 const NUMBERS = ['default', 'minimum', 'maximum'] as const
 
-/** Edits a custom protocol's declaration: its stamp kind, message kinds and parameters. */
-export function DeclarationForm({ draft, error, change }: Props) {
-  const { codeView, errors } = useMessages()
+/** Chooses whether the views show the numbers in the member list as times or as counters. */
+export function StampField({ draft, change }: Props) {
+  const { declaring } = useMessages().codeView
+  const id = useId()
+  return (
+    <label htmlFor={id}>
+      {declaring.holds}
+      <Select
+        id={id}
+        options={['timestamp', 'heartbeat']}
+        value={draft.stamp}
+        labelOf={(stamp) => (stamp === 'timestamp' ? declaring.timestamps : declaring.counters)}
+        change={(stamp) => change({ ...draft, stamp })}
+      />
+    </label>
+  )
+}
+
+/** Edits a custom protocol's message kinds and parameters. */
+export function DeclarationForm({ draft, sent, change }: Props) {
+  const { codeView, format } = useMessages()
   const { declaring } = codeView
   const id = useId()
   const { settings } = draft
   const set = (at: number, part: Partial<CustomSetting>): void =>
     change({ ...draft, settings: settings.map((one, i) => (i === at ? { ...one, ...part } : one)) })
   return (
-    <details className="code-declaration" open>
-      <summary>{declaring.heading}</summary>
+    <div className="code-declaration">
+      {sent.length > 0 && <p>{declaring.sent(format.list(sent))}</p>}
       <label htmlFor={`${id}-messages`}>{declaring.messages}</label>
       <input
         type="text"
         id={`${id}-messages`}
         value={draft.messages}
         onChange={({ target }) => change({ ...draft, messages: target.value })}
-      />
-      <label htmlFor={`${id}-stamp`}>{declaring.holds}</label>
-      <Select
-        id={`${id}-stamp`}
-        options={['timestamp', 'heartbeat']}
-        value={draft.stamp}
-        labelOf={(stamp) => (stamp === 'timestamp' ? declaring.timestamps : declaring.counters)}
-        change={(stamp) => change({ ...draft, stamp })}
       />
       {settings.map((one, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the name changes while it is being typed.
@@ -87,61 +101,62 @@ export function DeclarationForm({ draft, error, change }: Props) {
       >
         {declaring.add}
       </button>
-      <div aria-live="polite">{error && <p className="refused">{errors[error.code](error.values)}</p>}</div>
-    </details>
+    </div>
   )
 }
 
 interface DeclarationDraft {
   readonly stamp: CustomDeclaration['stamp']
-  /** Comma-separated. */
+  /** The kinds that cannot be read from the script, comma-separated. */
   readonly messages: string
   readonly settings: readonly CustomSetting[]
 }
 
 const NEW_SETTING: CustomSetting = { name: '', default: 1, minimum: 0, maximum: 100 }
 
-/** Converts a declaration to form state. */
-function toDeclarationDraft({ stamp, messages, settings }: CustomDeclaration): DeclarationDraft {
-  return { stamp, messages: messages.join(', '), settings }
+/** Converts a custom protocol to form state. */
+function toDeclarationDraft({ text, declares }: Code): DeclarationDraft | undefined {
+  const sent = sentKinds(text)
+  return (
+    declares && { ...declares, messages: declares.messages.filter((kind) => !sent.includes(kind)).join(', ') }
+  )
 }
 
-/** Parses and validates the form state. */
-function parseDeclarationDraft({ stamp, messages, settings }: DeclarationDraft): Result<CustomDeclaration> {
-  return readCustomDeclaration({
-    stamp,
-    messages: messages.split(/[,，、]/).flatMap((name) => name.trim() || []),
-    settings: settings.map((one) => ({ ...one, name: one.name.trim() })),
-  })
+/** Returns the sent and the typed kinds. Those of the run keep their order, which is part of its digest. */
+function kindsToDeclare(sent: readonly string[], typed: string, running: readonly string[]): string[] {
+  const kinds = [...sent, ...typed.split(/[,，、]/).flatMap((name) => name.trim() || [])]
+  return [...new Set([...running.filter((kind) => kinds.includes(kind)), ...kinds])]
 }
 
 interface DeclarationEditor {
   /** The declaration that the script is compiled against. */
   readonly protocol: Declaration
-  /** The custom declaration to store in the run. Undefined for a built-in protocol. */
-  readonly declares: CustomDeclaration | undefined
-  readonly draft: DeclarationDraft | null
-  /** The form's validation error. Until it is fixed, the last valid declaration applies. */
-  readonly error: InputError | null
-  change(draft: DeclarationDraft): void
+  /** The custom declaration to store in the run. Undefined for a built-in protocol, as is `form`. */
+  readonly declares?: CustomDeclaration
+  readonly form?: Props
+  /** Why the declaration is invalid. Until that is fixed, the last valid one applies. */
+  readonly error: string | null
 }
 
-/** Holds the declaration form's state and the last valid declaration. */
-export function useDeclarationEditor(run: Run): DeclarationEditor {
-  const [declares, setDeclares] = useState(() => run.store.get().scenario.code?.declares)
-  const [draft, setDraft] = useState(() => declares && toDeclarationDraft(declares))
-  const [error, setError] = useState<InputError | null>(null)
-  const custom = useMemo(() => declares && customDeclarationOf(declares), [declares])
+/** Derives a custom protocol's declaration from its script and the form. */
+export function useDeclarationEditor(run: Run, text: string): DeclarationEditor {
+  const { codeView, errors } = useMessages()
+  const { scenario } = run.store.get()
+  const [initial] = useState(() => savedCode(scenario))
+  const [draft, change] = useState(() => initial && toDeclarationDraft(initial))
+  const [declares, setDeclares] = useState(initial?.declares)
+  const sent = useMemo(() => sentKinds(text), [text])
+  if (!draft || !declares) return { protocol: run.protocol, error: null }
+
+  const messages = kindsToDeclare(sent, draft.messages, scenario.code?.declares?.messages ?? [])
+  const settings = draft.settings.map((one) => ({ ...one, name: one.name.trim() }))
+  const read = readCustomDeclaration({ stamp: draft.stamp, messages, settings })
+  if (read.ok && JSON.stringify(read.value) !== JSON.stringify(declares)) setDeclares(read.value)
+  const error = read.ok ? null : errors[read.error.code](read.error.values)
   return {
+    protocol: customDeclarationOf(declares),
     declares,
-    draft: draft ?? null,
-    error,
-    protocol: custom ?? run.protocol,
-    change(next) {
-      setDraft(next)
-      const read = parseDeclarationDraft(next)
-      setError(read.ok ? null : read.error)
-      if (read.ok) setDeclares(read.value)
-    },
+    form: { draft, sent, change },
+    error: messages.length > MAX_KINDS ? codeView.declaring.tooManyKinds(MAX_KINDS) : error,
   }
 }

@@ -1,70 +1,92 @@
-/**
- * The script editor's pane: the editor, its diagnostics, the API reference and the buttons that replace the
- * script.
- */
-import { useMemo, useRef } from 'react'
+/** The script editor's column: the editor, its problems, the Run button and the panels below them. */
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useRun } from '../../../model/use-run.ts'
-import { replacedDrafts, settleDraft } from '../../../session/drafts.ts'
+import { draftKeyOf, readDraft, replacedDrafts } from '../../../session/drafts.ts'
 import type { Run } from '../../../session/session.ts'
-import { storageChanges, unsavedWork } from '../../../session/storage.ts'
+import { unsavedWork } from '../../../session/storage.ts'
+import { showView } from '../../../session/view-state.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
-import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
+import type { Scenario } from '../../../sim/core/scenario.ts'
 import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
-import { compile } from '../../../sim/script/program.ts'
+import { COMPACT } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
-import { InlineCode } from '../inline-code.tsx'
+import { closeScriptEditor } from '../../requests/script-editor.ts'
 import { TasksButton } from '../tasks-button.tsx'
 import { LineGlossary, ReferenceList } from '../token-help.tsx'
 import { CodeEditor, type EditorCommands } from './code-editor.tsx'
-import { BLANK_SCRIPT, savedOrBlankScript } from './custom-script.ts'
-import { DeclarationForm, useDeclarationEditor } from './declaration-form.tsx'
+import { BLANK_SCRIPT, STARTER_SCRIPT, savedOrStarterScript } from './custom-script.ts'
+import { DeclarationForm, StampField, useDeclarationEditor } from './declaration-form.tsx'
+import { mayLog, OutputPane } from './output-pane.tsx'
+import { ProblemList, useProblems } from './problems.tsx'
+import { editorContents, savedCode } from './run-draft.ts'
 import { RunScriptForm } from './run-script-form.tsx'
-import { useDraft } from './use-draft.ts'
+import { useDraft, useSavedProtocol } from './use-draft.ts'
 import './edit-pane.css'
 
 interface Props {
   readonly run: Run
-  /**
-   * The draft's key: the custom source being edited, or the name of the protocol whose listing is being
-   * edited.
-   */
-  readonly draftKey: string
-  /** The cursor's line (1-based). */
+  /** The line to open at (1-based). */
   readonly line: number
-  /** Reports the cursor's line and the current source. */
-  moveTo(line: number, text: string): void
-  /** Returns to the debugger. */
-  close(): void
+  /** Whether Run is the page's main action. A lesson has its own. */
+  readonly isPrimary: boolean
+  onRun(): void
 }
 
-/** Edits, checks and runs the protocol's script. The draft persists when the user leaves the view. */
-export function EditPane({ run, draftKey, line, moveTo, close }: Props) {
+/** Keeps the editor, with its cursor and undo history, when its script is run. Any other script gets a new one. */
+export function EditPane(props: Props) {
+  const scenario = useRun(props.run, (state) => state.scenario)
+  const script = JSON.stringify([scenario.protocol, scenario.code])
+  const [opened, setOpened] = useState({ script, count: 0 })
+  if (script !== opened.script) setOpened({ script, count: opened.count + (isInEditor(scenario) ? 0 : 1) })
+  return <ScriptEditor key={opened.count} {...props} line={opened.count === 0 ? props.line : 1} />
+}
+
+function isInEditor(scenario: Scenario): boolean {
+  const { code } = editorContents.get()
+  return (
+    code?.text === (readDraft(draftKeyOf(scenario)) ?? originalOf(scenario)) &&
+    JSON.stringify(code.declares) === JSON.stringify(savedCode(scenario)?.declares)
+  )
+}
+
+function originalOf({ code, protocol }: Scenario): string {
+  return code?.text ?? protocolListingOf(protocol)?.text ?? BLANK_SCRIPT
+}
+
+/** Edits, checks and runs the protocol's script. The draft persists when the editor closes. */
+function ScriptEditor({ run, line: firstLine, isPrimary, onRun }: Props) {
   const { codeView } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
-  const { params } = scenario
-  const declaration = useDeclarationEditor(run)
-  const { protocol, declares } = declaration
   const editor = useRef<EditorCommands>(null)
-  const original = scenario.code?.text ?? protocolListingOf(scenario.protocol)?.text ?? BLANK_SCRIPT
-  const { text, savedDraft, change } = useDraft({
+  const [line, setLine] = useState(firstLine)
+  const draftKey = draftKeyOf(scenario)
+  const original = originalOf(scenario)
+  const { text, savedDraft, isFollowed, change } = useDraft({
     draftKey,
     original,
-    declares,
     show: (source) => editor.current?.follow(source),
   })
-  useStore(storageChanges)
+  const { protocol, declares, form, error } = useDeclarationEditor(run, text)
+  useSavedProtocol(text, declares, isFollowed)
+  const code = { text, ...(declares && { declares }) }
+  useLayoutEffect(() => {
+    editorContents.set({ code })
+    return () => editorContents.set({ code: null })
+  })
   const isSaved = useStore(unsavedWork, ({ files }) => files.size === 0)
-  const diagnostics = useMemo(() => {
-    const compiled = compile(text, protocol)
-    return compiled.ok ? [] : compiled.diagnostics
-  }, [text, protocol])
-  const done = (): void => {
-    settleDraft(scenario.protocol, draftKey, text)
-    close()
+  const problems = useProblems(run, text, protocol)
+  const crashLine = problems.find(({ kind }) => kind === 'crash')?.line
+  useEffect(() => {
+    if (crashLine) editor.current?.reveal(crashLine)
+  }, [crashLine])
+  const close = (): void => {
+    closeScriptEditor()
+    showView(run.viewState, 'code')
   }
   return (
-    <section className="code">
+    <section className="edit-pane" aria-label={codeView.editorHeading}>
       <div className="code-bar">
         <p className="code-editor-heading">
           <strong>{codeView.editorHeading}</strong>
@@ -82,61 +104,87 @@ export function EditPane({ run, draftKey, line, moveTo, close }: Props) {
         initialSource={text}
         initialLine={line}
         protocol={protocol}
-        params={params}
-        diagnostics={diagnostics}
+        params={scenario.params}
+        problems={problems}
         onChange={change}
-        onCursorMove={moveTo}
+        onCursorMove={setLine}
       />
-      <div className="code-aside">
-        <DiagnosticList diagnostics={diagnostics} goTo={(diagnostic) => editor.current?.goTo(diagnostic)} />
-        <RunScriptForm
-          run={run}
-          code={{ text, ...(declares && { declares }) }}
-          hasErrors={diagnostics.length > 0 || declaration.error !== null}
-          done={done}
-        />
-        {declaration.draft && (
-          <DeclarationForm draft={declaration.draft} error={declaration.error} change={declaration.change} />
-        )}
-        <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={params} />
-        <ApiReference kinds={protocol.messageKinds.map(({ name }) => name)} />
-        <ScriptPresets
-          run={run}
-          text={text}
-          original={original}
-          savedDraft={savedDraft}
-          replaced={replacedDrafts(draftKey).at(-1)?.text ?? null}
-          isCustom={declares !== undefined}
-          replace={(source) => editor.current?.replace(source)}
-        />
-        <p className="note">{codeView.editorKeys}</p>
-        <p className="note">{isSaved ? codeView.storage.saved : codeView.storage.unsaved}</p>
-      </div>
+      <ProblemList
+        run={run}
+        problems={problems}
+        declarationError={error}
+        goTo={(problem) => editor.current?.goTo(problem)}
+      />
+      <RunScriptForm
+        key={scenario.code?.members ?? ''}
+        run={run}
+        code={code}
+        hasErrors={error !== null || problems.some(({ kind }) => kind === 'error')}
+        isPrimary={isPrimary}
+        onRun={onRun}
+      >
+        <p aria-live="polite">{error === null && problems.length === 0 && codeView.canRun}</p>
+        {form && <StampField {...form} />}
+      </RunScriptForm>
+      <Panels
+        byDefault={mayLog(scenario.code?.text) ? 'output' : 'drafts'}
+        output={<OutputPane run={run} />}
+        declaration={form && <DeclarationForm {...form} />}
+        reference={
+          <>
+            <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={scenario.params} />
+            <p className="note">{codeView.editorKeys}</p>
+            <ApiReference kinds={protocol.messageKinds.map(({ name }) => name)} />
+          </>
+        }
+        drafts={
+          <>
+            <ScriptPresets
+              run={run}
+              text={text}
+              original={original}
+              savedDraft={savedDraft}
+              replaced={replacedDrafts(draftKey).at(-1)?.text ?? null}
+              isCustom={declares !== undefined}
+              replace={(source) => editor.current?.replace(source)}
+            />
+            <p className="note">{isSaved ? codeView.storage.saved : codeView.storage.unsaved}</p>
+          </>
+        }
+      />
     </section>
   )
 }
 
-interface DiagnosticListProps {
-  readonly diagnostics: readonly Diagnostic[]
-  goTo(diagnostic: Diagnostic): void
-}
+const PANELS = ['output', 'declaration', 'reference', 'drafts'] as const
+type Panel = (typeof PANELS)[number]
 
-/** Lists a script's diagnostics. Clicking one jumps to its line. */
-function DiagnosticList({ diagnostics, goTo }: DiagnosticListProps) {
-  const { code, codeView } = useMessages()
+/** Shows one panel at a time. Closing it leaves the room to the code. */
+function Panels({ byDefault, ...contents }: Record<Panel, ReactNode> & { readonly byDefault: Panel }) {
+  const { codeView } = useMessages()
+  const isPhone = useMedia(COMPACT)
+  const [open = isPhone ? null : byDefault, setOpen] = useState<Panel | null>()
   return (
-    <div className="code-diagnostics" aria-live="polite">
-      {diagnostics.length === 0 && <p>{codeView.canRun}</p>}
-      <ul>
-        {diagnostics.map((diagnostic) => (
-          <li key={`${diagnostic.line} ${diagnostic.column}`}>
-            <button type="button" onClick={() => goTo(diagnostic)}>
-              <InlineCode>{code.diagnostic(diagnostic)}</InlineCode>
-            </button>
-          </li>
+    <>
+      <div className="code-panel-buttons">
+        {PANELS.filter((name) => contents[name]).map((name) => (
+          <button
+            key={name}
+            type="button"
+            className="quiet"
+            aria-expanded={name === open}
+            onClick={() => setOpen(name === open ? null : name)}
+          >
+            {codeView.panels[name]}
+          </button>
         ))}
-      </ul>
-    </div>
+      </div>
+      {open && (
+        <div key={open} className="code-panel">
+          {contents[open]}
+        </div>
+      )}
+    </>
   )
 }
 
@@ -144,11 +192,10 @@ function DiagnosticList({ diagnostics, goTo }: DiagnosticListProps) {
 function ApiReference({ kinds }: { readonly kinds: readonly string[] }) {
   const { codeNames, codeView } = useMessages()
   return (
-    <details>
-      <summary>{codeView.reference}</summary>
+    <>
       <p className="note">{codeView.referenceIntro(kinds.map((kind) => `'${kind}'`).join(', '))}</p>
       <ReferenceList entries={Object.values(codeNames)} />
-    </details>
+    </>
   )
 }
 
@@ -175,11 +222,12 @@ function ScriptPresets({ run, text, original, savedDraft, replaced, isCustom, re
     { label: codeView.discardChanges, source: original },
     { label: codeView.restoreDraft, source: savedDraft ?? original },
     { label: codeView.storage.restore, source: replaced ?? original },
+    { label: codeView.starter, source: isCustom ? STARTER_SCRIPT : original },
     { label: codeView.blank, source: BLANK_SCRIPT },
   ].filter(({ source }, i, all) => source !== text && all.findIndex((one) => one.source === source) === i)
   const createProtocol = (): void => {
     const { nodes, seed, actions } = run.store.get().scenario
-    void run.load({ protocol: CUSTOM_PROTOCOL, nodes, seed, actions, code: savedOrBlankScript() })
+    void run.load({ protocol: CUSTOM_PROTOCOL, nodes, seed, actions, code: savedOrStarterScript() })
   }
   return (
     <p className="code-presets">

@@ -15,6 +15,7 @@ import { METHOD_NAMES } from '../../../sim/script/methods.ts'
 import { HOOKS, predefinedNames } from '../../../sim/script/script-api.ts'
 import { helpFor } from '../token-help.tsx'
 import { SCRIPT_KEYWORDS, tokenizeLine } from '../tokens.ts'
+import type { Problem } from './problems.tsx'
 
 /** What decides which names a script can use, and how they are explained. */
 interface ScriptContext {
@@ -89,15 +90,16 @@ export function offsetOf(doc: Text, { line, column }: SourcePosition): number {
   return Math.min(from + column - 1, to)
 }
 
-/** Converts the compiler's diagnostic to an underlined range with a message. */
-export function toEditorDiagnostic(doc: Text, diagnostic: Diagnostic, { code }: Messages): EditorDiagnostic {
-  const from = offsetOf(doc, diagnostic)
-  const message = code.diagnostic(diagnostic)
+/** Converts a problem to an underlined range with a message. */
+export function toEditorDiagnostic(doc: Text, problem: Problem): EditorDiagnostic {
+  const from = offsetOf(doc, problem)
+  const { kind, length, message } = problem
   return {
     from,
     // An error can span a whole function. Its first line is enough to find it.
-    to: Math.min(from + diagnostic.length, doc.lineAt(from).to),
-    severity: 'error',
+    to: Math.min(from + length, doc.lineAt(from).to),
+    severity: kind === 'warning' ? 'warning' : 'error',
+    markClass: kind === 'crash' ? 'cm-crash' : '',
     message,
     renderMessage() {
       const sentence = document.createElement('span')

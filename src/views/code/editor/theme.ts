@@ -31,10 +31,10 @@ const TEXT = {
     border: FOCUS_RING,
     pointerEvents: 'none',
   },
-  '.cm-scroller': { ...CODE_FONT, overflow: 'auto', lineHeight: '1.5rem' },
+  '.cm-scroller': { ...CODE_FONT, overflow: 'auto', lineHeight: '1.125rem' },
   code: CODE_FONT,
-  '.cm-content': { paddingBlock: 'var(--space-4) var(--space-6)', caretColor: 'var(--ink)' },
-  '.cm-line': { paddingInline: 'var(--space-3) var(--space-5)' },
+  '.cm-content': { paddingBlock: 'var(--space-2) var(--space-6)', caretColor: 'var(--ink)' },
+  '.cm-line': { paddingInline: 'var(--space-3)' },
   '.cm-content ::selection': { background: 'color-mix(in srgb, var(--focus) 35%, transparent)' },
   '.cm-gutters': {
     border: 'none',
@@ -50,11 +50,13 @@ const TEXT = {
 
 const DIAGNOSTICS = {
   '.cm-lintRange-error': { background: 'none', textDecoration: 'underline wavy 1.5px var(--alarm)' },
+  '.cm-lintRange-warning': { background: 'none', textDecoration: 'underline dotted 2px var(--stale-text)' },
+  '.cm-line:has(.cm-crash)': { background: 'var(--warn)', boxShadow: 'inset 0.1875rem 0 var(--alarm)' },
   '.cm-lintPoint:after': { borderBottomColor: 'var(--alarm)' },
   '.cm-lintRange-active': { background: 'none' },
   '.cm-gutter-lint': { width: 'var(--space-6)' },
-  '.cm-gutter-lint .cm-gutterElement': { padding: 'var(--space-4) 0 0 var(--space-4)' },
-  '.cm-lint-marker-error': {
+  '.cm-gutter-lint .cm-gutterElement': { padding: 'var(--space-3) 0 0 var(--space-4)' },
+  '.cm-lint-marker': {
     content: 'normal',
     width: 'var(--space-4)',
     height: 'var(--space-4)',
@@ -62,6 +64,12 @@ const DIAGNOSTICS = {
     background: 'var(--alarm)',
     forcedColorAdjust: 'none',
   },
+  '.cm-lint-marker-warning': {
+    borderRadius: 0,
+    background: 'var(--stale-text)',
+    clipPath: 'polygon(50% 0, 100% 100%, 0 100%)',
+  },
+  '.cm-diagnostic-warning': { borderLeft: '0.25rem solid var(--stale)' },
   '.cm-diagnostic-error': { borderLeft: '0.25rem solid var(--alarm)' },
 }
 

@@ -1,16 +1,15 @@
 /** Connects the editor's text to its stored draft. */
-import { useEffect, useEffectEvent, useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { readDraft, saveDraft, saveOwnCode } from '../../../session/drafts.ts'
 import { countOpenEditor } from '../../../session/replaced-texts.ts'
 import { storageChanges } from '../../../session/storage.ts'
-import type { CustomDeclaration } from '../../../sim/core/custom-protocol.ts'
+import type { Code, CustomDeclaration } from '../../../sim/core/custom-protocol.ts'
+import { useStore } from '../../../ui/use-store.ts'
 
 interface Options {
   readonly draftKey: string
   /** The source before any edits. */
   readonly original: string
-  /** Undefined for a built-in protocol. */
-  readonly declares: CustomDeclaration | undefined
   /** Puts another tab's text into the editor. */
   show(source: string): void
 }
@@ -19,59 +18,60 @@ interface Draft {
   readonly text: string
   /** The draft from before the editor opened, or from before another tab discarded it. */
   readonly savedDraft: string | null
+  /** Whether the text came from another tab. */
+  readonly isFollowed: boolean
   change(source: string): void
 }
 
 /** Saves each edit, and follows the edits of other tabs. */
-export function useDraft({ draftKey, original, declares, show }: Options): Draft {
+export function useDraft({ draftKey, original, show }: Options): Draft {
   const [savedDraft, setSavedDraft] = useState(() => readDraft(draftKey))
-  const [text, setText] = useState(savedDraft ?? original)
+  const [shown, setShown] = useState({ text: savedDraft ?? original, isFollowed: false })
   /** What the next edit starts from. State would lag behind edits that come between two renders. */
-  const latest = useRef({ text, declares })
-
-  const saveProtocol = (next: typeof latest.current): void => {
-    const base = latest.current
-    latest.current = next
-    if (!next.declares || !base.declares) return
-    saveOwnCode(
-      { text: next.text, members: '', declares: next.declares },
-      { text: base.text, members: '', declares: base.declares },
-    )
-  }
-  const saveDeclaration = useEffectEvent((changed: Options['declares']) => {
-    if (changed !== latest.current.declares) saveProtocol({ ...latest.current, declares: changed })
-  })
-  useEffect(() => saveDeclaration(declares), [declares])
-
+  const latest = useRef(shown.text)
   /** The stored draft as this editor last saw it. */
   const seen = useRef(savedDraft)
-  const activity = useRef<'saving' | 'following' | null>(null)
-  const follow = useEffectEvent(() => {
-    const draft = readDraft(draftKey)
-    if (activity.current || draft === seen.current) return
-    seen.current = draft
-    if (draft === null) setSavedDraft(latest.current.text)
-    activity.current = 'following'
-    show(draft ?? original)
-    activity.current = null
-  })
+  const isFollowing = useRef(false)
+
+  // Following waits for a render, because running a script changes the draft's key and the storage together.
+  useStore(storageChanges)
   useEffect(() => {
-    // The draft may have changed while the page hid the editor.
-    follow()
-    return storageChanges.watch(() => follow())
-  }, [])
+    const draft = readDraft(draftKey)
+    if (draft === seen.current) return
+    seen.current = draft
+    const next = draft ?? original
+    if (next === latest.current) return
+    if (draft === null) setSavedDraft(latest.current)
+    isFollowing.current = true
+    show(next)
+    isFollowing.current = false
+  })
   useEffect(countOpenEditor, [])
 
-  const change = (source: string): void => {
-    setText(source)
+  const change = (text: string): void => {
+    setShown({ text, isFollowed: isFollowing.current })
     // Only a text that the editor has shown may be the base of an edit, or the edit could destroy an unseen one.
-    if (activity.current === 'following') latest.current = { ...latest.current, text: source }
-    if (source === latest.current.text) return
-    activity.current = 'saving'
-    saveDraft(draftKey, source === original ? null : source, latest.current.text)
-    saveProtocol({ ...latest.current, text: source })
+    const base = latest.current
+    latest.current = text
+    if (isFollowing.current || text === base) return
+    saveDraft(draftKey, text === original ? null : text, base)
     seen.current = readDraft(draftKey)
-    activity.current = null
   }
-  return { text, savedDraft, change }
+  return { ...shown, savedDraft, change }
+}
+
+/** Saves the user's own protocol when it is edited. `declares` is undefined for a built-in protocol. */
+export function useSavedProtocol(
+  text: string,
+  declares: CustomDeclaration | undefined,
+  isFollowed: boolean,
+): void {
+  const latest = useRef<Code>(undefined)
+  useEffect(() => {
+    const base = latest.current
+    latest.current = { text, members: '', declares }
+    if (!base || !declares) return
+    const isEditedHere = text === base.text ? declares !== base.declares : !isFollowed
+    if (isEditedHere) saveOwnCode(latest.current, base)
+  }, [text, declares, isFollowed])
 }

@@ -51,7 +51,7 @@ describe('a diagnostic', () => {
     const compiled = compile(script, protocol)
     const doc = Text.of(script.split('\n'))
     return (compiled.ok ? [] : compiled.diagnostics).map((diagnostic) => {
-      const { from, to } = toEditorDiagnostic(doc, diagnostic, enLazy)
+      const { from, to } = toEditorDiagnostic(doc, { ...diagnostic, kind: 'error', message: '' })
       expect(0 <= from && from <= to && to <= doc.length).toBe(true)
       return doc.sliceString(from, to)
     })

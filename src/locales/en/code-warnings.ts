@@ -1,0 +1,21 @@
+/** Warnings about likely mistakes in a script, in English. Backticks enclose code. */
+import type { Warning, WarningCode } from '../../sim/core/warning.ts'
+import type { Format } from '../format.ts'
+
+const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = {
+  'never-called': (name, hint) => `\`${name}\` is never called.${hint && ` Did you mean \`${hint}\`?`}`,
+  'nested-handler': (name) => `\`${name}\` is never called. Move it to the top level, outside all braces.`,
+  'no-timer': (name, hint) =>
+    `\`${name}\` is never called. It needs a top-level variable \`${hint}\` that says when.`,
+  'never-sent': (kind, hint) =>
+    `No message of the kind \`${kind}\` is sent.${hint && ` Did you mean \`'${hint}'\`?`}`,
+  'no-effect': () => 'This computes a value, but does not store or use it.',
+  'only-compares': () => 'This compares two values and changes neither. To assign, write `=`.',
+  'assigns-in-condition': () => 'This condition assigns a value. To compare, write `===`.',
+  shadowed: (name) => `This declares a second \`${name}\`, which hides the node’s own.`,
+}
+
+export const enCodeWarning =
+  ({ number }: Format) =>
+  ({ code, line, piece, hint }: Warning): string =>
+    `Warning, line ${number(line)}: ${SENTENCES[code](piece, hint)}`

@@ -1,0 +1,19 @@
+/** Warnings about likely mistakes in a script, in Chinese. Backticks enclose code. */
+import type { Warning, WarningCode } from '../../sim/core/warning.ts'
+import type { Format } from '../format.ts'
+
+const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = {
+  'never-called': (name, hint) => `\`${name}\` 从未被调用。${hint && `是否想写 \`${hint}\`？`}`,
+  'nested-handler': (name) => `\`${name}\` 从未被调用。请把它移到顶层，即所有花括号之外。`,
+  'no-timer': (name, hint) => `\`${name}\` 从未被调用。需要用顶层变量 \`${hint}\` 指定调用时间。`,
+  'never-sent': (kind, hint) => `代码不会发送 \`${kind}\` 类型的消息。${hint && `是否想写 \`'${hint}'\`？`}`,
+  'no-effect': () => '这里算出了一个值，但既没有保存也没有使用。',
+  'only-compares': () => '这里只是比较两个值，不会修改它们。赋值请用 `=`。',
+  'assigns-in-condition': () => '这个条件是赋值。比较请用 `===`。',
+  shadowed: (name) => `这里又声明了一个 \`${name}\`，遮蔽了节点自己的同名变量。`,
+}
+
+export const zhCodeWarning =
+  ({ number }: Format) =>
+  ({ code, line, piece, hint }: Warning): string =>
+    `警告，第 ${number(line)} 行：${SENTENCES[code](piece, hint)}`

@@ -1,0 +1,49 @@
+/** Runs the script as the user has edited it, from the editor or from the tests. */
+import { draftKeyOf, readDraft, readOwnCode, settleDraft } from '../../../session/drafts.ts'
+import type { Run } from '../../../session/session.ts'
+import { createStore } from '../../../session/store.ts'
+import { parametersOf } from '../../../sim/core/cluster-parameters.ts'
+import { type Code, type CustomDeclaration, customDeclarationOf } from '../../../sim/core/custom-protocol.ts'
+import { type Params, readValue } from '../../../sim/core/parameter.ts'
+import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
+
+/** What the editor shows. Null while it is closed. */
+export const editorContents = createStore<{ readonly code: Omit<Code, 'members'> | null }>({ code: null })
+
+/** Returns the run's script with the user's edits, or undefined if the run has no script. */
+export function draftCode(run: Run): Code | undefined {
+  const code = savedCode(run.store.get().scenario)
+  return code && { ...code, ...editorContents.get().code }
+}
+
+/** Returns the scenario's script with its stored draft, and the declaration that was saved with that draft. */
+export function savedCode({ code }: Scenario): Code | undefined {
+  const text = code ? readDraft(code.text) : null
+  if (!code || text === null) return code
+  const own = code.declares && readOwnCode()
+  return own?.text === text ? own : { ...code, text }
+}
+
+/** Starts the scenario again with an edited script, as a new branch. */
+export async function runDraft(run: Run, code: Code): ReturnType<Run['load']> {
+  const { scenario } = run.store.get()
+  const params = code.declares ? settingsFor(code.declares, scenario, run.registry) : scenario.params
+  // The draft must move as soon as the scenario changes: the user can type on while the workers start.
+  const unwatch = run.store.watch(() => {
+    if (run.store.get().scenario.code?.text !== code.text) return
+    unwatch()
+    settleDraft(scenario.protocol, draftKeyOf(scenario), code.text)
+  })
+  return run.load({ ...scenario, params, code }).finally(unwatch)
+}
+
+/** Returns the scenario's parameter values that are still valid under the new declaration. */
+function settingsFor(declares: CustomDeclaration, scenario: Scenario, registry: Registry): Params {
+  const { params = {} } = withoutDefaults(scenario, registry) as { readonly params?: Params }
+  const declared = parametersOf(customDeclarationOf(declares))
+  const valid = declared.flatMap((parameter) => {
+    const read = readValue(parameter, params[parameter.name])
+    return read.ok ? [[parameter.name, read.value] as const] : []
+  })
+  return Object.fromEntries(valid)
+}

@@ -1,0 +1,22 @@
+/** The script's first crash, for the editor, the debugger and the notice. */
+import { useMemo } from 'react'
+import { usePlayer, useRun } from '../../model/use-run.ts'
+import { firstScriptCrash, type ScriptCrash } from '../../session/script-crash.ts'
+import type { Run } from '../../session/session.ts'
+import { showView } from '../../session/view-state.ts'
+import { closeScriptEditor } from '../requests/script-editor.ts'
+
+/** Returns null until the cursor has reached the crash, since the engine computes ahead. */
+export function useScriptCrash(run: Run): ScriptCrash | null {
+  const crashes = useRun(run, (state) => state.crashes)
+  const crash = useMemo(() => firstScriptCrash(crashes), [crashes])
+  return usePlayer(run, ({ cursorTick }) => (crash && Math.ceil(cursorTick) >= crash.position ? crash : null))
+}
+
+/** Opens the call that crashed in the debugger, whose variables need the editor's room. */
+export function debugCrash(run: Run, { node, position }: ScriptCrash): void {
+  closeScriptEditor()
+  void run.player.seek(position)
+  run.viewState.set({ selected: node, step: null })
+  showView(run.viewState, 'code')
+}

@@ -1,0 +1,156 @@
+/** Writing a protocol: the editor beside the cluster, its problems, crashes and output. */
+import { readFragment } from '../../src/session/share/link.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { STARTER_SCRIPT } from '../../src/views/code/editor/custom-script.ts'
+import { violations } from './axe.ts'
+import { openEditor } from './editor.ts'
+import { call, expect, openPage, type Page, test } from './fixture.ts'
+
+const OFF_BY_ONE = `let memberList = perMember(ABSENT)
+let beliefs = perMember(UNKNOWN)
+function onRound() {
+  memberList[self] = now()
+  for (let i = 0; i <= nodes; i++) {
+    if (memberList[i] !== ABSENT) beliefs[i] = LIVE
+  }
+}`
+
+const TWO_CRASHES = `let memberList = perMember(ABSENT)
+let beliefs = perMember(UNKNOWN)
+function onRound() {
+  if (round() === 3 && self === 1) beliefs[0] = beliefs[9]
+  if (round() > 8) send(self, 'push', 0)
+}`
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const problems = (page: Page) => page.locator('.code-diagnostics li')
+
+async function openScript(page: Page, text = STARTER_SCRIPT) {
+  await openPage(page)
+  await call(page, 'load', { protocol: 'own', nodes: 5, code: { text, declares: { messages: ['push'] } } })
+}
+
+async function runningCode(page: Page) {
+  const shared = readFragment(new URL(await call(page, 'link')).hash, LOCAL_REGISTRY)
+  return shared.ok ? shared.value.scenario.code : undefined
+}
+
+async function write(page: Page, text: string) {
+  await page.locator('.cm-content').press('ControlOrMeta+a')
+  await page.keyboard.insertText(text)
+}
+
+test('a laptop shows 24 lines beside the graph, and Run keeps the editor with its history', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
+  await openScript(page)
+  const editor = await openEditor(page)
+  await page.keyboard.insertText('// mine\n')
+  await button(page, 'Run this').click()
+  await expect.poll(async () => (await call(page, 'state')).playing).toBe(true)
+  await call(page, 'seek', 80)
+  await expect(page.locator('.cm-line').first()).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.cm-line').nth(23)).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('#view-graph')).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.node-list.repeated'), 'the graph has whole lists').toHaveCount(1)
+  await expect(editor).toContainText('// mine')
+  await editor.press('ControlOrMeta+z')
+  await expect(editor).not.toContainText('// mine')
+})
+
+test('the starter detects a crash, and its output follows the cursor', async ({ page }) => {
+  await openScript(page)
+  await openEditor(page)
+  await call(page, 'act', { kind: 'kill', node: 2, at: 100 })
+  await call(page, 'seek', 400)
+  const lines = page.getByRole('region', { name: 'Output' }).getByRole('listitem')
+  await expect(lines).toHaveText(Array(4).fill(/^7,\d+ msn[0134]removing 2$/))
+  expect(await violations(page)).toEqual([])
+  await call(page, 'seek', 200)
+  await expect(lines).toHaveCount(0)
+})
+
+test('old errors go, a warning stops nothing, and an invalid kind is not ready to run', async ({ page }) => {
+  await openScript(page)
+  await openEditor(page)
+  const ready = page.getByText('The script is ready to run.')
+  for (const text of ['let x = 1', 'let y = z', STARTER_SCRIPT.replace("'push'", "'no good'")]) {
+    await write(page, text)
+    await expect(button(page, 'Run this')).toBeDisabled()
+    await expect(ready).toHaveCount(0)
+  }
+  await expect(problems(page)).toHaveText([/no good/])
+  await write(page, STARTER_SCRIPT.replace('onMessage', 'onMesage'))
+  await expect(problems(page)).toHaveText([/onMesage is never called/])
+  await expect(page.locator('.cm-lintRange-warning')).toHaveText('onMesage')
+  await expect(button(page, 'Run this')).toBeEnabled()
+  await write(page, STARTER_SCRIPT)
+  await expect(ready).toBeVisible()
+  await expect(problems(page)).toHaveCount(0)
+})
+
+test('the editor declares the kinds that are sent, and offers counters', async ({ page }) => {
+  await openScript(page)
+  await openEditor(page)
+  await write(page, STARTER_SCRIPT.replace("'push'", "self > 2 ? 'ping-req' : 'ack'"))
+  await page.getByLabel('The member list holds').selectOption('counters')
+  await button(page, 'Run this').click()
+  await expect
+    .poll(async () => (await runningCode(page))?.declares)
+    .toMatchObject({ stamp: 'heartbeat', messages: ['ping-req', 'ack'] })
+})
+
+test('the first crash pauses the run and marks its line, in the editor and the debugger', async ({
+  page,
+}) => {
+  await openScript(page)
+  await openEditor(page)
+  await write(page, OFF_BY_ONE)
+  await button(page, 'Run this').click()
+  await expect(problems(page)).toHaveText([/crashed\. Line 6: .*no entry 5/])
+  await expect(page.locator('.cm-line:has(.cm-crash)')).toContainText('!== ABSENT')
+  expect((await call(page, 'state')).playing).toBe(false)
+  await button(page, 'Back to reading').click()
+  await expect(page.locator('.code-text [aria-current]')).toHaveAttribute('data-line', '6')
+  await expect(page.locator('.code-step-summary')).toContainText('no entry 5')
+  await expect(page.getByRole('alert')).toHaveCount(0)
+})
+
+test('a jump ahead reports the first crash, unless an action has prevented it', async ({ page }) => {
+  await openScript(page, TWO_CRASHES)
+  await call(page, 'seek', 200)
+  await expect(page.getByRole('alert')).toContainText('n1 crashed. Line 4')
+  await button(page, 'Show the crash').click()
+  await expect(page.locator('.code-step-summary')).toContainText('no entry 9')
+  await call(page, 'play')
+  await expect.poll(async () => (await call(page, 'state')).tick, 'Play goes on').toBeGreaterThan(45)
+  await call(page, 'seek', 5)
+  await call(page, 'act', { kind: 'kill', node: 1 })
+  await call(page, 'seek', 200)
+  await expect(page.locator('.code-status')).toContainText('crashed. Line 5')
+})
+
+test('text that is pasted while the tests start stays', async ({ page }) => {
+  await openPage(page, '/?lesson=challenge-text-backward')
+  await expect(page.locator('.code-text')).toContainText('list[id] < memberList[id]')
+  await button(page, 'Edit the code').click()
+  const editor = page.locator('.cm-content')
+  await expect(editor).toBeFocused()
+  await page.keyboard.insertText('// tested\n')
+  // Both in one task, so that the workers cannot start in between.
+  await button(page, 'Run tests').evaluate(
+    async (runTests: HTMLElement, content) => {
+      runTests.click()
+      for (let turn = 0; turn < 50; turn++) await Promise.resolve()
+      const clipboardData = new DataTransfer()
+      clipboardData.setData('text/plain', '// pasted\n')
+      content?.dispatchEvent(new ClipboardEvent('paste', { clipboardData }))
+    },
+    await editor.elementHandle(),
+  )
+  await call(page, 'step', 1)
+  expect((await runningCode(page))?.text).toMatch(/^\/\/ tested\nlet/)
+  await expect(editor).toContainText('// tested// pasted')
+  await expect(page.getByText('another tab')).toHaveCount(0)
+})

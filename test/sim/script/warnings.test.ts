@@ -1,0 +1,54 @@
+import { expect, test } from 'vitest'
+import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { customDeclarationOf } from '../../../src/sim/core/custom-protocol.ts'
+import { findProtocol } from '../../../src/sim/core/protocol.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { PROTOCOL_LISTINGS } from '../../../src/sim/script/listings/registry.ts'
+import { findWarnings } from '../../../src/sim/script/warnings.ts'
+import { BLANK_SCRIPT, STARTER_SCRIPT } from '../../../src/views/code/editor/custom-script.ts'
+
+const OWN = customDeclarationOf({ stamp: 'timestamp', settings: [], messages: ['push', 'ack'] })
+const HEAD = "let memberList = {}\nfunction onRound() { send(0, 'push', memberList) }\n"
+const warningsOf = (text: string) => findWarnings(text, OWN).map(enLazy.codeWarning)
+const onMessage = (body: string) => `function onMessage(from, kind, body) { ${body} }`
+
+test.each([
+  ['function onMesage() {}', '`onMesage` is never called. Did you mean `onMessage`?'],
+  ['const on_message = () => {}', 'Did you mean `onMessage`?'],
+  ['function onRounds() {}', /is never called\.$/],
+  ['function start() { function onMessage() {} }', 'Move it to the top level'],
+  ['function onTimer() {}', 'variable `timer`'],
+  [onMessage("if (kind !== 'psuh') return"), "`'psuh'` is sent. Did you mean `'push'`?"],
+  [onMessage("switch (kind) { case 'push': case 'posh': }"), /`'posh'` is sent\.$/],
+  [`${onMessage('read(kind)')} function read(type) { if ('ack' == type) read(type) }`, "`'ack'` is sent"],
+  [onMessage('if (body[0] > memberList[0]) memberList[0] === body[0]'), 'To assign, write `=`'],
+  [onMessage('memberList[from] == now()'), 'To assign, write `=`'],
+  [onMessage('onRound'), 'does not store or use it'],
+  [onMessage('body.count + 1'), 'does not store or use it'],
+  [onMessage('body.filter((id) => id !== self)'), 'does not store or use it'],
+  [onMessage("if (kind = 'push') return"), 'To compare, write `===`'],
+  [onMessage('const memberList = body'), 'a second `memberList`'],
+  [onMessage('const { memberList } = body'), 'a second `memberList`'],
+  ['function onMessage(from, kind, memberList) {}', 'a second `memberList`'],
+])('%s gets one warning, on its line', (line, sentence) => {
+  const warnings = warningsOf(HEAD + line)
+  expect(warnings).toEqual([expect.stringMatching(/^Warning, line 3: /)])
+  expect(warnings[0]).toMatch(sentence)
+})
+
+test.each([
+  onMessage('body && body.list?.push(1); delete memberList[from]; from++'),
+  onMessage('const { memberList: theirs } = body; let timer = 0'),
+  onMessage("if (kind !== 'ack') send(from, body.replyKind, null)"),
+  onMessage("for (const { kind } of body) if (kind === 'dead') return"),
+  `${onMessage('body.forEach(merge)')} function merge() {}`,
+  'let timer = 5; function onTimer() {}',
+])('%s gets none', (line) => {
+  expect(warningsOf(HEAD + line)).toEqual([])
+})
+
+test('the listings and the starting scripts get none', () => {
+  expect([STARTER_SCRIPT, BLANK_SCRIPT].flatMap(warningsOf)).toEqual([])
+  for (const listing of PROTOCOL_LISTINGS)
+    expect(findWarnings(listing.text, findProtocol(listing, LOCAL_REGISTRY))).toEqual([])
+})
