@@ -71,7 +71,9 @@ test('a pair is chosen by keyboard, is described in words, opens from a link and
   await showView(page, 'space-time')
   await page.getByRole('button', { name: 'One pair' }).press('Enter')
   await page.getByRole('button', { name: 'Diagram options' }).press('Enter')
-  await page.getByRole('combobox', { name: 'Observer' }).press('Home')
+  await page.getByRole('button', { name: 'Zoom out' }).press('Tab')
+  await expect(page.getByRole('combobox', { name: 'Observer' })).toBeFocused()
+  await page.keyboard.press('Home')
   const stage = page.locator('.space-time-stage')
   const description = /n3’s timestamp at n0.*n3 down.*timeout.*n0 detects the failure after/
   await expect(stage).toHaveAccessibleDescription(description)
