@@ -6,7 +6,8 @@ import { EXIT_INTERRUPTED } from './errors.ts'
 import { runCli } from './program.ts'
 import { serveShard } from './threads.ts'
 
-// The task of a sweep's thread pool.
+// The tasks of the thread pools.
+export { gradeScript } from '../experiments/grading/grade.ts'
 export { runSweepTask } from '../experiments/sweep/task.ts'
 
 async function main(): Promise<void> {

@@ -6,6 +6,7 @@ import { checkCommand } from './commands/check.ts'
 import { decodeCommand } from './commands/decode.ts'
 import { detectCommand } from './commands/detect.ts'
 import { followCommand } from './commands/follow.ts'
+import { gradeCommand } from './commands/grade.ts'
 import { joinCommand } from './commands/join.ts'
 import { lessonsCommand } from './commands/lessons.ts'
 import { logsCommand } from './commands/logs.ts'
@@ -46,6 +47,7 @@ const COMMANDS: readonly ((context: Context) => Command)[] = [
   decodeCommand,
   logsCommand,
   lessonsCommand,
+  gradeCommand,
 ]
 
 export function createProgram(context: Context): Command {

@@ -1,0 +1,29 @@
+import { submission } from '../experiments/grading/submissions.ts'
+import { cli } from '../support/cli.ts'
+import { call, expect, openPage, test } from './fixture.ts'
+
+test('a task fails with one case, which opens at its moment', async ({ page }) => {
+  await openPage(page, '/?lesson=challenge-text-backward')
+  await expect(page.getByRole('button', { name: 'Edit the code' })).toBeVisible()
+  await expect(page.getByText('Close the editor')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Run tests' }).click()
+  const failure = page.locator('.own-text-shown')
+  await expect(failure).toContainText('the newest that it has seen, but is ABSENT', { timeout: 30_000 })
+  const node = /(n\d) reads a list/.exec(await failure.innerText())?.[1]
+  await page.getByRole('button', { name: 'Show me' }).click()
+  await expect(page.locator('.code-bar strong')).toContainText(`${node} reads a message`)
+  await expect(page.locator(':is(.lesson, .code-bar) .prime')).toHaveText(['Run tests'])
+  await page.getByRole('button', { name: 'Back to my run' }).click()
+  await expect.poll(async () => (await call(page, 'state')).nodes.length).toBe(8)
+})
+
+test('a protocol of its own gets the same result as from the command', async ({ page }) => {
+  const text = submission('never-detects')
+  const scenario = { protocol: 'own', code: { text, declares: { messages: ['push'] } } }
+  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario }))}`)
+  await page.getByRole('button', { name: 'Run tests' }).click()
+  await expect(page.getByText('3 of 5 tests passed.')).toBeVisible({ timeout: 30_000 })
+  const { scripts } = JSON.parse((await cli('grade --json -', { stdin: text })).stdout)
+  await expect(page.locator('.own-text-shown p')).toHaveText(scripts[0].reason)
+  await expect(page.getByRole('row', { name: 'Messages per node' })).toContainText('4.0')
+})
