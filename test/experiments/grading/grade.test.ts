@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { runScenario } from '../../../src/experiments/run.ts'
+import { STARTER_SCRIPT } from '../../../src/views/code/editor/custom-script.ts'
 import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { STORM, submission, WORKS } from './submissions.ts'
@@ -14,18 +15,29 @@ function grade(text: string, params = {}) {
 
 const eachRound = (statement: string): string => WORKS.replace('const peer', `${statement}\n  const peer`)
 
-test.each(someOf([['works', 2000]] as const, 1))(
+/** Each with its timeout, and whether it compares the clocks of different nodes. */
+const SOUND = [
+  ['member-map', 5000, true],
+  ['heartbeat-map', 4000, false],
+  ['works', 2000, true],
+] as const
+
+test.each(someOf(SOUND, 1))(
   '%s passes, and a wrong clock is reported apart',
-  (name, timeoutMs) => {
+  (name, timeoutMs, comparesClocks) => {
     const { passed, figures } = grade(submission(name))
     expect(passed).toBe(true)
     expect(figures?.detectionMs).toBeGreaterThanOrEqual(timeoutMs - 250)
     expect(figures?.detectionMs).toBeLessThan(timeoutMs + 2000)
     expect(figures?.messagesPerNodePerSecond).toBeGreaterThan(3)
     expect(figures?.messagesPerNodePerSecond).toBeLessThanOrEqual(4)
-    expect(figures?.falsePositivesWithWrongClock).toBeGreaterThan(figures?.falsePositives as number)
+    expect(Number(figures?.falsePositivesWithWrongClock) > Number(figures?.falsePositives)).toBe(comparesClocks)
   },
 )
+
+test('the script that a student starts from passes', () => {
+  expect(grade(STARTER_SCRIPT).tests.filter(({ status }) => status !== 'passed')).toEqual([])
+})
 
 const FAULTY = [
   ['does nothing', submission('does-nothing'), ['join: unheard']],

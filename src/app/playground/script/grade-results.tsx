@@ -3,6 +3,7 @@ import type { Figures, Grade } from '../../../experiments/grading/grade.ts'
 import { describeFailingCase } from '../../../formats/describe-grade.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
+import { bringIntoView } from '../../lessons/in-sight.tsx'
 import type { CounterexampleState } from './use-script-tests.ts'
 
 const MARKS = { passed: '✓', failed: '✗', skipped: '–' }
@@ -26,7 +27,7 @@ export function GradeResults({ grade: { tests, figures }, example }: Props) {
             </span>
             {grading.tests[name]}
             {failure && failure === firstFailure && (
-              <div className="own-text-shown">
+              <div className="own-text-shown" ref={bringIntoView}>
                 <p>
                   <InlineCode>{describeFailingCase(failure, t)}</InlineCode>
                 </p>

@@ -104,7 +104,8 @@ function useCounterexample(run: Run): CounterexampleState {
   // Editing a counterexample creates a branch, which is still not the user's own run.
   const away = shown !== null && shown.home !== branch ? shown : null
   const open = async (name: string, scenario: Scenario): Promise<boolean> => {
-    const opened = await run.load(scenario)
+    // Otherwise a run that was never played would be discarded, and there would be no way back.
+    const opened = await run.load(scenario, { isUndoable: true })
     if (opened.ok) setShown({ name, home: away?.home ?? branch })
     return opened.ok
   }
