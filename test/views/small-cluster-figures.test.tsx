@@ -17,7 +17,7 @@ import { scenarioOf } from '../support/play.ts'
 
 // Test files share their modules, so the mocks need fresh ones and must not outlive this file.
 vi.hoisted(() => vi.resetModules())
-vi.mock('../../src/ui/use-width.ts', () => ({ useWidth: () => [null, 600] }))
+vi.mock('../../src/ui/use-width.ts', () => ({ useWidth: () => [null, 600], useHeight: () => [null, 0] }))
 afterAll(() => {
   vi.doUnmock('../../src/ui/use-width.ts')
   vi.resetModules()
