@@ -4,7 +4,7 @@ import type { Scenario } from './scenario.ts'
 /** Above this many nodes, a worker per node takes too long to start. */
 const MAX_WORKERS = 64
 /** Each worker's heap grows in a message storm, so more of them would not fit in a gigabyte. */
-const MAX_SCRIPT_WORKERS = 8
+export const MAX_SCRIPT_WORKERS = 12
 const SHARDS = 4
 
 /** Returns the default number of workers: one per node, or a few shards for a larger cluster. */

@@ -3,12 +3,15 @@
  * summed over the whole cluster and round, so the result depends neither on the machine nor on shards and windows.
  */
 import type { MessageStorm } from '../core/message-storm.ts'
+import { MAX_SCRIPT_WORKERS } from '../core/shards.ts'
 import type { MessageLoad, WindowBounds, WindowReport } from './tick-window.ts'
 
-const LIMIT_MB = 300
-const LIMIT_BYTES = LIMIT_MB * 1_000_000
-/** Above this, the limit may be one window away: each message can cause a broadcast to 256 nodes. */
-const HEAVY_BYTES = LIMIT_BYTES / 256
+const MB = 1_000_000
+
+/** Returns the limit in bytes. The clusters that have the most workers leave less of a gigabyte for messages. */
+export function loadLimit(nodes: number): number {
+  return nodes > 8 && nodes <= MAX_SCRIPT_WORKERS ? 200 * MB : 300 * MB
+}
 
 interface RoundLoad {
   readonly startBytes: number
@@ -20,29 +23,32 @@ interface RoundLoad {
 }
 
 /** Counts the round that begins at `tick`, with `before` messages in flight. */
-export function createRoundLoad(tick: number, before: number, startBytes: number): RoundLoad {
+export function createRoundLoad(limit: number, tick: number, before: number, startBytes: number): RoundLoad {
   const total = { bytes: startBytes, multiplies: false }
   let messages = before
   return {
     startBytes,
-    roomBytes: () => LIMIT_BYTES - total.bytes,
+    roomBytes: () => limit - total.bytes,
     add(reports) {
       for (const { load, posted } of reports) {
         messages += posted.length / 2
         total.bytes += load?.bytes ?? 0
         total.multiplies ||= load?.multiplies ?? false
       }
-      if (!overflows(total, LIMIT_BYTES)) return null
-      return { code: 'message-storm', values: { tick, before, limitMb: LIMIT_MB } }
+      if (!overflows(total, limit)) return null
+      return { code: 'message-storm', values: { tick, before, limitMb: limit / MB } }
     },
     nextRound: (next, inFlight) =>
-      createRoundLoad(next, inFlight, Math.floor((total.bytes * inFlight) / Math.max(1, messages))),
+      createRoundLoad(limit, next, inFlight, Math.floor((total.bytes * inFlight) / Math.max(1, messages))),
   }
 }
 
 /** Whether shards must take turns. In parallel, each of them could fill all the room that is left. */
-export function isHeavy({ roomBytes = LIMIT_BYTES }: WindowBounds): boolean {
-  return LIMIT_BYTES - roomBytes > HEAVY_BYTES
+export function isHeavy({ roomBytes }: WindowBounds, nodes: number): boolean {
+  if (roomBytes === undefined) return false
+  const limit = loadLimit(nodes)
+  // The limit may be one window away, because each message can cause a broadcast to 256 nodes.
+  return limit - roomBytes > limit / 256
 }
 
 export function overflows({ bytes, multiplies }: MessageLoad, roomBytes: number): boolean {

@@ -19,7 +19,7 @@ export type WindowBounds = Pick<TickWindow, 'from' | 'until' | 'roomBytes'>
 /** Returns the window for the next node, with the room that the nodes before it have left. */
 export function remainingAfter(window: WindowBounds, reports: readonly WindowReport[]): WindowBounds {
   const { from, until, roomBytes } = window
-  if (roomBytes === undefined) return { from, until }
+  if (roomBytes === undefined) return window
   return { from, until, roomBytes: reports.reduce((room, { load }) => room - (load?.bytes ?? 0), roomBytes) }
 }
 

@@ -8,12 +8,14 @@ import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-scrip
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
-import { createRoundLoad, estimateBytes } from '../../../src/sim/engine/message-load.ts'
+import { workersFor } from '../../../src/sim/core/shards.ts'
+import { createRoundLoad, estimateBytes, loadLimit } from '../../../src/sim/engine/message-load.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { followRun } from '../../../src/sim/engine/traced/call-replay.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
+import { PROTOCOL_LISTINGS, scriptOf } from '../../../src/sim/script/listings/registry.ts'
 import {
   isFlooded,
   messagesSentBetween,
@@ -60,18 +62,24 @@ measured('the graph’s sample of a flooded round is small, and has every link',
   expect(new Set(sample.map(({ from, to }) => `${from} ${to}`)).size).toBe(12 * 11)
 })
 
+test('a script keeps a worker per node up to the default size', () => {
+  const { code } = input
+  expect(workersFor(scenarioOf({ code }))).toBe(12)
+  expect(workersFor(scenarioOf({ code, nodes: 13 }))).toBe(4)
+})
+
 const sending = (megabytes, multiplies) => [
   { posted: [0, 0, 0, 0], load: { bytes: megabytes * 1e6, multiplies } },
 ]
 
 test('heavy traffic is a storm only in a round in which messages multiply', () => {
-  const load = createRoundLoad(20, 7, 0)
+  const load = createRoundLoad(300e6, 20, 7, 0)
   expect(load.add(sending(2000, false))).toBeNull()
   expect(load.add(sending(1, true))?.values).toMatchObject({ tick: 20, before: 7 })
 })
 
 test('only messages that are still in flight count in the next round', () => {
-  const load = createRoundLoad(0, 0, 0)
+  const load = createRoundLoad(300e6, 0, 0, 0)
   expect(load.add(sending(300, true))).toBeNull()
   expect([0, 1, 2].map((inFlight) => load.nextRound(10, inFlight).startBytes)).toEqual([0, 150e6, 300e6])
 })
@@ -167,3 +175,38 @@ measured('the script check reports the storm in a run without needless faults', 
   const result = [...checkScriptInvariants({ scenario, runs: 50 })].at(-1)
   expect(result?.broken[0]).toMatchObject({ invariant: 'storm', scenario: { actions: [] } })
 })
+
+const HEAVY = [
+  ...PROTOCOL_LISTINGS.map(({ protocol, without }) => ({ protocol, params: { ...without } })),
+  { protocol: 'timestamps', params: { spread: 'broadcast', exchange: 'push-pull' } },
+  { protocol: 'timestamps', params: { fanout: 64, exchange: 'push-pull', latencyMinTicks: 100 } },
+  { protocol: 'timestamps', params: { spread: 'relay', exchange: 'push-pull' } },
+  { protocol: 'ring', params: { watchers: 8 } },
+]
+
+measured.each(HEAVY)(
+  '$protocol $params uses under a fifth of the limit, with duplicates and a pause',
+  (heavy) => {
+    const actions = [
+      { at: 0, kind: 'duplicates', percent: 100, forTicks: 0 },
+      { at: 50, kind: 'freeze', node: 0, forTicks: 250 },
+      { at: 50, kind: 'slow', node: 1, every: 30, forTicks: 0 },
+    ]
+    const builtIn = scenarioOf({ ...heavy, nodes: 12, actions })
+    const scripted = scenarioOf({ ...builtIn, code: { text: scriptOf(builtIn) } })
+    let bytes = 0
+    const onTransmit = ({ body }) => {
+      bytes += estimateBytes(body)
+    }
+    const engine = createLocalEngine({ scenario: scripted, registry, records: false, onTransmit })
+    const { ticksPerRound } = scripted.params
+    let peak = 0
+    for (let until = ticksPerRound; until <= 400; until += ticksPerRound) {
+      engine.run(until)
+      peak = Math.max(peak, bytes)
+      bytes = engine.checkpoint().coordinator.loadBytes
+    }
+    expect(peak).toBeGreaterThan(0)
+    expect(peak).toBeLessThan(loadLimit(scripted.nodes) / 5)
+  },
+)

@@ -12,7 +12,7 @@ import type { MessageStorm } from '../../core/message-storm.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { scheduleOf } from '../../core/schedule.ts'
 import { thawTick } from '../../core/scheduled-events.ts'
-import { createRoundLoad } from '../message-load.ts'
+import { createRoundLoad, loadLimit } from '../message-load.ts'
 import {
   isDuplicatePosting,
   isStreamPosting,
@@ -101,7 +101,9 @@ export function createCoordinator({
   let lost: readonly number[] = []
   /** Whether a process may have ended in the last window with streams still in flight. */
   let hasEnded = true
-  let load = isLimited ? createRoundLoad(now, traffic.count(), from?.loadBytes ?? 0) : null
+  let load = isLimited
+    ? createRoundLoad(loadLimit(scenario.nodes), now, traffic.count(), from?.loadBytes ?? 0)
+    : null
   let storm: MessageStorm | null = null
 
   const begin = (): void => {

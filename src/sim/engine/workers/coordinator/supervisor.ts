@@ -2,7 +2,6 @@
  * Supervises the shard workers: sends them requests, collects their responses, ends processes and handles
  * workers that fail or time out.
  */
-
 import type { NodeState } from '../../../core/protocol.ts'
 import type { Scenario } from '../../../core/scenario.ts'
 import { shardName, shardOf } from '../../../core/shards.ts'
