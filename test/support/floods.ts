@@ -28,6 +28,11 @@ function learn(member) {
 function onRound() { learn(self) }
 function onMessage(from, kind, member) { learn(member) }`
 
+const WITH_LISTS = ONCE.replace("'hello', member)", "'hello', [member, memberList], 8)").replace(
+  'member) { learn(member) }',
+  'body) { learn(body[0]) }',
+)
+
 const hops = (count) => `
 let started = false
 function pass(hops) { for (const to of range(nodes)) if (to !== self) send(to, 'hello', hops) }
@@ -45,4 +50,5 @@ export const FLOODS = [
   { name: 'a flood of 7 hops among 5 nodes', scenario: own(5, hops(7)), digest: 'c231d42335e6a5a0' },
   { name: 'a flood of 4 hops among 12 nodes', scenario: own(12, hops(4)), digest: 'f59d0890993d5601' },
   { name: 'a hub that relays for 256 nodes', scenario: own(256, HUB), digest: 'f645d3f92d597ff7' },
+  { name: 'a flood of 64 member lists', scenario: own(64, WITH_LISTS), digest: 'c0d1dad7d46fe49b' },
 ]

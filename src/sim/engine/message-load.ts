@@ -8,9 +8,10 @@ import type { MessageLoad, WindowBounds, WindowReport } from './tick-window.ts'
 
 const MB = 1_000_000
 
-/** Returns the limit in bytes. The clusters that have the most workers leave less of a gigabyte for messages. */
+/** Returns the limit in bytes. The more workers a cluster has, the less of a gigabyte is left for messages. */
 export function loadLimit(nodes: number): number {
-  return nodes > 8 && nodes <= MAX_SCRIPT_WORKERS ? 200 * MB : 300 * MB
+  if (nodes > MAX_SCRIPT_WORKERS) return 350 * MB
+  return nodes > 8 ? 200 * MB : 300 * MB
 }
 
 interface RoundLoad {
