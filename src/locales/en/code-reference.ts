@@ -59,7 +59,7 @@ export const enBuiltins: ByName<ReferenceEntry> = {
   },
   sorted: {
     written: "sorted(list, 'field')",
-    means: 'The records of a list, sorted by a field.',
+    means: 'The objects of a list, sorted by a field.',
   },
 }
 
@@ -76,7 +76,11 @@ export const enKeywords: ByName<ReferenceEntry> = {
     written: 'memberList',
     means: 'The member list: for each member its last timestamp or counter. The views display it.',
   },
-  beliefs: { written: 'beliefs', means: 'What the node believes of each member. The views display it.' },
+  beliefs: {
+    written: 'beliefs',
+    means:
+      'What the node believes of each member. Without it, a listed member is alive and a deleted one removed.',
+  },
   alarm: {
     written: 'alarm',
     means: 'As soon as now() has passed it, onAlarm is called.',
@@ -112,6 +116,33 @@ export const enKeywords: ByName<ReferenceEntry> = {
     written: 'list.indexOf(value)',
     means: 'Its index in the list, from 0; −1 if it is not there.',
   },
+  slice: { written: 'list.slice(from, to)', means: 'A copy of a part of the list: list[from:to] in Python.' },
+  filter: {
+    written: 'list.filter(one => …)',
+    means: 'A new list of the entries for which the function is true.',
+  },
+  forEach: { written: 'list.forEach(one => …)', means: 'Calls the function for each entry.' },
+  Object: {
+    written: 'Object.keys(object)',
+    means: 'The keys of an object, as strings. There are also Object.values and Object.entries.',
+  },
+  Map: {
+    written: 'new Map()',
+    means: 'A dictionary with get, set, has, delete and size. Its keys keep their type.',
+  },
+  Set: { written: 'new Set()', means: 'A set with add, has, delete and size.' },
+  Number: { written: 'Number(key)', means: 'Converts a string, such as an object’s key, to a number.' },
+  Math: {
+    written: 'Math.floor(a), Math.random(), …',
+    means: 'JavaScript’s maths functions. Math.random() follows the run’s random seed.',
+  },
+  Date: { written: 'Date.now()', means: 'The time on the node’s own clock, in ms.' },
+  console: { written: 'console.log(value, …)', means: 'Prints to the output, with the node and the time.' },
+  undefined: {
+    written: 'undefined',
+    means: 'What an object or Map returns for a key that it does not have.',
+  },
+  delete: { written: 'delete object[key]', means: 'Removes an entry. For a Map, write map.delete(key).' },
   const: { written: 'const name = value', means: 'Declares a constant.' },
   let: { written: 'let name = value', means: 'Declares a variable.' },
   function: { written: 'function name(value) { … }', means: 'Declares a function: def in Python.' },

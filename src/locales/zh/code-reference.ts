@@ -52,7 +52,7 @@ export const zhBuiltins: ByName<ReferenceEntry> = {
     written: 'having(list, value)',
     means: '列表中等于某个值的位置：having(beliefs, LIVE) 是被判断为存活的成员。',
   },
-  sorted: { written: "sorted(list, 'field')", means: '按某个字段排序的记录列表。' },
+  sorted: { written: "sorted(list, 'field')", means: '按某个字段排序的对象列表。' },
 }
 
 export const zhKeywords: ByName<ReferenceEntry> = {
@@ -61,7 +61,10 @@ export const zhKeywords: ByName<ReferenceEntry> = {
   seeds: { written: 'seeds', means: '种子节点，即每个节点启动时已知的成员。' },
   lateJoiners: { written: 'lateJoiners', means: '开始时不在集群中、之后可能加入的成员。' },
   memberList: { written: 'memberList', means: '成员列表：每个成员最近的时间戳或计数。各视图据此显示。' },
-  beliefs: { written: 'beliefs', means: '节点对每个成员的判断。各视图据此显示。' },
+  beliefs: {
+    written: 'beliefs',
+    means: '节点对每个成员的判断。省略时，列表中的成员视为存活，被删除的成员视为已移除。',
+  },
   alarm: { written: 'alarm', means: '节点下次检查列表的时间：now() 一超过它，就调用 onAlarm。' },
   timer: { written: 'timer', means: 'elapsed() 一超过它，就调用 onTimer。' },
   wake: { written: 'wake', means: '调用 onWake 的 tick。' },
@@ -85,6 +88,24 @@ export const zhKeywords: ByName<ReferenceEntry> = {
   concat: { written: 'list.concat(other)', means: '首尾相接的新列表，相当于 Python 的 list + other。' },
   includes: { written: 'list.includes(value)', means: '列表中是否有它，相当于 Python 的 value in list。' },
   indexOf: { written: 'list.indexOf(value)', means: '它在列表中的位置，从 0 开始；不存在时为 −1。' },
+  slice: { written: 'list.slice(from, to)', means: '复制列表的一部分，相当于 Python 的 list[from:to]。' },
+  filter: { written: 'list.filter(one => …)', means: '由使函数为真的各项组成的新列表。' },
+  forEach: { written: 'list.forEach(one => …)', means: '对每一项调用一次该函数。' },
+  Object: {
+    written: 'Object.keys(object)',
+    means: '对象的各个键，均为字符串。另有 Object.values 和 Object.entries。',
+  },
+  Map: { written: 'new Map()', means: '字典，提供 get、set、has、delete 和 size。键保持原有类型。' },
+  Set: { written: 'new Set()', means: '集合，提供 add、has、delete 和 size。' },
+  Number: { written: 'Number(key)', means: '把字符串（例如对象的键）转换为数字。' },
+  Math: {
+    written: 'Math.floor(a), Math.random(), …',
+    means: 'JavaScript 的数学函数。Math.random() 由本次运行的随机种子决定。',
+  },
+  Date: { written: 'Date.now()', means: '节点本地时钟的时间，单位毫秒。' },
+  console: { written: 'console.log(value, …)', means: '打印到输出区，并注明节点和时间。' },
+  undefined: { written: 'undefined', means: '对象或 Map 中没有某个键时得到的值。' },
+  delete: { written: 'delete object[key]', means: '删除一项。对于 Map，请写 map.delete(key)。' },
   const: { written: 'const name = value', means: '声明常量。' },
   let: { written: 'let name = value', means: '声明变量。' },
   function: { written: 'function name(value) { … }', means: '声明函数，相当于 Python 的 def。' },

@@ -53,6 +53,12 @@ export function stampEntries(list: ArrayLike<number>, nodes = list.length): Mess
   return entries
 }
 
+/** Returns what a list, object or Map holds for a member. A script may send its member list as any of them. */
+export function entryFor(body: unknown, member: number): unknown {
+  if (body instanceof Map) return body.get(member) ?? body.get(String(member))
+  return typeof body === 'object' && body !== null ? Reflect.get(body, member) : undefined
+}
+
 const FIELDS = 3
 
 export function packEntries(entries: readonly MessageEntry[]): Float64Array {

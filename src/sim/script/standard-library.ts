@@ -103,6 +103,8 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   'Object.fromEntries': unary((pairs, machine, at) =>
     Object.fromEntries(toPairs(pairs, machine, at).map(([key, value]) => [fieldName(key, at), value])),
   ),
+  // A checkpoint would not preserve the freezing, and a correct script does not depend on it.
+  'Object.freeze': unary((value) => value),
   'Object.hasOwn': { arity: [2, 2], run: ([owner, key], _, at) => hasEntry(owner, key, at) },
   'Object.assign': {
     arity: [1, MANY],

@@ -7,6 +7,7 @@ import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.t
 import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
 import { protocolListingOf } from '../../../src/sim/script/listings/registry.ts'
 import { IS_FULL, someOf } from '../../support/cases.ts'
+import { MAP_SCENARIO } from '../../support/map-script.ts'
 import { digestOf, endTick, play, scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
 
@@ -60,6 +61,18 @@ function onOneThread(scenario: Scenario) {
 }
 
 describe('scripted nodes', () => {
+  test('with a Map give one digest in workers, on one thread and from a checkpoint', async () => {
+    const scenario = scenarioOf(MAP_SCENARIO)
+    const { chunks, crashes } = await inThreads(scenario)
+    expect(crashes).toEqual([])
+    const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+    engine.run(endTick(scenario, 10))
+    const from = engine.checkpoint()
+    expect(digestOf(engine.run(endTick(scenario, ROUNDS)))).toBe(digestOf(chunks))
+    const rewound = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, from })
+    expect(digestOf(rewound.run(endTick(scenario, ROUNDS)))).toBe(digestOf(chunks))
+  })
+
   test('run the script instead of the protocol', async () => {
     const changed = scripted(text.replace('return pick(callable(), count', 'return pick(callable(), 1'))
     const { chunks, crashes } = await inThreads(changed)

@@ -67,6 +67,23 @@ describe('a program', () => {
   })
 })
 
+describe('a script in the syntax of release 1.3', () => {
+  test.each([
+    ['f()', 'function f() { let a; return a }', null],
+    ['f()', 'function f() { console.log(typeof self) }', null],
+    ['f()', 'function f() { return later }\nlet later = 1', null],
+    ['f(1, 2)', 'function f(Map, undefined) { let Math; return [Map, undefined, Math] }', [1, 2, null]],
+    ['f(1)', 'function f(a) { { const a = a + 1; return a } }', 2],
+    ['f(1)', 'function f(neighbours) { return neighbours + neighbours().length }', 4],
+  ])('keeps the value of %s with %s', (expression, functions, value) => {
+    expect(resultOf(expression, functions)).toEqual(value)
+  })
+
+  test('is one that does not use undefined', () => {
+    expect(resultOf('f() === undefined', 'function f() {}')).toBe(true)
+  })
+})
+
 describe('errors are reported with their line, in words that a beginner can act on', () => {
   test.each([
     ['memberlist[0] = 3', 'Line 4: `memberlist` is not defined. Did you mean `memberList`?'],
@@ -74,9 +91,8 @@ describe('errors are reported with their line, in words that a beginner can act 
       'let a = 3 +',
       'Line 5: `}` is not expected here. Is a bracket, a comma or an operator missing before it?',
     ],
-    ['if (self == 3) return', 'Line 4: There is no operator `==`. Did you mean `===`?'],
     ['rnage(3)', 'Line 4: There is no function `rnage`. Did you mean `range`?'],
-    ['send(1)', 'Line 4: `send` takes 3 to 5 arguments, not 1.'],
+    ['send(1)', 'Line 4: `send` takes 2 to 5 arguments, not 1.'],
     [
       "send(1, 'pull', 3)",
       'Line 4: There is no message kind called `pull`. The kinds are push, request, reply.',
@@ -84,38 +100,80 @@ describe('errors are reported with their line, in words that a beginner can act 
     ["send(0, 'push', 3)", 'Line 4: A node cannot send a message to itself.'],
     ['const a = 3\na = 4', 'Line 5: `a` cannot be changed.'],
     ['self = 4', 'Line 4: `self` cannot be changed.'],
-    ['let now = 4', 'Line 4: `now` is already defined. Choose another name.'],
     [
       'memberList[4] = 0',
       'Line 4: `memberList[4]`: the list has no entry 4. The first is 0, and the last 3.',
     ],
     [
       'const a = { time: 3 }\na.tme = a.tme + 1',
-      'Line 5: This record has no field `tme`. Did you mean `time`?',
+      'Line 5: In `a.tme + 1` there is `undefined` where a number is needed.',
     ],
     ["const a = 'x' - 1", "Line 4: In `'x' - 1` there is a string where a number is needed."],
-    ['if (self) return', 'Line 4: In `self` there is a number where true or false is needed.'],
     ['const a = 0 / 0', 'Line 4: `0 / 0` has no result.'],
     [
       'while (true) {}',
       'Line 4: This took more than 250,800 steps and was stopped. Is there an infinite loop?',
     ],
     ['start()', 'Line 4: Too many nested calls. Does a function call itself forever?'],
-    ['class A {}', 'Line 4: `class A {}` is not part of this language.'],
+    [
+      'class A {}',
+      'Line 4: `class A {}` is not part of this language. Use a plain object, such as `{ id, time }`, and pass it to your functions.',
+    ],
     ["const a = 'x", "Line 4: `'` is never closed."],
     ['let a = 1\nlet a = 2', 'Line 5: `a` is already defined. Choose another name.'],
     [
-      'memberList = []',
-      'Line 1: `memberList` must be a list with a number for each member, such as perMember(0).',
+      'memberList = 3',
+      'Line 4: `memberList` must be a list, an object or a Map that has a number for each known member.',
     ],
-    ['beliefs[1] = 9', 'Line 2: 9 is not allowed in `beliefs`.'],
+    [
+      'beliefs[1] = 9\nbeliefs[2] = LIVE',
+      'Line 4: `9` is not allowed in `beliefs`. Use one of UNKNOWN, LIVE, STALE, REMOVED.',
+    ],
+    [
+      'memberList[1] = 0.5\nmemberList[2] = 1',
+      'Line 4: `0.5` is not allowed in `memberList`. Round it with `Math.floor`.',
+    ],
+    [
+      'memberList = new Map()\nmemberList.set(1, { time: 3 })\nmemberList.set(2, 1)',
+      'Line 5: `{time: 3}` is not allowed in `memberList`. It holds one whole number per member. Keep anything else in another variable.',
+    ],
+    [
+      'memberList = {}\nmemberList.self = 1',
+      "Line 5: `memberList` has an entry for `'self'`, but the members are the numbers 0 to 3.",
+    ],
+    ['send(1, ‘push’, 1)', "Line 4: `‘` is a curly quote. Write `'` instead."],
+    ["send(1, 'push’, 1)", "Line 4: `’` is a curly quote. Write `'` instead."],
+    ['max(1，2)', 'Line 4: `，` is full-width punctuation. Write `,` instead.'],
+    ['seeds。push(1)', 'Line 4: `。` is full-width punctuation. Write `.` instead.'],
+    ['Math.flor(1)', 'Line 4: There is no function `Math.flor`. Did you mean `Math.floor`?'],
+    ['Math.sinh(1)', 'Line 4: There is no function `Math.sinh`.'],
+    ['seeds.toSpliced(1)', 'Line 4: There is no function `toSpliced`.'],
+    ['sin(1)', 'Line 4: There is no function `sin`. Did you mean `Math.sin`?'],
+    ['round(1.5)', 'Line 4: Write `Math.round` here, not `round`.'],
+    ['new Date().getTime()', 'Line 4: Write `Date.now()` here, not `new Date`.'],
+    ['new Map()[1] = 2', 'Line 4: In `new Map()[1]` there is a Map. Use `.set(key, value)` with it.'],
+    [
+      'seeds.has(1)',
+      'Line 4: In `seeds.has(1)` there is a list, which has no method `has`. Did you mean `includes`?',
+    ],
+    [
+      "send('0', 'push')",
+      'Line 4: A node cannot send a message to itself. An object’s keys are strings, so compare `Number(id)` with `self`.',
+    ],
+    [
+      'await now()',
+      'Line 4: `await` is not part of this language. Call `send(…)`, and handle the reply in `onMessage`.',
+    ],
+    [
+      'setTimeout(() => {}, 5)',
+      'Line 4: `setTimeout` is not part of this language. Declare `let timer` at the top, set `timer = elapsed() + 500`, and put the code in `function onTimer()`.',
+    ],
   ])('%s', (lines, sentence) => {
     expect(messagesOf(lines)).toEqual([sentence])
   })
 
   test.each([
     ['for (id of seeds) {}', 'Line 4: Write `(const id of …)` here, not `(id of …)`.'],
-    ['for (const id in seeds) {}', 'Line 4: Write `for (const one of …)` here, not `for (… in …)`.'],
     ['for id in range(nodes):', 'Line 4: Write `for (const one of list) { … }` here, not `for id`.'],
     ['if self == 3:', 'Line 4: Write `if (…) { … }` here, not `if self`.'],
     ['if (self === 3):\n  return', 'Line 4: Write `{ … }` here, not `:`.'],
@@ -125,17 +183,13 @@ describe('errors are reported with their line, in words that a beginner can act 
     ['if (self === 3 or nodes > 3) return', 'Line 4: Write `||` here, not `or`.'],
     ['if (not seeds.includes(3)) return', 'Line 4: Write `!` here, not `not`.'],
     ['if (3 not in seeds) return', 'Line 4: Write `!list.includes(…)` here, not `not in`.'],
-    ['if (3 in seeds) return', 'Line 4: There is no operator `in`. Did you mean `list.includes(…)`?'],
     ['const a = 3 if self === 3 else 4', 'Line 4: Write `b ? a : c` here, not `a if b else c`.'],
     ['const a = True', 'Line 4: `True` is not defined. Did you mean `true`?'],
     ['const a = None', 'Line 4: `None` is not defined. Did you mean `null`?'],
     ['const a = len(seeds)', 'Line 4: There is no function `len`. Did you mean `list.length`?'],
     ['seeds.append(3)', 'Line 4: There is no function `append`. Did you mean `push`?'],
     ['# a note', 'Line 4: Write `//` here, not `#`.'],
-    [
-      'print(self)',
-      'Line 4: There is no print function. Run the script and step through a call: the values appear beside each line.',
-    ],
+    ['print(self)', 'Line 4: There is no function `print`. Did you mean `console.log`?'],
     ['count = 3', 'Line 4: `count` is new. Write `let count = …` the first time.'],
     ['memberlist = 3', 'Line 4: `memberlist` is not defined. Did you mean `memberList`?'],
     ['else now()', 'Line 4: `else` must come right after the `}` of an `if (…) { … }`.'],

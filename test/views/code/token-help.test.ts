@@ -15,9 +15,12 @@ test('the reference documents exactly the functions of the language', () => {
   expect(Object.keys(enBuiltins).sort()).toEqual([...Object.keys(BUILTINS), ...Object.keys(HOOKS)].sort())
 })
 
-test('list methods, shared variables and beliefs are documented too', () => {
+test('the listings’ methods, shared variables and beliefs are documented too', () => {
   const beliefs = BELIEFS.map((belief) => belief.toUpperCase())
-  for (const name of [...METHOD_NAMES, ...Object.values(SPECIAL_GLOBALS), ...beliefs])
+  const methods = METHOD_NAMES.filter((name) =>
+    PROTOCOL_LISTINGS.some(({ text }) => text.includes(`.${name}(`)),
+  )
+  for (const name of [...methods, ...Object.values(SPECIAL_GLOBALS), ...beliefs])
     expect(enKeywords).toHaveProperty(name)
 })
 

@@ -6,6 +6,7 @@
 import { flipBit, LINK_COPY } from '../../core/event.ts'
 import { isSolicited, type Message, type Outgoing, type Protocol } from '../../core/protocol.ts'
 import type { Rng } from '../../core/rng.ts'
+import { entryFor } from '../../core/round-details.ts'
 import type { NodeEnvironment } from './environment.ts'
 
 /**
@@ -58,10 +59,12 @@ const BITS = 42
  */
 export function corruptStamp(protocol: Garbling, body: unknown, subject: number, bit: number): unknown {
   if (protocol.garble) return protocol.garble(body, subject, bit)
-  if (!(body instanceof Float64Array || Array.isArray(body)) || !Number.isFinite(body[subject])) return body
-  const copy = body.slice()
-  copy[subject] = flipBit(body[subject] as number, bit)
-  return copy
+  const stamp = entryFor(body, subject)
+  if (!Number.isFinite(stamp)) return body
+  const flipped = flipBit(stamp as number, bit)
+  if (body instanceof Map) return new Map(body).set(body.has(subject) ? subject : String(subject), flipped)
+  const copy = body instanceof Float64Array || Array.isArray(body) ? body.slice() : { ...(body as object) }
+  return Object.assign(copy, { [subject]: flipped })
 }
 
 /** Flips a random bit of a random timestamp in a body. */

@@ -8,6 +8,7 @@ import { tableOf } from '../../core/holding.ts'
 import { catchStorm } from '../../core/message-storm.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import {
+  entryFor,
   type MessageEntry,
   type MessageVersion,
   NO_DETAILS,
@@ -85,6 +86,12 @@ export function createInspector(registry: EngineRegistry, checkpoints: Checkpoin
   }
 }
 
+/** Reads a script's body as a member list. An array is only taken for one if it has an element for every node. */
+function scriptedList(body: unknown, length: number): ArrayLike<number> {
+  if (Array.isArray(body) || body instanceof Float64Array) return body.length === length ? body : []
+  return Array.from({ length }, (_, member) => entryFor(body, member) as number)
+}
+
 function entriesOf(
   { kind, body }: Message,
   protocol: AnyProtocol | null,
@@ -95,10 +102,9 @@ function entriesOf(
   const table = protocol && tableOf(protocol)
   const length = table ? table.variables.length * table.rows : scenario.nodes
   try {
-    const list = body as ArrayLike<number>
-    // Only an array with an element for every node can be taken for a script's member list.
-    const isList = code === undefined || list.length === length
-    const entries = protocol?.entries?.(body, kind) ?? (isList ? stampEntries(list, length) : [])
+    const entries =
+      protocol?.entries?.(body, kind) ??
+      stampEntries(code ? scriptedList(body, length) : (body as ArrayLike<number>), length)
     return entries.filter(
       ({ member, stamp }) =>
         Number.isInteger(member) && member >= 0 && member < length && typeof stamp === 'number',

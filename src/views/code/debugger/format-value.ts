@@ -7,14 +7,17 @@ import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 
 /** Longer arrays are truncated. */
 const MAX_ENTRIES = 8
+/** An object or Map often has an entry per member, so it gets more room. */
+const MAX_FIELDS = 16
 
 /** Numbers in the `beliefs` variable are shown by their constant's name. */
 const BELIEFS_NAME = /^beliefs\b/
 
 /** Formats a value compactly. `path` is the variable or element that holds it. */
-export function formatScriptValue(value: Value | undefined, path: string, messages: Messages): string {
+export function formatScriptValue(value: Value, path: string, messages: Messages): string {
   const { number } = messages.format
-  if (value === undefined) return messages.codeView.deleted
+  // Only an entry can be deleted. A variable is plainly `undefined`.
+  if (value === undefined && /[.[]/.test(path)) return messages.codeView.deleted
   if (typeof value === 'number') {
     const belief = BELIEFS_NAME.test(path) ? BELIEFS[value] : undefined
     if (belief !== undefined) return belief.toUpperCase()
@@ -23,15 +26,23 @@ export function formatScriptValue(value: Value | undefined, path: string, messag
   }
   if (typeof value === 'string') return `'${value}'`
   if (typeof value !== 'object' || value === null) return String(value)
-  const inside = (entry: Value): string => formatScriptValue(entry, '', messages)
   if (value instanceof Float64Array) return messages.codeView.perMember(value.length)
-  if (Array.isArray(value)) {
-    const shown = value.slice(0, MAX_ENTRIES).map(inside)
-    return `[${[...shown, ...(value.length > MAX_ENTRIES ? ['…'] : [])].join(', ')}]`
-  }
-  return `{ ${Object.entries(value)
-    .map(([name, field]) => `${name}: ${inside(field)}`)
-    .join(', ')} }`
+  const plain = (entry: Value): string => formatScriptValue(entry, '', messages)
+  const inside = (entry: Value): string => formatScriptValue(entry, path === 'beliefs' ? path : '', messages)
+  if (Array.isArray(value)) return `[${joinFirst([...value], MAX_ENTRIES, inside)}]`
+  if (value instanceof Set) return `Set ${braced([...value], plain)}`
+  if (value instanceof Map)
+    return `Map ${braced([...value], ([key, entry]) => `${plain(key)} => ${inside(entry)}`)}`
+  return braced(Object.entries(value), ([name, field]) => `${name}: ${inside(field)}`)
+}
+
+function braced<T>(items: readonly T[], format: (item: T) => string): string {
+  return items.length === 0 ? '{}' : `{ ${joinFirst(items, MAX_FIELDS, format)} }`
+}
+
+function joinFirst<T>(items: readonly T[], count: number, format: (item: T) => string): string {
+  const shown = items.slice(0, count).map(format).join(', ')
+  return items.length > count ? `${shown}, …` : shown
 }
 
 /** Describes a handler call in a few words. */

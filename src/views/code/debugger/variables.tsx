@@ -1,8 +1,11 @@
-/** The debugger's variables panel: locals, node state and per-member arrays. */
+/** The debugger's variables panel: locals, node state and per-member lists. */
 
 import { nodeName } from '../../../locales/node-name.ts'
+import { entryFor } from '../../../sim/core/round-details.ts'
 import type { LineStep, NamedValue } from '../../../sim/script/line-recorder.ts'
 import type { ReplayedCall } from '../../../sim/script/replay-call.ts'
+import { SPECIAL_GLOBALS } from '../../../sim/script/script-api.ts'
+import { isPrimitive, toIndex, type Value } from '../../../sim/script/value.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { formatScriptValue } from './format-value.ts'
 import { type Assignment, stepEffects } from './step-effects.ts'
@@ -21,7 +24,7 @@ export function Variables({ followed, at, node }: Props) {
   const { localChanges, stateChanges: changes } = stepEffects(followed, at)
   const locals = applyAssignments(step.locals, localChanges)
   const state = steps[at + 1]?.globals ?? followed.globals
-  const tables = [...state, ...locals].filter(({ value }) => value instanceof Float64Array)
+  const tables = [...state, ...locals].filter(isPerMember)
   return (
     <div className="code-values">
       {locals.length > 0 && (
@@ -33,6 +36,19 @@ export function Variables({ followed, at, node }: Props) {
   )
 }
 
+/** Returns the members for which a variable has an entry, or none if its keys are not members. */
+function membersIn({ name, value }: NamedValue): number[] {
+  if (value instanceof Float64Array) return [...value.keys()]
+  // The keys of any other variable may be sequence numbers, for example.
+  if (isPrimitive(value) || (name !== SPECIAL_GLOBALS.stamps && name !== SPECIAL_GLOBALS.beliefs)) return []
+  const keys = (value instanceof Map ? [...value.keys()] : Object.keys(value)).map(toIndex)
+  return keys.every((key): key is number => typeof key === 'number' && key >= 0) ? keys : []
+}
+
+function isPerMember(variable: NamedValue): boolean {
+  return membersIn(variable).length > 0
+}
+
 interface VariableListProps {
   readonly heading: string
   readonly names: readonly NamedValue[]
@@ -41,14 +57,17 @@ interface VariableListProps {
 
 function VariableList({ heading, names, changes }: VariableListProps) {
   const messages = useMessages()
-  const single = names.filter(({ value }) => !(value instanceof Float64Array))
+  const single = names.filter((one) => !isPerMember(one))
   if (single.length === 0) return null
   return (
     <>
       <h2>{heading}</h2>
       <dl>
         {single.map(({ name, value }) => (
-          <div key={name} className={changes.some(({ path }) => path === name) ? 'changed' : undefined}>
+          <div
+            key={name}
+            className={changes.some(({ path }) => path.split(/[.[]/)[0] === name) ? 'changed' : undefined}
+          >
             <dt>
               <code translate="no">{name}</code>
             </dt>
@@ -65,13 +84,13 @@ function applyAssignments(
   names: readonly NamedValue[],
   changed: readonly Assignment[],
 ): readonly NamedValue[] {
-  const fresh = changed.flatMap(({ path, value }) => (value === undefined ? [] : [{ name: path, value }]))
+  const fresh = changed.map(({ path, value }) => ({ name: path, value }))
   const old = names.map((one) => fresh.find(({ name }) => name === one.name) ?? one)
   return [...old, ...fresh.filter(({ name }) => !names.some((one) => one.name === name))]
 }
 
 interface PerMemberTableProps {
-  /** The per-member arrays. */
+  /** The per-member lists. */
   readonly tables: readonly NamedValue[]
   readonly changes: readonly Assignment[]
   /** Variables that may hold a member's id. */
@@ -81,12 +100,12 @@ interface PerMemberTableProps {
 /** Variable names that scripts conventionally use for a member's id. */
 const MEMBER_NAMES = new Set(['id', 'member', 'node', 'from'])
 
-/** Shows a node's per-member arrays side by side, one row per member. */
+/** Shows a node's per-member lists side by side, one row per member. */
 function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
   const messages = useMessages()
-  const members = Math.max(0, ...tables.map(({ value }) => (value as Float64Array).length))
-  if (members === 0) return null
-  const pointed = pointers.filter(({ name, value }) => MEMBER_NAMES.has(name) && typeof value === 'number')
+  const members = [...new Set(tables.flatMap(membersIn))].sort((a, b) => a - b)
+  if (members.length === 0) return null
+  const pointed = pointers.filter(({ name }) => MEMBER_NAMES.has(name))
   return (
     <table>
       <thead>
@@ -100,8 +119,8 @@ function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
         </tr>
       </thead>
       <tbody>
-        {Array.from({ length: members }, (_, member) => {
-          const names = pointed.filter(({ value }) => value === member).map(({ name }) => name)
+        {members.map((member) => {
+          const names = pointed.filter(({ value }) => toIndex(value) === member).map(({ name }) => name)
           return (
             <tr key={nodeName(member)} className={names.length > 0 ? 'current-member' : undefined}>
               <th scope="row" translate="no">
@@ -109,10 +128,11 @@ function PerMemberTable({ tables, changes, pointers }: PerMemberTableProps) {
               </th>
               {tables.map(({ name, value }) => {
                 const path = `${name}[${member}]`
+                const entry = entryFor(value, member) as Value
                 const isChanged = changes.some((one) => one.path === path || one.path === name)
                 return (
                   <td key={name} className={isChanged ? 'figure changed' : 'figure'}>
-                    {formatScriptValue((value as Float64Array)[member], path, messages)}
+                    {entry !== undefined && formatScriptValue(entry, path, messages)}
                   </td>
                 )
               })}

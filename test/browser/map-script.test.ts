@@ -1,0 +1,21 @@
+import { MAP_SCENARIO } from '../support/map-script.ts'
+import { digestOf, play, scenarioOf } from '../support/play.ts'
+import { showView } from './controls.ts'
+import { call, expect, openPage, test } from './fixture.ts'
+
+test('a script with a Map gives the same digest as in Node, also on a branch in the past', async ({
+  page,
+}) => {
+  await openPage(page)
+  await call(page, 'load', MAP_SCENARIO)
+  await call(page, 'step', 140)
+  expect(await call(page, 'digest')).toBe(digestOf(play(scenarioOf(MAP_SCENARIO), 140)))
+  await call(page, 'seek', 700)
+  await call(page, 'act', { kind: 'kill', node: 1 })
+  await call(page, 'seek', 900)
+  expect(await call(page, 'digest')).toBe(digestOf(play(scenarioOf(await call(page, 'scenario')), 90)))
+
+  await showView(page, 'code')
+  await expect(page.locator('.code-values')).toContainText('Set { ')
+  await expect(page.locator('.code-values tbody th')).toHaveText([/n0/, /n2/, /n4/])
+})
