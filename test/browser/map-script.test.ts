@@ -13,7 +13,8 @@ test('a script with a Map gives the same digest as in Node, also on a branch in 
   await call(page, 'seek', 700)
   await call(page, 'act', { kind: 'kill', node: 1 })
   await call(page, 'seek', 900)
-  expect(await call(page, 'digest')).toBe(digestOf(play(scenarioOf(await call(page, 'scenario')), 90)))
+  const actions = [...MAP_SCENARIO.actions, { at: 700, kind: 'kill', node: 1 }]
+  expect(await call(page, 'digest')).toBe(digestOf(play(scenarioOf({ ...MAP_SCENARIO, actions }), 90)))
 
   await showView(page, 'code')
   await expect(page.locator('.code-values')).toContainText('Set { ')

@@ -9,7 +9,7 @@ import { failNoMethod, METHOD_NAMES, methodOf } from './methods.ts'
 import { FUNCTIONS, failUnknown, freeName, readName } from './names.ts'
 import { type AnyNode, descendantsOf } from './parse.ts'
 import { fail, type SourceRange } from './script-error.ts'
-import { expectFunction, isNullish, isRecordValue, type Value } from './value.ts'
+import { expectFunction, type Fields, isNullish, isPrimitive, isRecordValue, type Value } from './value.ts'
 
 /** Passed along a chain once a `?.` has found nothing. A script never sees it. */
 const SKIPPED: Value = {}
@@ -31,9 +31,12 @@ export function compileMember(node: MemberExpression, context: CompileContext): 
   if (name !== undefined) return readName(name, node, context)
   const object = context.expression(node.object, context)
   const key = compileKey(node.property, node.computed, context)
-  const { optional } = node
+  const { optional, computed, property } = node
+  const field = !computed && property.type === 'Identifier' ? property.name : null
   return (locals) => {
     const owner = object(locals)
+    // A shortcut for the hot path: a field that exists.
+    if (field !== null && !isPrimitive(owner) && Object.hasOwn(owner, field)) return (owner as Fields)[field]
     return skips(owner, optional) ? SKIPPED : readEntry(owner, key(locals), node)
   }
 }

@@ -93,26 +93,23 @@ const COMMON: Methods<Value> = {
     hasEntry(owner, key, at),
 }
 
-const map = hostMethod(Array.prototype, 'map', [callback, any])
-
 /** The methods that keep a list's length, which per-member tables have too. */
 const FIXED_LIST: Methods<List> = {
   ...COMMON,
   ...ITERATORS,
   ...hostMethods(
     Array.prototype,
-    'forEach filter some every find findIndex findLast findLastIndex',
+    'forEach map filter some every find findIndex findLast findLastIndex',
     callback,
     any,
   ),
   ...hostMethods(Array.prototype, 'includes indexOf lastIndexOf', any, index),
   ...hostMethods(Array.prototype, 'at slice reverse', index),
-  map,
   reduce: reducer('reduce'),
   reduceRight: reducer('reduceRight'),
   concat,
   flat: (list, [depth = 1], machine, at) => flatten(list, toNumber(depth, at), machine, at),
-  flatMap: (list, args, machine, at) => flatten(map(list, args, machine, at) as List, 1, machine, at),
+  flatMap,
   join: (list, [separator = ','], machine, at) => joinList(list, toText(separator, machine, at), machine, at),
   sort: (list, args, machine, at) => Object.assign(list, toSorted(list, args, machine, at)),
   toSorted,
@@ -206,6 +203,17 @@ function flatten(list: List, levels: number, machine: Machine, at: SourceRange):
     })
   }
   add(list, 0)
+  return flat
+}
+
+function flatMap(list: List, [convert]: readonly Value[], machine: Machine, at: SourceRange): Value[] {
+  const closure = expectFunction(convert, at)
+  const flat: Value[] = []
+  spend(machine, list.length, at)
+  list.forEach((entry: Value, i: number) => {
+    const parts = flatten([closure.call([entry, i, list], at)], 1, machine, at)
+    checkListLength(flat.push(...parts), at)
+  })
   return flat
 }
 

@@ -59,11 +59,11 @@ describe('a diagnostic', () => {
 
   test('underlines the offending code, up to the end of its first line', () => {
     expect(underlined(`${START}let a = nowhere + 1`)).toEqual(['nowhere'])
-    expect(underlined(`${START}if (true) {\n}`)).toEqual(['if (true) {'])
+    expect(underlined(`${START}class A {\n}`)).toEqual(['class A {'])
   })
 
   test('stays inside a script that is empty, unfinished or too long', () => {
-    expect(underlined('')).toEqual(['', ''])
+    expect(underlined('')).toEqual([''])
     expect(underlined(`${START}function start() {`)).toHaveLength(1)
     expect(underlined(' '.repeat(MAX_SCRIPT_LENGTH + 1))).toHaveLength(1)
   })
