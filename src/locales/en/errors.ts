@@ -136,7 +136,7 @@ export const enErrors = (
     'worker-lost': ({ worker, workers, names }) =>
       `${workers === 1 ? 'The worker' : `Worker ${figure(worker)} of ${figure(workers)}`}, which ran ${names}, failed and may be out of memory. The rounds so far are kept. Try fewer nodes.`,
     'message-storm': ({ tick, before, limitMb }) =>
-      `Messages are multiplying, so the run stopped at tick ${figure(tick)}. Within one more round, the ${figure(before)} in flight would grow beyond the limit of ${figure(limitMb)} MB. Check what the code sends when it receives a message.`,
+      `Messages are multiplying, so the run stopped at tick ${figure(tick)}. Within one more round, ${before ? `the ${figure(before)} in flight` : 'they'} would grow beyond the limit of ${figure(limitMb)} MB. Check what the code sends when it receives a message.`,
     'no-cluster': () => 'The cluster is not running, so nothing was done. Reload the page: the run is kept.',
   }
   return wrapErrorMessages(sentences, enWithPlace)

@@ -120,7 +120,7 @@ export const zhErrors = (
     'worker-lost': ({ worker, workers, names }) =>
       `运行 ${names} 的 Worker${workers === 1 ? ' ' : `（第 ${figure(worker)} 个，共 ${figure(workers)} 个）`}已退出，可能是内存不足。已运行的轮次会保留。请减少节点数。`,
     'message-storm': ({ tick, before, limitMb }) =>
-      `消息正在成倍增加，运行已在第 ${figure(tick)} 个 tick 停止。再过一轮，在途消息就会从 ${figure(before)} 条增至超过 ${figure(limitMb)} MB 的上限。请检查代码收到消息时发送了什么。`,
+      `消息正在成倍增加，运行已在第 ${figure(tick)} 个 tick 停止。再过一轮，在途消息就会${before ? `从 ${figure(before)} 条增至` : ''}超过 ${figure(limitMb)} MB 的上限。请检查代码收到消息时发送了什么。`,
     'no-cluster': () => '集群未在运行，未执行任何操作。请重新加载页面，当前运行会保留。',
   }
   return wrapErrorMessages(sentences, zhWithPlace)
