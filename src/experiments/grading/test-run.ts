@@ -122,7 +122,13 @@ export function runSetup(source: Scenario, setup: Setup): TestRun {
   const onTransmit = (): void => {
     if (++messages > MAX_MESSAGES_PER_ROUND) throw storm()
   }
-  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY, recordOf, onTransmit })
+  const engine = createLocalEngine({
+    scenario,
+    registry: LOCAL_REGISTRY,
+    recordOf,
+    onTransmit,
+    forgetsCrashed: true,
+  })
   const reporter = createReporter(scenario)
   for (let round = 1; round <= rounds; round++) {
     messages = 0

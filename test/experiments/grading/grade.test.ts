@@ -31,7 +31,9 @@ test.each(someOf(SOUND, 1))(
     expect(figures?.detectionMs).toBeLessThan(timeoutMs + 2000)
     expect(figures?.messagesPerNodePerSecond).toBeGreaterThan(3)
     expect(figures?.messagesPerNodePerSecond).toBeLessThanOrEqual(4)
-    expect(Number(figures?.falsePositivesWithWrongClock) > Number(figures?.falsePositives)).toBe(comparesClocks)
+    expect(Number(figures?.falsePositivesWithWrongClock) > Number(figures?.falsePositives)).toBe(
+      comparesClocks,
+    )
   },
 )
 

@@ -41,6 +41,8 @@ export interface LocalOptions extends Pick<ShardOptions, 'onTransmit'> {
   /** Returns a custom recorder for a node's events. */
   recordOf?(node: number): NodeRecorder
   readonly from?: Checkpoint
+  /** Set if no node will restart after a script's error. That saves copying its state before every window. */
+  readonly forgetsCrashed?: boolean
 }
 
 /** Creates a synchronous engine. */
@@ -65,7 +67,9 @@ export function createLocalEngine(options: LocalOptions): LocalEngine {
    */
   const guarded = <T>(node: number, action: () => T): T | null => {
     if (scenario.code === undefined) return action()
-    const memory = structuredClone(shard.hosts[node]?.memory() ?? memories[node] ?? null)
+    const memory = options.forgetsCrashed
+      ? null
+      : structuredClone(shard.hosts[node]?.memory() ?? memories[node] ?? null)
     try {
       return action()
     } catch (error) {
