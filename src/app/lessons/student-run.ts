@@ -69,11 +69,13 @@ export function saveStudentRun(
     run.player.setSpeed(roundsPerSecond)
     if (saved === undefined) {
       await run.load({})
+      applyLessonView(run, {})
       return
     }
     run.rename(saved.id, saved.id === branch ? oldName : null)
     await run.switchBranch(saved.id)
-    applyLessonView(run, viewState)
+    // After such a reload, the saved view is the lesson's, and may include its comparison.
+    applyLessonView(run, saved.id === branch ? viewState : {})
     const added = run.store.get().branches.slice(branches.length)
     if (added.every((one) => isLesson(one.scenario))) run.forget(branches.length, history.length)
     if (replay && run.store.get().closedReplay === replay) await run.reopenIncident()
