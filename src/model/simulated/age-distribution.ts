@@ -1,12 +1,15 @@
 /** How old the timestamps are that running nodes hold for each other, and how many of them are marked stale. */
+
+import type { Run } from '../../session/session.ts'
 import { LIVE, STALE } from '../../sim/core/belief.ts'
-import { createFrameReader } from '../../sim/trace/derived.ts'
+import { createFrameReader, perTrace } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { lastValue, traceKey } from '../last-value.ts'
 import type { Source } from '../presenters/presenter.ts'
 import { ageMeasureOf } from './ages.ts'
 
 const MAX_ROUNDS = 50
-/** A larger cluster is sampled over fewer rounds, because this runs at every render. */
+/** A larger cluster is sampled over fewer rounds, because this runs once a round. */
 const MAX_ENTRIES = 100_000
 /** A corrupted timestamp can be of any age. Older ones count as this old. */
 const MAX_AGE_ROUNDS = 200
@@ -20,14 +23,20 @@ export interface AgeDistribution {
 }
 
 const pastFrame = createFrameReader()
+const cacheOf = perTrace(() => ({ cached: lastValue<AgeDistribution | null>(), close() {} }))
 
 /** Returns null if the protocol has no timestamps that expire, or if there are none yet. */
 export function ageDistribution(source: Source): AgeDistribution | null {
   const measure = ageMeasureOf(source)
   if (measure?.kind !== 'timestamp') return null
-  const { trace, frame, schedule } = source.run
+  const { run } = source
+  const end = Math.floor(run.frame.tick / run.trace.ticksPerRound)
+  return cacheOf(run.trace).cached(traceKey(run, end), () => sampleAges(run, end, measure.limit))
+}
+
+/** Replays the rounds before round `end`. */
+function sampleAges({ trace, schedule }: Run, end: number, timeoutMs: number): AgeDistribution | null {
   const { nodes, ticksPerRound } = trace
-  const end = Math.floor(frame.tick / ticksPerRound)
   const rounds = Math.min(MAX_ROUNDS, Math.ceil(MAX_ENTRIES / nodes ** 2), end - trace.heldFrom(end))
   const counts: { live: number; stale: number }[] = []
   let total = 0
@@ -54,5 +63,5 @@ export function ageDistribution(source: Source): AgeDistribution | null {
     live: (count?.live ?? 0) / total,
     stale: (count?.stale ?? 0) / total,
   }))
-  return { rounds, timeoutMs: measure.limit, bins }
+  return { rounds, timeoutMs, bins }
 }

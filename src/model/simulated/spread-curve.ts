@@ -23,6 +23,8 @@ export interface SpreadCurve {
   /** The rounds elapsed at the cursor, and the number of nodes that have the stamp there. */
   readonly now: { readonly rounds: number; readonly count: number }
   readonly infections: readonly (Infection | null)[]
+  /** When each node had the stamp, including the nodes that have lost it since. */
+  readonly intervals: readonly InfectionInterval[]
 }
 
 /**
@@ -40,7 +42,7 @@ export function spreadCurve(trace: Trace, { member, stamp }: Followed, tick: num
     round === 0 ? 1 : countAt(intervals, startTick + round * trace.ticksPerRound),
   )
   const count = infections.filter((infection) => infection !== null).length
-  return { first, counts, now: { rounds, count }, infections }
+  return { first, counts, now: { rounds, count }, infections, intervals }
 }
 
 /** Counts the nodes that have the stamp just before a tick. */

@@ -10,7 +10,7 @@ import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { RoundSpan } from '../../sim/trace/trace.ts'
 import type { ComparedRun } from '../compared-run.ts'
 import type { Cone, FaultSpan, History, HistoryWindow, LaneEvent, Scope, Silence } from '../history.ts'
-import { lastValue } from '../last-value.ts'
+import { lastValue, traceKey } from '../last-value.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { stepAtCursor } from '../simulated/current-step.ts'
 import { furthestTickShown } from '../simulated/seen-events.ts'
@@ -19,7 +19,7 @@ import { faultSpans } from './story/faults.ts'
 import { showsStamps } from './story/notes.ts'
 import { defaultRounds, raceRounds, silenceRounds } from './story/range.ts'
 import { outageSpans, silenceMeasure, silenceOf } from './story/silence.ts'
-import { createSpotlight, traceKey } from './story/spotlight.ts'
+import { createSpotlight } from './story/spotlight.ts'
 import { fixedRange, maxRounds, storyMember, storyOptions, storyPair } from './story/subject.ts'
 import { lastRound, storyWindow } from './story/window.ts'
 
@@ -128,9 +128,11 @@ export function tracedHistory(
       silence(range) {
         const [pair, measure] = [storyPair(run), silenceMeasure(run, t)]
         if (!pair || !measure) return null
-        const key = [pair.subject, storyOptions(run), range.fromTick, range.spanTicks, position()]
+        // The picture no longer changes once the cursor has left its range.
+        const until = Math.min(position(), Math.floor(range.fromTick + range.spanTicks))
+        const key = [pair.subject, storyOptions(run), range.fromTick, range.spanTicks, until]
         return cachedSilence([...key, ...traceKey(run, lastRound(run, range))], () =>
-          silenceOf(run, t, pair, measure, range, position()),
+          silenceOf(run, t, pair, measure, range, until),
         )
       },
       faults() {

@@ -9,6 +9,7 @@ import { readFollowedUpdate } from '../../../src/model/followed-update.ts'
 import { ageDistribution } from '../../../src/model/simulated/age-distribution.ts'
 import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { showView } from '../../../src/session/view-state.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { openSmallRun } from '../../support/small-run.ts'
 
@@ -73,6 +74,25 @@ test('the nodes that pulled in vain are those that still lack the rumour', async
   const curve = readFollowedUpdate((await open(pushPull, 1, 'why')).run, t).curve()
   const counts = curve.counts.slice(1, 9).map((after) => 64 - after)
   expect(curve.missedCalls()).toEqual({ kind: 'pull', counts })
+})
+
+async function curveWith(question, action) {
+  const { scenario, viewState } = pushPull.questions[question]
+  const run = openLocalRun(scenarioOf({ ...scenario, nodes: 16, actions: action ? [action] : [] }))
+  await drawAt(run, 300)
+  run.viewState.set(viewState)
+  return readFollowedUpdate(run, t).curve()
+}
+
+test('a node whose request or answer was lost has pulled in vain too', async () => {
+  const curve = await curveWith(1, { at: 0, kind: 'loss', percent: 30 })
+  const lacking = curve.counts.slice(1, curve.counts.indexOf(16) + 1).map((after) => 16 - after)
+  expect(curve.missedCalls().counts).toEqual(lacking)
+})
+
+test.each([0, 1])('a later crash leaves the missed calls of question %i as they were', async (question) => {
+  const crashed = await curveWith(question, { at: 250, kind: 'kill', node: 3 })
+  expect(crashed.missedCalls()).toEqual((await curveWith(question)).missedCalls())
 })
 
 test.each([0, 1])(

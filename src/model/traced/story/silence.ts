@@ -25,17 +25,17 @@ export function silenceMeasure(run: Run, t: Messages): AgeMeasure | null {
   return storyPair(run) && !storyOptions(run).lanes ? ageMeasureOf({ run, frame: run.frame, t }) : null
 }
 
+/** Reads the part of a range up to the position `until`. */
 export function silenceOf(
   run: Run,
   t: Messages,
   pair: Pair,
   measure: AgeMeasure,
   { fromTick, spanTicks }: TickRange,
-  position: number,
+  until: number,
 ): Silence {
   const { observer, subject: member } = pair
   const words = t.spaceTime.silence
-  const until = Math.min(position, Math.floor(fromTick + spanTicks))
   const spans = spansOf(run, pair, fromTick, until)
   const { valueAt, limitOf } = measure.inTime ?? { valueAt: measure.valueAt, limitOf: () => measure.limit }
   const limits = (measure.inTime ? spans : []).flatMap((span): AgePoint[] => {

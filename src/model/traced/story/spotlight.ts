@@ -5,7 +5,7 @@ import { isMessage, type Step } from '../../../session/steps/steps.ts'
 import { LIVE, REMOVED, SUSPECT } from '../../../sim/core/belief.ts'
 import { type EntryChange, entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'
 import type { DrawnStep, Note, Spotlight } from '../../history.ts'
-import { lastValue } from '../../last-value.ts'
+import { lastValue, traceKey } from '../../last-value.ts'
 import { presenterFor } from '../../presenters/registry.ts'
 import { stepAtCursor } from '../../simulated/current-step.ts'
 import { readStep, showStep } from '../step.ts'
@@ -14,12 +14,6 @@ import { bracketOf, type Expiry, isExpiry } from './brackets.ts'
 import { lastToHear } from './notes.ts'
 import { type Race, raceOf } from './race.ts'
 import { fixedRange, maxRounds, storyMember, storyOptions, storyPair } from './subject.ts'
-
-/** Returns a key that changes when any round before `toRound` is added, computed again, evicted or restored. */
-export function traceKey({ trace, schedule }: Run, toRound: number): readonly unknown[] {
-  const rounds = Math.min(toRound, trace.rounds)
-  return [trace, schedule, rounds, trace.wordsOf(rounds - 1), trace.heldFrom(rounds)]
-}
 
 export interface TracedSpotlight extends Spotlight {
   /** When the verdict that the brackets explain was reached. */
