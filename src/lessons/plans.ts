@@ -68,6 +68,7 @@ export async function loadLecture(): Promise<readonly [Lesson, LessonTranslation
   const textIn = (language: keyof LessonTranslations): LessonText => ({
     questions: stops.flatMap(({ texts, index }) => texts[language].questions[index] ?? []),
     practice: last.texts[language].practice,
+    practiceHint: last.texts[language].practiceHint,
     modelAnswer: last.texts[language].modelAnswer,
   })
   const asked = stops.flatMap(({ lesson, index }) => lesson.questions[index] ?? [])

@@ -202,7 +202,7 @@ test('the answer to a custom lesson survives a reload, and belongs to that lesso
   await page.goto(linkTo('One').replace('reveal', 'ask'))
   await page.getByRole('slider', { name: 'Your prediction' }).fill('7')
   await page.locator('.lesson-foot .prime').click()
-  await expect(page.getByText('You said 7. That is not right.')).toBeVisible()
+  await expect(page.getByText('You said 7. It is too high.')).toBeVisible()
   await expect(page.getByText('The answer is 4.')).toBeVisible()
   await page.reload()
   await expect(page.getByText('You said 7')).toBeVisible()

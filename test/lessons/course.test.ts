@@ -84,6 +84,7 @@ test('the lecture opens as one lesson, in which each question has its own text',
   for (const language of LANGUAGES) {
     expect(texts[language].questions).toHaveLength(questions.length)
     expect(texts[language].questions[5]).toBe(noticingTexts?.[language].questions[2])
+    expect(texts[language].practiceHint).toBe(loaded.get('cost')?.[1][language].practiceHint ?? 'a hint')
   }
 })
 
