@@ -36,12 +36,8 @@ export const MAX_SETTINGS = 12
 export const MAX_KINDS = 8
 export const MAX_SETTING_VALUE = 1_000_000_000
 const NAME = /^[a-z]\w{0,29}$/i
+/** Unlike a setting, a message kind is no identifier, so `ping-req` is valid. */
 const KIND_NAME = /^[a-z][\w-]{0,29}$/i
-
-/** Whether a message kind may have this name. Unlike a setting, it is no identifier, so `ping-req` is valid. */
-export function isKindName(name: string): boolean {
-  return KIND_NAME.test(name)
-}
 
 const cache = new WeakMap<CustomDeclaration, Declaration>()
 

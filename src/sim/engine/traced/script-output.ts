@@ -8,7 +8,7 @@ import type { EngineRegistry } from '../registry.ts'
 import { createLocalEngine } from './local-engine.ts'
 
 /** One call of `console.log`. */
-export interface OutputLine {
+interface OutputLine {
   readonly node: number
   readonly tick: number
   /** The script's line, 1-based. */

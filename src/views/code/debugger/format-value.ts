@@ -32,7 +32,7 @@ export function formatScriptValue(value: Value, path: string, messages: Messages
   if (Array.isArray(value)) return `[${joinFirst([...value], MAX_ENTRIES, inside)}]`
   if (value instanceof Set) return `Set ${braced([...value], plain)}`
   if (value instanceof Map)
-    return `Map ${braced([...value], ([key, entry]) => `${plain(key)} => ${inside(entry)}`)}`
+    return `Map ${braced([...value], ([key, entry]) => `${plain(key)}\u00a0=>\u00a0${inside(entry)}`)}`
   return braced(Object.entries(value), ([name, field]) => `${name}: ${inside(field)}`)
 }
 
