@@ -17,5 +17,5 @@ test('many successive suspicions do not read as if no node were believed alive n
   expect(describeTransientEvents(items, false, enLazy)).toBe(
     'false positive: 2 nodes were each suspected or marked as failed by another',
   )
-  expect(describeTransientEvents(items, false, zhLazy)).toContain('2 个节点曾被其他节点怀疑或判为故障')
+  expect(describeTransientEvents(items, false, zhLazy)).toContain('2 个节点曾被其他节点怀疑或判定失效')
 })
