@@ -12,6 +12,8 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
   'no-effect': () => 'This computes a value, but does not store or use it.',
   'only-compares': () => 'This compares two values and changes neither. To assign, write `=`.',
   'assigns-in-condition': () => 'This condition assigns a value. To compare, write `===`.',
+  'early-send': () => 'A node cannot send while it starts. Send this in `onRound`.',
+  'in-list': (_, list) => `\`in\` looks for an index. To look for a value, write \`${list}.includes(…)\`.`,
   shadowed: (name) => `This declares a second \`${name}\`, which hides the node’s own.`,
 }
 

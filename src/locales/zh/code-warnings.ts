@@ -10,6 +10,8 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
   'no-effect': () => '这里算出了一个值，但既没有保存也没有使用。',
   'only-compares': () => '这里只是比较两个值，不会修改它们。赋值请用 `=`。',
   'assigns-in-condition': () => '这个条件是赋值。比较请用 `===`。',
+  'early-send': () => '节点启动时不能发送消息。请在 `onRound` 中发送。',
+  'in-list': (_, list) => `\`in\` 查找的是下标。查找值请用 \`${list}.includes(…)\`。`,
   shadowed: (name) => `这里又声明了一个 \`${name}\`，遮蔽了节点自己的同名变量。`,
 }
 

@@ -16,3 +16,5 @@ export type WarningCode =
   | 'only-compares'
   | 'assigns-in-condition'
   | 'shadowed'
+  | 'early-send'
+  | 'in-list'

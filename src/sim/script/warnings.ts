@@ -1,10 +1,18 @@
 /** Finds likely mistakes in a script that compiles. A warning never keeps a script from running. */
-import type { Function as FunctionNode, Identifier } from 'acorn'
+import type { Identifier } from 'acorn'
 import { CUSTOM_PROTOCOL } from '../core/custom-protocol.ts'
 import type { Declaration } from '../core/protocol.ts'
 import type { Warning, WarningCode } from '../core/warning.ts'
+import { declaredNames } from './functions.ts'
 import { similarName } from './hints.ts'
-import { type AnyNode, childrenOf, parseScript } from './parse.ts'
+import {
+  type AnyNode,
+  childrenOf,
+  descendantsOf,
+  type FunctionNode,
+  isFunction,
+  parseScript,
+} from './parse.ts'
 import { HOOKS, isHook, SPECIAL_GLOBALS } from './script-api.ts'
 import { lineAndColumn } from './script-error.ts'
 
@@ -21,6 +29,7 @@ interface NamedFunction {
 
 interface Script {
   readonly protocol: Declaration
+  readonly tree: AnyNode
   /** Every node of the syntax tree. */
   readonly nodes: readonly AnyNode[]
   /** The names that are declared at the top level. */
@@ -28,14 +37,23 @@ interface Script {
   readonly functions: readonly NamedFunction[]
 }
 
-const CHECKS = [uncalledFunctions, unsentKinds, uselessStatements, assignedConditions, shadowedGlobals]
+const CHECKS = [
+  uncalledFunctions,
+  unsentKinds,
+  uselessStatements,
+  assignedConditions,
+  shadowedGlobals,
+  earlySends,
+  searchesByIndex,
+]
 
 /** Returns the warnings in source order. Throws if the script does not parse. */
 export function findWarnings(text: string, protocol: Declaration): Warning[] {
   const tree = parseScript(text)
-  const nodes = subtree(tree)
+  const nodes = descendantsOf(tree)
   const script = {
     protocol,
+    tree,
     nodes,
     globals: tree.body.flatMap(declaredBy),
     functions: nodes.flatMap(namedFunction),
@@ -61,7 +79,7 @@ function uncalledFunctions({ protocol, nodes, globals, functions }: Script): Fin
   const isGlobal = (name: string): boolean => globals.some((id) => id.name === name)
   const missingHooks = Object.keys(HOOKS).filter((name) => isHook(name, protocol) && !isGlobal(name))
   return functions.flatMap(({ id }): Finding[] => {
-    if (nodes.some((node) => node !== id && isName(node, id.name))) return []
+    if (isUsed(id, nodes)) return []
     if (!isHook(id.name, protocol))
       return [{ code: 'never-called', at: id, hint: similarName(id.name, missingHooks) }]
     if (!globals.includes(id)) return [{ code: 'nested-handler', at: id }]
@@ -85,7 +103,7 @@ function unsentKinds(script: Script): Finding[] {
 /** Any declared kind may arrive if built-in nodes take part, or if the script computes a kind. */
 function possibleKinds({ protocol, nodes }: Script): string[] {
   const sent = nodes.flatMap((node) =>
-    node.type === 'CallExpression' && isName(node.callee, 'send') ? [stringOf(node.arguments[1])] : [],
+    node.type === 'CallExpression' && isNamed(node.callee, 'send') ? [stringOf(node.arguments[1])] : [],
   )
   if (protocol.name === CUSTOM_PROTOCOL && sent.every((kind) => kind !== null)) return sent
   return protocol.messageKinds.map(({ name }) => name)
@@ -104,8 +122,8 @@ function comparedWithParameter(
   const parameter = definition?.params[index]
   if (!definition || parameter?.type !== 'Identifier' || seen.has(parameter)) return []
   seen.add(parameter)
-  const isParameter = (node: AnyNode): boolean => isName(node, parameter.name)
-  const body = subtree(definition.body)
+  const isParameter = (node: AnyNode): boolean => isNamed(node, parameter.name)
+  const body = descendantsOf(definition.body)
   // The name also means something else here.
   if (body.flatMap(namesIntroducedBy).some(isParameter)) return []
   return body.flatMap((node): AnyNode[] => {
@@ -137,7 +155,7 @@ function hasEffect(node: AnyNode): boolean {
     case 'CallExpression': {
       const { callee } = node
       return (
-        callee.type !== 'MemberExpression' || !COPYING_METHODS.some((name) => isName(callee.property, name))
+        callee.type !== 'MemberExpression' || !COPYING_METHODS.some((name) => isNamed(callee.property, name))
       )
     }
     case 'UnaryExpression':
@@ -169,11 +187,38 @@ function shadowedGlobals({ nodes, globals }: Script): Finding[] {
     .map((at) => ({ code: 'shadowed', at }))
 }
 
-function subtree(node: AnyNode): AnyNode[] {
-  return [node, ...childrenOf(node).flatMap(subtree)]
+/** What a node sends while it starts is dropped. */
+function earlySends({ tree, nodes, functions }: Script): Finding[] {
+  const starting = functions.filter(({ id }) => ['start', 'resume'].includes(id.name) && !isUsed(id, nodes))
+  return [tree, ...starting.map(({ definition }) => definition.body)]
+    .flatMap((body) => descendantsOf(body, (node) => body !== tree || !isFunction(node)))
+    .filter((node) => node.type === 'CallExpression' && isNamed(node.callee, 'send'))
+    .map((at) => ({ code: 'early-send', at }))
 }
 
-function isName(node: AnyNode, name: string): boolean {
+/** In Python, `in` looks for a value. A list that is pushed to is hardly meant to be searched by index. */
+function searchesByIndex({ nodes }: Script): Finding[] {
+  const isList = (name: string): boolean =>
+    name === 'seeds' ||
+    nodes.some(
+      (node) =>
+        node.type === 'MemberExpression' && isNamed(node.object, name) && isNamed(node.property, 'push'),
+    )
+  return nodes.flatMap((at): Finding[] =>
+    at.type === 'BinaryExpression' &&
+    at.operator === 'in' &&
+    at.right.type === 'Identifier' &&
+    isList(at.right.name)
+      ? [{ code: 'in-list', at, hint: at.right.name }]
+      : [],
+  )
+}
+
+function isUsed(declared: Identifier, nodes: readonly AnyNode[]): boolean {
+  return nodes.some((node) => node !== declared && isNamed(node, declared.name))
+}
+
+function isNamed(node: AnyNode, name: string): boolean {
   return node.type === 'Identifier' && node.name === name
 }
 
@@ -184,23 +229,16 @@ function stringOf(node: AnyNode | undefined): string | null {
 function namedFunction(node: AnyNode): NamedFunction[] {
   if (node.type === 'FunctionDeclaration' && node.id) return [{ id: node.id, definition: node }]
   if (node.type !== 'VariableDeclarator' || node.id.type !== 'Identifier') return []
-  return node.init && 'params' in node.init ? [{ id: node.id, definition: node.init }] : []
+  return node.init && isFunction(node.init) ? [{ id: node.id, definition: node.init }] : []
 }
 
 /** The names that a statement declares in its own scope. */
 function declaredBy(node: AnyNode): Identifier[] {
   if (node.type === 'FunctionDeclaration' && node.id) return [node.id]
-  return node.type === 'VariableDeclaration' ? node.declarations.flatMap(({ id }) => namesInPattern(id)) : []
+  return node.type === 'VariableDeclaration' ? declaredNames(node) : []
 }
 
 function namesIntroducedBy(node: AnyNode): Identifier[] {
-  const parameters = 'params' in node ? node.params.flatMap(namesInPattern) : []
+  const parameters = isFunction(node) ? node.params.flatMap(declaredNames) : []
   return [...declaredBy(node), ...parameters]
-}
-
-function namesInPattern(node: AnyNode): Identifier[] {
-  if (node.type === 'Identifier') return [node]
-  if (node.type === 'AssignmentPattern') return namesInPattern(node.left)
-  if (node.type === 'Property') return namesInPattern(node.value)
-  return childrenOf(node).flatMap(namesInPattern)
 }

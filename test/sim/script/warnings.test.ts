@@ -17,6 +17,9 @@ test.each([
   ['const on_message = () => {}', 'Did you mean `onMessage`?'],
   ['function onRounds() {}', /is never called\.$/],
   ['function start() { function onMessage() {} }', 'Move it to the top level'],
+  ["function start() { seeds.forEach((id) => send(id, 'push', 0)) }", 'cannot send while it starts'],
+  ["send(0, 'push', 0)", 'cannot send while it starts'],
+  [onMessage('if (!(from in body)) body.push(from)'), '`body.includes(…)`'],
   ['function onTimer() {}', 'variable `timer`'],
   [onMessage("if (kind !== 'psuh') return"), "`'psuh'` is sent. Did you mean `'push'`?"],
   [onMessage("switch (kind) { case 'push': case 'posh': }"), /`'posh'` is sent\.$/],
@@ -42,6 +45,7 @@ test.each([
   onMessage("if (kind !== 'ack') send(from, body.replyKind, null)"),
   onMessage("for (const { kind } of body) if (kind === 'dead') return"),
   `${onMessage('body.forEach(merge)')} function merge() {}`,
+  onMessage('if (from in memberList) return'),
   'let timer = 5; function onTimer() {}',
 ])('%s gets none', (line) => {
   expect(warningsOf(HEAD + line)).toEqual([])

@@ -10,8 +10,8 @@ import type { ReferenceEntry } from '../../../locales/types.ts'
 import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
 import type { Params } from '../../../sim/core/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
-import { BUILTINS } from '../../../sim/script/builtins.ts'
 import { METHOD_NAMES } from '../../../sim/script/methods.ts'
+import { FUNCTIONS } from '../../../sim/script/names.ts'
 import { HOOKS, predefinedNames } from '../../../sim/script/script-api.ts'
 import { helpFor } from '../token-help.tsx'
 import { SCRIPT_KEYWORDS, tokenizeLine } from '../tokens.ts'
@@ -35,7 +35,7 @@ export function languageSupport(context: ScriptContext): Extension {
 
 const NAME = /^[\w$]*$/
 
-/** Completes list methods after a dot, handlers after `function`, and all names in scope elsewhere. */
+/** Completes methods after a dot, handlers after `function`, and all names in scope elsewhere. */
 export function completeNames({ protocol, params, messages }: ScriptContext): CompletionSource {
   const toOption = (label: string): Completion => {
     const help = helpFor(label, params, messages)
@@ -43,13 +43,24 @@ export function completeNames({ protocol, params, messages }: ScriptContext): Co
   }
   const methods = ['length', ...METHOD_NAMES].map(toOption)
   const handlers = Object.keys(HOOKS).map(toOption)
-  const builtIn = [...Object.keys(BUILTINS), ...predefinedNames(protocol).keys(), ...SCRIPT_KEYWORDS]
+  const functions = [...FUNCTIONS.keys()].map((name) => name.split('.'))
+  const builtIn = [
+    ...functions.flatMap(([name]) => name ?? []),
+    ...predefinedNames(protocol).keys(),
+    ...SCRIPT_KEYWORDS,
+  ]
   return (context): CompletionResult | null => {
     const from = context.matchBefore(/[\w$]+/)?.from ?? context.pos
     const result = (options: readonly Completion[]): CompletionResult => ({ from, options, validFor: NAME })
     const { name: syntax } = syntaxTree(context.state).resolveInner(context.pos, -1)
     if (/Comment|String|Number/.test(syntax)) return null
-    if (syntax === '.' || syntax === 'PropertyName') return result(methods)
+    if (syntax === '.' || syntax === 'PropertyName') {
+      const owner = context.matchBefore(/\w+\.\w*/)?.text.split('.')[0]
+      const members = functions.flatMap(([name, member]) =>
+        name === owner && member ? [{ label: member }] : [],
+      )
+      return result(members.length > 0 ? members : methods)
+    }
     if (context.matchBefore(/\bfunction\s+[\w$]*/)) return result(handlers)
     // Null where a new name is being declared, and between messages unless the user asked.
     const declared = localCompletionSource(context)?.options.map(({ label }) => label)

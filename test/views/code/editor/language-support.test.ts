@@ -39,6 +39,12 @@ describe('completion', () => {
     }
   })
 
+  test('offers the functions of `Math` and `console` after their dot', () => {
+    expect(namesAfter('Math.fl')).toContain('floor')
+    expect(namesAfter('Math.')).not.toContain('includes')
+    expect(namesAfter('con')).toContain('console')
+  })
+
   test.each(['// function se', "send(1, 'pu", 'let se', 'let a = 1.', 'let a = '])(
     'offers nothing after %j',
     (script) => expect(namesAfter(script)).toEqual([]),
