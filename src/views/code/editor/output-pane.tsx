@@ -2,10 +2,11 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import { useRun } from '../../../model/use-run.ts'
-import { startCallStepper } from '../../../session/call-stepper.ts'
+import { type CallStepper, startCallStepper } from '../../../session/call-stepper.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
-import type { ScriptOutput } from '../../../sim/engine/traced/script-output.ts'
 import { useMessages } from '../../../ui/messages.ts'
+
+type ScriptOutput = NonNullable<Awaited<ReturnType<CallStepper['output']>>>
 
 const NO_OUTPUT: ScriptOutput = { lines: [], omitted: 0 }
 
