@@ -67,7 +67,7 @@ const USES: Record<string, Use> = {
   playground: { view: 'matrix', shows: '.matrix' },
   lessons: { clicks: [LESSONS], shows: '.content > h2', back: [PLAYGROUND] },
   course: LESSON,
-  'trial.worker': { ...LESSON, clicks: [], goesTo: '?lesson=clock&at=1-reveal' },
+  'trial.worker': { ...LESSON, clicks: [], goesTo: '?lesson=rumour&at=1-reveal' },
   experiments: { clicks: [EXPERIMENTS], shows: '.cards', back: [PLAYGROUND] },
   'sweep.worker': { clicks: [EXPERIMENTS, '.cards a'], shows: '[role=application]', back: [PLAYGROUND] },
   'edit-pane': { view: 'code', clicks: ['.code-bar > .quiet:not(.round)'], shows: '.cm-content' },
