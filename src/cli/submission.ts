@@ -13,7 +13,9 @@ import { readBytes } from './input.ts'
 
 /** @throws a `CliError` if the file cannot be tested. */
 export async function loadSubmission(path: string, isTask: boolean, context: Context): Promise<Scenario> {
-  const text = unwrap(decodeText(unwrap(await readBytes(path, context, false))))
+  const decoded = decodeText(unwrap(await readBytes(path, context, false)))
+  if (!decoded.ok) throw new CliError('The file is not readable text. Save it as plain text in UTF-8.')
+  const text = decoded.value
   if (text.trim() === '') throw new CliError('The file is empty.')
   const protocol = isTask ? TASK_PROTOCOL : CUSTOM_PROTOCOL
   const isScenario = /\.jsonc?$/i.test(path) || /^\s*\{\s*"/.test(text)

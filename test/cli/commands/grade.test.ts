@@ -50,6 +50,11 @@ test('a script has the same error on the same line, however it was saved', async
   expect(reasons).toEqual(files.map(() => reasons[0]))
 })
 
+test('an archive is refused with advice that fits a script', async () => {
+  const { stdout } = await cli('grade -', { stdin: Uint8Array.of(0x50, 0x4b, 3, 4, 0, 0) })
+  expect(stdout).toContain('Save it as plain text')
+})
+
 test('--task tests a fix, and lists the tasks if there is no such one', async () => {
   const { stdout, code } = await cli('grade --task undead --json -', { stdin: TIMESTAMPS })
   expect(code).toBe(0)
