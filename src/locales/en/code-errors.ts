@@ -26,7 +26,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   timeout:
     ' Declare `let timer` at the top, set `timer = elapsed() + 500`, and put the code in `function onTimer()`.',
   interval: ' Put the code in `function onRound()`, which runs once per round.',
-  exception: ' Check for the problem with `if`, and report it with `console.log`.',
 }
 
 const CHARACTERS: Readonly<Record<string, string>> = {
@@ -76,10 +75,11 @@ export const enCodeErrors = ({ number, plural }: Format) => {
       least === most
         ? `${code(name)} takes ${plural(Number(most), `${figure(most)} argument`, `${figure(most)} arguments`)}, not ${figure(count)}.`
         : `${code(name)} takes ${figure(least)} to ${figure(most)} arguments, not ${figure(count)}.`,
-    'missing-name': ({ name }) =>
-      `The script must define ${code(name)}. Add a line such as ${code(`let ${name} = perMember(0)`)}.`,
+    'missing-name': ({ name, initial }) =>
+      `The script must define ${code(name)}. Add a line such as ${code(`let ${name} = ${initial}`)}.`,
     'wrong-kind': ({ found, wanted }, piece) =>
       `In ${code(piece)} there is ${KINDS[String(found)]} where ${KINDS[String(wanted)]} is needed.`,
+    thrown: ({ message }) => `Uncaught error: ${message}`,
     'no-number': (_, piece) => `${code(piece)} has no result.`,
     'not-whole': ({ value, minimum, maximum }) =>
       `A whole number from ${figure(minimum)} to ${figure(maximum)} is needed here, not ${figure(value)}.`,

@@ -7,6 +7,10 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
   'nested-handler': (name) => `\`${name}\` is never called. Move it to the top level, outside all braces.`,
   'no-timer': (name, hint) =>
     `\`${name}\` is never called. It needs a top-level variable \`${hint}\` that says when.`,
+  'no-handler': (name, hint) =>
+    `\`${name}\` says when to call \`${hint}\`, and is then reset to Infinity. Add that function, or rename the variable.`,
+  'changes-seeds': () =>
+    'Changes to `seeds` are lost. Keep your own list, such as `const peers = [...seeds]`.',
   'never-sent': (kind, hint) =>
     `No message of the kind \`${kind}\` is sent.${hint && ` Did you mean \`'${hint}'\`?`}`,
   'no-effect': () => 'This computes a value, but does not store or use it.',

@@ -23,7 +23,6 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   async: '请调用 `send(…)`，并在 `onMessage` 中处理回复。',
   timeout: '请在开头声明 `let timer`，设置 `timer = elapsed() + 500`，并把代码放进 `function onTimer()`。',
   interval: '请把代码放进 `function onRound()`，它每轮运行一次。',
-  exception: '请用 `if` 检查问题，并用 `console.log` 报告。',
 }
 
 const CHARACTERS: Readonly<Record<string, string>> = {
@@ -73,10 +72,11 @@ export const zhCodeErrors = ({ number }: Format) => {
       least === most
         ? `${code(name)}需要 ${figure(most)} 个参数，而不是 ${figure(count)} 个。`
         : `${code(name)}需要 ${figure(least)} 到 ${figure(most)} 个参数，而不是 ${figure(count)} 个。`,
-    'missing-name': ({ name }) =>
-      `代码必须定义${code(name)}。请加上一行，例如${code(`let ${name} = perMember(0)`)}。`,
+    'missing-name': ({ name, initial }) =>
+      `代码必须定义${code(name)}。请加上一行，例如${code(`let ${name} = ${initial}`)}。`,
     'wrong-kind': ({ found, wanted }, piece) =>
       `${code(piece)}中需要${KINDS[String(wanted)]}，实际却是${KINDS[String(found)]}。`,
+    thrown: ({ message }) => `未捕获的错误：${message}`,
     'no-number': (_, piece) => `${code(piece)}没有结果。`,
     'not-whole': ({ value, minimum, maximum }) =>
       `这里需要 ${figure(minimum)} 到 ${figure(maximum)} 之间的整数，而不是 ${figure(value)}。`,

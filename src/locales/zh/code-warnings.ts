@@ -6,6 +6,9 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
   'never-called': (name, hint) => `\`${name}\` 从未被调用。${hint && `是否想写 \`${hint}\`？`}`,
   'nested-handler': (name) => `\`${name}\` 从未被调用。请把它移到顶层，即所有花括号之外。`,
   'no-timer': (name, hint) => `\`${name}\` 从未被调用。需要用顶层变量 \`${hint}\` 指定调用时间。`,
+  'no-handler': (name, hint) =>
+    `\`${name}\` 指定何时调用 \`${hint}\`，到时会被重置为 Infinity。请添加该函数，或给变量改名。`,
+  'changes-seeds': () => '对 `seeds` 的修改不会保留。请使用自己的列表，例如 `const peers = [...seeds]`。',
   'never-sent': (kind, hint) => `代码不会发送 \`${kind}\` 类型的消息。${hint && `是否想写 \`'${hint}'\`？`}`,
   'no-effect': () => '这里算出了一个值，但既没有保存也没有使用。',
   'only-compares': () => '这里只是比较两个值，不会修改它们。赋值请用 `=`。',

@@ -35,6 +35,7 @@ export type DiagnosticCode =
   | 'missing-name'
   // Run-time errors.
   | 'wrong-kind'
+  | 'thrown'
   | 'no-number'
   | 'not-whole'
   | 'no-entry'

@@ -109,6 +109,10 @@ export function pow(base: number, exponent: number): number {
   }
   if (base < 0 && Number.isFinite(base) && size % 1 > 0) return Number.NaN
   if (exponent === 0.5) return Math.sqrt(Math.abs(base))
+  // This keeps powers such as 4 ** 1.5 exact.
+  const root = Math.sqrt(base)
+  if (Number.isSafeInteger(root) && root * root === base && [0.25, 0.5, 0.75].includes(size % 1))
+    return pow(root, 2 * exponent)
   const power = exp(exponent * ln(Math.abs(base)))
   const whole = Math.round(power)
   if (size < 1 && Number.isInteger(1 / exponent) && pow(whole, 1 / exponent) === base) return whole

@@ -11,6 +11,8 @@ export type WarningCode =
   | 'never-called'
   | 'nested-handler'
   | 'no-timer'
+  | 'no-handler'
+  | 'changes-seeds'
   | 'never-sent'
   | 'no-effect'
   | 'only-compares'

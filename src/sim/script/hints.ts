@@ -56,7 +56,6 @@ const MISSING_FEATURES: Readonly<Record<string, readonly string[]>> = {
   async: ['AwaitExpression', 'Promise'],
   timeout: ['setTimeout', 'clearTimeout'],
   interval: ['setInterval', 'clearInterval'],
-  exception: ['TryStatement', 'ThrowStatement'],
 }
 
 /** Returns the missing feature to which a name or a type of syntax node belongs, or an empty string. */

@@ -15,7 +15,9 @@ const SYNTAX = words(`Program FunctionDeclaration VariableDeclaration VariableDe
   ObjectExpression Property`)
 const OPERATORS = words('+ - * / % < <= > >= === !== && || ! = += -= *= /= %= ++ --')
 const METHODS = words('push pop shift splice concat includes indexOf')
-const LATER_NAMES = words('undefined Math Number String Boolean Array parseInt parseFloat structuredClone')
+const LATER_NAMES = words(
+  'undefined Math Number String Boolean Array parseInt parseFloat isNaN isFinite structuredClone',
+)
 
 export function isLegacyScript(tree: AnyNode, hasMemberList: boolean): boolean {
   // Adding a `console.log` to a script must not change its run.
@@ -27,10 +29,24 @@ export function isLegacyScript(tree: AnyNode, hasMemberList: boolean): boolean {
     if (node.type === 'FunctionDeclaration' && !topLevel.includes(node)) return false
     for (const id of namesGivenBy(node)) if (id?.type === 'Identifier') ownNames.add(id.name)
   }
-  if (hasMemberList && !ownNames.has(SPECIAL_GLOBALS.beliefs)) return false
+  const { stamps, beliefs } = SPECIAL_GLOBALS
+  if (hasMemberList && !(mayHoldTable(stamps, nodes) && mayHoldTable(beliefs, nodes))) return false
   return !nodes.some(
     (node) => node.type === 'Identifier' && LATER_NAMES.has(node.name) && !ownNames.has(node.name),
   )
+}
+
+/** Release 1.3 needed per-member tables, so it could not run a script that only assigns `{…}` or `[…]` to the variable. */
+function mayHoldTable(name: string, nodes: readonly AnyNode[]): boolean {
+  const assigns = (target: AnyNode, value: AnyNode): boolean =>
+    target.type === 'Identifier' &&
+    target.name === name &&
+    value.type !== 'ObjectExpression' &&
+    value.type !== 'ArrayExpression'
+  return nodes.some((node) => {
+    if (node.type === 'AssignmentExpression') return assigns(node.left, node.right)
+    return node.type === 'VariableDeclarator' && node.init && assigns(node.id, node.init)
+  })
 }
 
 function isLegacySyntax(node: AnyNode): boolean {

@@ -7,7 +7,7 @@ import { MAX_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
 import { allocate, checkListLength, checkStringLength, type Machine, noteWrite, spend } from './machine.ts'
 import { hasEntry, toList } from './member-access.ts'
 import { fail, type SourceRange } from './script-error.ts'
-import { joinList, toText } from './text.ts'
+import { joinList, toRadix, toText } from './text.ts'
 import {
   expectFunction,
   expectInteger,
@@ -85,9 +85,11 @@ const ITERATORS: Methods<List | Map<Value, Value> | Set<Value>> = {
 }
 
 const COMMON: Methods<Value> = {
-  toString(owner: Value, args: readonly Value[], machine: Machine, at: SourceRange) {
-    // Engines write fractions differently in other bases.
-    return args.length === 0 ? toText(owner, machine, at) : fail(at, 'not-in-language')
+  toString(owner: Value, [radix = 10]: readonly Value[], machine: Machine, at: SourceRange) {
+    if (typeof owner !== 'number') return toText(owner, machine, at)
+    const written = toRadix(owner, expectInteger(radix, 2, 36, at), at)
+    spend(machine, written.length, at)
+    return checkStringLength(written, at)
   },
   hasOwnProperty: (owner: Value, [key]: readonly Value[], _: Machine, at: SourceRange) =>
     hasEntry(owner, key, at),
@@ -122,6 +124,12 @@ const LIST: Methods<Value[]> = {
   ...inserting('push unshift', any),
   ...inserting('splice', index, index, any),
   ...inserting('fill', any, index),
+  // Lists stand in for iterators, as in `set.values().next().value`.
+  next(list, _, machine, at) {
+    spend(machine, list.length, at)
+    const done = list.length === 0
+    return { value: list.shift(), done }
+  },
 }
 
 const TABLE: Methods<Table> = {

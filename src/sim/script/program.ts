@@ -171,8 +171,10 @@ function compileParts(
     attempt(() => {
       for (const compileBody of deferred) compileBody()
     })
-  for (const name of tableOf(declaration)?.variables ?? [SPECIAL_GLOBALS.stamps])
-    attempt(() => scope.find(name) ?? fail(NO_RANGE, 'missing-name', { name }))
+  const table = tableOf(declaration)
+  const initial = table ? emptyColumn(table.rows) : '{}'
+  for (const name of table?.variables ?? [SPECIAL_GLOBALS.stamps])
+    attempt(() => scope.find(name) ?? fail(NO_RANGE, 'missing-name', { name, initial }))
 
   const globals = scope.own()
   machine.randomSlot = globals.length
@@ -180,6 +182,11 @@ function compileParts(
     if (name === SPECIAL_GLOBALS.stamps || name === SPECIAL_GLOBALS.beliefs)
       machine.entryWrites.push({ slot, ranges: new Map() })
   return { built: { context, globals, first }, diagnostics }
+}
+
+/** The source of a valid first value for a variable of a node table. */
+function emptyColumn(rows: number): string {
+  return rows > 1 ? `Array(${rows}).fill(0)` : '0'
 }
 
 function createContext(

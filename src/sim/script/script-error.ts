@@ -52,3 +52,13 @@ export function toDiagnostic(text: string, { code, at, values }: ScriptError): D
   const length = Math.max(1, at.end - at.start)
   return { code, ...lineAndColumn(text, at.start), length, piece: excerptOf(text, at), values }
 }
+
+/** A value that the script may catch. If it does not, the node crashes with the message. */
+export class Thrown extends ScriptError {
+  readonly value: unknown
+
+  constructor(at: SourceRange, value: unknown, message: string) {
+    super(at, 'thrown', { message })
+    this.value = value
+  }
+}

@@ -3,22 +3,23 @@ import { type AnyNode, descendantsOf, isFunction, parseScript } from './parse.ts
 import { ScriptError } from './script-error.ts'
 
 /**
- * Lists the strings that reach `send` as its kind: directly, or through conditions, variables, fields and the
- * parameters of helpers. A script that does not parse has none.
+ * Lists the strings that reach `send` as its kind: directly, or through conditions, variables, fields, loops and
+ * the parameters of helpers. A script that does not parse has none.
  */
 export function sentKinds(text: string): string[] {
   const nodes = nodesOf(text)
   const kinds = new Set<string>()
-  const seen = new Set<AnyNode>()
+  const seen = new Set<AnyNode | string>()
   const follow = (start: AnyNode): void => {
     const pending = [start]
     for (const node of pending) {
-      if (seen.has(node)) continue
-      seen.add(node)
+      const key = node.type === 'Identifier' ? node.name : node
+      if (seen.has(key)) continue
+      seen.add(key)
       if (node.type === 'Literal' && typeof node.value === 'string') kinds.add(node.value)
       else if (node.type === 'TemplateLiteral' && node.expressions.length === 0)
         kinds.add(node.quasis[0]?.value.cooked ?? '')
-      else pending.push(...sourcesOf(node, nodes))
+      else pending.push(...new Set(sourcesOf(node, nodes)))
     }
   }
   for (const kind of argumentsOf('send', 1, nodes)) follow(kind)
@@ -38,9 +39,15 @@ function nodesOf(text: string): AnyNode[] {
 function sourcesOf(node: AnyNode, nodes: readonly AnyNode[]): AnyNode[] {
   if (node.type === 'ConditionalExpression') return [node.consequent, node.alternate]
   if (node.type === 'LogicalExpression') return [node.left, node.right]
+  // A list is reached through a loop over it.
+  if (node.type === 'ArrayExpression') return node.elements.filter((element) => element !== null)
   if (node.type === 'Identifier') return nodes.flatMap((one) => valuesGivenTo(node.name, one, nodes))
   if (node.type !== 'MemberExpression' || node.computed || node.property.type !== 'Identifier') return []
-  const { name } = node.property
+  return fieldValues(node.property.name, nodes)
+}
+
+/** Returns the values that any object in the script has under a name. */
+function fieldValues(name: string, nodes: readonly AnyNode[]): AnyNode[] {
   return nodes.flatMap((one) => (one.type === 'Property' && isNamed(one.key, name) ? [one.value] : []))
 }
 
@@ -48,6 +55,22 @@ function sourcesOf(node: AnyNode, nodes: readonly AnyNode[]): AnyNode[] {
 function valuesGivenTo(name: string, node: AnyNode, nodes: readonly AnyNode[]): AnyNode[] {
   if (node.type === 'AssignmentExpression' || node.type === 'AssignmentPattern')
     return isNamed(node.left, name) ? [node.right] : []
+  if (node.type === 'ForOfStatement' && node.left.type === 'VariableDeclaration')
+    return node.left.declarations.some(({ id }) => isNamed(id, name)) ? [node.right] : []
+  if (node.type === 'ObjectPattern')
+    return node.properties.flatMap((one) =>
+      one.type === 'Property' && one.key.type === 'Identifier' && isNamed(one.value, name)
+        ? fieldValues(one.key.name, nodes)
+        : [],
+    )
+  if (
+    node.type === 'VariableDeclarator' &&
+    node.id.type === 'ArrayPattern' &&
+    node.init?.type === 'ArrayExpression'
+  ) {
+    const element = node.init.elements[node.id.elements.findIndex((one) => one && isNamed(one, name))]
+    return element ? [element] : []
+  }
   if (node.type !== 'VariableDeclarator' && node.type !== 'FunctionDeclaration') return []
   const value = node.type === 'VariableDeclarator' ? node.init : node
   if (!value || node.id?.type !== 'Identifier') return []

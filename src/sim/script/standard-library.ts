@@ -2,8 +2,9 @@
 import { cbrt, cos, exp, ln, log2, log10, pow, sin } from '../core/math.ts'
 import { type Builtin, COPY, NOW } from './builtins.ts'
 import { allocate, checkStringLength, type Machine, randomFraction, spend } from './machine.ts'
+import { acos, acosh, asin, asinh, atan, atan2, atanh, cosh, expm1, log1p, sinh, tanh } from './math.ts'
 import { assignFields, fieldName, hasEntry, keysOf, readEntry, toList } from './member-access.ts'
-import { fail, type SourceRange } from './script-error.ts'
+import { fail, type SourceRange, Thrown } from './script-error.ts'
 import { formatLogLine, toText } from './text.ts'
 import {
   copyValue,
@@ -34,6 +35,7 @@ export const CONSTANTS: ReadonlyMap<string, Value> = new Map([
   ['Math.LN10', Math.LN10],
   ['Math.LOG2E', Math.LOG2E],
   ['Math.LOG10E', Math.LOG10E],
+  ['Math.SQRT1_2', Math.SQRT1_2],
   ['Math.SQRT2', Math.SQRT2],
   // biome-ignore-end lint/nursery/noJsRestrictedProperties: see above.
   ['Number.EPSILON', Number.EPSILON],
@@ -47,7 +49,11 @@ export const CONSTANTS: ReadonlyMap<string, Value> = new Map([
 /** It takes the same steps whether or not anyone reads the output. */
 const LOG: Builtin = {
   arity: [0, MANY],
-  run: (args, { log, env }, at) => void log?.(formatLogLine(args), at, env),
+  run(args, machine, at) {
+    const text = formatLogLine(args, (steps) => spend(machine, steps, at))
+    machine.log?.(text, at, machine.env)
+    return undefined
+  },
 }
 
 const ARRAY: Builtin = {
@@ -80,6 +86,20 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   'Math.sin': numeric(sin),
   'Math.cos': numeric(cos),
   'Math.tan': numeric((x) => sin(x) / cos(x)),
+  'Math.asin': numeric(asin),
+  'Math.acos': numeric(acos),
+  'Math.atan': numeric(atan),
+  'Math.sinh': numeric(sinh),
+  'Math.cosh': numeric(cosh),
+  'Math.tanh': numeric(tanh),
+  'Math.asinh': numeric(asinh),
+  'Math.acosh': numeric(acosh),
+  'Math.atanh': numeric(atanh),
+  'Math.expm1': numeric(expm1),
+  'Math.log1p': numeric(log1p),
+  'Math.fround': numeric(Math.fround),
+  'Math.clz32': numeric(Math.clz32),
+  'Math.atan2': numeric(atan2, [2, 2]),
   'Math.pow': numeric(pow, [2, 2]),
   'Math.imul': numeric(Math.imul, [2, 2]),
   'Math.min': numeric(Math.min, [0, MANY]),
@@ -94,6 +114,7 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   'console.log': LOG,
   'console.info': LOG,
   'console.debug': LOG,
+  'console.table': LOG,
   'console.warn': LOG,
   'console.error': LOG,
 
@@ -105,6 +126,9 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   ),
   // A checkpoint would not preserve the freezing, and a correct script does not depend on it.
   'Object.freeze': unary((value) => value),
+  'Object.create': unary((prototype, _, at) =>
+    prototype === null ? {} : fail(at, 'not-in-language', { feature: 'class' }),
+  ),
   'Object.hasOwn': { arity: [2, 2], run: ([owner, key], _, at) => hasEntry(owner, key, at) },
   'Object.assign': {
     arity: [1, MANY],
@@ -131,11 +155,15 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   },
   'new Map': { arity: [0, 1], run: ([pairs], machine, at) => new Map(toPairs(pairs ?? [], machine, at)) },
   'new Set': { arity: [0, 1], run: ([values], machine, at) => new Set(toList(values ?? [], machine, at)) },
+  'new Error': errorNamed('Error'),
+  'new TypeError': errorNamed('TypeError'),
+  'new RangeError': errorNamed('RangeError'),
 
   Boolean: unary(Boolean),
   String: unary(toText),
   Number: unary((value, _, at) => toNumber(value, at)),
   'Number.isInteger': unary(Number.isInteger),
+  'Number.isSafeInteger': unary(Number.isSafeInteger),
   'Number.isFinite': unary(Number.isFinite),
   'Number.isNaN': unary(Number.isNaN),
   'Number.parseInt': PARSE_INT,
@@ -156,6 +184,13 @@ function unary(compute: (value: Value, machine: Machine, at: SourceRange) => Val
 
 function numeric(compute: (...args: number[]) => number, arity: Builtin['arity'] = [1, 1]): Builtin {
   return { arity, run: (args, _, at) => rejectNaN(compute(...args.map((value) => toNumber(value, at))), at) }
+}
+
+function errorNamed(name: string): Builtin {
+  return {
+    arity: [0, 1],
+    run: ([message = ''], machine, at) => ({ name, message: toText(message, machine, at) }),
+  }
 }
 
 function listOfFields(select: (key: string, value: Value) => Value): Builtin {
@@ -196,6 +231,8 @@ function parseJson(value: Value, machine: Machine, at: SourceRange): Value {
   try {
     return JSON.parse(json)
   } catch {
-    return fail(at, 'no-number')
+    // Each engine words its own message differently.
+    const message = 'Invalid JSON'
+    throw new Thrown(at, { name: 'SyntaxError', message }, message)
   }
 }

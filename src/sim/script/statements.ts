@@ -8,6 +8,7 @@ import type {
   IfStatement,
   ReturnStatement,
   SwitchStatement,
+  ThrowStatement,
   VariableDeclaration,
   WhileStatement,
 } from 'acorn'
@@ -22,14 +23,16 @@ import {
   NORMAL,
   RETURN,
 } from './compile-context.ts'
+import { compileTry } from './exceptions.ts'
 import { compileFunction } from './functions.ts'
 import { missingFeature } from './hints.ts'
 import { spend } from './machine.ts'
 import { expectIterable, keysOf } from './member-access.ts'
 import { failNoMethod } from './methods.ts'
 import { type AnyNode, countNodes, descendantsOf, isFunction } from './parse.ts'
-import { fail } from './script-error.ts'
-import { isCollection, isList, type Value } from './value.ts'
+import { fail, Thrown } from './script-error.ts'
+import { formatLogLine } from './text.ts'
+import { isCollection, isList, isRecordValue, type Value } from './value.ts'
 
 export function compileStatement(node: AnyNode, context: CompileContext): Execute {
   switch (node.type) {
@@ -44,6 +47,10 @@ export function compileStatement(node: AnyNode, context: CompileContext): Execut
       return line(node, context, () => compileDeclaration(node, context))
     case 'ReturnStatement':
       return compileReturn(node, context)
+    case 'ThrowStatement':
+      return compileThrow(node, context)
+    case 'TryStatement':
+      return compileTry(node, context)
     case 'IfStatement':
       return compileIf(node, context)
     case 'BlockStatement':
@@ -133,6 +140,16 @@ function compileReturn(node: ReturnStatement, context: CompileContext): Execute 
   return line(node, context, () => (locals) => {
     machine.returnValue = value(locals)
     return RETURN
+  })
+}
+
+function compileThrow(node: ThrowStatement, context: CompileContext): Execute {
+  const argument = context.expression(node.argument, context)
+  return line(node, context, () => (locals) => {
+    const value = argument(locals)
+    const shown = isRecordValue(value) ? value.message || value : value
+    const message = formatLogLine([shown], (steps) => spend(context.machine, steps, node))
+    throw new Thrown(node, value, message)
   })
 }
 

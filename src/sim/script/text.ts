@@ -2,13 +2,29 @@
 import { MAX_VALUE_DEPTH } from './limits.ts'
 import { checkStringLength, type Machine, spend } from './machine.ts'
 import { fail, type SourceRange } from './script-error.ts'
-import { Closure, failWrongType, isList, isPrimitive, type List, type Value } from './value.ts'
+import {
+  Closure,
+  expectInteger,
+  failWrongType,
+  isList,
+  isPrimitive,
+  isRecordValue,
+  type List,
+  type Value,
+} from './value.ts'
 
 /** Like `String(value)`. */
 export function toText(value: Value, machine: Machine, at: SourceRange, depth = 0): string {
   if (isPrimitive(value)) return String(value)
   if (value instanceof Closure) return failWrongType(value, 'text', at)
+  if (isError(value)) return checkStringLength(value.name + (value.message && `: ${value.message}`), at)
   return isList(value) ? joinList(value, ',', machine, at, depth) : Object.prototype.toString.call(value)
+}
+
+/** State is plain data, so an error is known only by its fields. */
+function isError(value: Value): value is { name: string; message: string } {
+  if (!isRecordValue(value)) return false
+  return typeof value.name === 'string' && value.name.endsWith('Error') && typeof value.message === 'string'
 }
 
 export function joinList(
@@ -28,10 +44,25 @@ export function joinList(
   return text
 }
 
+/** Like `value.toString(radix)`. Engines agree only on safe integers, so the fraction is written here. */
+export function toRadix(value: number, radix: number, at: SourceRange): string {
+  if (radix === 10 || !Number.isFinite(value)) return String(value)
+  if (value < 0) return `-${toRadix(-value, radix, at)}`
+  const whole = expectInteger(Math.floor(value), 0, Number.MAX_SAFE_INTEGER, at)
+  let digits = ''
+  let rest = value - whole
+  for (let precision = (value * Number.EPSILON) / 2; rest > precision; precision *= radix) {
+    rest *= radix
+    digits = checkStringLength(digits + Math.floor(rest).toString(radix), at)
+    rest %= 1
+  }
+  return whole.toString(radix) + (digits && `.${digits}`)
+}
+
 const MAX_LOG_LENGTH = 500
 
 /** Formats the arguments of `console.log`. It stops at a fixed length, even if a value contains itself. */
-export function formatLogLine(values: readonly Value[]): string {
+export function formatLogLine(values: readonly Value[], charge?: (steps: number) => void): string {
   let text = ''
   const writeAll = <T>(
     open: string,
@@ -59,12 +90,17 @@ export function formatLogLine(values: readonly Value[]): string {
     write(value)
   }
   const write = (value: Value): void => {
+    charge?.(1)
     if (isPrimitive(value)) text += typeof value === 'string' ? `'${value}'` : String(value)
     else if (value instanceof Closure) text += 'function'
     else if (isList(value)) writeAll<Value>('[', value, ']', write)
     else if (value instanceof Set) writeAll('Set {', value, '}', write)
     else if (value instanceof Map) writeAll('Map {', value, '}', writeMapEntry)
-    else writeAll('{', Object.entries(value), '}', writeField)
+    else {
+      const fields = Object.entries(value)
+      charge?.(fields.length)
+      writeAll('{', fields, '}', writeField)
+    }
   }
   for (const [i, value] of values.entries()) {
     if (i > 0) text += ' '

@@ -39,6 +39,8 @@ interface Script {
 
 const CHECKS = [
   uncalledFunctions,
+  unhandledTimers,
+  changedSeeds,
   unsentKinds,
   uselessStatements,
   assignedConditions,
@@ -86,6 +88,30 @@ function uncalledFunctions({ protocol, nodes, globals, functions }: Script): Fin
     const variable = TIMER_VARIABLES.get(id.name)
     return variable && !isGlobal(variable) ? [{ code: 'no-timer', at: id, hint: variable }] : []
   })
+}
+
+/** A counter that happens to be called `timer` would be overwritten without a word. */
+function unhandledTimers({ globals }: Script): Finding[] {
+  return [...TIMER_VARIABLES].flatMap(([handler, variable]): Finding[] => {
+    const at = globals.find(({ name }) => name === variable)
+    return at && !globals.some(({ name }) => name === handler)
+      ? [{ code: 'no-handler', at, hint: handler }]
+      : []
+  })
+}
+
+const RESIZING_METHODS = ['push', 'pop', 'shift', 'unshift', 'splice']
+
+/** Each use of `seeds` is a new copy. */
+function changedSeeds({ nodes }: Script): Finding[] {
+  if (nodes.flatMap(namesIntroducedBy).some(({ name }) => name === 'seeds')) return []
+  return nodes.flatMap((at): Finding[] =>
+    at.type === 'MemberExpression' &&
+    isNamed(at.object, 'seeds') &&
+    RESIZING_METHODS.some((name) => isNamed(at.property, name))
+      ? [{ code: 'changes-seeds', at }]
+      : [],
+  )
 }
 
 function unsentKinds(script: Script): Finding[] {

@@ -57,6 +57,17 @@ test.each([
   'const result = []; for (let i = 0; i < 2; i++) { var last = i; result.push(i) } result.push(last)',
   'const result = []; result[2] = 1; result.push(result[0], Object.keys(result)); result.length = 4',
   'function f() { const g = () => below; const below = 2; return g() } const result = f()',
+  'let beliefs = {}; let best; const result = [best === null, 1 > best]',
+  'const result = [4 ** 1.5, 16 ** 0.75, 100 ** -0.5, (255).toString(16), (-5.5).toString(2), (0).toString(36)]',
+  'const result = (0.7236412).toString(36).slice(2, 9)',
+  'const keys = new Set([7]).keys(); const result = [keys.next(), keys.next()]',
+  "let result; try { [1].forEach(() => { throw new Error('no') }) } catch (error) { result = [error.message, '' + error] }",
+  "let result; try { JSON.parse('{') } catch ({ name }) { result = name }",
+  'const g = () => 2; function f() { try { return 1 } finally { g() } } const result = f()',
+  'const result = []; try { try { throw 1 } catch (e) { throw e + 1 } finally { result.push(0) } } catch (e) { result.push(e) }',
+  'function f() { throw [[1]] } let result = 0; while (result < 500) try { f() } catch { continue } finally { result++ }',
+  'const edges = [0, -0, Infinity, -Infinity]; const result = edges.map((y) => edges.map((x) => Math.atan2(y, x).toFixed(12)))',
+  'const result = [Math.acos(-1), Math.asin(1), Math.tanh(1000), Math.atanh(1), Math.acosh(1), Math.expm1(-Infinity)]',
 ])('%s', (text) => {
   expect(inInterpreter(text)).toEqual(inNode(text))
 })
@@ -65,6 +76,10 @@ test.each([
   'Math.sin(x)',
   'Math.cos(-x)',
   'Math.tan(x)',
+  ...['atan', 'sinh', 'cosh', 'tanh', 'asinh', 'expm1'].map((name) => `Math.${name}(x - 30)`),
+  ...['asin', 'acos', 'atanh', 'log1p'].map((name) => `Math.${name}(x / 37 - 1)`),
+  'Math.acosh(1 + x)',
+  'Math.atan2(x - 20, x - 40)',
   'Math.log2(x)',
   'Math.cbrt(x)',
   'x ** 1.7',
@@ -74,6 +89,11 @@ test.each([
   const expected = inNode(text)
   for (const [i, value] of (inInterpreter(text) as number[]).entries())
     expect(value / expected[i]).toBeCloseTo(1, 13)
+})
+
+test('printing a large object counts towards the step limit', () => {
+  const text = 'const large = { ...range(5000) }; for (let i = 0; i < 100; i++) console.log(large)'
+  expect(() => inInterpreter(text)).toThrow('too-many-steps')
 })
 
 test('the manual lists every method and standard function', () => {

@@ -146,7 +146,10 @@ describe('errors are reported with their line, in words that a beginner can act 
     ['max(1，2)', 'Line 4: `，` is full-width punctuation. Write `,` instead.'],
     ['seeds。push(1)', 'Line 4: `。` is full-width punctuation. Write `.` instead.'],
     ['Math.flor(1)', 'Line 4: There is no function `Math.flor`. Did you mean `Math.floor`?'],
-    ['Math.sinh(1)', 'Line 4: There is no function `Math.sinh`.'],
+    ['Object.seal({})', 'Line 4: There is no function `Object.seal`.'],
+    ["throw new Error('unknown kind')", 'Line 4: Uncaught error: unknown kind'],
+    ["JSON.parse('{')", 'Line 4: Uncaught error: Invalid JSON'],
+    ['try { 0 / 0 } catch {} finally { return }', 'Line 4: `0 / 0` has no result.'],
     ['seeds.toSpliced(1)', 'Line 4: There is no function `toSpliced`.'],
     ['sin(1)', 'Line 4: There is no function `sin`. Did you mean `Math.sin`?'],
     ['round(1.5)', 'Line 4: Write `Math.round` here, not `round`.'],
@@ -202,6 +205,10 @@ describe('errors are reported with their line, in words that a beginner can act 
     expect(diagnostic && enLazy.code.diagnostic(diagnostic)).toBe(
       'Line 4: Write `function start() { … }` here, not `function start()`.',
     )
+  })
+
+  test('for a missing member list', () => {
+    expect(diagnosticsOf('let x').map(enLazy.code.diagnostic).join()).toContain('`let memberList = {}`')
   })
 
   test('in Chinese, too', () => {

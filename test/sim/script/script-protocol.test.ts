@@ -113,6 +113,9 @@ test.each([
   ],
   ["const PING = 'ping', Kind = { ACK: 'ack' }; send(1, PING); send(1, Kind.ACK)", ['ping', 'ack']],
   ["const tell = (kind) => { send(1, kind); tell(kind) }; tell('hello')", ['hello']],
+  ["const [NOTE, PING] = ['a note', 'ping']; send(1, PING, NOTE)", ['ping']],
+  ["function tell({ kind }) { send(1, kind) } tell({ kind: 'ack' })", ['ack']],
+  ["for (const kind of ['push', 'pull']) send(1, kind)", ['push', 'pull']],
   ["send(1, 'ping'", []],
 ])('the kinds that %s sends', (text, kinds) => {
   expect(sentKinds(text)).toEqual(kinds)

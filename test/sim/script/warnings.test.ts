@@ -20,6 +20,8 @@ test.each([
   ["function start() { seeds.forEach((id) => send(id, 'push', 0)) }", 'cannot send while it starts'],
   ["send(0, 'push', 0)", 'cannot send while it starts'],
   [onMessage('if (!(from in body)) body.push(from)'), '`body.includes(…)`'],
+  ['let timer = 0', 'when to call `onTimer`'],
+  [onMessage('seeds.push(from)'), 'Changes to `seeds` are lost'],
   ['function onTimer() {}', 'variable `timer`'],
   [onMessage("if (kind !== 'psuh') return"), "`'psuh'` is sent. Did you mean `'push'`?"],
   [onMessage("switch (kind) { case 'push': case 'posh': }"), /`'posh'` is sent\.$/],
@@ -46,6 +48,7 @@ test.each([
   onMessage("for (const { kind } of body) if (kind === 'dead') return"),
   `${onMessage('body.forEach(merge)')} function merge() {}`,
   onMessage('if (from in memberList) return'),
+  onMessage('const seeds = []; seeds.push(from)'),
   'let timer = 5; function onTimer() {}',
 ])('%s gets none', (line) => {
   expect(warningsOf(HEAD + line)).toEqual([])
