@@ -1,4 +1,4 @@
-import { prerender } from 'react-dom/static'
+import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { zh } from '../../src/locales/zh.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
@@ -6,11 +6,13 @@ import { MessagesContext, useMessages } from '../../src/ui/messages.ts'
 
 const Question = () => useMessages().numbers.which
 
-test('a component that needs more than the opening messages waits for the rest of its language', async () => {
-  const { prelude } = await prerender(
-    <MessagesContext value={zh}>
-      <Question />
-    </MessagesContext>,
-  )
-  expect(await new Response(prelude).text()).toBe(zhLazy.numbers.which)
+test('a component that needs all messages says so if it is rendered with only the opening ones', () => {
+  const render = (messages) =>
+    renderToStaticMarkup(
+      <MessagesContext value={messages}>
+        <Question />
+      </MessagesContext>,
+    )
+  expect(render(zhLazy)).toBe(zhLazy.numbers.which)
+  expect(() => render(zh)).toThrow('call useOpeningMessages')
 })

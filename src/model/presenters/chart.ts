@@ -16,7 +16,7 @@ export interface ProtocolChart {
   readonly columns: readonly ChartColumn[]
 }
 
-export interface ChartColumn {
+interface ChartColumn {
   readonly name: string
   readonly points: readonly Point[]
 }

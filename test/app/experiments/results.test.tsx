@@ -30,7 +30,7 @@ import { planOf, sweep } from '../../support/sweep.ts'
 
 // Test files share their modules, so the mocks need fresh ones and must not outlive this file.
 vi.hoisted(() => vi.resetModules())
-vi.mock('../../../src/ui/use-width.ts', () => ({ useWidth: () => [null, 800] }))
+vi.mock('../../../src/ui/use-width.ts', () => ({ useWidth: () => [null, 800], useHeight: () => [null, 0] }))
 vi.mock('../../../src/app/page-url.ts', () => ({ pageUrl: () => 'http://localhost/' }))
 vi.mock('../../../src/app/route-link.tsx', () => ({ RouteLink: ({ children }) => children }))
 afterAll(() => {

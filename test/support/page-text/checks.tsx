@@ -43,7 +43,9 @@ const panel: TextCheck = {
     // An embedded page's summary has every statement of the usual one, and the counts of failures too.
     const embedded = { ...run.viewState.get(), hide: ['header'] }
     const viewState = { ...run.viewState, get: () => embedded }
-    const markup = markupOf(<ClusterSummary run={{ ...run, viewState }} />, t)
+    const summary = markupOf(<ClusterSummary run={{ ...run, viewState }} />, t)
+    // failures.tsx checks completeness and accuracy.
+    const markup = summary.replace(/<ul class="detector-properties">.*?<\/ul>/, '')
     return [
       ...textsIn(markup, /<p class="condition[^>]*>.*?<span>(.*?)<\/span>/g),
       ...textsIn(markup, /<dt>(.*?)<\/dt><dd[^>]*>(.*?)(?:<button.*?)?<\/dd>/g),
@@ -315,7 +317,7 @@ const believed: TextCheck = {
           nodes={run.trace.nodes}
           width={600}
         />
-        <TrafficSection rounds={rounds} roundMs={runTimeBase(run).roundMs} width={600} />
+        <TrafficSection run={run} rounds={rounds} roundMs={runTimeBase(run).roundMs} width={600} />
       </>
     )
     return textsOf(parts, t, /<p>(.*?)<\/p>/g)
