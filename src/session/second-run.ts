@@ -21,7 +21,6 @@ export function openSecondRun(
   const run = createRun({
     registry: first.registry,
     scenario,
-    playsThroughCrash: true,
     viewState: { ...first.viewState.get(), twin: null },
     startEngine(started, listener) {
       engine = startEngine(started, listener)

@@ -141,8 +141,6 @@ export interface RunOptions {
   readonly shared?: SharedRun
   /** Whether the page chose this run. A file or link then replaces it, unless it has been used. */
   readonly isOpening?: boolean
-  /** Whether playback goes on past a script's first crash, as it must when a program drives it. */
-  readonly playsThroughCrash?: boolean
   /** An error to show from the start, such as a broken link. */
   readonly error?: InputError | null
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
@@ -200,7 +198,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const positionAfter = ({ at }: Action): number =>
     run.samples ? wanted.tick : positionAfterAction(run, at, shown().member)
   const player = createPlayer(parts, shown, () => {
-    const crash = options.playsThroughCrash ? null : firstScriptCrash(store.get().crashes)
+    const crash = firstScriptCrash(store.get().crashes)
     // The debugger shows the selected node's last call.
     return crash && { position: crash.position, onHit: () => viewState.set({ selected: crash.node }) }
   })

@@ -123,12 +123,18 @@ test('a jump ahead reports the first crash, unless an action has prevented it', 
   await expect(page.getByRole('alert')).toContainText('n1 crashed. Line 4')
   await button(page, 'Show the crash').click()
   await expect(page.locator('.code-step-summary')).toContainText('no entry 9')
-  await call(page, 'play')
+  await button(page, 'Play').first().click()
   await expect.poll(async () => (await call(page, 'state')).tick, 'Play goes on').toBeGreaterThan(45)
   await call(page, 'seek', 5)
   await call(page, 'act', { kind: 'kill', node: 1 })
   await call(page, 'seek', 200)
   await expect(page.locator('.code-status')).toContainText('crashed. Line 5')
+})
+
+test('a program’s playback goes on past a crash', async ({ page }) => {
+  await openScript(page, TWO_CRASHES)
+  await call(page, 'play')
+  await expect.poll(async () => (await call(page, 'state')).tick).toBeGreaterThan(45)
 })
 
 test('text that is pasted while the tests start stays', async ({ page }) => {

@@ -110,7 +110,7 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
         requireArrival(run.player.step(count), (round + count) * ticksPerRound),
       )
     },
-    play: async () => requireCluster(Promise.resolve(run.player.play())),
+    play: async () => requireCluster(Promise.resolve(run.player.playThrough())),
     async pause() {
       run.player.pause()
       // Wait for a large cluster to finish its round.

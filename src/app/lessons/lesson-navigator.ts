@@ -112,7 +112,7 @@ export function createLessonNavigator(
     if (request !== latestRequest || phase === 'ask') return
     isRewinding = false
     player.hold(store.get().outcomes[at]?.tick ?? null)
-    player.play()
+    player.playThrough()
   }
 
   /** Seeks to the answer. A link may ask for it before the run has been played. */

@@ -73,7 +73,7 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
     next() {
       const { question, phase, isPaused } = store.get()
       if (currentQuestion() === null) return
-      if (isPaused) return run.player.play()
+      if (isPaused) return run.player.playThrough()
       const following = phasesAt(question).find((one) => PHASES.indexOf(one) > PHASES.indexOf(phase))
       if (phase === 'run') void nav.skip()
       else if (following === undefined) goTo({ question: question + 1, phase: phasesAt(question + 1)[0] })

@@ -45,7 +45,7 @@ export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: 
     const speed = Math.min(Math.max(roundsPerSecond, MIN_ROUNDS_PER_SECOND), MAX_ROUNDS_PER_SECOND)
     const now = player.store.get()
     if (now.roundsPerSecond !== speed) player.setSpeed(speed)
-    if (!now.playing || now.backward !== backward) player.play(backward)
+    if (!now.playing || now.backward !== backward) player.playThrough(backward)
     player.draw((rounds * 1000) / speed, true)
     return true
   }

@@ -44,6 +44,8 @@ export interface Player extends Controls {
   backToEvent(): Promise<ClusterEvent | null>
   /** Plays from the cursor, or from the target of a pending seek. Cancels a search. */
   play(backward?: boolean): void
+  /** Like `play`, but does not pause at a script's first crash. A program or a lesson waits for a later position. */
+  playThrough(backward?: boolean): void
   /** Plays once `work` succeeds, unless the player has received another command since. */
   playAfter(work: Promise<{ readonly ok: boolean }>): Promise<void>
   /** Pauses playback or a slow round, and cancels any seek in progress. */
@@ -61,11 +63,12 @@ export function createPlayer(
   breakpoint: () => Breakpoint | null,
 ): Player {
   const { store } = cursor
+  let pausesAtCrash = true
   const { play, draw } = createPlaybackLoop(
     cursor,
     wanted.read,
     () => wanted.isPending || commands.isHeld,
-    breakpoint,
+    () => (pausesAtCrash ? breakpoint() : null),
   )
   const onError = (error: InputError): void => runStore.set({ error })
   /** The work that `playAfter` is waiting for. */
@@ -169,7 +172,12 @@ export function createPlayer(
     play(backward = false) {
       awaited = null
       runStore.set({ isUsed: true })
+      pausesAtCrash = true
       play(backward)
+    },
+    playThrough(backward) {
+      player.play(backward)
+      pausesAtCrash = false
     },
     async playAfter(work) {
       awaited = work

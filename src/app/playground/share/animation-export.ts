@@ -73,7 +73,7 @@ async function encodeFrames(
   run.viewState.set({ view: 'graph', beside: null })
   await run.player.seek(fromTick)
   run.player.draw(0, false)
-  run.player.play()
+  run.player.playThrough()
   const roundsPerSecond = request.ticksPerSecond / run.trace.ticksPerRound
   const sceneNow = createOffscreenGraph(run, LAYOUT, t, 1000 / framesPerSecond, roundsPerSecond)
   const positions = framePositions(request, framesPerSecond)
