@@ -11,7 +11,7 @@ import { extraMarks } from '../timeline/mark-layout.ts'
 import { ChangePicker } from './change-picker.tsx'
 import { stopComparing } from './compare-button.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
-import { nameRuns } from './describe-change.ts'
+import { nameRuns, nameRunsBriefly } from './describe-change.ts'
 import { areInSync, currentDivergence, describeDivergence, haveSameTimeBase } from './divergence.ts'
 import { MetricsTable } from './metrics-table.tsx'
 import { BriefPair, Side, SideBySide } from './side-by-side.tsx'
@@ -39,8 +39,10 @@ export function CompareView({ run }: RunProps) {
   useEffect(() => {
     if (showsBoth) ref.current?.parentElement?.scrollTo({ top: 0 })
   }, [showsBoth])
-  if (showsBoth && comparison.brief)
-    return <BriefPair run={run} otherRun={otherRun} view={view} names={names} />
+  if (showsBoth && comparison.brief) {
+    const briefNames = comparison.changes.length > 1 ? nameRunsBriefly(run, otherRun, messages) : null
+    return <BriefPair run={run} otherRun={otherRun} view={view} names={briefNames ?? names} />
+  }
   return (
     <div className="compare" ref={ref}>
       <div className="compare-bar">

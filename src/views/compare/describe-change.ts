@@ -3,7 +3,13 @@
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { comparisonScenario, type Difference, PRESET } from '../../session/comparison/comparison.ts'
+import {
+  comparisonScenario,
+  type Difference,
+  NO_DIFFERENCE,
+  PRESET,
+} from '../../session/comparison/comparison.ts'
+import { sameScenario } from '../../session/equality.ts'
 import type { Run } from '../../session/session.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
 import type { Parameter, ParameterValue, Params } from '../../sim/core/parameter.ts'
@@ -80,6 +86,23 @@ export function nameRuns(difference: Difference, run: Run, messages: Messages): 
     here: joinNames([...here, ...faultsHere, ...added.map(compare.without)], messages) || compare.here,
     there: joinNames([...there, ...faultsThere, ...added.map(compare.with)], messages) || compare.nothing,
   }
+}
+
+/** Names two runs by their protocols or presets, if these tell them apart, without the settings that come with them. */
+export function nameRunsBriefly(run: Run, otherRun: Run, messages: Messages): RunNames | null {
+  const nameOf = (one: Run): string | undefined => {
+    const { scenario } = one.store.get()
+    if (run.protocol.name !== otherRun.protocol.name)
+      return describeChange({ name: PROTOCOL, value: scenario.protocol }, one, messages)
+    const preset = one.protocol.presets?.find(({ name }) => {
+      const changes = [{ name: PRESET, value: name }]
+      const applied = comparisonScenario(scenario, { ...NO_DIFFERENCE, changes }, one.registry)
+      return applied.ok && sameScenario(applied.value, scenario)
+    })
+    return preset && formatSettingValue(PRESET, preset.name, scenario.protocol, messages)
+  }
+  const [here, there] = [nameOf(run), nameOf(otherRun)]
+  return here && there && here !== there ? { here, there } : null
 }
 
 function joinNames(names: readonly string[], { compare }: Messages): string {

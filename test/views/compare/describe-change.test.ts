@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
-import { nameRuns } from '../../../src/views/compare/describe-change.ts'
+import { nameRuns, nameRunsBriefly } from '../../../src/views/compare/describe-change.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -27,4 +27,17 @@ test('a parameter that only the other run’s protocol has keeps its unit', () =
   ]
   const run = openLocalRun(scenarioOf({ protocol: 'swim' }))
   expect(nameRuns({ ...NO_DIFFERENCE, changes }, run, enLazy).there).toMatch(/\(T_fail\): 4\ss/)
+})
+
+test('brief names are those of the protocols or presets, if they differ', () => {
+  const memberlist = (params) =>
+    openLocalRun(scenarioOf({ protocol: 'swim', params: { dialect: 'memberlist', ...params } }))
+  const nameOf = (other) => nameRunsBriefly(memberlist({}), other, enLazy)
+  expect(nameOf(openLocalRun(scenario)).here).toBe('Protocol: SWIM')
+  expect(nameOf(memberlist({ awareness: false, dynamicSuspicion: false, buddy: false }))).toEqual({
+    here: 'memberlist, LAN',
+    there: 'memberlist without Lifeguard',
+  })
+  expect(nameOf(memberlist({ buddy: false }))).toBeNull()
+  expect(nameOf(memberlist({}))).toBeNull()
 })
