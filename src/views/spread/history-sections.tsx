@@ -6,7 +6,7 @@ import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import type { Believed, RoundStats } from '../../sim/trace/queries/round-stats.ts'
-import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
+import { isFlooded, messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { Chart, ChartFillsContext } from '../../ui/chart/chart.tsx'
 import type { Axis } from '../../ui/chart/layout.ts'
 import { DataTable } from '../../ui/data-table.tsx'
@@ -86,7 +86,7 @@ export function TrafficSection({ run, rounds, roundMs, width }: Props & RunProps
 
 /** Counts a round's messages by kind; null if it has none, or is no longer in memory. */
 function describeKinds({ trace, protocol }: Run, round: number, t: Messages): string | null {
-  if (trace.missing({ from: round, to: round + 1 }) !== null) return null
+  if (trace.missing({ from: round, to: round + 1 }) !== null || isFlooded(trace, round)) return null
   const counts = rollups(
     messagesSentBetween(trace, round, round),
     ({ length }) => length,
