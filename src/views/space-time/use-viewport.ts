@@ -60,7 +60,8 @@ export function useViewport(
     range,
     layout: () => diagramLayout(lanes, range()),
     followCursor() {
-      if (story?.rangeMs) viewState.set({ story: { ...story, rangeMs: undefined } })
+      const { rangeMs, ...rest } = story ?? {}
+      if (rangeMs) viewState.set({ story: Object.keys(rest).length > 0 ? rest : null })
       options.set({ time: null })
     },
     showAllLanes: (all) => options.set({ allLanes: all }),
