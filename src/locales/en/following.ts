@@ -51,6 +51,8 @@ export const enFollowing = ({ number, plural, list }: Format) => {
       wasted: 'both had it',
     },
     arrowKey: 'Arrows show who told whom, bold in this round.',
+    pathKey: (name: string, hops: number): string =>
+      `The shaded path to ${name} has ${number(hops)} ${plural(hops, 'hop', 'hops')}.`,
     replyKey: 'A solid arrow is a call, a dashed one a reply to a call.',
     legend: {
       reply: 'told in a reply',

@@ -44,7 +44,13 @@ export const enOverlay = ({ number, plural, list, tenths }: Format) => {
         `Entries for dead nodes: ${number(dead)} of ${number(all)}. Highest age: ${number(oldest)}.`,
     },
     nodesByInDegree: 'In-degrees',
-    deviationNow: (deviation: number): string => `The standard deviation is now ${tenths(deviation)}.`,
+    deviationNow: (deviation: number, cause: string): string =>
+      `The standard deviation is now ${tenths(deviation)}. ${cause}`,
+    policyEffects: {
+      blind: 'Entries are copied, and dropped at random.',
+      healer: 'Young entries are copied: both partners keep them.',
+      swapper: 'Entries move: the sender drops what it has sent.',
+    },
     fates: { heading: 'result', added: 'added', kept: 'kept', dropped: 'dropped' },
     known: (from: number, to: number, kind: string): string =>
       `${nodeName(to)} already knows everyone in ${nodeName(from)}’s ${kind}, and keeps the lower ages. Then every age goes up by one.`,

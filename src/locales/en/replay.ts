@@ -133,14 +133,16 @@ export const enReplay = ({ number, plural }: Format) => ({
     self: (name: string): string => `${name} itself`,
   },
   lanes: {
-    lead: 'Each member’s worst state in any log. Select a member to see who logged what.',
+    lead: 'Each member’s worst state in any log. ▾: a warning or note. Select a member to see who logged what.',
     label: 'Logged states over time. The Events panel lists the same as text.',
-    about: (name: string): string => `What each host logged about ${name}. A dot is a line in its log.`,
+    about: (name: string): string =>
+      `What each host logged about ${name}. A dot is a log line. Their gossip is not shown.`,
     belief: (name: string, belief: string): string => `${name} ${belief}`,
     noReply: 'no reply',
     hearsAccusation: ['learns that it was accused', 'accused'],
     nothingAbout: (name: string): string => `logged nothing about ${name}`,
     silentFor: (time: string): string[] => [
+      `its own log: no membership event for ${time}. A cut-off host usually suspects others.`,
       `its own log: no membership event for ${time}, not even a suspicion`,
       `no event logged for ${time}`,
     ],

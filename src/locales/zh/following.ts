@@ -47,6 +47,7 @@ export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> 
     wasted: '双方都已有',
   },
   arrowKey: '箭头表示由谁传给了谁，本轮的加粗。',
+  pathKey: (name, hops) => `通往 ${name} 的阴影路径共 ${hops} 跳。`,
   replyKey: '实线箭头是主动联系，虚线箭头是应答。',
   legend: {
     reply: '由应答传到',

@@ -39,7 +39,12 @@ export const zhOverlay = ({ number, tenths }: Format): ReturnType<typeof enOverl
         `${number(all)} 个条目中，有 ${number(dead)} 个指向宕机节点。最大年龄：${number(oldest)}。`,
     },
     nodesByInDegree: '各入度的节点数',
-    deviationNow: (deviation) => `当前标准差为 ${tenths(deviation)}。`,
+    deviationNow: (deviation, cause) => `当前标准差为 ${tenths(deviation)}。${cause}`,
+    policyEffects: {
+      blind: '条目被复制，再被随机丢弃。',
+      healer: '较新的条目被复制：双方都会保留。',
+      swapper: '条目只是转移：发送方丢弃已发出的。',
+    },
     fates: { heading: '结果', added: '加入', kept: '保留', dropped: '丢弃' },
     known: (from, to, kind) =>
       `${nodeName(from)} 的${kind}中没有 ${nodeName(to)} 不认识的成员，只保留较小的年龄。随后所有年龄加一。`,

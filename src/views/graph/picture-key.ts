@@ -4,6 +4,7 @@ import type { OpeningMessages } from '../../locales/index.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
+import { pathTo } from './layers/spread.ts'
 import { isHoneycomb } from './layout/honeycomb.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { styleOf } from './styles.ts'
@@ -15,11 +16,14 @@ export function pictureKey(
   t: OpeningMessages,
 ): readonly [string, string?] {
   const { picture } = t
-  const { metric, spread } = cluster
+  const { metric, spread, selected, step } = cluster
   const hasTimeout = metric.circles.some(({ isTimeout, label }) => isTimeout && label)
   if (layoutFor(cluster, arrange) === 'age')
     return hasTimeout ? [metric.distanceKey, picture.beyond] : [metric.distanceKey]
-  const { arrowKey, replyKey } = picture.following
+  const { arrowKey, pathKey, replyKey } = picture.following
+  const hops = step ? 0 : pathTo(selected, spread?.infectionEdges ?? []).length
+  if (selected !== null && hops > 0 && spread?.has(selected))
+    return [metric.shadeKey, pathKey(cluster.name(selected), hops)]
   if (spread) return [metric.shadeKey, cluster.order.some(spread.isByReply) ? replyKey : arrowKey]
   const note = styleOf(cluster.topology).note?.(cluster, t)
   if (note) return [`${metric.shadeKey} ${note}`]

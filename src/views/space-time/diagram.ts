@@ -105,5 +105,6 @@ export function readDiagram(
 export function isOtherProbe({ spotlight }: Diagram, { probe, topic }: Arrow): boolean {
   if (!probe || topic === 'news') return false
   const explained = spotlight?.brackets.at(-1)
-  return explained?.fromTick === probe.startTick && explained.node !== probe.prober
+  if (!explained || explained.node === probe.prober) return false
+  return probe.startTick >= explained.fromTick && probe.startTick <= explained.toTick
 }

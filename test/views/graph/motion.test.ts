@@ -412,3 +412,16 @@ test('the key says why nodes with empty lists have links', async () => {
   expect(await keyAt(0)).toEqual([en.picture.seeds])
   expect(await keyAt(20)).not.toContain(en.picture.seeds)
 })
+
+test('the key counts the hops of the path to the selected node', async () => {
+  const cluster = readTracedCluster(await openAt({ nodes: 5 }, 20), en)
+  const infectionEdges = [
+    [0, 1],
+    [0, 2],
+    [1, 3],
+  ]
+  const spread = { infectionEdges, has: (node) => node < 4, isByReply: () => false }
+  const keyOf = (selected) => pictureKey({ ...cluster, spread, selected }, 'links', en)[1]
+  expect(keyOf(3)).toBe('The shaded path to n3 has 2 hops.')
+  for (const selected of [null, 0, 4]) expect(keyOf(selected)).toBe(en.picture.following.arrowKey)
+})

@@ -1,5 +1,6 @@
 /** Charts what the partial views hold: how old their entries are, and how many of them each node has. */
 import { max, range } from 'd3'
+import { lookUpLabel } from '../../../locales/label.ts'
 import { nodesUp } from '../../../sim/trace/queries/node-tables.ts'
 import { measureOverlay, viewOf } from '../../../sim/trace/queries/overlay.ts'
 import type { Point } from '../../../ui/chart/series.tsx'
@@ -51,13 +52,14 @@ export function ageChart(source: Source): ProtocolChart {
   }
 }
 
-export function inDegreeChart({ frame, t: { overlay: t } }: Source): ProtocolChart {
+export function inDegreeChart({ run, frame, t: { overlay: t } }: Source): ProtocolChart {
   const { inDegreeCounts, inDegreeDeviation } = measureOverlay(frame)
+  const { policy } = run.schedule.scenario.params
   const points = inDegreeCounts.map((y, x) => ({ x, y }))
   return {
     name: 'in-degree',
     heading: t.nodesByInDegree,
-    summary: t.deviationNow(inDegreeDeviation),
+    summary: t.deviationNow(inDegreeDeviation, lookUpLabel(t.policyEffects, String(policy))),
     xTitle: t.inDegree,
     yTitle: t.nodes,
     series: [{ mark: 'bars', color: 'follow', points: centred(points) }],

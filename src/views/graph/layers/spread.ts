@@ -71,7 +71,7 @@ export function spreadShapes(input: SceneInput): Shape[] {
   const isReplying = input.kinds[cluster.step?.calls[0]?.kind ?? -1]?.arrow.isHollow === true
   const growing = flown > 0 && flown < 1 ? delivery.map((route) => sliceOf(route, 0, flown)) : []
   return [
-    lines(highlighted, 'follow', 9 * width, 0.18),
+    lines(highlighted, 'follow', 9 * width, cluster.step ? 0.18 : 0.35),
     // Wasted calls have no heads, so that the only arrow at a node is the one that told it.
     lines(routes(wasted), 'soft', width, 0.55, [1.5 * width, 3.5 * width]),
     ...told(earlier, { width, head, opacity: input.layoutName === 'tree' ? 0.85 : 0.6 }),
@@ -165,7 +165,7 @@ function arrows(routes: Curve[], { width, head, opacity }: ArrowStyle, isReply: 
 }
 
 /** Returns the chain of messages through which the update reached a node. */
-function pathTo(node: number | null, infectionEdges: readonly NodePair[]): NodePair[] {
+export function pathTo(node: number | null, infectionEdges: readonly NodePair[]): NodePair[] {
   const path: NodePair[] = []
   let next = node
   for (const edge of infectionEdges.toReversed())
