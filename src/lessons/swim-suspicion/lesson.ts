@@ -92,7 +92,7 @@ export const lesson: Lesson = {
           .map(({ event }) => event),
       evidence: () => ({
         view: 'space-time',
-        story: { rangeMs: [9800, 17_600], omit: ['losses', 'values'] },
+        story: { rangeMs: [9800, 17_800], omit: ['losses', 'values'] },
       }),
       showsPartialAnswer: true,
       figures: (played, tick) => ({
