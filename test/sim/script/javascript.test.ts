@@ -91,6 +91,14 @@ test.each([
     expect(value / expected[i]).toBeCloseTo(1, 13)
 })
 
+test('the stepper follows an exception out of a function', () => {
+  const text =
+    'function f() {\nthrow 7 }\nfunction start() { try { f() } catch (error) {\nconsole.log(error) } }'
+  const { steps } = replayCall(HEAD + text, timestamps, { does: 'start' }, null, env)
+  expect(steps.slice(-3).map(({ line }) => line)).toEqual([4, 3, 5])
+  expect(steps.at(-1)).toMatchObject({ caller: -1, locals: [{ name: 'error', value: 7 }] })
+})
+
 test('printing a large object counts towards the step limit', () => {
   const text = 'const large = { ...range(5000) }; for (let i = 0; i < 100; i++) console.log(large)'
   expect(() => inInterpreter(text)).toThrow('too-many-steps')
