@@ -39,10 +39,14 @@ const ReplayTransport = lazy(
 const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)
 const PartitionBar = lazy(async () => (await import('./playground/faults/partition-bar.tsx')).PartitionBar)
-/** CodeMirror is as large as the opening page, and most visitors never edit. */
-const EditPane = lazy(async () => (await import('../views/code/editor/edit-pane.tsx')).EditPane, undefined, {
-  prefetch: false,
-})
+/** CodeMirror is half as large as the first screen, and most visitors never edit. */
+const EditPane = lazy(
+  async () => (await import('../views/code/editor/edit-pane.tsx')).EditPane,
+  EditorLoading,
+  {
+    prefetch: false,
+  },
+)
 const PAGE_COMPONENTS = {
   lessons: lazy(async () => (await import('./lessons/lessons-page.tsx')).LessonsPage, DialogLoading),
   worksheet: lazy(async () => (await import('./lessons/exercises/worksheet.tsx')).Worksheet, DialogLoading, {
@@ -173,5 +177,18 @@ export function App({ run }: RunProps) {
         <FileDrop run={run} />
       </div>
     </OpenMenuContext>
+  )
+}
+
+/** Without a connection the editor may never arrive, so its column can be closed meanwhile. */
+function EditorLoading() {
+  const { settings } = useOpeningMessages()
+  return (
+    <div className="edit-pane">
+      <DialogLoading />
+      <button type="button" className="quiet" onClick={closeScriptEditor}>
+        {settings.cancel}
+      </button>
+    </div>
   )
 }

@@ -1,6 +1,6 @@
 /** What stays usable while the network is down. test/engines/browsers/downloads.test.ts drops each file in turn. */
 import { expect, test } from '@playwright/test'
-import { switchToChinese } from './controls.ts'
+import { showView, switchToChinese } from './controls.ts'
 import { openEditor } from './editor.ts'
 import { call, openPage } from './fixture.ts'
 
@@ -40,4 +40,14 @@ test('the run goes on after going back from a protocol that could not be downloa
   await expect(page.locator('.download-notice')).toHaveCount(0)
   await call(page, 'step', 1)
   expect(await call(page, 'state')).toMatchObject({ round: 4 })
+})
+
+test('an editor that could not be downloaded can be closed', async ({ page }) => {
+  await page.route(/edit-pane/, (route) => route.abort())
+  await openPage(page)
+  await showView(page, 'code')
+  await page.getByRole('button', { name: 'Edit the code' }).click()
+  await expect(page.locator('.download-notice')).toBeVisible()
+  await page.getByRole('button', { name: 'Cancel' }).click()
+  await expect(page.locator('.edit-pane, .download-notice')).toHaveCount(0)
 })

@@ -160,3 +160,12 @@ test('text that is pasted while the tests start stays', async ({ page }) => {
   await expect(editor).toContainText('// tested// pasted')
   await expect(page.getByText('another tab')).toHaveCount(0)
 })
+
+test('starting a protocol of one’s own opens the editor', async ({ page }) => {
+  await openPage(page)
+  await page.getByTitle('Change settings').click()
+  await page.getByRole('dialog').getByRole('combobox', { name: 'Protocol' }).selectOption('My own protocol')
+  await button(page, 'Start new run').click()
+  await expect(page.locator('.cm-content')).toContainText('function onRound')
+  await expect(page.getByRole('alert')).toHaveCount(0)
+})

@@ -28,7 +28,10 @@ export const enBuiltins: ByName<ReferenceEntry> = {
   elapsed: { written: 'elapsed()', means: 'The time on a monotonic clock, in ms. It cannot be adjusted.' },
   tick: { written: 'tick()', means: 'The current tick. Clock faults do not affect it.' },
   after: { written: 'after(ms)', means: 'The tick that is ms milliseconds from now.' },
-  round: { written: 'round()', means: 'The node’s current round. To round a number, use Math.round.' },
+  round: {
+    written: 'round()',
+    means: 'The node’s round, counted from 1; the timeline counts from 0. To round a number, use Math.round.',
+  },
   beginRound: { written: 'beginRound()', means: 'Starts the next round now.' },
   newGeneration: {
     written: 'newGeneration()',

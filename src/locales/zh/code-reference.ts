@@ -23,7 +23,10 @@ export const zhBuiltins: ByName<ReferenceEntry> = {
   elapsed: { written: 'elapsed()', means: '单调时钟的读数，单位毫秒，不可调整。' },
   tick: { written: 'tick()', means: '当前 tick 的编号，不受时钟误差影响。' },
   after: { written: 'after(ms)', means: '经过若干毫秒后的 tick。' },
-  round: { written: 'round()', means: '节点所处轮次的编号。四舍五入请用 Math.round。' },
+  round: {
+    written: 'round()',
+    means: '节点所处轮次的编号，从 1 开始（时间轴从 0 开始）。四舍五入请用 Math.round。',
+  },
   beginRound: { written: 'beginRound()', means: '下一轮立即开始。' },
   newGeneration: {
     written: 'newGeneration()',

@@ -130,7 +130,8 @@ export function syntaxHintAt(text: string, at: number): SyntaxHint | null {
   if (two) return { wrote: two, write: two.startsWith('is') ? '!==' : '!list.includes(…)' }
   const [head] = /\bfunction\s+\w+\s*\([^()]*\)\s*$/.exec(above) ?? []
   if (head && found !== ':') return { wrote: head.trim(), write: `${head.trim()} { … }` }
-  if (found === 'if' && /[\w)\]'"]\s*$/.test(before)) return { wrote: 'a if b else c', write: 'b ? a : c' }
+  if (found === 'if' && /\belse\b/.test(after) && /[\w)\]'"]\s*$/.test(before))
+    return { wrote: 'a if b else c', write: 'b ? a : c' }
   const [last = ''] = /(\w+|#)$/.exec(before.trimEnd()) ?? []
   const [first = ''] = /(?<=^[}\s]*)(def|elif)\b/.exec(before) ?? []
   for (const wrote of [found, last, first]) {

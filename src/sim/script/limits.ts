@@ -1,6 +1,6 @@
 /**
  * Resource limits for untrusted scripts. Everything is counted rather than timed, so a program stops at the
- * same point on every machine. Together they keep one call well below 50 ms.
+ * same point on every machine. Together they keep one call to a fraction of a second.
  */
 
 /** The maximum depth of a syntax tree. */

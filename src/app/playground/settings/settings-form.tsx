@@ -7,11 +7,13 @@ import { useRun } from '../../../model/use-run.ts'
 import { sameScenario } from '../../../session/equality.ts'
 import { scaleUp } from '../../../session/samples/scale-up.ts'
 import type { Run } from '../../../session/session.ts'
+import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { compareWithScenario } from '../../../views/compare/commands.ts'
+import { openScriptEditor } from '../../../views/requests/script-editor.ts'
 import { type LargeClusterDraft, LargeClusterFields } from './large-cluster-fields.tsx'
 import {
   adaptActions,
@@ -128,7 +130,11 @@ function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
       setStarting(true)
       const isScaled = isLarge && scalesUp && loadable.ok
       const result = await run.load(isScaled ? scaleUp(loadable.value) : draftToScenario(draft, scenario))
-      if (result.ok) return close()
+      if (result.ok) {
+        if (result.value.protocol === CUSTOM_PROTOCOL && scenario.protocol !== CUSTOM_PROTOCOL)
+          openScriptEditor(run, 1)
+        return close()
+      }
       setStarting(false)
       // Show the error in the form, next to the fields, instead of behind the dialog.
       run.dismiss()
