@@ -10,8 +10,9 @@ export interface MessageStorm extends InputError {
 /** Returns the error that an engine throws. Its `cause`, unlike its class, survives a copy to another thread. */
 export function stormError(storm: MessageStorm): Error {
   const { tick, before, limitMb } = storm.values
+  const messages = before ? `the ${before} in flight` : 'they'
   return new Error(
-    `Messages are multiplying, so the run stopped at tick ${tick}. Within one more round, the ${before} in flight ` +
+    `Messages are multiplying, so the run stopped at tick ${tick}. Within one more round, ${messages} ` +
       `would grow beyond the limit of ${limitMb} MB. Check what the code sends when it receives a message.`,
     { cause: storm },
   )
