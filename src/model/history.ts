@@ -242,8 +242,8 @@ export interface Story {
   silence(range: TickRange): Silence | null
   /** Those that have begun by the cursor. */
   faults(): readonly FaultSpan[]
-  /** The first sentence of the key. */
-  briefKey(): string
+  /** The key's first sentence, if the view state has chosen a story. The plain diagram needs its whole key. */
+  briefKey(): string | null
   hasVerdicts(): boolean
   spotlight(): Spotlight
   cone(range: TickRange): Cone | null

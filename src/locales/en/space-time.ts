@@ -119,7 +119,15 @@ export const enSpaceTime = ({ number }: Format) => ({
       `No entry of ${nodeName(observer)} for ${nodeName(member)} in view`,
     detected: (observer: number, time: string): string =>
       `${nodeName(observer)} detects the failure after ${time}`,
-    learned: (time: string, threshold: number) => ['learned', 'timeout', time, `φ = ${number(threshold)}`],
+    learned: (time: string, threshold: number) => [
+      'learned',
+      'timeout',
+      time,
+      `φ = ${number(threshold)}`,
+      'checked',
+      'once a',
+      'round',
+    ],
     countsBelow: 'Boxes: false positives (≠) in the whole cluster',
     counts: 'False positives in the whole cluster',
     future: ['Below 0: the timestamp is in the future', 'in the future'],

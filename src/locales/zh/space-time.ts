@@ -94,7 +94,7 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
       `图中 ${nodeName(observer)} 对 ${nodeName(member)} 的误报（≠）：${number(count)} 次`,
     nothing: (observer, member) => `图中没有 ${nodeName(observer)} 记录的 ${nodeName(member)} 条目`,
     detected: (observer, time) => `${nodeName(observer)} 在 ${time}后检测到故障`,
-    learned: (time, threshold) => ['自适应', '超时', time, `φ = ${number(threshold)}`],
+    learned: (time, threshold) => ['自适应', '超时', time, `φ = ${number(threshold)}`, '每轮检查'],
     countsBelow: '方框：整个集群的误报（≠）次数',
     counts: '整个集群的误报次数',
     future: ['低于 0：时间戳在未来', '在未来'],

@@ -142,7 +142,7 @@ export function tracedHistory(
         const outages = pair && silenceMeasure(run, t) ? outageSpans(run, t, pair, now) : []
         return [...lasting.filter(({ fromTick }) => fromTick < now), ...outages]
       },
-      briefKey: () => keyOf(run, t, scope, false)[0] ?? '',
+      briefKey: () => run.viewState.get().story && (keyOf(run, t, scope, false)[0] ?? null),
       hasVerdicts: () => detectsFailures(run.protocol),
       spotlight,
       cone({ fromTick, spanTicks }) {

@@ -53,19 +53,19 @@ export function readLanes(history: History, cluster: Cluster, room: Room): LaneL
   const explaining = motion === 'playing' ? [] : witnesses
   const { story } = history
   const form = story?.form() ?? 'lanes'
-  const isBrief = story !== undefined && (isLow(room) || form !== 'lanes')
+  const briefKey = isLow(room) || form !== 'lanes' ? story?.briefKey() : null
   const lanes = laneLayout({
     ...room,
     order: story?.lanes() ?? order,
     form: form === 'lanes' && story && story.observer() !== null ? 'pair' : form,
     faultRows: Math.min(MAX_FAULT_ROWS, room.faults ?? story?.faults().length ?? 0),
     name,
-    key: isBrief ? story.briefKey() : history.key(),
+    key: briefKey ?? history.key(),
     hasBrackets: history.story?.hasVerdicts() ?? false,
     minLaneHeight: room.allLanes ? 0 : MIN_LANE_PX,
     pinned: [markedLane(history, cluster) ?? [], step?.nodes.slice(-MAX_STEP_LANES) ?? [], explaining].flat(),
   })
-  return lanes.maxScroll > 0 && !isBrief
+  return lanes.maxScroll > 0 && !briefKey
     ? laneLayout({ ...lanes, scroll: room.scroll, key: history.key(true) })
     : lanes
 }
