@@ -52,7 +52,7 @@ test('logs replay by event in the graph, matrix, timeline and list, with their n
 
   await showView(page, 'space-time')
   const lanes = page.getByRole('group', { name: /^Logged states over time/ })
-  await lanes.click({ position: { x: 20, y: 100 } })
+  await lanes.click({ position: { x: 20, y: 200 } })
   await expect(page.getByRole('heading', { name: 'web-1', exact: true }), 'a name selects').toBeVisible()
   await lanes.click({ position: { x: 250, y: 100 } })
   await expect(current, 'a lane seeks').toContainText('line 2')
