@@ -47,9 +47,6 @@ export interface Runtime extends Required<Pick<RunOptions, 'registry' | 'startEn
 export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
   repairPageUrl()
   const { theme, viewState, budgetBytes, workers, isEmbedded } = readUrlOptions(location.search)
-  // Workers start after the first paint: it needs nothing from them, and a dozen starting threads would delay
-  // it.
-  const firstPaint = afterFirstPaint(root)
   startRouting()
   const snapshot = readTabSnapshot()
   const fragment = snapshot?.fragment ?? runFragment()
@@ -62,7 +59,8 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
     budgetBytes,
     device: { cores: navigator.hardwareConcurrency, isPhone: matchMedia(NARROW).matches, workers },
     isConfirmed: snapshot !== null,
-    after: firstPaint,
+    // Dozens of starting threads would delay the first paint. The opening has only five, and its guide waits for them.
+    after: isOpening ? undefined : afterFirstPaint(root),
   })
   if (isOpening) offerOpening(run)
   // A visitor who follows a link came for that run and gets no guide.
