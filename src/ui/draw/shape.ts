@@ -167,3 +167,7 @@ export function outlinedRect({ x, y, width, height }: Box, ink: Ink, line: numbe
 export function line(x1: number, y1: number, x2: number, y2: number, ink: Ink, width: number): Strokes {
   return { shape: 'strokes', points: [x1, y1, x2, y2], ink, width, opacity: 1, dash: [] }
 }
+
+export function isLabel(shape: Shape): shape is Label {
+  return shape.shape === 'label'
+}

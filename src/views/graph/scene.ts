@@ -6,7 +6,7 @@
 import { NO_CHANGES } from '../../model/lists/changes.ts'
 import { type Box, overlaps } from '../../ui/draw/geometry.ts'
 import { boxOfLabel } from '../../ui/draw/pen.ts'
-import { filledRect, type Label, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { filledRect, isLabel, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Group } from '../../ui/draw/svg-layer.ts'
 import { accusationShapes } from './layers/accusations.ts'
 import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/cards.ts'
@@ -90,15 +90,11 @@ export function graphScene(input: SceneInput): GraphScene {
     shapes,
     groups: [
       ...uncovered(groups, covers),
-      ...selectedViewGroups(input),
+      ...selectedViewGroups(input, groups),
       ...cards.map((card) => cardGroup(input, card)),
     ],
     cards,
   }
-}
-
-function isLabel(shape: Shape): shape is Label {
-  return shape.shape === 'label'
 }
 
 function tableInputOf(input: SceneInput): TableInput | null {

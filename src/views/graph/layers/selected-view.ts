@@ -1,8 +1,8 @@
 /** Lists the selected node's partial view in a corner, where the overlay has no room for a table beside each node. */
 import { sort } from 'd3'
-import { type Box, type Size, scaled } from '../../../ui/draw/geometry.ts'
-import { createPen } from '../../../ui/draw/pen.ts'
-import type { Shape } from '../../../ui/draw/shape.ts'
+import { type Box, overlaps, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import { boxOfLabel, createPen } from '../../../ui/draw/pen.ts'
+import { isLabel, type Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { distanceToBox } from '../layout/list-placement.ts'
 import type { SceneInput } from '../scene-input.ts'
@@ -13,13 +13,13 @@ const LINE_HEIGHT = 15
 const PADDING = 4
 const TEXT_SIZE = 12
 
-export function selectedViewGroups(input: SceneInput): Group[] {
+export function selectedViewGroups(input: SceneInput, drawn: readonly Group[]): Group[] {
   const { cluster, level, viewport, observer, t } = input
   const { lists, selected } = cluster
   if (!lists?.capacity || selected === null || level === 'table') return []
   const rows = (lists.wholeList(selected)?.members ?? []).map((member) => lists.row(selected, member))
   const size = { width: WIDTH, height: (rows.length + 1) * LINE_HEIGHT + 2 * PADDING }
-  const corner = freeCorner(input, scaled(size, viewport.textScale))
+  const corner = freeCorner(input, drawn, scaled(size, viewport.textScale))
   if (rows.length === 0 || !corner) return []
 
   const shapes: Shape[] = []
@@ -44,12 +44,18 @@ export function selectedViewGroups(input: SceneInput): Group[] {
   return [{ kind: 'selected view', label: lists.title(selected), shapes }]
 }
 
-/** Returns a place at the bottom, or else halfway up a side, that covers no node. The tools are at the top. */
-function freeCorner({ viewport: { room }, positions, radius }: SceneInput, size: Size): Box | undefined {
+/** Returns a place at the bottom, or else halfway up a side, that covers no node or label. The tools are at the top. */
+function freeCorner(
+  { viewport: { room }, positions, radius }: SceneInput,
+  drawn: readonly Group[],
+  size: Size,
+): Box | undefined {
   const spare = room.height - size.height
   if (spare < 0) return undefined
+  const labels = drawn.flatMap(({ shapes }) => shapes.filter(isLabel)).map(boxOfLabel)
   const xs = [room.x + room.width - size.width - PADDING, room.x + PADDING]
   return [room.y + spare, room.y + spare / 2]
     .flatMap((y) => xs.map((x) => ({ x, y, ...size })))
+    .filter((box) => !labels.some((label) => overlaps(label, box)))
     .find((box) => positions.every((position) => distanceToBox(position, box) > radius))
 }
