@@ -3,6 +3,7 @@
 import type { Messages } from '../../../src/locales/index.ts'
 import { LastAcked } from '../../../src/model/presenters/last-acked.tsx'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
+import { presenterFor } from '../../../src/model/presenters/registry.ts'
 import { hasMeaningfulAge } from '../../../src/model/presenters/stamps.ts'
 import {
   clockSkewMs,
@@ -92,6 +93,9 @@ function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
       : []),
     ...(hasMeaningfulAge(run.protocol)
       ? [`${truth.oldest[run.protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat']} = ${oldest}`]
+      : []),
+    ...(presenterFor(run.protocol).SummaryRow === LastAcked
+      ? acked.should(witness, run, t).map((time) => `${truth.lastAcked} = ${time}`)
       : []),
   ]
 }
@@ -320,7 +324,9 @@ const believed: TextCheck = {
         <TrafficSection run={run} rounds={rounds} roundMs={runTimeBase(run).roundMs} width={600} />
       </>
     )
-    return textsOf(parts, t, /<p>(.*?)<\/p>/g)
+    const markup = markupOf(parts, t)
+    const byKind = textsIn(markup, /([\d,]+) ×/g).map((count) => Number(count.replaceAll(',', '')))
+    return [...textsIn(markup, /<p>(.*?)(?:<strong>|<\/p>)/g), `${sum(byKind)} in all`]
   },
   should(witness, _run, { spread }) {
     const up = witness.truth.filter((truth) => truth !== 'down').length
@@ -332,6 +338,7 @@ const believed: TextCheck = {
     return [
       spread.believed(mean, Math.min(...(live.length === 0 ? [0] : live)), Math.max(0, ...live), up),
       spread.rates(each(witness.messages), each(witness.bytes)),
+      `${witness.messages} in all`,
     ].map(plain)
   },
 }
