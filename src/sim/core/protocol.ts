@@ -46,7 +46,14 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   /** The indexes of the message kinds that can occur with these parameters. Defaults to all. */
   kindsUnder?(params: SettingsOf<Parameters>): readonly number[]
   /** Set if nodes probe each other. The kinds of messages that take part, as indexes. */
-  readonly probeKinds?: ProbeKinds
+  readonly probeKinds?: {
+    readonly ping: number
+    readonly ack: number
+    /** Asks a helper to ping the target. Set if probes can be indirect. */
+    readonly request?: number
+    /** A helper's report that the target has not answered. */
+    readonly nack?: number
+  }
   /** If a body is a list of records, their numeric fields. The first names a member. `send` checks them. */
   readonly entryFields?: readonly [member: string, ...others: string[]]
   /** The names of the extra per-member values in `Members.notes`. */
@@ -214,15 +221,6 @@ export interface MessageKind {
   readonly letter: string
   /** Whether the name comes from a custom protocol, and so is not translated. */
   readonly isOwn?: true
-}
-
-interface ProbeKinds {
-  readonly ping: number
-  readonly ack: number
-  /** Asks a helper to ping the target. Set if probes can be indirect. */
-  readonly request?: number
-  /** A helper's report that the target has not answered. */
-  readonly nack?: number
 }
 
 /** Returns the message kinds that can occur with these parameters. */
