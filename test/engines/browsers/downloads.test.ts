@@ -61,7 +61,12 @@ const animation = (n: number) => ({
 
 /** By the file's name without its hash. Every visit needs the files that are not listed. */
 const USES: Record<string, Use> = {
-  ...Object.fromEntries(PROTOCOLS.map((protocol) => [`${protocol}.worker`, { scenario: { protocol } }])),
+  ...Object.fromEntries(
+    PROTOCOLS.map((protocol) => [
+      `${protocol}.worker`,
+      { scenario: { protocol, params: { ticksPerRound: 10 } } },
+    ]),
+  ),
   zh: CHINESE,
   'zh-lazy': CHINESE,
   playground: { view: 'matrix', shows: '.matrix' },
@@ -70,7 +75,7 @@ const USES: Record<string, Use> = {
   'trial.worker': { ...LESSON, clicks: [], goesTo: '?lesson=rumour&at=1-reveal' },
   experiments: { clicks: [EXPERIMENTS], shows: '.cards', back: [PLAYGROUND] },
   'sweep.worker': { clicks: [EXPERIMENTS, '.cards a'], shows: '[role=application]', back: [PLAYGROUND] },
-  'edit-pane': { view: 'code', clicks: ['.code-bar > .quiet:not(.round)'], shows: '.cm-content' },
+  'edit-pane': { view: 'code', clicks: ['.code-bar > .quiet:not(.round)'], shows: '.code-editor-heading' },
   'follow.worker': { view: 'code', shows: '.code[aria-busy=false]' },
   'shard.worker': { scenario: SCRIPT },
   'compile-protocol': { scenario: SCRIPT },
@@ -171,7 +176,7 @@ for (const { name, program, start } of ENGINES)
           const hasReloaded = () =>
             browser.run(() => performance.getEntriesByType('navigation')[0].type === 'reload')
           await soon(async () => expect(hasArrived || (await hasReloaded())).toBe(true))
-          if (!hasArrived) await clickAll(use.clicks)
+          if (!hasArrived) await clickAll(['.more-views', '.views-menu [value=code]', ...use.clicks])
         }
         await soon(() => expect(hasArrived).toBe(true))
         if (use.shows) await see(use.shows)
