@@ -54,6 +54,9 @@ test('logs replay by event in the graph, matrix, timeline and list, with their n
   const lanes = page.getByRole('group', { name: /^Logged states over time/ })
   await lanes.click({ position: { x: 20, y: 200 } })
   await expect(page.getByRole('heading', { name: 'web-1', exact: true }), 'a name selects').toBeVisible()
+  // A member's picture opens at its first trouble. Without a selection, the lanes start with the joins.
+  await lanes.click({ position: { x: 20, y: 200 } })
+  await expect(page.getByRole('heading', { name: 'web-1', exact: true })).toBeHidden()
   await lanes.click({ position: { x: 250, y: 100 } })
   await expect(current, 'a lane seeks').toContainText('line 2')
   await page.getByRole('button', { name: 'Play', exact: true }).click()
