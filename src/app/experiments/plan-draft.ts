@@ -6,10 +6,11 @@ import { readPlan } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/edit-actions.ts'
 import { timeoutRoundsOf, withTimeoutRounds } from '../../session/samples/scale-up.ts'
 import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/cluster-parameters.ts'
+import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import { safeTimeoutRounds } from '../../sim/core/main-parameter.ts'
 import { parseNumberList } from '../../sim/core/number-list.ts'
 import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../sim/core/parameter.ts'
-import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { checkSupported, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/steady-loss.ts'
 import { DECLARATIONS } from '../../sim/protocols/registry.ts'
@@ -53,7 +54,7 @@ export function sweepAxesOf({ scenario, registry }: PageCluster): readonly Param
 
 /** Returns the measures that apply to a cluster. */
 export function applicableMeasures({ scenario, registry }: PageCluster): readonly Measure[] {
-  const protocol = findProtocol(scenario, registry)
+  const protocol = scenarioDeclaration(scenario, registry)
   return MEASURES.filter((measure) => measure.accepts(protocol) && (measure.isOffered?.(protocol) ?? true))
 }
 

@@ -9,6 +9,7 @@ import {
   TICKS_PER_ROUND,
   TOPOLOGY,
 } from '../../sim/core/cluster-parameters.ts'
+import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import { type Params, valueIn } from '../../sim/core/parameter.ts'
 import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
@@ -30,7 +31,7 @@ export function pickParams(params: Params, names: readonly string[]): Params {
 
 /** Returns a scenario's parameters, together with the values that its protocol fixes. */
 export function settingsOf(scenario: Scenario, registry: Registry): Params {
-  return { ...findProtocol(scenario, registry).fixed, ...scenario.params }
+  return { ...scenarioDeclaration(scenario, registry).fixed, ...scenario.params }
 }
 
 /** The parameters that mean the same in every failure detector that has them. */

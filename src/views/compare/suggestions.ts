@@ -4,9 +4,10 @@ import { presenterFor } from '../../model/presenters/registry.ts'
 import { comparisonScenario, type Difference, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { sameScenario } from '../../session/equality.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
+import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import { TIMEOUTS } from '../../sim/core/main-parameter.ts'
 import { type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameter.ts'
-import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { LOSS } from '../../sim/core/steady-loss.ts'
 import { changesFor } from './protocol-change.ts'
@@ -31,7 +32,7 @@ const LOSS_PERCENT = 20
 
 /** Returns the protocol's parameters that have an effect in this scenario. */
 export function activeParameters(scenario: Scenario, registry: Registry): readonly Parameter[] {
-  return parametersOf(findProtocol(scenario, registry)).filter(
+  return parametersOf(scenarioDeclaration(scenario, registry)).filter(
     ({ applies }) => applies?.(scenario.params) ?? true,
   )
 }
@@ -64,7 +65,7 @@ export function suggestionsFor(scenario: Scenario, registry: Registry): readonly
   }
   if (find('spread')?.kind === 'choice')
     change('relay', 'spread', params.spread === 'relay' ? 'gossip' : 'relay')
-  const declaration = findProtocol(scenario, registry)
+  const declaration = scenarioDeclaration(scenario, registry)
   if (detectsFailures(declaration)) change('protocol', 'protocol', presenterFor(declaration).rival)
   if (timeout?.kind === 'number') change('timeout', timeout.name, Math.ceil(valueIn(params, timeout) / 2))
   change('loss', LOSS.name, LOSS_PERCENT)

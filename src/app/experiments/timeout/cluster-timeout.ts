@@ -6,8 +6,9 @@ import type { SweepPlan } from '../../../experiments/sweep/plan.ts'
 import { type Row, sweepRows } from '../../../experiments/sweep/table.ts'
 import { withoutActions } from '../../../session/edit-actions.ts'
 import { writeFragment } from '../../../session/share/link.ts'
+import { scenarioDeclaration } from '../../../sim/core/custom-protocol.ts'
 import { TIMEOUTS } from '../../../sim/core/main-parameter.ts'
-import { detectsFailures, findProtocol } from '../../../sim/core/protocol.ts'
+import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { type Registry, withAction } from '../../../sim/core/scenario.ts'
 import { steadyLoss, withLoss } from '../../../sim/core/steady-loss.ts'
 import { withSetting } from '../../playground/controls/changes.ts'
@@ -17,7 +18,7 @@ const MAX_VALUES = 10
 const TRIALS = 20
 
 export function timeoutSliderOf({ scenario, registry }: PageCluster) {
-  const protocol = findProtocol(scenario, registry)
+  const protocol = scenarioDeclaration(scenario, registry)
   return detectsFailures(protocol) ? protocol.mainParameter?.(scenario.params, scenario.nodes) : undefined
 }
 

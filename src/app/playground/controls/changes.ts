@@ -10,6 +10,7 @@ import {
 import { scaleUp } from '../../../session/samples/scale-up.ts'
 import type { Run } from '../../../session/session.ts'
 import { carryOverActions } from '../../../sim/core/carry-over.ts'
+import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import type { Params } from '../../../sim/core/parameter.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { type RawScenario, withValue } from '../../../sim/core/scenario-variation.ts'
@@ -65,8 +66,9 @@ function paramsAfterSwitch(base: Scenario, protocol: string, { store, registry }
   const networkOf = (params: Params): string => recordKey(pickParams(params, NETWORK))
   // What the present protocol forced on the network, such as SWIM's latency, does not come along.
   const isUnchanged =
+    base.protocol !== CUSTOM_PROTOCOL &&
     networkOf(paramsForProtocol(earlier, base.protocol, registry)) ===
-    networkOf(paramsForProtocol(base, base.protocol, registry))
+      networkOf(paramsForProtocol(base, base.protocol, registry))
   const shared = sharedParams(base.params, protocol, registry)
   // The earlier T_cleanup belongs to the earlier T_fail.
   const hasNewTimeout = 'tFailMs' in shared && shared.tFailMs !== earlier.params.tFailMs

@@ -5,7 +5,7 @@ import type { OpeningMessages } from '../../../locales/index.ts'
 import { choiceLabel, lookUpLabel, parameterLabel, protocolName } from '../../../locales/label.ts'
 import { LATENCY, settingsOf } from '../../../session/rerun/other-protocol.ts'
 import { parametersOf } from '../../../sim/core/cluster-parameters.ts'
-import { findProtocol } from '../../../sim/core/protocol.ts'
+import { scenarioDeclaration } from '../../../sim/core/custom-protocol.ts'
 import type { Registry, Scenario } from '../../../sim/core/scenario.ts'
 import { latencyMs } from '../../../views/compare/protocol-change.ts'
 
@@ -49,7 +49,7 @@ export function describeBaseline(
 /** Lists a scenario's settings, starting with the one that has a slider. Loss is a fault, which a rerun keeps. */
 function describeSettings(scenario: Scenario, registry: Registry, t: OpeningMessages): Setting[] {
   const { format, controls } = t
-  const protocol = findProtocol(scenario, registry)
+  const protocol = scenarioDeclaration(scenario, registry)
   const params = settingsOf(scenario, registry)
   const main = protocol.mainParameter?.(scenario.params, scenario.nodes)
   const describeValue = (name: string): string => {

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest'
+import { applicableMeasures } from '../../../../src/app/experiments/plan-draft.ts'
+import { withProtocol } from '../../../../src/app/playground/controls/changes.ts'
+import { describeBaseline } from '../../../../src/app/playground/controls/describe-baseline.ts'
+import { enLazy as t } from '../../../../src/locales/en-lazy.ts'
+import { LOCAL_REGISTRY as registry } from '../../../../src/sim/engine/registry.ts'
+import { suggestionsFor } from '../../../../src/views/compare/suggestions.ts'
+import { EVERY_PROTOCOL } from '../../../support/every-protocol.ts'
+import { openLocalRun } from '../../../support/open-run.ts'
+import { scenarioOf } from '../../../support/play.ts'
+
+test.each(EVERY_PROTOCOL)('%s leads to every other protocol, to comparisons and to experiments', (_, raw) => {
+  const scenario = scenarioOf({ ...raw, nodes: 5 })
+  const run = openLocalRun(scenarioOf({ nodes: 5 }))
+  for (const { name } of registry.protocols.filter(({ name }) => name !== scenario.protocol)) {
+    const next = scenarioOf(withProtocol(scenario, name, run))
+    expect(next).toMatchObject({ protocol: name, nodes: 5, params: { roundMs: scenario.params.roundMs } })
+    expect(next.code).toBeUndefined()
+    expect(describeBaseline(scenario, next, registry, t)).toMatch(/^before/i)
+  }
+  expect(suggestionsFor(scenario, registry).map(({ kind }) => kind)).toContain('seed')
+  expect(() => applicableMeasures({ scenario, registry })).not.toThrow()
+})
