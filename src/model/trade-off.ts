@@ -38,13 +38,17 @@ export interface TradeOff {
   readonly scenario: Scenario
   /** The simulated time at the drawn position, in ms. */
   readonly atMs: number
-  /** Null if no node has crashed, or if the subject is a member that has not. */
+  /** Null if the focus member has not crashed. */
   readonly detection: Detection | null
+  /** Whether the subject has no detection time, and its standing false positives are shown instead. */
+  readonly showsStanding: boolean
   /** The false positives so far; null if they are not known. */
   readonly falsePositives: FalsePositives | null
   /** For a large cluster, whose counts are lower bounds. Null for a full trace. */
   readonly coverage: Coverage | null
 }
+
+type Figures = Pick<TradeOff, 'detection' | 'falsePositives' | 'coverage'>
 
 /** Returns null for a protocol that detects no failures. */
 export function tradeOffOf(run: Run): TradeOff | null {
@@ -52,19 +56,23 @@ export function tradeOffOf(run: Run): TradeOff | null {
   const { trace, frame, samples } = run
   const atMs = clockAt(frame.tick, runTimeBase(run))
   const { scenario } = run.store.get()
-  if (samples) return { scenario, atMs, ...sampledTradeOff(run, samples) }
-  return {
-    scenario,
-    atMs,
-    detection: tracedDetection(run),
-    falsePositives: falsePositivesAt(trace, frame.tick),
-    coverage: null,
-  }
+  const { kind, member } = subjectOf(run)
+  const figures: Figures = samples
+    ? sampledTradeOff(run, samples)
+    : {
+        detection: latestDetection(run, member),
+        falsePositives: falsePositivesAt(trace, frame.tick),
+        coverage: null,
+      }
+  const hasTrouble = (): boolean => Boolean(figures.falsePositives?.givenUp) || latestDetection(run) !== null
+  const showsStanding = kind === 'network' || (figures.detection === null && hasTrouble())
+  return { scenario, atMs, ...figures, showsStanding }
 }
 
-function tracedDetection(run: Run): Detection | null {
-  const { kind, member } = subjectOf(run)
-  const crash = latestCrashAt(run.trace, run.frame.tick, kind === 'member' ? member : undefined)
+/** Returns the detection of a member's latest crash, or of anyone's. Null if there is none, or no full trace. */
+export function latestDetection(run: Run, member?: number): Detection | null {
+  if (run.samples || !detectsFailures(run.protocol)) return null
+  const crash = latestCrashAt(run.trace, run.frame.tick, member)
   if (crash === null) return null
   const { node, tick, endTick, detectedTick, givenUp, notice } = crash
   return {
@@ -80,7 +88,7 @@ function tracedDetection(run: Run): Detection | null {
   }
 }
 
-function sampledTradeOff(run: Run, samples: RoundSamples): Omit<TradeOff, 'scenario' | 'atMs'> {
+function sampledTradeOff(run: Run, samples: RoundSamples): Figures {
   const now = samples.current
   if (now === null) return { detection: null, falsePositives: null, coverage: null }
   const sampled = { samples, schedule: run.schedule, events: run.events }

@@ -114,7 +114,7 @@ export async function openScenario(
   opening?: Opening,
 ): Promise<Result<Scenario>> {
   const opened = openBranches(parts, [rootBranch(0, scenario)], 0, opening)
-  if (opened.ok && opening?.viewState) parts.viewState.set(opening.viewState)
+  if (opened.ok && opening?.viewState) parts.viewState.load(opening.viewState)
   await parts.wanted.caughtUp()
   return opened
 }

@@ -3,7 +3,8 @@ import { hasStamps } from '../sim/core/holding.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import type { Frame } from '../sim/trace/frame.ts'
 import type { Watched } from './store.ts'
-import type { Followed, ViewState } from './view-state.ts'
+import type { Followed } from './subject-reducer.ts'
+import type { ViewState } from './view-state.ts'
 
 export interface FollowedSource {
   readonly protocol: Declaration

@@ -5,13 +5,13 @@ import { type Branch, checkBranchLimit, popUndoStep, pushUndoStep, type UndoStep
 import { comparisonOf, readComparison } from './comparison/comparison.ts'
 import type { Change, CommandContext } from './reconciler.ts'
 import { toSchedule } from './schedule-commands.ts'
-import { setSubject } from './subject.ts'
+import type { Actor } from './subject-reducer.ts'
 
 export interface History {
   /** Undoes the last action, setting, comparison or branch switch. */
-  undo(): Promise<void>
+  undo(by?: Actor): Promise<void>
   /** Reverses the last undo, unless the run was changed since. */
-  redo(): Promise<void>
+  redo(by?: Actor): Promise<void>
   /** Returns to the start and keeps the scheduled actions. Restarts the engine if it has failed. */
   reset(): Promise<void>
 }
@@ -41,7 +41,11 @@ export function createRunHistory(parts: CommandContext): History {
   }
 
   /** Returns to the last step of one stack, and records the way back on the other. */
-  const travel = async (from: 'history' | 'undone', to: 'history' | 'undone'): Promise<void> => {
+  const travel = async (
+    from: 'history' | 'undone',
+    to: 'history' | 'undone',
+    by: Actor = 'person',
+  ): Promise<void> => {
     const before = store.get()
     const step = before[from].at(-1)
     const change = step && toStep(step, from === 'history')
@@ -56,17 +60,19 @@ export function createRunHistory(parts: CommandContext): History {
       [to]: pushUndoStep(before[to], { ...kind, ...back, change: step.change }),
     })
     if (step.cleared) viewState.set(step.cleared)
+    const isOtherRun = step.cleared !== undefined || step.scenario.protocol !== back.scenario.protocol
     // A setting or a comparison did not change the subject, so neither does undoing it.
-    if ((step.change && !step.gesture) || step.cleared || step.scenario.protocol !== back.scenario.protocol) {
-      setSubject(viewState, step.subject)
+    if (isOtherRun || (step.change && !step.gesture)) {
+      // An update belongs to its run, and returns with it whoever asks.
+      viewState.dispatch({ type: 'undo', saved: step.subject, by: isOtherRun ? 'person' : by })
       cursor.store.set({ returnPlace: step.returnPlace })
     }
     await caughtUp
   }
 
   return {
-    undo: () => travel('history', 'undone'),
-    redo: () => travel('undone', 'history'),
+    undo: (by) => travel('history', 'undone', by),
+    redo: (by) => travel('undone', 'history', by),
     async reset() {
       cursor.store.set({ playing: false, returnPlace: null })
       if (store.get().status === 'failed') await openScenario(parts, wanted.scenario)

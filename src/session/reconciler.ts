@@ -12,7 +12,7 @@ import type { PlayerState } from './player/player-state.ts'
 import type { Recorder } from './recorder.ts'
 import type { RunState } from './state.ts'
 import type { Store } from './store.ts'
-import { saveSubject } from './subject.ts'
+import { subjectStateOf } from './subject-reducer.ts'
 import type { ViewStateStore } from './view-state.ts'
 
 /** The parts of a session that its commands use. */
@@ -197,7 +197,7 @@ export function createReconciler(
         cursorTick: tick,
         twin,
         change: null,
-        subject: saveSubject(viewState.get()),
+        subject: subjectStateOf(viewState.get()),
         returnPlace: cursor.store.get().returnPlace,
         ...(isLeaving && { cleared: { caption } }),
       }
@@ -223,7 +223,7 @@ export function createReconciler(
       startPass(target, change)
       // A stamp means nothing in another protocol.
       const isOtherProtocol = scenario.protocol !== wanted.scenario.protocol
-      if (isOtherProtocol) viewState.set({ followed: null })
+      if (isOtherProtocol) viewState.dispatch({ type: 'follow', update: null })
       if (scenario.nodes < wanted.scenario.nodes) viewState.fit(scenario.nodes)
       // The way back outlasts a change of a setting, but no other change of the run.
       const isSetting = transition === 'rerun' && !isOtherProtocol && target === fromTick

@@ -13,6 +13,7 @@ import { createSampleRecording } from './samples/sample-recording.ts'
 import type { SampleView } from './samples/sampler.ts'
 import { closingIncident, type RunState } from './state.ts'
 import type { Store } from './store.ts'
+import { sampledMember } from './subject.ts'
 import type { ViewState, ViewStateStore } from './view-state.ts'
 
 interface RecorderOptions {
@@ -245,17 +246,15 @@ function roundsTo({ params }: Scenario, tick: number): number {
 function sampleViewOf(
   { nodes, protocol, params }: Scenario,
   { cursorTick, shownTick, destinationTick, playing }: PlayerState,
-  { focus, selected, followed }: ViewState,
+  viewState: ViewState,
 ): SampleView {
   const roundAt = (tick: number): number => Math.floor(tick / params.ticksPerRound)
-  // The default is away from the drawing's edge and from the line between two halves.
-  const member = focus ?? selected ?? followed?.member ?? Math.floor((7 * nodes) / 12)
   return {
     round: roundAt(cursorTick),
     shownRound: roundAt(shownTick),
     destination: destinationTick === null ? null : roundAt(destinationTick),
     playing,
-    member: atScaleOf({ protocol })?.onlyMember ?? (member < nodes ? member : 0),
-    node: selected,
+    member: atScaleOf({ protocol })?.onlyMember ?? sampledMember(viewState, nodes),
+    node: viewState.selected,
   }
 }

@@ -78,7 +78,7 @@ export function createResize(parts: CommandContext): (nodes: number) => Promise<
         { resize },
       )
       // The faults carry over, so they remain the subject.
-      if (isAboutNetwork) viewState.set({ topic: 'network' })
+      if (isAboutNetwork) viewState.load({ topic: 'network' })
       await opened
       if (notice) reportError(notice)
     })

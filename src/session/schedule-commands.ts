@@ -1,8 +1,8 @@
 /** The commands that change the schedule. Each forms one undo step. */
 
-import { isCall } from '../sim/core/chosen-calls.ts'
 import { err, ok, type Result } from '../sim/core/result.ts'
 import type { Action, Scenario } from '../sim/core/scenario.ts'
+import { actionTarget } from './action-target.ts'
 import { checkBranchLimit, rootBranch, type ScheduleChange } from './branches.ts'
 import { afterRevision, readComparison } from './comparison/comparison.ts'
 import { firstDifference } from './divergence.ts'
@@ -10,11 +10,11 @@ import { type ActionEdit, type Edited, repeatedAction, withEdits } from './edit-
 import { recordKey } from './equality.ts'
 import type { Change, CommandContext } from './reconciler.ts'
 import type { GestureKey } from './rerun/commands.ts'
-import { setSubject, turnToAction } from './subject.ts'
+import type { Actor } from './subject-reducer.ts'
 
 export interface ScheduleCommands {
   /** Schedules an action, at the current tick unless it has its own. */
-  act(raw: unknown): Promise<Result<Action>>
+  act(raw: unknown, by?: Actor): Promise<Result<Action>>
   /**
    * Injects a fault now, unless it merely repeats the last one. A paused run advances as little as it can, so that
    * the effect is visible.
@@ -39,6 +39,12 @@ export interface ScheduleCommands {
   compare(comparison: object | null): Promise<void>
 }
 
+interface EditOptions {
+  readonly isInjected?: boolean
+  readonly gesture?: GestureKey | undefined
+  readonly by?: Actor | undefined
+}
+
 /** Stands in for an index that matches no action. */
 export const NO_ACTION: Action = { at: -1, kind: '' }
 
@@ -50,11 +56,12 @@ export function createScheduleCommands(
   const { registry, store, viewState, cursor, commands, wanted, reportError } = parts
 
   /** A new action becomes the subject. One that is scheduled for later does not interrupt a followed update. */
-  const focusOn = (action: Action, isDue: boolean): void => {
-    if (isDue) turnToAction(parts, action)
-    if (typeof action.node !== 'number' || isCall(action) || viewState.get().followed) return
-    setSubject(viewState, { focus: action.node })
-    cursor.store.set({ followsFocus: true })
+  const focusOn = (action: Action, isDue: boolean, by: Actor): void => {
+    const target = actionTarget(parts, action)
+    if (isDue) viewState.dispatch({ type: 'act', target, by })
+    if (target.kind !== 'member') return
+    if (!isDue) viewState.dispatch({ type: 'highlight', member: target.member })
+    if (!viewState.get().followed) cursor.store.set({ followsFocus: true })
   }
 
   /** Applies a change as a new undo step, or as part of the last one if it continues that gesture. */
@@ -67,7 +74,10 @@ export function createScheduleCommands(
     return wanted.push(next, { change, gesture: { key, undone } })
   }
 
-  const apply = (edits: readonly ActionEdit[], isInjected: boolean, gesture?: GestureKey): Result<Edited> => {
+  const apply = (
+    edits: readonly ActionEdit[],
+    { isInjected, gesture, by = 'person' }: EditOptions,
+  ): Result<Edited> => {
     const { wantedScenario: before, branches, replay } = store.get()
     if (replay) return reportError(err('incident-open'))
     const edited = reportError(withEdits(before, edits, wanted.nowTick, registry))
@@ -94,7 +104,7 @@ export function createScheduleCommands(
       gesture,
     )
     // A slider's gesture changes a setting, whose effect on the present subject is the point.
-    if (change.kind === 'act' && !gesture) focusOn(action, isDue)
+    if (change.kind === 'act' && !gesture) focusOn(action, isDue, by)
     return edited
   }
   /** An edit may name an action of the drawn scenario, of which a pending rerun has made a copy. */
@@ -103,23 +113,20 @@ export function createScheduleCommands(
     if (old === null || actions.includes(old) || !wanted.isPending) return { old, next }
     return { old: actions.find((action) => recordKey(action) === recordKey(old)) ?? old, next }
   }
-  const perform = (
-    edits: readonly ActionEdit[],
-    isInjected: boolean,
-    gesture?: GestureKey,
-  ): Promise<Result<Edited>> => wanted.confirm(apply(edits.map(toWanted), isInjected, gesture))
-  const add = async (raw: unknown, isInjected: boolean): Promise<Result<Action>> => {
-    const done = await commands.run(() => perform([{ old: null, next: raw }], isInjected))
+  const perform = (edits: readonly ActionEdit[], options: EditOptions): Promise<Result<Edited>> =>
+    wanted.confirm(apply(edits.map(toWanted), options))
+  const add = async (raw: unknown, options: EditOptions): Promise<Result<Action>> => {
+    const done = await commands.run(() => perform([{ old: null, next: raw }], options))
     return done.ok ? ok(done.value.added[0] as Action) : done
   }
   const reviseBy: ScheduleCommands['reviseBy'] = async (editsOf, gesture) => {
-    const done = await commands.run(() => perform(editsOf(wanted.scenario, wanted.nowTick), false, gesture))
+    const done = await commands.run(() => perform(editsOf(wanted.scenario, wanted.nowTick), { gesture }))
     return done.ok ? ok(done.value.scenario) : done
   }
 
   return {
-    act: (raw) => add(raw, false),
-    inject: (raw) => add(raw, true),
+    act: (raw, by) => add(raw, { by }),
+    inject: (raw) => add(raw, { isInjected: true }),
     edit(index, raw) {
       // The index counts the actions that the caller can see.
       const old = store.get().scenario.actions[index] ?? NO_ACTION

@@ -15,7 +15,6 @@ import type { Trace } from '../sim/trace/trace.ts'
 import { type BranchCommands, createBranchCommands } from './branch-commands.ts'
 import { createCommands } from './command-queue.ts'
 import type { Details } from './details.ts'
-import { focusMember } from './focus.ts'
 import { followedIn } from './followed.ts'
 import { createRunHistory, type History } from './history.ts'
 import { createIncidentCommands, type IncidentCommands } from './incident/commands.ts'
@@ -39,6 +38,7 @@ import { createShareCommands, type ShareCommands } from './share/share-commands.
 import { initialRunState, type RunState } from './state.ts'
 import { positionAfterAction } from './steps/steps.ts'
 import { createCounter, createStore, type Watched } from './store.ts'
+import { subjectOf } from './subject.ts'
 import { createViewState, type ViewState, type ViewStateStore } from './view-state.ts'
 
 /**
@@ -107,6 +107,8 @@ interface Simulation {
   readonly frame: Frame
   /** Whether that frame is still the empty first one, on the way to a later position. */
   readonly isOpening: boolean
+  /** The position that the commands have asked for. The cursor may not be there yet. */
+  readonly wantedTick: number
   /** The drawn position, which may be fractional. */
   readonly shownTick: number
   /** The scenario's schedule. A new object whenever the scenario changes. */
@@ -192,7 +194,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const history = withIncidents(parts, createRunHistory(parts))
   const shown = () => {
     const { trace, schedule, protocol } = run
-    const focus = focusMember({ ...run, frame: cursor.frameAtCursor() })
+    const focus = subjectOf({ ...run, frame: cursor.frameAtCursor() }).member
     const { followsFocus } = cursor.store.get()
     return {
       trace,
@@ -213,7 +215,12 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
       }
     const crash = firstScriptCrash(crashes)
     // The debugger shows the selected node's last call.
-    return crash && { position: crash.position, onHit: () => viewState.set({ selected: crash.node }) }
+    return (
+      crash && {
+        position: crash.position,
+        onHit: () => viewState.dispatch({ type: 'select', node: crash.node }),
+      }
+    )
   })
   const opened = Promise.resolve(shared && (isLinked ? openShared : sharing.openLink)(shared))
 
@@ -223,8 +230,8 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     ...createRerunCommands(parts),
     ...createScheduleCommands(parts, positionAfter),
     ...sharing,
-    undo: () => commands.run(history.undo),
-    redo: () => commands.run(history.redo),
+    undo: (by) => commands.run(() => history.undo(by)),
+    redo: (by) => commands.run(() => history.redo(by)),
     reset: () => commands.run(history.reset),
     resize: createResize(parts),
     canPreview: () => recorder.canPreview(wanted.scenario, wanted.tick),
@@ -271,6 +278,9 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     },
     get isOpening() {
       return cursor.frame.tick === 0 && wanted.tick >= 1
+    },
+    get wantedTick() {
+      return wanted.tick
     },
     get shownTick() {
       return cursor.shownTick

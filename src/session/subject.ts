@@ -1,77 +1,68 @@
 /** The subject: what the caption, the side panel, the figures and the highlighted member are all about. */
-import { isCall } from '../sim/core/chosen-calls.ts'
-import type { Action, Fault } from '../sim/core/fault.ts'
-import type { Scenario } from '../sim/core/scenario.ts'
-import { scheduleOf } from '../sim/core/schedule.ts'
-import { isRunning } from '../sim/trace/frame.ts'
-import { transitionsOf } from '../sim/trace/queries/process-events.ts'
-import { type FocusSource, focusMember } from './focus.ts'
+import { NOT_YET } from '../sim/core/event.ts'
+import type { FaultSchedule } from '../sim/core/schedule.ts'
+import { type Frame, isRunning } from '../sim/trace/frame.ts'
 import { type FollowedSource, followedIn } from './followed.ts'
-import type { Watched } from './store.ts'
-import type { Topic, ViewState, ViewStateStore } from './view-state.ts'
+import type { RoundSamples } from './samples/round-samples.ts'
+import { chosenMember, type SubjectState, type Topic } from './subject-reducer.ts'
 
 export interface Subject {
-  /** `update` while one is followed, or else what the latest action concerned. `run` if nothing was singled out. */
+  /** `update` while one is followed, or else what the latest action concerned. `run` if there was none. */
   readonly kind: 'update' | Topic | 'run'
-  /** The highlighted member. */
+  /** The focus member, whose entry is highlighted in every list. */
   readonly member: number
 }
 
-export function subjectOf(run: FocusSource & FollowedSource): Subject {
+interface SubjectSource extends FollowedSource {
+  readonly samples: RoundSamples | null
+  readonly schedule: FaultSchedule
+}
+
+/** Returns the reducer's result as it applies to the drawn frame. */
+export function subjectOf(run: SubjectSource): Subject {
+  const { frame, samples, schedule } = run
   const followed = followedIn(run)
   if (followed) return { kind: 'update', member: followed.member }
-  const member = focusMember(run)
-  const { topic } = run.viewState.get()
+  const state = { ...run.viewState.get(), followed }
+  const member = samples?.member ?? chosenMember(state, frame.nodes) ?? defaultMember(frame, schedule)
   // The entries for a member that has stopped say nothing about the network.
-  if (topic === 'network' && !isRunning(run.frame, member)) return { kind: 'member', member }
-  return { kind: topic ?? 'run', member }
+  if (state.topic === 'network' && !isRunning(frame, member)) return { kind: 'member', member }
+  return { kind: state.topic ?? 'run', member }
 }
 
-/** The part of the view state that decides the subject. */
-export type SubjectState = Pick<ViewState, 'followed' | 'focus' | 'topic'>
-
-/** The result stays valid when another node is selected. */
-export function saveSubject({ followed, focus, selected, topic }: ViewState): SubjectState {
-  return { followed, focus: focus ?? selected, topic }
+/** The node that a presenter's buttons act on. */
+export function actedNode(run: SubjectSource): number {
+  return run.viewState.get().selected ?? subjectOf(run).member
 }
 
-export function setSubject(viewState: ViewStateStore, subject: Partial<SubjectState>): void {
-  viewState.set(subject.focus === viewState.get().selected ? { ...subject, focus: null } : subject)
+/**
+ * The member that a large cluster is sampled for. Its default cannot depend on the frame, which is made of those
+ * samples. It lies away from the drawing's edge and from the line between two halves.
+ */
+export function sampledMember(state: SubjectState, nodes: number): number {
+  return chosenMember(state, nodes) ?? Math.floor((7 * nodes) / 12)
 }
 
-interface ActedRun {
-  readonly store: Watched<{ readonly wantedScenario: Scenario }>
-  readonly viewState: ViewStateStore
-  readonly registry: { readonly faults: readonly Fault[] }
+function defaultMember(frame: Frame, schedule: FaultSchedule): number {
+  const node = lastFailed(frame) ?? lastRecovered(schedule, frame) ?? 0
+  return node < frame.nodes ? node : 0
 }
 
-/** Makes an action that has just been taken, or ended at `tick`, the subject. */
-export function turnToAction(run: ActedRun, action: Action, tick = action.at): void {
-  const { viewState } = run
-  const { followed, focus, selected, topic } = viewState.get()
-  const { node } = action
-  if (isCall(action)) {
-    // A call steers what is being watched, so it becomes the subject only if there is none.
-    if (!followed && !topic) viewState.set({ topic: 'member' })
-  } else if (typeof node === 'number') {
-    setSubject(viewState, { followed: null, focus: node, topic: 'member' })
-  } else if (run.registry.faults.find(({ kind }) => kind === action.kind)?.targetKind === 'message') {
-    viewState.set({ followed: null })
-  } else {
-    const running = runningNodes(run, tick)
-    const member = followed?.member ?? focus ?? selected ?? 0
-    if (selected !== null && !running.includes(selected)) viewState.set({ selected: null })
-    const shown = running.includes(member) ? member : (running[0] ?? member)
-    setSubject(viewState, { followed: null, focus: shown, topic: 'network' })
+function lastFailed(frame: Frame): number | null {
+  const failedAt = (node: number): number =>
+    (frame.up[node] === 1 ? frame.frozenTick : frame.sinceTick)[node] as number
+  let last: number | null = null
+  for (let node = 0; node < frame.nodes; node++) {
+    if (isRunning(frame, node) || (frame.up[node] !== 1 && frame.reason[node] === NOT_YET)) continue
+    if (last === null || failedAt(node) > failedAt(last)) last = node
   }
+  return last
 }
 
-/** Reads the schedule, because the recording may not have caught up with the last actions. */
-function runningNodes({ store, registry }: ActedRun, tick: number): number[] {
-  const { wantedScenario } = store.get()
-  const schedule = scheduleOf(wantedScenario, registry.faults)
-  const isUp = Array.from({ length: wantedScenario.nodes }, (_, node) => !schedule.absent.has(node))
-  for (const transition of transitionsOf(schedule))
-    if (transition.tick <= tick) isUp[transition.change.node] = transition.after === 'up'
-  return [...isUp.keys()].filter((node) => isUp[node])
+const STOPS = new Set(['kill', 'crash', 'freeze', 'leave'])
+
+/** A node that runs again keeps the focus, because how the others take it back is the rest of its story. */
+function lastRecovered({ scenario }: FaultSchedule, { tick }: Frame): number | null {
+  const node = scenario.actions.filter(({ at, kind }) => at < tick && STOPS.has(kind)).at(-1)?.node
+  return typeof node === 'number' ? node : null
 }

@@ -4,16 +4,15 @@
  */
 import type { CallStep } from '../sim/trace/queries/handler-calls.ts'
 import { createStore, type Watched } from './store.ts'
-
-/** A member's stamp whose spread is being followed. */
-export interface Followed {
-  readonly member: number
-  readonly stamp: number
-  /** Follow the member's first stamp at or after this value. */
-  readonly next?: true
-  /** In a large cluster: follow the member's first stamp after this round, whatever `stamp` is. */
-  readonly round?: number
-}
+import {
+  type Followed,
+  reduceSubject,
+  type SubjectEvent,
+  type SubjectState,
+  subjectStateOf,
+  TOPICS,
+  type Topic,
+} from './subject-reducer.ts'
 
 /** What one node believes of another: a cell of the matrix. */
 export interface Pair {
@@ -110,9 +109,6 @@ function readRawComparison(raw: unknown): object | undefined {
   return changes || name ? (raw as object) : undefined
 }
 
-const TOPICS = ['member', 'network'] as const
-export type Topic = (typeof TOPICS)[number]
-
 function readTopic(raw: unknown): Topic | undefined {
   return TOPICS.find((topic) => topic === raw)
 }
@@ -176,9 +172,8 @@ interface Field<T> {
   readonly stays: boolean
 }
 
-/** One entry per field. Links and files list the fields in this order. */
+/** One entry per field. Links and files list the fields in this order. `SubjectState` describes its own four. */
 const TABLE = {
-  /** The selected node. */
   selected: field<number | null>({ initial: null, read: readNode, stays: false }),
   /** The main view. The page supplies the default, since only it knows the views. */
   view: field({ initial: '', read: readView, stays: true }),
@@ -190,7 +185,6 @@ const TABLE = {
   observer: field<number | null>({ initial: null, read: readNode, stays: false }),
   /** The legend items that are hidden. */
   muted: field<readonly string[]>({ initial: [], read: readHiddenNames, stays: true }),
-  /** The stamp whose spread is being followed. */
   followed: field<Followed | null>({ initial: null, read: readFollowed, stays: false }),
   /** The presenter's caption. */
   caption: field<string | null>({ initial: null, read: readCaption, stays: false }),
@@ -208,9 +202,6 @@ const TABLE = {
   twin: field<object | null>({ initial: null, read: readRawComparison, stays: true }),
   /** The highlighted line of the call at the cursor; null means the first that ran. */
   step: field<CallStep | null>({ initial: null, read: readCallStep, stays: false }),
-  /**
-   * The member whose entry is highlighted in every list, if that is not the selected node; see `focusMember`.
-   */
   focus: field<number | null>({ initial: null, read: readNode, stays: false }),
   /** The view that both runs show in compare mode. */
   compared: field<string | null>({ initial: null, read: readView, stays: true }),
@@ -222,7 +213,6 @@ const TABLE = {
   story: field<StoryOptions | null>({ initial: null, read: readStory, stays: false }),
   /** The chart that the Spread view shows first, at the stage's size. */
   chart: field<string | null>({ initial: null, read: readView, stays: false }),
-  /** Whether the latest action concerned the focus member or the network; see `subjectOf`. */
   topic: field<Topic | null>({ initial: null, read: readTopic, stays: false }),
 }
 
@@ -234,9 +224,15 @@ export type ViewState = { readonly [Name in FieldName]: (typeof TABLE)[Name]['in
 const FIELDS: { readonly [Name in FieldName]: Field<ViewState[Name]> } = TABLE
 export const VIEW_STATE_KEYS = Object.keys(TABLE) as FieldName[]
 
+type WithoutSubject = Partial<ViewState> & { readonly [Name in keyof SubjectState]?: never }
+
 export interface ViewStateStore extends Watched<ViewState> {
   /** Merges a change, and clears fields that conflict with it. */
-  set(change: Partial<ViewState>): void
+  set(change: WithoutSubject): void
+  /** Reports what happened to the reducer that decides the selection and the subject. */
+  dispatch(event: SubjectEvent): void
+  /** Applies a part of a stored view state, such as a lesson's evidence. Omitted fields stay as they are. */
+  load(saved: Partial<ViewState>): void
   /** Applies the view state of a link or file. Omitted fields return to their defaults. */
   open(viewState: Partial<ViewState>): void
   /** Resets the fields that refer to nodes beyond `nodes`. */
@@ -249,27 +245,29 @@ export interface ViewStateStore extends Watched<ViewState> {
 export function createViewState(page: Partial<ViewState> = {}): ViewStateStore {
   const first = normalize({ ...(collect((name) => FIELDS[name].initial) as ViewState), ...page })
   const store = createStore(first)
-  const set = (change: Partial<ViewState>): void => store.set(normalize({ ...store.get(), ...change }))
+  const merge = (change: Partial<ViewState>): void => store.set(normalize({ ...store.get(), ...change }))
+  const reduce = (event: SubjectEvent): SubjectState => reduceSubject(subjectStateOf(store.get()), event)
+  const set = (change: Partial<ViewState>): void => {
+    const now = store.get()
+    // Whatever starts or ends a comparison, such as undo, also switches the mode.
+    const isSwitched = change.twin === null || (change.twin !== undefined && now.twin === null)
+    merge({ ...(isSwitched && switchMode(now, Boolean(change.twin))), ...change })
+  }
+  const load = (saved: Partial<ViewState>): void => set({ ...saved, ...reduce({ type: 'load', saved }) })
   return {
     get: store.get,
     watch: store.watch,
-    set(change) {
-      const now = store.get()
-      // Whatever starts or ends a comparison, such as undo, also switches the mode.
-      const isSwitched = change.twin === null || (change.twin !== undefined && now.twin === null)
-      const next = {
-        ...refocus(now, change),
-        ...(isSwitched && switchMode(now, Boolean(change.twin))),
-        ...change,
-      }
-      set({ topic: remainingTopic(now, { ...now, ...next }), ...next })
-    },
-    open: (viewState) => set({ ...first, ...viewState }),
+    set,
+    dispatch: (event) => merge(reduce(event)),
+    load,
+    open: (viewState) => load({ ...first, ...viewState }),
     fit(nodes) {
       const now = store.get()
-      set(collect((name) => (FIELDS[name].read(now[name], nodes) === undefined ? first[name] : undefined)))
+      const fits = (name: FieldName): boolean =>
+        now[name] === null || FIELDS[name].read(now[name], nodes) !== undefined
+      load(collect((name) => (fits(name) ? undefined : first[name])))
     },
-    leave: () => set(collect((name) => (FIELDS[name].stays ? undefined : first[name]))),
+    leave: () => load(collect((name) => (FIELDS[name].stays ? undefined : first[name]))),
   }
 }
 
@@ -286,21 +284,8 @@ export function compactViewState(viewState: Partial<ViewState>): Partial<ViewSta
   return collect((name) => (isDefault(name) ? undefined : viewState[name]))
 }
 
-/** Selecting or following a node moves the focus to it, and it stays there when the node is deselected. */
-function refocus({ selected, focus }: ViewState, change: Partial<ViewState>): Partial<ViewState> {
-  if (change.followed) return { focus: change.followed.member === selected ? null : change.followed.member }
-  if (change.selected === undefined || change.selected === selected) return {}
-  return { focus: change.selected === null ? (focus ?? selected) : null }
-}
-
-/** Following an update ends any topic, and turning to another member ends that of the previous one. */
-function remainingTopic(before: ViewState, after: ViewState): Topic | null {
-  const isOtherMember = (before.focus ?? before.selected) !== (after.focus ?? after.selected)
-  return after.followed || (before.topic === 'member' && isOtherMember) ? null : before.topic
-}
-
 /** Returns the change that enters or leaves compare mode and keeps showing the same view. */
-function switchMode({ view, compared }: ViewState, isOn: boolean): Partial<ViewState> {
+function switchMode({ view, compared }: ViewState, isOn: boolean): WithoutSubject {
   if (isOn === (view === COMPARE)) return {}
   return isOn ? { view: COMPARE, compared: view || null } : { view: compared ?? '', compared: null }
 }
@@ -358,7 +343,8 @@ export function showSecondaryView(viewState: ViewStateStore, next: string | null
 
 /** Selects an observer and its belief about a member. Null clears the pair. */
 export function selectPair(viewState: ViewStateStore, pair: Pair | null): void {
-  viewState.set(pair === null ? { pair } : { pair, selected: pair.observer })
+  if (pair) viewState.dispatch({ type: 'select', node: pair.observer })
+  viewState.set({ pair })
 }
 
 /** Hides or shows one legend item. */

@@ -50,6 +50,38 @@ test('a host page can also control a sandboxed frame that only allows scripts', 
   await expect(page.locator('output')).toHaveText(GIVEN_UP)
 })
 
+test('a host page’s act and undo keep the update that the link follows', async ({ page, baseURL }) => {
+  const followed = { member: 2, stamp: 750 }
+  const run = Buffer.from(JSON.stringify({ scenario: { nodes: 8 }, tick: 50, rules: 7, followed }))
+  await host(page, `src="${baseURL}?embed=1#run=${run.toString('base64url')}" width="900" height="500"`, '')
+  const port = await page.evaluateHandle(
+    () =>
+      new Promise((resolve) => {
+        const ping = setInterval(() => frames[0]?.postMessage('PING', '*'), 50)
+        window.onmessage = ({ data, ports }) => {
+          if (data !== 'PONG') return
+          clearInterval(ping)
+          resolve(ports[0])
+        }
+      }),
+  )
+  const send = (command, ...args) =>
+    port.evaluate(
+      (own, message) =>
+        new Promise((resolve) => {
+          own.onmessage = ({ data }) => data.id === message.id && resolve(data.answer)
+          own.postMessage(message)
+        }),
+      { id: command, command, args },
+    )
+  const linked = async () => JSON.parse(Buffer.from((await send('link')).split('#run=')[1], 'base64url'))
+  await send('act', { kind: 'loss', percent: 30 })
+  expect(await linked()).toMatchObject({ followed, scenario: { actions: [{ kind: 'loss' }] } })
+  await send('follow', 4)
+  await send('undo')
+  expect(await linked()).toMatchObject({ followed: { member: 4 } })
+})
+
 test('after a backlog of PINGs every port answers, and the first and the last receive events', async ({
   page,
   baseURL,

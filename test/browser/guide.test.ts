@@ -98,6 +98,8 @@ for (const [width, height] of [
           if (['mistaken', 'accused', 'recovered', 'price'].includes(step))
             await expect.soft(page.locator('.trade-off .reading .value')).toBeInViewport({ ratio: 0.99 })
           if (step === 'price') {
+            for (const part of ['.trade-off', '.age-chart h2', '.stage-caption'])
+              await expect(page.locator(part)).toContainText('n4')
             await page.getByRole('button', { name: 'Measure it' }).click()
             await expect(page.locator('.guide')).toContainText('took 2.8 s')
             await expect(page.locator('.trade-off')).toContainText(/n4 detected by all after2\.8\ss/)

@@ -86,7 +86,7 @@ test('a series of key presses is one undo step, and the figures compare it with 
 }) => {
   await openRun(page)
   const figures = page.locator('.trade-off > dl')
-  await expect(figures).toHaveText([/^n3 detected by all after\d\.\d\ss$/, 'False positives so far0'])
+  await expect(figures).toHaveText([/^n3 detected by all after\d\.\d\ss$/, 'False positives in total0'])
   const detection = await figures.first().locator('.value').innerText()
   // A click on the thumb leaves the value as it is, and gives the slider the arrow keys.
   await dragThrough(page, [])
@@ -100,7 +100,7 @@ test('a series of key presses is one undo step, and the figures compare it with 
   await expect(page.locator('.trade-off > p')).toHaveText('The past was run again. Before: Timeout 2 s.')
   await call(page, 'undo')
   await expect(timeoutOf(page)).toHaveValue('2000')
-  await expect(figures.last()).toHaveText('False positives so far0')
+  await expect(figures.last()).toHaveText('False positives in total0')
 })
 
 test('a presenter changes the protocol and the loss without a dialog', async ({ page }) => {

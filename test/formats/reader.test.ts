@@ -279,7 +279,7 @@ describe('saved runs', () => {
     await run.player.step(3)
     await run.player.seek(5)
     await run.act({ kind: 'kill', node: 1 })
-    run.viewState.set({
+    run.viewState.load({
       selected: 1,
       view: 'matrix',
       caption: 'Look',

@@ -105,11 +105,11 @@ function playSight({ scenario, rounds }: Sight) {
 async function spaceTimeOf({ scenario, cursorTick, member, stamp }: Sight): Promise<string> {
   const run = openLocalRun(scenario)
   const draw = (scope: Scope): string => sceneSvg(drawSpaceTime(run, { scope }).scene, palette, LAPTOP)
-  run.viewState.set({ focus: member })
+  run.viewState.dispatch({ type: 'highlight', member })
   await drawAt(run, cursorTick)
   const pictures = [draw('member')]
   await run.player.stepMessage(-3)
-  run.viewState.set({ followed: { member, stamp } })
+  run.viewState.dispatch({ type: 'follow', update: { member, stamp } })
   pictures.push(draw('cone'))
   return pictures.join('\n')
 }

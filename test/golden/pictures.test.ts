@@ -74,7 +74,7 @@ const pictures: readonly Picture[] = [
     scenario: { protocol: 'heartbeats', nodes: 24, seed: 3, actions: [{ at: 100, kind: 'crash', node: 20 }] },
     tick: 166,
     choose(run) {
-      run.viewState.set({ followed: { member: 2, stamp: 15 } })
+      run.viewState.dispatch({ type: 'follow', update: { member: 2, stamp: 15 } })
       setLegendItemHidden(run.viewState, 'stale', true)
     },
   },

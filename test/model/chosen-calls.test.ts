@@ -19,7 +19,7 @@ async function openAt(raw, round) {
 }
 
 async function choose(run, node, to) {
-  run.viewState.set({ selected: node })
+  run.viewState.dispatch({ type: 'select', node })
   run.player.setCaller(node)
   readCluster(run, en).select(to)
   await drawAt(run, run.frame.tick)

@@ -45,7 +45,7 @@ test.each([
 test('a paused run renders each change without waiting for the interval, and nothing else', async () => {
   const { run, rendered, drawFrames } = await watchRun(33)
   for (const selected of [1, 2, 3]) {
-    run.viewState.set({ selected })
+    run.viewState.dispatch({ type: 'select', node: selected })
     drawFrames(2)
     expect(rendered).toHaveLength(selected)
   }

@@ -73,7 +73,7 @@ describe('loading', () => {
     run.player.play()
     run.player.setSpeed(4)
     run.player.setEventFilter('agreed')
-    run.viewState.set({ view: 'matrix', beside: 'graph', muted: ['live'], selected: 2, observer: 1 })
+    run.viewState.load({ view: 'matrix', beside: 'graph', muted: ['live'], selected: 2, observer: 1 })
     await run.load({ nodes: 4 })
     expect(stateOf(run)).toMatchObject({
       roundsPerSecond: 4,

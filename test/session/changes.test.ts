@@ -19,7 +19,7 @@ async function restingRun(options = {}) {
 }
 
 test.each([
-  ['a selection', (run) => run.viewState.set({ selected: 1 })],
+  ['a selection', (run) => run.viewState.dispatch({ type: 'select', node: 1 })],
   ['a new speed', (run) => run.player.setSpeed(4)],
   ['a renamed branch', (run) => run.rename(0, 'mine')],
   ['an action in the past', (run) => run.act({ kind: 'kill', node: 1, at: 5 })],
@@ -63,7 +63,7 @@ test('a large cluster’s sample for another member is announced when it arrives
   const cluster = openLocalCluster(1)
   onTestFinished(() => cluster.dispose())
   const run = await restingRun({ registry: SMALL_REGISTRY, startWorkers: () => cluster })
-  run.viewState.set({ focus: 1 })
+  run.viewState.dispatch({ type: 'highlight', member: 1 })
   const members: unknown[] = []
   run.changes.watch(() => members.push(run.samples?.current?.member))
   await vi.waitFor(() => expect(members).toContain(1))

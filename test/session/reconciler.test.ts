@@ -5,9 +5,9 @@ import { withProtocol } from '../../src/app/playground/controls/changes.ts'
 import { faultContextOf } from '../../src/app/playground/faults/fault-choices.ts'
 import { MAX_WAIT_MS } from '../../src/session/command-queue.ts'
 import { divergence } from '../../src/session/divergence.ts'
-import { focusMember } from '../../src/session/focus.ts'
 import { openRun } from '../../src/session/session.ts'
 import { openFile } from '../../src/session/share/saving.ts'
+import { subjectOf } from '../../src/session/subject.ts'
 import { CUSTOM_PROTOCOL } from '../../src/sim/core/custom-protocol.ts'
 import { withValue } from '../../src/sim/core/scenario-variation.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
@@ -248,11 +248,11 @@ test('the picture waits while a long seek evicts the round that is being animate
 
 test('a node that is still being added has taken its id, but not the focus', async () => {
   const run = await openAt(40)
-  run.viewState.set({ selected: 2 })
+  run.viewState.dispatch({ type: 'select', node: 2 })
   const joining = run.inject({ kind: 'join', node: scenario.nodes, through: 0 })
-  expect([faultContextOf(run).nodes, focusMember(run)]).toEqual([scenario.nodes + 1, 2])
+  expect([faultContextOf(run).nodes, subjectOf(run).member]).toEqual([scenario.nodes + 1, 2])
   await joining
-  expect(focusMember(run)).toBe(scenario.nodes)
+  expect(subjectOf(run).member).toBe(scenario.nodes)
 })
 
 test('a node can be restarted again a round later', async () => {
@@ -286,7 +286,7 @@ test.each([null, { member: 1, stamp: 1e9 }])(
     const run = await openAt(40)
     for (let node = 0; node < scenario.nodes; node++) await run.act({ kind: 'kill', node })
     await run.player.seek(100)
-    run.viewState.set({ followed })
+    run.viewState.dispatch({ type: 'follow', update: followed })
     void run.player.stepMessage(1)
     while (run.trace.rounds < 12) await turn()
     run.player.pause()

@@ -126,9 +126,9 @@ describe('a lost engine', () => {
 test('undoing a join lets go of the node that no longer exists', async () => {
   const run = openLocalRun(scenario)
   await run.player.step(2)
-  run.viewState.set({ focus: 1 })
+  run.viewState.dispatch({ type: 'highlight', member: 1 })
   await run.inject({ kind: 'join', node: scenario.nodes, through: 0 })
-  run.viewState.set({ selected: scenario.nodes })
+  run.viewState.dispatch({ type: 'select', node: scenario.nodes })
   await run.undo()
   expect(run.viewState.get()).toMatchObject({ selected: null, focus: 1 })
 })

@@ -34,7 +34,7 @@ describe('a node that joins a run', () => {
     const { run, engines } = open()
     await run.player.seek(200)
     const before = run.digest()
-    run.viewState.set({ selected: 2 })
+    run.viewState.dispatch({ type: 'select', node: 2 })
     const joined = await run.act({ kind: 'join', node: 6, through: 0 })
     expect(joined).toEqual({
       ok: true,

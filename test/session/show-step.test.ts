@@ -4,8 +4,8 @@ import { en } from '../../src/locales/en.ts'
 import { stepAtCursor } from '../../src/model/simulated/current-step.ts'
 import { graphCaption } from '../../src/model/traced/caption.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
-import { focusMember } from '../../src/session/focus.ts'
 import { stepsOf } from '../../src/session/steps/steps.ts'
+import { subjectOf } from '../../src/session/subject.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { someOf } from '../support/cases.ts'
@@ -35,7 +35,7 @@ test.each(
       (each) => each.tick === tick && each.changes.some(({ member }) => member === node),
     )
     expect(changers.map((each) => each.node)).toContainEqual(observer ?? expect.any(Number))
-    expect(focusMember(run)).toBe(node)
+    expect(subjectOf(run).member).toBe(node)
     expect(graphCaption(run, en).text).toContain(`n${node}`)
   }
 })

@@ -38,12 +38,12 @@ test('selecting a pair selects its observer, and selecting another node clears t
   const pair = { observer: 5, subject: 3 }
   selectPair(viewState, pair)
   expect(viewState.get()).toMatchObject({ pair, selected: 5 })
-  viewState.set({ selected: 5 })
+  viewState.dispatch({ type: 'select', node: 5 })
   expect(viewState.get().pair).toBe(pair)
   selectPair(viewState, null)
   expect(viewState.get()).toMatchObject({ pair: null, selected: 5 })
   selectPair(viewState, pair)
-  viewState.set({ selected: 3 })
+  viewState.dispatch({ type: 'select', node: 3 })
   expect(viewState.get()).toMatchObject({ pair: null, selected: 3 })
 })
 

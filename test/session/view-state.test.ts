@@ -73,14 +73,14 @@ describe('the view state', () => {
 
   test('from a link replaces the whole selection', () => {
     const viewState = createViewState({ view: 'graph' })
-    viewState.set(chosen)
+    viewState.load(chosen)
     viewState.open({ observer: 2 })
     expect(viewState.get()).toEqual({ ...createViewState({ view: 'graph' }).get(), observer: 2 })
   })
 
   test('resets only run-specific fields when another run is opened', () => {
     const viewState = createViewState({ view: 'graph' })
-    viewState.set(chosen)
+    viewState.load(chosen)
     viewState.leave()
     const { selected, pair, observer, followed, caption, goal, step, focus } = createViewState().get()
     expect(viewState.get()).toEqual({
@@ -103,7 +103,7 @@ describe('the view state', () => {
   test('drops nodes that no longer exist', () => {
     const fitted = (nodes: number) => {
       const viewState = createViewState()
-      viewState.set(chosen)
+      viewState.load(chosen)
       viewState.fit(nodes)
       return viewState.get()
     }

@@ -38,7 +38,7 @@ export function drawSpaceTime(
 export async function openStory(scenario: object, tick: number, focus: number, story: StoryOptions | null) {
   const run = openLocalRun(scenarioOf({ ...scenario }))
   await drawAt(run, tick)
-  run.viewState.set({ focus, story })
+  run.viewState.load({ focus, story })
   await run.details.idle()
   drawSpaceTime(run)
   await run.details.idle()

@@ -12,7 +12,6 @@ import { err, ok, type Result } from '../../sim/core/result.ts'
 import { claimForProgram } from '../opening.ts'
 import { pageUrl } from '../page-url.ts'
 import { createCallOrder } from './call-order.ts'
-import { createFollowing } from './following.ts'
 import { playgroundStateOf, readFollowedStamp, readFrame } from './state.ts'
 import type { Playground } from './types.ts'
 
@@ -84,7 +83,6 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     read: Result<T>,
     use: (value: T) => Answer | Promise<Answer>,
   ): Promise<Answer> => (read.ok ? use(read.value) : unwrap<never>(read))
-  const following = createFollowing(run)
   const withAction = <T>(action: unknown, use: (clean: unknown) => Promise<Result<T>>): Promise<T> =>
     withValid(
       run.reportError(reader.readActionInput(action, run.store.get().wantedScenario, run.registry)),
@@ -120,17 +118,21 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
     },
     seek: (tick) =>
       withValid(readInteger('tick', tick, 0, FURTHEST_TICK), (to) => requireArrival(run.player.seek(to), to)),
-    act: (action) => withAction(action, following.act),
+    act: (action) => withAction(action, (clean) => run.act(clean, 'program')),
     // A getter, because the index counts the actions at the time of the call, which may then wait for its turn.
     get edit(): Playground['edit'] {
       const { actions } = run.store.get().scenario
       return (index, action) =>
         withAction(action, (next) => run.revise([{ old: actions[index] ?? NO_ACTION, next }]))
     },
-    undo: async () => run.inWorkers(run.undo()),
-    redo: async () => run.inWorkers(run.redo()),
-    follow: (member, stamp) => withValid(readFollowedStamp(run, member, stamp), following.follow),
-    select: (node) => withValid(readNode(node), (selected) => run.viewState.set({ selected })),
+    undo: async () => run.inWorkers(run.undo('program')),
+    redo: async () => run.inWorkers(run.redo('program')),
+    follow: (member, stamp) =>
+      withValid(readFollowedStamp(run, member, stamp), (update) =>
+        run.viewState.dispatch({ type: 'follow', update }),
+      ),
+    select: (node) =>
+      withValid(readNode(node), (selected) => run.viewState.dispatch({ type: 'select', node: selected })),
     state: async () => playgroundStateOf(run),
     frame: (async (part?: unknown) => unwrap(await readFrame(run, part))) as Playground['frame'],
     twin: async (scenario) => unwrap(await (await import('./twin.ts')).setComparison(run, scenario)),

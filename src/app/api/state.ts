@@ -3,7 +3,7 @@
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run } from '../../session/session.ts'
-import type { Followed } from '../../session/view-state.ts'
+import type { Followed } from '../../session/subject-reducer.ts'
 import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { tableOf } from '../../sim/core/holding.ts'

@@ -4,9 +4,9 @@ import { prepareTrial } from '../../experiments/sweep/block.ts'
 import { SETTLED_ROUNDS, type SweepTrial } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { writeFragment, writeLink } from '../../session/share/link.ts'
-import type { Followed } from '../../session/view-state.ts'
+import type { Followed } from '../../session/subject-reducer.ts'
 import { clockAt } from '../../sim/core/clock.ts'
-import { findProtocol } from '../../sim/core/protocol.ts'
+import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { pageUrl } from '../page-url.ts'
 import { navigate, type Route } from '../route.ts'
@@ -46,6 +46,6 @@ export function trialUrl(plan: SweepPlan, cell: number, trial: number, registry:
 /** Returns the next update of the trial's node, assuming no faults until then. */
 export function trialUpdateOf({ scenario, tick, node }: SweepTrial, registry: Registry): Followed | null {
   if (node === null) return null
-  const counts = findProtocol(scenario, registry).stamp === 'heartbeat'
+  const counts = scenarioDeclaration(scenario, registry).stamp === 'heartbeat'
   return { member: node, stamp: counts ? SETTLED_ROUNDS + 1 : clockAt(tick, scenario.params), next: true }
 }

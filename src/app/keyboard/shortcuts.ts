@@ -58,7 +58,7 @@ const COMMANDS: KeyCommands<Session> = {
       // On a slide, Escape returns the keys to the deck, and the picture must stay as it is.
       if (document.documentElement.dataset.embedded !== 'true') viewState.set({ present: false })
     } else if (replay) replay.select(null)
-    else viewState.set({ selected: null })
+    else viewState.dispatch({ type: 'select', node: null })
   },
   '?': (_run, listener) => listener.openHelp(),
 }

@@ -115,7 +115,7 @@ function GoToMiss({ run, miss: { tick, figures } }: { readonly run: Run; readonl
   if (tick === null) return null
   const jump = (): void => {
     const node = figures.observer ?? figures.node
-    if (node) run.viewState.set({ selected: node.value })
+    if (node) run.viewState.dispatch({ type: 'select', node: node.value })
     void run.player.seek(tick)
   }
   return (

@@ -9,10 +9,14 @@ export async function showEvidence(context: LessonContext): Promise<void> {
   // A lecturer may have opened another run before revealing the answer.
   if (!context.isRunLoaded() && !context.showsLogs()) return
   const outcome = store.get().outcomes[shownIndex()]
-  run.viewState.set({ selected: outcome?.marked ?? currentSetup().viewState.selected ?? null })
+  run.viewState.dispatch({
+    type: 'select',
+    node: outcome?.marked ?? currentSetup().viewState.selected ?? null,
+  })
   if (!outcome?.evidence) return
   const { comparedWith, tick, ...viewState } = outcome.evidence
-  run.viewState.set({ beside: null, twin: null, ...viewState })
+  if (viewState.selected !== undefined) run.viewState.dispatch({ type: 'select', node: viewState.selected })
+  run.viewState.load({ beside: null, twin: null, ...viewState })
   run.replay?.select(viewState.selected ?? null)
   if (comparedWith) {
     const difference = differenceOf(run.store.get().scenario, parseScenario(comparedWith, run), run.registry)

@@ -148,7 +148,7 @@ function followRun(context: LessonContext, nav: LessonNavigator): () => void {
     const { focus, oneRow } = run.viewState.get()
     const asked = context.currentQuestion()?.viewState.focus
     if (oneRow && focus === null && asked !== undefined && context.isRunLoaded())
-      run.viewState.set({ focus: asked })
+      run.viewState.dispatch({ type: 'highlight', member: asked })
   }
   const unsubscribers = [
     run.store.watch(follow),

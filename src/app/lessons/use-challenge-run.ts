@@ -51,7 +51,7 @@ export function useChallengeRun(
 /** Loads the challenge's run afresh, with the update or member that it follows, which loading resets. */
 export async function restartChallenge(run: Run, { scenario, viewState }: LessonSetup): Promise<void> {
   await run.load(scenario)
-  run.viewState.set({ followed: viewState.followed ?? null, focus: viewState.focus ?? null })
+  run.viewState.load({ followed: viewState.followed ?? null, focus: viewState.focus ?? null })
   // On a phone the graph may have scrolled out of sight.
   scrollTo(0, 0)
 }

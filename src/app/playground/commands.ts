@@ -49,7 +49,7 @@ export function addNode(run: Run): void {
   const { frame } = run
   const running = frame.up.findIndex((_, node) => isRunning(frame, node))
   // A selected node would remain the subject of the picture.
-  run.viewState.set({ selected: null })
+  run.viewState.dispatch({ type: 'select', node: null })
   void run.inject({ kind: 'join', node: run.store.get().wantedScenario.nodes, through: Math.max(0, running) })
 }
 
@@ -58,7 +58,10 @@ export function toggleFollow(run: Run, member: number): void {
   if (!capabilitiesOf(run).hasStamps) return
   const followed = run.viewState.get().followed?.member === member
   void whenOpen(run, () =>
-    run.viewState.set({ followed: followed ? null : nextUpdateOf(run, run.frame, member) }),
+    run.viewState.dispatch({
+      type: 'follow',
+      update: followed ? null : nextUpdateOf(run, run.frame, member),
+    }),
   )
 }
 

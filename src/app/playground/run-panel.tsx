@@ -6,8 +6,10 @@ import { spreadsRumour } from '../../session/followed.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useOpeningMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { EventLog } from '../../views/events/event-log.tsx'
@@ -47,12 +49,19 @@ export function RunPanel({ run }: RunProps) {
   const isEditing = useStore(route, ({ at }) => at === PLAYLIST)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
+  const hasTwoParts = useStore(run.changes, () => differsFromSubject(run))
   const now = <Evidence run={run} />
-  const figures = <Figures run={run} />
+  const figures = (
+    <>
+      {hasTwoParts && <SubjectHeading run={run} />}
+      <Figures run={run} />
+    </>
+  )
   if (isPresenting)
     return (
       <>
         <PresenterActions run={run} />
+        {hasTwoParts && <hr />}
         {figures}
         <FocusEvidence run={run} />
       </>
@@ -64,11 +73,11 @@ export function RunPanel({ run }: RunProps) {
       <div className="run-panel">
         {isEditing && <PlaylistEditor run={run} />}
         {hasScript && <ScriptPanel run={run} />}
-        {selected === null ? (
-          now
-        ) : (
+        {(selected === null || hasTwoParts) && now}
+        {hasTwoParts && <hr />}
+        {selected !== null && (
           <NodePanel key={selected} run={run} node={selected}>
-            {now}
+            {!hasTwoParts && now}
           </NodePanel>
         )}
         <DefaultList run={run} />
@@ -77,6 +86,28 @@ export function RunPanel({ run }: RunProps) {
         {isNarrow && <HistoryTools run={run} />}
       </div>
     </>
+  )
+}
+
+/** Whether the panel has a node's buttons, and figures or a chart about something else. */
+function differsFromSubject(run: Run): boolean {
+  const { kind, member } = subjectOf(run)
+  const { selected, present } = run.viewState.get()
+  if (kind !== 'update' && !detectsFailures(run.protocol)) return false
+  // In a presentation the figures follow the buttons, so the network's would seem to be that node's.
+  return (selected !== null && selected !== member) || (present && kind === 'network')
+}
+
+/** A followed update has a heading of its own. */
+function SubjectHeading({ run }: RunProps) {
+  useChanges(run)
+  const { about } = useOpeningMessages().controls.figures
+  const { kind, member } = subjectOf(run)
+  if (kind === 'update') return null
+  return (
+    <h2 className="subject-heading">
+      <Names>{kind === 'network' ? about.network : about.member(member)}</Names>
+    </h2>
   )
 }
 

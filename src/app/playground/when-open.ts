@@ -1,11 +1,12 @@
 import type { Run } from '../../session/session.ts'
 
 /**
- * Runs an action that reads the frame. While the run is opening, that frame is empty, so the action waits for the
- * picture. It is dropped if another run opens first.
+ * Runs a change of the view that reads the frame. While the run is opening, that frame is empty, so the change waits
+ * for the picture. It is dropped if the scenario changes first. An undoable command must not wait here, because Undo
+ * would overtake it.
  */
 export async function whenOpen(run: Run, action: () => unknown): Promise<void> {
-  const { trace } = run
+  const { wantedScenario } = run.store.get()
   while (run.isOpening)
     await new Promise<void>((resolve) => {
       const unwatch = run.changes.watch(() => {
@@ -13,5 +14,5 @@ export async function whenOpen(run: Run, action: () => unknown): Promise<void> {
         resolve()
       })
     })
-  if (run.trace === trace) await action()
+  if (run.store.get().wantedScenario === wantedScenario) await action()
 }

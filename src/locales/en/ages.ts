@@ -22,8 +22,6 @@ export const enAges = {
   verdicts: { 'false-positive': 'false positive', 'out-of-date': 'out of date', detection: 'detection' },
   verdict: (kind: string, observer: number, time: string): string =>
     `${nodeName(observer)} at ${time}: ${kind}`,
-  scope: (member: number): string =>
-    `The chart is about ${nodeName(member)}; false positives are counted for all nodes.`,
   headStart: (observer: number, time: string): string =>
     `${nodeName(observer)}’s timeout counts from the last update, ${time} before the crash.`,
   lateStart: (observer: number, time: string): string =>

@@ -31,6 +31,7 @@ export const enControls = {
   },
   figures: {
     label: 'Detection time and false positives',
+    about: { network: 'About the network', member: (node: number): string => `About ${nodeName(node)}` },
     noFailure: 'Detected by all after',
     detected: (node: number): string => `${nodeName(node)} detected by all after`,
     detecting: (node: number): string => `Have detected ${nodeName(node)}`,
@@ -51,7 +52,7 @@ export const enControls = {
     },
     standing: 'False positives now',
     standingAbout: (node: number): string => `Wrong about ${nodeName(node)} now`,
-    falsePositives: 'False positives so far',
+    falsePositives: 'False positives in total',
     falsePositivesTitle: 'How often a node gave up another that had not crashed',
     suspicions: (count: string): string => `wrongly suspected: ${count}`,
     notYet: 'not yet',

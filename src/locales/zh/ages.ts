@@ -22,7 +22,6 @@ export const zhAges: typeof enAges = {
   },
   verdicts: { 'false-positive': '误报', 'out-of-date': '判断已过时', detection: '检测到故障' },
   verdict: (kind, observer, time) => `${nodeName(observer)}，${time}：${kind}`,
-  scope: (member) => `此图只涉及 ${nodeName(member)}；误报数统计的是所有节点。`,
   headStart: (observer, time) => `${nodeName(observer)} 的超时从最后一次更新算起，即宕机前 ${time}。`,
   lateStart: (observer, time) => `${nodeName(observer)} 的超时从最后一次更新算起，它在宕机后 ${time}才收到。`,
 }

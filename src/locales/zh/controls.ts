@@ -27,6 +27,7 @@ export const zhControls: typeof enControls = {
   },
   figures: {
     label: '检测时间与误报',
+    about: { network: '网络的情况', member: (node) => `${nodeName(node)} 的情况` },
     noFailure: '全部检测到故障用时',
     detected: (node) => `全部检测到 ${nodeName(node)} 用时`,
     detecting: (node) => `已检测到 ${nodeName(node)} 的节点`,
@@ -47,7 +48,7 @@ export const zhControls: typeof enControls = {
     },
     standing: '当前误报',
     standingAbout: (node) => `当前对 ${nodeName(node)} 的误报`,
-    falsePositives: '累计误报',
+    falsePositives: '误报总数',
     falsePositivesTitle: '节点放弃了并未宕机的成员的次数',
     suspicions: (count) => `错误的怀疑：${count}`,
     notYet: '尚未全部发现',

@@ -20,7 +20,7 @@ export function LastAcked({ run }: RunProps) {
   const oldest = longest && {
     ms: clockAt(frame.tick, timeBase) - clockAt(longest.tick, timeBase),
     name: nodeName(longest.node),
-    select: () => run.viewState.set({ selected: longest.node }),
+    select: () => run.viewState.dispatch({ type: 'select', node: longest.node }),
   }
   return <OldestFigure label={clusterStatus.lastAcked} oldest={oldest} />
 }

@@ -1,6 +1,7 @@
 /** The data of the age chart: how old each observer's entry for one member has been, and the verdicts that followed. */
 import { clockAt } from '../../sim/core/clock.ts'
 import { perTrace } from '../../sim/trace/derived.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
 import { type Outage, outagesAt } from '../../sim/trace/queries/outages.ts'
 import { type SilentSpan, silencesOf } from '../../sim/trace/queries/silences.ts'
 import { type Verdict, verdictsAbout } from '../../sim/trace/queries/verdicts.ts'
@@ -93,9 +94,14 @@ function computeAges(source: Source, member: number, spotlit: number | undefined
   const verdicts = verdictsAbout(trace, member, fromTick, endTick).filter(({ observer }) =>
     observers.includes(observer),
   )
+  // The line of a node that is down has ended, and says nothing about the present.
+  const isUp = (observer: number): boolean => frame.up[observer] === 1
+  const verdictsOfLiving = verdicts.filter(({ observer }) => isUp(observer))
   const emphasised =
     observers.find((observer) => observer === spotlit) ??
-    mostTelling(verdicts, frame.tick)?.observer ??
+    mostTelling(verdictsOfLiving, frame.tick)?.observer ??
+    observers.find((observer) => isRunning(frame, observer)) ??
+    observers.find(isUp) ??
     observers[0]
   if (emphasised === undefined) return null
 

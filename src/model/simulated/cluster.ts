@@ -43,7 +43,7 @@ export function simulatedParts(run: Run, t: OpeningMessages) {
     select(selected: number | null) {
       // A presenter's buttons always act on some node, so deselecting one would aim them at another.
       const keepsAim = selected === null && viewState.get().present && !isEmbedded(viewState.get())
-      if (!keepsAim) viewState.set({ selected })
+      if (!keepsAim) viewState.dispatch({ type: 'select', node: selected })
     },
     name: nodeName,
     state: (node: number) => actualState(frame, node),

@@ -1,7 +1,7 @@
 /** The dissemination curve (how many nodes had the followed stamp in each round) and its description. */
 
 import type { OpeningMessages } from '../../locales/index.ts'
-import type { Followed } from '../../session/view-state.ts'
+import type { Followed } from '../../session/subject-reducer.ts'
 import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
 import {
   type Infection,

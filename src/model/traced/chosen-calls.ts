@@ -77,7 +77,7 @@ export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick
       run.player.setCaller(null)
       if (to === null) return
       // The steps then go on to show what comes of calling a node that cannot answer.
-      if (!isRunning(run.frame, to)) run.viewState.set({ focus: to })
+      if (!isRunning(run.frame, to)) run.viewState.dispatch({ type: 'highlight', member: to })
       const only =
         run.player.store.get().onlyMyCalls && allowsOnlyCalls(run.protocol, run.schedule.scenario.params)
       void run.act({ kind: 'call', node: caller, to, only })

@@ -190,10 +190,7 @@ async function stepTo(run: Run, { node, tick, from, seq }: LaneEvent): Promise<v
     ),
   )
   if (!step) return run.player.seek(tick + 1)
-  // Showing a step ends the following, but here the step is part of the followed update's picture.
-  const { followed } = run.viewState.get()
   await run.player.showStep({ tick, position: step.after })
-  run.viewState.set({ followed })
 }
 
 function tickMs(run: Run): number {

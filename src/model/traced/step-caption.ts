@@ -6,11 +6,11 @@
 import { groups } from 'd3'
 import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
-import { focusMember } from '../../session/focus.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { wasPausedDuring } from '../../session/steps/probes.ts'
 import { isMessage, revives } from '../../session/steps/steps.ts'
+import { subjectOf } from '../../session/subject.ts'
 import { SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
@@ -61,7 +61,7 @@ function distinct(nodes: readonly number[]): number[] {
 function describeMessages(context: Context): string[] {
   const { run, t, step, after } = context
   const { happenings } = step
-  const focus = focusMember(run)
+  const focus = subjectOf(run).member
   const onlyBringsStamp = ({ learned, changes, part }: Happening): boolean =>
     learned.includes(focus) && changes.every(({ member }) => member !== focus) && part?.probe.target !== focus
   if (happenings.length > 1 && happenings.every(onlyBringsStamp)) {

@@ -2,10 +2,10 @@
 import { sort } from 'd3'
 import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
-import { focusMember } from '../../session/focus.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { isInTrouble, isMessage, type Step } from '../../session/steps/steps.ts'
+import { subjectOf } from '../../session/subject.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { type Call, LOST_AT, type ShownStep, type Timeout } from '../cluster.ts'
@@ -31,7 +31,7 @@ const [frameBefore, frameAfter] = [createFrameReader(), createFrameReader()]
  * to it. The result does not depend on whether the user has that restriction switched on.
  */
 export function memberInTrouble(run: Run): number | null {
-  const member = focusMember(run)
+  const member = subjectOf(run).member
   const canFollow = run.kind === 'trace' && detectsFailures(run.protocol)
   return canFollow && isInTrouble(run.frame, member) ? member : null
 }
@@ -53,7 +53,7 @@ export function readStep(run: Run, t: OpeningMessages): StepReading | null {
   const after = readMemberLists(run, t, frameAfter(run.trace, step.after))
   const [first, second] = step.happenings
   const merge = second || first.kind === 'wait' ? null : mergeOf(run, t, first, before, after)
-  return { step: withMemberFirst(step, focusMember(run)), before, after, merge }
+  return { step: withMemberFirst(step, subjectOf(run).member), before, after, merge }
 }
 
 type Arrival = Pick<Happening, 'kind' | 'from' | 'node'>

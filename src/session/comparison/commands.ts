@@ -2,10 +2,10 @@
 
 import { ok, type Result } from '../../sim/core/result.ts'
 import { type Action, readAction, type Scenario } from '../../sim/core/scenario.ts'
+import { actionTarget } from '../action-target.ts'
 import { type ActionEdit, repeatedAction, withEdits } from '../edit-actions.ts'
 import { NO_ACTION, type ScheduleCommands } from '../schedule-commands.ts'
 import type { Run } from '../session.ts'
-import { turnToAction } from '../subject.ts'
 import {
   type Comparison,
   comparisonScenario,
@@ -77,7 +77,8 @@ export function withComparisonCommands(first: Run, second: Run): Run {
         if (repeated) return ok(repeated)
       }
       const result = await act(raw)
-      if (result.ok) turnToAction(second, result.value)
+      if (result.ok)
+        second.viewState.dispatch({ type: 'act', target: actionTarget(second, result.value), by: 'person' })
       const { playing, cursorTick } = first.player.store.get()
       const atTick = result.ok ? Math.ceil(result.value.at * scaleNow()) : 0
       if (result.ok && !playing && cursorTick <= atTick) await first.player.seek(atTick + 1)

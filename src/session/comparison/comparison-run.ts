@@ -8,6 +8,7 @@ import { recordKey, sameScenario, subtractActions } from '../equality.ts'
 import type { StartEngine } from '../recording.ts'
 import { openSecondRun } from '../second-run.ts'
 import type { Run } from '../session.ts'
+import { subjectStateOf } from '../subject-reducer.ts'
 import { msPerTick } from './comparison.ts'
 
 export interface ComparisonRun {
@@ -27,10 +28,7 @@ const MAX_ROUNDS_PER_SECOND = 64
 /** Starts a comparison run with a validated scenario. */
 export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: StartEngine): ComparisonRun {
   const { run, dispose } = openSecondRun(first, scenario, startEngine)
-  const unsubscribes = [
-    first.viewState.watch(syncSelection(first, run)),
-    run.viewState.watch(syncSelection(run, first)),
-  ]
+  const unshare = shareViewState(first, run)
   const scaleNow = (): number => msPerTick(first.store.get().scenario) / msPerTick(run.store.get().scenario)
   const { player } = run
   let known = scenario
@@ -76,7 +74,8 @@ export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: 
       ]
       known = next
       player.pause()
-      const done = await run.revise(edits)
+      // As a gesture, the edits leave the subject alone. The main run has already decided it.
+      const done = await run.reviseBy(() => edits, {})
       return done.ok && sameScenario(done.value, next)
     },
     follow() {
@@ -96,7 +95,7 @@ export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: 
       first.player.await(readyTick / scale)
     },
     end() {
-      for (const end of unsubscribes) end()
+      unshare()
       first.player.await(NEVER)
       dispose()
     },
@@ -111,21 +110,24 @@ function besideMessages(position: number): number {
   return Number.isInteger(position) ? position : position + NUDGE
 }
 
-/** Returns a watcher that copies the selection and the subject from one run to the other, where the node exists. */
-function syncSelection(from: Run, to: Run): () => void {
+/** Gives both runs one selection and subject, if both have those nodes. Returns a function that ends this. */
+function shareViewState(first: Run, second: Run): () => void {
+  /** A run that lacks the subject's nodes must not answer with its own, older subject. */
+  let lacking: Run | null = null
+  const copy = (from: Run, to: Run): void => {
+    if (lacking === from) return
+    const { muted, arrange, present } = from.viewState.get()
+    const subject = subjectStateOf(from.viewState.get())
+    const highest = Math.max(subject.selected ?? 0, subject.focus ?? 0, subject.followed?.member ?? 0)
+    const fits = highest < to.trace.nodes
+    if (!fits) lacking = to
+    to.viewState.load({ muted, arrange, present, ...(fits && subject) })
+    lacking = null
+  }
+  const unwatchFirst = first.viewState.watch(() => copy(first, second))
+  const unwatchSecond = second.viewState.watch(() => copy(second, first))
   return () => {
-    const { selected, muted, followed, arrange, focus, topic, present } = from.viewState.get()
-    const isThere = selected === null || selected < to.trace.nodes
-    const follows = followed === null || followed.member < to.trace.nodes
-    const sharesTopic =
-      (topic ?? to.viewState.get().topic) !== null && (focus ?? selected ?? 0) < to.trace.nodes
-    to.viewState.set({
-      muted,
-      arrange,
-      present,
-      ...(sharesTopic && { focus, topic }),
-      ...(isThere ? { selected } : {}),
-      ...(follows ? { followed } : {}),
-    })
+    unwatchFirst()
+    unwatchSecond()
   }
 }

@@ -13,17 +13,17 @@ export function withIncidents({ store, cursor }: CommandContext, run: History): 
   /** Where the run was when Undo closed an incident. */
   const closedAt = new WeakMap<Replay, { readonly scenario: Scenario; readonly redoSteps: number }>()
   return {
-    async undo() {
+    async undo(by) {
       const { replay, wantedScenario: scenario, undone } = store.get()
-      if (!replay) return run.undo()
+      if (!replay) return run.undo(by)
       closedAt.set(replay, { scenario, redoSteps: undone.length })
       store.set(closingIncident(store.get()))
     },
-    async redo() {
+    async redo(by) {
       const { replay, closedReplay, wantedScenario: scenario, undone } = store.get()
       if (replay) return
       const closed = closedReplay && closedAt.get(closedReplay)
-      if (closed?.scenario !== scenario || closed.redoSteps !== undone.length) return run.redo()
+      if (closed?.scenario !== scenario || closed.redoSteps !== undone.length) return run.redo(by)
       cursor.store.set({ playing: false })
       store.set({ replay: closedReplay, closedReplay: null, error: null })
     },

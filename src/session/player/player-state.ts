@@ -1,13 +1,12 @@
 /** The player's state, and the encoding of its speed in links and files. */
 
 import { NEVER } from '../../sim/core/clock.ts'
-import type { SubjectState } from '../subject.ts'
+import type { SubjectState } from '../subject-reducer.ts'
 
 /** A position, and the subject and the selection there. */
 export interface Place {
   readonly tick: number
   readonly subject: SubjectState
-  readonly selected: number | null
 }
 
 /** Immutable plain data. */

@@ -10,8 +10,8 @@ import { nextDelivery } from '../steps/deliveries.ts'
 import type { StepSource } from '../steps/happenings.ts'
 import { goToStep, type Moment } from '../steps/show-step.ts'
 import type { Watched } from '../store.ts'
-import { saveSubject, setSubject } from '../subject.ts'
-import type { Followed } from '../view-state.ts'
+import type { Followed } from '../subject-reducer.ts'
+import { chosenMember, subjectStateOf } from '../subject-reducer.ts'
 import type { Controls } from './controls.ts'
 import { type Breakpoint, createPlaybackLoop } from './playback-loop.ts'
 import { type EventFilter, type PlayerState, SPEEDS } from './player-state.ts'
@@ -163,19 +163,20 @@ export function createPlayer(
     },
     async revisit(target) {
       const { scenario, tick } = wanted
-      const { selected } = viewState.get()
-      const place = store.get().returnPlace ?? { tick, selected, subject: saveSubject(viewState.get()) }
+      const place = store.get().returnPlace ?? { tick, subject: subjectStateOf(viewState.get()) }
       await (typeof target === 'number' ? player.seek(target) : player.showStep(target))
       if (scenario !== wanted.scenario) return
       if (wanted.tick < place.tick) store.set({ returnPlace: place })
-      const { focus, followed } = saveSubject(viewState.get())
-      if (typeof target !== 'number' && target.node === focus && !followed) viewState.set({ topic: 'member' })
+      const state = viewState.get()
+      const member = chosenMember(state)
+      // The move may have been cancelled, or have had no step to show.
+      if (typeof target !== 'number' && target.node === member && !state.followed)
+        viewState.dispatch({ type: 'act', target: { kind: 'member', member }, by: 'person' })
     },
     async returnToPlace() {
       const { returnPlace } = store.get()
       if (returnPlace === null) return
-      viewState.set({ selected: returnPlace.selected })
-      setSubject(viewState, returnPlace.subject)
+      viewState.load(returnPlace.subject)
       await player.seek(returnPlace.tick)
     },
     runToEvent: () =>
@@ -203,7 +204,9 @@ export function createPlayer(
     },
     async playAfter(work) {
       awaited = work
-      if ((await work).ok && awaited === work) player.play()
+      const { ok } = await work
+      const isUndone = runStore.get().undone.length > 0
+      if (ok && awaited === work && !isUndone) player.play()
     },
     pause() {
       const { playing, backward } = store.get()

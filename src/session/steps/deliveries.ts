@@ -8,7 +8,7 @@ import { type Infection, infectionIntervalsOf } from '../../sim/trace/queries/in
 import type { Trace } from '../../sim/trace/trace.ts'
 import { type FollowedSource, followedIn } from '../followed.ts'
 import type { Cursor } from '../player/cursor.ts'
-import type { Followed } from '../view-state.ts'
+import type { Followed } from '../subject-reducer.ts'
 
 /** An update may never reach another node. If it does not in this many rounds, the steps are the ordinary ones. */
 const MAX_SEARCH_ROUNDS = 32

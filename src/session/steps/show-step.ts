@@ -2,7 +2,6 @@
 
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { Cursor } from '../player/cursor.ts'
-import { setSubject } from '../subject.ts'
 import type { ViewStateStore } from '../view-state.ts'
 import type { StepSource } from './happenings.ts'
 import { type BeliefMoment, type Step, stepOfChange, stepsOf } from './steps.ts'
@@ -45,11 +44,13 @@ export async function goToStep(
     if (!isWanted()) return
     // A lesson may hold the cursor before the moment.
     if (reached <= tick) return cursor.arrive(reached, 'other')
-    if (node !== undefined) setSubject(viewState, { focus: node })
+    if (node !== undefined) viewState.dispatch({ type: 'highlight', member: node })
     const step = stepOf(source, moment)
     if (step === null) return cursor.arrive(reached, 'other')
-    viewState.set({ followed: null })
-    if (node !== undefined) cursor.store.set({ followsFocus: true })
+    if (node !== undefined) {
+      viewState.dispatch({ type: 'follow', update: null })
+      cursor.store.set({ followsFocus: true })
+    }
     cursor.arrive(step.after, 'message')
   })
 }

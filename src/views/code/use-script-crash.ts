@@ -17,6 +17,7 @@ export function useScriptCrash(run: Run): ScriptCrash | null {
 export function debugCrash(run: Run, { node, position }: ScriptCrash): void {
   closeScriptEditor()
   void run.player.seek(position)
-  run.viewState.set({ selected: node, step: null })
+  run.viewState.dispatch({ type: 'select', node })
+  run.viewState.set({ step: null })
   showView(run.viewState, 'code')
 }

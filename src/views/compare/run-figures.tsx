@@ -4,7 +4,6 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { tradeOffOf } from '../../model/trade-off.ts'
 import { useChanges } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
-import { subjectOf } from '../../session/subject.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { StandingFigure } from '../panel/standing-figure.tsx'
@@ -14,11 +13,10 @@ export function RunFigures({ run }: RunProps) {
   const t = useMessages()
   const { figures } = t.controls
   const tradeOff = tradeOffOf(run)
-  const { detection = null, falsePositives } = tradeOff ?? {}
+  const { detection = null, falsePositives, showsStanding } = tradeOff ?? {}
   const { givenUp = null, suspected = 0 } = falsePositives ?? {}
   const detectionLabel = detection?.ms ? t.compare.timeToDetect : figures.detecting
-  const isAboutNetwork = subjectOf(run).kind === 'network'
-  const note = !isAboutNetwork && detection && noteOn(detection)
+  const note = !showsStanding && detection && noteOn(detection)
   const notes = [note && figures.notes[note], suspected > 0 && figures.suspicions(t.format.number(suspected))]
   return (
     <div className="run-figures">
@@ -26,7 +24,7 @@ export function RunFigures({ run }: RunProps) {
         {tradeOff && (
           <>
             <div>
-              {isAboutNetwork ? (
+              {showsStanding ? (
                 <StandingFigure run={run} />
               ) : (
                 <>

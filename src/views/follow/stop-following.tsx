@@ -10,7 +10,11 @@ export function StopFollowing({ run }: SessionProps) {
   const followed = useViewState(run, (viewState) => viewState.followed)
   if (!simulation || !followed || spreadsRumour(simulation.protocol)) return null
   return (
-    <button type="button" className="stop-following" onClick={() => run.viewState.set({ followed: null })}>
+    <button
+      type="button"
+      className="stop-following"
+      onClick={() => run.viewState.dispatch({ type: 'follow', update: null })}
+    >
       {stop}
     </button>
   )

@@ -69,16 +69,15 @@ function AgeSection({ run, ages }: RunProps & { readonly ages: Ages }) {
         series={series}
         background={(layout) => <AgeLines ages={ages} layout={layout} />}
       />
-      <p className="note">
-        <Names>{t.scope(member)}</Names>{' '}
-        {headStartMs !== null && headStartMs !== 0 && (
+      {headStartMs !== null && headStartMs !== 0 && (
+        <p className="note">
           <Names>
             {headStartMs > 0
               ? t.headStart(emphasised, format.seconds(headStartMs))
               : t.lateStart(emphasised, format.seconds(-headStartMs))}
           </Names>
-        )}
-      </p>
+        </p>
+      )}
     </section>
   )
 }

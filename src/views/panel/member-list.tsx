@@ -56,7 +56,10 @@ export function MemberList({ run, observer, isUnseen }: Props) {
                       aria-label={t.members.follow(member, describeStamp(protocol, stamp, t))}
                       title={t.members.followTitle}
                       onClick={() =>
-                        run.viewState.set({ followed: followed === member ? null : { member, stamp } })
+                        run.viewState.dispatch({
+                          type: 'follow',
+                          update: followed === member ? null : { member, stamp },
+                        })
                       }
                     >
                       {nodeName(member)}

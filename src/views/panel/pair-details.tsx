@@ -50,7 +50,10 @@ export function PairDetails({ run, pair }: Props) {
         </>
       )}
       {stamp !== ABSENT && (
-        <button type="button" onClick={() => run.viewState.set({ followed: { member: subject, stamp } })}>
+        <button
+          type="button"
+          onClick={() => run.viewState.dispatch({ type: 'follow', update: { member: subject, stamp } })}
+        >
           {answer.follow(subject)}
         </button>
       )}

@@ -25,7 +25,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
     viewState.get().followed === null && hasMeaningfulAge(protocol) && nextUpdateOf(run, frame, node)
   const select = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    if (typed < frame.nodes) viewState.set({ selected: typed })
+    if (typed < frame.nodes) viewState.dispatch({ type: 'select', node: typed })
   }
   return (
     <section className="belief-truth">
@@ -41,7 +41,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
           <button type="submit">{largeCluster.select}</button>
         </form>
         {next && (
-          <button type="button" onClick={() => viewState.set({ followed: next })}>
+          <button type="button" onClick={() => viewState.dispatch({ type: 'follow', update: next })}>
             {t.spread.follow(nodeName(node), stampName(protocol, t))}
           </button>
         )}

@@ -53,8 +53,11 @@ export function Tools({
   })
   const hasMessages = story?.form() === 'lanes'
   const [member, observer] = [story?.member() ?? null, story?.observer() ?? null]
-  const showPair = (observer: number | undefined, focus: number): void =>
-    run.viewState.set({ story: { observer }, focus, followed: null })
+  const showPair = (observer: number | undefined, member: number): void => {
+    run.viewState.dispatch({ type: 'follow', update: null })
+    run.viewState.dispatch({ type: 'highlight', member })
+    run.viewState.set({ story: { observer } })
+  }
   const showAll = (): void => run.viewState.set({ story: null })
   // The node whose timer ran out last has the most to tell.
   const witness = [...(story?.spotlight().witnesses ?? []), ...cluster.order].find((node) => node !== member)

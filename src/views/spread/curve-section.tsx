@@ -14,8 +14,8 @@ import {
 } from '../../model/simulated/spread-curve.ts'
 import type { TheoryApplicability } from '../../model/simulated/spread-theory.ts'
 import { useViewState } from '../../model/use-run.ts'
-import { focusMember } from '../../session/focus.ts'
 import type { Run, RunProps } from '../../session/session.ts'
+import { subjectOf } from '../../session/subject.ts'
 import { clockAt, roundOf, type TimeBase } from '../../sim/core/clock.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -81,7 +81,9 @@ function FollowOffer({ run }: RunProps) {
   // A node that is down creates no new stamps.
   const isUp = (one: number | null): one is number => one !== null && up[one] === 1
   const { hasTrace } = useCapabilities(run)
-  const node = hasTrace ? ([run.viewState.get().selected, ...up.keys()].find(isUp) ?? 0) : focusMember(run)
+  const node = hasTrace
+    ? ([run.viewState.get().selected, ...up.keys()].find(isUp) ?? 0)
+    : subjectOf(run).member
   const { spread } = t
   const next = nextUpdateOf(run, run.frame, node)
   const stamp = stampName(run.protocol, t)
@@ -93,7 +95,7 @@ function FollowOffer({ run }: RunProps) {
         type="button"
         className="prime"
         disabled={next === null}
-        onClick={() => run.viewState.set({ followed: next })}
+        onClick={() => run.viewState.dispatch({ type: 'follow', update: next })}
       >
         {spread.follow(nodeName(node), stamp)}
       </button>

@@ -80,7 +80,7 @@ async function curveWith(question, action) {
   const { scenario, viewState } = pushPull.questions[question]
   const run = openLocalRun(scenarioOf({ ...scenario, nodes: 16, actions: action ? [action] : [] }))
   await drawAt(run, 300)
-  run.viewState.set(viewState)
+  run.viewState.load(viewState)
   return readFollowedUpdate(run, t).curve()
 }
 

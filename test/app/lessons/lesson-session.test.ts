@@ -5,8 +5,8 @@ import { lesson as noticing } from '../../../src/lessons/failure-detection/lesso
 import { LESSONS } from '../../../src/lessons/registry.ts'
 import { lesson as rumour } from '../../../src/lessons/rumour-spreading/lesson.ts'
 import { comparisonScenario, msPerTick, readComparison } from '../../../src/session/comparison/comparison.ts'
-import { focusMember } from '../../../src/session/focus.ts'
 import type { Run } from '../../../src/session/session.ts'
+import { subjectOf } from '../../../src/session/subject.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { detectionCountsOf } from '../../../src/sim/trace/queries/detection.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
@@ -86,7 +86,7 @@ describe('a lesson', () => {
       session.next()
     }
     await expect.poll(() => run.viewState.get().selected).toBe(3)
-    expect(focusMember(run)).toBe(5)
+    expect(subjectOf(run).member).toBe(5)
   })
 
   test('skips straight to the answer', async () => {

@@ -10,7 +10,7 @@ test.each([5, 12])(
     const run = openLocalRun(defaultScenario(WORKER_REGISTRY, nodes))
     await run.player.seek(80)
     const own = { caption: 'Watch the last node', followed: { member: nodes - 1, stamp: 1000, next: true } }
-    run.viewState.set(own)
+    run.viewState.load(own)
     startOver(run)
     expect(run.viewState.get()).toMatchObject({ caption: null, followed: null })
     run.viewState.set({ caption: 'A new start' })

@@ -1,8 +1,7 @@
 /** The latest action is the subject of the caption, the figures and the highlight, in any order of actions. */
 
 import fc from 'fast-check'
-import { expect, onTestFinished, test } from 'vitest'
-import { createFollowing } from '../../../src/app/api/following.ts'
+import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { Toast } from '../../../src/app/notices/toast.tsx'
 import { killOrRestart, toggleFollow } from '../../../src/app/playground/commands.ts'
 import { rerunWithBaseline } from '../../../src/app/playground/controls/baseline.ts'
@@ -10,11 +9,14 @@ import { withProtocol, withSetting } from '../../../src/app/playground/controls/
 import { Figures } from '../../../src/app/playground/controls/figures.tsx'
 import { showOne } from '../../../src/app/playground/controls/show-one.ts'
 import { faultsInForce } from '../../../src/app/playground/faults/in-force.ts'
+import { targetOf, trySuggestion } from '../../../src/app/playground/guide/suggestions.ts'
+import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
 import { enLazy as t } from '../../../src/locales/en-lazy.ts'
 import { readCluster } from '../../../src/model/read.ts'
-import { possiblePartners } from '../../../src/model/traced/chosen-calls.ts'
+import { pendingCalls, possiblePartners } from '../../../src/model/traced/chosen-calls.ts'
 import { tradeOffOf } from '../../../src/model/trade-off.ts'
 import { defaultScenario, type Run } from '../../../src/session/session.ts'
+import { subjectOf } from '../../../src/session/subject.ts'
 import { checkCallable } from '../../../src/sim/core/chosen-calls.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { ReturnButton } from '../../../src/views/caption/return-button.tsx'
@@ -25,7 +27,15 @@ import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 
 const NODES = 5
+/** The line between the panel's two parts. */
+const RULE = '---'
 const SPLIT = { kind: 'partition', members: '0-1' }
+
+// The panel links to lessons.
+beforeAll(() => {
+  vi.stubGlobal('location', new URL('http://localhost/'))
+  return () => vi.unstubAllGlobals()
+})
 
 async function open(): Promise<Run> {
   const run = openLocalRun(defaultScenario(WORKER_REGISTRY, NODES))
@@ -39,44 +49,69 @@ async function pageOf(run: Run) {
   run.player.draw(0, false)
   const cluster = readCluster(run, t)
   const textOf = (part) => plain(markupOf(part, t).replaceAll('<', ' <'))
+  const panel = markupOf(<RunPanel run={run} />, t)
   return {
+    panel: plain(panel),
     caption: cluster.caption(),
     highlighted: cluster.focus,
     figures: textOf(<Figures run={run} />),
+    headings: [...panel.matchAll(/<h2.*?<\/h2>|<hr/g)].map(([tag]) => (tag === '<hr' ? RULE : plain(tag))),
     wayBack: textOf(<ReturnButton run={run} />),
   }
 }
 
-type Expected =
-  | { readonly kind: 'update' | 'member'; readonly node: number }
-  | { readonly kind: 'network' | 'none' }
+/** `run` is the subject until the first action, and after following has stopped. */
+interface Expected {
+  readonly kind: 'update' | 'member' | 'network' | 'run'
+  /** Null until a node has been singled out. */
+  readonly node: number | null
+  /** While an update is followed: the node to which the page turns when that stops. */
+  readonly next?: number
+}
 
 /** What the lecturer expects, from their own actions alone. */
 interface Model {
   readonly subject: Expected
-  readonly left: { readonly tick: number; readonly subject: Expected } | null
+  readonly selected: number | null
+  readonly left: ({ readonly tick: number } & Pick<Model, 'subject' | 'selected'>) | null
   /** The kinds of the actions taken. */
   readonly actions: readonly string[]
 }
 
+const unfollowed = (subject: Expected): Expected =>
+  subject.kind === 'update' ? { kind: 'run', node: subject.next } : subject
+
 /** Each command does nothing where the page would not offer it. */
 function createLecturer(run: Run) {
-  let model: Model = { subject: { kind: 'none' }, left: null, actions: [] }
+  let model: Model = { subject: { kind: 'run', node: null }, selected: null, left: null, actions: [] }
   const past: Model[] = []
   const future: Model[] = []
   const record = (subject: Expected, actions: readonly string[]): void => {
     past.push(model)
     future.length = 0
-    model = { subject, left: null, actions }
+    model = { ...model, subject, left: null, actions }
   }
   const travel = async (from: Model[], to: Model[], command: () => Promise<void>) => {
     if (from.length === 0) return
     await command()
     to.push(model)
-    model = from.pop()
+    // Undo does not take a selection back.
+    const { selected } = model
+    const { subject, ...earlier } = from.pop()
+    model = { ...earlier, selected, subject: { ...subject, node: subject.node ?? selected } }
+  }
+  const select = (selected: number | null): void => {
+    readCluster(run, t).select(selected)
+    if (selected === model.selected) return
+    const { kind, node } = model.subject
+    const subject =
+      kind === 'update' ? { kind, node, next: selected ?? node } : { kind, node: selected ?? node }
+    model = { ...model, selected, subject }
   }
   const running = () => [...run.frame.up.keys()].filter((node) => run.frame.up[node] === 1)
   const commands = {
+    select,
+    deselect: () => select(null),
     async play(amount: number) {
       await run.player.step(1 + 4 * amount)
       if (run.player.store.get().cursorTick >= model.left?.tick) model = { ...model, left: null }
@@ -85,26 +120,16 @@ function createLecturer(run: Run) {
       if (!running().includes(node)) return
       toggleFollow(run, node)
       const stops = model.subject.kind === 'update' && model.subject.node === node
-      model = { ...model, subject: stops ? { kind: 'none' } : { kind: 'update', node } }
+      model = { ...model, subject: stops ? unfollowed(model.subject) : { kind: 'update', node, next: node } }
     },
     call(node: number) {
       const to = possiblePartners(run, node).find((other) => running().includes(other))
       if (to === undefined || !checkCallable(run.protocol, run.schedule.scenario).ok) return
-      const { subject } = model
-      const { selected } = run.viewState.get()
-      // Selecting the caller turns away from another member, and Undo does not take a selection back.
-      if (subject.kind === 'member' && subject.node !== node && selected !== node)
-        model = { ...model, subject: { kind: 'none' } }
-      readCluster(run, t).select(node)
-      const highlighted = readCluster(run, t).focus
+      select(node)
       run.player.setCaller(node)
       readCluster(run, t).select(to)
-      record(
-        model.subject.kind === 'none'
-          ? { kind: 'member', node: selected === node ? highlighted : node }
-          : model.subject,
-        [...model.actions, 'call'],
-      )
+      const { subject, actions } = model
+      record(subject.kind === 'run' ? { ...subject, kind: 'member' } : subject, [...actions, 'call'])
     },
     killOrRestart(node: number) {
       // n0 and n4 stay up, so that a split always has two sides.
@@ -115,22 +140,33 @@ function createLecturer(run: Run) {
     async splitOrHeal() {
       const partitions = faultsInForce(run, t).filter(({ isPartition }) => isPartition)
       if (partitions.length > 1) return
-      record({ kind: 'network' }, [...model.actions, partitions[0] ? 'heal' : 'partition'])
+      const ifRunning = (node: number | null) => (running().includes(node) ? node : null)
+      record({ kind: 'network', node: ifRunning(model.subject.node) ?? 0 }, [
+        ...model.actions,
+        partitions[0] ? 'heal' : 'partition',
+      ])
+      model = { ...model, selected: ifRunning(model.selected) }
       await (partitions[0]?.end() ?? run.inject(SPLIT))
     },
     async showOne() {
       if (!(await pageOf(run)).figures.includes('Show one')) return
       const { latest } = tradeOffOf(run).falsePositives
-      const left = model.left ?? { tick: run.frame.tick, subject: model.subject }
+      const left = model.left ?? { tick: run.frame.tick, subject: model.subject, selected: model.selected }
       await showOne(run, latest)
       const hasLeft = run.player.store.get().cursorTick < left.tick
-      model = { ...model, subject: { kind: 'member', node: latest.member }, left: hasLeft ? left : null }
+      const selected = [latest.member, latest.observer].includes(model.selected) ? model.selected : null
+      model = {
+        ...model,
+        selected,
+        subject: { kind: 'member', node: latest.member },
+        left: hasLeft ? left : null,
+      }
     },
     async back() {
       if (!model.left) return
       await run.player.returnToPlace()
       expect(run.player.store.get().cursorTick).toBe(model.left.tick)
-      model = { ...model, subject: model.left.subject, left: null }
+      model = { ...model, subject: model.left.subject, selected: model.left.selected, left: null }
     },
     undo: () => travel(past, future, run.undo),
     redo: () => travel(future, past, run.redo),
@@ -140,7 +176,7 @@ function createLecturer(run: Run) {
       await rerunWithBaseline(run, (base) => withProtocol(base, protocol, run))
       const isAnnounced = /call/i.test(plain(markupOf(<Toast run={run} />, t)))
       record(
-        model.subject.kind === 'update' ? { kind: 'none' } : model.subject,
+        unfollowed(model.subject),
         model.actions.filter((kind) => !(kind === 'call' && isAnnounced)),
       )
     },
@@ -148,24 +184,31 @@ function createLecturer(run: Run) {
   return { commands, model: () => model }
 }
 
-async function expectPage(run: Run, { subject, left, actions }: Model): Promise<void> {
-  const { caption, figures, highlighted, wayBack } = await pageOf(run)
+async function expectPage(run: Run, { subject, selected, left, actions }: Model): Promise<void> {
+  const { caption, figures, highlighted, wayBack, headings } = await pageOf(run)
   expect(run.schedule.scenario.actions.map(({ kind }) => kind).sort()).toEqual(actions.toSorted())
   expect(wayBack).toBe(left ? `Back to round ${Math.floor(left.tick / run.trace.ticksPerRound)}` : '')
-  expect(figures.startsWith('Nodes that have'), figures).toBe(subject.kind === 'update')
-  if (subject.kind === 'none') return
-  expect(figures.startsWith('False positives now'), figures).toBe(subject.kind === 'network')
-  // In the middle of a round or a step, a call that was just chosen has the caption to itself.
-  const isPlan = actions.at(-1) === 'call' && caption.startsWith('Chosen for round')
-  if ('node' in subject) {
-    const name = `n${subject.node}`
-    expect(highlighted).toBe(subject.node)
-    if (!isPlan) expect(caption).toContain(subject.kind === 'update' ? `${name}’s` : name)
-    expect(figures.match(/\bn\d/)?.[0] ?? name).toBe(name)
-  } else {
-    if (!isPlan) expect(caption).toMatch(/network/)
-    expect(run.frame.up[highlighted]).toBe(1)
-  }
+  const node = subject.node ?? 0
+  const name = `n${node}`
+  // Selecting a dead node shows its detection, also after a network fault.
+  const kind = subject.kind === 'network' && run.frame.up[node] !== 1 ? 'member' : subject.kind
+  expect(subjectOf(run)).toEqual({ kind, member: node })
+  expect(run.viewState.get().selected).toBe(selected)
+  expect(highlighted).toBe(node)
+  expect(figures.startsWith('Nodes that have'), figures).toBe(kind === 'update')
+  expect(figures.startsWith('False positives now'), figures).toBe(kind === 'network')
+  if (kind !== 'network') expect(figures.match(/\bn\d/)?.[0] ?? name).toBe(name)
+
+  const hasTwoParts = selected !== null && selected !== node
+  const [first, second] = headings.join('\n').split(RULE)
+  expect(second?.match(/\bn\d/g)).toEqual(hasTwoParts ? [`n${selected}`] : undefined)
+  for (const named of first.match(/\bn\d/g) ?? []) expect(named).toBe(name)
+
+  // In the middle of a round or a step, a pending call has the caption to itself.
+  const isPlan = pendingCalls(run).length > 0 && caption.startsWith('Chosen for round')
+  // Without an action, the caption may report on the whole cluster.
+  if (isPlan || kind === 'run') return
+  expect(caption).toContain({ update: `${name}’s`, member: name, network: 'network' }[kind])
 }
 
 type Command = keyof ReturnType<typeof createLecturer>['commands']
@@ -212,15 +255,76 @@ test(
 test('a change to a protocol with coarser ticks stays after the latest action', () =>
   giveLecture([['protocol', 1], ['splitOrHeal'], ['protocol', 0], ['splitOrHeal']]))
 
-test('a program’s fault ends a person’s following, but not its own', async () => {
+test('Split ends the following', () => giveLecture([['follow', 2], ['play', 0], ['splitOrHeal'], ['undo']]))
+
+async function presentTwoKills(): Promise<Run> {
   const run = await open()
-  const { follow, act } = createFollowing(run)
-  follow({ member: 0, stamp: 1000 })
-  await act({ kind: 'kill', node: 3 })
-  expect((await pageOf(run)).figures).toContain('Nodes that have n0’s')
+  run.viewState.set({ present: true })
+  for (const node of [0, 3]) await run.inject({ kind: 'kill', node })
+  await run.player.step(6)
+  return run
+}
+
+test('the chart’s bold observer is a node that is up', async () => {
+  const run = await presentTwoKills()
+  expect((await pageOf(run)).panel).toContain('at n1 (bold)')
+  await run.player.step(6)
+  const boldOf = async () => Number(/at n(\d) \(bold/.exec((await pageOf(run)).panel)[1])
+  await run.inject({ kind: 'kill', node: await boldOf() })
+  run.viewState.dispatch({ type: 'select', node: 3 })
+  const bold = await boldOf()
+  expect(run.frame.up[bold]).toBe(1)
+})
+
+test('after a kill, another selection and Undo, the buttons and the subject each have a heading', async () => {
+  const run = await presentTwoKills()
+  run.viewState.dispatch({ type: 'select', node: 2 })
+  await run.inject({ kind: 'kill', node: 2 })
+  run.viewState.dispatch({ type: 'select', node: 1 })
+  await run.undo()
+  const { headings, figures, panel } = await pageOf(run)
+  expect(headings).toEqual(['n1', RULE, 'About n2', 'Age of n2’s timestamp'])
+  expect(figures).toBe('Wrong about n2 now 0 False positives in total 0')
+  expect(panel).not.toContain('n3')
+})
+
+test('a node that was selected and deselected while following leaves no heading behind', async () => {
+  const run = await open()
+  run.viewState.dispatch({ type: 'select', node: 2 })
+  toggleFollow(run, 2)
+  await run.player.step(1)
+  for (const node of [4, null]) run.viewState.dispatch({ type: 'select', node })
+  run.viewState.set({ present: true })
+  expect((await pageOf(run)).headings).toEqual(['n2', expect.stringContaining('Nodes that have n2’s')])
+})
+
+test('Undo does not overtake a Kill that was pressed before the picture arrived', async () => {
+  const run = await open()
+  void run.resize(64)
+  expect(run.isOpening).toBe(true)
+  const killing = trySuggestion(run, 'kill', targetOf(run))
+  await Promise.all([killing, run.undo()])
+  expect(run.schedule.scenario).toMatchObject({ nodes: 64, actions: [] })
+  expect(run.player.store.get()).toMatchObject({ playing: false, cursorTick: 80 })
+  await run.redo()
+  expect(run.schedule.scenario.actions).toMatchObject([{ kind: 'kill', node: 63, at: 80 }])
+})
+
+test('Follow does not overtake a later Kill either', async () => {
+  const run = await open()
+  void run.resize(12)
   toggleFollow(run, 1)
-  await act({ kind: 'kill', node: 2 })
-  expect(run.viewState.get().followed).toBeNull()
+  killOrRestart(run, 3)
+  await pageOf(run)
+  expect((await pageOf(run)).figures).toContain('Have detected n3')
+})
+
+test('a slider leaves the subject on a node that the user has selected', async () => {
+  const run = await presentTwoKills()
+  run.viewState.dispatch({ type: 'select', node: 1 })
+  await pageOf(run)
+  await rerunWithBaseline(run, (base) => withSetting(base, 'tFailMs', 3000, run.registry), {})
+  expect((await pageOf(run)).headings).toEqual(['n1', 'Age of n1’s timestamp'])
 })
 
 test('a slider brings the detection time back after Show one, and Rewind forgets the way back', async () => {
@@ -232,7 +336,7 @@ test('a slider brings the detection time back after Show one, and Rewind forgets
   await drawAt(run, 300)
   await showOne(run, tradeOffOf(run).falsePositives.latest)
   await slideTo(2000)
-  expect((await pageOf(run)).figures).toContain('n3')
+  expect(await pageOf(run)).toMatchObject({ figures: expect.stringContaining('n3'), highlighted: 3 })
   await run.reset()
   expect((await pageOf(run)).wayBack).toBe('')
 })
@@ -243,7 +347,7 @@ test('Show one closes the panel of a node that it does not concern, until the wa
   await run.inject(SPLIT)
   await run.player.step(16)
   await pageOf(run)
-  run.viewState.set({ selected: 3 })
+  run.viewState.dispatch({ type: 'select', node: 3 })
   const { latest } = tradeOffOf(run).falsePositives
   await showOne(run, latest)
   expect(run.viewState.get()).toMatchObject({ selected: null, focus: latest.member })
@@ -280,7 +384,7 @@ test('the false positives of a split stand until it has healed', async () => {
   const run = await open()
   await run.inject(SPLIT)
   await run.player.step(12)
-  expect((await pageOf(run)).figures).toContain('False positives now 12 False positives so far 12')
+  expect((await pageOf(run)).figures).toContain('False positives now 12 False positives in total 12')
   run.viewState.set({ present: true })
   await showOne(run, tradeOffOf(run).falsePositives.latest)
   const { figures, highlighted } = await pageOf(run)
@@ -289,7 +393,7 @@ test('the false positives of a split stand until it has healed', async () => {
   expect(run.viewState.get().selected).toBeNull()
   await run.inject({ kind: 'heal' })
   await run.player.step(60)
-  expect((await pageOf(run)).figures).toContain('False positives now 0 False positives so far 12')
+  expect((await pageOf(run)).figures).toContain('False positives now 0 False positives in total 12')
 })
 
 test('in a large cluster too, each fault takes over and Undo brings the followed update back', async () => {

@@ -210,7 +210,7 @@ test('the export of the member lists has the ages', async () => {
 
 test('nothing speaks of failure detection, rumours or followed updates', async () => {
   const run = await open(12, 6 * ROUND, {}, killOdd(12, ROUND))
-  run.viewState.set({ followed: { member: 0, stamp: 1 } })
+  run.viewState.dispatch({ type: 'follow', update: { member: 0, stamp: 1 } })
   const { input, scene } = await drawGraph(run)
   const texts = [
     ...legendItems(run, enLazy).map(({ text }) => text),

@@ -13,7 +13,7 @@ async function startedRun(): Promise<Run> {
   const run = openLocalRun(scenarioOf({ nodes: 3 }))
   await run.player.step(2)
   await run.inject({ kind: 'kill', node: 1 })
-  run.viewState.set({ selected: 1 })
+  run.viewState.dispatch({ type: 'select', node: 1 })
   return run
 }
 

@@ -16,7 +16,7 @@ test('a rerun keeps the instant, the faults and the view, and each gesture is on
   const { run, engines } = openSmallRun()
   await run.act({ at: 50, kind: 'kill', node: 2 })
   await drawAt(run, 200)
-  run.viewState.set({ selected: 1, observer: 1, caption: 'Watch n2' })
+  run.viewState.load({ selected: 1, observer: 1, caption: 'Watch n2' })
   const [first, view] = [run.digest(), run.viewState.get()]
   const gesture = {}
   for (const ms of [1500, 1000, 500]) await run.rerun(timeout(ms), gesture)
@@ -268,7 +268,7 @@ test.each([
   const { run } = openSmallRun()
   const changes = [{ name, value }]
   await run.compare({ changes })
-  run.viewState.set({ followed: { member: 1, stamp: 250 } })
+  run.viewState.dispatch({ type: 'follow', update: { member: 1, stamp: 250 } })
   await run.rerun((base) => withValue(base, 'protocol', 'swim'))
   expect(run.viewState.get()).toMatchObject({ twin: isKept ? { changes } : null, followed: null })
   await run.undo()

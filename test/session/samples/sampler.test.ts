@@ -25,7 +25,7 @@ test('a large cluster starts at round 0 with frames that have no entries for pai
 
 test('a rumour is always sampled for the node that starts it', async () => {
   const { run, samples } = await openStubCluster({ protocol: 'rumour' })
-  run.viewState.set({ selected: 3 })
+  run.viewState.dispatch({ type: 'select', node: 3 })
   expect(samples.member).toBe(0)
 })
 
@@ -152,7 +152,7 @@ test.each([{ kind: 'offset', node: 2, aheadMs: 100 }, { kind: 'garble' }])(
 test('another focus member is sampled at once, and its history is replayed only on request', async () => {
   const { run, samples, started, countAlive, rest } = await openStubCluster()
   await rest(run.player.seek(40))
-  run.viewState.set({ focus: 2 })
+  run.viewState.dispatch({ type: 'highlight', member: 2 })
   expect(samples.current, 'the old sample stays until then').toMatchObject({ member: 4, round: 4 })
   await rest()
   expect([samples.current?.member, samples.history(4).length, started.length]).toEqual([2, 1, 1])
@@ -170,7 +170,7 @@ test('a selected node and the matrix are sampled at the cursor, also during a re
   const { run, samples, idle, rest } = await openStubCluster()
   void run.player.seek(30)
   await idle()
-  run.viewState.set({ selected: 3 })
+  run.viewState.dispatch({ type: 'select', node: 3 })
   await rest()
   expect(samples.current).toMatchObject({ round: 3, close: 3, member: 3 })
   await rest(run.player.seek(10))
@@ -220,7 +220,7 @@ test.each(FAILURES)(
   async (response, error) => {
     const { run, samples, started, respond, finish, rest } = await openStubCluster()
     await finish(run.player.seek(20))
-    await finish(run.viewState.set({ focus: 1 }))
+    await finish(run.viewState.dispatch({ type: 'highlight', member: 1 }))
     await finish(samples.history(0))
     vi.advanceTimersByTime(300)
     await respond(response)
@@ -281,8 +281,8 @@ const COMMANDS = {
   undo: (run: Run) => run.undo(),
   redo: (run: Run) => run.redo(),
   seek: (run: Run, _: number, at: number) => run.player.seek(at),
-  focus: (run: Run, focus: number) => run.viewState.set({ focus }),
-  select: (run: Run, selected: number) => run.viewState.set({ selected }),
+  focus: (run: Run, focus: number) => run.viewState.dispatch({ type: 'highlight', member: focus }),
+  select: (run: Run, selected: number) => run.viewState.dispatch({ type: 'select', node: selected }),
   block: (run: Run, row: number) => run.samples?.selectBlock(row < 3 ? { row, column: 0 } : null),
   history: (run: Run) => run.samples?.history(0),
   read: (run: Run, member: number) => run.samples?.read(0, member, null),

@@ -2,7 +2,7 @@
 import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
 import { graphCaption } from '../../../src/model/traced/caption.ts'
 import { createVerdictCheck } from '../../../src/model/verdicts.ts'
-import { focusMember } from '../../../src/session/focus.ts'
+import { subjectOf } from '../../../src/session/subject.ts'
 import { STALE } from '../../../src/sim/core/belief.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
 import { DetectorProperties } from '../../../src/views/panel/detector-properties.tsx'
@@ -68,7 +68,7 @@ export const FIGURES: TextCheck = {
     const suspicions = witness.facts.filter(({ what, to }) => what === 'false-alarm' && to === 4).length
     return [
       ...detectionOf(witness, run, t),
-      'False positives so far',
+      'False positives in total',
       t.format.number(mistakes),
       ...(mistakes > 0 ? ['Show one'] : []),
       ...(suspicions > 0 ? [`wrongly suspected: ${suspicions}`] : []),
@@ -132,7 +132,7 @@ const caption: TextCheck = {
   says: (run, t) => [graphCaption(run, t).text],
   // The caption chooses what to tell, so this puts the witness's numbers into whatever it has chosen.
   should(witness, run, t) {
-    const focus = focusMember(run)
+    const focus = subjectOf(run).member
     const { live, suspect, sure, aware } = tally(witness.opinionsOf(focus))
     const down = witness.reason[focus] === 3 ? 'has left' : 'is down'
     const state = { up: 'is running', frozen: 'is paused', down }[witness.truth[focus]]

@@ -26,7 +26,8 @@ export async function* momentsOf({ scenario, rounds }: Case): AsyncGenerator<Mom
     await drawAt(run, round * run.trace.ticksPerRound)
     witness.read(run.trace.wordsOf(round - 1))
     const stamp = witness.stamps[0]?.[0]
-    if (round === FOLLOWED_ROUND && stamp != null) run.viewState.set({ followed: { member: 0, stamp } })
+    if (round === FOLLOWED_ROUND && stamp != null)
+      run.viewState.dispatch({ type: 'follow', update: { member: 0, stamp } })
     yield { round, run, witness }
   }
 }

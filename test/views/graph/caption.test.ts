@@ -196,7 +196,7 @@ test('a node that has left, or has yet to join, is not called down', async () =>
   await drawAt(run, 90)
   expect(graphCaption(run, en).text).toMatch(/^n3 has left/)
   await run.load({ nodes: 6, actions: [{ at: 200, kind: 'join', node: 5, through: 0 }] })
-  run.viewState.set({ focus: 5 })
+  run.viewState.dispatch({ type: 'highlight', member: 5 })
   await drawAt(run, 90)
   expect(graphCaption(run, en).text).toBe('n5 has not joined yet.')
 })
@@ -211,7 +211,7 @@ describe.each(
     const run = await opening()
     const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
     await run.load({ protocol, nodes: 6, params, actions: [{ at: 150, kind: 'kill', node: 3 }] })
-    run.viewState.set({ focus: 3 })
+    run.viewState.dispatch({ type: 'highlight', member: 3 })
     const others = [0, 1, 2, 4, 5]
     const count = (...beliefs: number[]) =>
       others.filter((node) => beliefs.includes(run.frame.beliefs[node * 6 + 3] as number)).length

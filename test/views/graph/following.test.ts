@@ -21,7 +21,7 @@ async function following(scenario, tick = 120) {
   const run = openLocalRun(OPENING)
   expect(await run.load({ nodes: 12, seed: 3, ...scenario })).toMatchObject({ ok: true })
   await drawAt(run, tick)
-  if (!followedIn(run)) run.viewState.set({ followed: nextUpdateOf(run, run.frame, 2) })
+  if (!followedIn(run)) run.viewState.dispatch({ type: 'follow', update: nextUpdateOf(run, run.frame, 2) })
   return run
 }
 
@@ -141,7 +141,7 @@ test.each([5, 12, 24])('%i nodes keep their places and size', async (nodes) => {
   }
   await drawAt(run, 230)
   const followed = await geometry()
-  run.viewState.set({ followed: null })
+  run.viewState.dispatch({ type: 'follow', update: null })
   expect(await geometry()).toEqual(followed)
 })
 

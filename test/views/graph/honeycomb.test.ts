@@ -20,7 +20,7 @@ const params = { exchange: 'push-pull', tFailMs: 3000, latencyMinTicks: 4, laten
 async function draw(tick, actions = [], followed = null) {
   const run = openLocalRun(scenarioOf({ nodes: 64, params, actions }))
   await drawAt(run, tick)
-  run.viewState.set({ followed })
+  run.viewState.dispatch({ type: 'follow', update: followed })
   return { run, ...(await drawGraph(run, SCREENS['small laptop'])) }
 }
 

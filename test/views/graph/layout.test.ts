@@ -114,7 +114,7 @@ describe.each([
 
   test('by age, the distance is that of the frame, and crossing the circle is detection', async () => {
     const { run, step } = watch({ nodes, params, actions: [{ at: joined * TICKS, kind: 'kill', node: 3 }] })
-    run.viewState.set({ arrange: 'age', focus: 3 })
+    run.viewState.load({ arrange: 'age', focus: 3 })
     const seen = new Set()
     for (const round of [joined, joined + 3, joined + timeoutRounds - 2, joined + timeoutRounds + 1]) {
       await drawAt(run, round * TICKS)
@@ -255,7 +255,7 @@ test('by age, a killed node stays where it was', async () => {
     params: { exchange: 'push-pull' },
     actions: [{ at: 100, kind: 'kill', node: 7 }],
   })
-  run.viewState.set({ arrange: 'age', focus: 0 })
+  run.viewState.load({ arrange: 'age', focus: 0 })
   const before = (await until(10)).positions[7]
   expect((await until(13)).positions[7]).toEqual(before)
 })

@@ -25,10 +25,10 @@ test.each([
   { pair: { observer: 0, subject: 5 } },
 ])('%j is ignored until the added node is recorded', async (viewState) => {
   const run = await openFive()
-  if (viewState.pair) run.viewState.set({ selected: 0 })
+  if (viewState.pair) run.viewState.dispatch({ type: 'select', node: 0 })
   const before = pictureOf(run)
   const added = run.inject({ kind: 'join', node: 5, through: 0 })
-  run.viewState.set(viewState)
+  run.viewState.load(viewState)
   expect(pictureOf(run)).toEqual(before)
   await added
   expect(run.viewState.get()).toMatchObject(viewState)

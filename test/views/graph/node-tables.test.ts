@@ -120,7 +120,7 @@ test('while only one key is in use, every level of detail shows its version', as
 
 test('a large overlay lists the selected node’s entries with their ages', async () => {
   const run = await open('peer-sampling', 100, { nodes: 32, params: { viewSize: 8, overlay: 'random' } })
-  run.viewState.set({ selected: 0 })
+  run.viewState.dispatch({ type: 'select', node: 0 })
   const { scene } = await drawGraph(run)
   const card = scene.groups.find(({ kind }) => kind === 'selected view')
   expect(textsOf(card.shapes).join('|')).toMatch(/^n0 knows\|age(\|n\d+\|\d+){8}$/)

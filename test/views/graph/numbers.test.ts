@@ -261,7 +261,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
         const ticks = rng(() =>
           fc.array(fc.nat(rounds * ticksPerRound), { minLength: 3, maxLength: 5 }),
         ).sort((a, b) => a - b)
-        run.viewState.set({ focus: rng(() => fc.nat(scenario.nodes - 1)) })
+        run.viewState.dispatch({ type: 'highlight', member: rng(() => fc.nat(scenario.nodes - 1)) })
         const levels = new Set()
         let areas = null
         for (const tick of [...ticks, ...ticks.toReversed()]) {

@@ -78,7 +78,7 @@ describe.each(IS_FULL ? [4, 5, 12, 24, 40, 256] : [5, 12])('with %i nodes', (nod
     run.viewState.set({ arrange: 'age' })
     await check('by age')
     if (nodes > 40) return
-    run.viewState.set({ arrange: 'links', selected: 1 })
+    run.viewState.load({ arrange: 'links', selected: 1 })
     await check('selected')
     await run.player.stepMessage(1)
     run.player.draw(0, false)

@@ -98,7 +98,7 @@ test('a timeout lights its cells, which keep the dead node’s last timestamp', 
 
 test('a followed timestamp fills the cells that hold it', async () => {
   const run = await open({ nodes: 12, params }, 80)
-  run.viewState.set({ followed: { member: 2, stamp: 1500 } })
+  run.viewState.dispatch({ type: 'follow', update: { member: 2, stamp: 1500 } })
   const holders = range(12).filter((node) => Number(stampOf(run, node, 2)) >= 1.5)
   expect(holders.length).toBeGreaterThan(1)
   expect(holders.length).toBeLessThan(12)

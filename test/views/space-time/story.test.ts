@@ -182,7 +182,7 @@ test('other messages are hidden until all are asked for', async () => {
 test('a followed update reaches each other node once, and each arrow leads to its step', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 6, params: QUICK }))
   await drawAt(run, 180)
-  run.viewState.set({ followed: { member: 0, stamp: 3000 } })
+  run.viewState.dispatch({ type: 'follow', update: { member: 0, stamp: 3000 } })
   const diagram = drawSpaceTime(run)
   const deliveries = eventsInView(diagram).filter(({ arrow }) => arrow && diagram.window.informs?.(arrow))
   expect(deliveries.map(({ node }) => node).sort()).toEqual([1, 2, 3, 4, 5])

@@ -40,7 +40,7 @@ export function NodesGuess({
             disabled={!change || except.includes(node)}
             aria-pressed={guessed === node}
             className={isOver && truth?.includes(node) ? 'true' : undefined}
-            onClick={() => run.viewState.set({ selected: node })}
+            onClick={() => run.viewState.dispatch({ type: 'select', node })}
           >
             <span translate="no">{nodeName(node)}</span>
             {marks.length > 0 && <small>{marks.join(' · ')}</small>}

@@ -9,7 +9,10 @@ export function showOne(
   const arrival = player.revisit({ ...mistake, node: mistake.member })
   const { present, selected } = viewState.get()
   // A presenter's buttons act on the selected node, so select the one that made the mistake.
-  if (present) viewState.set({ selected: mistake.observer, focus: mistake.member })
-  else if (selected !== mistake.observer && selected !== mistake.member) viewState.set({ selected: null })
+  if (present) {
+    viewState.dispatch({ type: 'select', node: mistake.observer })
+    viewState.dispatch({ type: 'highlight', member: mistake.member })
+  } else if (selected !== mistake.observer && selected !== mistake.member)
+    viewState.dispatch({ type: 'select', node: null })
   return arrival
 }

@@ -5,7 +5,6 @@ import { falsePositivesAboutHealthy } from '../../../model/healthy-nodes.ts'
 import { type Detection, tradeOffOf } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject.ts'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { StandingFigure } from '../../../views/panel/standing-figure.tsx'
 import { baselineOf } from './baseline.ts'
@@ -27,11 +26,7 @@ export function TradeOffFigures({ run, singlesOutHealthy }: Props) {
   const baseline = baselineOf(run)
   const change = baseline && describeBaseline(baseline.scenario, now.scenario, run.registry, t)
   const before = change ? baseline : null
-  const { detection, falsePositives, coverage } = now
-  const { kind } = subjectOf(run)
-  // Neither the network nor a member that has not crashed has a detection time.
-  const showsStanding =
-    kind === 'network' || (kind === 'member' && !detection && Boolean(falsePositives?.givenUp))
+  const { detection, falsePositives, coverage, showsStanding } = now
   const bounds = t.largeCluster.figures
   // The value from before a change counts all nodes, and must be compared with its like.
   const healthy = singlesOutHealthy && before === null ? falsePositivesAboutHealthy(run) : null

@@ -1,5 +1,6 @@
 /** Works out which faults apply to a target at the cursor, and which of their fields the target fills in. */
 
+import { scheduledTruths } from '../../../session/action-target.ts'
 import type { Run } from '../../../session/session.ts'
 import type { ActiveFault } from '../../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
@@ -138,7 +139,10 @@ export interface FaultContext extends Pick<Declaration, 'holds'> {
 export function faultContextOf(run: Run): FaultContext {
   const { frame, shownTick } = run
   const { scenario, wantedScenario } = run.store.get()
-  const truths = Array.from({ length: scenario.nodes }, (_, node) => truthOf(frame, node))
+  // The frame is empty while a run opens.
+  const truths = run.isOpening
+    ? scheduledTruths(run, run.wantedTick)
+    : Array.from({ length: scenario.nodes }, (_, node) => truthOf(frame, node))
   const inForce = run.schedule.activeFaults.filter(
     ({ from, until }) => from <= shownTick && shownTick < until,
   )

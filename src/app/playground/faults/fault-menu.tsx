@@ -4,8 +4,8 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { faultIcon } from '../../../model/simulated/fault-icon.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
 import { useRun, useSchedule, useViewState } from '../../../model/use-run.ts'
-import { focusMember } from '../../../session/focus.ts'
 import type { Run } from '../../../session/session.ts'
+import { subjectOf } from '../../../session/subject.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -158,7 +158,7 @@ function initialTarget(run: Run): InjectionTarget {
   if (lastTarget?.kind === 'link' && Math.max(lastTarget.from, lastTarget.to) < scenario.nodes)
     return lastTarget
   const { up } = run.frame
-  const focus = focusMember(run)
+  const focus = subjectOf(run).member
   return { kind: 'node', node: up[focus] === 1 ? focus : Math.max(0, up.indexOf(1)) }
 }
 

@@ -3,9 +3,9 @@
 import type { OpeningMessages } from '../../../locales/index.ts'
 import { actionLabel, lookUpLabel } from '../../../locales/label.ts'
 import { exitReasonKey, runTimeBase } from '../../../model/simulated/actual-state.ts'
+import { actionTarget } from '../../../session/action-target.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
 import type { Run } from '../../../session/session.ts'
-import { turnToAction } from '../../../session/subject.ts'
 import type { ActiveFault } from '../../../sim/core/active-fault.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { steadyLoss } from '../../../sim/core/steady-loss.ts'
@@ -54,7 +54,9 @@ async function endNow(run: Run, action: Action): Promise<void> {
   const ended = { ...action, forTicks: Math.ceil(run.frame.tick) - action.at }
   const together = run.store.get().scenario.actions.filter(({ at }) => at === action.at)
   const done = await run.revise(together.map((old) => ({ old, next: old === action ? ended : old })))
-  if (done.ok) turnToAction(run, ended, run.player.store.get().cursorTick)
+  if (!done.ok) return
+  const target = actionTarget(run, ended, run.player.store.get().cursorTick)
+  run.viewState.dispatch({ type: 'act', target, by: 'person' })
 }
 
 /** Faults of the network, of a clock or of a node's speed. */

@@ -1,8 +1,8 @@
 /** Finds the false positive that the guide tells from its start to its end. */
 import { least, range, rollup } from 'd3'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
-import { focusMember } from '../../../session/focus.ts'
 import type { Run } from '../../../session/session.ts'
+import { subjectOf } from '../../../session/subject.ts'
 import { isFailed } from '../../../sim/core/belief.ts'
 import { falsePositivesAt, type Verdict, verdictsAbout } from '../../../sim/trace/queries/verdicts.ts'
 
@@ -43,7 +43,7 @@ export function pickFalsePositive(run: Run): Verdict | null {
 export function falsePositiveShown(
   run: Run,
 ): { readonly verdict: Verdict; readonly hasEnded: boolean } | null {
-  const member = focusMember(run)
+  const member = subjectOf(run).member
   // Of several observers, the age chart emphasises the last.
   for (const { node, tick, changes } of stepAtCursor(run)?.happenings.toReversed() ?? []) {
     const change = changes.find((each) => each.member === member)

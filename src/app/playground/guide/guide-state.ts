@@ -1,6 +1,6 @@
 /** What the guide remembers. Its step is not part of this, because that follows from the run. */
 import { createStore } from '../../../session/store.ts'
-import type { ViewState } from '../../../session/view-state.ts'
+import type { SubjectState } from '../../../session/subject-reducer.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 
 /** From this size on, the size is the subject, and a suggestion about it replaces the guide. */
@@ -20,7 +20,7 @@ export interface GuideState {
   readonly lastOnPath: {
     readonly scenario: Scenario
     readonly tick: number
-    readonly viewState: Pick<ViewState, 'selected' | 'followed' | 'focus'>
+    readonly viewState: SubjectState
   } | null
 }
 

@@ -2,10 +2,11 @@
 import './guide.css'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
-import { tradeOffOf } from '../../../model/trade-off.ts'
+import { latestDetection } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
 import { hasSettings, isEmbedded } from '../../../session/page-parts.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
+import { subjectStateOf } from '../../../session/subject-reducer.ts'
 import type { Verdict } from '../../../sim/trace/queries/verdicts.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useOpeningMessages } from '../../../ui/messages.ts'
@@ -97,7 +98,7 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   // The followed timestamp's tree would hide the false positives.
   const isShortened = step === 'mistaken'
   useEffect(() => {
-    if (isShortened) run.viewState.set({ followed: null })
+    if (isShortened) run.viewState.dispatch({ type: 'follow', update: null })
   }, [run, isShortened])
   // Another timeout has another step at this position, so go back to the round in which the mistakes were counted.
   useEffect(() => {
@@ -115,7 +116,7 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
         {children}
       </>
     )
-  const detectionMs = step === 'price' ? tradeOffOf(run)?.detection?.ms : null
+  const detectionMs = step === 'price' ? latestDetection(run)?.ms : null
   const facts = {
     node,
     observer: verdict?.observer ?? 0,
@@ -151,7 +152,8 @@ function PriceButton({ run }: RunProps) {
   const pending = pendingDetectionOf(run)
   if (pending === null) return <GuideButton press={() => finishGuide(run)}>{guide.healthy}</GuideButton>
   const showDetection = (): void => {
-    run.viewState.set({ selected: null, followed: null, focus: pending.node })
+    run.viewState.dispatch({ type: 'select', node: null })
+    run.viewState.dispatch({ type: 'act', target: { kind: 'member', member: pending.node }, by: 'person' })
     void run.player.seek(pending.tick)
   }
   return <GuideButton press={showDetection}>{guide.measure}</GuideButton>
@@ -160,9 +162,8 @@ function PriceButton({ run }: RunProps) {
 function rememberPlace(run: Run): void {
   const { scenario, wantedScenario, status } = run.store.get()
   if (status === 'starting' || scenario !== wantedScenario || guideStepOf(run) === null) return
-  const { selected, followed, focus } = run.viewState.get()
   const tick = run.player.store.get().cursorTick
-  guideState.set({ lastOnPath: { scenario, tick, viewState: { selected, followed, focus } } })
+  guideState.set({ lastOnPath: { scenario, tick, viewState: subjectStateOf(run.viewState.get()) } })
 }
 
 /** Shows the end of the false positive that is in the spotlight, or else the start of one. */
@@ -170,7 +171,7 @@ function showFalsePositive(run: Run, shown: Verdict | undefined): void {
   const verdict = shown ?? pickFalsePositive(run)
   if (!verdict) return
   // The node that was selected to be followed has no part in this story.
-  run.viewState.set({ selected: null })
+  run.viewState.dispatch({ type: 'select', node: null })
   void run.player.showStep({
     tick: shown?.endTick ?? verdict.tick,
     node: verdict.member,

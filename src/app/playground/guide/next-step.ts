@@ -2,10 +2,10 @@
 
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
-import { tradeOffOf } from '../../../model/trade-off.ts'
+import { latestDetection } from '../../../model/trade-off.ts'
 import { sameScenario } from '../../../session/equality.ts'
-import { focusMember } from '../../../session/focus.ts'
 import { defaultScenario, type Run } from '../../../session/session.ts'
+import { subjectOf } from '../../../session/subject.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
 import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detection.ts'
 import { spreadOf } from '../../../sim/trace/queries/infection.ts'
@@ -71,7 +71,7 @@ export function timeoutTickOf({ events, trace }: Run): number | null {
 export function pendingDetectionOf(run: Run): { readonly node: number; readonly tick: number } | null {
   const { actions, params } = run.store.get().scenario
   const [kill] = actions
-  if (!kill || tradeOffOf(run)?.detection?.last) return null
+  if (!kill || latestDetection(run)?.last) return null
   const timeoutRound = Math.ceil(kill.at / params.ticksPerRound + Number(params.tFailMs) / params.roundMs)
   const tick = (timeoutRound + 1) * params.ticksPerRound
   return run.frame.tick < tick ? { node: Number(kill.node), tick } : null
@@ -111,7 +111,7 @@ function accuracyStepOf(run: Run): Suggestion {
 }
 
 function tradeOffStepOf(run: Run, tooShortMs: number | null): Suggestion {
-  const node = focusMember(run)
+  const node = subjectOf(run).member
   const isLengthened = tooShortMs !== null && Number(run.schedule.scenario.params.tFailMs) > tooShortMs
   const hasAny = Boolean(falsePositivesAt(run.trace, run.frame.tick)?.givenUp)
   if (isLengthened) return { step: hasAny ? 'lengthen' : 'price', node }

@@ -99,10 +99,7 @@ function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: strin
             <Names>{question}</Names>
           </p>
           <div className="suggestion-actions">
-            <GuideButton
-              disabled={isImpossible}
-              press={() => void whenOpen(run, () => trySuggestion(run, does, node))}
-            >
+            <GuideButton disabled={isImpossible} press={() => void trySuggestion(run, does, node)}>
               {suggestions.buttons[does]}
             </GuideButton>
           </div>
@@ -131,7 +128,7 @@ function SizePrompt({ run }: RunProps) {
   }, [run, scenario, rounds])
   const follow = (): void => {
     const node = targetOf(run)
-    run.viewState.set({ focus: node, followed: nextUpdateOf(run, run.frame, node) })
+    run.viewState.dispatch({ type: 'follow', update: nextUpdateOf(run, run.frame, node) })
     stopsWhenSpread.current = true
     run.player.play()
   }
@@ -160,7 +157,7 @@ function SizePrompt({ run }: RunProps) {
           {size.follow}
         </GuideButton>
         {!hasTried(run, { does: 'kill' }) && (
-          <GuideButton disabled={isImpossible} press={() => void whenOpen(run, kill)}>
+          <GuideButton disabled={isImpossible} press={kill}>
             {buttons.kill}
           </GuideButton>
         )}

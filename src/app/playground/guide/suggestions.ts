@@ -3,8 +3,8 @@
 import type { Run } from '../../../session/session.ts'
 import { entryIn, MAX_VALUE } from '../../../sim/core/node-table.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
-import { isRunning } from '../../../sim/trace/frame.ts'
 import { cellsOf } from '../../../sim/trace/queries/node-tables.ts'
+import { faultContextOf } from '../faults/fault-choices.ts'
 
 interface ProtocolSuggestion {
   readonly lesson: string
@@ -30,11 +30,12 @@ export const SUGGESTIONS: Readonly<Record<string, ProtocolSuggestion>> = {
 }
 
 /** The selected node, a large cluster's focus member, or else the last node: whichever is running. */
-export function targetOf({ frame, viewState, samples }: Run): number {
-  const chosen = viewState.get().selected ?? samples?.member
-  if (chosen !== undefined && isRunning(frame, chosen)) return chosen
-  const last = frame.up.findLastIndex((_, node) => isRunning(frame, node))
-  return last < 0 ? frame.nodes - 1 : last
+export function targetOf(run: Run): number {
+  const { truths } = faultContextOf(run)
+  const chosen = run.viewState.get().selected ?? run.samples?.member
+  if (chosen !== undefined && truths[chosen] === 'up') return chosen
+  const last = truths.lastIndexOf('up')
+  return last < 0 ? truths.length - 1 : last
 }
 
 /** The runs that have been watched again from the start. Unlike an action, that leaves no mark in a scenario. */
@@ -62,7 +63,7 @@ export async function trySuggestion(run: Run, does: ProtocolSuggestion['does'], 
     return rewinding
   }
   // The nodes only start in the first tick.
-  if (frame.tick === 0) void player.seek(1)
+  if (frame.tick === 0 && !run.isOpening) void player.seek(1)
   if (does !== 'write') return player.playAfter(run.inject({ kind: 'kill', node }))
   const held = Math.max(1, entryIn(cellsOf(frame, node), 0).value)
   return player.playAfter(run.inject({ kind: 'write', node, key: 'a', value: (held + 1) % (MAX_VALUE + 1) }))

@@ -24,7 +24,8 @@ export function SimulateButton({ run, replay: { incident, shortNames }, hypothes
     const [member = 0] = hypothesis.members
     const isMapped = simulated.nodes >= incident.members.length
     const standsFor = isMapped ? logs.standsFor(nodeName(member), shortNames[member] ?? '') : ''
-    run.viewState.set({ caption: `${logs.simulated}${standsFor}`, ...(isMapped && { focus: member }) })
+    run.viewState.set({ caption: `${logs.simulated}${standsFor}` })
+    if (isMapped) run.viewState.dispatch({ type: 'highlight', member })
     simulatedFinding.set({ title, caption: run.viewState.get().caption })
     // Start a round before the fault, since nothing happens until then.
     await run.controls.seek(Math.max(0, (simulated.actions[0]?.at ?? 0) - simulated.params.ticksPerRound))

@@ -9,10 +9,10 @@ import { stampName } from '../../../model/presenters/stamps.ts'
 import { memberListsOf } from '../../../model/read-lists.ts'
 import { describeNodeState } from '../../../model/simulated/actual-state.ts'
 import { type NodeProps, useChanges, useViewState } from '../../../model/use-run.ts'
-import { focusMember } from '../../../session/focus.ts'
 import { spreadsRumour } from '../../../session/followed.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
+import { actedNode } from '../../../session/subject.ts'
 import { tableOf } from '../../../sim/core/holding.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -56,7 +56,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
         <RoundButton
           icon="close"
           label={t.node.close}
-          onClick={() => run.viewState.set({ selected: null })}
+          onClick={() => run.viewState.dispatch({ type: 'select', node: null })}
         />
       </div>
       <NodeActions run={run} node={node} />
@@ -83,7 +83,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
 /** What a presentation keeps of the panel: the actions of the selected node, or else of the focus member. */
 export function PresenterActions({ run }: RunProps) {
   useChanges(run)
-  const node = useViewState(run, ({ selected }) => selected) ?? focusMember(run)
+  const node = actedNode(run)
   return (
     <div className="presenter-actions">
       <h2 translate="no">{nodeName(node)}</h2>

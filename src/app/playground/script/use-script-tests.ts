@@ -113,13 +113,14 @@ function useCounterexample(run: Run): CounterexampleState {
     name: away?.name ?? null,
     async showCase(name, { scenario, finding }) {
       if (!(await open(name, scenario))) return
-      run.viewState.set({ selected: finding.node, ...('member' in finding && { focus: finding.member }) })
+      run.viewState.dispatch({ type: 'select', node: finding.node })
+      if ('member' in finding) run.viewState.dispatch({ type: 'highlight', member: finding.member })
       await run.player.seek(finding.tick + 1)
     },
     async show({ invariant, scenario, tick, divergence, line }) {
       if (!(await open(invariant, scenario))) return
       const first = line ?? divergence?.first ?? divergence?.second
-      if (first) run.viewState.set({ selected: first.node })
+      if (first) run.viewState.dispatch({ type: 'select', node: first.node })
       await run.player.seek(line?.position ?? (divergence?.tick ?? tick) + 1)
       run.viewState.set({ step: line && { position: line.position, step: line.step } })
     },

@@ -80,7 +80,7 @@ export function StageHead({ run, openBreaking }: Props) {
   }
   const dismissReason = (): void => {
     setPressed(null)
-    if (simulation) run.viewState.set(supportedViews(run))
+    if (simulation) run.viewState.load(supportedViews(run))
   }
   // The button leaves the menu while it is on, so that the mode is visible.
   const isInRow = comparing && !narrow

@@ -1,17 +1,17 @@
 /** The playback controls' Kill button, for a presentation without the node's actions beside it. */
 
 import { useChanges } from '../../../model/use-run.ts'
-import { focusMember } from '../../../session/focus.ts'
 import type { RunProps } from '../../../session/session.ts'
+import { actedNode } from '../../../session/subject.ts'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { ignoreSecondClick } from '../../../ui/slips.ts'
 import { killOrRestart } from '../commands.ts'
 
-/** Kills or restarts the focus member. */
+/** Kills or restarts the selected node, or else the focus member. */
 export function KillButton({ run }: RunProps) {
   useChanges(run)
   const { transport } = useOpeningMessages()
-  const node = focusMember(run)
+  const node = actedNode(run)
   return (
     <button
       type="button"

@@ -67,7 +67,8 @@ export function useCall(run: Run): CallNavigation {
   }
   const seekTo = async ({ position, node }: Call, step: number | null): Promise<void> => {
     await run.player.seek(position)
-    run.viewState.set({ selected: node, step: step === null ? null : { position, step } })
+    run.viewState.dispatch({ type: 'select', node })
+    run.viewState.set({ step: step === null ? null : { position, step } })
   }
   return {
     step,

@@ -54,7 +54,7 @@ describe('a moment', () => {
     const { run } = openSmallRun()
     await run.player.seek(30)
     await run.player.stepMessage(1)
-    run.viewState.set({ view: 'matrix', selected: 4, caption: 'not kept' })
+    run.viewState.load({ view: 'matrix', selected: 4, caption: 'not kept' })
     const { cursorTick } = run.player.store.get()
     const { written, warnings } = read(captureMoment(run, undefined))
     const [stop] = written.questions as [QuestionJson]
