@@ -69,6 +69,18 @@ export function tradeOffOf(run: Run): TradeOff | null {
   return { scenario, atMs, ...figures, showsStanding }
 }
 
+/**
+ * Like `tradeOffOf`, for the result of a whole run, as in a comparison or a lesson. Until the user acts, a highlighted
+ * member that has not crashed does not hide the detection of one that has.
+ */
+export function overallTradeOffOf(run: Run): TradeOff | null {
+  const tradeOff = tradeOffOf(run)
+  const { kind } = subjectOf(run)
+  if (tradeOff === null || tradeOff.detection !== null) return tradeOff
+  if (kind === 'member' || kind === 'network') return { ...tradeOff, showsStanding: true }
+  return { ...tradeOff, detection: latestDetection(run), showsStanding: false }
+}
+
 /** Returns the detection of a member's latest crash, or of anyone's. Null if there is none, or no full trace. */
 export function latestDetection(run: Run, member?: number): Detection | null {
   if (run.samples || !detectsFailures(run.protocol)) return null

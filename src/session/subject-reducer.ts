@@ -77,7 +77,7 @@ export function subjectStateOf({ selected, focus, followed, topic }: SubjectStat
  * Returns the member that the page is about; null if none has been singled out. Only the first `nodes` count, because
  * a node that was just added is not in the recording yet.
  */
-export function chosenMember({ followed, focus, selected }: SubjectState, nodes = Infinity): number | null {
+export function explicitMember({ followed, focus, selected }: SubjectState, nodes = Infinity): number | null {
   return [followed?.member, focus, selected].find((node) => typeof node === 'number' && node < nodes) ?? null
 }
 
@@ -89,7 +89,7 @@ function highlight(state: SubjectState, member: number | null): SubjectState {
 /** Selecting a node turns to it. Deselecting it closes its panel, and changes nothing else. */
 function select(state: SubjectState, node: number | null): SubjectState {
   if (node === state.selected) return state
-  return highlight({ ...state, selected: node }, node ?? chosenMember(state))
+  return highlight({ ...state, selected: node }, node ?? explicitMember(state))
 }
 
 function act(state: SubjectState, target: Target, by: Actor): SubjectState {
@@ -105,7 +105,7 @@ function act(state: SubjectState, target: Target, by: Actor): SubjectState {
     case 'network': {
       // The entries for a member that has stopped say nothing about the network.
       const { running } = target
-      const member = running.find((node) => node === chosenMember(state)) ?? running[0] ?? null
+      const member = running.find((node) => node === explicitMember(state)) ?? running[0] ?? null
       const staysSelected = by === 'program' || running.some((node) => node === state.selected)
       const selected = staysSelected ? state.selected : null
       return highlight({ ...state, selected, followed, topic: 'network' }, member)

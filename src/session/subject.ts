@@ -4,7 +4,7 @@ import type { FaultSchedule } from '../sim/core/schedule.ts'
 import { type Frame, isRunning } from '../sim/trace/frame.ts'
 import { type FollowedSource, followedIn } from './followed.ts'
 import type { RoundSamples } from './samples/round-samples.ts'
-import { chosenMember, type SubjectState, type Topic } from './subject-reducer.ts'
+import { explicitMember, type SubjectState, type Topic } from './subject-reducer.ts'
 
 export interface Subject {
   /** `update` while one is followed, or else what the latest action concerned. `run` if there was none. */
@@ -24,14 +24,14 @@ export function subjectOf(run: SubjectSource): Subject {
   const followed = followedIn(run)
   if (followed) return { kind: 'update', member: followed.member }
   const state = { ...run.viewState.get(), followed }
-  const member = samples?.member ?? chosenMember(state, frame.nodes) ?? defaultMember(frame, schedule)
+  const member = samples?.member ?? explicitMember(state, frame.nodes) ?? defaultMember(frame, schedule)
   // The entries for a member that has stopped say nothing about the network.
   if (state.topic === 'network' && !isRunning(frame, member)) return { kind: 'member', member }
   return { kind: state.topic ?? 'run', member }
 }
 
 /** The node that a presenter's buttons act on. */
-export function actedNode(run: SubjectSource): number {
+export function targetNode(run: SubjectSource): number {
   return run.viewState.get().selected ?? subjectOf(run).member
 }
 
@@ -40,7 +40,7 @@ export function actedNode(run: SubjectSource): number {
  * samples. It lies away from the drawing's edge and from the line between two halves.
  */
 export function sampledMember(state: SubjectState, nodes: number): number {
-  return chosenMember(state, nodes) ?? Math.floor((7 * nodes) / 12)
+  return explicitMember(state, nodes) ?? Math.floor((7 * nodes) / 12)
 }
 
 function defaultMember(frame: Frame, schedule: FaultSchedule): number {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { chosenMember, reduceSubject } from '../../src/session/subject-reducer.ts'
+import { explicitMember, reduceSubject } from '../../src/session/subject-reducer.ts'
 
 const NOTHING = { selected: null, focus: null, followed: null, topic: null }
 const UPDATE = { member: 2, stamp: 750 }
@@ -64,5 +64,5 @@ test.each([
 
 test('the member is the update’s, the focus or the selected node, whichever exists', () => {
   const state = { ...NOTHING, followed: UPDATE, focus: 1, selected: 0 }
-  expect([3, 2, 1, 0].map((nodes) => chosenMember(state, nodes))).toEqual([2, 1, 0, null])
+  expect([3, 2, 1, 0].map((nodes) => explicitMember(state, nodes))).toEqual([2, 1, 0, null])
 })

@@ -103,7 +103,7 @@ test('with every node killed, nothing is counted', async () => {
   const run = open(OPENING, ...[0, 1, 2, 3, 4].map((node) => act('kill', 100, node)))
   expect(await pageAt(run, 120)).toMatchObject({
     caption: 'No node is up.',
-    figures: `Have detected n4 | – | no node is running | ${NONE}`,
+    figures: `Have detected n3 | – | no node is running | ${NONE}`,
     status: 'No node is up.',
   })
 })

@@ -84,7 +84,7 @@ test('Spread promises no theory curve before it knows that it has one', async ()
 
 test('the Lifeguard task counts and shows the verdicts on healthy nodes, and marks the slow ones', async () => {
   const run = await runTo(1200, lesson.practice.scenario)
-  const figures = textOf(<TradeOffFigures run={run} singlesOutHealthy />)
+  const figures = textOf(<TradeOffFigures run={run} isInLesson />)
   expect(figures).toContain('False positives about healthy nodes | 6 | Show one')
   expect(figures).toContain('false positives in all: 67')
   expect(countFalsePositivesBetween(run, 0, 1200), 'a lesson counts no suspicions').toBe(67)

@@ -6,7 +6,6 @@ import type { Run, Session } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
 import { isCall } from '../../sim/core/chosen-calls.ts'
 import { tableOf } from '../../sim/core/holding.ts'
-import { isRunning } from '../../sim/trace/frame.ts'
 import {
   DEFAULT_VIEW,
   secondaryViewOf,
@@ -15,6 +14,7 @@ import {
   viewAfter,
   viewByName,
 } from '../../views/registry.ts'
+import { faultContextOf } from './faults/fault-choices.ts'
 import { whenOpen } from './when-open.ts'
 
 /** Plays or pauses. During a long seek, play starts on arrival and pause cancels the seek. */
@@ -41,14 +41,13 @@ export function toggleSplitView(run: Session): void {
 
 /** Kills a node that is up, or restarts one that is down. */
 export function killOrRestart(run: Run, node: number): void {
-  void run.inject({ kind: run.isOpening || run.frame.up[node] === 1 ? 'kill' : 'restart', node })
+  void run.inject({ kind: faultContextOf(run).truths[node] === 'down' ? 'restart' : 'kill', node })
 }
 
 /** Adds a node, which joins through the first running one and becomes the focus member. */
 export function addNode(run: Run): void {
-  const { frame } = run
-  const running = frame.up.findIndex((_, node) => isRunning(frame, node))
-  // A selected node would remain the subject of the picture.
+  const running = faultContextOf(run).truths.indexOf('up')
+  // Otherwise the panel's buttons would still act on the selected node.
   run.viewState.dispatch({ type: 'select', node: null })
   void run.inject({ kind: 'join', node: run.store.get().wantedScenario.nodes, through: Math.max(0, running) })
 }

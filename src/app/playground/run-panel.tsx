@@ -50,34 +50,42 @@ export function RunPanel({ run }: RunProps) {
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
   const hasTwoParts = useStore(run.changes, () => differsFromSubject(run))
-  const now = <Evidence run={run} />
-  const figures = (
+  const isFollowing = useStore(run.changes, () => subjectOf(run).kind === 'update')
+  const figures = <Figures run={run} />
+  const headedFigures = (
     <>
-      {hasTwoParts && <SubjectHeading run={run} />}
-      <Figures run={run} />
+      <hr />
+      {!isFollowing && <SubjectHeading run={run} />}
+      {figures}
     </>
   )
   if (isPresenting)
     return (
       <>
         <PresenterActions run={run} />
-        {hasTwoParts && <hr />}
-        {figures}
+        {hasTwoParts ? headedFigures : figures}
         <FocusEvidence run={run} />
       </>
     )
+  // A followed update has its own heading, and stays on top. Any other subject joins its chart, under the node's buttons.
+  const isUnderNode = hasTwoParts && !isFollowing
+  const top = !isUnderNode && figures
+  const now = <Evidence run={run} />
   return (
     <>
       {hasPrompt && !guided && <Suggestion run={run} />}
-      {hasPrompt && guided ? <Guide run={run}>{figures}</Guide> : figures}
+      {hasPrompt && guided ? <Guide run={run}>{top}</Guide> : top}
+      {hasTwoParts && isFollowing && <hr />}
       <div className="run-panel">
         {isEditing && <PlaylistEditor run={run} />}
         {hasScript && <ScriptPanel run={run} />}
-        {(selected === null || hasTwoParts) && now}
-        {hasTwoParts && <hr />}
-        {selected !== null && (
+        {selected === null ? (
+          now
+        ) : (
           <NodePanel key={selected} run={run} node={selected}>
-            {!hasTwoParts && now}
+            {isUnderNode && headedFigures}
+            {now}
+            {isUnderNode && <hr />}
           </NodePanel>
         )}
         <DefaultList run={run} />
@@ -98,12 +106,10 @@ function differsFromSubject(run: Run): boolean {
   return (selected !== null && selected !== member) || (present && kind === 'network')
 }
 
-/** A followed update has a heading of its own. */
 function SubjectHeading({ run }: RunProps) {
   useChanges(run)
   const { about } = useOpeningMessages().controls.figures
   const { kind, member } = subjectOf(run)
-  if (kind === 'update') return null
   return (
     <h2 className="subject-heading">
       <Names>{kind === 'network' ? about.network : about.member(member)}</Names>

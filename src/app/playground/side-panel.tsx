@@ -39,7 +39,7 @@ export function SidePanel({ run, lesson }: Props) {
       </button>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable. */}
       <section className="panel" tabIndex={0} aria-label={panel.label}>
-        {lesson !== null && simulation && <TradeOffFigures run={simulation} singlesOutHealthy />}
+        {lesson !== null && simulation && <TradeOffFigures run={simulation} isInLesson />}
         {lesson}
         {lesson !== null && replay && <ReplayEvents run={run} replay={replay} />}
         {hasFindings && <ReplayPanel run={run} replay={replay} />}

@@ -8,7 +8,7 @@ import { recordKey, sameScenario, subtractActions } from '../equality.ts'
 import type { StartEngine } from '../recording.ts'
 import { openSecondRun } from '../second-run.ts'
 import type { Run } from '../session.ts'
-import { subjectStateOf } from '../subject-reducer.ts'
+import { readViewState } from '../view-state.ts'
 import { msPerTick } from './comparison.ts'
 
 export interface ComparisonRun {
@@ -28,7 +28,7 @@ const MAX_ROUNDS_PER_SECOND = 64
 /** Starts a comparison run with a validated scenario. */
 export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: StartEngine): ComparisonRun {
   const { run, dispose } = openSecondRun(first, scenario, startEngine)
-  const unshare = shareViewState(first, run)
+  const sharing = shareViewState(first, run)
   const scaleNow = (): number => msPerTick(first.store.get().scenario) / msPerTick(run.store.get().scenario)
   const { player } = run
   let known = scenario
@@ -76,6 +76,8 @@ export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: 
       player.pause()
       // As a gesture, the edits leave the subject alone. The main run has already decided it.
       const done = await run.reviseBy(() => edits, {})
+      // The subject may be a node that has only now joined this run.
+      sharing.refresh()
       return done.ok && sameScenario(done.value, next)
     },
     follow() {
@@ -95,7 +97,7 @@ export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: 
       first.player.await(readyTick / scale)
     },
     end() {
-      unshare()
+      sharing.end()
       first.player.await(NEVER)
       dispose()
     },
@@ -110,24 +112,39 @@ function besideMessages(position: number): number {
   return Number.isInteger(position) ? position : position + NUDGE
 }
 
-/** Gives both runs one selection and subject, if both have those nodes. Returns a function that ends this. */
-function shareViewState(first: Run, second: Run): () => void {
-  /** A run that lacks the subject's nodes must not answer with its own, older subject. */
-  let lacking: Run | null = null
+/** Gives both runs one selection and subject, as far as each has those nodes. */
+function shareViewState(first: Run, second: Run): { refresh(): void; end(): void } {
+  // What a smaller run had to leave out must not be cleared in the larger one.
+  let isCopying = false
   const copy = (from: Run, to: Run): void => {
-    if (lacking === from) return
-    const { muted, arrange, present } = from.viewState.get()
-    const subject = subjectStateOf(from.viewState.get())
-    const highest = Math.max(subject.selected ?? 0, subject.focus ?? 0, subject.followed?.member ?? 0)
-    const fits = highest < to.trace.nodes
-    if (!fits) lacking = to
-    to.viewState.load({ muted, arrange, present, ...(fits && subject) })
-    lacking = null
+    if (isCopying) return
+    const state = from.viewState.get()
+    const { muted, arrange, present, topic } = state
+    const { selected = null, focus = null, followed = null } = readViewState(state, to.trace.nodes)
+    isCopying = true
+    to.viewState.load({
+      muted,
+      arrange,
+      present,
+      topic,
+      selected,
+      focus,
+      followed: followed && state.followed,
+    })
+    isCopying = false
   }
-  const unwatchFirst = first.viewState.watch(() => copy(first, second))
-  const unwatchSecond = second.viewState.watch(() => copy(second, first))
-  return () => {
-    unwatchFirst()
-    unwatchSecond()
+  const refresh = (): void => copy(first, second)
+  const unwatchFirst = first.viewState.watch(refresh)
+  const unwatchSecond = second.viewState.watch(() => {
+    copy(second, first)
+    // A lesson may have put its own focus back.
+    refresh()
+  })
+  return {
+    refresh,
+    end() {
+      unwatchFirst()
+      unwatchSecond()
+    },
   }
 }

@@ -10,8 +10,7 @@ import { nextDelivery } from '../steps/deliveries.ts'
 import type { StepSource } from '../steps/happenings.ts'
 import { goToStep, type Moment } from '../steps/show-step.ts'
 import type { Watched } from '../store.ts'
-import type { Followed } from '../subject-reducer.ts'
-import { chosenMember, subjectStateOf } from '../subject-reducer.ts'
+import { explicitMember, type Followed, subjectStateOf } from '../subject-reducer.ts'
 import type { Controls } from './controls.ts'
 import { type Breakpoint, createPlaybackLoop } from './playback-loop.ts'
 import { type EventFilter, type PlayerState, SPEEDS } from './player-state.ts'
@@ -168,7 +167,7 @@ export function createPlayer(
       if (scenario !== wanted.scenario) return
       if (wanted.tick < place.tick) store.set({ returnPlace: place })
       const state = viewState.get()
-      const member = chosenMember(state)
+      const member = explicitMember(state)
       // The move may have been cancelled, or have had no step to show.
       if (typeof target !== 'number' && target.node === member && !state.followed)
         viewState.dispatch({ type: 'act', target: { kind: 'member', member }, by: 'person' })
@@ -205,6 +204,7 @@ export function createPlayer(
     async playAfter(work) {
       awaited = work
       const { ok } = await work
+      // The work emptied the redo stack, so anything on it was undone since.
       const isUndone = runStore.get().undone.length > 0
       if (ok && awaited === work && !isUndone) player.play()
     },

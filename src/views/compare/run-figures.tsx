@@ -1,7 +1,7 @@
 /** The results above one run's picture: its detection time, false positives and traffic. */
 import { describeCount, describeDetection, noteOn } from '../../model/describe-trade-off.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { tradeOffOf } from '../../model/trade-off.ts'
+import { overallTradeOffOf } from '../../model/trade-off.ts'
 import { useChanges } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
@@ -12,7 +12,7 @@ export function RunFigures({ run }: RunProps) {
   useChanges(run)
   const t = useMessages()
   const { figures } = t.controls
-  const tradeOff = tradeOffOf(run)
+  const tradeOff = overallTradeOffOf(run)
   const { detection = null, falsePositives, showsStanding } = tradeOff ?? {}
   const { givenUp = null, suspected = 0 } = falsePositives ?? {}
   const detectionLabel = detection?.ms ? t.compare.timeToDetect : figures.detecting

@@ -8,6 +8,7 @@ import { rerunWithBaseline } from '../../../src/app/playground/controls/baseline
 import { withProtocol, withSetting } from '../../../src/app/playground/controls/changes.ts'
 import { Figures } from '../../../src/app/playground/controls/figures.tsx'
 import { showOne } from '../../../src/app/playground/controls/show-one.ts'
+import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
 import { faultsInForce } from '../../../src/app/playground/faults/in-force.ts'
 import { targetOf, trySuggestion } from '../../../src/app/playground/guide/suggestions.ts'
 import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
@@ -20,6 +21,7 @@ import { subjectOf } from '../../../src/session/subject.ts'
 import { checkCallable } from '../../../src/sim/core/chosen-calls.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { ReturnButton } from '../../../src/views/caption/return-button.tsx'
+import { RunFigures } from '../../../src/views/compare/run-figures.tsx'
 import { SMALL_REGISTRY } from '../../session/samples/stub-cluster.ts'
 import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { openLocalCluster } from '../../support/local-cluster.ts'
@@ -200,9 +202,13 @@ async function expectPage(run: Run, { subject, selected, left, actions }: Model)
   if (kind !== 'network') expect(figures.match(/\bn\d/)?.[0] ?? name).toBe(name)
 
   const hasTwoParts = selected !== null && selected !== node
-  const [first, second] = headings.join('\n').split(RULE)
-  expect(second?.match(/\bn\d/g)).toEqual(hasTwoParts ? [`n${selected}`] : undefined)
-  for (const named of first.match(/\bn\d/g) ?? []) expect(named).toBe(name)
+  const [first, second] = headings
+    .join(' ')
+    .split(RULE)
+    .map((part) => [...new Set(part.match(/\bn\d/g))])
+  if (!hasTwoParts) expect([first.filter((other) => other !== name), second]).toEqual([[], undefined])
+  else if (kind === 'update') expect([first, second]).toEqual([[name], [`n${selected}`]])
+  else expect([first, second]).toEqual([[`n${selected}`], [name]])
 
   // In the middle of a round or a step, a pending call has the caption to itself.
   const isPlan = pendingCalls(run).length > 0 && caption.startsWith('Chosen for round')
@@ -317,6 +323,15 @@ test('Follow does not overtake a later Kill either', async () => {
   killOrRestart(run, 3)
   await pageOf(run)
   expect((await pageOf(run)).figures).toContain('Have detected n3')
+})
+
+test('comparisons and lessons keep the detection time when a link highlights a healthy member', async () => {
+  const run = await presentTwoKills()
+  run.viewState.open({ focus: 4 })
+  await run.player.step(6)
+  await pageOf(run)
+  expect(plain(markupOf(<RunFigures run={run} />, t))).toContain('Time to detect n3')
+  expect(plain(markupOf(<TradeOffFigures run={run} isInLesson />, t))).toContain('n3 detected by all')
 })
 
 test('a slider leaves the subject on a node that the user has selected', async () => {

@@ -227,12 +227,22 @@ describe('the selection in a run or its comparison run', () => {
     const chosen = { selected: 3, muted: ['stale'], followed: { member: 3, stamp: 500 } }
     expect(second.run.viewState.get()).toMatchObject(chosen)
     run.viewState.load({ selected: 4, muted: [], followed: { member: 4, stamp: 500 } })
-    expect(second.run.viewState.get()).toMatchObject({ ...chosen, muted: [] })
-    second.run.viewState.load({ selected: null, followed: null })
-    expect(run.viewState.get()).toMatchObject({ selected: null, followed: null })
+    expect(second.run.viewState.get()).toMatchObject({ selected: null, followed: null, muted: [] })
+    expect(run.viewState.get()).toMatchObject({ selected: 4, followed: { member: 4 } })
+    second.run.viewState.dispatch({ type: 'select', node: 2 })
+    expect(run.viewState.get()).toMatchObject({ selected: 2, followed: null })
     second.end()
     run.viewState.dispatch({ type: 'select', node: 1 })
-    expect(second.run.viewState.get().selected).toBe(null)
+    expect(second.run.viewState.get().selected).toBe(2)
+  })
+
+  test('includes a node that joins both', async () => {
+    const run = openLocalRun(scenarioOf({ nodes: 4 }))
+    const second = openBeside(run, run.schedule.scenario)
+    await run.player.seek(20)
+    await run.inject({ kind: 'join', node: 4, through: 0 })
+    await second.switchScenario(run.schedule.scenario)
+    expect(second.run.viewState.get().focus).toBe(4)
   })
 })
 

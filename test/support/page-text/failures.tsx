@@ -37,9 +37,17 @@ function headStartNotes({ node, tick, lost, noticed, learned }, run, notes): str
 
 function detectionOf(witness: Witness, run, { controls, format }): string[] {
   const { notes } = controls.figures
-  const crashes = crashesOf(witness)
-  const crash = crashes.findLast(({ endTick }) => endTick === null) ?? crashes.at(-1)
-  if (!crash) return ['Detected by all after', '–']
+  const { member } = subjectOf(run)
+  const crash = crashesOf(witness).findLast(({ node }) => node === member)
+  if (!crash) {
+    if (crashesOf(witness).length + mistakesOf(witness).length === 0) return ['Detected by all after', '–']
+    const outOfDate = witness.nodes.filter(
+      (one) => witness.truth[one] === 'up' && witness.isOutOfDate(one, member),
+    )
+    const wrong =
+      witness.truth[member] === 'down' ? 0 : tally(witness.opinionsOf(member)).sure - outOfDate.length
+    return [`Wrong about n${member} now`, `${wrong}`]
+  }
   const { node, tick, endTick, lost, opinions, isFinished } = crash
   const { sure, aware } = tally(opinions)
   const count = [`Have detected n${node}`, aware === 0 ? '–' : `${sure} of ${aware}`]

@@ -1,5 +1,5 @@
 /** Remembers the figures from before a change of a setting, so that they can be shown beside the new ones. */
-import { latestDetection, type TradeOff, tradeOffOf } from '../../../model/trade-off.ts'
+import { latestDetection, overallTradeOffOf, type TradeOff } from '../../../model/trade-off.ts'
 import { droppedActions } from '../../../session/dropped-actions.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
 import type { Run } from '../../../session/session.ts'
@@ -17,7 +17,7 @@ export function rerunWithBaseline(
 ): Promise<unknown> {
   if (gesture) returnToCrash(run)
   return run.rerun((base) => {
-    if (base === run.store.get().scenario) baselines.set(base, tradeOffOf(run))
+    if (base === run.store.get().scenario) baselines.set(base, overallTradeOffOf(run))
     return change(base)
   }, gesture)
 }

@@ -2,7 +2,7 @@
 
 import { describeCount, describeDetection, describeNote } from '../../../model/describe-trade-off.ts'
 import { falsePositivesAboutHealthy } from '../../../model/healthy-nodes.ts'
-import { type Detection, tradeOffOf } from '../../../model/trade-off.ts'
+import { type Detection, overallTradeOffOf, tradeOffOf } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { useOpeningMessages } from '../../../ui/messages.ts'
@@ -13,15 +13,15 @@ import { showOne } from './show-one.ts'
 import './trade-off-figures.css'
 
 interface Props extends RunProps {
-  /** If some nodes are slow, leads with the false positives about the others, which a lesson asks about. */
-  readonly singlesOutHealthy?: boolean
+  /** A lesson asks about the whole run and, if some nodes are slow, about the false positives on the others. */
+  readonly isInLesson?: boolean
 }
 
-export function TradeOffFigures({ run, singlesOutHealthy }: Props) {
+export function TradeOffFigures({ run, isInLesson }: Props) {
   useChanges(run)
   const t = useOpeningMessages()
   const { figures } = t.controls
-  const now = tradeOffOf(run)
+  const now = isInLesson ? overallTradeOffOf(run) : tradeOffOf(run)
   if (now === null) return null
   const baseline = baselineOf(run)
   const change = baseline && describeBaseline(baseline.scenario, now.scenario, run.registry, t)
@@ -29,7 +29,7 @@ export function TradeOffFigures({ run, singlesOutHealthy }: Props) {
   const { detection, falsePositives, coverage, showsStanding } = now
   const bounds = t.largeCluster.figures
   // The value from before a change counts all nodes, and must be compared with its like.
-  const healthy = singlesOutHealthy && before === null ? falsePositivesAboutHealthy(run) : null
+  const healthy = isInLesson && before === null ? falsePositivesAboutHealthy(run) : null
   const { givenUp = 0, suspected = 0, latest } = healthy ?? falsePositives ?? {}
   const describeBound = (count: number): string =>
     count === 0 ? bounds.noneSeen : `${bounds.atLeast} ${t.format.number(count)}`

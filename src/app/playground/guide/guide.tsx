@@ -109,6 +109,11 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
     if (isLengthened && isSteppingMessages(run))
       void run.player.seek(Math.ceil(Math.max(guideState.get().countedTick, run.shownTick)))
   }, [run, isLengthened])
+  // The last prompt is about the killed node, whichever was selected on the way.
+  useEffect(() => {
+    const [kill] = run.store.get().scenario.actions
+    if (step === 'price' && kill) turnTo(run, Number(kill.node))
+  }, [run, step])
   if (step === null)
     return (
       <>
@@ -152,11 +157,16 @@ function PriceButton({ run }: RunProps) {
   const pending = pendingDetectionOf(run)
   if (pending === null) return <GuideButton press={() => finishGuide(run)}>{guide.healthy}</GuideButton>
   const showDetection = (): void => {
-    run.viewState.dispatch({ type: 'select', node: null })
-    run.viewState.dispatch({ type: 'act', target: { kind: 'member', member: pending.node }, by: 'person' })
+    turnTo(run, pending.node)
     void run.player.seek(pending.tick)
   }
   return <GuideButton press={showDetection}>{guide.measure}</GuideButton>
+}
+
+function turnTo({ viewState }: Run, member: number): void {
+  viewState.dispatch({ type: 'select', node: null })
+  viewState.dispatch({ type: 'follow', update: null })
+  viewState.dispatch({ type: 'highlight', member })
 }
 
 function rememberPlace(run: Run): void {

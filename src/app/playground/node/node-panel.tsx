@@ -12,7 +12,7 @@ import { type NodeProps, useChanges, useViewState } from '../../../model/use-run
 import { spreadsRumour } from '../../../session/followed.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { actedNode } from '../../../session/subject.ts'
+import { targetNode } from '../../../session/subject.ts'
 import { tableOf } from '../../../sim/core/holding.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -83,7 +83,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
 /** What a presentation keeps of the panel: the actions of the selected node, or else of the focus member. */
 export function PresenterActions({ run }: RunProps) {
   useChanges(run)
-  const node = actedNode(run)
+  const node = targetNode(run)
   return (
     <div className="presenter-actions">
       <h2 translate="no">{nodeName(node)}</h2>

@@ -2,16 +2,17 @@
 
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { actedNode } from '../../../session/subject.ts'
+import { targetNode } from '../../../session/subject.ts'
 import { useOpeningMessages } from '../../../ui/messages.ts'
 import { ignoreSecondClick } from '../../../ui/slips.ts'
 import { killOrRestart } from '../commands.ts'
+import { faultContextOf } from '../faults/fault-choices.ts'
 
 /** Kills or restarts the selected node, or else the focus member. */
 export function KillButton({ run }: RunProps) {
   useChanges(run)
   const { transport } = useOpeningMessages()
-  const node = actedNode(run)
+  const node = targetNode(run)
   return (
     <button
       type="button"
@@ -19,7 +20,7 @@ export function KillButton({ run }: RunProps) {
       onClickCapture={ignoreSecondClick}
       onClick={() => killOrRestart(run, node)}
     >
-      {(run.isOpening || run.frame.up[node] === 1 ? transport.kill : transport.restart)(node)}
+      {(faultContextOf(run).truths[node] === 'down' ? transport.restart : transport.kill)(node)}
     </button>
   )
 }
