@@ -48,9 +48,18 @@ const TEXT = {
   '&.cm-focused .cm-nonmatchingBracket': { background: 'none' },
 }
 
+/** WebKit rejects the shorthand if it has several values. */
+const underline = (style: string, thickness: string, color: string) => ({
+  background: 'none',
+  textDecorationLine: 'underline',
+  textDecorationStyle: style,
+  textDecorationThickness: thickness,
+  textDecorationColor: color,
+})
+
 const DIAGNOSTICS = {
-  '.cm-lintRange-error': { background: 'none', textDecoration: 'underline wavy 1.5px var(--alarm)' },
-  '.cm-lintRange-warning': { background: 'none', textDecoration: 'underline dotted 2px var(--stale-text)' },
+  '.cm-lintRange-error': underline('wavy', '1.5px', 'var(--alarm)'),
+  '.cm-lintRange-warning': underline('dotted', '2px', 'var(--stale-text)'),
   '.cm-line:has(.cm-crash)': { background: 'var(--warn)', boxShadow: 'inset 0.1875rem 0 var(--alarm)' },
   '.cm-lintPoint:after': { borderBottomColor: 'var(--alarm)' },
   '.cm-lintRange-active': { background: 'none' },
