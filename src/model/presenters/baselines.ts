@@ -6,6 +6,7 @@ import { DEAD } from '../../sim/core/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { DEFAULT_PRESENTER, timeoutColumns } from './defaults.ts'
 import { NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
+import { silenceTimer, timeLeft } from './timers.ts'
 
 const MONITOR = 0
 
@@ -55,6 +56,7 @@ function ringNeighbours({ run, frame }: Source, node: number, direction: number)
 export const ring: Partial<Presenter> = {
   columns: (source) => ({
     ...DEFAULT_PRESENTER.columns(source),
+    timeout: (observer, member) => timeLeft(source, silenceTimer(source, observer, member)),
     // Label the members that this node monitors. It gets no heartbeats from the others, so without the label
     // their old entries would look like missed failures.
     remark: (observer, member) =>

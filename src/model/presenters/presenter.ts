@@ -71,6 +71,8 @@ export interface Presenter {
   readonly hasGoOriginal?: true
   /** Returns extra, protocol-specific metrics for the table that compares two runs. */
   compared?(frame: Source['frame']): Readonly<Record<string, number>>
+  /** Set if a node that leaves tells nobody, so that the others detect it as they would a crash. */
+  readonly leavesSilently?: true
   /** The protocol to suggest for a comparison. */
   readonly rival: string
   /**

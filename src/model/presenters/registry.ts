@@ -17,7 +17,7 @@ import { rumour } from './rumour.ts'
 import { startedFrame } from './started-frame.ts'
 import { swim } from './swim.ts'
 import { presentKeys } from './tables/keys.ts'
-import { presentShares } from './tables/shares.ts'
+import { frameWithShares, presentShares } from './tables/shares.ts'
 import { TableSummary } from './tables/summary.tsx'
 
 function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
@@ -36,7 +36,10 @@ function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
   }
 }
 
-const TABLES = { keys: { ...ofTable(presentKeys), frameOf: startedFrame }, shares: ofTable(presentShares) }
+const TABLES = {
+  keys: { ...ofTable(presentKeys), frameOf: startedFrame },
+  shares: { ...ofTable(presentShares), frameOf: frameWithShares },
+}
 
 function ofHolding(holds: Holding): Partial<Presenter> {
   if (holds.kind === 'table') return TABLES[holds.name]
@@ -44,8 +47,8 @@ function ofHolding(holds: Holding): Partial<Presenter> {
 }
 
 const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
-  timestamps: { isEpidemic: true, hasGoOriginal: true },
-  heartbeats: { isEpidemic: true },
+  timestamps: { leavesSilently: true, isEpidemic: true, hasGoOriginal: true },
+  heartbeats: { leavesSilently: true, isEpidemic: true },
   swim,
   phi,
   redis,

@@ -14,6 +14,7 @@ import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter, type Reason, type Source } from './presenter.ts'
 import { formatStamp } from './stamps.ts'
+import { timeLeft } from './timers.ts'
 
 export const swim: Partial<Presenter> = {
   SummaryRow: LastAcked,
@@ -23,17 +24,11 @@ export const swim: Partial<Presenter> = {
   rival: 'timestamps',
 
   columns({ run, frame, t }) {
-    const { params } = run.schedule.scenario
     return {
       headings: { value: t.lists.stamps.incarnation, detail: t.lists.timer, state: t.lists.state },
       timeout(observer, member) {
         if (frame.beliefs[observer * frame.nodes + member] !== SUSPECT) return NO_TIMEOUT
-        const timer = run.details.timerOf(observer, member, frame.tick)
-        if (timer === null) return NO_TIMEOUT
-        const deadlineMs = clockAt(timer.deadlineTick, params)
-        const leftMs = Math.max(0, deadlineMs - clockAt(frame.tick, params))
-        const wholeMs = Math.max(1, deadlineMs - clockAt(timer.startTick, params))
-        return { left: Math.min(1, leftMs / wholeMs), leftMs }
+        return timeLeft({ run, frame }, run.details.timerOf(observer, member, frame.tick))
       },
       cells: (_observer, _member, { leftMs, state }) => ({
         detail: leftMs === null ? '' : t.format.roughly(leftMs),

@@ -194,8 +194,11 @@ export interface Protocol<State extends NodeState, Parameters extends AnyParamet
   garble?(body: unknown, subject: number, bit: number): unknown
   /** Decodes a body into entries. Not needed if bodies are arrays of stamps by member index. */
   entries?(body: unknown, kind: number): readonly MessageEntry[]
-  /** The suspicion timers that are running, in a protocol that has any. */
-  timers?(state: State): Iterable<SuspicionTimer>
+  /** The running timers, unless their deadlines follow from the member list. */
+  timers?(
+    state: State,
+    env: Pick<Env<SettingsOf<Parameters>>, 'params' | 'tickAfterClock' | 'tickAfterMonotonic'>,
+  ): Iterable<SuspicionTimer>
   /** Projects the state onto the member list that all views and checks read. */
   members(state: State, env: Env<SettingsOf<Parameters>>): Members
   /** The same for one member, for protocols whose full projection is expensive. */

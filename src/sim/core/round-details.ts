@@ -13,7 +13,7 @@ export interface MessageEntry {
   readonly belief: number
 }
 
-/** The timer after which a suspected member is declared dead. */
+/** A timer after which a member is suspected or declared dead. */
 export interface SuspicionTimer {
   readonly member: number
   readonly startTick: number
@@ -33,6 +33,8 @@ export interface MessageVersion {
 export interface TimerVersion extends SuspicionTimer {
   readonly observer: number
   readonly tick: number
+  /** Set if it ran out or was cancelled in that tick. */
+  readonly hasEnded?: true
 }
 
 /** Both lists are in tick order. `timers` also has those that were already running when the round began. */

@@ -137,6 +137,19 @@ export const redis: Protocol<RedisState, typeof REDIS_PARAMETERS> = {
   entries: (body) =>
     (body as RedisBody).entries.map(({ member, belief }) => ({ member, stamp: ABSENT, belief })),
 
+  // PFAIL follows at the first cron run from the deadline on.
+  *timers({ beliefs, pingedMs, heardMs }, { params, tickAfterClock }) {
+    for (const [member, pingMs] of pingedMs.entries()) {
+      if (pingMs === ABSENT || beliefs[member] !== LIVE) continue
+      const sinceMs = Math.max(pingMs, heardMs[member] as number)
+      yield {
+        member,
+        startTick: tickAfterClock(sinceMs),
+        deadlineTick: tickAfterClock(sinceMs + params.nodeTimeoutMs),
+      }
+    }
+  },
+
   members: (state) => state,
 }
 

@@ -143,6 +143,12 @@ export const ring: Protocol<RingState, typeof PARAMETERS> = {
       .slice(0, nodes)
       .flatMap((stamp, member) => (list[nodes + member] === MENTIONED ? [{ member, stamp, belief }] : []))
   },
+  timers: ({ watched }, { params, tickAfterMonotonic }) =>
+    watched.map(({ member, deadlineMs }) => ({
+      member,
+      startTick: tickAfterMonotonic(deadlineMs - params.tFailMs),
+      deadlineTick: tickAfterMonotonic(deadlineMs),
+    })),
   members: (state) => state,
 }
 

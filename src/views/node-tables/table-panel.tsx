@@ -11,8 +11,9 @@ import { NumberField } from '../fields/number-field.tsx'
 
 export function TablePanel({ run, node, level }: NodeProps & { readonly level: number }) {
   const t = useOpeningMessages()
-  const { frame } = run
-  const presenter = presenterFor(run.protocol).table?.({ run, frame, t })
+  const { frameOf, table } = presenterFor(run.protocol)
+  const frame = frameOf(run)
+  const presenter = table?.({ run, frame, t })
   if (!presenter || frame.up[node] !== 1) return null
   return (
     <section className="table-panel">

@@ -38,8 +38,22 @@ function expectedRow(run, frame, observer, member) {
   const runs = belief === LIVE && !isSelf
   const monotonic = run.schedule.monotonicOf(observer)
   const silentMs = monotonic.at(frame.tick) - monotonic.at(learnedTick)
+  const msAt = (tick) => Math.floor((tick * params.roundMs) / params.ticksPerRound)
   const leftOf = (used, limit) => (runs ? Math.min(1, Math.max(0, 1 - used / limit)) : null)
+  // test/views/statements.test.tsx holds these timers against the moments of the verdicts.
+  const waitLeft = (fromShare) => {
+    const timer = runs && run.details.timerOf(observer, member, frame.tick)
+    if (!timer || timer.hasEnded) return null
+    const { startTick, deadlineTick } = timer
+    if (fromShare && frame.tick - startTick < fromShare * (deadlineTick - startTick)) return null
+    return Math.min(
+      1,
+      Math.max(0, msAt(deadlineTick) - msAt(frame.tick)) / Math.max(1, msAt(deadlineTick) - msAt(startTick)),
+    )
+  }
   switch (name) {
+    case 'ring':
+      return { ...row, left: waitLeft(0) }
     case 'timestamps':
       return {
         ...row,
@@ -72,7 +86,6 @@ function expectedRow(run, frame, observer, member) {
       const isRefuted = frame.stamps.some((held, at) => at % frame.nodes === member && held > 0)
       if (isRefuted) row.brief += ` #${value}`
       if (timer === null) return row
-      const msAt = (tick) => Math.floor((tick * params.roundMs) / params.ticksPerRound)
       const leftMs = Math.max(0, msAt(timer.deadlineTick) - msAt(frame.tick))
       const left = Math.min(1, leftMs / Math.max(1, msAt(timer.deadlineTick) - msAt(timer.startTick)))
       return { ...row, detail: en.format.roughly(leftMs), left }
@@ -82,6 +95,7 @@ function expectedRow(run, frame, observer, member) {
         ...row,
         value: belief !== UNKNOWN && belief !== REMOVED && !isSelf ? String(frame.notes[0][pair]) : '–',
         brief: REDIS_WORDS[belief],
+        left: waitLeft(0.2),
       }
     case 'rumour': {
       const [phase, , sent] = frame.notes.map((values) => values[observer * frame.nodes + observer])

@@ -1,7 +1,7 @@
 /** Presents push-sum's table: a node's sum, weight and estimate, and the totals. */
 import { cumsum } from 'd3'
 import { ABSENT } from '../../../sim/core/belief.ts'
-import { type Share, shareIn, startingValue } from '../../../sim/core/node-table.ts'
+import { MAX_CELLS, type Share, shareIn, startingValue } from '../../../sim/core/node-table.ts'
 import type { Frame } from '../../../sim/trace/frame.ts'
 import {
   cellsOf,
@@ -24,6 +24,15 @@ const CLOSE = 0.01
 function trueMean(frame: Frame): number {
   const { sum, weight } = startingShares(frame)
   return sum / weight
+}
+
+/** The nodes start and halve their shares in the same tick, so no frame holds what they start with. */
+export function frameWithShares({ frame, schedule }: TableSource['run']): Frame {
+  if (frame.tick > 0 || schedule.scenario.code) return frame
+  const cells = frame.cells.slice()
+  for (const [node, isUp] of frame.up.entries())
+    if (isUp) cells.set([startingValue(node), 1], node * MAX_CELLS)
+  return { ...frame, cells }
 }
 
 export function presentShares({ run, frame, t }: TableSource): TablePresenter {

@@ -18,7 +18,7 @@ import {
   type TimerVersion,
 } from '../../core/round-details.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { scheduleOf } from '../../core/schedule.ts'
+import { type FaultSchedule, scheduleOf } from '../../core/schedule.ts'
 import { corruptStamp } from '../node/dispatch.ts'
 import type { EngineRegistry } from '../registry.ts'
 import type { Checkpoint, Checkpoints } from './checkpoint.ts'
@@ -63,7 +63,7 @@ export function createInspector(registry: EngineRegistry, checkpoints: Checkpoin
       const entries = packEntries(entriesOf(message, protocol, scenario))
       messages.push({ from: message.from, seq: message.seq, tick, entries })
     }
-    const timers = createTimerLog(engine, protocol, scenario)
+    const timers = createTimerLog(engine, protocol, scheduleOf(scenario, registry.faults))
 
     onSend = (message) => record(message, message.sentTick)
     timers.sample(startTick - 1)
@@ -138,27 +138,42 @@ function flippedAt(
 
 interface TimerLog {
   readonly versions: readonly TimerVersion[]
-  /** Logs the timers that have started or changed since the last sample. */
+  /** Logs the timers that have started, changed or ended since the last sample. */
   sample(tick: number): void
 }
 
-function createTimerLog(engine: LocalEngine, protocol: AnyProtocol | null, scenario: Scenario): TimerLog {
+function createTimerLog(
+  engine: LocalEngine,
+  protocol: AnyProtocol | null,
+  { scenario, clockOf, monotonicOf }: FaultSchedule,
+): TimerLog {
   const versions: TimerVersion[] = []
   const latest = new Map<number, TimerVersion>()
   return {
     versions,
     sample(tick) {
+      const ended = new Map(latest)
       for (const [observer, host] of engine.hosts.entries()) {
         // A node that runs a script keeps its state in the script's own variables.
         if (!host || scriptForNode(scenario, observer) !== undefined) continue
-        for (const { member, startTick, deadlineTick } of protocol?.timers?.(host.memory()) ?? []) {
+        const env = {
+          params: scenario.params,
+          tickAfterClock: (ms: number) => clockOf(observer).tickAfter(ms, tick),
+          tickAfterMonotonic: (ms: number) => monotonicOf(observer).tickAfter(ms, tick),
+        }
+        for (const { member, startTick, deadlineTick } of protocol?.timers?.(host.memory(), env) ?? []) {
           const pair = observer * scenario.nodes + member
           const known = latest.get(pair)
+          ended.delete(pair)
           if (known?.startTick === startTick && known.deadlineTick === deadlineTick) continue
           const version = { observer, member, startTick, deadlineTick, tick }
           latest.set(pair, version)
           versions.push(version)
         }
+      }
+      for (const [pair, timer] of ended) {
+        latest.delete(pair)
+        versions.push({ ...timer, tick, hasEnded: true })
       }
     },
   }

@@ -1,0 +1,34 @@
+/** Reads a node's running timer for a member, where the trace alone cannot tell when that runs out. */
+import { LIVE } from '../../sim/core/belief.ts'
+import { clockAt } from '../../sim/core/clock.ts'
+import type { SuspicionTimer } from '../../sim/core/round-details.ts'
+import { NO_TIMEOUT, type Source, type Timeout } from './presenter.ts'
+
+/** Fetching the timers replays the round, which would slow down the playback of a larger cluster. */
+const MAX_NODES_WHILE_PLAYING = 24
+
+export function timeLeft(
+  { run, frame }: Pick<Source, 'run' | 'frame'>,
+  timer: SuspicionTimer | null,
+): Timeout {
+  if (timer === null) return NO_TIMEOUT
+  const { params } = run.schedule.scenario
+  const deadlineMs = clockAt(timer.deadlineTick, params)
+  const leftMs = Math.max(0, deadlineMs - clockAt(frame.tick, params))
+  const wholeMs = Math.max(1, deadlineMs - clockAt(timer.startTick, params))
+  return { left: Math.min(1, leftMs / wholeMs), leftMs }
+}
+
+/** Returns the timer with which an observer waits to hear from a member that it believes alive. */
+export function silenceTimer(
+  { run, frame }: Pick<Source, 'run' | 'frame'>,
+  observer: number,
+  member: number,
+): SuspicionTimer | null {
+  if (frame.beliefs[observer * frame.nodes + member] !== LIVE) return null
+  if (frame.nodes > MAX_NODES_WHILE_PLAYING && run.player.store.get().playing) return null
+  const timer = run.details.timerOf(observer, member, frame.tick)
+  if (!timer?.hasEnded) return timer
+  // Timers are read at the end of a tick. Within it, one that runs out stays until its step.
+  return timer.deadlineTick <= timer.tick && frame.tick < timer.tick + 1 ? timer : null
+}
