@@ -41,7 +41,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await page.keyboard.press('p')
 
   await button(/^Next step/).click()
-  await expectFrame('exchange', /n2 offers to swap lists with n0/, /Age of n0’s timestamp/)
+  await expectFrame('exchange', /n2 offers to swap lists with n0/, /Message from n2 to n0/)
   await playRounds(1)
 
   await button('Follow').click()

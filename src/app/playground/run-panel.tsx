@@ -1,6 +1,7 @@
 /** The side panel of a simulated run. What is happening now comes first, and the background folds. */
 
 import { useCapabilities } from '../../model/capabilities.ts'
+import { useCluster } from '../../model/read.ts'
 import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
 import { spreadsRumour } from '../../session/followed.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
@@ -64,7 +65,7 @@ export function RunPanel({ run }: RunProps) {
       <>
         <PresenterActions run={run} />
         {hasTwoParts ? headedFigures : figures}
-        <FocusEvidence run={run} />
+        <PresentedEvidence run={run} />
       </>
     )
   // A followed update has its own heading, and stays on top. Any other subject joins its chart, under the node's buttons.
@@ -120,6 +121,13 @@ function SubjectHeading({ run }: RunProps) {
 /** A rumour is always the subject, so its tables need not give way to it. */
 function followsChosenUpdate(run: Run): boolean {
   return subjectOf(run).kind === 'update' && !spreadsRumour(run.protocol)
+}
+
+/** A presentation has room for one: the step's table, or else the chart. The chart explains a false positive better. */
+function PresentedEvidence({ run }: RunProps) {
+  const merge = useCluster(run)?.merge
+  const hasTable = merge?.rows?.length && !merge.isLost && falsePositiveShown(run) === null
+  return hasTable ? <MergeTable run={run} /> : <FocusEvidence run={run} />
 }
 
 /** The step's table and the focus member's chart. The chart comes first while it explains a false positive. */

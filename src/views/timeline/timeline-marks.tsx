@@ -3,6 +3,7 @@ import { memo, useMemo } from 'react'
 import type { Events, StrokeKind } from '../../model/events.ts'
 import { useEvents } from '../../model/read-events.ts'
 import type { TrackProps } from '../../model/track.ts'
+import { useViewState } from '../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
@@ -23,8 +24,9 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
   const { eventLog } = useOpeningMessages()
   const events = useEvents(run)
   const others = useStore(extraMarks, ({ marks }) => marks)
+  const isPresented = useViewState(run, ({ present }) => present)
   // Where there are lanes, they show the scheduled actions.
-  const withScheduled = useMedia(PHONE_SMALL)
+  const withScheduled = useMedia(PHONE_SMALL) || isPresented
   const halfWidth = useMedia(MAX_WIDTH_MD) ? THUMB_REACH_PX : REACH_PX
   const { span } = track
   const marks = useMemo(() => {

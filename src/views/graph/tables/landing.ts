@@ -133,7 +133,7 @@ function tableLanding(input: SceneInput, tables: TableInput, merge: Merge): Land
         pen,
         { ...tablesAt(merged), note: hasTable ? '' : t.merge.at(flight.to) },
         flight.to,
-        format,
+        { ...format, isMerging: true },
         members,
       )
     },

@@ -26,6 +26,8 @@ export interface TableFormat extends Metrics {
   readonly isCompact: boolean
   /** Set if the table shows only the focus member's row. */
   readonly isOneRow?: true
+  /** Set if a compact table shows an old value after all, in the room of that row's state. */
+  readonly isMerging?: true
   /** How many lines there are below the headings. */
   readonly lines: number
   readonly padding: number
@@ -288,7 +290,13 @@ function drawRow(
     bold: isFocus,
   })
   const cell = { right: valueRight, width: valueRight - valueLeft, y }
-  if (old && old.value !== row.value && !isCompact) drawChange(pen, old.value, row.value, cell)
+  const hasNewValue = old !== null && old.value !== row.value
+  if (hasNewValue && isCompact && format.isMerging && (lists.drains || old.state === row.state)) {
+    const right = stateLeft + stateWidth
+    drawChange(pen, old.value, row.value, { right, width: right - valueLeft, y }, textSize)
+    return
+  }
+  if (hasNewValue && !isCompact) drawChange(pen, old.value, row.value, cell, textSize)
   else pen.text(row.value, valueRight, y, { size: textSize, anchor: 'end', maxWidth: cell.width })
   if (!isCompact)
     pen.text(row.detail, format.detailRight, y, { size: textSize - 1, anchor: 'end', maxWidth: DETAIL_WIDTH })
@@ -328,11 +336,11 @@ interface Cell {
 }
 
 /** Writes "old → new" against the right edge of a cell. */
-function drawChange(pen: Pen, old: string, value: string, { right, width, y }: Cell): void {
-  const style = { size: FULL.textSize, anchor: 'end' } as const
+function drawChange(pen: Pen, old: string, value: string, { right, width, y }: Cell, size: number): void {
+  const style = { size, anchor: 'end' } as const
   const share = (1.25 * value.length) / (1.25 * value.length + old.length)
   const maxWidth = (width - ARROW_WIDTH) * share
-  const faint = { size: style.size - 2, anchor: 'end', ink: 'soft' } as const
+  const faint = { size: Math.max(SMALL_TEXT, size - 2), anchor: 'end', ink: 'soft' } as const
   const arrowRight = right - Math.min(maxWidth, textWidth(value, style.size, true)) - 1
   // The parts are written in reading order, for screen readers and for copying.
   pen.text(old, arrowRight - ARROW_WIDTH + 1, y, { ...faint, maxWidth: width - ARROW_WIDTH - maxWidth })
