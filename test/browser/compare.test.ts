@@ -27,7 +27,7 @@ test('a run is shown beside a comparison run that differs in one thing, and both
     /The runs diverge in round 4\.1 \(1\.025\ss\)\. Only on the right, /,
   )
   const ownSide = page.getByRole('region', { name: 'Timeout (T_fail): 5 s' })
-  await expect(ownSide.locator('.run-figures dd')).toHaveText(['0 of 11', '0', '45'])
+  await expect(ownSide.locator('.run-figures dd')).toHaveText(['0 of 11', '0', /^44 \([\d,]+ B\/s\)$/])
   await expect(page.getByRole('columnheader').first()).toHaveText('Failures detected by all')
   for (const [heading, noticed] of Object.entries({
     '5 s': '0',
@@ -133,7 +133,14 @@ for (const [mode, viewport] of [
     await call(page, 'step', 32)
     await expect(summary).toContainText('The runs diverge')
     const figures = page.locator('.run-figures dd')
-    await expect(figures).toHaveText([/^4\.8\ss$/, '0', '45', /^0\.8\ss$/, /^[1-9]\d+$/, '45'])
+    await expect(figures).toHaveText([
+      /^4\.8\ss$/,
+      '0',
+      /^44 \([\d,]+ B\/s\)$/,
+      /^0\.8\ss$/,
+      /^[1-9]\d+$/,
+      /^44 \([\d,]+ B\/s\)$/,
+    ])
     await expect(page.locator('.trade-off .value')).toHaveText([/^4\.8\ss$/, '0'])
     for (const figure of await figures.all()) await expect(figure).toBeInViewport({ ratio: 1 })
     expect(await picture.boundingBox()).toEqual(before)
@@ -172,7 +179,7 @@ for (const width of [1366, 390])
     await page.setViewportSize({ width, height: 650 })
     await page.getByText('Change something else').scrollIntoViewIfNeeded()
     await page.getByRole('button', { name: /^Spread by: relay/ }).click()
-    for (const [spread, rate] of Object.entries({ gossip: '48', relay: '4,890' })) {
+    for (const [spread, rate] of Object.entries({ gossip: /^48 \(/, relay: /^4,890 \(/ })) {
       const figure = page
         .getByRole('region', { name: `Spread by: ${spread}` })
         .locator('.run-figures dd')

@@ -75,7 +75,9 @@ export const enCompare = {
     detectionTime: 'Detection time',
     timeToDetect: (node: number): string => `Time to detect ${nodeName(node)}`,
     traffic: 'Messages/second',
-    trafficTitle: 'What all nodes together have sent per second, on average',
+    trafficTitle: (rounds: number): string =>
+      `What all nodes together have sent per second, in the last ${rounds} rounds`,
+    bytesPerSecond: (bytes: string): string => `(${bytes} B/s)`,
     rows: {
       noticed: 'Failures detected by all',
       firstDetection: 'Time to first detection',

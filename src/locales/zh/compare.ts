@@ -67,7 +67,8 @@ export const zhCompare: typeof enCompare = {
     detectionTime: '检测时间',
     timeToDetect: (node) => `${nodeName(node)} 的检测时间`,
     traffic: '每秒消息数',
-    trafficTitle: '所有节点平均每秒发送的消息总数',
+    trafficTitle: (rounds) => `最近 ${rounds} 轮中，所有节点平均每秒的发送总量`,
+    bytesPerSecond: (bytes) => `(${bytes} B/s)`,
     rows: {
       noticed: '全体已检测到的故障',
       firstDetection: '首次检测到所需时间',

@@ -18,6 +18,7 @@ export function RunFigures({ run }: RunProps) {
   const detectionLabel = detection?.ms ? t.compare.timeToDetect : figures.detecting
   const note = !showsStanding && detection && noteOn(detection)
   const notes = [note && figures.notes[note], suspected > 0 && figures.suspicions(t.format.number(suspected))]
+  const traffic = trafficOf(run)
   return (
     <div className="run-figures">
       <dl>
@@ -39,9 +40,12 @@ export function RunFigures({ run }: RunProps) {
             </div>
           </>
         )}
-        <div title={t.compare.trafficTitle}>
+        <div title={t.compare.trafficTitle(TRAFFIC_ROUNDS)}>
           <dt>{t.compare.traffic}</dt>
-          <dd>{describeCount(messagesPerSecond(run), t)}</dd>
+          <dd>
+            {describeCount(traffic?.messages ?? null, t)}
+            {traffic && <small> {t.compare.bytesPerSecond(describeCount(traffic.bytes, t))}</small>}
+          </dd>
         </div>
       </dl>
       {tradeOff && (
@@ -53,12 +57,20 @@ export function RunFigures({ run }: RunProps) {
   )
 }
 
-/** The whole cluster's mean over the completed rounds that are in memory; null if there are none. */
-function messagesPerSecond(run: Run): number | null {
+/** A mean over the whole run would go on showing the join. */
+const TRAFFIC_ROUNDS = 4
+
+/** What the whole cluster has sent per second in the latest rounds; null if none is complete. */
+function trafficOf(run: Run): { readonly messages: number; readonly bytes: number } | null {
   const { ticksPerRound, roundMs } = runTimeBase(run)
-  const rounds = roundStatsBefore(run.trace, Math.floor(run.frame.tick / ticksPerRound))
+  const rounds = roundStatsBefore(run.trace, Math.floor(run.frame.tick / ticksPerRound)).slice(
+    -TRAFFIC_ROUNDS,
+  )
   if (rounds.length === 0) return null
-  const messages = rounds.reduce((sum, round) => sum + round.messages, 0)
-  const rate = (1000 * messages) / (rounds.length * roundMs)
-  return rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate)
+  const rateOf = (key: 'messages' | 'bytes'): number => {
+    const total = rounds.reduce((sum, round) => sum + round[key], 0)
+    const rate = (1000 * total) / (rounds.length * roundMs)
+    return rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate)
+  }
+  return { messages: rateOf('messages'), bytes: rateOf('bytes') }
 }
