@@ -93,6 +93,8 @@ export interface Cluster extends Capabilities {
    * ended.
    */
   calls(): readonly Call[]
+  /** Whether any round may now have a seed retry. */
+  retriesSeeds?(): boolean
   /** The calls that the user has chosen for the next round, and the partners on offer while one is being picked. */
   readonly choices?: { readonly pending: readonly NodePair[]; readonly offered: readonly number[] }
   /** The step that has just been taken; null unless the cursor got here by single-stepping. */
@@ -206,6 +208,8 @@ export interface Call {
   /** How far the message has travelled, from 0 at the caller to 1 at the receiver. */
   readonly progress: number
   readonly isLost: boolean
+  /** Whether the caller has given the receiver up, and calls it only because it is a seed. */
+  readonly isSeedRetry?: boolean
 }
 
 /** What happened in a single step: either messages arrived or timers expired. */

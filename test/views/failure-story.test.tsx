@@ -81,7 +81,7 @@ test('a suspicion violates accuracy only once it becomes a verdict', async () =>
   const run = open({ protocol: 'swim' }, act('freeze', 200))
   expect(await pageAt(run, 260)).toEqual({
     caption: expect.stringContaining('suspect'),
-    figures: `Detected by all after | – | ${NONE}`,
+    figures: NONE,
     status: expect.stringMatching(/^Waiting/),
     properties: [],
   })
@@ -92,8 +92,8 @@ test('a suspicion violates accuracy only once it becomes a verdict', async () =>
 
 test('a leave is no failure', async () => {
   expect(await pageAt(open(OPENING, act('leave', 100)), 120)).toEqual({
-    caption: 'n3 has left, and is listed as alive by 4 of 4 nodes.',
-    figures: `Detected by all after | – | ${NONE}`,
+    caption: 'n3 has left, and is listed as alive by 4 of 4 nodes. This protocol sends no goodbye.',
+    figures: NONE,
     status: 'Leaving A node has left, and some have not heard yet.',
     properties: [],
   })
@@ -111,7 +111,7 @@ test('with every node killed, nothing is counted', async () => {
 test('a restarted node that never knew the other crashed node is not counted', async () => {
   const run = open(OPENING, act('kill', 100), act('kill', 100, 4), act('restart', 300, 4))
   expect(await pageAt(run, 400)).toMatchObject({
-    caption: 'n3 is down. 3 of 3 nodes have detected it.',
+    caption: 'n3 is down. 3 of 3 nodes have removed its stale entry.',
     figures: `n3 detected by all after | 1.8 s | ${NONE}`,
     status: 'Converged All beliefs are correct.',
   })
@@ -133,7 +133,7 @@ test('the caption tells what the sides of a healed partition wait for, and their
   for (let tick = 201; tick < 450; tick += 2)
     story.add((await pageAt(run, tick)).caption.replace(/\d[\d.]*/g, '#').replace('says', 'say'))
   expect([...story].slice(0, 5)).toEqual([
-    expect.stringContaining('Nobody calls a node that seems dead. Once the sides forget each other'),
+    expect.stringContaining('Stale members get no calls. Seed nodes are retried'),
     expect.stringContaining('one call to a seed can bring the sides together'),
     'The network works again. Between the sides, # of # entries say “alive”.',
     'The sides are one cluster again, # s after the network healed. It began when n# called the seed node n#',

@@ -90,7 +90,7 @@ describe('with a short timeout', () => {
     expect(textsOf(labelsAt(picture, 0)).join(' ')).toContain('n4 2.00 stale ≠ up')
     expect(signsOnRings(picture)).toHaveLength(1)
     expect(picture.input.cluster.caption()).toBe(
-      'n3 is down. 4 of 4 nodes have detected it. n0 is wrong about n4, which has not failed.',
+      'n3 is down. 4 of 4 nodes have removed its stale entry. n0 is wrong about n4, which has not failed.',
     )
     expect(
       markupOf(<MemberList run={run} observer={0} />, t).match(/aria-label="wrong: it is up"/g),

@@ -32,7 +32,6 @@ export const enControls = {
   figures: {
     label: 'Detection time and false positives',
     about: { network: 'About the network', member: (node: number): string => `About ${nodeName(node)}` },
-    noFailure: 'Detected by all after',
     detected: (node: number): string => `${nodeName(node)} detected by all after`,
     detecting: (node: number): string => `Have detected ${nodeName(node)}`,
     showLast: 'Show the last detection',

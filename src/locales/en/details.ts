@@ -26,6 +26,13 @@ export const enNode = ({ number, plural }: Format) => ({
     actions: (node: number): string => `Actions for ${nodeName(node)}`,
     more: 'More',
     details: 'Details',
+    seeds: (names: string): string => `Seed nodes, whose addresses it started with: ${names}.`,
+    worker: {
+      own: (name: string): string => `While it is up, it runs in a Web Worker of its own, named “${name}”.`,
+      shared: (name: string): string => `It shares the Web Worker “${name}” with those nodes.`,
+      large: 'It shares a Web Worker with many other nodes.',
+      preview: 'To open quickly, a run may spend its first moments in a single worker.',
+    },
     address: 'Made-up address',
     close: 'Close the member list',
     entries: {

@@ -52,6 +52,7 @@ export const enGraph = ({ number, plural }: Format) => {
       more: 'More symbols',
       ring: 'ring: what others believe',
       timeLeft: 'bar: time left until stale',
+      timer: 'bar: how much longer it waits',
       headroom: 'bar: how far φ is below its threshold',
       changed: 'just changed',
       isNew: 'new to the receiver',

@@ -20,8 +20,7 @@ export interface Failure {
 const AWAITED = {
   nothing: 'SWIM stops contacting a member that it has declared dead.',
   message: 'The sides are waiting to hear from each other.',
-  removal:
-    'Nobody calls a node that seems dead. Once the sides forget each other, they try the seed nodes again.',
+  removal: 'Stale members get no calls. Seed nodes are retried, but only once they have been removed.',
   seed: 'Everyone still knows the seed nodes, so one call to a seed can bring the sides together.',
 }
 
@@ -88,6 +87,11 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} ${plural(behind, 'has', 'have')} not heard yet.`,
       /** Names a node, and says so if its outage is no failure. */
       alone: (node: number): string => `${nodeName(node)} is the only running node.`,
+      noGoodbye: 'This protocol sends no goodbye.',
+      removed: (node: number, removed: number, others: number): string =>
+        `${nodeName(node)} is down. ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its stale entry.`,
+      resumed: (node: number, expired: number): string =>
+        `When ${nodeName(node)} resumed, it found ${entries(expired)} of its own list too old, and gave ${plural(expired, 'that member', 'those members')} up.`,
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
       left: (node: number, believers: number, others: number): string =>
         others === 0
@@ -111,7 +115,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
           return `${what}. ${number(noticed)} of ${count(observers, 'node', 'nodes')} ${plural(noticed, 'has', 'have')} detected it.`
         if (suspicious > 0)
           return `${what}. ${count(suspicious, 'node suspects', 'nodes suspect')} it, but ${count(believers, 'still lists', 'still list')} it as alive.`
-        const next = !nextMs ? '' : ` Next timeout in ${seconds(nextMs)}.`
+        const next = !nextMs ? '' : ` Next timeout in ${seconds(nextMs)} at the earliest.`
         return `${what}, but ${count(believers, 'node still lists', 'nodes still list')} it as alive.${next}`
       },
     },

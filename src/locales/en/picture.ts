@@ -55,6 +55,8 @@ export const enPicture = (format: Format) => ({
     spread: 'The further out a node, the later it heard.',
     progress: (settled: string): string => `Inside the circle: ${settled}.`,
   },
+  seedRetries: 'A dotted arrow retries a seed node, in case it is back.',
+  timers: 'A bar shows how much longer that node will wait.',
   seeds: 'At first a link is only the address of a seed node.',
   links: 'A link holds until a node gives the other up. Then it snaps.',
   beyond: 'Beyond the dashed circle it is stale.',
@@ -64,6 +66,7 @@ export const enPicture = (format: Format) => ({
   following: enFollowing(format),
   legend: {
     onRing: (belief: string): string => `${belief} (ring)`,
+    seedRetry: 'seed retry',
     call: 'who called whom',
     link: 'link: knows the other',
     address: 'link: known, not given up',

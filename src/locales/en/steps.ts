@@ -131,10 +131,13 @@ export const enSteps = ({ number, plural, list }: Format) => {
     /** Why a node calls a member that it has given up. */
     stillCalled: {
       seed: (member: number): string =>
-        `${nodeName(member)} is believed to have failed, but is a seed node: a fixed contact that is still called.`,
+        `This is a seed retry: ${nodeName(member)} was given up, but is a seed node, and may come back.`,
       reconnect: (member: number): string =>
         `${nodeName(member)} was declared dead, but failed members are retried now and then.`,
     },
+    sentEarlier: (node: number): string => `${nodeName(node)} sent this before it went down.`,
+    waits: (observer: number, member: number, time: string): string =>
+      `${nodeName(observer)} waits another ${time} to hear from ${nodeName(member)}.`,
     reunion: 'The two sides are in touch again.',
     /** The next six are clauses. */
     marks: (observers: Nodes, members: Nodes, belief: string): string =>

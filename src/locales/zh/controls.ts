@@ -28,7 +28,6 @@ export const zhControls: typeof enControls = {
   figures: {
     label: '检测时间与误报',
     about: { network: '网络的情况', member: (node) => `${nodeName(node)} 的情况` },
-    noFailure: '全部检测到故障用时',
     detected: (node) => `全部检测到 ${nodeName(node)} 用时`,
     detecting: (node) => `已检测到 ${nodeName(node)} 的节点`,
     showLast: '查看最后一次检测',

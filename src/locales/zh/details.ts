@@ -23,6 +23,13 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     actions: (node) => `对 ${nodeName(node)} 的操作`,
     more: '更多',
     details: '详细信息',
+    seeds: (names) => `启动时已知地址的种子节点：${names}。`,
+    worker: {
+      own: (name) => `运行期间，它独占一个名为“${name}”的 Web Worker。`,
+      shared: (name) => `它与其他节点共用名为“${name}”的 Web Worker。`,
+      large: '它与许多其他节点共用一个 Web Worker。',
+      preview: '为了尽快打开，所有节点起初可能暂时共用一个 Worker。',
+    },
     address: '虚构的地址',
     close: '关闭成员列表',
     entries: {

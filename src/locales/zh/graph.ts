@@ -47,6 +47,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       more: '更多图例',
       ring: '圆环：其他节点的判断',
       timeLeft: '长条：距过期的剩余时间',
+      timer: '长条：还会等待多久',
       headroom: '长条：φ 距阈值的余量',
       changed: '刚刚更新',
       isNew: '对接收方是新条目',

@@ -6,7 +6,7 @@ import { nodeName } from '../node-name.ts'
 const AWAITED = {
   nothing: 'SWIM 宣告某个成员失效后，便不再联系它。',
   message: '各侧都在等待另一侧的消息。',
-  removal: '谁也不会联系看似失效的节点。等各侧忘掉对方，才会重新联系种子节点。',
+  removal: '过期的成员不会被联系。种子节点要等被移除之后，才会被重试。',
   seed: '大家仍然知道种子节点，联系一次种子节点就可能让各侧重新会合。',
 }
 
@@ -58,6 +58,11 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       back: (node, behind, others) =>
         `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个尚未得知。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
+      noGoodbye: '此协议不发送离开通知。',
+      removed: (node, removed, others) =>
+        `${nodeName(node)} 已宕机。${number(others)} 个节点中，${number(removed)} 个已移除它的过期条目。`,
+      resumed: (node, expired) =>
+        `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是放弃了这些成员。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
       left: (node, believers, others) =>
         others === 0
@@ -79,7 +84,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         if (believers === 0) return `${what}。${number(observers)} 个节点中，${number(noticed)} 个已检测到。`
         if (suspicious > 0)
           return `${what}。${number(suspicious)} 个节点怀疑它，${number(believers)} 个仍认为它存活。`
-        const next = !nextMs ? '' : `距下一次超时还有 ${seconds(nextMs)}。`
+        const next = !nextMs ? '' : `距下一次超时至少还有 ${seconds(nextMs)}。`
         return `${what}，但 ${number(believers)} 个节点仍认为它存活。${next}`
       },
     },

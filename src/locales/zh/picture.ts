@@ -43,6 +43,8 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
     spread: '节点越靠外，收到得越晚。',
     progress: (settled) => `圆圈之内：${settled}。`,
   },
+  seedRetries: '点线箭头是在重试种子节点，看它是否已恢复。',
+  timers: '长条表示该节点还会等待多久。',
   seeds: '起初，连线只是种子节点的地址。',
   links: '节点放弃对方时，连线才会断开。',
   beyond: '越过虚线圆圈即为过期。',
@@ -52,6 +54,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   following: zhFollowing(format),
   legend: {
     onRing: (belief) => `${belief}（外环）`,
+    seedRetry: '种子重试',
     call: '谁联系了谁',
     link: '连线：知道对方',
     address: '连线：已知且未放弃',

@@ -110,10 +110,11 @@ export const zhSteps = ({ number }: Format): OpeningMessages['steps'] => {
       onward: (nodes) => `这是新内容，所以 ${names(nodes)} 随即转发。`,
     },
     stillCalled: {
-      seed: (member) =>
-        `${nodeName(member)} 虽被认为已失效，但它是种子节点（固定的联系对象），所以仍会被联系。`,
+      seed: (member) => `这是种子重试：${nodeName(member)} 虽已被放弃，但它是种子节点，也许还会回来。`,
       reconnect: (member) => `${nodeName(member)} 虽已被宣告失效，但节点会不时重试失效的成员。`,
     },
+    sentEarlier: (node) => `这是 ${nodeName(node)} 宕机之前发出的。`,
+    waits: (observer, member, time) => `${nodeName(observer)} 还会再等 ${nodeName(member)} ${time}。`,
     reunion: '两侧恢复了联系。',
     marks,
     adds: (observers, members, belief) => `${names(observers)} 加入 ${names(members)}，状态为${belief}`,

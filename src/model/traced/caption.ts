@@ -7,9 +7,11 @@ import type { OpeningMessages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import { LEFT } from '../../sim/core/event.ts'
 import { tableOf } from '../../sim/core/holding.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { actsOf } from '../../sim/trace/queries/acts.ts'
 import {
   countAware,
   countGivenUp,
@@ -17,6 +19,7 @@ import {
   isDetectedByAll,
 } from '../../sim/trace/queries/detection.ts'
 import { echoedMembersAt } from '../../sim/trace/queries/echoes.ts'
+import { transitionsOf } from '../../sim/trace/queries/process-events.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { Phase } from '../cluster.ts'
@@ -113,7 +116,11 @@ function statusInWords(run: Run, t: OpeningMessages): string {
   const sizes = sideSizes(sides)
   const { kind, member } = subjectOf(run)
   if (sizes.length < 2)
-    return (kind === 'member' ? null : sidesInWords(run, t)) ?? withNetwork(run, t, verdictsInWords(run, t))
+    return (
+      resumeInWords(run, t) ??
+      (kind === 'member' ? null : sidesInWords(run, t)) ??
+      withNetwork(run, t, verdictsInWords(run, t))
+    )
   const isAboutSides = kind !== 'member' && detectsFailures(protocol) && isRunning(frame, member)
   return `${narration.partitioned(sizes)} ${isAboutSides ? acrossInWords(frame, sides, t) : focusInWords(run, t)}`
 }
@@ -170,6 +177,29 @@ function verdictsInWords(run: Run, t: OpeningMessages): string {
   return isFocusRunning && kind !== 'member' ? summary : `${focusInWords(run, t)} ${summary}`
 }
 
+/** For how long the caption tells what a resumed node concluded. */
+const RESUME_ROUNDS = 2
+
+/** A resumed node may take its verdicts back at once, so that only the count of false positives shows them. */
+function resumeInWords(run: Run, t: OpeningMessages): string | null {
+  const { trace, frame, protocol, schedule } = run
+  const { kind, member } = subjectOf(run)
+  if (!protocol.bySilence || schedule.scenario.code || kind === 'network') return null
+  const last = transitionsOf(schedule).findLast(
+    ({ tick, change }) => change.node === member && tick < frame.tick,
+  )
+  if (last?.before !== 'frozen' || last.after !== 'up') return null
+  const round = Math.floor(last.tick / trace.ticksPerRound)
+  if (frame.tick - last.tick > RESUME_ROUNDS * trace.ticksPerRound || !trace.holds(round)) return null
+  const expired = actsOf(trace, round)
+    .filter(
+      (act) =>
+        act.kind === 'wake' && act.node === member && act.tick === last.tick && act.after <= frame.tick,
+    )
+    .flatMap(({ changes }) => changes.filter(({ from }) => from === LIVE))
+  return expired.length > 0 ? t.narration.resumed(member, expired.length) : null
+}
+
 /** Explains why a running member is declared dead over and over; null if none is. */
 function echoInWords(run: Run, t: OpeningMessages): string | null {
   const { trace, frame, protocol, schedule } = run
@@ -186,7 +216,7 @@ function echoInWords(run: Run, t: OpeningMessages): string | null {
 function focusInWords(run: Run, t: OpeningMessages): string {
   const { frame, protocol } = run
   const { narration } = t
-  const { describeStatus } = presenterFor(protocol)
+  const { describeStatus, leavesSilently } = presenterFor(protocol)
   if (describeStatus) return describeStatus({ run, frame, t })
   const lists = readMemberLists(run, t)
   const focus = subjectOf(run).member
@@ -196,6 +226,13 @@ function focusInWords(run: Run, t: OpeningMessages): string {
     frame.beliefs[node * frame.nodes + focus] === LIVE ? (lists.row(node, focus).leftMs ?? []) : [],
   )
   const trouble = describeTrouble(counts, frame, waitsMs.length > 0 ? Math.min(...waitsMs) : null, t)
+  const { code } = run.schedule.scenario
+  if (counts.truth === 'down' && !code) {
+    if (frame.reason[focus] === LEFT) {
+      if (leavesSilently) return trouble + t.steps.space + narration.noGoodbye
+    } else if (protocol.bySilence && counts.believers === 0 && counts.declaredDead > 0)
+      return narration.removed(focus, counts.declaredDead, countAware(counts))
+  }
   if (trouble !== null) return trouble
   if (others.length === 0) return narration.alone(focus)
 

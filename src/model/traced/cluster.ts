@@ -21,6 +21,7 @@ import { followingMetric, simulatedParts } from '../simulated/cluster.ts'
 import { graphCaption } from './caption.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
+import { retriesSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
 import { readStep, showStep } from './step.ts'
 
@@ -84,6 +85,7 @@ export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
     spread,
     messages: () => tracedMessages(run, lists, focus),
     calls: () => (isChoosing(run) ? [] : tracedCalls(run)),
+    retriesSeeds: () => retriesSeeds(run),
     describe: (node) => lists.table?.describeNode(node) ?? describeNode(run, lists, node, t),
     step,
     merge: reading && !step?.isDelivery ? reading.merge : null,

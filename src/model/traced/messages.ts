@@ -25,6 +25,7 @@ import { type Call, LOST_AT, type ShownMessage } from '../cluster.ts'
 import { messageRows } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { infectingMessagesOf } from '../simulated/followed.ts'
+import { isSeedRetry } from './seed-retries.ts'
 
 /** How long the marker of a lost message stays visible, in rounds. */
 const LOSS_ROUNDS = 0.8
@@ -125,6 +126,7 @@ export function tracedCalls(run: Run): Call[] {
         kind,
         progress: shownProgress(flight, shownTick),
         isLost: loss !== null && loss.tick < shownTick,
+        isSeedRetry: isSeedRetry(run, flight),
       }
     })
 }

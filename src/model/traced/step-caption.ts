@@ -14,7 +14,7 @@ import { subjectOf } from '../../session/subject.ts'
 import { SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
-import { seedsOf } from '../../sim/core/node-schedule.ts'
+import { LEFT } from '../../sim/core/event.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Action } from '../../sim/core/scenario.ts'
 import { believedSidesOf } from '../../sim/trace/queries/sides.ts'
@@ -24,7 +24,8 @@ import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { relaySourceOf, relays } from './relay.ts'
-import { fateOf, type StepReading } from './step.ts'
+import { whyStillCalled } from './seed-retries.ts'
+import { fateOf, type StepReading, waitingIn } from './step.ts'
 
 interface Context extends StepReading {
   readonly run: Run
@@ -39,7 +40,9 @@ export function stepCaption(run: Run, t: OpeningMessages, reading: StepReading):
   const sentences = isMessage(first)
     ? [
         describeMessages,
+        explainDeadSender,
         explainCall,
+        describeWaiting,
         describeMerge,
         describeChanges,
         explainAck,
@@ -97,20 +100,25 @@ function describePurpose({ run, t, merge }: Context, messages: readonly Happenin
   return t.steps.purposes[name]?.(from, to, about) ?? t.steps.sends(from, to, kindName(t.messageKinds, kind))
 }
 
-const LIST_CALLS = ['push', 'pull', 'push-pull']
-
 /** Says why a node calls a member that it has given up. */
 function explainCall({ run, t, merge }: Context): string[] {
-  const { protocol, schedule } = run
-  if (!merge?.sent || merge.isScripted || !detectsFailures(protocol)) return []
-  const { params } = schedule.scenario
-  const { from, to, kind } = merge.flight
-  const { purposeOf, whyStillCalled } = presenterFor(protocol)
-  if (!LIST_CALLS.includes(purposeOf(protocol.messageKinds[kind]?.name ?? '', params))) return []
-  const { beliefs, nodes } = merge.sent.frame
-  const reason = whyStillCalled(beliefs[from * nodes + to] as number, params)
-  if (reason === null || (reason === 'seed' && !seedsOf(schedule, from).includes(to))) return []
-  return [t.steps.stillCalled[reason](to)]
+  const reason = merge?.sent && whyStillCalled(run, merge.flight, merge.sent.frame)
+  return reason ? [t.steps.stillCalled[reason](merge.flight.to)] : []
+}
+
+/** A message can outlive its sender's crash, and the sender would otherwise seem to be running. */
+function explainDeadSender({ t, step, after }: Context): string[] {
+  const senders = distinct(step.happenings.map(({ from }) => from))
+  return senders
+    .filter((from) => after.frame.up[from] !== 1 && after.frame.reason[from] !== LEFT)
+    .slice(0, 1)
+    .map(t.steps.sentEarlier)
+}
+
+function describeWaiting(context: Context): string[] {
+  const { steps, format } = context.t
+  const waiting = waitingIn(context)
+  return waiting ? [steps.waits(waiting.observer, waiting.member, format.seconds(waiting.leftMs))] : []
 }
 
 /** Says that the receivers pass on what they have learned. */

@@ -1,13 +1,15 @@
 /** Adapts the step at the cursor to the read model: its messages, its timeouts and the rows that it changed. */
-import { sort } from 'd3'
+import { least, sort } from 'd3'
 import type { OpeningMessages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { isInTrouble, isMessage, type Step } from '../../session/steps/steps.ts'
 import { subjectOf } from '../../session/subject.ts'
+import { LIVE } from '../../sim/core/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
 import { type Call, LOST_AT, type ShownStep, type Timeout } from '../cluster.ts'
 import { changesBetween } from '../lists/changes.ts'
 import type { MemberLists, Merge, RowChanges } from '../lists/member-lists.ts'
@@ -111,6 +113,8 @@ export function showStep(
     ...[...calls, ...earlier, ...retries].flatMap(({ from, to }) => [from, to]),
     ...timeouts.map(({ member }) => member),
   ])
+  const waiting = waitingIn({ step, after })
+  if (waiting) nodes.add(waiting.observer)
   const anyChange = changesBetween(before, after, true)
   // Report only the rows that this step touched. Steps that were skipped over may have changed other rows.
   const changes: RowChanges = (observer, member) =>
@@ -127,6 +131,28 @@ export function showStep(
     copy: merge,
     changes: merge?.changes ?? changes,
   }
+}
+
+interface Waiting {
+  readonly observer: number
+  readonly member: number
+  readonly leftMs: number
+}
+
+/**
+ * If a step's message finds its receiver silent, returns the node whose timer for that member runs out first. Where
+ * every entry has a timer, no node stands out.
+ */
+export function waitingIn({ step, after }: Pick<StepReading, 'step' | 'after'>): Waiting | undefined {
+  const [first] = step.happenings
+  const { frame } = after
+  const member = first.node
+  if (after.drains || !isMessage(first) || isRunning(frame, member)) return undefined
+  const timers = [...frame.up.keys()].flatMap((observer) => {
+    const { belief, leftMs } = after.row(observer, member)
+    return isRunning(frame, observer) && belief === LIVE && leftMs ? { observer, member, leftMs } : []
+  })
+  return least(timers, ({ leftMs }) => leftMs)
 }
 
 function touches({ kind, node, changes, learned }: Happening, member: number): boolean {

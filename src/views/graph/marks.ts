@@ -79,6 +79,7 @@ function marksIn(input: SceneInput): string[] {
   const isShown = {
     wrong: wronglyJudged(input).length > 0,
     call: calls.length > 0 && !spread,
+    'seed retry': calls.some(({ isSeedRetry }) => isSeedRetry),
     link: linkStates.has('alive'),
     'dead link': states.has('killed') || states.has('left'),
     weak: linkStates.has('overdue'),
@@ -93,6 +94,7 @@ function marksIn(input: SceneInput): string[] {
     wasted: wasted.length > 0,
     rounds: spread !== null && order.some((node) => hasRoundMark(input, node)),
     bar: hasLists || hasTags || (input.sizes?.row !== undefined && !spread),
+    timer: level !== 'dot' && !hasTags && order.some((node) => cluster.left(node, cluster.focus) !== null),
     symbol: hasLists,
     changed: hasLists && (step ? !step.isDelivery : calls.length > 0 && !spread),
     struck: merge?.isLost === false && Boolean(merge.rows?.some((row) => !row.isNew && !row.isAgreed)),

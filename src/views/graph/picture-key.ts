@@ -28,6 +28,17 @@ export function pictureKey(
   if (spread) return [metric.shadeKey, cluster.order.some(spread.isByReply) ? replyKey : arrowKey]
   const note = styleOf(cluster.topology).note?.(cluster, t)
   if (note) return [`${metric.shadeKey} ${note}`]
+  if (!hasKeyRow(cluster)) {
+    // During playback the sentence stays, although only some rounds have such an arrow.
+    const hasRetries =
+      cluster.motion === 'playing'
+        ? cluster.retriesSeeds?.()
+        : cluster.calls().some(({ isSeedRetry }) => isSeedRetry)
+    if (hasRetries) return [picture.seedRetries]
+    const isWaiting = (node: number): boolean => cluster.left(node, cluster.focus) !== null
+    if (!cluster.lists?.drains && !cluster.observes(cluster.focus) && cluster.order.some(isWaiting))
+      return [picture.timers]
+  }
   const isPurple = (node: number): boolean =>
     node !== metric.centre && cluster.observes(node) && metric.shade(node) > 0
   const { topology, position, hasRounds, detectsFailures } = cluster

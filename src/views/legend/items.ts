@@ -54,6 +54,7 @@ export function legendItems(
     { name: 'rounds', sign: LEGEND_SYMBOLS.rounds, text: t.picture.following.legend.rounds },
     wrong,
     { name: 'call', sign: LEGEND_SYMBOLS.call, text: t.picture.legend.call },
+    { name: 'seed retry', sign: LEGEND_SYMBOLS.seedRetry, text: t.picture.legend.seedRetry },
     ...linkItems(run, t),
     ...listItems(run, t),
     ...messageItems(run, t),
@@ -118,6 +119,8 @@ function listItems(run: Run, t: OpeningMessages): LegendItems {
       sign: LEGEND_SYMBOLS.bar,
       text: rule === null ? t.legend.headroom : t.legend.timeLeft,
     },
+    !drains &&
+      detectsFailures(run.protocol) && { name: 'timer', sign: LEGEND_SYMBOLS.bar, text: t.legend.timer },
     { name: 'struck', sign: LEGEND_SYMBOLS.refused, text: t.legend.refused },
     { name: 'changed', sign: LEGEND_SYMBOLS.changed, text: t.legend.changed },
     { name: 'new', sign: LEGEND_SYMBOLS[capacity === null ? 'newRow' : 'lowerRow'], text: t.legend.isNew },

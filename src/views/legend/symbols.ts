@@ -75,6 +75,10 @@ export const LEGEND_SYMBOLS = {
     pen.strokes([-8, 0, 4, 0], 'ink', 1.25)
     pen.triangle({ x: 4.5, y: 0 }, { x: 1, y: 0 }, 6, 'ink')
   }),
+  seedRetry: drawn((pen) => {
+    pen.strokes([-8, 0, 4, 0], 'soft', 1.25, [1.25, 3])
+    pen.triangle({ x: 4.5, y: 0 }, { x: 1, y: 0 }, 6, 'soft')
+  }),
   refused: drawn((pen) => {
     pen.text('12', 0, 0, { size: 11, anchor: 'middle', ink: 'soft' })
     pen.strokes([-8, 0, 8, 0], 'soft', 1.25)

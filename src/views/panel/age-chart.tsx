@@ -99,7 +99,7 @@ function AgeLines({ ages, layout }: { readonly ages: Ages; readonly layout: Char
         <path
           key={tick}
           className="outage"
-          d={`M${x(tick)},${top}H${x(endTick ?? ages.endTick)}V${bottom}H${x(tick)}z`}
+          d={`M${x(tick)},${top}H${x(endTick ?? ages.nowTick)}V${bottom}H${x(tick)}z`}
         />
       ))}
       {outage && outage.kind !== 'absence' && (

@@ -3,7 +3,7 @@ import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-
 import { graphCaption } from '../../../src/model/traced/caption.ts'
 import { createVerdictCheck } from '../../../src/model/verdicts.ts'
 import { subjectOf } from '../../../src/session/subject.ts'
-import { STALE } from '../../../src/sim/core/belief.ts'
+import { REMOVED, STALE } from '../../../src/sim/core/belief.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
 import { DetectorProperties } from '../../../src/views/panel/detector-properties.tsx'
 import type { Witness } from '../witness.ts'
@@ -40,7 +40,7 @@ function detectionOf(witness: Witness, run, { controls, format }): string[] {
   const { member } = subjectOf(run)
   const crash = crashesOf(witness).findLast(({ node }) => node === member)
   if (!crash) {
-    if (crashesOf(witness).length + mistakesOf(witness).length === 0) return ['Detected by all after', '–']
+    if (crashesOf(witness).length + mistakesOf(witness).length === 0) return []
     const outOfDate = witness.nodes.filter(
       (one) => witness.truth[one] === 'up' && witness.isOutOfDate(one, member),
     )
@@ -154,6 +154,7 @@ const caption: TextCheck = {
       text
         .replace(/is down|has left|is paused|is running/, state)
         .replace(/\d+ of \d+(?= nodes? (ha\w+ detected|take))/, `${sure} of ${aware}`)
+        .replace(/\d+ of \d+(?= nodes? ha\w+ removed)/, `${witness.opinionsOf(focus)[REMOVED]} of ${aware}`)
         .replace(/\d+ of \d+(?= nodes? suspect)/, `${suspect} of ${aware}`)
         .replace(/\d+(?=( nodes?)? still list)|(?<=is listed as alive by )\d+/, `${live}`)
         .replace(/(?<=no longer listed as alive by )\d+ of \d+/, `${sure + suspect} of ${aware}`)

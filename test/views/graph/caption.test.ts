@@ -160,7 +160,7 @@ test('after a kill the caption counts down, and then says who has detected it', 
   await run.act({ at: 80, kind: 'kill', node: 3 })
   await drawAt(run, 130)
   expect(graphCaption(run, en).text).toBe(
-    'n3 is down, but 11 nodes still list it as alive. Next timeout in 0.50\u00a0s.',
+    'n3 is down, but 11 nodes still list it as alive. Next timeout in 0.50\u00a0s at the earliest.',
   )
   await drawAt(run, 160)
   expect(graphCaption(run, en).text).toBe('n3 is down. 11 of 11 nodes have detected it.')
@@ -227,6 +227,7 @@ describe.each(
       [/^n3 is down\. (\d) of 5 nodes suspects? it\.$/, () => [count(SUSPECT, DEAD)]],
       [/(\d) of 5 nodes suspects? it; (\d) ha\w+ declared it dead\.$/, () => [count(SUSPECT), count(DEAD)]],
       [/^n3 is down\. (\d) of 5 nodes ha\w+ detected it\.$/, () => [count(STALE, DEAD, REMOVED)]],
+      [/^n3 is down\. (\d) of 5 nodes ha\w+ removed its stale entry\.$/, () => [count(REMOVED)]],
     ]
     for (let tick = 5; tick < 600; tick += 5) {
       await drawAt(run, tick)
@@ -235,7 +236,8 @@ describe.each(
       expect(pattern, text).toBeDefined()
       expect(pattern?.exec(text)?.slice(1).map(Number), text).toEqual(expected?.())
     }
-    expect(graphCaption(run, en).text).toBe('n3 is down. 5 of 5 nodes have detected it.')
+    const outcome = run.protocol.bySilence && count(REMOVED) > 0 ? 'removed its stale entry' : 'detected it'
+    expect(graphCaption(run, en).text).toBe(`n3 is down. 5 of 5 nodes have ${outcome}.`)
   })
 })
 

@@ -52,12 +52,19 @@ export function TradeOffFigures({ run, isInLesson }: Props) {
       data-compared={before !== null || undefined}
       data-idle={(!isCompared && detection === null && givenUp + suspected === 0) || undefined}
     >
-      <dl>
-        {showsStanding ? <StandingFigure run={run} /> : <DetectionFigure run={run} detection={detection} />}
-        {!showsStanding && before?.detection && before.detection.node === detection?.node && (
-          <dd>{describeBefore(describeEarlier(before.detection), before.detection.ms !== null)}</dd>
-        )}
-      </dl>
+      {showsStanding && (
+        <dl>
+          <StandingFigure run={run} />
+        </dl>
+      )}
+      {!showsStanding && detection && (
+        <dl>
+          <DetectionFigure run={run} detection={detection} />
+          {before?.detection?.node === detection.node && (
+            <dd>{describeBefore(describeEarlier(before.detection), before.detection.ms !== null)}</dd>
+          )}
+        </dl>
+      )}
       <dl title={figures.falsePositivesTitle}>
         <dt>{healthy ? t.lessons.healthy.falsePositives : figures.falsePositives}</dt>
         <dd className="reading">
@@ -85,16 +92,9 @@ export function TradeOffFigures({ run, isInLesson }: Props) {
   )
 }
 
-function DetectionFigure({ run, detection }: RunProps & { readonly detection: Detection | null }) {
+function DetectionFigure({ run, detection }: RunProps & { readonly detection: Detection }) {
   const t = useOpeningMessages()
   const { figures } = t.controls
-  if (detection === null)
-    return (
-      <>
-        <dt>{figures.noFailure}</dt>
-        <dd className="value">{describeDetection(null, t)}</dd>
-      </>
-    )
   const { node, ms, last, isSampled } = detection
   const { detected } = isSampled ? t.largeCluster.figures : figures
   const value = describeDetection(detection, t)

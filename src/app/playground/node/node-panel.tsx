@@ -2,7 +2,7 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
-import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
+import { nodeName } from '../../../locales/node-name.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { presenterFor } from '../../../model/presenters/registry.ts'
 import { stampName } from '../../../model/presenters/stamps.ts'
@@ -29,6 +29,7 @@ import { toggleFollow } from '../commands.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
 import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
 import { CallButton, OnlyMyCalls } from './call-button.tsx'
+import { NodeDetails } from './node-details.tsx'
 import './node-panel.css'
 import '../../../views/panel/panel-head.css'
 
@@ -70,12 +71,7 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
       {children}
       {hasTrace && pair?.observer === node && <PairDetails run={run} pair={pair} />}
       <NodeList run={run} node={node} level={3} />
-      <details className="node-details">
-        <summary>{t.node.details}</summary>
-        <p className="note figure">
-          {t.node.address} <span translate="no">{nodeAddress(node)}</span>
-        </p>
-      </details>
+      <NodeDetails run={run} node={node} />
     </section>
   )
 }

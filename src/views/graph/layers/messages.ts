@@ -67,6 +67,13 @@ export function callShapes(
   ]
 }
 
+/** A seed retry is routine, and is expected to fail. */
+function quietened(shape: Shape): Shape {
+  if (shape.shape === 'curves')
+    return { ...shape, ink: 'soft', opacity: 1, dash: [shape.width, 4 * shape.width] }
+  return shape.shape === 'cross' ? { ...shape, ink: 'soft' } : shape
+}
+
 function inkOf({ observer, cluster }: SceneInput, { from, to, isNews }: ShownMessage): Ink {
   if (isNews) return 'follow'
   if (cluster.spread) return 'removed'
@@ -113,8 +120,11 @@ export function messageShapes(input: SceneInput): Shape[] {
   const callWidth = input.layout.isHoneycomb ? 1.75 : 1.25
   // While an update is followed, the lost calls are faint, so that its tree stands out.
   const opacity = cluster.spread ? 0.25 : clamp(2.6 / Math.sqrt(calls.length), 0.2, 0.72)
+  const shapesOf = (some: readonly Call[]): Shape[] =>
+    callShapes(input, some, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)
   return [
-    ...callShapes(input, calls, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity),
+    ...shapesOf(calls.filter(({ isSeedRetry }) => !isSeedRetry)),
+    ...shapesOf(calls.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
     ...lines,
     ...heads,
   ]

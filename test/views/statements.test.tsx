@@ -1,0 +1,185 @@
+/** What the stage says about the opening run is true, and names its cause. */
+import { expect, test } from 'vitest'
+import { withProtocol } from '../../src/app/playground/controls/changes.ts'
+import { Figures } from '../../src/app/playground/controls/figures.tsx'
+import { NodeDetails } from '../../src/app/playground/node/node-details.tsx'
+import { NodeList } from '../../src/app/playground/node/node-panel.tsx'
+import { RunPanel } from '../../src/app/playground/run-panel.tsx'
+import { enLazy as t } from '../../src/locales/en-lazy.ts'
+import { readCluster } from '../../src/model/read.ts'
+import { readAges } from '../../src/model/simulated/ages.ts'
+import { defaultScenario } from '../../src/session/session.ts'
+import { LIVE } from '../../src/sim/core/belief.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
+import { RunFigures } from '../../src/views/compare/run-figures.tsx'
+import { pictureKey } from '../../src/views/graph/picture-key.ts'
+import { openLocalRun } from '../support/open-run.ts'
+import { markupOf, plain } from '../support/page-text/render.tsx'
+import { scenarioOf } from '../support/play.ts'
+
+const textOf = (part) => plain(markupOf(part, t).replaceAll('<', ' <'))
+
+async function open(protocol = 'timestamps', ...faults) {
+  const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
+  await run.player.step(4)
+  await run.rerun((base) => withProtocol(base, protocol, run))
+  for (const fault of faults) await run.inject(fault)
+  await after(run, null)
+  return run
+}
+
+/** Returns the cluster after a move, with its timers and message contents fetched. */
+async function after(run, move) {
+  await move
+  run.player.draw(0, false)
+  for (let version = -1; version !== run.details.version; await run.details.idle()) {
+    version = run.details.version
+    const { order, left, focus } = readCluster(run, t)
+    for (const node of order) left(node, focus)
+  }
+  return readCluster(run, t)
+}
+
+const kill = (node) => ({ kind: 'kill', node })
+
+test('a kill is told to its end, and every later call to the dead node is a seed retry', async () => {
+  const run = await open('timestamps', kill(3))
+  expect(plain(readCluster(run, t).caption())).toMatch(/Next timeout in .* at the earliest/)
+  expect((await after(run, run.player.step(10))).caption()).toContain('4 of 4 nodes have detected it')
+  expect(pictureKey(readCluster(run, t), 'links', t)).not.toContain(t.picture.seedRetries)
+  const calls = []
+  for (let round = 10; round < 30; round++) {
+    const cluster = await after(run, run.player.step(1))
+    calls.push(...cluster.calls())
+    const isExplained = pictureKey(cluster, 'links', t).includes(t.picture.seedRetries)
+    expect(isExplained).toBe(cluster.calls().some(({ to }) => to === 3))
+  }
+  expect(calls.filter(({ isSeedRetry }) => isSeedRetry)).toEqual(calls.filter(({ to }) => to === 3))
+  expect(calls.some(({ to }) => to === 3)).toBe(true)
+  expect(readCluster(run, t).caption()).toBe('n3 is down. 4 of 4 nodes have removed its stale entry.')
+  expect(readCluster(run, t).retriesSeeds()).toBe(true)
+  const { nowTick, domain } = readAges({ run, frame: run.frame, t }, 3)
+  expect(nowTick, 'the band “n3 down” reaches the chart’s edge').toBe(domain[1])
+})
+
+test('a node that is nobody’s seed is not said to be retried', async () => {
+  const run = await open('timestamps', kill(4))
+  expect((await after(run, run.player.step(30))).retriesSeeds()).toBe(false)
+})
+
+test('after a heal, the caption allows for the seed retries that are drawn', async () => {
+  const run = await open('timestamps', kill(3))
+  await run.player.step(17)
+  await run.inject({ kind: 'partition', members: '0-1' })
+  await run.player.step(9)
+  await run.inject({ kind: 'heal' })
+  const cluster = await after(run, run.player.step(1))
+  expect(cluster.caption()).toContain('Seed nodes are retried')
+  expect(cluster.calls()).toContainEqual(expect.objectContaining({ to: 3, isSeedRetry: true }))
+})
+
+test('a comparison states the present rate, and the bytes', async () => {
+  const rates = []
+  for (const protocol of ['timestamps', 'swim']) {
+    const run = await open(protocol, kill(4))
+    await after(run, run.player.step(30))
+    rates.push(/Messages\/second (\d+) \(([\d,]+) B\/s/.exec(textOf(<RunFigures run={run} />)).slice(1))
+  }
+  // Four nodes make a call and answer one, four times a second. A list has four entries of eight bytes.
+  expect(rates).toEqual([
+    ['32', '1,024'],
+    ['32', expect.stringMatching(/^\d{3}$/)],
+  ])
+})
+
+test.each([
+  ['timestamps', true],
+  ['redis', true],
+  ['swim', false],
+  ['ring', false],
+])('a leave in %s has no detection time, and is called silent: %s', async (protocol, isSilent) => {
+  const run = await open(protocol, { kind: 'leave', node: 2 })
+  expect((await after(run, run.player.step(10))).caption().includes('no goodbye')).toBe(isSilent)
+  expect(textOf(<Figures run={run} />)).toBe('False positives in total 0')
+})
+
+test.each([
+  [10, /^When n3 resumed, it found 4 entries of its own list too old/],
+  [2, /^n3 is at/],
+])('the caption after a pause of %i rounds matches %s', async (rounds, caption) => {
+  const run = await open('timestamps', { kind: 'freeze', node: 3 })
+  await run.player.step(rounds)
+  await run.inject({ kind: 'thaw', node: 3 })
+  expect((await after(run, run.player.step(1))).caption()).toMatch(caption)
+})
+
+test('a dead node’s message is said to be from before its death', async () => {
+  const run = await open('redis', kill(3))
+  const { caption } = await after(run, run.player.stepMessage(1))
+  expect(caption()).toMatch(/^n3 (pings|answers).* n3 sent this before it went down/)
+})
+
+test.each([
+  ['anti-entropy', /\ba 1\b/],
+  ['push-sum', /weight 1\.00/],
+])('%s opens with its starting values, on the card and in the panel', async (protocol, text) => {
+  const run = await open(protocol)
+  const panel = textOf(<NodeList run={run} node={0} />)
+  expect(panel).toMatch(text)
+  expect(panel).toContain(readCluster(run, t).lists.row(0, 0).value)
+})
+
+test.each([
+  ['ring', [kill(3)]],
+  // n4 starts to watch n2 only when it has given n3 up.
+  ['ring', [kill(3), kill(2)]],
+  ['ring', [{ kind: 'offset', node: 4, aheadMs: 5000 }, kill(3)]],
+  ['redis', [kill(3)]],
+])('in %s, after %j, a bar runs out at the first verdict', async (protocol, faults) => {
+  const run = await open(protocol, ...faults)
+  const member = faults.at(-1).node
+  const deadlines = []
+  let cluster = await after(run, run.player.step(2))
+  while (cluster.order.filter(cluster.observes).every((node) => cluster.belief(node, member) === LIVE)) {
+    const waits = cluster.order.flatMap((node) => cluster.lists.row(node, member).leftMs ?? [])
+    if (waits.length > 0) deadlines.push(run.frame.tick + Math.min(...waits) / 25)
+    if (protocol === 'ring') expect(waits.length).toBeLessThan(2)
+    cluster = await after(run, run.player.seek(run.frame.tick + 1))
+  }
+  expect(deadlines.length).toBeGreaterThan(50)
+  expect([...new Set(deadlines)]).toEqual([run.frame.tick - 1])
+})
+
+test('Redis shows no timer for a ping that has been answered', async () => {
+  const run = await open('redis')
+  for (let tick = 100; tick < 130; tick++) {
+    const { order, left } = await after(run, run.player.seek(tick))
+    expect(order.flatMap((node) => order.flatMap((member) => left(node, member) ?? []))).toEqual([])
+  }
+})
+
+test('the ring’s steps lead to the node that waits', async () => {
+  const run = await open('ring', kill(3))
+  const { step, caption } = await after(run, run.player.stepMessage(3))
+  expect(step.nodes).toContain(4)
+  expect(caption()).toMatch(/n3 is down\. n4 waits another .* to hear from n3/)
+})
+
+test('a presented merge has its table instead of the chart', async () => {
+  const run = await open()
+  run.viewState.set({ present: true })
+  await after(run, run.player.stepMessage(1))
+  const markup = markupOf(<RunPanel run={run} />, t)
+  expect([markup.includes('merge-table'), markup.includes('age-chart')]).toEqual([true, false])
+})
+
+test.each([
+  [{ nodes: 5 }, /started with: n0, n2,? and n3\..*of its own, named “n1”/],
+  [{ nodes: 5, actions: [{ at: 2, kind: 'join', node: 1, through: 4 }] }, /started with: n4\./],
+  [{ nodes: 5, protocol: 'ring' }, /^(?!.*Seed).*of its own/],
+  [{ nodes: 80 }, /shares the Web Worker “n0–n19”/],
+])('a node’s details in %j name its seeds and its worker', async (raw, text) => {
+  const run = openLocalRun(scenarioOf(raw))
+  await after(run, run.player.step(1))
+  expect(plain(markupOf(<NodeDetails run={run} node={1} />, t))).toMatch(text)
+})
