@@ -3,6 +3,7 @@
  * a call without a result, were `null`. Functions and variables also had separate names. Such scripts keep those
  * rules, so that their stored runs keep their digests.
  */
+import type { Identifier } from 'acorn'
 import { type AnyNode, childrenOf, descendantsOf } from './parse.ts'
 import { SPECIAL_GLOBALS } from './script-api.ts'
 
@@ -19,7 +20,7 @@ const LATER_NAMES = words(
   'undefined Math Number String Boolean Array parseInt parseFloat isNaN isFinite structuredClone',
 )
 
-export function isLegacyScript(tree: AnyNode, hasMemberList: boolean): boolean {
+export function isLegacyScript(tree: AnyNode, hasMemberList: boolean, settings: readonly string[]): boolean {
   // Adding a `console.log` to a script must not change its run.
   const nodes = descendantsOf(tree, (node) => !isLogging(node))
   const topLevel = childrenOf(tree)
@@ -31,9 +32,14 @@ export function isLegacyScript(tree: AnyNode, hasMemberList: boolean): boolean {
   }
   const { stamps, beliefs } = SPECIAL_GLOBALS
   if (hasMemberList && !(mayHoldTable(stamps, nodes) && mayHoldTable(beliefs, nodes))) return false
-  return !nodes.some(
-    (node) => node.type === 'Identifier' && LATER_NAMES.has(node.name) && !ownNames.has(node.name),
-  )
+  const isLater = (node: AnyNode): node is Identifier =>
+    node.type === 'Identifier' && LATER_NAMES.has(node.name) && !ownNames.has(node.name)
+  const later = nodes.filter(isLater)
+  if (later.length === 0) return true
+  // Those may be settings, but not in a script that 1.3 refused: one that calls them, or has a top-level statement.
+  if (nodes.some((node) => node.type === 'CallExpression' && isLater(node.callee))) return false
+  if (topLevel.some(({ type }) => type.endsWith('Statement'))) return false
+  return later.every(({ name }) => settings.includes(name))
 }
 
 /** Release 1.3 needed per-member tables, so it could not run a script that only assigns `{…}` or `[…]` to the variable. */

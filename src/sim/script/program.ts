@@ -195,7 +195,8 @@ function createContext(
   listener: LineListener | null,
 ): { readonly context: CompileContext; readonly routines: Map<string, Routine> } {
   const routines = new Map<string, Routine>()
-  const isLegacy = isLegacyScript(tree, !tableOf(declaration))
+  const settings = declaration.parameters.map(({ name }) => name)
+  const isLegacy = isLegacyScript(tree, !tableOf(declaration), settings)
   const context: CompileContext = {
     tree,
     isLegacy,
