@@ -30,6 +30,11 @@ export const enSpread = ({ number, plural }: Format) => {
       nothing: (stamp: string): string =>
         `Follow one ${stamp} to see how many nodes have it after each round.`,
       follow: (name: string, stamp: string): string => `Follow ${name}’s next ${stamp}`,
+      detection: {
+        heading: 'Failure detection',
+        crashed: (name: string): string => `${name} crashed. Space–time shows when each node detects that.`,
+        show: (name: string): string => `Show ${name}’s detection`,
+      },
       rounds: 'rounds since it was sent',
       roundsShort: 'rounds',
       roundAxis: 'round',

@@ -31,6 +31,11 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       heading: '传播',
       nothing: (stamp) => `跟踪一个${stamp}，查看每轮后有多少节点收到。`,
       follow: (name, stamp) => `跟踪 ${name} 的下一个${stamp}`,
+      detection: {
+        heading: '故障检测',
+        crashed: (name) => `${name} 发生了宕机。时空图显示各节点何时检测到。`,
+        show: (name) => `查看 ${name} 的故障检测`,
+      },
       rounds: '产生后的轮数',
       roundsShort: '轮数',
       roundAxis: '轮',

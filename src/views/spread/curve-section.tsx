@@ -21,6 +21,7 @@ import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { CurveChart } from './curve-chart.tsx'
+import { crashToShow, DetectionOffer } from './detection-offer.tsx'
 
 interface Props {
   readonly run: Run
@@ -74,7 +75,7 @@ export function CurveSection({ run, width }: Props) {
   )
 }
 
-/** Offers to follow a node's next stamp. */
+/** Offers to follow a node's next stamp, and to show the detection of a crash. */
 function FollowOffer({ run }: RunProps) {
   const t = useMessages()
   const { up } = run.frame
@@ -87,13 +88,15 @@ function FollowOffer({ run }: RunProps) {
   const { spread } = t
   const next = nextUpdateOf(run, run.frame, node)
   const stamp = stampName(run.protocol, t)
+  const crash = crashToShow(run)
   return (
     <section className="spread-part">
+      {crash && <DetectionOffer run={run} crash={crash} />}
       <h2>{spread.heading}</h2>
       <p className="note">{spread.nothing(stamp)}</p>
       <button
         type="button"
-        className="prime"
+        className={crash ? undefined : 'prime'}
         disabled={next === null}
         onClick={() => run.viewState.dispatch({ type: 'follow', update: next })}
       >
