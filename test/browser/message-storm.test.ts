@@ -1,6 +1,7 @@
 /** A script whose messages multiply stops the run, and leaves the page usable. */
 import { simulate } from '../../src/index.ts'
 import { ALWAYS_RELAY } from '../../src/sim/script/listings/always-relay.ts'
+import fanOut from '../published/upgrade/finite-fanout-64.json' with { type: 'json' }
 import { FLOODS, QUICK_STORM } from '../support/floods.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
@@ -8,33 +9,40 @@ import { call, expect, openPage, type Page, test } from './fixture.ts'
 const code = { text: QUICK_STORM }
 const noticeOf = (page: Page) => page.getByRole('alert').filter({ hasText: 'Messages are multiplying' })
 
-const CASES = {
-  '5 nodes': { nodes: 5 },
-  '12 nodes': { nodes: 12 },
-  '64 nodes': { nodes: 64 },
-  'the first round': { nodes: 12, params: { latencyMinTicks: 1, latencyMaxTicks: 1 } },
-}
-for (const [name, settings] of Object.entries(CASES)) {
-  test(`a storm in ${name} stops where it does on one thread`, async ({ page }) => {
-    const scenario = { ...settings, seed: 7, code }
-    await openPage(page)
-    await call(page, 'load', scenario)
-    await expect(call(page, 'step', 20)).rejects.toThrow('Messages are multiplying')
-    const shown = /Messages.*message\./.exec(await noticeOf(page).innerText())?.[0] ?? 'no notice'
-    expect(() => simulate(scenario)).toThrow(shown.replaceAll(/,(?=\d)/g, ''))
-    await expect(page.locator('.storm-chart')).toBeVisible()
-    const [notice, stage] = [await noticeOf(page).boundingBox(), await page.locator('.stage').boundingBox()]
-    expect(notice.y + notice.height).toBeLessThanOrEqual(stage.y)
-    await noticeOf(page).getByRole('button', { name: 'Show the script' }).click()
-    await expect(page.locator('.code')).toBeVisible()
-  })
-}
+test('a storm reaches the real limit, and the page keeps the rounds before it', async ({ page }) => {
+  const scenario = { nodes: 12, seed: 7, code }
+  await openPage(page)
+  await call(page, 'load', scenario)
+  await expect(call(page, 'step', 20)).rejects.toThrow('Messages are multiplying')
+  const { tick } = await call(page, 'state')
+  await expect(noticeOf(page)).toContainText(`stopped at tick ${tick}.`)
+  expect(await call(page, 'digest')).toBe(simulate(scenario, { rounds: tick / 10 }).digest)
+  await expect(page.locator('.storm-chart')).toBeVisible()
+  const [notice, stage] = [await noticeOf(page).boundingBox(), await page.locator('.stage').boundingBox()]
+  expect(notice.y + notice.height).toBeLessThanOrEqual(stage.y)
+  await noticeOf(page).getByRole('button', { name: 'Show the script' }).click()
+  await expect(page.locator('.code')).toBeVisible()
+})
 
-for (const { name, scenario, digest } of FLOODS) {
-  test(`${name} has the digest of 1.2.0`, async ({ page }) => {
+test('a storm in the first round leaves the page usable', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { nodes: 12, seed: 7, code, params: { latencyMinTicks: 1, latencyMaxTicks: 1 } })
+  await expect(call(page, 'step', 20)).rejects.toThrow('stopped at tick 0. Within one more round, they would')
+  await expect(page.locator('.storm-chart')).toBeVisible()
+  await noticeOf(page).getByRole('button', { name: 'Show the script' }).click()
+  await expect(page.locator('.code')).toBeVisible()
+})
+
+const FINITE = [
+  { ...FLOODS[2], rounds: 10 },
+  { name: 'a fan-out of 64 member lists', scenario: fanOut, rounds: 2, digest: '84a942a04aa5b0bb' },
+]
+for (const { name, scenario, rounds, digest } of FINITE) {
+  test(`${name} keeps its published digest`, async ({ page }) => {
+    test.slow()
     await openPage(page)
     await call(page, 'load', scenario)
-    await call(page, 'step', 10)
+    await call(page, 'step', rounds)
     expect(await call(page, 'digest')).toBe(digest)
   })
 }

@@ -9,6 +9,7 @@ import { type Diagnostic, unpackDiagnostic } from '../../sim/core/diagnostic.ts'
 import { readStorm } from '../../sim/core/message-storm.ts'
 import type { Params } from '../../sim/core/parameter.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
+import { type MemoryBudget, MIN_LIMIT_BYTES } from '../../sim/engine/memory-budget.ts'
 import { createNodeRecorder, type NodeRecorder } from '../../sim/engine/node/node-recorder.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { createLocalEngine } from '../../sim/engine/traced/local-engine.ts'
@@ -85,6 +86,9 @@ export const TICKS_PER_SECOND = (1000 / TIME_BASE.roundMs) * TIME_BASE.ticksPerR
 /** Six nodes that flood every heartbeat send 180. The engine's own limit takes seconds to reach. */
 const MAX_MESSAGES_PER_ROUND = 2000
 
+/** Stops large bodies at a fixed size, so that a mark does not depend on the machine's memory. */
+const BUDGET: MemoryBudget = { limitBytes: MIN_LIMIT_BYTES, isExhausted: () => true }
+
 /** Fixed, so that everyone gets the same cases and can discuss them. */
 const SEED = 1
 
@@ -124,7 +128,7 @@ export function runSetup(source: Scenario, setup: Setup): TestRun {
   }
   const engine = createLocalEngine({
     scenario,
-    registry: LOCAL_REGISTRY,
+    registry: { ...LOCAL_REGISTRY, budget: BUDGET },
     recordOf,
     onTransmit,
     forgetsCrashed: true,

@@ -13,7 +13,8 @@ export function stormError(storm: MessageStorm): Error {
   const messages = before ? `the ${before} in flight` : 'they'
   return new Error(
     `Messages are multiplying, so the run stopped at tick ${tick}. Within one more round, ${messages} ` +
-      `would grow beyond the limit of ${limitMb} MB. Check what the code sends when it receives a message.`,
+      `would grow beyond the limit of ${limitMb} MB. Check what the code sends when it receives a message. ` +
+      'In Node, --max-old-space-size raises the limit.',
     { cause: storm },
   )
 }

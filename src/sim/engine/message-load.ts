@@ -1,22 +1,23 @@
 /**
- * Limits the memory that one round's messages take when a user's code sends them. The sizes are estimates, and are
- * summed over the whole cluster and round, so the result depends neither on the machine nor on shards and windows.
+ * Stops a user's code whose messages multiply. A round is a storm only if it breaks two limits: the cluster's on
+ * estimated bytes, from release 1.4.0, and a node's on messages in flight, from 1.3.0. So whatever either release
+ * admitted still runs. Large bodies can exhaust the memory before the second limit, which counts as breaking it.
  */
 import type { MessageStorm } from '../core/message-storm.ts'
-import { MAX_SCRIPT_WORKERS } from '../core/shards.ts'
-import type { MessageLoad, WindowBounds, WindowReport } from './tick-window.ts'
-
-const MB = 1_000_000
-
-/** Returns the limit in bytes. The more workers a cluster has, the less of a gigabyte is left for messages. */
-export function loadLimit(nodes: number): number {
-  if (nodes > MAX_SCRIPT_WORKERS) return 350 * MB
-  return nodes > 8 ? 200 * MB : 300 * MB
-}
+import type { Scenario } from '../core/scenario.ts'
+import { MB, type MemoryBudget } from './memory-budget.ts'
+import { type FlightCount, flightLimit } from './node/flight-limit.ts'
+import {
+  addLoads,
+  type ClusterLoad,
+  type MessageLoad,
+  type WindowBounds,
+  type WindowReport,
+} from './tick-window.ts'
 
 interface RoundLoad {
   readonly startBytes: number
-  roomBytes(): number
+  current(inFlight: number): ClusterLoad
   /** Adds a window's messages, and returns the storm if they do not fit. */
   add(reports: readonly WindowReport[]): MessageStorm | null
   /** The messages that are still in flight carry their share of the load into the next round. */
@@ -24,36 +25,68 @@ interface RoundLoad {
 }
 
 /** Counts the round that begins at `tick`, with `before` messages in flight. */
-export function createRoundLoad(limit: number, tick: number, before: number, startBytes: number): RoundLoad {
-  const total = { bytes: startBytes, multiplies: false }
+export function createRoundLoad(
+  limitBytes: number,
+  tick: number,
+  before: number,
+  startBytes: number,
+): RoundLoad {
+  let total: ClusterLoad = { bytes: startBytes, flightBytes: startBytes, isRunaway: false, limitBytes }
   let messages = before
+  const shareOf = (inFlight: number): number => Math.floor((total.bytes * inFlight) / Math.max(1, messages))
   return {
     startBytes,
-    roomBytes: () => limit - total.bytes,
+    current: (inFlight) => ({ ...total, flightBytes: shareOf(inFlight) }),
     add(reports) {
-      for (const { load, posted } of reports) {
-        messages += posted.length / 2
-        total.bytes += load?.bytes ?? 0
-        total.multiplies ||= load?.multiplies ?? false
-      }
-      if (!overflows(total, limit)) return null
-      return { code: 'message-storm', values: { tick, before, limitMb: limit / MB } }
+      for (const { posted } of reports) messages += posted.length / 2
+      total = addLoads(total, reports)
+      if (!total.isRunaway || total.bytes <= limitBytes) return null
+      return { code: 'message-storm', values: { tick, before, limitMb: Math.floor(limitBytes / MB) } }
     },
-    nextRound: (next, inFlight) =>
-      createRoundLoad(limit, next, inFlight, Math.floor((total.bytes * inFlight) / Math.max(1, messages))),
+    nextRound: (next, inFlight) => createRoundLoad(limitBytes, next, inFlight, shareOf(inFlight)),
   }
 }
 
 /** Whether shards must take turns. In parallel, each of them could fill all the room that is left. */
-export function isHeavy({ roomBytes }: WindowBounds, nodes: number): boolean {
-  if (roomBytes === undefined) return false
-  const limit = loadLimit(nodes)
+export function isHeavy({ load }: WindowBounds): boolean {
   // The limit may be one window away, because each message can cause a broadcast to 256 nodes.
-  return limit - roomBytes > limit / 256
+  return load !== undefined && load.bytes > load.limitBytes / 256
 }
 
-export function overflows({ bytes, multiplies }: MessageLoad, roomBytes: number): boolean {
-  return multiplies && bytes > roomBytes
+export interface NodeLimits {
+  readonly scenario: Scenario
+  readonly budget: MemoryBudget
+  readonly flights: FlightCount
+}
+
+/** Weighs what one node sends in one window. */
+export interface LoadMeter {
+  readonly load: MessageLoad
+  add(body: unknown, copies: number): void
+  /** Notes that a message has caused several. `replies` does not count the network's duplicates. */
+  multiplied(replies: number): void
+  /** Whether the round is already certain to be a storm. */
+  overflows(): boolean
+}
+
+export function createLoadMeter({ scenario, budget, flights }: NodeLimits, before: ClusterLoad): LoadMeter {
+  const load = { bytes: 0, isRunaway: false }
+  const roomBytes = before.limitBytes - before.bytes
+  /** Measuring the memory is slow, so it happens once per megabyte beyond the limit. */
+  let nextCheckBytes = roomBytes
+  return {
+    load,
+    add(body, copies) {
+      load.bytes += copies * estimateBytes(body)
+    },
+    multiplied(replies) {
+      load.isRunaway ||= replies > 1 && flights.total > flightLimit(scenario, flights.longestTicks)
+      if (load.bytes <= nextCheckBytes) return
+      nextCheckBytes = load.bytes + MB
+      load.isRunaway ||= budget.isExhausted(before.flightBytes + load.bytes)
+    },
+    overflows: () => (before.isRunaway || load.isRunaway) && load.bytes > roomBytes,
+  }
 }
 
 /** The message itself, its row in the coordinator's table and its events in the trace. */

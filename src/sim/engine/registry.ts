@@ -5,6 +5,7 @@ import type { Registry } from '../core/scenario.ts'
 import { FAULTS } from '../faults/registry.ts'
 import { PROTOCOLS } from '../protocols/registry.ts'
 import { compileProtocol } from '../script/compile-protocol.ts'
+import type { MemoryBudget } from './memory-budget.ts'
 
 /** What an engine can run. */
 export interface EngineRegistry extends Registry {
@@ -14,6 +15,8 @@ export interface EngineRegistry extends Registry {
    * scripts cannot run.
    */
   readonly compile?: typeof compileProtocol
+  /** The memory for the messages of a user's code. Defaults to what this thread has. */
+  readonly budget?: MemoryBudget
 }
 
 /** The registry for the traced engine on one thread. */

@@ -9,18 +9,28 @@ export interface TickWindow {
   readonly downs: readonly ProcessEnd[]
   readonly starts: readonly StartOrder[]
   readonly opens: readonly NodeOpening[]
-  /** The memory that is left for this round's messages, if they are limited. */
-  readonly roomBytes?: number
+  /** The round's messages so far, if they are limited. */
+  readonly load?: ClusterLoad
 }
 
 /** What a node needs to know of a window. */
-export type WindowBounds = Pick<TickWindow, 'from' | 'until' | 'roomBytes'>
+export type WindowBounds = Pick<TickWindow, 'from' | 'until' | 'load'>
 
-/** Returns the window for the next node, with the room that the nodes before it have left. */
+/** Returns the window for the next node, with the load that the nodes before it have added. */
 export function remainingAfter(window: WindowBounds, reports: readonly WindowReport[]): WindowBounds {
-  const { from, until, roomBytes } = window
-  if (roomBytes === undefined) return window
-  return { from, until, roomBytes: reports.reduce((room, { load }) => room - (load?.bytes ?? 0), roomBytes) }
+  const { from, until, load } = window
+  return load ? { from, until, load: addLoads(load, reports) } : window
+}
+
+export function addLoads(before: ClusterLoad, reports: readonly WindowReport[]): ClusterLoad {
+  const total = { ...before }
+  for (const { load } of reports) {
+    if (!load) continue
+    total.bytes += load.bytes
+    total.flightBytes += load.bytes
+    total.isRunaway ||= load.isRunaway
+  }
+  return total
 }
 
 export interface ProcessEnd {
@@ -83,8 +93,14 @@ export interface WindowReport {
 
 export interface MessageLoad {
   bytes: number
-  /** Whether one message has caused several. Heavy traffic alone is no storm. */
-  multiplies: boolean
+  /** Whether one message has caused several while a node had too many in flight, or memory was running out. */
+  isRunaway: boolean
+}
+
+export interface ClusterLoad extends MessageLoad {
+  /** The part of `bytes` that has not been read yet. */
+  flightBytes: number
+  readonly limitBytes: number
 }
 
 /**

@@ -1,15 +1,16 @@
-/** Code whose messages multiply stops at the same tick everywhere, and finite floods run as they did in 1.2.0. */
+/** Code whose messages multiply is stopped. A small limit keeps these tests quick; `test/published` has the finite floods. */
 
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-script.ts'
+import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
-import { workersFor } from '../../../src/sim/core/shards.ts'
-import { createRoundLoad, estimateBytes, loadLimit } from '../../../src/sim/engine/message-load.ts'
+import { budgetOf, MB } from '../../../src/sim/engine/memory-budget.ts'
+import { createRoundLoad, estimateBytes } from '../../../src/sim/engine/message-load.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { followRun } from '../../../src/sim/engine/traced/call-replay.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
@@ -23,21 +24,25 @@ import {
 } from '../../../src/sim/trace/queries/sent-messages.ts'
 import { slowTest } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
-import { FLOODS, QUICK_STORM } from '../../support/floods.ts'
+import { DUPLICATED_ECHO, FLOODS, fanOut, QUICK_STORM } from '../../support/floods.ts'
+import { stubLimit } from '../../support/message-limit.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
 
 const input = { nodes: 5, code: { text: QUICK_STORM } }
 const scenario = scenarioOf(input)
-const storm = catchStorm(() => createLocalEngine({ scenario, registry }).run(200))
+const budget = { limitBytes: 20 * MB, isExhausted: () => true }
+const storm = catchStorm(() => createLocalEngine({ scenario, registry: { ...registry, budget } }).run(200))
 const tick = storm?.values.tick ?? 0
 const rounds = Math.floor(tick / 10)
 const sentence = `Messages are multiplying, so the run stopped at tick ${tick}.`
 const open = (first: Scenario) =>
   openLocalRun(first, { startEngine: (next) => createLocalRun(next, registry) })
 
-slowTest('the stop does not depend on checkpoints or on how far the engine is asked to run', () => {
+beforeEach(() => stubLimit(budget.limitBytes / MB, budget.isExhausted))
+
+test('the stop does not depend on checkpoints or on how far the engine is asked to run', () => {
   expect(rounds).toBeGreaterThan(1)
   const first = createLocalEngine({ scenario, registry })
   first.run(10 * rounds)
@@ -48,12 +53,9 @@ slowTest('the stop does not depend on checkpoints or on how far the engine is as
   expect(catchStorm(tickByTick)).toEqual(storm)
 })
 
-slowTest.each(FLOODS)('$name has the digest of 1.2.0', ({ scenario, digest }) => {
-  expect(simulate(scenario, { rounds: 10 }).digest).toBe(digest)
-})
-
 slowTest('the graph’s sample of a flooded round is small, and has every link', async () => {
-  const { player, trace } = open(scenarioOf(FLOODS[3].scenario))
+  stubLimit(350)
+  const { player, trace } = open(scenarioOf(FLOODS[2].scenario))
   await player.seek(20)
   const sample = sampleSentBetween(trace, 1, 1)
   expect([0, 1].map((round) => isFlooded(trace, round))).toEqual([false, true])
@@ -62,14 +64,64 @@ slowTest('the graph’s sample of a flooded round is small, and has every link',
   expect(new Set(sample.map(({ from, to }) => `${from} ${to}`)).size).toBe(12 * 11)
 })
 
-test('a script keeps a worker per node up to the default size', () => {
-  const { code } = input
-  expect(workersFor(scenarioOf({ code }))).toBe(12)
-  expect(workersFor(scenarioOf({ code, nodes: 13 }))).toBe(4)
+test('too many messages in flight are no storm while the round is within its limit', () => {
+  expect(simulate(fanOut(5000), { rounds: 3 }).messages).toBe(5001)
 })
 
-const sending = (megabytes, multiplies) => [
-  { posted: [0, 0, 0, 0], load: { bytes: megabytes * 1e6, multiplies } },
+test('a checkpoint keeps the count of a node’s messages in flight', () => {
+  stubLimit(1, () => false)
+  const { code, ...rest } = fanOut(3000)
+  const twice = scenarioOf({
+    ...rest,
+    params: { latencyMinTicks: 20, latencyMaxTicks: 20 },
+    code: { ...code, text: code.text.replace('round() === 1', 'tick() < 20') },
+  })
+  const first = createLocalEngine({ scenario: twice, registry })
+  first.run(30)
+  const resumed = createLocalEngine({ scenario: twice, registry, from: first.checkpoint() })
+  expect(() => resumed.run(60)).toThrow('stopped at tick 30')
+})
+
+test('messages that only the network multiplies run until the memory is exhausted', () => {
+  const [early, late] = [0.2, 2].map((megabytes) => {
+    stubLimit(0.1, (flightBytes) => flightBytes > megabytes * MB)
+    return catchStorm(() => simulate(DUPLICATED_ECHO, { rounds: 10 }))?.values.tick
+  })
+  expect(late).toBeGreaterThan(early)
+})
+
+function nodeBudget(heapMb: number, usedMb = 0, externalMb = 0) {
+  const heap = { heap_size_limit: heapMb * MB, used_heap_size: usedMb * MB, external_memory: externalMb * MB }
+  const modules = {
+    os: { totalmem: () => 16_000 * MB },
+    v8: {
+      getHeapStatistics: () => heap,
+      getHeapSpaceStatistics: () => [{ space_name: 'new_space', space_size: 100 * MB }],
+    },
+  }
+  return budgetOf({ getBuiltinModule: (name) => modules[name] })
+}
+
+test('the limit grows with Node’s heap, and is never below that of 1.4.0', () => {
+  const budgets = [budgetOf(undefined), nodeBudget(500), nodeBudget(3000), nodeBudget(9000)]
+  expect(budgets.map(({ limitBytes }) => limitBytes / MB)).toEqual([350, 350, 1000, 3000])
+})
+
+test('Node measures its memory, and a browser goes by the estimate', () => {
+  const budgets = [nodeBudget(1100, 890, 7000), nodeBudget(1100, 910), nodeBudget(1100, 0, 9000)]
+  expect(budgets.map(({ isExhausted }) => isExhausted(50_000 * MB))).toEqual([false, true, true])
+  expect([3000 * MB, 4000 * MB].map(budgetOf(undefined).isExhausted)).toEqual([false, true])
+})
+
+test('a grade does not depend on the machine’s memory', () => {
+  const small = gradeScript({ scenario })
+  stubLimit(50_000, () => false)
+  expect(gradeScript({ scenario })).toEqual(small)
+  expect(small.tests[0]?.failure?.finding.code).toBe('storm')
+})
+
+const sending = (megabytes, isRunaway) => [
+  { posted: [0, 0, 0, 0], load: { bytes: megabytes * 1e6, isRunaway } },
 ]
 
 test('heavy traffic is a storm only in a round in which messages multiply', () => {
@@ -105,7 +157,7 @@ test('the figures survive a copy to another thread, and are not read from the te
   expect(readStorm(new Error(error.message))).toBeNull()
 })
 
-slowTest.each([2, 5])('%i workers stop there too, and go on once the storm is prevented', async (shards) => {
+test.each([2, 5])('%i workers stop there too, and go on once the storm is prevented', async (shards) => {
   const stub = stubWorkers()
   const listener = { crashed: vi.fn(), failed: vi.fn() }
   const engine = createWorkerEngine(scenario, listener, shards)
@@ -139,18 +191,18 @@ test('a session stops after the last whole round, says why, and can step back', 
   expect(stateOf(run).cursorTick).toBeLessThan(10 * rounds)
 })
 
-slowTest('the search for a line ends at the storm', () => {
+test('the search for a line ends at the storm', () => {
   const after = { kind: 'wake', node: 0, tick: 10, from: -1, seq: -1 } as const
   expect(followRun(scenario, QUICK_STORM, registry).find(after, 1)).toBeNull()
 })
 
-slowTest('the library throws, for a script and for a registered protocol', () => {
+test('the library throws, for a script and for a registered protocol', () => {
   expect(() => simulate(input)).toThrow(sentence)
   registerProtocol({
     name: 'echo-twice',
     start: () => ({}),
     onRound: (_, { id }) => [{ to: 1 - id, body: 0 }],
-    onMessage: (_, { from }) => [0, 1].map(() => ({ to: from, body: new Float64Array(10_000) })),
+    onMessage: (_, { from }) => [0, 1].map(() => ({ to: from, body: new Float64Array(1000) })),
     members: () => [],
   })
   const simulation = createSimulation({ protocol: 'echo-twice', nodes: 2 })
@@ -159,7 +211,7 @@ slowTest('the library throws, for a script and for a registered protocol', () =>
   expect(simulation.frame().round).toBeGreaterThan(3)
 })
 
-slowTest.each([
+test.each([
   ['run', input],
   ['sweep', { scenario: input, measure: 'noticing', across: { name: 'nodes', values: [5] }, trials: 2 }],
 ])('the command %s fails with the message', async (command, file) => {
@@ -171,7 +223,7 @@ slowTest.each([
   expect(code).toBe(1)
 })
 
-slowTest('the script check reports the storm in a run without needless faults', () => {
+test('the script check reports the storm in a run without needless faults', () => {
   const result = [...checkScriptInvariants({ scenario, runs: 50 })].at(-1)
   expect(result?.broken[0]).toMatchObject({ invariant: 'storm', scenario: { actions: [] } })
 })
@@ -184,29 +236,27 @@ const HEAVY = [
   { protocol: 'ring', params: { watchers: 8 } },
 ]
 
-slowTest.each(HEAVY)(
-  '$protocol $params uses under a fifth of the limit, with duplicates and a pause',
-  (heavy) => {
-    const actions = [
-      { at: 0, kind: 'duplicates', percent: 100, forTicks: 0 },
-      { at: 50, kind: 'freeze', node: 0, forTicks: 250 },
-      { at: 50, kind: 'slow', node: 1, every: 30, forTicks: 0 },
-    ]
-    const builtIn = scenarioOf({ ...heavy, nodes: 12, actions })
-    const scripted = scenarioOf({ ...builtIn, code: { text: scriptOf(builtIn) } })
-    let bytes = 0
-    const onTransmit = ({ body }) => {
-      bytes += estimateBytes(body)
-    }
-    const engine = createLocalEngine({ scenario: scripted, registry, records: false, onTransmit })
-    const { ticksPerRound } = scripted.params
-    let peak = 0
-    for (let until = ticksPerRound; until <= 400; until += ticksPerRound) {
-      engine.run(until)
-      peak = Math.max(peak, bytes)
-      bytes = engine.checkpoint().coordinator.loadBytes
-    }
-    expect(peak).toBeGreaterThan(0)
-    expect(peak).toBeLessThan(loadLimit(scripted.nodes) / 5)
-  },
-)
+slowTest.each(HEAVY)('$protocol $params uses under 40 MB a round, with duplicates and a pause', (heavy) => {
+  stubLimit(350)
+  const actions = [
+    { at: 0, kind: 'duplicates', percent: 100, forTicks: 0 },
+    { at: 50, kind: 'freeze', node: 0, forTicks: 250 },
+    { at: 50, kind: 'slow', node: 1, every: 30, forTicks: 0 },
+  ]
+  const builtIn = scenarioOf({ ...heavy, nodes: 12, actions })
+  const scripted = scenarioOf({ ...builtIn, code: { text: scriptOf(builtIn) } })
+  let bytes = 0
+  const onTransmit = ({ body }) => {
+    bytes += estimateBytes(body)
+  }
+  const engine = createLocalEngine({ scenario: scripted, registry, records: false, onTransmit })
+  const { ticksPerRound } = scripted.params
+  let peak = 0
+  for (let until = ticksPerRound; until <= 400; until += ticksPerRound) {
+    engine.run(until)
+    peak = Math.max(peak, bytes)
+    bytes = engine.checkpoint().coordinator.loadBytes
+  }
+  expect(peak).toBeGreaterThan(0)
+  expect(peak).toBeLessThan(40 * MB)
+})

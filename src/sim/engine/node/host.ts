@@ -4,13 +4,16 @@
  */
 import type { Members } from '../../core/belief.ts'
 import { NEVER } from '../../core/clock.ts'
+import { LINK_COPY } from '../../core/event.ts'
 import type { ClaimedIdentity, Fault } from '../../core/fault.ts'
 import { nodeScheduleOf } from '../../core/node-schedule.ts'
 import type { MemberSummary, Message, NodeState, Protocol } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { scheduleOf } from '../../core/schedule.ts'
+import type { MemoryBudget } from '../memory-budget.ts'
 import type { NodeOpening, StartOrder, WindowBounds, WindowReport } from '../tick-window.ts'
 import { createNodeEnvironment } from './environment.ts'
+import { countSent, emptyFlightCount, type FlightCount } from './flight-limit.ts'
 import { createInbox, createOutbox, type OutboxOptions } from './mailbox.ts'
 import { createNodeRecorder, type NodeRecorder } from './node-recorder.ts'
 import { createProcess, type Process } from './process.ts'
@@ -56,6 +59,7 @@ export interface HostSnapshot {
   readonly nextSeq: number
   readonly seeds: readonly number[]
   readonly identity: ClaimedIdentity
+  readonly flights: FlightCount | null
 }
 
 export interface HostOptions extends Pick<OutboxOptions, 'onTransmit'> {
@@ -68,22 +72,36 @@ export interface HostOptions extends Pick<OutboxOptions, 'onTransmit'> {
   readonly records: boolean
   /** A custom recorder to use instead. */
   readonly record?: NodeRecorder
+  /** Set if the node's messages are limited. */
+  readonly budget?: MemoryBudget
 }
 
 /** Creates a host without a process. Call `start` or `restore` next. */
 export function createHost(options: HostOptions): Host {
-  const { scenario, faults, protocol, node, records, onTransmit } = options
+  const { scenario, faults, protocol, node, records, budget, onTransmit } = options
   const { nodes } = scenario
   const world = createNodeEnvironment(scenario, node, nodeScheduleOf(scheduleOf(scenario, faults), node))
   const { env, setTick, setSeeds, setIdentity } = world
   const record = options.record ?? (records ? createNodeRecorder(node, nodes) : null)
-  const outbox = createOutbox({ protocol, node, nodes, world, record, onTransmit })
+  let flights = budget ? emptyFlightCount() : null
+  const outbox = createOutbox({
+    protocol,
+    node,
+    nodes,
+    world,
+    record,
+    onTransmit(message, isLost) {
+      if (flights && message.seq < LINK_COPY) countSent(flights, message)
+      onTransmit?.(message, isLost)
+    },
+  })
   let inbox = createInbox()
   let process: Process | null = null
 
   /** Creates the process at the environment's current tick. */
   const host = (state: NodeState): Process => {
-    process = createProcess({ protocol, node, world, inbox, outbox, record }, state)
+    const limits = budget && flights ? { scenario, budget, flights } : undefined
+    process = createProcess({ protocol, node, world, inbox, outbox, record, limits }, state)
     return process
   }
   const running = (): Process => {
@@ -96,6 +114,7 @@ export function createHost(options: HostOptions): Host {
     receive: (message) => inbox.put(message),
     start({ tick, firstSeq, through, identity }, memory) {
       outbox.restart(firstSeq)
+      flights &&= emptyFlightCount()
       if (identity && protocol.names?.(scenario.params)) setIdentity(identity)
       setSeeds(through === undefined ? world.schedule.seeds : [through])
       // A node that starts on its phase begins its first round at once.
@@ -126,6 +145,7 @@ export function createHost(options: HostOptions): Host {
         state,
         inbox: inbox.all(),
         nextSeq,
+        flights,
         seeds: env.seeds,
         identity: { name: env.self, address: env.advertisedNode },
       }
@@ -136,6 +156,7 @@ export function createHost(options: HostOptions): Host {
       setIdentity(identity)
       setTick(tick, tick + 1)
       inbox = createInbox(held)
+      flights &&= structuredClone(snapshot.flights)
       outbox.restart(nextSeq)
       host(state)
       record?.restart(protocol.members(state, env))

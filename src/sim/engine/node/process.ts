@@ -1,9 +1,10 @@
 /** Runs a protocol's handlers through the ticks of a window, for one process of a node. */
 import type { NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
-import { estimateBytes, overflows } from '../message-load.ts'
+import { createLoadMeter, type LoadMeter, type NodeLimits } from '../message-load.ts'
 import type { InboxEdit, MessageLoad, NodeOpening, WindowBounds } from '../tick-window.ts'
 import { corruptStamp } from './dispatch.ts'
 import type { NodeEnvironment } from './environment.ts'
+import { noteDelay } from './flight-limit.ts'
 import type { Inbox, Outbox } from './mailbox.ts'
 import type { NodeRecorder } from './node-recorder.ts'
 
@@ -11,7 +12,7 @@ export interface Process {
   readonly state: NodeState
   /** Records the start of the process. */
   begin(): void
-  /** Runs the window's ticks: all messages due in it must be in the inbox. Weighs what it sends, if room is limited. */
+  /** Runs the window's ticks: all messages due in it must be in the inbox. Weighs what it sends, if that is limited. */
   run(window: WindowBounds, how: Omit<NodeOpening, 'node'>): MessageLoad | undefined
   /** Lets idle time pass up to the end of a tick. */
   elapse(tick: number): void
@@ -25,11 +26,12 @@ export interface ProcessParts {
   readonly inbox: Inbox
   readonly outbox: Outbox
   readonly record: NodeRecorder | null
+  readonly limits?: NodeLimits
 }
 
 /** Creates a process at the environment's current tick. */
 export function createProcess(parts: ProcessParts, state: NodeState): Process {
-  const { protocol, node, world, inbox, outbox, record } = parts
+  const { protocol, node, world, inbox, outbox, record, limits } = parts
   const { env, setTick } = world
   /** Ticks before this one are settled and cannot be run again. */
   let openTick = env.tick
@@ -37,18 +39,17 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
   let commandTick = -1
   /** When a clock fault next begins or ends. */
   let clockChangeTick = 0
-  let load: MessageLoad | undefined
-  let room = 0
+  let meter: LoadMeter | undefined
 
   const post = (outgoing: readonly Outgoing[], isReaction = false): void => {
     let sent = 0
     for (let i = 0; i < outgoing.length; i++) {
       const message = outgoing[i] as Outgoing
       const copies = outbox.post(message, env.tick)
-      if (load) load.bytes += copies * estimateBytes(message.body)
+      meter?.add(message.body, copies)
       sent += copies
     }
-    if (load && isReaction && sent > 1) load.multiplies = true
+    if (isReaction && sent > 1) meter?.multiplied(outgoing.length)
   }
   /** Reads the due messages. `late` allows overdue ones, which the node could not read in time. */
   const readDue = (tick: number, late: boolean): void => {
@@ -56,7 +57,8 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
       if (message.dueTick < tick && !late)
         throw new Error(`node ${node} missed a message due at tick ${message.dueTick}`)
       // The coordinator will end the run, but the rest of this window could exhaust the memory first.
-      if (load && overflows(load, room)) continue
+      if (meter?.overflows()) continue
+      if (limits) noteDelay(limits.flights, tick - message.sentTick)
       const outgoing = protocol.onMessage(state, message, env)
       record?.read(tick, message, protocol.members(state, env))
       post(outgoing, true)
@@ -120,9 +122,8 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
     state,
     elapse,
     begin: () => record?.began(env.tick, protocol.members(state, env)),
-    run({ from, until, roomBytes }, { thawed, frozen, leaves, joins, removes, writes, edits }) {
-      load = roomBytes === undefined ? undefined : { bytes: 0, multiplies: false }
-      room = roomBytes ?? 0
+    run({ from, until, load }, { thawed, frozen, leaves, joins, removes, writes, edits }) {
+      meter = limits && load && createLoadMeter(limits, load)
       clockChangeTick = world.schedule.clock.nextChange(env.tick)
       if (edits) editInbox(parts, edits)
       inbox.sort()
@@ -135,7 +136,7 @@ export function createProcess(parts: ProcessParts, state: NodeState): Process {
         for (let tick = nextTick(); tick < until; tick = nextTick()) runTick(tick, false)
       }
       openTick = until
-      return load
+      return meter?.load
     },
   }
 }

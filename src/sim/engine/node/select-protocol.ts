@@ -7,6 +7,7 @@ import { scenarioDeclaration, scriptForNode } from '../../core/custom-protocol.t
 import { packDiagnostic, unpackDiagnostic } from '../../core/diagnostic.ts'
 import { findProtocol, type Protocol } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
+import { type MemoryBudget, THREAD_BUDGET } from '../memory-budget.ts'
 import type { EngineRegistry } from '../registry.ts'
 
 /**
@@ -33,9 +34,13 @@ export function canReplyIn(scenario: Scenario, registry: Pick<EngineRegistry, 'p
   return scenario.code !== undefined || findProtocol(scenario, registry).canReply(scenario.params)
 }
 
-/** Whether a script or a registered protocol runs. The messages of a built-in protocol cannot multiply without end. */
-export function runsUserCode(scenario: Scenario, registry: Pick<EngineRegistry, 'protocols'>): boolean {
-  return scenario.code !== undefined || findProtocol(scenario, registry).isUserCode === true
+/** Only a script or a registered protocol has a budget. The messages of a built-in one cannot multiply without end. */
+export function budgetFor(
+  scenario: Scenario,
+  registry: Pick<EngineRegistry, 'protocols' | 'budget'>,
+): MemoryBudget | undefined {
+  if (!scenario.code && !findProtocol(scenario, registry).isUserCode) return undefined
+  return registry.budget ?? THREAD_BUDGET
 }
 
 /** The source location of an error that does not come from the node's own script. */

@@ -12,7 +12,7 @@ import type { MessageStorm } from '../../core/message-storm.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { scheduleOf } from '../../core/schedule.ts'
 import { thawTick } from '../../core/scheduled-events.ts'
-import { createRoundLoad, loadLimit } from '../message-load.ts'
+import { createRoundLoad } from '../message-load.ts'
 import {
   isDuplicatePosting,
   isStreamPosting,
@@ -67,8 +67,8 @@ export interface CoordinatorOptions {
   readonly faults: readonly Fault[]
   /** Whether handling a message can itself send one. */
   readonly canReply: boolean
-  /** Whether a message storm ends the run. */
-  readonly isLimited?: boolean
+  /** Set if a message storm ends the run. */
+  readonly limitBytes?: number
   /**
    * Set if the reports' words stay valid after their window, so that the next window can start before they
    * are written.
@@ -82,7 +82,7 @@ export function createCoordinator({
   scenario,
   faults,
   canReply,
-  isLimited,
+  limitBytes,
   defersWrite,
   from,
 }: CoordinatorOptions): Coordinator {
@@ -101,9 +101,7 @@ export function createCoordinator({
   let lost: readonly number[] = []
   /** Whether a process may have ended in the last window with streams still in flight. */
   let hasEnded = true
-  let load = isLimited
-    ? createRoundLoad(loadLimit(scenario.nodes), now, traffic.count(), from?.loadBytes ?? 0)
-    : null
+  let load = limitBytes ? createRoundLoad(limitBytes, now, traffic.count(), from?.loadBytes ?? 0) : null
   let storm: MessageStorm | null = null
 
   const begin = (): void => {
@@ -141,7 +139,7 @@ export function createCoordinator({
       const roundEnd = scenario.code || load ? (Math.floor(now / ticksPerRound) + 1) * ticksPerRound : NEVER
       const until = Math.min(limit, breaks.nextTick(), roundEnd, sends + schedule.latency.min)
       const opens = active < until || orders.hasPending() ? lookahead.busyNodes(until, now) : []
-      return { from: now, until, ...orders.takeProcesses(), opens, roomBytes: load?.roomBytes() }
+      return { from: now, until, ...orders.takeProcesses(), opens, load: load?.current(traffic.count()) }
     },
 
     markCrashed(nodes) {

@@ -6,7 +6,7 @@ import type { Scenario } from '../../core/scenario.ts'
 import type { Crash } from '../engine.ts'
 import type { Host, HostReport } from '../node/host.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'
-import { canReplyIn, runsUserCode } from '../node/select-protocol.ts'
+import { budgetFor, canReplyIn } from '../node/select-protocol.ts'
 import type { EngineRegistry } from '../registry.ts'
 import { remainingAfter } from '../tick-window.ts'
 import { type Checkpoint, liveHostSnapshots } from './checkpoint.ts'
@@ -49,9 +49,9 @@ export interface LocalOptions extends Pick<ShardOptions, 'onTransmit'> {
 export function createLocalEngine(options: LocalOptions): LocalEngine {
   const { scenario, registry, records = true, recordOf, onTransmit, from } = options
   const canReply = canReplyIn(scenario, registry)
-  const isLimited = runsUserCode(scenario, registry)
+  const limitBytes = budgetFor(scenario, registry)?.limitBytes
   const coordinate = (next: Scenario, snapshot?: CoordinatorSnapshot): Coordinator =>
-    createCoordinator({ scenario: next, faults: registry.faults, canReply, isLimited, from: snapshot })
+    createCoordinator({ scenario: next, faults: registry.faults, canReply, limitBytes, from: snapshot })
   let coordinator = coordinate(scenario, from?.coordinator)
   const shard = createShard({ scenario, registry, records, recordOf, onTransmit })
   const memories = [...(from?.memories ?? shard.hosts.map(() => null))]

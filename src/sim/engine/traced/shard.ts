@@ -7,7 +7,7 @@ import type { Message, NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import { createHost, type Host, type HostOptions, type HostReport, type HostSnapshot } from '../node/host.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'
-import { protocolForNode } from '../node/select-protocol.ts'
+import { budgetFor, protocolForNode } from '../node/select-protocol.ts'
 import type { EngineRegistry } from '../registry.ts'
 import type { NodeOpening, StartOrder, WindowBounds } from '../tick-window.ts'
 
@@ -37,7 +37,7 @@ export interface Shard {
 }
 
 /** The protocols, faults and compiler that a shard needs. */
-export type ShardRegistry = Pick<EngineRegistry, 'protocols' | 'faults' | 'compile'>
+export type ShardRegistry = Pick<EngineRegistry, 'protocols' | 'faults' | 'compile' | 'budget'>
 
 export interface ShardOptions extends Pick<HostOptions, 'onTransmit'> {
   readonly scenario: Scenario
@@ -71,6 +71,7 @@ export function createShard({
       node,
       records,
       record: recordOf?.(node),
+      budget: budgetFor(scenario, registry),
       onTransmit,
     })
     hosts[node] = host

@@ -2,7 +2,7 @@
 import { unpackDiagnostic } from '../../../core/diagnostic.ts'
 import { type Scenario, withAction } from '../../../core/scenario.ts'
 import type { Crash, Engine } from '../../engine.ts'
-import { canReplyIn, runsUserCode } from '../../node/select-protocol.ts'
+import { budgetFor, canReplyIn } from '../../node/select-protocol.ts'
 import type { EngineRegistry } from '../../registry.ts'
 import { CHECKPOINT_ROUNDS, type Checkpoint, createCheckpoints } from '../../traced/checkpoint.ts'
 import { type Coordinator, type CoordinatorSnapshot, createCoordinator } from '../../traced/coordinator.ts'
@@ -22,12 +22,12 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
   const { ticksPerRound } = scenario.params
   const coordinate = (next: Scenario, from?: CoordinatorSnapshot): Coordinator => {
     const canReply = canReplyIn(next, registry)
-    const isLimited = runsUserCode(next, registry)
+    const limitBytes = budgetFor(next, registry)?.limitBytes
     return createCoordinator({
       scenario: next,
       faults: registry.faults,
       canReply,
-      isLimited,
+      limitBytes,
       defersWrite: true,
       from,
     })

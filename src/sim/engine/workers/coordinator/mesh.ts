@@ -79,7 +79,7 @@ export function createMesh(options: MeshOptions): Mesh {
     },
 
     async settle({ downs, starts, opens, ...bounds }, inBackground) {
-      if (isHeavy(bounds, first.nodes)) setConcurrency(1)
+      if (isHeavy(bounds)) setConcurrency(1)
       else setConcurrency(inBackground ? BACKGROUND_CONCURRENCY : shards)
       if (downs.length > 0) await lifecycle.end(downs)
       ensureWorkers(starts.map(({ node }) => node))

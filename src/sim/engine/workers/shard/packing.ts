@@ -135,7 +135,7 @@ const REPORT_STEP = 256
  * | 1           | the number of shards that were sent a block                          |
  * | 1 per shard | twice its index, plus one if the channel is new                      |
  * | 6 per node  | node; wake, send and quit tick; length of postings; length of events |
- * | 2 more      | its load in bytes; 1 if its messages multiply                        |
+ * | 2 more      | its load in bytes; 1 if that is a runaway                            |
  * | its data    | two words per posting (receiver and fate, due tick), then the events |
  */
 export function packReports(
@@ -165,7 +165,7 @@ export function packReports(
     packed[at++] = posted.length
     packed[at++] = words.length
     packed[at++] = Math.min(load?.bytes ?? 0, MAX_WORD)
-    packed[at++] = load?.multiplies ? 1 : 0
+    packed[at++] = load?.isRunaway ? 1 : 0
     for (let j = 0; j < posted.length; j++) packed[at++] = posted[j] as number
     packed.set(words, at)
     at += words.length
@@ -190,7 +190,7 @@ export function unpackReports(packed: Uint32Array): { reports: WindowReport[]; c
       quitTick: read(at + 3),
       posted: packed.subarray(at + REPORT_HEAD, wordsAt),
       words: packed.subarray(wordsAt, end),
-      load: read(at + 6) > 0 ? { bytes: read(at + 6), multiplies: read(at + 7) === 1 } : undefined,
+      load: read(at + 6) > 0 ? { bytes: read(at + 6), isRunaway: read(at + 7) === 1 } : undefined,
     })
     at = end
   }
@@ -208,7 +208,7 @@ export interface WindowBarrier {
 }
 
 /** What the nodes of a shard have to do in a window. */
-export interface ShardWork extends WindowBarrier, Pick<TickWindow, 'from' | 'until' | 'opens' | 'roomBytes'> {
+export interface ShardWork extends WindowBarrier, Pick<TickWindow, 'from' | 'until' | 'opens' | 'load'> {
   readonly starts: readonly { readonly start: StartOrder; readonly memory: NodeState | null }[]
 }
 
@@ -231,8 +231,8 @@ const ORDER_HEAD = 5
 
 /** Packs the work as an array of numbers if possible. */
 export function packWork(work: ShardWork): WorkOrder {
-  const { window, expect, from, until, starts, opens, roomBytes } = work
-  if (starts.length > 0 || roomBytes !== undefined || !opens.every(isPlain)) return { type: 'open', ...work }
+  const { window, expect, from, until, starts, opens, load } = work
+  if (starts.length > 0 || load !== undefined || !opens.every(isPlain)) return { type: 'open', ...work }
   return [window, expect, from, until, opens.length, ...opens.map(({ node }) => node)]
 }
 
