@@ -41,9 +41,9 @@ export function openThreads(
     crashes,
     async advance(round) {
       const chunks = await run.advance(round)
-      if (loss) throw loss
       const storm = await run.storm?.()
       if (storm) throw stormError(storm)
+      if (loss) throw loss
       return chunks
     },
     dispose() {

@@ -18,6 +18,8 @@ import {
 interface RoundLoad {
   readonly startBytes: number
   current(inFlight: number): ClusterLoad
+  /** Notes that memory has run out. */
+  markExhausted(): void
   /** Adds a window's messages, and returns the storm if they do not fit. */
   add(reports: readonly WindowReport[]): MessageStorm | null
   /** The messages that are still in flight carry their share of the load into the next round. */
@@ -37,6 +39,9 @@ export function createRoundLoad(
   return {
     startBytes,
     current: (inFlight) => ({ ...total, flightBytes: shareOf(inFlight) }),
+    markExhausted() {
+      total.isRunaway = true
+    },
     add(reports) {
       for (const { posted } of reports) messages += posted.length / 2
       total = addLoads(total, reports)

@@ -180,6 +180,23 @@ test.each([2, 5])('%i workers stop there too, and go on once the storm is preven
   expect(listener.failed).not.toHaveBeenCalled()
 })
 
+test.each([
+  ['JS heap out of memory', 'message-storm'],
+  ['another error', undefined],
+])('beyond the limit, a worker that is lost to "%s" gives %s', async (message, code) => {
+  stubLimit(1, () => false)
+  const stub = stubWorkers()
+  const engine = createWorkerEngine(scenario, { crashed: vi.fn(), failed: vi.fn() }, 2)
+  onTestFinished(() => {
+    engine.dispose()
+    stub.end()
+  })
+  await engine.advance(2)
+  stub.workers.at(-1)?.onerror?.({ message, preventDefault() {} })
+  await engine.advance(3)
+  expect((await engine.storm?.())?.code).toBe(code)
+})
+
 test('a session stops after the last whole round, says why, and can step back', async () => {
   const run = open(scenario)
   await run.player.seek(200)

@@ -42,6 +42,8 @@ export interface Coordinator {
   plan(limit: number): TickWindow | null
   /** Marks nodes as crashed at the start of the current window, or of the next if none is running. */
   markCrashed(nodes: readonly number[]): void
+  /** Notes that a worker has run out of memory, which is a storm if the round is beyond its limit. */
+  markExhausted(): void
   /**
    * Settles a window with the reports of its nodes. A node without a report crashed at the window's start.
    */
@@ -145,6 +147,8 @@ export function createCoordinator({
     markCrashed(nodes) {
       lost = [...lost, ...nodes]
     },
+
+    markExhausted: () => load?.markExhausted(),
 
     settle(window, reports) {
       storm = load?.add(reports) ?? null

@@ -50,6 +50,9 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
     const nodes = lost.flatMap((loss) => loss.nodes)
     for (const node of nodes) mesh.remember(node, memories[node] ?? null)
     coordinator.markCrashed(nodes)
+    // Messages share their strings until they cross threads, so the sender cannot see that they will not fit.
+    if (crashes.some(({ message, recurs }) => !recurs && message.includes('out of memory')))
+      coordinator.markExhausted()
     crashes.forEach(crashed)
   }
 
