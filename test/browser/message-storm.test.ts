@@ -3,6 +3,7 @@ import { simulate } from '../../src/index.ts'
 import { ALWAYS_RELAY } from '../../src/sim/script/listings/always-relay.ts'
 import fanOut from '../published/upgrade/finite-fanout-64.json' with { type: 'json' }
 import { FLOODS, QUICK_STORM } from '../support/floods.ts'
+import { IS_NIGHTLY } from '../support/sample.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -39,6 +40,7 @@ const FINITE = [
 ]
 for (const { name, scenario, rounds, digest } of FINITE) {
   test(`${name} keeps its published digest`, async ({ page }) => {
+    test.skip(scenario === fanOut && !IS_NIGHTLY, 'test/published runs it under the same limit')
     test.slow()
     await openPage(page)
     await call(page, 'load', scenario)
