@@ -1,7 +1,8 @@
 /** A playlist of 1.3.0 that read a detection off Spread still leads to it. The browser suite presses the button. */
 import { expect, test } from 'vitest'
+import { crashToShow } from '../../src/model/crash-story.ts'
 import { focusMember } from '../../src/session/focus.ts'
-import { crashToShow, showDetection } from '../../src/views/spread/detection-offer.tsx'
+import { showDetection } from '../../src/views/spread/detection-offer.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import playlist from './upgrade/spread-playlist.json' with { type: 'json' }

@@ -2,6 +2,7 @@
 
 import { nodeName } from '../../locales/node-name.ts'
 import { useCapabilities } from '../../model/capabilities.ts'
+import { crashToShow } from '../../model/crash-story.ts'
 import { readFollowedUpdate } from '../../model/followed-update.ts'
 import { MUTED_SECOND_HALF } from '../../model/muted.ts'
 import { stampName } from '../../model/presenters/stamps.ts'
@@ -21,7 +22,7 @@ import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { CurveChart } from './curve-chart.tsx'
-import { crashToShow, DetectionOffer } from './detection-offer.tsx'
+import { DetectionOffer } from './detection-offer.tsx'
 
 interface Props {
   readonly run: Run
