@@ -1,7 +1,7 @@
 /** Chooses a crash, and the stretch of Space–time that shows its detection. */
 
-import { focusMember } from '../session/focus.ts'
 import type { Run } from '../session/session.ts'
+import { subjectOf } from '../session/subject.ts'
 import type { StoryOptions } from '../session/view-state.ts'
 import { clockAt } from '../sim/core/clock.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
@@ -14,7 +14,7 @@ import { maxRounds } from './traced/story/subject.ts'
 export function crashToShow(run: Run): Outage | null {
   if (!capabilitiesOf(run).hasTrace || !detectsFailures(run.protocol)) return null
   const { trace, shownTick } = run
-  return latestCrashAt(trace, shownTick, focusMember(run)) ?? latestCrashAt(trace, shownTick)
+  return latestCrashAt(trace, shownTick, subjectOf(run).member) ?? latestCrashAt(trace, shownTick)
 }
 
 /** Null while the detection is under way, so that the diagram follows the cursor. */

@@ -1,7 +1,7 @@
 /** A playlist of 1.3.0 that read a detection off Spread still leads to it. The browser suite presses the button. */
 import { expect, test } from 'vitest'
 import { crashToShow } from '../../src/model/crash-story.ts'
-import { focusMember } from '../../src/session/focus.ts'
+import { subjectOf } from '../../src/session/subject.ts'
 import { showDetection } from '../../src/views/spread/detection-offer.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -18,7 +18,12 @@ test.each([display, {}, { selected: 1 }])(
     const crash = crashToShow(run)
     showDetection(run, crash)
     const { view: next, story } = run.viewState.get()
-    expect([next, focusMember(run), run.shownTick, crash.givenUp.size]).toEqual(['space-time', 3, asked, 7])
+    expect([next, subjectOf(run).member, run.shownTick, crash.givenUp.size]).toEqual([
+      'space-time',
+      3,
+      asked,
+      7,
+    ])
     const { roundMs, ticksPerRound } = run.schedule.timeBase
     const [from, to] = story.rangeMs.map((ms) => (ms * ticksPerRound) / roundMs)
     expect(from).toBeLessThan(50)

@@ -1,12 +1,15 @@
 /** Assigns nodes to workers. */
+import type { Scenario } from './scenario.ts'
 
 /** Above this many nodes, a worker per node takes too long to start. */
 const MAX_WORKERS = 64
+/** Each worker compiles the interpreter anew, and its heap grows in a message storm. */
+const MAX_SCRIPT_WORKERS = 12
 const SHARDS = 4
 
-/** Returns the default number of workers: one per node, or a few shards above `MAX_WORKERS` nodes. */
-export function workersFor(nodes: number): number {
-  return nodes > MAX_WORKERS ? SHARDS : nodes
+/** Returns the default number of workers: one per node, or a few shards for a larger cluster. */
+export function workersFor({ nodes, code }: Scenario): number {
+  return nodes > (code ? MAX_SCRIPT_WORKERS : MAX_WORKERS) ? SHARDS : nodes
 }
 
 /** Returns the shard that hosts a node. Shards are contiguous ranges of about equal size. */

@@ -1,9 +1,7 @@
 /** Leads from Spread to a crash's detection in Space–time. Links from before release 1.4.0 expect it here. */
 import { nodeName } from '../../locales/node-name.ts'
 import { crashStory } from '../../model/crash-story.ts'
-import { focusMember } from '../../session/focus.ts'
 import type { Run, RunProps } from '../../session/session.ts'
-import { setSubject } from '../../session/subject.ts'
 import { showView } from '../../session/view-state.ts'
 import type { Outage } from '../../sim/trace/queries/outages.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -25,6 +23,6 @@ export function DetectionOffer({ run, crash }: RunProps & { readonly crash: Outa
 /** The cursor stays, so that a playlist's stop keeps its moment. */
 export function showDetection(run: Run, crash: Outage): void {
   run.viewState.set({ story: crashStory(run, crash) })
-  if (focusMember(run) !== crash.node) setSubject(run.viewState, { focus: crash.node, topic: 'member' })
+  run.viewState.dispatch({ type: 'highlight', member: crash.node })
   showView(run.viewState, 'space-time')
 }

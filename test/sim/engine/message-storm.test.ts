@@ -9,6 +9,7 @@ import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
+import { workersFor } from '../../../src/sim/core/shards.ts'
 import { budgetOf, MB } from '../../../src/sim/engine/memory-budget.ts'
 import { createRoundLoad, estimateBytes } from '../../../src/sim/engine/message-load.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
@@ -62,6 +63,12 @@ slowTest('the graph’s sample of a flooded round is small, and has every link',
   expect(sampleSentBetween(trace, 0, 0)).toEqual(messagesSentBetween(trace, 0, 0))
   expect(sample.length).toBeLessThan(21_000)
   expect(new Set(sample.map(({ from, to }) => `${from} ${to}`)).size).toBe(12 * 11)
+})
+
+test('a script keeps a worker per node up to the default size', () => {
+  const { code } = input
+  expect(workersFor(scenarioOf({ code }))).toBe(12)
+  expect(workersFor(scenarioOf({ code, nodes: 13 }))).toBe(4)
 })
 
 test('too many messages in flight are no storm while the round is within its limit', () => {

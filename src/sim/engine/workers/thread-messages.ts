@@ -56,7 +56,7 @@ export type FromPeer = MessageBlock | (typeof DRAIN_MESSAGES)[keyof typeof DRAIN
 /** What the page can call in the coordinator's worker. */
 export type CoordinatorCalls = Required<Omit<Engine, 'dispose' | 'handOver'>> &
   PreviewCalls & {
-    /** `script` starts a shard. The number of `shards` defaults to `workersFor(nodes)`. */
+    /** `script` starts a shard. The number of `shards` defaults to `workersFor(scenario)`. */
     begin(scenario: Scenario, script: WorkerScript, shards: number | undefined): Promise<void>
     /** Terminates the shards. */
     end(): void

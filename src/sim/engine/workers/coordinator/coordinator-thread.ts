@@ -15,7 +15,7 @@ export function runCoordinator(thread: Thread<RpcRequest, RpcMessage<Crash>>): v
   let run: Engine
   const previews = new Map<number, Engine>()
   const calls: CoordinatorCalls = {
-    async begin(scenario, script, shards = workersFor(scenario.nodes)) {
+    async begin(scenario, script, shards = workersFor(scenario)) {
       const registry = await withScriptCompiler(scenario, WORKER_REGISTRY)
       const crashed = (crash: Crash): void => emitEvent(thread, crash)
       run = createCoordinatedRun({ scenario, registry, shards, launch: shardLauncher(script), crashed })
