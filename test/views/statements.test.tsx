@@ -67,6 +67,11 @@ test('a node that is nobody’s seed is not said to be retried', async () => {
   expect((await after(run, run.player.step(30))).retriesSeeds()).toBe(false)
 })
 
+test('the last survivor retries its seeds while they are only stale', async () => {
+  const run = await open('timestamps', ...[0, 1, 2, 3].map(kill))
+  expect((await after(run, run.player.step(12))).calls()).toMatchObject([{ from: 4, isSeedRetry: true }])
+})
+
 test('after a heal, the caption allows for the seed retries that are drawn', async () => {
   const run = await open('timestamps', kill(3))
   await run.player.step(17)
@@ -177,7 +182,7 @@ test.each([
   [{ nodes: 5 }, /started with: n0, n2,? and n3\..*of its own, named “n1”/],
   [{ nodes: 5, actions: [{ at: 2, kind: 'join', node: 1, through: 4 }] }, /started with: n4\./],
   [{ nodes: 5, protocol: 'ring' }, /^(?!.*Seed).*of its own/],
-  [{ nodes: 80 }, /shares the Web Worker “n0–n19”/],
+  [{ nodes: 80 }, /n0–n19 share one Web Worker/],
 ])('a node’s details in %j name its seeds and its worker', async (raw, text) => {
   const run = openLocalRun(scenarioOf(raw))
   await after(run, run.player.step(1))

@@ -29,7 +29,7 @@ export const enNode = ({ number, plural }: Format) => ({
     seeds: (names: string): string => `Seed nodes, whose addresses it started with: ${names}.`,
     worker: {
       own: (name: string): string => `While it is up, it runs in a Web Worker of its own, named “${name}”.`,
-      shared: (name: string): string => `It shares the Web Worker “${name}” with those nodes.`,
+      shared: (name: string): string => `The nodes ${name} share one Web Worker.`,
       large: 'It shares a Web Worker with many other nodes.',
       preview: 'To open quickly, a run may spend its first moments in a single worker.',
     },

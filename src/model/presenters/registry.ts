@@ -4,6 +4,7 @@
  */
 
 import { createElement } from 'react'
+import { REMOVED, STALE } from '../../sim/core/belief.ts'
 import type { Holding } from '../../sim/core/holding.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { allToAll, central, ring } from './baselines.ts'
@@ -41,14 +42,22 @@ const TABLES = {
   shares: { ...ofTable(presentShares), frameOf: frameWithShares },
 }
 
+const listGossip: Partial<Presenter> = {
+  isEpidemic: true,
+  leavesSilently: true,
+  // A node that has nobody else to call tries even a stale seed.
+  whyStillCalled: (belief, params) =>
+    DEFAULT_PRESENTER.whyStillCalled(belief === STALE ? REMOVED : belief, params),
+}
+
 function ofHolding(holds: Holding): Partial<Presenter> {
   if (holds.kind === 'table') return TABLES[holds.name]
   return holds.kind === 'partial-view' ? partialView : {}
 }
 
 const PRESENTERS: Readonly<Record<string, Partial<Presenter>>> = {
-  timestamps: { leavesSilently: true, isEpidemic: true, hasGoOriginal: true },
-  heartbeats: { leavesSilently: true, isEpidemic: true },
+  timestamps: { ...listGossip, hasGoOriginal: true },
+  heartbeats: listGossip,
   swim,
   phi,
   redis,

@@ -1,11 +1,13 @@
 /** Reads a node's running timer for a member, where the trace alone cannot tell when that runs out. */
 import { LIVE } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
+import { scriptForNode } from '../../sim/core/custom-protocol.ts'
 import type { SuspicionTimer } from '../../sim/core/round-details.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
 import { NO_TIMEOUT, type Source, type Timeout } from './presenter.ts'
 
-/** Fetching the timers replays the round, which would slow down the playback of a larger cluster. */
-const MAX_NODES_WHILE_PLAYING = 24
+/** Fetching the timers replays the round, so a larger cluster shows them only at rest, for a silent member. */
+const MAX_NODES_WITH_ALL = 24
 
 export function timeLeft(
   { run, frame }: Pick<Source, 'run' | 'frame'>,
@@ -26,7 +28,9 @@ export function silenceTimer(
   member: number,
 ): SuspicionTimer | null {
   if (frame.beliefs[observer * frame.nodes + member] !== LIVE) return null
-  if (frame.nodes > MAX_NODES_WHILE_PLAYING && run.player.store.get().playing) return null
+  if (frame.nodes > MAX_NODES_WITH_ALL && (isRunning(frame, member) || run.player.store.get().playing))
+    return null
+  if (scriptForNode(run.schedule.scenario, observer) !== undefined) return null
   const timer = run.details.timerOf(observer, member, frame.tick)
   if (!timer?.hasEnded) return timer
   // Timers are read at the end of a tick. Within it, one that runs out stays until its step.

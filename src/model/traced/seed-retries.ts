@@ -1,9 +1,10 @@
 /** Finds the calls to members that the caller has given up. Unexplained, they look like a fault of the detector. */
 import type { Run } from '../../session/session.ts'
+import { REMOVED } from '../../sim/core/belief.ts'
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
 import { seedsOf } from '../../sim/core/node-schedule.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
-import { createFrameReader } from '../../sim/trace/derived.ts'
+import { createFrameReader, createRoundIndex, perTrace } from '../../sim/trace/derived.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { transitionsOf } from '../../sim/trace/queries/process-events.ts'
@@ -21,34 +22,36 @@ export function startingSeeds({ schedule }: Run, node: number, tick: number): re
   return start?.change.does === 'join' ? [start.change.through] : seedsOf(schedule, node)
 }
 
+/** Whether a built-in failure detector offers or asks for a list with this message. */
+function isListCall({ protocol, schedule: { scenario } }: Run, { from, kind }: InFlightMessage): boolean {
+  if (!detectsFailures(protocol) || scriptForNode(scenario, from) !== undefined) return false
+  const name = protocol.messageKinds[kind]?.name ?? ''
+  return LIST_CALLS.includes(presenterFor(protocol).purposeOf(name, scenario.params))
+}
+
 /** Says why a message goes to a member that its sender has given up in `frame`; null if it has not. */
 export function whyStillCalled(
   run: Run,
-  { from, to, kind }: Pick<InFlightMessage, 'from' | 'to' | 'kind'>,
+  flight: InFlightMessage,
   frame: Frame,
 ): ReturnType<Presenter['whyStillCalled']> {
-  const { protocol } = run
-  const { scenario } = run.schedule
-  const presenter = presenterFor(protocol)
-  const reason = presenter.whyStillCalled(frame.beliefs[from * frame.nodes + to] as number, scenario.params)
-  if (reason === null || !detectsFailures(protocol) || scriptForNode(scenario, from) !== undefined)
-    return null
-  if (!LIST_CALLS.includes(presenter.purposeOf(protocol.messageKinds[kind]?.name ?? '', scenario.params)))
-    return null
+  if (!isListCall(run, flight)) return null
+  const { from, to } = flight
+  const belief = frame.beliefs[from * frame.nodes + to] as number
+  const reason = presenterFor(run.protocol).whyStillCalled(belief, run.schedule.scenario.params)
   return reason === 'seed' && !startingSeeds(run, from, frame.tick).includes(to) ? null : reason
 }
 
 const readFrame = createFrameReader()
-/** By a round's words and a message's key. The graph asks on every animation frame. */
-const rounds = new WeakMap<Uint32Array, Map<number, boolean>>()
+/** The answers by round and message, because the graph asks on every animation frame. */
+const answers = perTrace((trace) => createRoundIndex(trace, () => new Map<number, boolean>(), 2))
 
 /** Judges by the caller's list when it sent the message, because the reply may since have revived the seed. */
 export function isSeedRetry(run: Run, flight: InFlightMessage): boolean {
   const { trace } = run
   const round = Math.floor(flight.sentTick / trace.ticksPerRound)
-  if (!trace.holds(round) || scriptForNode(run.schedule.scenario, flight.from) !== undefined) return false
-  const known = rounds.get(trace.wordsOf(round)) ?? new Map<number, boolean>()
-  rounds.set(trace.wordsOf(round), known)
+  if (!trace.holds(round) || !isListCall(run, flight)) return false
+  const known = answers(trace).of(round)
   const key = messageKey(trace.nodes, flight.from, flight.seq)
   const isRetry =
     known.get(key) ?? whyStillCalled(run, flight, readFrame(trace, flight.sentTick + 1)) === 'seed'
@@ -59,10 +62,9 @@ export function isSeedRetry(run: Run, flight: InFlightMessage): boolean {
 /** Whether some node has removed one of its seeds, and so may retry it in any round. */
 export function retriesSeeds(run: Run): boolean {
   const { frame, protocol, schedule } = run
-  if (protocol.partnerPool?.(schedule.scenario.params) !== 'live') return false
-  const retries = (from: number, to: number): boolean =>
-    protocol.messageKinds.some((_, kind) => whyStillCalled(run, { from, to, kind }, frame) === 'seed')
-  return frame.up.some(
-    (_, node) => isRunning(frame, node) && seedsOf(schedule, node).some((seed) => retries(node, seed)),
-  )
+  const { params, code } = schedule.scenario
+  if (code || !protocol.bySilence || protocol.partnerPool?.(params) !== 'live') return false
+  const hasRemovedSeed = (node: number): boolean =>
+    startingSeeds(run, node, frame.tick).some((seed) => frame.beliefs[node * frame.nodes + seed] === REMOVED)
+  return frame.up.some((_, node) => isRunning(frame, node) && hasRemovedSeed(node))
 }

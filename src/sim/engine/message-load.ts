@@ -1,7 +1,8 @@
 /**
  * Stops a user's code whose messages multiply. A round is a storm only if it breaks two limits: the cluster's on
  * estimated bytes, from release 1.4.0, and a node's on messages in flight, from 1.3.0. So whatever either release
- * admitted still runs. Large bodies can exhaust the memory before the second limit, which counts as breaking it.
+ * admitted still runs, unless it nearly exhausts the memory. That counts as breaking the second limit, because a storm
+ * of large bodies would otherwise end the process or the tab.
  */
 import type { MessageStorm } from '../core/message-storm.ts'
 import type { Scenario } from '../core/scenario.ts'
@@ -88,7 +89,8 @@ export function createLoadMeter({ scenario, budget, flights }: NodeLimits, befor
       load.isRunaway ||= replies > 1 && flights.total > flightLimit(scenario, flights.longestTicks)
       if (load.bytes <= nextCheckBytes) return
       nextCheckBytes = load.bytes + MB
-      load.isRunaway ||= budget.isExhausted(before.flightBytes + load.bytes)
+      // A registered protocol's bodies are never copied between workers, so only measured memory may stop it.
+      load.isRunaway ||= budget.isExhausted(scenario.code ? before.flightBytes + load.bytes : 0)
     },
     overflows: () => (before.isRunaway || load.isRunaway) && load.bytes > roomBytes,
   }

@@ -97,6 +97,19 @@ test('messages that only the network multiplies run until the memory is exhauste
   expect(late).toBeGreaterThan(early)
 })
 
+test('an estimate alone does not stop a registered protocol’s finite fan-out', () => {
+  stubLimit(1, (flightBytes) => flightBytes > MB)
+  const body = new Float64Array(10_000)
+  registerProtocol({
+    name: 'heavy-fan-out',
+    start: () => ({}),
+    onRound: (_, { id }) => (id === 0 ? [{ to: 1, body: 0 }] : []),
+    onMessage: (_, { from }) => (from === 0 ? Array(100).fill({ to: 0, body }) : []),
+    members: () => [],
+  })
+  expect(simulate({ protocol: 'heavy-fan-out', nodes: 2 }, { rounds: 3 }).messages).toBeGreaterThan(200)
+})
+
 function nodeBudget(heapMb: number, usedMb = 0, externalMb = 0) {
   const heap = { heap_size_limit: heapMb * MB, used_heap_size: usedMb * MB, external_memory: externalMb * MB }
   const modules = {

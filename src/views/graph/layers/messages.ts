@@ -69,8 +69,7 @@ export function callShapes(
 
 /** A seed retry is routine, and is expected to fail. */
 function quietened(shape: Shape): Shape {
-  if (shape.shape === 'curves')
-    return { ...shape, ink: 'soft', opacity: 1, dash: [shape.width, 4 * shape.width] }
+  if (shape.shape === 'curves') return { ...shape, dash: [shape.width, 3 * shape.width] }
   return shape.shape === 'cross' ? { ...shape, ink: 'soft' } : shape
 }
 
