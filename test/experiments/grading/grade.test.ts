@@ -65,7 +65,7 @@ const FAULTY = [
   ['storms', STORM, ['join: storm']],
 ] as const
 
-test.each(someOf(FAULTY, 2))('a script that %s fails', (_, text, expected) => {
+test.each(FAULTY)('a script that %s fails', (_, text, expected) => {
   const { passed, tests } = grade(text)
   expect(passed).toBe(false)
   expect(tests.flatMap(({ name, failure }) => (failure ? `${name}: ${failure.finding.code}` : []))).toEqual(
@@ -79,4 +79,17 @@ test('the tests use the value of a setting, and the failing run shows its first 
   const rounds = Math.floor(failure.finding.tick / 10)
   expect(runScenario(failure.scenario, rounds).falsePositives).toBe(0)
   expect(runScenario(failure.scenario, rounds + 1).falsePositives).toBeGreaterThan(0)
+})
+
+test('of several crashes in one round the first is reported, and the later tests are skipped', () => {
+  const { tests, figures } = grade(eachRound('if (round() === 2 && self >= 2) beliefs[9] = LIVE'))
+  expect(tests[0].failure?.finding).toMatchObject({ code: 'error', node: 2, diagnostic: { line: 8 } })
+  expect(tests.map(({ name, status }) => `${name} ${status}`)).toEqual([
+    'join failed',
+    'accuracy skipped',
+    'crash skipped',
+    'crashes skipped',
+    'loss skipped',
+  ])
+  expect(figures).toBeNull()
 })
