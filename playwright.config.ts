@@ -15,7 +15,7 @@ const headlessShell = {
  */
 const DISTRIBUTION = /(embed|offline|one-file|scorm)\.test\.ts$/
 
-// `npm test` runs the tests tagged @smoke; `npm run test:full` runs the others.
+// `npm test` runs the tests tagged @smoke; `npm run test:full` runs all.
 export default defineConfig<{ sharesContext: boolean }>({
   testDir: 'test/browser',
   testMatch: '**/*.test.ts',

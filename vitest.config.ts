@@ -1,4 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs'
 import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config'
 import vite from './vite.config.ts'
 
@@ -10,14 +9,9 @@ const NOT_UNIT = [
   'test/package/',
 ]
 
-const unitFiles = readdirSync('test', { recursive: true, encoding: 'utf8' })
-  .map((name) => `test/${name.replaceAll('\\', '/')}`)
-  .filter((path) => /\.test\.tsx?$/.test(path) && !NOT_UNIT.some((folder) => path.startsWith(folder)))
-
-/** Only these files do more with a larger sample, so the full suite repeats no others. */
-const usesSample = (path: string) => /support\/(cases|invariant)\.ts/.test(readFileSync(path, 'utf8'))
-
-const inNode = {
+const unit = {
+  include: ['test/**/*.test.{ts,tsx}'],
+  exclude: NOT_UNIT.map((folder) => `${folder}**`),
   // Generous, because a busy machine is not a bug.
   testTimeout: 60_000,
   setupFiles: ['test/support/seed.ts'],
@@ -25,7 +19,7 @@ const inNode = {
   pool: 'threads',
   isolate: false,
   maxWorkers: '100%',
-} as const
+}
 
 /** Tests that start other programs, which `globalSetup` builds once for all of them. */
 const external = (
@@ -45,27 +39,10 @@ const external = (
   },
 })
 
-const unit = {
-  ...inNode,
-  include: ['test/**/*.test.{ts,tsx}'],
-  exclude: NOT_UNIT.map((folder) => `${folder}**`),
-}
-
 const full = (): TestProjectInlineConfiguration[] => [
-  {
-    extends: './vite.config.ts',
-    // Otherwise the project inherits the mode `full`, in which `plainExports` is off.
-    mode: 'test',
-    test: {
-      ...inNode,
-      name: 'properties',
-      include: unitFiles.filter(usesSample),
-      sequence: { groupOrder: 1 },
-    },
-  },
-  external('portability', ['test/{package,engines/browsers}/**/*.test.ts'], 2, 2),
+  external('portability', ['test/{package,engines/browsers}/**/*.test.ts'], 1, 2),
   // Real clusters mostly wait, so all files run at once. Nothing else does, because they fail when they get no CPU.
-  external('live', ['test/interop/live/**/*.test.ts'], 3, 8),
+  external('live', ['test/interop/live/**/*.test.ts'], 2, 8),
 ]
 
 // With this cache Stryker runs no test after its first mutant, and reports all the others as survivors.

@@ -11,8 +11,8 @@ permissions:
 jobs:
   full:
     runs-on: ubuntu-latest
-    # The full sample takes about an hour on two cores.
-    timeout-minutes: 120
+    # The most that a hosted runner allows. Each test has its own timeout.
+    timeout-minutes: 360
     # .ci/run installs Debian's browsers, Serf, Redis and Alertmanager, and needs to be root for that.
     container:
       image: node:20-bookworm

@@ -41,6 +41,6 @@ jobs:
           node-version: 'lts/*'
           cache: npm
       - run: npm ci --engine-strict
-      - run: npx vitest run --mode full --project properties
+      - run: npx vitest run
         env:
           TEST_SAMPLE: 0.1

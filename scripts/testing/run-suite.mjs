@@ -1,4 +1,4 @@
-// `npm test` and, with --full, `npm run test:full`. Every step runs even if an earlier one failed.
+// `npm test` and, with --full, `npm run test:full`, which includes it. Every step runs even if an earlier one failed.
 import '../setup/check-node-version.mjs'
 import { readdirSync, readFileSync } from 'node:fs'
 import { inProject, runTool } from '../project.mjs'
@@ -20,19 +20,24 @@ const smokeFiles = () =>
     .map((name) => `test/browser/${name}`)
     .filter((path) => path.endsWith('.test.ts') && readFileSync(inProject(path), 'utf8').includes('@smoke'))
 
+const checks = {
+  'Type check': () => runTool('node_modules/typescript/bin/tsc', ['-b']),
+  Lint: () => runTool('node_modules/@biomejs/biome/bin/biome', ['check', '--error-on-warnings']),
+  'Unused files, exports and packages': () => knip([]),
+}
+
 /** @type {Record<string, () => boolean | 'no browser'>} */
 const steps = isFull
   ? {
+      ...checks,
       'Source files that only tests use': () => knip(['--production', '--files']),
-      [`Property tests and statistics (sample ${process.env.TEST_SAMPLE})`]: project('properties'),
+      [`Unit tests (sample ${process.env.TEST_SAMPLE})`]: () => vitest([]),
       'The package, Firefox and WebKit': project('portability'),
       'Real clusters': project('live'),
-      'Chromium tests (test/browser, not tagged @smoke)': () => playwright(['--grep-invert', '@smoke']),
+      'Chromium tests (test/browser)': () => playwright([]),
     }
   : {
-      'Type check': () => runTool('node_modules/typescript/bin/tsc', ['-b']),
-      Lint: () => runTool('node_modules/@biomejs/biome/bin/biome', ['check', '--error-on-warnings']),
-      'Unused files, exports and packages': () => knip([]),
+      ...checks,
       'Unit tests': () => vitest([]),
       'Chromium smoke tests (test/browser, tagged @smoke)': () =>
         playwright(['--grep', '@smoke', ...smokeFiles()]),

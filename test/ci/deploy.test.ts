@@ -7,10 +7,10 @@ const jobsOf = (path) => parse(readFileSync(inProject(path), 'utf8')).jobs
 
 test('the page is deployed only after npm test and the property tests', () => {
   const jobs = jobsOf('.github/workflows/pages.yml')
-  const commands = jobs.deploy.needs
+  const steps = jobs.deploy.needs
     .map((name) => jobs[name])
     .flatMap((job) => (job.uses ? Object.values(jobsOf(job.uses)) : job))
-    .flatMap(({ steps }) => steps.map(({ run }) => run))
-  expect(commands).toContain('npm test')
-  expect(commands).toContain('npx vitest run --mode full --project properties')
+    .flatMap(({ steps }) => steps)
+  expect(steps).toContainEqual({ run: 'npm test' })
+  expect(steps).toContainEqual({ run: 'npx vitest run', env: { TEST_SAMPLE: 0.1 } })
 })
