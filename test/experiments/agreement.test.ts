@@ -8,7 +8,7 @@ import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { summarizeRun } from '../../src/sim/trace/queries/summary.ts'
-import { share, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { slowShare, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -86,7 +86,7 @@ test.each(someOf(cases, 4))(
         if (measure !== 'noticing') await checkFalsePositives(trial, outcomes)
         if (measure !== 'calm') await checkDetection(trial, outcomes)
       }),
-      { numRuns: share(40, 1), endOnFailure: true },
+      { numRuns: slowShare(40), endOnFailure: true },
     ),
   TIMEOUT_MS,
 )

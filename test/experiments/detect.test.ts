@@ -51,7 +51,7 @@ describe('a simulated memberlist cluster detects failures like a real one', () =
 describe('SWIM with lock-step periods and random targets', () => {
   for (const [nodes, periods, when] of [
     [4, 1.421, slowTest],
-    [8, 1.515, slowTest],
+    [8, 1.515, nightly],
     [32, 1.567, nightly],
   ] as const)
     when(

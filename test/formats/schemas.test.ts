@@ -10,7 +10,7 @@ import { read, sampleJson } from '../support/files.ts'
 import { cases } from '../support/scenarios.ts'
 
 // Optimising the validators takes far longer than running them.
-const ajv = new Ajv({ strict: true, strictRequired: false, code: { optimize: false } })
+const ajv = new Ajv({ strict: true, strictRequired: false, inlineRefs: false, code: { optimize: false } })
 const json = (path: string) => JSON.parse(readFileSync(inProject(path), 'utf8'))
 const release = json('test/published/release-03e52e71.json')
 const errorsOf = (kind: keyof typeof SCHEMAS, value: unknown) =>

@@ -5,7 +5,6 @@ import type { Message } from '../../src/sim/core/protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { someOf } from '../support/cases.ts'
 import { digestOf } from '../support/play.ts'
 import { STRESS_TICKS, stressCasesOf, VARIANTS } from '../support/stress-cases.ts'
 import { goldenRows } from './golden-file.ts'
@@ -27,5 +26,5 @@ for (const protocol of Object.keys(VARIANTS) as (keyof typeof VARIANTS)[])
       stressCasesOf(protocol).map(({ name, scenario }) => [name, () => summaryOf(scenario())]),
     )
     const expectRow = goldenRows(`stress-${protocol}`, rows)
-    for (const row of someOf([...rows.keys()], 6)) test(row, () => expectRow(row))
+    for (const row of [...rows.keys()]) test(row, () => expectRow(row))
   })

@@ -5,7 +5,7 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { DATA_INVARIANTS } from '../../src/sim/invariants/data.ts'
 import { PARTIAL_VIEW_INVARIANTS } from '../../src/sim/invariants/partial-views.ts'
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
-import { share, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { drawListingCase, protocolListingOf } from '../support/listings.ts'
 
 /** Returns the first invariant that one of the cases violates with the line replaced, if any. */
@@ -30,7 +30,7 @@ function firstViolation(
   }
 }
 
-test.each(someOf(['anti-entropy', 'push-sum', 'peer-sampling'], 1))(
+test.each(['anti-entropy', 'push-sum', 'peer-sampling'])(
   '%s violates nothing',
   (protocol) => expect(firstViolation(protocol, share(200))).toBeUndefined(),
   TIMEOUT_MS,

@@ -1,11 +1,11 @@
 /** Under random faults, all that the page states about failures matches an independent count from the events. */
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
 import { enLazy as t } from '../../src/locales/en-lazy.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { outagesAt } from '../../src/sim/trace/queries/outages.ts'
-import { share, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { slowShare, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { STATUS_CHECKS } from '../support/page-text/checks.tsx'
 import { FAILURE_CHECKS } from '../support/page-text/failures.tsx'
@@ -42,7 +42,7 @@ function actionOf({ round, offset, kind, node, rounds }, ticksPerRound) {
   return kind === 'freeze' ? { at, kind, node, forTicks } : { at, kind, node }
 }
 
-test.each(someOf(DECLARATIONS.filter(detectsFailures), 1))(
+slowTest.each(DECLARATIONS.filter(detectsFailures))(
   '$name tells one story, and a finished figure never changes',
   async ({ name: protocol }) => {
     const { ticksPerRound } = scenarioOf({ protocol }).params
@@ -65,7 +65,7 @@ test.each(someOf(DECLARATIONS.filter(detectsFailures), 1))(
         finished = outages.filter(({ detectedTick }) => detectedTick !== null)
       }
     })
-    await fc.assert(property, { numRuns: share(40), endOnFailure: true })
+    await fc.assert(property, { numRuns: slowShare(40), endOnFailure: true })
   },
   TIMEOUT_MS,
 )

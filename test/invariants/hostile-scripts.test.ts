@@ -3,7 +3,6 @@ import { enLazy } from '../../src/locales/en-lazy.ts'
 import { unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { someOf } from '../support/cases.ts'
 import { inChinese } from '../support/diagnostics.ts'
 import { HOSTILE_SCRIPTS } from '../support/hostile-scripts.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -18,10 +17,7 @@ function runWith(text: string) {
 
 describe('a malicious script', () => {
   test.each(
-    someOf(
-      HOSTILE_SCRIPTS.map((text) => [text.slice(-60), text] as const),
-      20,
-    ),
+    HOSTILE_SCRIPTS.map((text) => [text.slice(-60), text] as const),
   )('%j', (_, text) => {
     const { engine, chunks } = runWith(text)
     const [crash] = engine.crashes

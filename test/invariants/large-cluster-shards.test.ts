@@ -4,7 +4,7 @@ import { describe, test } from 'vitest'
 import { shardsFor } from '../../src/session/samples/runner.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
-import { IS_FULL, share, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, slowShare, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { columnFrom, openLocalCluster } from '../support/local-cluster.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -43,7 +43,7 @@ describe.each(someOf(registry.protocols, 3))(
   ({ name }) => {
     invariant(
       'under random faults',
-      IS_FULL ? share(100) : 1,
+      IS_FULL ? slowShare(100) : 1,
       { protocols: [name], actions: 16 },
       expectAgreement,
       5 * TIMEOUT_MS,
@@ -80,7 +80,7 @@ const OF_SOME_MESSAGES = registry.faults.filter(({ fields }) => fields.some(({ n
 describe.each(['timestamps', 'heartbeats', 'swim', 'rumour'])(
   'a large cluster of %s is the same when sharded',
   (protocol) => {
-    test.each(someOf(OF_SOME_MESSAGES, 1))('when $kind hits every second message', ({ kind }) =>
+    test.each(OF_SOME_MESSAGES)('when $kind hits every second message', ({ kind }) =>
       agree(scenarioOf({ protocol, nodes: 8, actions: [{ at: 0, kind, percent: 50 }] }), 20, 2),
     )
   },

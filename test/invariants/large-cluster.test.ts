@@ -9,7 +9,7 @@ import { readRoundSample } from '../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY as registry } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { SWIM } from '../../src/sim/script/listings/swim.ts'
-import { IS_FULL, share, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, slowShare, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { scenarioOf } from '../support/play.ts'
 import type { Case } from '../support/scenarios.ts'
@@ -63,7 +63,7 @@ describe.each(someOf(registry.protocols, 2))(
   'a large cluster of $name agrees with the traced engine',
   ({ name }) => {
     const options = { protocols: [name], actions: 10 }
-    invariant('under random faults', share(150), options, agreeInBothEngines, 5 * TIMEOUT_MS)
+    invariant('under random faults', slowShare(150), options, agreeInBothEngines, 5 * TIMEOUT_MS)
   },
 )
 
@@ -76,7 +76,7 @@ const exchanging = {
 }
 invariant(
   'and so does one of SWIM whose members exchange whole lists in every round',
-  share(200),
+  slowShare(200),
   exchanging,
   ({ scenario, rounds }) => agree(scenario, rounds),
   5 * TIMEOUT_MS,

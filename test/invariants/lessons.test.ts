@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Question } from '../../src/lessons/lesson.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
-import { nightly, share, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { nightly, share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 const SEEDS = share(100)
@@ -16,7 +16,7 @@ function holds(question: Question, scenario: Scenario): boolean {
   return question.claim.holds(question.answer(played, tick), question.figures(played, tick))
 }
 
-for (const { name, load } of someOf(LESSONS, 4))
+for (const { name, load } of LESSONS)
   describe(`the lesson "${name}"`, async () => {
     const [{ questions }] = await load()
     for (const [at, question] of [...questions.entries()]) {

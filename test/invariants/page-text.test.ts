@@ -9,14 +9,14 @@ import type { Run } from '../../src/session/session.ts'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/sim/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { cloneFrame, type Frame } from '../../src/sim/trace/frame.ts'
-import { IS_FULL, IS_NIGHTLY, share, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, IS_NIGHTLY, share, slowShare, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { TEXT_CHECKS, textChecksFor } from '../support/page-text/checks.tsx'
 import { momentsOf } from '../support/page-text/moments.ts'
 import { scenarioOf } from '../support/play.ts'
 
 /** Runs per protocol. Rendering every statement about a moment is slow. */
-const RUNS = IS_NIGHTLY ? share(200) : share(40)
+const RUNS = IS_NIGHTLY ? share(200) : slowShare(40)
 const SIZES = { nodes: { min: 1, max: IS_FULL ? 6 : 5 }, rounds: { min: 3, max: IS_FULL ? 24 : 8 } }
 
 describe('the page’s statements are true after every round of any run', () => {

@@ -22,7 +22,7 @@ import { PARTIAL_VIEW_INVARIANTS } from '../../src/sim/invariants/partial-views.
 import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from '../../src/sim/invariants/real-systems.ts'
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
 import { type TimestampsState, timestamps } from '../../src/sim/protocols/timestamps.ts'
-import { share, slowTest, someOf } from '../support/cases.ts'
+import { share, slowTest } from '../support/cases.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'
 import { digestOf } from '../support/play.ts'
 
@@ -199,7 +199,7 @@ const BUGS: Readonly<Record<string, { readonly bug: Bug; readonly invariants: re
 }
 
 describe('a bug is caught by one invariant alone:', () => {
-  for (const [name, { invariants }] of someOf(Object.entries(BUGS), 3))
+  for (const [name, { invariants }] of Object.entries(BUGS))
     for (const invariant of invariants)
       test(`${name} – ${invariant}`, () => expect(firstCaught(name, invariant)).not.toBe(null))
 

@@ -13,7 +13,6 @@ import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from '../../src/sim/inva
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
 import { byStream, messageTo, PUSH_PULL } from '../../src/sim/protocols/swim/messages.ts'
 import type { PlainState } from '../../src/sim/protocols/swim/state.ts'
-import { someOf } from '../support/cases.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -310,7 +309,7 @@ const PLANTED: Readonly<Record<string, Planted>> = {
 }
 
 describe('a deviation from the real systems is caught:', () => {
-  test.each(someOf(Object.entries(PLANTED), 3))('%s', (_name, { invariant, scenario, bug }) => {
+  test.each(Object.entries(PLANTED))('%s', (_name, { invariant, scenario, bug }) => {
     const schedule = { scenario: scenarioOf(scenario), rounds: 60 }
     const selected = INVARIANTS.filter(({ name }) => name === invariant)
     const violationOf = (planted: Bug) =>

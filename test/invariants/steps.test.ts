@@ -5,7 +5,7 @@ import { readMemberLists } from '../../src/model/lists/rows.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { cloneFrame } from '../../src/sim/trace/frame.ts'
-import { share, someOf } from '../support/cases.ts'
+import { slowShare, someOf } from '../support/cases.ts'
 import { insist, invariant } from '../support/invariant.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { pressStep } from '../support/steps.ts'
@@ -57,7 +57,7 @@ for (const { name } of someOf(DECLARATIONS.filter(detectsFailures), 1)) {
 
   invariant(
     `${name}: every new belief is named by its step`,
-    share(60),
+    slowShare(60),
     options,
     async ({ scenario, rounds }) => {
       const run = openLocalRun(scenario)
@@ -70,7 +70,7 @@ for (const { name } of someOf(DECLARATIONS.filter(detectsFailures), 1)) {
 
   invariant(
     `${name}: following a member skips no belief about it`,
-    share(30),
+    slowShare(30),
     options,
     async ({ scenario, rounds }) => {
       const { node: focus = 0 } = scenario.actions.find(({ node }) => node < scenario.nodes) ?? {}

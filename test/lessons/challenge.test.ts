@@ -4,7 +4,6 @@ import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
 import { fillFigures } from '../../src/lessons/lesson-text.ts'
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
-import { someOf } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 /** An attempt: the student's actions and changed parameters. */
@@ -160,7 +159,7 @@ test('a kill ends an attempt at "buried", and a pause does not', () => {
   ])
 })
 
-for (const challenge of someOf(CHALLENGES, 2)) {
+for (const challenge of CHALLENGES) {
   const { rounds, right, wrong } = TRIES[challenge.name] as (typeof TRIES)[string]
   describe(`the challenge "${challenge.name}"`, () => {
     test('is not won by waiting', () => expect(reached(challenge, { actions: [] }, 60)).toBeNull())
@@ -170,7 +169,7 @@ for (const challenge of someOf(CHALLENGES, 2)) {
       expect(reached(challenge, right, rounds)).toBeGreaterThan(0)
     })
 
-    test.each(someOf(wrong, 1))('is not won by $actions with $params, and says why', (one) => {
+    test.each(wrong)('is not won by $actions with $params, and says why', (one) => {
       const outcome = outcomeOf(challenge, one, rounds)
       const miss = outcome === 'control' ? null : outcome?.miss
       const said = miss ? `${miss.condition}${miss.tick === null ? '' : ` at ${miss.tick}`}` : outcome

@@ -3,7 +3,7 @@ import { ABSENT, DEAD, SUSPECT } from '../../src/sim/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { messagesSentBetween } from '../../src/sim/trace/queries/sent-messages.ts'
 import { readEvents } from '../../src/sim/trace/reader.ts'
-import { share, someOf } from '../support/cases.ts'
+import { share } from '../support/cases.ts'
 import { insist, invariant } from '../support/invariant.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -27,10 +27,7 @@ function eventsOf(run, rounds, kind) {
 
 describe('a message carries every stamp that its receiver learns from it, under any faults', () => {
   // Redis's entries have no stamp.
-  for (const { name } of someOf(
-    LOCAL_REGISTRY.protocols.filter(({ name }) => name !== 'redis'),
-    3,
-  ))
+  for (const { name } of LOCAL_REGISTRY.protocols.filter(({ name }) => name !== 'redis'))
     invariant(
       `with ${name}`,
       share(60),

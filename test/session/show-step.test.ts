@@ -8,7 +8,6 @@ import { stepsOf } from '../../src/session/steps/steps.ts'
 import { subjectOf } from '../../src/session/subject.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
-import { someOf } from '../support/cases.ts'
 import { drawAt, openLocalRun, stateOf } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import { stepUntil } from '../support/steps.ts'
@@ -16,10 +15,7 @@ import { stepUntil } from '../support/steps.ts'
 const KILL = { at: 100, kind: 'kill', node: 3 }
 
 test.each(
-  someOf(
-    DECLARATIONS.filter(detectsFailures).map(({ name }) => name),
-    2,
-  ),
+  DECLARATIONS.filter(detectsFailures).map(({ name }) => name),
 )('%s: every event about a belief leads to the step that changes it', async (protocol) => {
   const actions = [KILL, { at: 500, kind: 'partition', members: '0-1' }, { at: 750, kind: 'heal' }]
   const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}

@@ -1,7 +1,7 @@
 import { test } from 'vitest'
-import { IS_FULL, IS_NIGHTLY, SAMPLE, share } from './sample.ts'
+import { combinations, IS_FULL, IS_NIGHTLY, SAMPLE, share, slowShare } from './sample.ts'
 
-export { IS_FULL, IS_NIGHTLY, share }
+export { combinations, IS_FULL, IS_NIGHTLY, share, slowShare }
 
 /** A test that needs many trials or a very large cluster. It runs in the full suite only. */
 export const slowTest = test.runIf(IS_FULL)
@@ -21,7 +21,10 @@ export const CASES = {
   costly: share(40),
 }
 
-/** All of these similar cases in the full suite, and otherwise `count` of them, evenly spread. */
+/**
+ * All of these cases in the full suite, and otherwise `count` of them, evenly spread. It is for seeds, sizes and slow
+ * sweeps. A list of distinct, cheap cases runs whole.
+ */
 export function someOf<T>(cases: readonly T[], count: number): readonly T[] {
   const stride = IS_FULL ? 1 : Math.ceil(cases.length / count)
   return cases.filter((_, i) => i % stride === 0)

@@ -13,3 +13,28 @@ export const IS_NIGHTLY = SAMPLE >= 1
 export function share(count: number, atLeast = 1): number {
   return Math.max(atLeast, Math.round(count * SAMPLE))
 }
+
+/** Like `share`, for random cases that are slow: the full suite tries half as many, except at night. */
+export function slowShare(count: number): number {
+  return share(IS_FULL && !IS_NIGHTLY ? count / 2 : count)
+}
+
+/**
+ * Combines one value from each list, such as a language and a viewport. The nightly run gets every combination. Other
+ * runs get the fewest that still include every value: the first values together, then the second ones, and so on.
+ */
+export function combinations<const Lists extends readonly (readonly unknown[])[]>(...lists: Lists) {
+  type Combination = { [Index in keyof Lists]: Lists[Index][number] }
+  if (IS_NIGHTLY) {
+    let rows: unknown[][] = [[]]
+    for (const list of lists) rows = rows.flatMap((row) => list.map((value) => [...row, value]))
+    return rows as Combination[]
+  }
+  const length = Math.max(...lists.map((list) => list.length))
+  return Array.from({ length }, (_, row) => lists.map((list) => list[row % list.length]) as Combination)
+}
+
+/** Further cases for the nightly run, which repeat a test at another size or in another browser. */
+export function atNight<const Case>(cases: readonly Case[]): readonly Case[] {
+  return IS_NIGHTLY ? cases : []
+}

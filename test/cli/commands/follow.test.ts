@@ -3,7 +3,6 @@ import { simulate } from '../../../src/index.ts'
 import { parametersOf } from '../../../src/sim/core/cluster-parameters.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { scriptOf } from '../../../src/sim/script/listings/registry.ts'
-import { someOf } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -18,7 +17,7 @@ const variants = DECLARATIONS.flatMap((declaration) => {
   return [['defaults', {}], ...presets, ...choices].map(([name, params]) => [declaration.name, name, params])
 })
 
-test.each(someOf(variants, 5))(
+test.each(variants)(
   '%s, %s has a listing with the same digest, or none',
   async (protocol, _, params) => {
     const scenario = scenarioOf({ protocol, nodes: 5, params, actions: [{ at: 60, kind: 'kill', node: 2 }] })

@@ -2,10 +2,10 @@
  * Four course assignments, model-written from the starter script alone. Three were then changed once, as their error
  * message advises: they had a class, `setTimeout` and `new Date`.
  */
-import { expect, test } from 'vitest'
+import { expect } from 'vitest'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { sentKinds } from '../../../src/sim/script/sent-kinds.ts'
-import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
+import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { submission } from './submissions.ts'
 
@@ -17,7 +17,7 @@ const ASSIGNMENTS = [
   ['flooding', 6000],
 ] as const
 
-test.each(someOf(ASSIGNMENTS, 1))(
+slowTest.each(ASSIGNMENTS)(
   '%s passes, and detects a crash after about %i ms',
   (name, timeoutMs) => {
     const text = submission(`assignment-${name}`)

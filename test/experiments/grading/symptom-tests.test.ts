@@ -106,7 +106,7 @@ const CHEATS = [
   ['punctual', 'age < tFailMs', 'age <= tFailMs + 1', 'misjudged'],
 ] as const
 
-test.each(someOf(CHEATS, 2))(
+test.each(CHEATS)(
   '%s rejects %j replaced by %j',
   (name, from, to, code) => {
     expect(failureOf(name, edited(name, from, to))?.finding.code).toBe(code)
@@ -114,7 +114,7 @@ test.each(someOf(CHEATS, 2))(
   TIMEOUT_MS,
 )
 
-test.each(someOf(TASKS, 2))(
+test.each(TASKS)(
   '$name rejects a script that does nothing',
   ({ name }) => {
     const failure = failureOf(name, 'let memberList = perMember(ABSENT), beliefs = perMember(UNKNOWN)')

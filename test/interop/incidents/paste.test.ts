@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { outagesOf } from '../../../src/interop/logs/outages.ts'
-import { someOf } from '../../support/cases.ts'
 import { logsOf } from '../logs/support.ts'
 import { EXCERPTS, recordedIncidents } from './incidents.ts'
 
@@ -18,7 +17,7 @@ async function read(texts) {
   return { members: incident.members.map(({ name }) => name), outages: outagesOf(incident) }
 }
 
-test.each(someOf(recordedIncidents(), 5))(
+test.each(recordedIncidents())(
   '$name has the same outages pasted as in separate files',
   async ({ name, logs }) => {
     expect(await read(pasteOf(name))).toEqual(await read(EXCERPTS.Complete(logs)[0].files))

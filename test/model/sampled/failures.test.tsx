@@ -13,7 +13,7 @@ import { runLargeCluster } from '../../../src/sim/engine/workers/large-cluster/c
 import { countGivenUp, detectionCountsOf, isDetectedByAll } from '../../../src/sim/trace/queries/detection.ts'
 import { outagesAt } from '../../../src/sim/trace/queries/outages.ts'
 import { falsePositivesAbout, verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
-import { share, slowTest, TIMEOUT_MS } from '../../support/cases.ts'
+import { slowShare, slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { FIGURES } from '../../support/page-text/failures.tsx'
 import { plain } from '../../support/page-text/render.tsx'
@@ -232,7 +232,7 @@ slowTest.each(DETECTORS.map(({ name }) => name))(
       actions: [act('freeze', 10 * ticksPerRound), act('kill', 35 * ticksPerRound)],
     }
     await fc.assert(fc.asyncProperty(scenariosOf(protocol), agrees), {
-      numRuns: share(300, 10),
+      numRuns: slowShare(300),
       examples: [[pausedAndKilled]],
     })
     expect(Math.min(seen.falsePositives, seen.detections)).toBeGreaterThan(0)

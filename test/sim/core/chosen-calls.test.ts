@@ -7,7 +7,7 @@ import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { scheduleOf } from '../../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { INVARIANTS } from '../../../src/sim/invariants/registry.ts'
-import { someOf } from '../../support/cases.ts'
+import { share } from '../../support/cases.ts'
 import { drawListingCase, protocolListingOf } from '../../support/listings.ts'
 import { digestOf, hear, play, scenarioOf } from '../../support/play.ts'
 import { share } from '../../support/sample.ts'
@@ -26,7 +26,7 @@ function calledIn(raw, round) {
   return called
 }
 
-describe.each(someOf(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum', 'swim'], 1))(
+describe.each(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum', 'swim'])(
   '%s',
   (protocol) => {
     test('a call sets the partner of the first round that starts at or after it', () => {
@@ -55,7 +55,7 @@ describe.each(someOf(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'pus
   },
 )
 
-describe.each(someOf(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum'], 1))(
+describe.each(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum'])(
   'only my calls in %s',
   (protocol) => {
     test('silence the other nodes for one round', () => {

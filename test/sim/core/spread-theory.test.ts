@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { spreadScenario, spreadTrials } from '../../../src/experiments/spread.ts'
 import { type Exchange, spreadTheory } from '../../../src/sim/core/spread-theory.ts'
-import { share, slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
+import { share, slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 
 interface Row {
@@ -27,7 +27,7 @@ const ways: Readonly<Record<string, Exchange>> = {
 }
 
 describe('the chain agrees with published trials', () => {
-  for (const [row, exchange] of someOf(Object.entries(ways), 1))
+  for (const [row, exchange] of Object.entries(ways))
     for (const { n, trials, mean_rounds, sd } of figures.spread.rows[row] ?? [])
       test(`${row}, ${n} nodes, ${trials} trials`, () => {
         const theory = spreadTheory(n, exchange, 1)

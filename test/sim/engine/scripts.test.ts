@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
 import { protocolListingOf } from '../../../src/sim/script/listings/registry.ts'
-import { IS_FULL, someOf } from '../../support/cases.ts'
+import { IS_FULL } from '../../support/cases.ts'
 import { MAP_SCENARIO } from '../../support/map-script.ts'
 import { digestOf, endTick, play, scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
@@ -102,7 +102,7 @@ describe('scripted nodes', () => {
     ['before it starts, for it is none', 'let memberList = 3 +'],
   ] as const
 
-  test.each(someOf(endings, 1))(
+  test.each(endings)(
     'crash where the script fails %s while the others continue, in workers and on one thread alike',
     async (_, failing) => {
       const scenario = scripted(failing)

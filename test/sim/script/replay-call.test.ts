@@ -11,7 +11,7 @@ import {
   replayCall,
 } from '../../../src/sim/script/replay-call.ts'
 import { type ScriptState, scriptProtocol } from '../../../src/sim/script/script-protocol.ts'
-import { IS_FULL, share, someOf, TIMEOUT_MS } from '../../support/cases.ts'
+import { IS_FULL, slowShare, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { HEAD } from '../../support/diagnostics.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { drawListingCase, PROTOCOL_LISTINGS, programOf } from '../../support/listings.ts'
@@ -53,7 +53,7 @@ function hookCallsOf(
 /** The sampling interval for the messages and rounds of a fuzzed run. */
 const STRIDE = IS_FULL ? 7 : 50
 /** How many calls of each protocol are compared. */
-const CALLS = IS_FULL ? share(1000) : 10
+const CALLS = IS_FULL ? slowShare(1000) : 10
 
 /** Replays a sample of a fuzzed run's messages and rounds, in our interpreter and as native JavaScript. */
 function followFuzzCase(listing: ProtocolListing, number: number, wanted: number): readonly Both[] {

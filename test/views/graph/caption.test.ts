@@ -7,7 +7,7 @@ import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/c
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
-import { slowTest, someOf } from '../../support/cases.ts'
+import { slowTest } from '../../support/cases.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
 import { drawAt } from '../../support/open-run.ts'
 
@@ -202,10 +202,7 @@ test('a node that has left, or has yet to join, is not called down', async () =>
 })
 
 describe.each(
-  someOf(
-    WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name),
-    2,
-  ),
+  WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name),
 )('under %s', (protocol) => {
   test('every number in the caption is in the frame, from the start to a detected kill', async () => {
     const run = await opening()

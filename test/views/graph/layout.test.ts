@@ -10,7 +10,7 @@ import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
 import { isGivenUp } from '../../../src/views/graph/layout/links.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
-import { IS_FULL, someOf } from '../../support/cases.ts'
+import { IS_FULL, IS_NIGHTLY, someOf } from '../../support/cases.ts'
 import { drawGraph, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -51,7 +51,7 @@ describe.each([
   ...(IS_FULL
     ? [
         [40, 12],
-        [256, 16],
+        [IS_NIGHTLY ? 256 : 140, 16],
       ]
     : []),
 ])('with %i nodes', (nodes, timeoutRounds) => {

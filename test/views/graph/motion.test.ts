@@ -21,7 +21,7 @@ import { sceneInputOf } from '../../../src/views/graph/scene-input.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { endKey } from '../../../src/views/graph/transitions.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
-import { slowTest, someOf } from '../../support/cases.ts'
+import { IS_NIGHTLY, slowTest, someOf } from '../../support/cases.ts'
 import { drawGraph, labelsAt, labelsOf, SCREENS, textsOf, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -48,7 +48,8 @@ async function stepMessage(run, direction = 1) {
 }
 
 describe.each(someOf([5, 12, 40], 1))('among %i nodes', (nodes) => {
-  test.each(someOf(range(nodes), 1))(
+  const victims = range(0, nodes, nodes > 12 && !IS_NIGHTLY ? 9 : 1)
+  test.each(someOf(victims, 1))(
     'n%i leaves when it is detected, over no other node, and comes back to its home',
     async (victim) => {
       const actions = [

@@ -12,7 +12,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { contains } from '../../../src/ui/draw/geometry.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { hasRoundMark } from '../../../src/views/graph/layers/spread.ts'
-import { IS_FULL, share, someOf } from '../../support/cases.ts'
+import { IS_FULL, slowShare, someOf } from '../../support/cases.ts'
 import { areasByLevel, drawGraph, labelsAt, labelsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -267,7 +267,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
   for (const { name } of someOf(LOCAL_REGISTRY.protocols.filter(hasStamps), 1))
     invariant(
       `with ${name}`,
-      IS_FULL ? share(60) : 1,
+      IS_FULL ? slowShare(60) : 1,
       { protocols: [name], nodes: { min: 4, max: 7 }, rounds: { min: 4, max: 24 } },
       async ({ scenario, rounds }, rng) => {
         const run = openLocalRun(scenario)

@@ -5,7 +5,7 @@ import { distance, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { NAMED_RADIUS } from '../../../src/views/graph/layout/fit.ts'
-import { IS_FULL, someOf } from '../../support/cases.ts'
+import { combinations, IS_FULL } from '../../support/cases.ts'
 import { drawGraph, labelsOf, SCREENS } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -57,9 +57,15 @@ function expectNoOverlap({ input, scene }, where) {
   expect(nearest, `nodes, ${where}`).toBeGreaterThan(2 * radius)
 }
 
-describe.each(IS_FULL ? [4, 5, 12, 24, 40, 256] : [5, 12])('with %i nodes', (nodes) => {
-  const setups = nodes > 40 ? ['timestamps', 'rumour'] : Object.keys(SETUPS)
-  test.each(someOf(setups, 1))('nothing on the graph of %s overlaps', async (name) => {
+const SETUP_NAMES = Object.keys(SETUPS)
+const FULL_CASES = [
+  ...combinations(SETUP_NAMES, [5, 4]),
+  ...combinations(SETUP_NAMES, [12, 24, 40]),
+  ...combinations(['timestamps', 'rumour'], [256]),
+]
+
+describe('nothing on the graph overlaps', () => {
+  test.each(IS_FULL ? FULL_CASES : combinations(['timestamps'], [5, 12]))('for %s with %i nodes', async (name, nodes) => {
     const { ticksPerRound } = scenarioOf(SETUPS[name]).params
     const actions = [
       { at: 6 * ticksPerRound, kind: 'kill', node: 2 },
@@ -67,8 +73,7 @@ describe.each(IS_FULL ? [4, 5, 12, 24, 40, 256] : [5, 12])('with %i nodes', (nod
     ]
     const run = openLocalRun(scenarioOf({ ...SETUPS[name], nodes, actions }))
     const check = async (when) => {
-      for (const [screen, view] of Object.entries(SCREENS))
-        for (const t of nodes > 12 ? [en] : [en, zh])
+      for (const [[screen, view], t] of combinations(Object.entries(SCREENS), nodes > 12 ? [en] : [en, zh]))
           expectNoOverlap(await drawGraph(run, view, t), `${when}, ${screen}, ${t.language}`)
     }
     for (const round of nodes > 40 ? [6.1, 26] : [0, 6.1, 12, 15.5, 26]) {

@@ -9,7 +9,7 @@ import { flyingCopies } from '../../../src/views/graph/layers/cards.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { distanceToBox } from '../../../src/views/graph/layout/list-placement.ts'
 import { graphScene } from '../../../src/views/graph/scene.ts'
-import { IS_FULL, someOf } from '../../support/cases.ts'
+import { combinations, IS_FULL, someOf } from '../../support/cases.ts'
 import { drawGraph, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -75,7 +75,7 @@ test('the Undo button that a first fault brings moves no node', async () => {
 test.each(someOf([2, 3, 4, 5, 6, 8, 12, 16, 24, 40, 100], 1))(
   'at any size, %i nodes and their lists are in the room and under no tool',
   async (nodes) => {
-    const sizes = someOf(cross(range(312, 1500, 130), range(240, 800, 90)), 6)
+    const sizes = someOf(combinations(range(312, 1500, 130), range(240, 800, 90)), 6)
     for (const fault of [
       { kind: 'kill', node: 1 },
       { kind: 'partition', members: `0-${Math.floor(nodes / 3)}` },

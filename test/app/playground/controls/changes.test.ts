@@ -7,7 +7,6 @@ import { defaultScenario } from '../../../../src/session/session.ts'
 import { detectsFailures } from '../../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
-import { someOf } from '../../../support/cases.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
@@ -44,7 +43,7 @@ async function switchedTo(protocol, nodes = 5) {
   return run
 }
 
-describe.each(someOf(DECLARATIONS.filter(detectsFailures), 2))(
+describe.each(DECLARATIONS.filter(detectsFailures))(
   '$name',
   ({ name: protocol, mainParameter }) => {
     test('shows the same instant, with the failure detected and no false positive', async () => {

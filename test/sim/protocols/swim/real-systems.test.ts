@@ -4,7 +4,7 @@ import { measureSplit } from '../../../../scripts/docs/figures/split.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.ts'
 import { swim } from '../../../../src/sim/protocols/swim.ts'
 import { readEvents } from '../../../../src/sim/trace/reader.ts'
-import { slowTest, TIMEOUT_MS } from '../../../support/cases.ts'
+import { nightly, slowTest, TIMEOUT_MS } from '../../../support/cases.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 import { watch } from '../../../support/watch.ts'
 
@@ -21,11 +21,11 @@ test.each(swim.presets)('the preset $name meets its own timing assumptions', ({ 
 })
 
 // Real memberlist 0.2.2, with the starts and the cut spread over the period: the mean of 48 runs and its standard error.
-for (const [nodes, real, realError] of [
-  [10, 5.97, 0.1],
-  [12, 6.98, 0.09],
+for (const [nodes, real, realError, when] of [
+  [10, 5.97, 0.1, slowTest],
+  [12, 6.98, 0.09, nightly],
 ])
-  slowTest(
+  when(
     `${nodes} memberlist nodes cut in halves for 12 s still list ${real} members, and usually reunite`,
     () => {
       const { listed, standardError, reunited } = measureSplit(nodes, 100)

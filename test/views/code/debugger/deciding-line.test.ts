@@ -9,7 +9,6 @@ import { followRun } from '../../../../src/sim/engine/traced/call-replay.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
 import { createTrace } from '../../../../src/sim/trace/trace.ts'
 import { callOfStep, findDecidingLine } from '../../../../src/views/code/debugger/deciding-line.ts'
-import { someOf } from '../../../support/cases.ts'
 import { PROTOCOL_LISTINGS, type ProtocolListing } from '../../../support/listings.ts'
 
 const ROUNDS = 36
@@ -43,7 +42,7 @@ function* openedLines({ protocol: name, text, without }: ProtocolListing) {
   }
 }
 
-test.each(someOf(PROTOCOL_LISTINGS, 2))(
+test.each(PROTOCOL_LISTINGS)(
   '$protocol: each step opens on the line that has its effect',
   (listing) => {
     const opened = [...openedLines(listing)]
