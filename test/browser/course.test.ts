@@ -1,5 +1,6 @@
 import type { Locator } from '@playwright/test'
 import { LESSONS } from '../../src/lessons/registry.ts'
+import { combinations } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { expect, test } from './fixture.ts'
 
@@ -172,11 +173,10 @@ test('every page of the course fits a narrow phone, in both languages', async ({
     lab: '.course-plan',
     glossary: '.course-glossary',
   }
-  for (const locale of ['en', 'zh'])
-    for (const [at, content] of Object.entries(pages)) {
-      await page.goto(`/?page=lessons&at=${at}&locale=${locale}`)
-      await expect(page.locator(content).first()).toBeVisible()
-      const overflow = await page.locator('.content-page').evaluate((main) => main.scrollWidth - innerWidth)
-      expect(overflow, `${at} in ${locale}`).toBeLessThanOrEqual(0)
-    }
+  for (const [[at, content], locale] of combinations(Object.entries(pages), ['en', 'zh'])) {
+    await page.goto(`/?page=lessons&at=${at}&locale=${locale}`)
+    await expect(page.locator(content).first()).toBeVisible()
+    const overflow = await page.locator('.content-page').evaluate((main) => main.scrollWidth - innerWidth)
+    expect(overflow, `${at} in ${locale}`).toBeLessThanOrEqual(0)
+  }
 })

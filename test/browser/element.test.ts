@@ -22,9 +22,10 @@ async function openPost(page: Page, body: string): Promise<void> {
 const onElement = <T>(page: Page, action: (element: GossipPlaygroundElement) => Promise<T>) =>
   page.locator('gossip-playground').evaluate(action)
 
-test('the documented example runs its scenario and is controlled through its methods', {
-  tag: '@smoke',
-}, async ({ page, baseURL }) => {
+test('the documented example runs its scenario and is controlled through its methods', async ({
+  page,
+  baseURL,
+}) => {
   const docs = readFileSync(inProject('docs/embedding.md'), 'utf8')
   const [, example = ''] = /```html\n(<script src=.*?)```/s.exec(docs) ?? []
   await openPost(page, example.replace('https://example.org/gossip/', `${baseURL}`))

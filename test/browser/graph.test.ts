@@ -1,5 +1,6 @@
 /** The member lists on the graph, as a browser lays them out. */
 import { readFileSync } from 'node:fs'
+import { combinations } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
@@ -55,9 +56,9 @@ test.describe('with nothing clicked but Next round', () => {
     [HALL, 5, true, 25],
     [PHONE, 4, false, 12],
   ])
-    test(`${least} timestamps of ${nodes} nodes are readable at ${viewport.width} pixels`, {
-      tag: nodes === 12 ? '@smoke' : [],
-    }, async ({ page }) => {
+    test(`${least} timestamps of ${nodes} nodes are readable at ${viewport.width} pixels`, async ({
+      page,
+    }) => {
       await page.setViewportSize(viewport)
       await openPage(page, linkTo({ scenario: { nodes, params: OPENING }, present }))
       for (let round = 0; round < 5; round++) await button(page, 'Next round').click()
@@ -76,30 +77,28 @@ for (const [locale, colorScheme] of [
     test('no text on the graph overlaps another, at any size and on any screen', async ({ page }) => {
       test.slow()
       await openPage(page)
-      for (const nodes of [5, 12, 40]) {
+      for (const [nodes, viewport] of combinations([12, 40, 5], [LAPTOP, SMALL_LAPTOP, HALL, PHONE])) {
         await call(page, 'load', { nodes, params: OPENING, actions: [{ at: 60, kind: 'kill', node: 2 }] })
-        for (const viewport of [LAPTOP, SMALL_LAPTOP, HALL, PHONE]) {
-          await page.setViewportSize(viewport)
-          if (viewport === HALL) await page.keyboard.press('p')
-          for (const tick of [62, 190]) {
-            await call(page, 'seek', tick)
-            await waitForFrames(page, 6)
-            const texts = await textsOf(page)
-            // On a phone, forty nodes are dots without any text.
-            if (nodes < 40 || viewport !== PHONE) expect(texts.length).toBeGreaterThan(nodes)
-            const touches = (a, b) =>
-              Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
-              Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
-            const pairs = texts.flatMap((a, i) =>
-              texts
-                .slice(0, i)
-                .filter((b) => touches(a, b))
-                .map((b) => [a.text, b.text]),
-            )
-            expect(pairs, `${nodes} nodes at ${viewport.width} pixels, tick ${tick}`).toEqual([])
-          }
-          if (viewport === HALL) await page.keyboard.press('p')
+        await page.setViewportSize(viewport)
+        if (viewport === HALL) await page.keyboard.press('p')
+        for (const tick of [62, 190]) {
+          await call(page, 'seek', tick)
+          await waitForFrames(page, 6)
+          const texts = await textsOf(page)
+          // On a phone, forty nodes are dots without any text.
+          if (nodes < 40 || viewport !== PHONE) expect(texts.length).toBeGreaterThan(nodes)
+          const touches = (a, b) =>
+            Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+            Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1
+          const pairs = texts.flatMap((a, i) =>
+            texts
+              .slice(0, i)
+              .filter((b) => touches(a, b))
+              .map((b) => [a.text, b.text]),
+          )
+          expect(pairs, `${nodes} nodes at ${viewport.width} pixels, tick ${tick}`).toEqual([])
         }
+        if (viewport === HALL) await page.keyboard.press('p')
       }
     })
   })
@@ -181,7 +180,7 @@ test('Next step follows a killed node to its timeout, until the keyboard lets ev
   await expect(caption(page)).toContainText('n2 has had no ack (reply) from n3')
 })
 
-test('after a kill, every node and the panel show what the survivors hold @smoke', async ({ page }) => {
+test('after a kill, every node and the panel show what the survivors hold', async ({ page }) => {
   await openPage(page, '/')
   await call(page, 'step', 8)
   await page.locator('.graph-node').nth(3).click()

@@ -1,4 +1,6 @@
 /** The whole guide, in the viewports that browsers leave on laptops and phones. */
+
+import { atNight } from '../support/sample.ts'
 import { beliefsOf, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 
@@ -63,9 +65,11 @@ const textsUnderTools = (page: Page) =>
 
 for (const [width, height] of [
   [1366, 650],
-  [1536, 730],
-  [390, 664],
   [360, 640],
+  ...atNight([
+    [1536, 730],
+    [390, 664],
+  ]),
 ])
   test(`at ${width}×${height} each prompt is in view with its control, and no node is covered`, async ({
     page,

@@ -126,7 +126,7 @@ test('a link to an expensive cluster shows its cost before any worker starts', a
 })
 
 for (const raw of LARGE_SCENARIOS)
-  test(`a large ${raw.protocol} cluster matches Node in one to four workers`, async ({ page }) => {
+  test(`a large ${raw.protocol} cluster matches Node in one worker and in several`, async ({ page }) => {
     await expectAsInOneThread(async (workers, rounds) => {
       await openPage(page, `/?workers=${workers}`)
       return page.evaluate(recordResponses, { raw, rounds })

@@ -3,11 +3,13 @@ import type { Answer, Question } from '../../src/lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../../src/lessons/lesson-text.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { loadAllMessages } from '../../src/locales/index.ts'
-import { play, scenarioOf, traceOf } from '../support/play.ts'
+import { scenarioOf } from '../support/play.ts'
+import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { showPage, switchToChinese } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
+import { outcomeOf } from './lesson-outcome.ts'
 
 const PRIME = '.lesson-foot .prime'
 const SKIP = '.lesson-foot:has([role=status]) .quiet'
@@ -54,15 +56,6 @@ async function skipRun(page: Page): Promise<void> {
   await page.evaluate((skip) => document.querySelector<HTMLElement>(skip)?.focus(), SKIP)
   await page.keyboard.press('Enter')
   await expect(answered).toBeVisible({ timeout: 60_000 })
-}
-
-/** Computes the outcome of a question on a single thread. */
-function outcomeOf(question: Question) {
-  const scenario = scenarioOf(question.scenario)
-  const played = { scenario, trace: traceOf(scenario, play(scenario, question.lastRound)) }
-  const tick = question.end(played)
-  if (tick === null) throw new Error('the run has no answer')
-  return { tick, answer: question.answer(played, tick), figures: question.figures(played, tick) }
 }
 
 /** Returns a wrong answer, if the question can have one. */
@@ -118,7 +111,8 @@ const PLAYED: Readonly<Record<string, readonly Play[]>> = {
   ],
 }
 
-for (const { name, load } of LESSONS.filter(({ name }) => !(name in PLAYED)))
+// phone-lessons.test.ts checks the same texts of every lesson.
+for (const { name, load } of atNight(LESSONS.filter(({ name }) => !(name in PLAYED))))
   test(`the lesson "${name}" asks its questions and reports the run's outcomes`, async ({ page }) => {
     const [{ questions }, texts] = await load()
     const words = await loadAllMessages('en')

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { TWELVE_NODE_DIGEST } from '../support/opening.ts'
+import { atNight } from '../support/sample.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
@@ -25,7 +26,8 @@ async function followPrompt(page: Page, prompt: string): Promise<void> {
 
 for (const viewport of [
   { width: 1440, height: 900 },
-  { width: 390, height: 844 },
+  // guide.test.ts follows the same prompts on a phone.
+  ...atNight([{ width: 390, height: 844 }]),
 ])
   test(`at ${viewport.width} pixels, the guide leads from five full tables to a timeout, and on to a false positive`, async ({
     page,

@@ -1,8 +1,12 @@
 /** On a phone every question is read, answered and resolved below its picture, without scrolling. */
 import type { Locator } from '@playwright/test'
+import { fillFigures } from '../../src/lessons/lesson-text.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
+import { loadAllMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
+import { combinations } from '../support/sample.ts'
 import { expect, test } from './fixture.ts'
+import { outcomeOf } from './lesson-outcome.ts'
 
 const INPUTS = '.choice-answer, .nodes-guess button:enabled, .number-guess input, .drawing'
 
@@ -41,25 +45,31 @@ for (const language of LANGUAGES)
       }
     })
 
-    for (const { name, load } of LESSONS)
+    const lessons = combinations(LESSONS, LANGUAGES).filter(([, one]) => one === language)
+    for (const [{ name, load }] of lessons)
       test(`"${name}" is answered with the picture in view, and no result moves it`, async ({ page }) => {
         const [{ questions }, texts] = await load()
+        const t = await loadAllMessages(language)
         const stage = page.locator('main')
         const prime = page.locator('.lesson-foot .prime')
         const scene = page.locator('.lesson-scene')
+        const heading = page.locator('.lesson-place > h2')
         const inputs = page.locator(INPUTS)
         const skip = page.locator('.lesson-foot:has([role=status]) .quiet')
         const result = page.locator('.lesson-happened')
         await page.goto(`/?lesson=${name}`)
-        for (const [at, { form, offersSliders }] of questions.entries()) {
-          await expect(scene).toHaveText(texts[language].questions[at].scene)
+        for (const [at, question] of questions.entries()) {
+          const { form, offersSliders } = question
+          const text = texts[language].questions[at]
+          await expect(scene).toHaveText(text.scene)
           await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
           await expectInSight(stage.or(scene).or(prime))
           const box = await stage.boundingBox()
           expect(box?.height).toBeGreaterThan(300)
 
           await prime.tap()
-          await expectInSight(page.locator('.lesson-place > h2').or(inputs).or(prime))
+          await expect(heading).toHaveText(text.question)
+          await expectInSight(heading.or(inputs).or(prime))
           for (const input of form.kind === 'order' ? await inputs.all() : [inputs.last()]) await input.tap()
           expect(await stage.boundingBox(), 'while answering').toEqual(box)
 
@@ -68,11 +78,13 @@ for (const language of LANGUAGES)
           // A short run may have ended already.
           await skip.evaluateAll(([button]: HTMLElement[]) => button?.click())
           await result.waitFor()
+          await expect(result).toHaveText(fillFigures(text.happened, outcomeOf(question).figures, t))
           await expectInSight(result.or(page.locator('.lesson-reply')).or(prime))
           expect(await stage.boundingBox(), 'with the result').toEqual(box)
 
           await prime.tap()
           await expectInSight(stage.or(page.locator('.lesson-why h3')))
+          await expect(page.locator('.lesson-why')).toContainText(text.why)
           // The sliders add a row to the header.
           if (!offersSliders) expect(await stage.boundingBox(), 'with the explanation').toEqual(box)
           if (at < questions.length - 1) await prime.tap()

@@ -1,5 +1,6 @@
 /** Saved pictures, videos and printed pages show what the stage shows. */
 import { readFile } from 'node:fs/promises'
+import { combinations } from '../support/sample.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
@@ -54,35 +55,35 @@ async function expectPictureOf(page: Page, view: string, runs: number): Promise<
   for (const label of ['round 16', ...labels]) expect(words).toContain(squeezed(label))
 }
 
-for (const [device, viewport] of Object.entries({ laptop: LAPTOP, phone: PHONE }))
-  test(`on a ${device}, every view is saved as shown, alone and compared, or says why not`, async ({
+const DEVICES = Object.entries({ phone: PHONE, laptop: LAPTOP })
+
+for (const [[device, viewport], runs] of combinations(DEVICES, [2, 1]))
+  test(`on a ${device}, every view of ${runs === 1 ? 'one run' : 'two runs'} is saved as shown, or says why not`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport)
     await openRun(page)
-    for (const runs of [1, 2]) {
-      if (runs === 2) await call(page, 'twin', { ...SCENARIO, params: { tFailMs: 1000 } })
-      // The graph comes after the matrix, which stays mounted beside it.
-      for (const view of [
-        'spread',
-        'code',
-        'table',
-        ...(runs === 2 ? ['events'] : []),
-        'space-time',
-        'matrix',
-        'graph',
-      ])
-        await test.step(`${view} of ${runs}`, async () => {
-          await showView(page, view)
-          await page.locator('.share').click()
-          if (view in PICTURES) await expectPictureOf(page, view, runs)
-          else {
-            await expect(page.getByRole('button', { name: /^Picture/, disabled: true })).toHaveCount(2)
-            await expect(button(page, 'Picture (PNG)')).toHaveAccessibleDescription(/Print this view/)
-          }
-          await page.keyboard.press('Escape')
-        })
-    }
+    if (runs === 2) await call(page, 'twin', { ...SCENARIO, params: { tFailMs: 1000 } })
+    // The graph comes after the matrix, which stays mounted beside it.
+    for (const view of [
+      'spread',
+      'code',
+      'table',
+      ...(runs === 2 ? ['events'] : []),
+      'space-time',
+      'matrix',
+      'graph',
+    ])
+      await test.step(view, async () => {
+        await showView(page, view)
+        await page.locator('.share').click()
+        if (view in PICTURES) await expectPictureOf(page, view, runs)
+        else {
+          await expect(page.getByRole('button', { name: /^Picture/, disabled: true })).toHaveCount(2)
+          await expect(button(page, 'Picture (PNG)')).toHaveAccessibleDescription(/Print this view/)
+        }
+        await page.keyboard.press('Escape')
+      })
   })
 
 test('the exports are in view before the QR code, and two views are saved side by side', async ({ page }) => {

@@ -1,5 +1,6 @@
 /** Every view shows the stage's step. */
 import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
+import { IS_NIGHTLY } from '../support/sample.ts'
 import { showView, VIEW_NAMES } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
@@ -14,7 +15,10 @@ async function nodesIn(page, view) {
   return [...new Set(text.match(/\d+/g))].sort()
 }
 
-for (const { name, holds } of PROTOCOLS)
+/** Gossiped lists, probes, a node table and a partial view. */
+const ONE_OF_EACH_KIND = ['timestamps', 'swim', 'push-sum', 'peer-sampling']
+
+for (const { name, holds } of PROTOCOLS.filter(({ name }) => IS_NIGHTLY || ONE_OF_EACH_KIND.includes(name)))
   test(`every view shows the same steps of ${name}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await openPage(page)

@@ -1,4 +1,6 @@
 /** One script, unchanged, from five nodes to ten thousand. */
+
+import { atNight } from '../support/sample.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 /** Long enough that nobody is suspected by mistake, and that the test ends before the killed node is. */
@@ -13,7 +15,7 @@ const newest = (stamps: readonly (number | null)[]): number => Math.max(...stamp
 const showsRound = (page: Page, round: number) =>
   expect(page.locator('.position b')).toHaveText(`round ${round}`, SLOW)
 
-for (const nodes of [5, 64, 256, 4096, 10_000])
+for (const nodes of [5, 256, 10_000, ...atNight([64, 4096])])
   test(`${nodes} nodes: load, step, kill, step back, act in the past, undo, redo, share and reload`, async ({
     page,
     context,

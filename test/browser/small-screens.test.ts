@@ -1,4 +1,6 @@
 /** Phones on their side, and phones whose browser has a large font. */
+
+import { atNight } from '../support/sample.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 /** Sets the window's size and the browser's default font, which media queries follow too. */
@@ -37,12 +39,14 @@ const roomForChoice = (page: Page, name: string) =>
 for (const [width, height, fontPercent] of [
   [750, 342, 100],
   [667, 375, 100],
-  [360, 640, 100],
-  [360, 640, 125],
   [360, 640, 200],
   [390, 664, 125],
-  [390, 664, 150],
-  [390, 664, 200],
+  ...atNight([
+    [360, 640, 100],
+    [360, 640, 125],
+    [390, 664, 150],
+    [390, 664, 200],
+  ]),
 ] as const)
   test(`${width}×${height} with the font at ${fontPercent}% shows named nodes, the prompt, Play and whole captions`, async ({
     page,

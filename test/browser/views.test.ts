@@ -133,7 +133,7 @@ test('the matrix is navigated by keyboard, and a cell lists the messages that ca
   expect(then.timestamps[10]?.[11], 'at that moment it had just learned it').toBe(timestamps[10]?.[11])
 })
 
-test('the matrix is sorted, and a click inspects the cell under the pointer @smoke', async ({ page }) => {
+test('the matrix is sorted, and a click inspects the cell under the pointer', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 16)
   await call(page, 'act', { kind: 'kill', node: 0 })

@@ -34,7 +34,7 @@ export function combinations<const Lists extends readonly (readonly unknown[])[]
   return Array.from({ length }, (_, row) => lists.map((list) => list[row % list.length]) as Combination)
 }
 
-/** Further cases for the nightly run, which repeat a test at another size or in another browser. */
+/** Further cases for the nightly run, of a kind that other cases already cover. */
 export function atNight<const Case>(cases: readonly Case[]): readonly Case[] {
   return IS_NIGHTLY ? cases : []
 }

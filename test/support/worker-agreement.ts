@@ -3,6 +3,7 @@ import { deepStrictEqual } from 'node:assert'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { joinRoundSamples } from '../../src/sim/engine/fast/round-sample.ts'
 import { columnFrom, openLocalCluster } from './local-cluster.ts'
+import { atNight } from './sample.ts'
 
 /** One protocol sends its lists in packed buffers, the other sends objects. */
 export const LARGE_SCENARIOS = [
@@ -31,7 +32,7 @@ export async function expectAsInOneThread(
 ): Promise<void> {
   const here = openLocalCluster(1)
   try {
-    for (const workers of [1, 2, 3, 4]) {
+    for (const workers of [1, 3, ...atNight([2, 4])]) {
       const { scenario, member, responses } = await record(workers, ROUNDS)
       const theirs = joinRoundSamples(responses.map((text) => JSON.parse(text, revive)))
       const ours = await columnFrom(here, { scenario, member, rounds: ROUNDS })

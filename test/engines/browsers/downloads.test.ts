@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { inProject } from '../../../scripts/project.mjs'
 import { findBrowser, findHeadlessShell } from '../../../scripts/testing/find-browser.mjs'
 import { findProgram } from '../../../scripts/testing/find-program.mjs'
+import { IS_NIGHTLY } from '../../support/sample.ts'
 import { startChromium } from './chromium.ts'
 import { startFirefox } from './firefox.ts'
 import { serveWatched } from './site.ts'
@@ -98,6 +99,23 @@ const trialWorker = readFileSync(
 )
 const files = assets.filter((file) => !trialWorker.includes(file))
 
+/** The entry, the styles, a language, a page, the editor, a worker, and a worker that another starts. */
+const ONE_OF_EACH_KIND = [
+  'index',
+  'style',
+  'zh',
+  'lessons',
+  'edit-pane',
+  'coordinator.worker',
+  'timestamps.worker',
+]
+
+function isDroppedIn(engine: string, chunk: string): boolean {
+  if (IS_NIGHTLY || ONE_OF_EACH_KIND.includes(chunk)) return true
+  // The protocols' workers all load in the same way.
+  return engine === 'Chromium' && !PROTOCOLS.some((protocol) => chunk === `${protocol}.worker`)
+}
+
 const soon = (claim: () => unknown) => vi.waitFor(claim, { timeout: 45_000, interval: 100 })
 
 for (const { name, program, start } of ENGINES)
@@ -134,9 +152,7 @@ for (const { name, program, start } of ENGINES)
         expect((await visibleTexts('.position b'))[0]).toMatch(new RegExp(`^\\D+${round}\\D*$`)),
       )
 
-    // The protocols' workers all load in the same way, so one engine tries them all.
-    const skipped = name === 'Chromium' ? [] : PROTOCOLS.slice(0, -1).map((protocol) => `${protocol}.worker`)
-    test.each(files.filter((file) => !skipped.includes(nameOf(file))).map((file) => [nameOf(file), file]))(
+    test.each(files.filter((file) => isDroppedIn(name, nameOf(file))).map((file) => [nameOf(file), file]))(
       '%s',
       async (chunk, file) => {
         const use = USES[chunk] ?? {}

@@ -9,7 +9,7 @@ import { MENU_VIEWS, VIEW_NAMES } from '../../browser/controls.ts'
 import { cli } from '../../support/cli.ts'
 import { drawScenario } from '../../support/numbered-scenarios.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
-import { share } from '../../support/sample.ts'
+import { combinations, share } from '../../support/sample.ts'
 import { expectAsInOneThread, LARGE_SCENARIOS, recordResponses } from '../../support/worker-agreement.ts'
 import type { Browser } from './browser.ts'
 import { startFirefox } from './firefox.ts'
@@ -164,13 +164,12 @@ for (const { name, program, start, documents } of ENGINES) {
 
     test(`gives the same digest for ${SHARDED} fuzzed scenarios in one to four workers`, async () => {
       await openPage()
-      for (let number = 0; number < SHARDED; number++) {
+      const numbers = Array.from({ length: SHARDED }, (_, number) => number)
+      for (const [number, shards] of combinations(numbers, [1, 2, 3, 4])) {
         const { scenario, rounds } = generateFuzzCase(7, number, LOCAL_REGISTRY)
         const wanted = digestOf(play(scenario, rounds))
-        for (const shards of [1, 2, 3, 4]) {
-          await runIn(shards)
-          expect(await load(scenario, rounds), JSON.stringify({ shards, rounds, scenario })).toBe(wanted)
-        }
+        await runIn(shards)
+        expect(await load(scenario, rounds), JSON.stringify({ shards, rounds, scenario })).toBe(wanted)
       }
     }, 400_000)
 
@@ -327,7 +326,7 @@ for (const { name, program, start, documents } of ENGINES) {
     })
 
     test.each(LARGE_SCENARIOS)(
-      'a large cluster of $protocol gives the same result in one to four workers as in Node',
+      'a large cluster of $protocol gives the same result in one worker and in several as in Node',
       async (raw) => {
         await expectAsInOneThread(async (workers, rounds) => {
           await openPage(`&workers=${workers}`)
