@@ -1,5 +1,4 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { atNight, combinations } from '../support/cases.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 

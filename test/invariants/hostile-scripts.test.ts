@@ -16,9 +16,7 @@ function runWith(text: string) {
 }
 
 describe('a malicious script', () => {
-  test.each(
-    HOSTILE_SCRIPTS.map((text) => [text.slice(-60), text] as const),
-  )('%j', (_, text) => {
+  test.each(HOSTILE_SCRIPTS.map((text) => [text.slice(-60), text] as const))('%j', (_, text) => {
     const { engine, chunks } = runWith(text)
     const [crash] = engine.crashes
     const diagnostic = unpackDiagnostic(crash?.message ?? '')

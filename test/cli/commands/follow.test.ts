@@ -17,22 +17,19 @@ const variants = DECLARATIONS.flatMap((declaration) => {
   return [['defaults', {}], ...presets, ...choices].map(([name, params]) => [declaration.name, name, params])
 })
 
-test.each(variants)(
-  '%s, %s has a listing with the same digest, or none',
-  async (protocol, _, params) => {
-    const scenario = scenarioOf({ protocol, nodes: 5, params, actions: [{ at: 60, kind: 'kill', node: 2 }] })
-    const text = scriptOf(scenario)
-    const { code, stderr } = await follow(scenario)
-    if (text === null) {
-      expect(code).not.toBe(0)
-      expect(stderr).toContain('has no script to trace')
-    } else {
-      expect(code, stderr).toBe(0)
-      const digestOf = (input) => simulate(input, { rounds: 30 }).digest
-      expect(digestOf({ ...scenario, code: { text } })).toBe(digestOf(scenario))
-    }
-  },
-)
+test.each(variants)('%s, %s has a listing with the same digest, or none', async (protocol, _, params) => {
+  const scenario = scenarioOf({ protocol, nodes: 5, params, actions: [{ at: 60, kind: 'kill', node: 2 }] })
+  const text = scriptOf(scenario)
+  const { code, stderr } = await follow(scenario)
+  if (text === null) {
+    expect(code).not.toBe(0)
+    expect(stderr).toContain('has no script to trace')
+  } else {
+    expect(code, stderr).toBe(0)
+    const digestOf = (input) => simulate(input, { rounds: 30 }).digest
+    expect(digestOf({ ...scenario, code: { text } })).toBe(digestOf(scenario))
+  }
+})
 
 test.each([
   ['consul', 'dialect=paper'],

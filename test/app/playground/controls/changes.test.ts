@@ -43,25 +43,22 @@ async function switchedTo(protocol, nodes = 5) {
   return run
 }
 
-describe.each(DECLARATIONS.filter(detectsFailures))(
-  '$name',
-  ({ name: protocol, mainParameter }) => {
-    test('shows the same instant, with the failure detected and no false positive', async () => {
-      const figures = tradeOffOf(await switchedTo(protocol))
-      expect(figures).toMatchObject({ atMs: 15_000, detection: { node: 3 }, falsePositives: { givenUp: 0 } })
-      expect(figures.detection.ms).toBeGreaterThan(0)
-    })
+describe.each(DECLARATIONS.filter(detectsFailures))('$name', ({ name: protocol, mainParameter }) => {
+  test('shows the same instant, with the failure detected and no false positive', async () => {
+    const figures = tradeOffOf(await switchedTo(protocol))
+    expect(figures).toMatchObject({ atMs: 15_000, detection: { node: 3 }, falsePositives: { givenUp: 0 } })
+    expect(figures.detection.ms).toBeGreaterThan(0)
+  })
 
-    test('gives up running nodes at the low end of its slider', async () => {
-      const run = await switchedTo(protocol, 12)
-      const { name, minimum } = mainParameter(stateOf(run).scenario.params, 12)
-      await run.rerun((base) => withSetting(base, name, minimum, run.registry))
-      // SWIM suspects no running node unless its probes are lost.
-      if (protocol === 'swim') await run.rerun((base) => withSetting(base, 'loss', 40, run.registry))
-      expect(tradeOffOf(run).falsePositives.givenUp).toBeGreaterThan(0)
-    })
-  },
-)
+  test('gives up running nodes at the low end of its slider', async () => {
+    const run = await switchedTo(protocol, 12)
+    const { name, minimum } = mainParameter(stateOf(run).scenario.params, 12)
+    await run.rerun((base) => withSetting(base, name, minimum, run.registry))
+    // SWIM suspects no running node unless its probes are lost.
+    if (protocol === 'swim') await run.rerun((base) => withSetting(base, 'loss', 40, run.registry))
+    expect(tradeOffOf(run).falsePositives.givenUp).toBeGreaterThan(0)
+  })
+})
 
 test('switching back to a protocol returns to its settings', async () => {
   const run = await switchedTo('swim')

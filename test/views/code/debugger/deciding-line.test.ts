@@ -42,26 +42,23 @@ function* openedLines({ protocol: name, text, without }: ProtocolListing) {
   }
 }
 
-test.each(PROTOCOL_LISTINGS)(
-  '$protocol: each step opens on the line that has its effect',
-  (listing) => {
-    const opened = [...openedLines(listing)]
-    expect(opened.length).toBeGreaterThan(0)
-    for (const { happening, call, line } of opened) {
-      const { kind, node, from, after, changes, retries } = happening
-      if (kind === 'drop') expect(call).toBeNull()
-      else expect(call).toMatchObject({ node, from, position: after })
+test.each(PROTOCOL_LISTINGS)('$protocol: each step opens on the line that has its effect', (listing) => {
+  const opened = [...openedLines(listing)]
+  expect(opened.length).toBeGreaterThan(0)
+  for (const { happening, call, line } of opened) {
+    const { kind, node, from, after, changes, retries } = happening
+    if (kind === 'drop') expect(call).toBeNull()
+    else expect(call).toMatchObject({ node, from, position: after })
 
-      const ofFocus = changes.filter(({ member }) => member === KILLED)
-      const wanted = (ofFocus.length > 0 ? ofFocus : changes).map(
-        ({ member, to }) => `beliefs[${member}]=${to}`,
-      )
-      const made = line?.changes.map((change) => `${change.path}=${change.after}`) ?? []
-      if (wanted.length > 0) expect(made.filter((change) => wanted.includes(change))).not.toEqual([])
-      else if (retries[0]) expect(line?.sent[0]?.to).toBe(retries[0].flight.to)
-    }
-  },
-)
+    const ofFocus = changes.filter(({ member }) => member === KILLED)
+    const wanted = (ofFocus.length > 0 ? ofFocus : changes).map(
+      ({ member, to }) => `beliefs[${member}]=${to}`,
+    )
+    const made = line?.changes.map((change) => `${change.path}=${change.after}`) ?? []
+    if (wanted.length > 0) expect(made.filter((change) => wanted.includes(change))).not.toEqual([])
+    else if (retries[0]) expect(line?.sent[0]?.to).toBe(retries[0].flight.to)
+  }
+})
 
 test('a list opens on the entry that is taken, or on the condition that takes none', () => {
   const listing = { ...(PROTOCOL_LISTINGS[0] as ProtocolListing), without: { exchange: 'push-pull' } }
