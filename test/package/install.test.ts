@@ -25,6 +25,7 @@ import { QUIET_ARGS } from '../../scripts/testing/browser-args.mjs'
 import { findBrowser } from '../../scripts/testing/find-browser.mjs'
 import { PAGE_POLICY } from '../../src/cli/security-headers.ts'
 import { simulate } from '../../src/index.ts'
+import { IS_NIGHTLY } from '../support/sample.ts'
 
 const SCENARIO = { protocol: 'swim', nodes: 6, actions: [{ at: 100, kind: 'kill', node: 3 }] }
 const INSTALL_TIMEOUT_MS = 600_000
@@ -78,6 +79,8 @@ describe.each([
 ])('installed from %s', (name, source) => {
   const folder = join(base, name)
   const installed = join(folder, 'node_modules/gossip-playground')
+  // Both sources go through the same build, so a few tests show that it ran for git.
+  const detailTest = test.runIf(name === 'tarball' || IS_NIGHTLY)
   const command = (...args: string[]) => run(folder, 'npx', '--no', '--', 'gossip-playground', ...args)
 
   beforeAll(async () => {
@@ -112,26 +115,26 @@ describe.each([
       expect(readdirSync(join(folder, 'node_modules'))).not.toContain(tool)
   })
 
-  test('exports the JSON Schemas that the command prints', async () => {
+  detailTest('exports the JSON Schemas that the command prints', async () => {
     const path = createRequire(join(folder, 'package.json')).resolve('gossip-playground/schemas/plan.json')
     expect(JSON.parse(readFileSync(path, 'utf8'))).toEqual(JSON.parse(await command('schema', 'plan')))
   })
 
-  test("run gives the checkout's report, on one thread and on two", async () => {
+  detailTest("run gives the checkout's report, on one thread and on two", async () => {
     for (const shards of ['1', '2'])
       expect(JSON.parse(await command('run', 'scenario.json', '--rounds', '20', '--shards', shards))).toEqual(
         expected,
       )
   })
 
-  test('sweep finds its threads, and lessons its lazy chunks', async () => {
+  detailTest('sweep finds its threads, and lessons its lazy chunks', async () => {
     const plan = { measure: 'calm', trials: 2, across: { name: 'nodes', values: [2, 3] } }
     writeFileSync(join(folder, 'plan.json'), JSON.stringify(plan))
     expect(JSON.parse(await command('sweep', 'plan.json', '--jobs', '2'))).toMatchObject({ plan })
     expect(await command('lessons', 'gift')).toMatch(/^::/)
   })
 
-  test("simulate gives the checkout's report in Node, and bundled in a browser", async () => {
+  detailTest("simulate gives the checkout's report in Node, and bundled in a browser", async () => {
     const program = `import { simulate } from 'gossip-playground'
       globalThis.report = JSON.stringify(simulate(${JSON.stringify(SCENARIO)}, { rounds: 20 }))
       console.log(globalThis.report)`

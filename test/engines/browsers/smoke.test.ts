@@ -9,7 +9,7 @@ import { MENU_VIEWS, VIEW_NAMES } from '../../browser/controls.ts'
 import { cli } from '../../support/cli.ts'
 import { drawScenario } from '../../support/numbered-scenarios.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
-import { combinations, share } from '../../support/sample.ts'
+import { atNight, combinations, share } from '../../support/sample.ts'
 import { expectAsInOneThread, LARGE_SCENARIOS, recordResponses } from '../../support/worker-agreement.ts'
 import type { Browser } from './browser.ts'
 import { startFirefox } from './firefox.ts'
@@ -31,7 +31,7 @@ const ENGINES = [
     program: findProgram('firefox'),
     start: startFirefox,
     // It caches closed pages, and allows 512 workers.
-    documents: [256, 256, ...Array<number>(10).fill(64)],
+    documents: [...atNight([256, 256]), ...Array<number>(10).fill(64)],
   },
   {
     name: 'WebKit',

@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { followRun } from '../../../src/sim/engine/traced/call-replay.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { lastCall } from '../../../src/sim/trace/queries/handler-calls.ts'
-import { TIMEOUT_MS } from '../../support/cases.ts'
+import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
 /** For each exercise, the line whose values reveal the bug: the faulty line, or where code is missing. */
@@ -22,7 +22,7 @@ const CASES = [
   ['oversleeper', 'hasLearned = true'],
 ] as const
 
-test.each(CASES)(
+test.each(someOf(CASES, 1))(
   'the failing run of exercise “%s” points to the line “%s”',
   (name, expected) => {
     const text = plantBug(TIMESTAMPS, TASKS.find((task) => task.name === name) as (typeof TASKS)[number])

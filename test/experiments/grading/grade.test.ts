@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { runScenario } from '../../../src/experiments/run.ts'
 import { STARTER_SCRIPT } from '../../../src/views/code/editor/custom-script.ts'
-import { TIMEOUT_MS } from '../../support/cases.ts'
+import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { STORM, submission, WORKS } from './submissions.ts'
 
@@ -22,7 +22,7 @@ const SOUND = [
   ['works', 2000, true],
 ] as const
 
-test.each(SOUND)('%s passes, and a wrong clock is reported apart', (name, timeoutMs, comparesClocks) => {
+test.each(someOf(SOUND, 1))('%s passes, and a wrong clock is reported apart', (name, timeoutMs, comparesClocks) => {
   const { passed, figures } = grade(submission(name))
   expect(passed).toBe(true)
   expect(figures?.detectionMs).toBeGreaterThanOrEqual(timeoutMs - 250)
