@@ -77,7 +77,7 @@ for (const [locale, colorScheme] of [
     test('no text on the graph overlaps another, at any size and on any screen', async ({ page }) => {
       test.slow()
       await openPage(page)
-      for (const [nodes, viewport] of combinations([12, 40, 5], [LAPTOP, SMALL_LAPTOP, HALL, PHONE])) {
+      for (const [nodes, viewport] of combinations([5, 40, 12], [LAPTOP, SMALL_LAPTOP, HALL, PHONE])) {
         await call(page, 'load', { nodes, params: OPENING, actions: [{ at: 60, kind: 'kill', node: 2 }] })
         await page.setViewportSize(viewport)
         if (viewport === HALL) await page.keyboard.press('p')
@@ -180,7 +180,7 @@ test('Next step follows a killed node to its timeout, until the keyboard lets ev
   await expect(caption(page)).toContainText('n2 has had no ack (reply) from n3')
 })
 
-test('after a kill, every node and the panel show what the survivors hold', async ({ page }) => {
+test('after a kill, every node and the panel show what the survivors hold @smoke', async ({ page }) => {
   await openPage(page, '/')
   await call(page, 'step', 8)
   await page.locator('.graph-node').nth(3).click()

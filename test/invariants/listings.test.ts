@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { IS_NIGHTLY, share, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { share, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { drawListingCase, PROTOCOL_LISTINGS, type ProtocolListing } from '../support/listings.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 
@@ -41,13 +41,13 @@ describe('a teaching script reproduces its protocol’s runs, event for event', 
   })
 
   slowTest(
-    'in a large cluster, too, no call takes more steps than it may: Redis Cluster’s need the most',
+    'in the largest cluster, too, no call takes more steps than it may: Redis Cluster’s need the most',
     () => {
       const { text, without } = PROTOCOL_LISTINGS.find(
         ({ protocol }) => protocol === 'redis',
       ) as ProtocolListing
       const code = { text, members: '0' }
-      const scenario = scenarioOf({ protocol: 'redis', nodes: IS_NIGHTLY ? 256 : 96, params: without, code })
+      const scenario = scenarioOf({ protocol: 'redis', nodes: 256, params: without, code })
       const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
       engine.run(endTick(scenario, 12))
       expect(engine.crashes).toEqual([])

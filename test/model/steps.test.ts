@@ -7,7 +7,6 @@ import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { STALE } from '../../src/sim/core/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
-import { someOf } from '../support/cases.ts'
 import { PROTOCOL_LISTINGS } from '../support/listings.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -109,7 +108,7 @@ describe('SWIM', () => {
     )
   })
 
-  test.each(someOf(['paper', 'memberlist', 'serf'], 1))(
+  test.each(['paper', 'memberlist', 'serf'])(
     'reaches a suspicion in fewer than ten steps: %s',
     async (dialect) => {
       for (let seed = 1; seed <= 8; seed++) {
