@@ -1,7 +1,7 @@
 /** Runs detection trials: kills one member of a cluster and times how the others detect it. */
 
 import { isDeadOrRemoved, isSuspectedOrFailed, LIVE, UNKNOWN } from '../sim/core/belief.ts'
-import { findProtocol } from '../sim/core/protocol.ts'
+import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
 import { createRng, type Rng } from '../sim/core/rng.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
@@ -142,7 +142,7 @@ export function recordStages(ticks: DetectionTicks, beliefs: readonly number[], 
 
 /** Whether the protocol declares members dead on its own, rather than only suspecting them. */
 export function declaresDead(scenario: Scenario): boolean {
-  const { beliefs, keepsDead = false } = findProtocol(scenario, LOCAL_REGISTRY)
+  const { beliefs, keepsDead = false } = scenarioDeclaration(scenario, LOCAL_REGISTRY)
   return beliefs.some(isDeadOrRemoved) && !keepsDead
 }
 

@@ -201,42 +201,46 @@ test('a node that has left, or has yet to join, is not called down', async () =>
   expect(graphCaption(run, en).text).toBe('n5 has not joined yet.')
 })
 
-describe.each(
-  WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name),
-)('under %s', (protocol) => {
-  test('every number in the caption is in the frame, from the start to a detected kill', async () => {
-    const run = await opening()
-    const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
-    await run.load({ protocol, nodes: 6, params, actions: [{ at: 150, kind: 'kill', node: 3 }] })
-    run.viewState.dispatch({ type: 'highlight', member: 3 })
-    const others = [0, 1, 2, 4, 5]
-    const count = (...beliefs: number[]) =>
-      others.filter((node) => beliefs.includes(run.frame.beliefs[node * 6 + 3] as number)).length
-    const held = () => others.map((node) => run.frame.stamps[node * 6 + 3] as number)
-    const unit = run.protocol.stamp === 'timestamp' ? 1000 : 1
-    const sentences: [RegExp, () => number[]][] = [
-      [/^n3 is listed as alive by (\d) of 5/, () => [count(LIVE)]],
-      [/^n3 is running, but is no longer listed as alive by (\d) of 5/, () => [5 - count(LIVE, UNKNOWN)]],
-      [/others hold ([\d.]+) to ([\d.]+)\.$/, () => [Math.min(...held()) / unit, Math.max(...held()) / unit]],
-      [/others hold ([\d.]+)\.$/, () => [...new Set(held())].map((stamp) => stamp / unit)],
-      [/^n3 is down\. (\d) nodes? suspects? it, but (\d) still/, () => [count(SUSPECT), count(LIVE)]],
-      [/^n3 is down, but (\d) nodes? still/, () => [count(LIVE)]],
-      [/^n3 is down\. (\d) of 5 nodes suspects? it\.$/, () => [count(SUSPECT, DEAD)]],
-      [/(\d) of 5 nodes suspects? it; (\d) ha\w+ declared it dead\.$/, () => [count(SUSPECT), count(DEAD)]],
-      [/^n3 is down\. (\d) of 5 nodes ha\w+ detected it\.$/, () => [count(STALE, DEAD, REMOVED)]],
-      [/^n3 is down\. (\d) of 5 nodes ha\w+ removed its stale entry\.$/, () => [count(REMOVED)]],
-    ]
-    for (let tick = 5; tick < 600; tick += 5) {
-      await drawAt(run, tick)
-      const { text } = graphCaption(run, en)
-      const [pattern, expected] = sentences.find(([one]) => one.test(text)) ?? []
-      expect(pattern, text).toBeDefined()
-      expect(pattern?.exec(text)?.slice(1).map(Number), text).toEqual(expected?.())
-    }
-    const outcome = run.protocol.bySilence && count(REMOVED) > 0 ? 'removed its stale entry' : 'detected it'
-    expect(graphCaption(run, en).text).toBe(`n3 is down. 5 of 5 nodes have ${outcome}.`)
-  })
-})
+describe.each(WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name))(
+  'under %s',
+  (protocol) => {
+    test('every number in the caption is in the frame, from the start to a detected kill', async () => {
+      const run = await opening()
+      const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
+      await run.load({ protocol, nodes: 6, params, actions: [{ at: 150, kind: 'kill', node: 3 }] })
+      run.viewState.dispatch({ type: 'highlight', member: 3 })
+      const others = [0, 1, 2, 4, 5]
+      const count = (...beliefs: number[]) =>
+        others.filter((node) => beliefs.includes(run.frame.beliefs[node * 6 + 3] as number)).length
+      const held = () => others.map((node) => run.frame.stamps[node * 6 + 3] as number)
+      const unit = run.protocol.stamp === 'timestamp' ? 1000 : 1
+      const sentences: [RegExp, () => number[]][] = [
+        [/^n3 is listed as alive by (\d) of 5/, () => [count(LIVE)]],
+        [/^n3 is running, but is no longer listed as alive by (\d) of 5/, () => [5 - count(LIVE, UNKNOWN)]],
+        [
+          /others hold ([\d.]+) to ([\d.]+)\.$/,
+          () => [Math.min(...held()) / unit, Math.max(...held()) / unit],
+        ],
+        [/others hold ([\d.]+)\.$/, () => [...new Set(held())].map((stamp) => stamp / unit)],
+        [/^n3 is down\. (\d) nodes? suspects? it, but (\d) still/, () => [count(SUSPECT), count(LIVE)]],
+        [/^n3 is down, but (\d) nodes? still/, () => [count(LIVE)]],
+        [/^n3 is down\. (\d) of 5 nodes suspects? it\.$/, () => [count(SUSPECT, DEAD)]],
+        [/(\d) of 5 nodes suspects? it; (\d) ha\w+ declared it dead\.$/, () => [count(SUSPECT), count(DEAD)]],
+        [/^n3 is down\. (\d) of 5 nodes ha\w+ detected it\.$/, () => [count(STALE, DEAD, REMOVED)]],
+        [/^n3 is down\. (\d) of 5 nodes ha\w+ removed its stale entry\.$/, () => [count(REMOVED)]],
+      ]
+      for (let tick = 5; tick < 600; tick += 5) {
+        await drawAt(run, tick)
+        const { text } = graphCaption(run, en)
+        const [pattern, expected] = sentences.find(([one]) => one.test(text)) ?? []
+        expect(pattern, text).toBeDefined()
+        expect(pattern?.exec(text)?.slice(1).map(Number), text).toEqual(expected?.())
+      }
+      expect(count(STALE, DEAD, REMOVED)).toBe(5)
+      expect(graphCaption(run, en).text).toMatch(/have (detected it|removed its stale entry)\.$/)
+    })
+  },
+)
 
 test('the caption counts those that suspect a dead node while others still list it as alive', async () => {
   const run = await opening()

@@ -65,30 +65,33 @@ const FULL_CASES = [
 ]
 
 describe('nothing on the graph overlaps', () => {
-  test.each(IS_FULL ? FULL_CASES : combinations(['timestamps'], [5, 12]))('for %s with %i nodes', async (name, nodes) => {
-    const { ticksPerRound } = scenarioOf(SETUPS[name]).params
-    const actions = [
-      { at: 6 * ticksPerRound, kind: 'kill', node: 2 },
-      { at: 16 * ticksPerRound, kind: 'partition', members: '0-1' },
-    ]
-    const run = openLocalRun(scenarioOf({ ...SETUPS[name], nodes, actions }))
-    const check = async (when) => {
-      for (const [[screen, view], t] of combinations(Object.entries(SCREENS), nodes > 12 ? [en] : [en, zh]))
+  test.each(IS_FULL ? FULL_CASES : combinations(['timestamps'], [5, 12]))(
+    'for %s with %i nodes',
+    async (name, nodes) => {
+      const { ticksPerRound } = scenarioOf(SETUPS[name]).params
+      const actions = [
+        { at: 6 * ticksPerRound, kind: 'kill', node: 2 },
+        { at: 16 * ticksPerRound, kind: 'partition', members: '0-1' },
+      ]
+      const run = openLocalRun(scenarioOf({ ...SETUPS[name], nodes, actions }))
+      const check = async (when) => {
+        for (const [[screen, view], t] of combinations(Object.entries(SCREENS), nodes > 12 ? [en] : [en, zh]))
           expectNoOverlap(await drawGraph(run, view, t), `${when}, ${screen}, ${t.language}`)
-    }
-    for (const round of nodes > 40 ? [6.1, 26] : [0, 6.1, 12, 15.5, 26]) {
-      await drawAt(run, Math.round(round * ticksPerRound))
-      await check(`round ${round}`)
-    }
-    run.viewState.set({ arrange: 'age' })
-    await check('by age')
-    if (nodes > 40) return
-    run.viewState.load({ arrange: 'links', selected: 1 })
-    await check('selected')
-    await run.player.stepMessage(1)
-    run.player.draw(0, false)
-    await check('merging')
-  })
+      }
+      for (const round of nodes > 40 ? [6.1, 26] : [0, 6.1, 12, 15.5, 26]) {
+        await drawAt(run, Math.round(round * ticksPerRound))
+        await check(`round ${round}`)
+      }
+      run.viewState.set({ arrange: 'age' })
+      await check('by age')
+      if (nodes > 40) return
+      run.viewState.load({ arrange: 'links', selected: 1 })
+      await check('selected')
+      await run.player.stepMessage(1)
+      run.player.draw(0, false)
+      await check('merging')
+    },
+  )
 })
 
 test.each([

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import { applicableMeasures } from '../../../../src/app/experiments/plan-draft.ts'
 import { withProtocol } from '../../../../src/app/playground/controls/changes.ts'
 import { describeBaseline } from '../../../../src/app/playground/controls/describe-baseline.ts'
+import { runUntilDetected } from '../../../../src/experiments/detection-trial.ts'
+import { watchCluster } from '../../../../src/experiments/watched-cluster.ts'
 import { enLazy as t } from '../../../../src/locales/en-lazy.ts'
 import { LOCAL_REGISTRY as registry } from '../../../../src/sim/engine/registry.ts'
 import { suggestionsFor } from '../../../../src/views/compare/suggestions.ts'
@@ -20,4 +22,12 @@ test.each(EVERY_PROTOCOL)('%s leads to every other protocol, to comparisons and 
   }
   expect(suggestionsFor(scenario, registry).map(({ kind }) => kind)).toContain('seed')
   expect(() => applicableMeasures({ scenario, registry })).not.toThrow()
+})
+
+test('an experiment measures the detection time of a user’s own protocol', () => {
+  const [, own] = EVERY_PROTOCOL.at(-1)
+  const scenario = scenarioOf({ ...own, nodes: 5, actions: [{ at: 200, kind: 'kill', node: 3 }] })
+  const { allDetected } = runUntilDetected(watchCluster(scenario), scenario, 200, 3, 100)
+  // The starter's timeout is 200 ticks.
+  expect(Math.abs(allDetected - 400)).toBeLessThan(30)
 })
