@@ -71,8 +71,17 @@ test.each([null, 'outages', 'believed', 'focus'])(
   async (chart) => {
     const run = await runTo(200, PAUSED_OBSERVER)
     run.viewState.set({ chart })
-    expect(textsOf(<SpreadView run={run} />, t, /<h2>(.*?)<\/h2>/g)).toEqual(['Spread', 'Network load'])
-    expect(textOf(<SpreadView run={run} />)).not.toMatch(/detect|believ|stale|paused/i)
+    expect(textsOf(<SpreadView run={run} />, t, /<h2>(.*?)<\/h2>/g)).toEqual([
+      'Failure detection',
+      'Spread',
+      'Network load',
+    ])
+    const { heading, crashed, show } = t.spread.detection
+    const rest = [heading, crashed('n3'), show('n3')].reduce(
+      (text, offer) => text.replace(offer, ''),
+      textOf(<SpreadView run={run} />),
+    )
+    expect(rest).not.toMatch(/detect|believ|stale|paused/i)
   },
 )
 
