@@ -179,7 +179,7 @@ for (const width of [1366, 390])
     await page.setViewportSize({ width, height: 650 })
     await page.getByText('Change something else').scrollIntoViewIfNeeded()
     await page.getByRole('button', { name: /^Spread by: relay/ }).click()
-    for (const [spread, rate] of Object.entries({ gossip: /^48 \(/, relay: /^4,890 \(/ })) {
+    for (const [spread, rate] of Object.entries({ gossip: /^48 \(/, relay: /^5,097 \(/ })) {
       const figure = page
         .getByRole('region', { name: `Spread by: ${spread}` })
         .locator('.run-figures dd')

@@ -96,7 +96,7 @@ test('a series of key presses is one undo step, and the figures compare it with 
     await expect.poll(async () => (await scenarioOf(page)).params.tFailMs).toBe(tFailMs)
   }
   await expect(figures.first()).toContainText(`before: ${detection}`)
-  await expect(figures.last()).toHaveText(/so far[1-9]\d*Show onebefore: 0$/)
+  await expect(figures.last()).toHaveText(/in total[1-9]\d*Show onebefore: 0$/)
   await expect(page.locator('.trade-off > p')).toHaveText('The past was run again. Before: Timeout 2 s.')
   await call(page, 'undo')
   await expect(timeoutOf(page)).toHaveValue('2000')
