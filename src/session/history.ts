@@ -63,7 +63,7 @@ export function createRunHistory(parts: CommandContext): History {
     const isOtherRun = step.cleared !== undefined || step.scenario.protocol !== back.scenario.protocol
     // A setting or a comparison did not change the subject, so neither does undoing it.
     if (isOtherRun || (step.change && !step.gesture)) {
-      // An update belongs to its run, and returns with it whoever asks.
+      // An update belongs to its run, so it returns with that run, also for a program.
       viewState.dispatch({ type: 'undo', saved: step.subject, by: isOtherRun ? 'person' : by })
       cursor.store.set({ returnPlace: step.returnPlace })
     }

@@ -1,4 +1,4 @@
-/** As in 1.3.0, a program's calls leave the followed update alone, whoever chose it. */
+/** As in 1.3.0, a program's calls leave the followed update alone, even one from a link. */
 import { expect, onTestFinished, test } from 'vitest'
 import { createApi } from '../../src/app/api/api.ts'
 import { loadAllMessages } from '../../src/locales/index.ts'
