@@ -36,9 +36,11 @@ test.each(NAMES)('a script of 1.3.0 can call anything of its own %s', (name) => 
   for (const [use, scenario] of Object.entries(uses)) expect(digestOf(scenario), use).toBe(WITH_NULL)
 })
 
-test.each(['let one = Number(1)', 'const one = () => 1', 'beliefs[0] = LIVE'])(
-  'with `%s`, which 1.3.0 refused, that setting has the digest of 1.4.0',
-  (more) => {
-    expect(digestOf(variant('Number', more, ['Number']))).toBe(WITH_UNDEFINED)
-  },
-)
+test.each([
+  'let one = Number(1)',
+  'const one = () => 1',
+  'beliefs[0] = LIVE',
+  'function say() { console.log(1) }',
+])('with `%s`, which 1.3.0 refused, that setting has the digest of 1.4.0', (more) => {
+  expect(digestOf(variant('Number', more, ['Number']))).toBe(WITH_UNDEFINED)
+})

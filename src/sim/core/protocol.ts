@@ -160,6 +160,8 @@ export interface Protocol<State extends NodeState, Parameters extends AnyParamet
   extends Declaration<Parameters> {
   /** Set if a user of the library wrote it. Its messages in flight are then limited, like a script's. */
   readonly isUserCode?: true
+  /** Whether it is a script that needs the language of release 1.4. */
+  readonly isModernScript?: boolean
   start(env: Env<SettingsOf<Parameters>>): State
   /**
    * Returns the state of a process restarted with its memory: what persists, without anything in flight. By

@@ -1,8 +1,7 @@
 /**
  * Stops a user's code whose messages multiply. A round is a storm only if it breaks two limits: the cluster's on
  * estimated bytes, from release 1.4.0, and a node's on messages in flight, from 1.3.0. So whatever either release
- * admitted still runs, unless it nearly exhausts the memory. That counts as breaking the second limit, because a storm
- * of large bodies would otherwise end the process or the tab.
+ * admitted still runs if it fits in memory. Running out of memory counts as breaking the second limit.
  */
 import type { MessageStorm } from '../core/message-storm.ts'
 import type { Scenario } from '../core/scenario.ts'
@@ -19,7 +18,7 @@ import {
 interface RoundLoad {
   readonly startBytes: number
   current(inFlight: number): ClusterLoad
-  /** Notes that memory has run out. */
+  /** Notes that memory has run out. That is a storm only if messages multiply. */
   markExhausted(): void
   /** Adds a window's messages, and returns the storm if they do not fit. */
   add(reports: readonly WindowReport[]): MessageStorm | null
@@ -34,7 +33,13 @@ export function createRoundLoad(
   before: number,
   startBytes: number,
 ): RoundLoad {
-  let total: ClusterLoad = { bytes: startBytes, flightBytes: startBytes, isRunaway: false, limitBytes }
+  let total: ClusterLoad = {
+    bytes: startBytes,
+    flightBytes: startBytes,
+    multiplies: false,
+    isRunaway: false,
+    limitBytes,
+  }
   let messages = before
   const shareOf = (inFlight: number): number => Math.floor((total.bytes * inFlight) / Math.max(1, messages))
   return {
@@ -46,7 +51,7 @@ export function createRoundLoad(
     add(reports) {
       for (const { posted } of reports) messages += posted.length / 2
       total = addLoads(total, reports)
-      if (!total.isRunaway || total.bytes <= limitBytes) return null
+      if (!total.multiplies || !total.isRunaway || total.bytes <= limitBytes) return null
       return { code: 'message-storm', values: { tick, before, limitMb: Math.floor(limitBytes / MB) } }
     },
     nextRound: (next, inFlight) => createRoundLoad(limitBytes, next, inFlight, shareOf(inFlight)),
@@ -63,6 +68,8 @@ export interface NodeLimits {
   readonly scenario: Scenario
   readonly budget: MemoryBudget
   readonly flights: FlightCount
+  /** Whether an estimate of the memory may stop the node. It can be too high, so only code that 1.3.0 refused allows it. */
+  readonly allowsEstimate: boolean
 }
 
 /** Weighs what one node sends in one window. */
@@ -75,8 +82,9 @@ export interface LoadMeter {
   overflows(): boolean
 }
 
-export function createLoadMeter({ scenario, budget, flights }: NodeLimits, before: ClusterLoad): LoadMeter {
-  const load = { bytes: 0, isRunaway: false }
+export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMeter {
+  const { scenario, budget, flights, allowsEstimate } = limits
+  const load = { bytes: 0, multiplies: false, isRunaway: false }
   const roomBytes = before.limitBytes - before.bytes
   /** Measuring the memory is slow, so it happens once per megabyte beyond the limit. */
   let nextCheckBytes = roomBytes
@@ -86,13 +94,13 @@ export function createLoadMeter({ scenario, budget, flights }: NodeLimits, befor
       load.bytes += copies * estimateBytes(body)
     },
     multiplied(replies) {
+      load.multiplies = true
       load.isRunaway ||= replies > 1 && flights.total > flightLimit(scenario, flights.longestTicks)
       if (load.bytes <= nextCheckBytes) return
       nextCheckBytes = load.bytes + MB
-      // A registered protocol's bodies are never copied between workers, so only measured memory may stop it.
-      load.isRunaway ||= budget.isExhausted(scenario.code ? before.flightBytes + load.bytes : 0)
+      load.isRunaway ||= budget.isExhausted(allowsEstimate ? before.flightBytes + load.bytes : 0)
     },
-    overflows: () => (before.isRunaway || load.isRunaway) && load.bytes > roomBytes,
+    overflows: () => ((before.multiplies && before.isRunaway) || load.isRunaway) && load.bytes > roomBytes,
   }
 }
 

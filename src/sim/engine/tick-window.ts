@@ -28,6 +28,7 @@ export function addLoads(before: ClusterLoad, reports: readonly WindowReport[]):
     if (!load) continue
     total.bytes += load.bytes
     total.flightBytes += load.bytes
+    total.multiplies ||= load.multiplies
     total.isRunaway ||= load.isRunaway
   }
   return total
@@ -93,7 +94,9 @@ export interface WindowReport {
 
 export interface MessageLoad {
   bytes: number
-  /** Whether one message has caused several while a node had too many in flight, or memory was running out. */
+  /** Whether one message has caused several. */
+  multiplies: boolean
+  /** Whether that happened while a node had too many in flight, or memory was running out. */
   isRunaway: boolean
 }
 

@@ -36,7 +36,8 @@ export function isLegacyScript(tree: AnyNode, hasMemberList: boolean, settings: 
     node.type === 'Identifier' && LATER_NAMES.has(node.name) && !ownNames.has(node.name)
   const later = nodes.filter(isLater)
   if (later.length === 0) return true
-  // Those may be settings, but not in a script that 1.3 refused: one that calls them, or has a top-level statement.
+  // Those may be settings, but not in a script that 1.3 refused: one that logs, calls them, or has a top-level statement.
+  if (nodes.some(isLogging)) return false
   if (nodes.some((node) => node.type === 'CallExpression' && isLater(node.callee))) return false
   if (topLevel.some(({ type }) => type.endsWith('Statement'))) return false
   return later.every(({ name }) => settings.includes(name))

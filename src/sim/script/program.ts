@@ -27,6 +27,8 @@ import { checkState, copyValue, type Value } from './value.ts'
 
 export interface Program {
   readonly text: string
+  /** Whether it keeps the rules of release 1.3. */
+  readonly isLegacy: boolean
   /** The names of the global variables, in the order of `globals`. */
   readonly names: readonly string[]
   has(hook: Hook): boolean
@@ -80,6 +82,7 @@ export function compile(
 
   const program: Program = {
     text,
+    isLegacy: context.isLegacy,
     names: built.globals.map(({ name }) => name),
     has: (hook) => routines.has(hook) && isHook(hook, declaration),
     arity: (hook) => routines.get(hook)?.arity ?? 0,

@@ -22,6 +22,7 @@ export function scriptProtocol(program: Program, base: BaseProtocol): Protocol<S
   return {
     ...declarationOf(base),
     canReply: () => true,
+    isModernScript: !program.isLegacy,
 
     start(env) {
       return open('start', [], begin(env), env)

@@ -122,6 +122,9 @@ export interface BlockRecipient {
 }
 
 const REPORT_HEAD = 8
+/** How a report's messages grow. A runaway also multiplies. */
+const MULTIPLIES = 1
+const RUNAWAY = 2
 const MAX_WORD = 0xffffffff
 /** Report lengths are rounded up to this many words, so that the buffer can usually be reused. */
 const REPORT_STEP = 256
@@ -165,7 +168,7 @@ export function packReports(
     packed[at++] = posted.length
     packed[at++] = words.length
     packed[at++] = Math.min(load?.bytes ?? 0, MAX_WORD)
-    packed[at++] = load?.isRunaway ? 1 : 0
+    packed[at++] = load?.isRunaway ? RUNAWAY : load?.multiplies ? MULTIPLIES : 0
     for (let j = 0; j < posted.length; j++) packed[at++] = posted[j] as number
     packed.set(words, at)
     at += words.length
@@ -190,7 +193,14 @@ export function unpackReports(packed: Uint32Array): { reports: WindowReport[]; c
       quitTick: read(at + 3),
       posted: packed.subarray(at + REPORT_HEAD, wordsAt),
       words: packed.subarray(wordsAt, end),
-      load: read(at + 6) > 0 ? { bytes: read(at + 6), isRunaway: read(at + 7) === 1 } : undefined,
+      load:
+        read(at + 6) > 0
+          ? {
+              bytes: read(at + 6),
+              multiplies: read(at + 7) >= MULTIPLIES,
+              isRunaway: read(at + 7) === RUNAWAY,
+            }
+          : undefined,
     })
     at = end
   }
