@@ -38,7 +38,7 @@ export interface TradeOff {
   readonly scenario: Scenario
   /** The simulated time at the drawn position, in ms. */
   readonly atMs: number
-  /** Null if the focus member has not crashed. */
+  /** Null if the subject has no crash. */
   readonly detection: Detection | null
   /** Whether the subject has no detection time, and its standing false positives are shown instead. */
   readonly showsStanding: boolean
@@ -60,7 +60,8 @@ export function tradeOffOf(run: Run): TradeOff | null {
   const figures: Figures = samples
     ? sampledTradeOff(run, samples)
     : {
-        detection: latestDetection(run, member),
+        // Until the user acts, a link may highlight an observer of the crash that it shows.
+        detection: latestDetection(run, member) ?? (kind === 'run' ? latestDetection(run) : null),
         falsePositives: falsePositivesAt(trace, frame.tick),
         coverage: null,
       }
@@ -70,8 +71,8 @@ export function tradeOffOf(run: Run): TradeOff | null {
 }
 
 /**
- * Like `tradeOffOf`, for the result of a whole run, as in a comparison or a lesson. Until the user acts, a highlighted
- * member that has not crashed does not hide the detection of one that has.
+ * Like `tradeOffOf`, for the result of a whole run, as in a comparison or a lesson. A followed update does not hide
+ * the detection of a crash.
  */
 export function overallTradeOffOf(run: Run): TradeOff | null {
   const tradeOff = tradeOffOf(run)

@@ -54,7 +54,11 @@ export function reduceSubject(state: SubjectState, event: SubjectEvent): Subject
       return select(state, event.node)
     case 'follow':
       if (event.update === null) return { ...state, followed: null }
-      return { ...highlight(state, event.update.member), followed: event.update, topic: null }
+      return {
+        ...highlight(state, event.update.member),
+        followed: event.update,
+        topic: state.topic && 'member',
+      }
     case 'highlight':
       return highlight(state, event.member)
     case 'act':

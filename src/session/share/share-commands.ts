@@ -3,12 +3,14 @@
 import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
 import { scheduleOf } from '../../sim/core/schedule.ts'
 import { openBranches } from '../branch-commands.ts'
 import { rootBranch } from '../branches.ts'
 import type { ExportFormat } from '../exports/export.ts'
 import { writeExport } from '../exports/export.ts'
 import type { CommandContext } from '../reconciler.ts'
+import { recordingKindOf } from '../recording.ts'
 import { type Device, megabytesToConfirm } from '../samples/limits.ts'
 import type { SavedRun } from './file.ts'
 import { checkSharedDigest, MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
@@ -44,20 +46,28 @@ export function createShareCommands(
   openShared(shared: SharedRun): Promise<void>
 } {
   const { registry, store, viewState, cursor, commands, wanted, reportError } = parts
+  /** Returns the followed member if the link of a large cluster would show another, since it samples only one. */
+  const hiddenFollowed = (scenario: Scenario): number | null => {
+    const { followed, focus, selected } = viewState.get()
+    if (followed === null || recordingKindOf(scenario, registry) !== 'samples') return null
+    return (focus ?? selected ?? followed.member) === followed.member ? null : followed.member
+  }
   const share = (): SharedRun => {
+    const focus = hiddenFollowed(wanted.scenario) ?? viewState.get().focus
     const { cursorTick, roundsPerSecond: speed } = cursor.store.get()
     return {
       scenario: wanted.scenario,
       tick: wanted.isPending ? wanted.tick : cursorTick,
       speed,
       // The goal belongs to the challenge, which is not shared.
-      viewState: { ...viewState.get(), goal: null },
+      viewState: { ...viewState.get(), focus, goal: null },
       digest: wanted.isPending ? null : cursor.digest(),
       rules: RULES_EDITION,
     }
   }
   const openShared = async (shared: SharedRun): Promise<void> => {
     viewState.open(shared.viewState)
+    if (hiddenFollowed(shared.scenario) !== null) viewState.dispatch({ type: 'follow', update: null })
     if (shared.speed !== undefined) cursor.store.set({ roundsPerSecond: shared.speed })
     await wanted.caughtUp()
     reportError(checkSharedDigest(share(), shared))

@@ -69,6 +69,8 @@ interface Expected {
   readonly node: number | null
   /** While an update is followed: the node to which the page turns when that stops. */
   readonly next?: number
+  /** While an update is followed: the kind of subject after it. */
+  readonly nextKind?: 'member' | 'run'
 }
 
 /** What the lecturer expects, from their own actions alone. */
@@ -81,7 +83,7 @@ interface Model {
 }
 
 const unfollowed = (subject: Expected): Expected =>
-  subject.kind === 'update' ? { kind: 'run', node: subject.next } : subject
+  subject.kind === 'update' ? { kind: subject.nextKind, node: subject.next } : subject
 
 /** Each command does nothing where the page would not offer it. */
 function createLecturer(run: Run) {
@@ -107,7 +109,7 @@ function createLecturer(run: Run) {
     if (selected === model.selected) return
     const { kind, node } = model.subject
     const subject =
-      kind === 'update' ? { kind, node, next: selected ?? node } : { kind, node: selected ?? node }
+      kind === 'update' ? { ...model.subject, next: selected ?? node } : { kind, node: selected ?? node }
     model = { ...model, selected, subject }
   }
   const running = () => [...run.frame.up.keys()].filter((node) => run.frame.up[node] === 1)
@@ -122,7 +124,11 @@ function createLecturer(run: Run) {
       if (!running().includes(node)) return
       toggleFollow(run, node)
       const stops = model.subject.kind === 'update' && model.subject.node === node
-      model = { ...model, subject: stops ? unfollowed(model.subject) : { kind: 'update', node, next: node } }
+      const nextKind = unfollowed(model.subject).kind === 'run' ? 'run' : 'member'
+      model = {
+        ...model,
+        subject: stops ? unfollowed(model.subject) : { kind: 'update', node, next: node, nextKind },
+      }
     },
     call(node: number) {
       const to = possiblePartners(run, node).find((other) => running().includes(other))
@@ -325,11 +331,12 @@ test('Follow does not overtake a later Kill either', async () => {
   expect((await pageOf(run)).figures).toContain('Have detected n3')
 })
 
-test('comparisons and lessons keep the detection time when a link highlights a healthy member', async () => {
+test('every panel keeps the detection time when a link highlights a healthy member', async () => {
   const run = await presentTwoKills()
   run.viewState.open({ focus: 4 })
   await run.player.step(6)
   await pageOf(run)
+  expect((await pageOf(run)).figures).toContain('n3 detected by all')
   expect(plain(markupOf(<RunFigures run={run} />, t))).toContain('Time to detect n3')
   expect(plain(markupOf(<TradeOffFigures run={run} isInLesson />, t))).toContain('n3 detected by all')
 })
@@ -434,4 +441,22 @@ test('in a large cluster too, each fault takes over and Undo brings the followed
   await expectTexts('The network is no longer split', 'Wrong about n0 now')
   for (let left = 3; left > 0; left--) await run.undo()
   await expectTexts('n1’s timestamp', 'Nodes that have n1’s')
+})
+
+test('the link of a large cluster opens on the member that its author saw', async () => {
+  const startWorkers = (shards: number) => {
+    const workers = openLocalCluster(shards)
+    onTestFinished(() => workers.dispose())
+    return workers
+  }
+  const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 8), { registry: SMALL_REGISTRY, startWorkers })
+  await drawAt(run, 80)
+  toggleFollow(run, 1)
+  run.viewState.dispatch({ type: 'select', node: 4 })
+  const link = run.saved()
+  // Up to 1.4.0, the selection took the samples from the followed update.
+  await run.openLink({ ...link, viewState: { ...link.viewState, focus: null } })
+  await expect.poll(async () => (await pageOf(run)).highlighted, { timeout: 20_000 }).toBe(4)
+  await run.openLink(link)
+  expect(subjectOf(run)).toEqual({ kind: 'update', member: 1 })
 })
