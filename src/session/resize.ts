@@ -72,13 +72,13 @@ export function createResize(parts: CommandContext): (nodes: number) => Promise<
       const scenario = read.value
       const added = rootBranch(branches.length, scenario)
       const tick = firstRoundOf(scenario) * scenario.params.ticksPerRound
-      const isAboutNetwork = viewState.get().topic === 'network' && scenario.actions.length > 0
+      const { topic } = viewState.get()
       const opened = wanted.push(
         { scenario, tick, seenTick: 0, branch: added.id, branches: [...branches, added], transition: 'open' },
         { resize },
       )
       // The faults carry over, so they remain the subject.
-      if (isAboutNetwork) viewState.load({ topic: 'network' })
+      if (scenario.actions.length > 0) viewState.load({ topic })
       await opened
       if (notice) reportError(notice)
     })

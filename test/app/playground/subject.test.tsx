@@ -385,6 +385,14 @@ test('a split remains the subject at another size', async () => {
   expect((await pageOf(run)).figures).toMatch(/^False positives now [1-9]/)
 })
 
+test('at another size, the figures still follow the selection', async () => {
+  const run = await presentTwoKills()
+  await run.resize(12)
+  expect((await pageOf(run)).figures).toMatch(/n[03]/)
+  run.viewState.dispatch({ type: 'select', node: 9 })
+  expect((await pageOf(run)).figures).toMatch(/^Wrong about n9/)
+})
+
 test('a detection time is not compared with a count of nodes', async () => {
   const run = await open()
   await run.inject({ kind: 'kill', node: 3 })
