@@ -6,6 +6,7 @@ import { namedLayouts } from './scripts/vite/named-layouts.ts'
 import { plainExports } from './scripts/vite/plain-exports.ts'
 import { schemas } from './scripts/vite/schemas.ts'
 import { securityHeaders } from './scripts/vite/security-headers.ts'
+import { typefaceLicence } from './scripts/vite/typeface-licence.ts'
 import { workers } from './scripts/vite/worker-options.ts'
 
 const isPlayground = (id: string): boolean =>
@@ -31,7 +32,16 @@ export default defineConfig({
   base: './',
   // One page and no routes: an address that is not there is an error, not the page again.
   appType: 'mpa',
-  plugins: [react(), namedLayouts(), securityHeaders(), element(), schemas(), offline(), plainExports()],
+  plugins: [
+    react(),
+    namedLayouts(),
+    securityHeaders(),
+    element(),
+    schemas(),
+    typefaceLicence(),
+    offline(),
+    plainExports(),
+  ],
   build: {
     target: 'es2022',
     modulePreload: {

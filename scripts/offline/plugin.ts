@@ -8,7 +8,7 @@ const source = fileURLToPath(new URL('service-worker.js', import.meta.url))
 
 /** Whether a file is one that the page itself never loads. */
 const isForOthers = (file: string): boolean =>
-  ['sw.js', '_headers', 'element.js'].includes(file) || file.startsWith('schemas/')
+  ['sw.js', '_headers', 'element.js', 'inter-licence.txt'].includes(file) || file.startsWith('schemas/')
 
 export const offline = (): Plugin => ({
   name: 'offline',

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { build, type Plugin } from 'vite'
+import { TYPEFACE_LICENCE } from '../vite/typeface-licence.ts'
 
 const WORKER = /\.worker\.ts\?worker&url$/
 const ONE_FILE = 'gossip-playground.html'
@@ -71,6 +72,7 @@ export const intoOneFile = (root: string): Plugin => ({
         `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
         `<link rel="icon" href="data:image/svg+xml;base64,${icon}">`,
         `<style>${style}</style>`,
+        `<!-- The typeface's licence:\n${TYPEFACE_LICENCE}-->`,
       ]
       const [first, second] = scripts
       const html = String(page.source)

@@ -13,6 +13,7 @@ import { openRun, type Run, type RunOptions } from '../session/session.ts'
 import { isRunFragment } from '../session/share/link.ts'
 import { MAX_WIDTH_MD } from '../ui/layouts.ts'
 import { requestPaint, startPainting } from '../ui/painters.ts'
+import { loadTypeface } from '../ui/typeface.ts'
 import { REDUCED_MOTION } from '../ui/use-media.ts'
 import { prefetchLazyComponents } from '../views/lazy.tsx'
 import { DEFAULT_VIEW } from '../views/registry.ts'
@@ -73,6 +74,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   startDrawing(run)
   surviveTranslation(root)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
+  void loadTypeface()
   setUpBrowser(run, { fetchMessages, snapshot })
   // A page that is cached already must listen at once, because the browser is checking for a new version.
   const isCached = hasServiceWorker()

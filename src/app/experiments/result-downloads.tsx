@@ -5,6 +5,7 @@ import { asCsv, asJson, editionOf, sweepRows } from '../../experiments/sweep/tab
 import { showControls } from '../../sim/core/control-characters.ts'
 import { wrapText } from '../../ui/draw/pen.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { withTypeface } from '../../ui/typeface.ts'
 import { download } from '../playground/share/download.ts'
 import type { MeasurementProgress } from './measurement.ts'
 
@@ -86,7 +87,7 @@ function chartToSvg(results: Element, plan: string): string | null {
   const height = below + (lines.length + 1) * LINE_PX
   const picture = element('svg', {
     viewBox: `0 0 ${width} ${height}`,
-    'font-family': 'sans-serif',
+    'font-family': getComputedStyle(results).fontFamily,
     fill: ink,
   })
   const heading = results.querySelector('h3')?.textContent ?? ''
@@ -110,9 +111,10 @@ function chartToSvg(results: Element, plan: string): string | null {
     )
   })
   // A name may hold characters that XML forbids, and the serialiser lets them through.
-  return new XMLSerializer()
-    .serializeToString(picture)
-    .replace(/[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '\ufffd')
+  return withTypeface(new XMLSerializer().serializeToString(picture)).replace(
+    /[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu,
+    '\ufffd',
+  )
 }
 
 function coloursOf(results: Element): { readonly ink?: string; readonly paper?: string } {

@@ -1,12 +1,13 @@
 /** Keeps a canvas renderer in step with its container's size, the device pixel ratio and the theme. */
 import { type RefObject, useEffect } from 'react'
+import { TYPEFACE_LOADED } from '../typeface.ts'
 import type { Size } from './geometry.ts'
 
 /** The notifications that a canvas renderer receives. */
 export interface CanvasRenderer {
   /** `size` is the container's, in CSS pixels; `scale` is the device pixel ratio. */
   resize(size: Size, scale: number): void
-  /** Called when the theme's colours or font size change. */
+  /** Called when the theme's colours or font change. */
   repaintTheme(): void
 }
 
@@ -32,6 +33,7 @@ export function useCanvasHost(
     theme.observe(document.documentElement, { attributes: true, attributeFilter })
     const dark = matchMedia('(prefers-color-scheme: dark)')
     dark.addEventListener('change', repaint)
+    document.addEventListener(TYPEFACE_LOADED, repaint)
     // A canvas that the browser has lost comes back blank. The event does not bubble.
     box.addEventListener('contextrestored', measure, true)
     measure()
@@ -41,6 +43,7 @@ export function useCanvasHost(
       stopDensity()
       theme.disconnect()
       dark.removeEventListener('change', repaint)
+      document.removeEventListener(TYPEFACE_LOADED, repaint)
     }
   }, [stage, picture])
 }

@@ -6,6 +6,7 @@ import { showControls } from '../../../sim/core/control-characters.ts'
 import { paintScene } from '../../../ui/draw/canvas.ts'
 import { paintOnPaper } from '../../../ui/draw/picture-source.ts'
 import { sceneSvg } from '../../../ui/draw/svg.ts'
+import { withTypeface } from '../../../ui/typeface.ts'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
 import { FOOTER_HEIGHT, layOutPicture, type Panel, type PictureLayout } from './picture-layout.ts'
 
@@ -27,7 +28,7 @@ export function pictureSvg({ panels, text, palette, size }: PictureLayout): stri
     ({ x, y, size, scene }) =>
       `<svg x="${x}" y="${y}" width="${size.width}" height="${size.height}">${sceneSvg(scene, palette, size)}</svg>`,
   )
-  return showControls(sceneSvg(text, palette, size, insets), '\n')
+  return withTypeface(showControls(sceneSvg(text, palette, size, insets), '\n'))
 }
 
 /** Paints the picture on a new canvas, with `scale` pixels for each CSS pixel. */
