@@ -1,6 +1,7 @@
 /** A ten-minute lecture, given by mouse and keyboard without leaving the presentation. */
 import { expectOpening } from './controls.ts'
 import { expect, openPage, test } from './fixture.ts'
+import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
@@ -15,6 +16,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   let frames = 0
   const saveFrame = async (name: string) => {
     await expect(page.locator('html')).toHaveAttribute('data-present', 'true')
+    await expect.poll(() => illegibleTexts(page), name).toEqual([])
     await page.screenshot({ path: info.outputPath(`${String(++frames).padStart(2, '0')}-${name}.png`) })
   }
   const expectFrame = async (name: string, caption: RegExp, figures: RegExp) => {
@@ -36,6 +38,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   }
 
   await page.emulateMedia({ reducedMotion: 'reduce' })
+  await watchCanvasTexts(page)
   await openPage(page, '/')
   await expectOpening(page)
   await page.keyboard.press('p')

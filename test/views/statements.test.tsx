@@ -7,12 +7,15 @@ import { NodeList } from '../../src/app/playground/node/node-panel.tsx'
 import { RunPanel } from '../../src/app/playground/run-panel.tsx'
 import { enLazy as t } from '../../src/locales/en-lazy.ts'
 import { readCluster } from '../../src/model/read.ts'
+import { useEvents } from '../../src/model/read-events.ts'
 import { readAges } from '../../src/model/simulated/ages.ts'
 import { defaultScenario } from '../../src/session/session.ts'
 import { LIVE } from '../../src/sim/core/belief.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { RunFigures } from '../../src/views/compare/run-figures.tsx'
 import { pictureKey } from '../../src/views/graph/picture-key.ts'
+import { drawnLinks } from '../../src/views/graph/styles.ts'
+import { drawGraph, textsOf } from '../support/graph.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { markupOf, plain } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
@@ -187,4 +190,44 @@ test.each([
   const run = openLocalRun(scenarioOf(raw))
   await after(run, run.player.step(1))
   expect(plain(markupOf(<NodeDetails run={run} node={1} />, t))).toMatch(text)
+})
+
+test('a compact table shows the value that a merge replaced', async () => {
+  const run = await open()
+  await after(run, run.player.stepMessage(1))
+  const { input, scene } = await drawGraph(run, { area: { width: 382, height: 372 } })
+  expect(input.sizes.table.isCompact).toBe(true)
+  const { shapes } = scene.groups.find(({ kind }) => kind === 'merge receiver')
+  expect(textsOf(shapes).join(' ')).toContain('n2 0.50 → 1.00')
+})
+
+test('a timeline without lanes marks every fault, also after stepping back', async () => {
+  const run = await open('timestamps', kill(3), { kind: 'partition', members: '0-1' })
+  await after(run, run.player.step(3))
+  await run.inject({ kind: 'heal' })
+  await after(run, run.player.step(1))
+  const Marks = ({ withScheduled }) =>
+    useEvents(run)
+      .marks(withScheduled)
+      .map(({ text }) => `${text}. `)
+  for (const tick of [run.frame.tick, 10]) {
+    await after(run, run.player.seek(tick))
+    expect(textOf(<Marks withScheduled />)).toMatch(/n3 killed.*(Partition|Split).*Heal/)
+  }
+  expect(textOf(<Marks withScheduled={false} />)).not.toMatch(/killed|Partition|Split|Heal/)
+})
+
+test('sides that a wall divides have neither letters nor stubs', async () => {
+  const run = await open('timestamps', { kind: 'partition', members: '0,2' })
+  const lettersIn = ({ scene }) =>
+    scene.groups.flatMap(({ shapes }) => textsOf(shapes)).filter((text) => /^[AB]$/.test(text))
+  expect(lettersIn(await drawGraph(run))).toHaveLength(5)
+  await after(run, run.player.step(11))
+  const apart = await drawGraph(run)
+  expect(lettersIn(apart)).toEqual([])
+  expect(
+    drawnLinks(apart.input)
+      .map(({ a, b }) => `${a}${b}`)
+      .sort(),
+  ).toEqual(['02', '13', '14', '34'])
 })

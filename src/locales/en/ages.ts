@@ -22,8 +22,8 @@ export const enAges = {
   verdicts: { 'false-positive': 'false positive', 'out-of-date': 'out of date', detection: 'detection' },
   verdict: (kind: string, observer: number, time: string): string =>
     `${nodeName(observer)} at ${time}: ${kind}`,
-  headStart: (observer: number, time: string): string =>
-    `${nodeName(observer)}’s timeout counts from the last update, ${time} before the crash.`,
-  lateStart: (observer: number, time: string): string =>
-    `${nodeName(observer)}’s timeout counts from the last update, which reached it ${time} after the crash.`,
+  headStart: (observer: number, member: number, time: string): string =>
+    `${nodeName(observer)}’s timeout counts from the last update, ${time} before ${nodeName(member)}’s crash.`,
+  lateStart: (observer: number, member: number, time: string): string =>
+    `${nodeName(observer)}’s timeout counts from the last update, which reached it ${time} after ${nodeName(member)}’s crash.`,
 }

@@ -22,6 +22,8 @@ export const zhAges: typeof enAges = {
   },
   verdicts: { 'false-positive': '误报', 'out-of-date': '判断已过时', detection: '检测到故障' },
   verdict: (kind, observer, time) => `${nodeName(observer)}，${time}：${kind}`,
-  headStart: (observer, time) => `${nodeName(observer)} 的超时从最后一次更新算起，即宕机前 ${time}。`,
-  lateStart: (observer, time) => `${nodeName(observer)} 的超时从最后一次更新算起，它在宕机后 ${time}才收到。`,
+  headStart: (observer, member, time) =>
+    `${nodeName(observer)} 的超时从最后一次更新算起，即 ${nodeName(member)} 宕机前 ${time}。`,
+  lateStart: (observer, member, time) =>
+    `${nodeName(observer)} 的超时从最后一次更新算起，它在 ${nodeName(member)} 宕机后 ${time}才收到。`,
 }

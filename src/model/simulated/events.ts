@@ -9,7 +9,7 @@ import type { EventGroup, LogEvent } from '../../sim/trace/queries/event-groups.
 import type { EventLine, EventList, Events } from '../events.ts'
 import { lastValue } from '../last-value.ts'
 import { isStorm } from '../storm.ts'
-import { timelineMarks } from '../timeline-marks.ts'
+import { type TimelineMark, timelineMarks } from '../timeline-marks.ts'
 import { runTimeBase } from './actual-state.ts'
 import type { EventFeed } from './event-feed.ts'
 import { eventCategory, eventIcon, filterLines } from './event-filter.ts'
@@ -47,11 +47,12 @@ export function simulatedEvents(run: Run, feed: EventFeed, t: OpeningMessages): 
         return { length: lines.length, reached, line: (index) => lineOf(lines[index] as EventGroup) }
       })
     },
-    marks: (withScheduled) =>
-      timelineMarks(withScheduled ? events : unscheduled(events, run.schedule.scenario.actions), t).filter(
-        // A check mark would present a storm as a success.
-        ({ event }) => event?.kind !== 'agreed' || !isStorm(run),
-      ),
+    marks(withScheduled) {
+      const shown = withScheduled ? events : unscheduled(events, run.schedule.scenario.actions)
+      // A check mark would present a storm as a success.
+      const marks = timelineMarks(shown, t).filter(({ event }) => event?.kind !== 'agreed' || !isStorm(run))
+      return withScheduled ? [...marks, ...faultMarks(feed)] : marks
+    },
   }
 }
 
@@ -62,6 +63,21 @@ export function simulatedEvents(run: Run, feed: EventFeed, t: OpeningMessages): 
 function filterableNodes({ samples, schedule }: Run, items: readonly LogEvent[]): readonly number[] {
   if (samples === null) return Array.from({ length: schedule.scenario.nodes }, (_, node) => node)
   return [...new Set(items.flatMap((item) => ('node' in item ? item.node : [])))].sort((a, b) => a - b)
+}
+
+/** Marks the start and the end of each fault that stops no node, such as a partition. */
+function faultMarks({ items, describe }: EventFeed): TimelineMark[] {
+  return items
+    .filter((item) => 'activeFault' in item)
+    .map((event) => ({
+      key: `${event.kind} ${event.index}`,
+      tick: event.tick,
+      event,
+      look: event.kind === 'fault-begun' ? 'alarm' : 'plain',
+      icon: eventIcon(event),
+      text: describe([event]),
+      rank: 1,
+    }))
 }
 
 function unscheduled(events: readonly ClusterEvent[], actions: readonly Action[]): readonly ClusterEvent[] {

@@ -21,6 +21,8 @@ export interface Axis {
   readonly inset?: number
   /** Space above the top of the y axis, in pixels. */
   readonly headroom?: number
+  /** A word that the margin of the y axis must have room for, in bold. */
+  readonly marginFor?: string
   format?(value: number): string
 }
 
@@ -66,7 +68,10 @@ export function layoutChart({ width, height, x: xAxis, y: yAxis }: ChartSpec, fo
   const linePx = LINE_PX * zoom
   const widthOf = (text: string): number => widthInEms(text) * FONT_PX * zoom
   const y = ticked(yAxis, (height - 3 * linePx) / (TICK_SPACING_PX.y * zoom), format)
-  const left = Math.ceil(Math.max(MIN_LEFT_PX * zoom, ...y.ticks.map(({ text }) => widthOf(text) + 10)))
+  const wordPx = widthInEms(yAxis.marginFor ?? '', true) * FONT_PX * zoom + 8
+  const left = Math.ceil(
+    Math.max(MIN_LEFT_PX * zoom, wordPx, ...y.ticks.map(({ text }) => widthOf(text) + 10)),
+  )
   const right = Math.max(left + 1, width - RIGHT_PX * zoom)
   const x = ticked(xAxis, (right - left) / (TICK_SPACING_PX.x * zoom), format)
   x.scale.range([left + (xAxis.inset ?? 0), right - (xAxis.inset ?? 0)])

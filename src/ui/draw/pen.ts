@@ -19,6 +19,8 @@ type RectStyle = Partial<Pick<Rect, 'fill' | 'ink' | 'line' | 'radius' | 'dash' 
 export interface Pen {
   /** Writes a line of text whose middle is at height `y`, and returns its width. */
   text(text: string, x: number, y: number, style: TextStyle): number
+  /** Returns the width that `text` would return without a `maxWidth`. */
+  measure(text: string, size: number, bold?: boolean): number
   rect(box: Box, style: RectStyle): void
   /** Adds line segments of one style: x1, y1, x2, y2 for each. */
   strokes(points: readonly number[], ink: Ink, width: number, dash?: readonly number[]): void
@@ -26,18 +28,20 @@ export interface Pen {
   triangle(at: Point, direction: Point, size: number, ink: Ink): void
 }
 
-/** The widest common fallback font, DejaVu Sans, is this much wider than the estimate. */
-const REGULAR_WIDTH = 1.05
-const BOLD_WIDTH = 1.17
+/** Smaller text cannot be read. */
+export const MIN_TEXT_PX = 10
+/** Only a card that shrinks in flight is drawn smaller than this, and its text shrinks with it. */
+const MIN_RESTING_SCALE = 0.8
+/** To stay legible, a text may reach into the gap beside its cell. */
+const MAX_OVERFLOW = 1.06
 /** From the middle of a digit to its baseline, in ems. */
 const BASELINE = 0.36
 
-/** An upper estimate of a text's width. */
 export function textWidth(text: string, size: number, bold = false): number {
-  return widthInEms(text) * size * (bold ? BOLD_WIDTH : REGULAR_WIDTH)
+  return widthInEms(text, bold) * size
 }
 
-/** Estimates a label's bounding box. */
+/** Returns a label's bounding box. */
 export function boxOfLabel({ x, y, text, size, weight, anchor }: Label): Box {
   const width = textWidth(text, size, weight > 400)
   const left = { start: x, middle: x - width / 2, end: x - width }[anchor ?? 'middle']
@@ -46,6 +50,7 @@ export function boxOfLabel({ x, y, text, size, weight, anchor }: Label): Box {
 
 /** A pen that adds to `shapes`. Its (0, 0) lies at `origin`, and its unit is `scale` pixels. */
 export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
+  const minSize = MIN_TEXT_PX / Math.max(scale, MIN_RESTING_SCALE)
   const toScene = (points: readonly number[]): number[] =>
     points.map((value, i) => (i % 2 === 0 ? origin.x : origin.y) + value * scale)
   const strokes: Pen['strokes'] = (points, ink, width, dash = []) => {
@@ -62,10 +67,11 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
   }
   return {
     strokes,
+    measure: (text, size, bold) => textWidth(text, Math.max(size, minSize), bold),
     text(text, x, y, { size: requested, ink = 'ink', bold = false, anchor = 'start', maxWidth }) {
       if (text === '') return 0
-      const size =
-        requested * Math.min(1, (maxWidth ?? Number.POSITIVE_INFINITY) / textWidth(text, requested, bold))
+      const fitting = (maxWidth ?? Infinity) / widthInEms(text, bold)
+      const size = Math.max(Math.min(requested, fitting), Math.min(minSize, MAX_OVERFLOW * fitting))
       const width = textWidth(text, size, bold)
       shapes.push({
         shape: 'label',

@@ -75,7 +75,6 @@ function marksIn(input: SceneInput): string[] {
   const hasLists = level === 'table' || (level === 'strip' && !spread)
   const { latest, earlier, wasted } = spreadLines(input)
   const rings = [...ringsShown(input).values()]
-  const hasTags = input.sizes?.isTag === true && cluster.detectsFailures && !spread && input.observer === null
   const isShown = {
     wrong: wronglyJudged(input).length > 0,
     call: calls.length > 0 && !spread,
@@ -87,14 +86,15 @@ function marksIn(input: SceneInput): string[] {
     snapped: linkStates.has('broken'),
     ring: rings.length > 0,
     body: true,
-    tag: hasTags,
+    tag: hasTags(input),
     'told now': latest.length > 0,
     told: earlier.length > 0,
     reply: [...latest, ...earlier].some(([, to]) => spread?.isByReply(to)),
     wasted: wasted.length > 0,
     rounds: spread !== null && order.some((node) => hasRoundMark(input, node)),
-    bar: hasLists || hasTags || (input.sizes?.row !== undefined && !spread),
-    timer: level !== 'dot' && !hasTags && order.some((node) => cluster.left(node, cluster.focus) !== null),
+    bar: hasLists || hasTags(input) || (input.sizes?.row !== undefined && !spread),
+    timer:
+      level !== 'dot' && !hasTags(input) && order.some((node) => cluster.left(node, cluster.focus) !== null),
     symbol: hasLists,
     changed: hasLists && (step ? !step.isDelivery : calls.length > 0 && !spread),
     struck: merge?.isLost === false && Boolean(merge.rows?.some((row) => !row.isNew && !row.isAgreed)),
@@ -117,4 +117,9 @@ function marksIn(input: SceneInput): string[] {
       .map(({ icon }) => `state ${icon}`),
     ...messages.flatMap(({ kind }) => (kind === null ? [] : mutedMessage(kinds[kind]?.key ?? ''))),
   ]
+}
+
+/** Whether each node has its entry for the focus member below it. */
+export function hasTags({ sizes, cluster, observer }: SceneInput): boolean {
+  return sizes?.isTag === true && cluster.detectsFailures && !cluster.spread && observer === null
 }

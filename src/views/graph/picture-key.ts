@@ -70,7 +70,12 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, hasTags: boolean,
 }
 
 /** Returns the caption of an exported graph, with the key if the stage shows one. */
-export function exportedCaption(cluster: Cluster, arrange: Arrangement, t: OpeningMessages): string {
-  const key = hasKeyRow(cluster) ? keyRow(cluster, arrange, false, t) : ''
+export function exportedCaption(
+  cluster: Cluster,
+  arrange: Arrangement,
+  hasTags: boolean,
+  t: OpeningMessages,
+): string {
+  const key = hasKeyRow(cluster) ? keyRow(cluster, arrange, hasTags, t) : ''
   return [cluster.caption(), key].filter(Boolean).join(t.steps.space)
 }

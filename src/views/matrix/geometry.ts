@@ -172,7 +172,7 @@ export function scrollingLayout(
 ): MatrixLayout {
   const columns = names.length
   const textPx = (width < 500 ? 11 : 13) * textScale
-  const margin = Math.ceil((Math.max(0, ...names.map(widthInEms)) + 2) * textPx)
+  const margin = Math.ceil((Math.max(0, ...names.map((name) => widthInEms(name, true))) + 2) * textPx)
   const y = Math.min(margin, Math.floor(height / 2))
   const room = width - margin - SCROLLBAR_PX
   const fitting = Math.min(room / columns, (height - y - SCROLLBAR_PX) / rows)

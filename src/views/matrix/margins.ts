@@ -16,7 +16,6 @@ const SYMBOL_OFFSET = 0.65
 const NAME_OFFSET = 1.4
 const HEADING_OFFSET = 0.55
 const LINE_HEIGHT = 1.1
-const LETTER_WIDTH = 0.68
 /** From the middle of a name to its baseline. */
 const BASELINE = 0.35
 
@@ -56,8 +55,8 @@ function columnMargin(input: MatrixInput, grid: Grid): Scene {
   const shapes: Shape[] = []
   const columns = columnsIn(axes, grid)
   const focus = focusOf(cluster)
-  const letters = cluster.name(cluster.size - 1).length + 0.5
-  const hasName = thinOut(columns, [focus], (letters * LETTER_WIDTH * textPx) / width)
+  const nameWidth = textWidth(`${cluster.name(cluster.size - 1)}  `, textPx, true)
+  const hasName = thinOut(columns, [focus], nameWidth / width)
   // Entries are wide enough for the symbol to stand beside the name.
   const isWide = grid.entryScale !== null
   const y = grid.y - (isWide ? HEADING_OFFSET : NAME_OFFSET) * textPx

@@ -1,6 +1,6 @@
 /** The chart of one member's age at every observer, against the timeout. */
 import './age-chart.css'
-import { line } from 'd3'
+import { line, ticks } from 'd3'
 import { type AgePoint, type Ages, readAges } from '../../model/simulated/ages.ts'
 import { observerInStep } from '../../model/simulated/current-step.ts'
 import type { NodeProps } from '../../model/use-run.ts'
@@ -35,6 +35,8 @@ function AgeSection({ run, ages }: RunProps & { readonly ages: Ages }) {
   const [ref, width] = useWidth<HTMLElement>()
   const { kind, member, limit, emphasised, lines, observers, headStartMs } = ages
   const { params } = run.schedule.scenario
+  const limitName = kind === 'phi' ? t.threshold : t.timeout
+  const highTicks = ticks(0, ages.top, 2).filter((value) => value > limit + 0.35 * ages.top)
   // Marks on every line would pile up.
   const series = VERDICT_STYLES.map(
     (style): Series => ({
@@ -65,16 +67,28 @@ function AgeSection({ run, ages }: RunProps & { readonly ages: Ages }) {
         height={(run.viewState.get().present ? PRESENTED_HEIGHT_PX : HEIGHT_PX) * fontScale()}
         label={t.heading[kind](member)}
         x={{ domain: ages.domain, unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
-        y={{ domain: [0, ages.top], unit: kind === 'phi' ? undefined : 'ms' }}
+        y={{
+          domain: [0, ages.top],
+          unit: kind === 'phi' ? undefined : 'ms',
+          ticks: [0, limit, ...highTicks],
+          marginFor: limitName,
+        }}
         series={series}
         background={(layout) => <AgeLines ages={ages} layout={layout} />}
-      />
+      >
+        {({ left, y, linePx }) => (
+          // In the margin, above its value, no line or mark can cover it.
+          <text className="limit-label" x={left - 6} y={y(limit) - 0.65 * linePx} textAnchor="end">
+            {limitName}
+          </text>
+        )}
+      </Chart>
       {headStartMs !== null && headStartMs !== 0 && (
         <p className="note">
           <Names>
             {headStartMs > 0
-              ? t.headStart(emphasised, format.seconds(headStartMs))
-              : t.lateStart(emphasised, format.seconds(-headStartMs))}
+              ? t.headStart(emphasised, member, format.seconds(headStartMs))
+              : t.lateStart(emphasised, member, format.seconds(-headStartMs))}
           </Names>
         </p>
       )}
@@ -123,15 +137,6 @@ function AgeLines({ ages, layout }: { readonly ages: Ages; readonly layout: Char
         ))}
       </svg>
       <path className="limit" d={`M${left},${y(ages.limit)}H${right}`} />
-      <text
-        className="limit-label"
-        x={right}
-        y={y(ages.limit) + 0.9 * layout.linePx}
-        dx="1em"
-        textAnchor="end"
-      >
-        {ages.kind === 'phi' ? t.threshold : t.timeout}
-      </text>
     </>
   )
 }

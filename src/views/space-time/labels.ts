@@ -2,8 +2,9 @@
 import { group, range, sort } from 'd3'
 import type { Arrow, Bracket, Note } from '../../model/history.ts'
 import { DEAD, REMOVED } from '../../sim/core/belief.ts'
-import { type Box, between, clamp, contains, encloses, overlaps, type Point } from '../../ui/draw/geometry.ts'
+import { type Box, between, clamp, contains, type Point } from '../../ui/draw/geometry.ts'
 import { boxOfLabel, textWidth } from '../../ui/draw/pen.ts'
+import { firstClear } from '../../ui/draw/placement.ts'
 import type { Ink, Label } from '../../ui/draw/shape.ts'
 import { endsOf } from './arrows.ts'
 import type { DiagramLayout } from './layout.ts'
@@ -255,14 +256,15 @@ export function place(
   return all.flatMap(({ texts, ink, weight, places }) => {
     for (const text of texts) {
       const width = textWidth(text, size, weight > 400)
-      for (const { x, y, isBefore } of places(width, text)) {
+      const candidates = places(width, text).map(({ x, y, isBefore }) => {
         const at = isBefore ? ({ x: x + width, anchor: 'end' } as const) : ({ x, anchor: 'start' } as const)
         const label: Label = { shape: 'label', ...at, y, text, size, weight, ink }
-        const box = boxOfLabel(label)
-        if (!encloses(area, box) || taken.some((other) => overlaps(box, other))) continue
-        taken.push({ ...box, x: box.x - GAP_PX, width: box.width + 2 * GAP_PX })
-        return label
-      }
+        return { ...boxOfLabel(label), label }
+      })
+      const box = firstClear(candidates, taken, area)
+      if (!box) continue
+      taken.push({ ...box, x: box.x - GAP_PX, width: box.width + 2 * GAP_PX })
+      return box.label
     }
     return []
   })

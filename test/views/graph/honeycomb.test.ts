@@ -28,9 +28,11 @@ test('each node has its name and its timestamp for the focus member, and the key
   const picture = await draw(90)
   for (const node of NODES) {
     const seconds = picture.run.frame.stamps[node * 64] / 1000
-    expect(textsOf(labelsAt(picture, node))).toEqual([`n0: ${seconds.toFixed(2)}`, `n${node}`])
+    expect(textsOf(labelsAt(picture, node))).toEqual([seconds.toFixed(2), `n${node}`])
   }
-  expect(exportedCaption(picture.input.cluster, 'links', en)).toContain('only the calls to and from n0')
+  expect(exportedCaption(picture.input.cluster, 'links', true, en)).toMatch(
+    /knows of n0.*only the calls to and from n0/,
+  )
   expect(keyRow(picture.input.cluster, 'links', true, en)).toContain('only the calls to and from n0')
   expect(keyRow(picture.input.cluster, 'age', false, en)).toMatch(/^Each dot is a node. The further out/)
 })
@@ -61,18 +63,18 @@ test('a call from n0 to any node crosses no other node', async () => {
   }
 })
 
-test('a verdict names its subject, and leaves no stubs', async () => {
+test('the key names the subject of the verdicts, which leave no stubs', async () => {
   const picture = await draw(230, [{ at: 80, kind: 'kill', node: 20 }])
   for (const node of NODES)
-    expect(textsOf(labelsAt(picture, node))[0]).toBe(node === 20 ? 'n20 killed' : 'n20 stale')
+    expect(textsOf(labelsAt(picture, node))[0]).toBe(node === 20 ? 'n20 killed' : 'stale')
+  expect(keyRow(picture.input.cluster, 'links', true, en)).toContain('knows of n20')
   expect(new Set(drawnLinks(picture.input).flatMap(({ states }) => states))).toEqual(new Set(['alive']))
 })
 
 test('the sides of a partition keep their tags', async () => {
   const picture = await draw(240, [{ at: 80, kind: 'partition', members: '0-31' }])
   expect(picture.input.walls).toHaveLength(2)
-  for (const node of NODES)
-    expect(textsOf(labelsAt(picture, node))[0]).toMatch(node < 32 ? /^n0: \d/ : 'n0 stale ≠')
+  for (const node of NODES) expect(textsOf(labelsAt(picture, node))[0]).toMatch(node < 32 ? /^\d/ : 'stale ≠')
 })
 
 test('the infection tree names its source, and tells replies from calls', async () => {

@@ -28,7 +28,7 @@ const SETUPS = {
 
 function firstOverlap(boxes) {
   for (const [i, one] of boxes.entries()) {
-    // Less than a pixel is rounding, and the widths of texts are upper estimates.
+    // Less than a pixel is rounding.
     const other = boxes.slice(0, i).find((box) => overlaps(box, one, -1))
     if (other) return [other, one]
   }
@@ -45,7 +45,9 @@ function expectNoOverlap({ input, scene }, where) {
   const labels = scene.groups
     .filter(({ kind }) => kind !== 'veil')
     .flatMap(({ shapes }) => labelsOf(shapes))
-    .map((label) => ({ ...boxOfLabel(label), text: label.text }))
+    .map((label) => ({ ...boxOfLabel(label), text: label.text, size: label.size }))
+  const small = labels.filter(({ size }) => size < 9.99).map(({ text, size }) => `${text} ${size.toFixed(1)}`)
+  expect(small, `under 10 px, ${where}`).toEqual([])
   expect(firstOverlap(labels), `labels, ${where}`).toBeNull()
   const { width: right, height: bottom } = viewport.size
   const outside = [...lists, ...labels].find(

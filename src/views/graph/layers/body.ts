@@ -6,6 +6,7 @@
 import type { ActualState } from '../../../model/cluster.ts'
 import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
+import { MIN_TEXT_PX } from '../../../ui/draw/pen.ts'
 import type { Circle, Ink, Label, Shape } from '../../../ui/draw/shape.ts'
 import { addJoinSymbol, addLeftSymbol, addPauseSymbol } from '../node-symbols.ts'
 
@@ -24,7 +25,8 @@ export function disc(
 const DARK_TINT = 0.7
 
 export function bodyLabel({ x, y }: Point, text: string, radius: number, tint: number): Label {
-  const size = Math.min(0.72 * radius + 2, (2.55 * radius) / Math.max(2.4, text.length))
+  const fitting = Math.min(0.72 * radius + 2, (2.55 * radius) / Math.max(2.4, text.length))
+  const size = Math.max(MIN_TEXT_PX, fitting)
   return {
     shape: 'label',
     x,

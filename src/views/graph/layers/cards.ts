@@ -1,19 +1,12 @@
 /** Draws messages' contents as cards: beside the message under the pointer, or flying from table to table during slow playback. */
 import type { ShownMessage } from '../../../model/cluster.ts'
-import {
-  type Box,
-  boxAround,
-  centreOf,
-  clampBox,
-  distance,
-  overlaps,
-  scaled,
-} from '../../../ui/draw/geometry.ts'
+import { type Box, boxAround, centreOf, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen } from '../../../ui/draw/pen.ts'
+import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { clearPlace, flightBetween } from '../card-placement.ts'
-import { distanceToBox, listBox, OUTLINE_REACH } from '../layout/list-placement.ts'
+import { listBox, OUTLINE_REACH } from '../layout/list-placement.ts'
 import { eased, routeBetween } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { type MessageCard, messageCard, shortKind } from '../tables/card.ts'
@@ -68,14 +61,17 @@ export function placeCards(input: SceneInput): PlacedCard[] {
     return listBox(at, direction, scaled(card.size, cardScale(input)), 0.8 * size)
   })
   const taken = [...cluster.order.flatMap((node) => listBoxOf(input, node) ?? []), ...(viewport.tools ?? [])]
-  const isFree = (box: Box): boolean =>
-    !taken.some((other) => overlaps(box, other, 2)) &&
-    distance(clampBox(box, viewport.size), box) === 0 &&
-    input.positions.every((position) => distanceToBox(position, box) > OUTLINE_REACH * radius) &&
-    flying.every((other) => other === message || distanceToBox(messagePosition(input, other), box) > size)
+  const others = flying.filter((other) => other !== message).map((other) => messagePosition(input, other))
+  const obstacles = [
+    ...withGap(taken, 2),
+    ...withGap(input.positions, OUTLINE_REACH * radius),
+    ...withGap(others, size),
+  ]
   const subjects = [message.from, message.to]
   const texts = subjects.flatMap((node) => listBoxOf(input, node) ?? [])
-  const box = boxes.find(isFree) ?? clearPlace(input, boxes[0] as Box, { subjects, texts, arrow: [at] })
+  const box =
+    firstClear(boxes, obstacles, { x: 0, y: 0, ...viewport.size }) ??
+    clearPlace(input, boxes[0] as Box, { subjects, texts, arrow: [at] })
   return [{ message, card, box }]
 }
 

@@ -35,7 +35,7 @@ export function dialLabels({ cluster, projection, viewport }: SceneInput, taken:
     const at = { x, y: y - projection.scale.x * dialRadius(distance) }
     const pen = createPen(shapes, at, scale)
     const style = { size: 13, bold: ink !== 'soft', anchor: 'middle', ink } as const
-    const width = 0.9 * textWidth(label, style.size, style.bold) + 6
+    const width = textWidth(label, style.size, style.bold) + 6
     const box = boxAround(at, { width: width * scale, height: 18 * scale })
     if (ink === 'soft' && taken.some((other) => overlaps(box, other))) return
     pen.rect({ x: -width / 2, y: -9, width, height: 18 }, { fill: 'paper', radius: 5 })

@@ -3,6 +3,7 @@
  * list, flies to the receiver's, and is merged into it. The card covers neither node on its way, and lands
  * clear of their lists.
  */
+import { range } from 'd3'
 import { LOST_AT } from '../../../model/cluster.ts'
 import type { Merge } from '../../../model/lists/member-lists.ts'
 import { pointOn } from '../../../ui/draw/curve.ts'
@@ -17,6 +18,7 @@ import {
   scaled,
 } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../../ui/draw/pen.ts'
+import { firstClear } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { clearPlace, flightBetween, squareAt } from '../card-placement.ts'
@@ -56,15 +58,25 @@ export function exchangeScene(
   const { t, cluster, level, progress } = input
   const { flight, isLost, sent, sentChanges } = merge
   const { from, to } = flight
-  const landing = landingOf(input, tables, merge)
-  const { scale, copy, list, anchor } = landing
+  const whole = landingOf(input, tables, merge)
   // A message to a node that is down travels the whole way. Any other lost message stops half-way.
   const reach = isLost && merge.merged.frame.up[to] === 1 ? LOST_AT : 1
   const route = routeBetween(input, from, to)
   const end = pointOn(route, shareFlown(input, route, reach))
   const ownBox = listBoxOf(input, to)
-  const isMovedList = list !== null && (level === 'table' || list.y > 0) && ownBox !== null
-  const { block, card } = restingPlaces(input, merge, landing, end, isMovedList ? ownBox : null, labels)
+  const isMovedList = whole.list !== null && (level === 'table' || whole.list.y > 0) && ownBox !== null
+  const place = (landing: Landing) => ({
+    landing,
+    ...restingPlaces(input, merge, landing, end, isMovedList ? ownBox : null, labels),
+  })
+  let placed = place(whole)
+  if (placed.card.y !== placed.block.y) {
+    // Row beside row, the card needs no names, and without them it may fit there.
+    const narrow = place(landingOf(input, tables, merge, true))
+    if (distance(narrow.card, narrow.block) === 0) placed = narrow
+  }
+  const { landing, block, card } = placed
+  const { scale, copy, list, anchor } = landing
 
   const lifted = LIFTED * eased(progress.step, ...LIFT)
   const flown = eased(progress.step, ...FLIGHT)
@@ -141,13 +153,22 @@ function restingPlaces(
   }
   const cardSize = scaled(landing.copy, scale)
   const block = clearPlace(input, { ...wanted, ...size }, obstacles)
+  const bodies = input.positions.map((position) => squareAt(position, input.radius))
+  // A merge can add rows, with which the table would reach over its own node.
   const mayStay =
     replaced !== null &&
+    list !== null &&
+    firstClear([{ ...replaced, ...scaled(list, scale) }], bodies) &&
     input.level === 'table' &&
     !input.sizes?.table?.isOneRow &&
     input.viewport.zoom.k === 1
   if (!mayStay || distance(block, wanted) < replaced.width) return { block, card: { ...block, ...cardSize } }
-  // So far away, the table would seem to be another node's. It stays, and the card gives up lining up with it.
+  // So far away, the table would seem to be another node's. A phone may still have room at the table's own height.
+  const { room, tools = [] } = input.viewport
+  const shifted = range(0, replaced.width / 2).map((shift) => ({ ...wanted, ...size, x: wanted.x + shift }))
+  const inLine = firstClear(shifted, [...bodies, ...tools, ...obstacles.texts], room)
+  if (inLine) return { block: inLine, card: { ...inLine, ...cardSize } }
+  // Otherwise the table stays, and the card gives up lining up with it.
   const card = clearPlace(
     input,
     { ...wanted, ...cardSize },

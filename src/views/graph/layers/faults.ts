@@ -46,7 +46,8 @@ export function faultShapes(input: SceneInput): Shape[] {
   const shapes: Shape[] = []
   for (const pair of cutLinks(input)) drawCut(shapes, input, pair)
   if (input.cluster.size > MAX_LINKED) drawSectors(shapes, input)
-  drawWalls(shapes, input)
+  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
+  for (const { ends } of input.walls) pen.strokes(ends, 'alarm', WALL_WIDTH * input.viewport.textScale)
   return shapes
 }
 
@@ -77,12 +78,9 @@ function drawCut(shapes: Shape[], input: SceneInput, [a, b]: NodePair): void {
   }
 }
 
-/**
- * Whether every node on a side is labelled with the side's letter. A large cluster has one letter at the wall
- * instead.
- */
-export function isLetteredByNode({ cluster, walls }: SceneInput, side: number): boolean {
-  return cluster.size <= MAX_FULLY_LINKED || !walls.some((wall) => wall.side === side)
+/** Whether a wall sets a side apart. Otherwise its nodes need the side's letter. */
+export function hasWall({ walls }: SceneInput, side: number): boolean {
+  return walls.some((wall) => wall.side === side)
 }
 
 const TINT_OPACITY = 0.09
@@ -112,25 +110,6 @@ export function sideTints({ walls, radius }: SceneInput): Shape[] {
       ink: null,
     }
   })
-}
-
-function drawWalls(shapes: Shape[], input: SceneInput): void {
-  const { textScale } = input.viewport
-  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
-  for (const wall of input.walls) {
-    const { ends } = wall
-    pen.strokes(ends, 'alarm', WALL_WIDTH * textScale)
-    if (isLetteredByNode(input, wall.side)) continue
-    const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = ends
-    const top = y1 < y2 ? { x: x1, y: y1 } : { x: x2, y: y2 }
-    const aside = 18 * textScale
-    addLetter(
-      shapes,
-      { x: top.x + aside * wall.inwards.x, y: top.y + aside * wall.inwards.y },
-      wall.side,
-      textScale,
-    )
-  }
 }
 
 /** Divides a large cluster's dial into one sector per side of the partition. */

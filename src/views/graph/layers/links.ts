@@ -31,6 +31,13 @@ function isHealthy({ states }: Link): boolean {
   return states?.every((state) => state === 'alive') ?? true
 }
 
+/** Whether both ends have given up a link through a wall. Its stubs would only repeat the wall, except in a step. */
+function isWalledOff({ cluster, walls }: SceneInput, { a, b, states }: Link): boolean {
+  const { sides } = cluster.network
+  if (!sides || sides[a] === sides[b] || cluster.step || !states?.every(isGivenUp)) return false
+  return walls.some(({ side }) => side === sides[a] || side === sides[b])
+}
+
 export function mutualLinks(input: SceneInput): readonly Link[] {
   const { cluster, layout, observer } = input
   const isListed = ({ states }: Link): boolean => states?.some((state) => state !== 'removed') ?? false
@@ -39,7 +46,7 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
       .filter((node) => node !== observer)
       .map((node) => linkBetween(cluster, observer, node, false))
       .filter(isListed)
-  const listed = layout.links.filter(isListed)
+  const listed = layout.links.filter((link) => isListed(link) && !isWalledOff(input, link))
   // A mesh's links would hide the arrows of a followed update. Those of another topology explain them.
   if (cluster.spread && cluster.topology.shape === 'mesh') return []
   if (cluster.size <= MAX_FULLY_LINKED) return listed

@@ -5,19 +5,13 @@ import type { MemberListRow } from '../../../model/lists/member-lists.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
 import { WRONG_SIGN } from '../../../model/verdicts.ts'
 import { LIVE } from '../../../sim/core/belief.ts'
-import {
-  type Box,
-  clamp,
-  clampBox,
-  contains,
-  overlaps,
-  type Size,
-  scaled,
-} from '../../../ui/draw/geometry.ts'
+import { type Box, clamp, clampBox, contains, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
+import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
-import { distanceToBox, listBox, tagBox } from '../layout/list-placement.ts'
+import { MAX_FULLY_LINKED } from '../layout/links.ts'
+import { listBox, tagBox } from '../layout/list-placement.ts'
 import { NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
 import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
@@ -96,7 +90,7 @@ export function drawLabel(
 function lineWriter(pen: Pen, { labelSides }: SceneInput, node: number, width: number) {
   const lean = clamp(1.5 * (labelSides[node]?.x ?? 0), -1, 1)
   return (text: string, y: number, style: Partial<TextStyle>): void => {
-    const backing = Math.min(width, textWidth(text, NUMBER_SIZE, style.bold))
+    const backing = Math.min(width, textWidth(text, NUMBER_SIZE, style.bold) + 8)
     const x = (width - lean * (width - backing)) / 2
     pen.rect({ x: x - backing / 2, y: y - 7.5, width: backing, height: 15 }, { fill: 'paper', opacity: 0.88 })
     pen.text(text, x, y, { size: NUMBER_SIZE, anchor: 'middle', maxWidth: width, ...style })
@@ -232,9 +226,19 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   })
   // Clamping to the screen may have pushed a box back over its node, so prefer the boxes that are clear of
   // it.
+  const body = withGap([position], radius)
   const list = listBoxOf(input, node)
-  const beside = boxes.filter((box) => distanceToBox(position, box) > radius)
-  const box = beside.find((each) => !(list && overlaps(each, list))) ?? beside[0] ?? (boxes[0] as Box)
+  const own = list ? [...body, list] : body
+  // A large cluster has no free place, and searching it for every badge would be slow.
+  const others = cluster.size > MAX_FULLY_LINKED ? [] : cluster.order
+  const all = others.flatMap((other) =>
+    [...withGap([positionOf(input, other)], input.radius), listBoxOf(input, other) ?? []].flat(),
+  )
+  const box =
+    firstClear(boxes, [...own, ...all]) ??
+    firstClear(boxes, own) ??
+    firstClear(boxes, body) ??
+    (boxes[0] as Box)
   const shapes: Shape[] = []
   const pen = createPen(shapes, box, scale)
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'paper', opacity: 0.88, radius: 4 })

@@ -20,11 +20,11 @@ import {
   directionOf,
   moved,
   offsetFrom,
-  overlaps,
   type Point,
   type Size,
 } from '../../../ui/draw/geometry.ts'
-import { createPen, textWidth } from '../../../ui/draw/pen.ts'
+import { createPen, MIN_TEXT_PX, textWidth } from '../../../ui/draw/pen.ts'
+import { firstClear } from '../../../ui/draw/placement.ts'
 import type { Dots, Ink, Shape } from '../../../ui/draw/shape.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { polar } from '../layout/homes.ts'
@@ -35,7 +35,7 @@ import { eased } from '../routes.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { sidesShown } from '../walls.ts'
 import { addBelievedBody, addIdleBody, bodyLabel, disc } from './body.ts'
-import { addLetter, isLetteredByNode } from './faults.ts'
+import { addLetter, hasWall } from './faults.ts'
 import { addRing, type RingPart, ringsShown, withoutCrowding } from './ring.ts'
 import { hasRoundMark } from './spread.ts'
 
@@ -220,8 +220,8 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void 
   const isLettered = radius >= NAMED_RADIUS && !isCramped
   // Nodes too small for a letter get a plain marker, and only on alternate sides, which is enough to tell
   // them apart.
-  if (side !== undefined && isLetteredByNode(input, side) && (isLettered || side % 2 === 0))
-    addLetter(shapes, corner(1), side, isLettered ? Math.max(0.6, radius / 26) : Math.min(0.5, radius / 26))
+  if (side !== undefined && !hasWall(input, side) && (isLettered || side % 2 === 0))
+    addLetter(shapes, corner(1), side, isLettered ? Math.max(0.67, radius / 26) : Math.min(0.5, radius / 26))
   if (!hasRoundMark(input, node)) return
   const rounds = String(cluster.spread?.round(node))
   const r = Math.max(7, 0.42 * radius)
@@ -270,11 +270,12 @@ export function markShapes(input: SceneInput): Shape[] {
     if (node === null || (isNamed(input, node) && !isSource)) continue
     const name = isSource ? input.t.picture.following.labels.source(node) : cluster.name(node)
     const { x, y } = positionOf(input, node)
-    const tag = { width: textWidth(name, size, true) + 4, height: 1.4 * size }
+    const tag = { width: textWidth(name, size, true) + 8, height: 1.4 * size }
     const below = OUTLINE_REACH * radiusOf(input, node) + 5 + tag.height / 2
-    let box = clampBox(boxAround({ x, y: y + below }, tag), viewport.size)
-    if (isSource) box = clearestBox(input, node, tag)
-    if (tags.some((other) => overlaps(other, box))) box = boxAround({ x, y: y - below }, tag)
+    const wanted = isSource
+      ? clearestBox(input, node, tag)
+      : clampBox(boxAround({ x, y: y + below }, tag), viewport.size)
+    const box = firstClear([wanted], tags) ?? boxAround({ x, y: y - below }, tag)
     if (!contains({ x: 0, y: 0, ...viewport.size }, { x, y })) continue
     tags.push(box)
     const ink = node === cluster.selected ? 'ink' : 'follow'
@@ -293,14 +294,14 @@ function clearestBox(input: SceneInput, node: number, size: Size): Box {
   return greatest(boxes, (box) => min(others, (other) => distanceToBox(other, box)) ?? 0) as Box
 }
 
-const MIN_NAME_SIZE = 8
+/** A smaller body is too low for any name. */
+const MIN_NAMED_DIAMETER = 16.5
 
 /** Whether the cluster's longest name would be legible in a node's body. */
 function holdsName(input: SceneInput, node: number): boolean {
   const { name, size, hasShortNames } = input.cluster
-  return (
-    hasShortNames && bodyLabel({ x: 0, y: 0 }, name(size - 1), radiusOf(input, node), 0).size >= MIN_NAME_SIZE
-  )
+  const width = Math.max(MIN_NAMED_DIAMETER, textWidth(name(size - 1), MIN_TEXT_PX, true))
+  return hasShortNames && width <= 2 * radiusOf(input, node)
 }
 
 function isNamed(input: SceneInput, node: number): boolean {

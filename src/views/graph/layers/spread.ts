@@ -4,20 +4,13 @@ import { isDown, isNewHolder, type Spread } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { REMOVED } from '../../../sim/core/belief.ts'
 import { type Curve, coordinatesOf, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
-import {
-  type Box,
-  boxAround,
-  clamp,
-  distance,
-  moved,
-  overlaps,
-  type Point,
-} from '../../../ui/draw/geometry.ts'
+import { boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../../ui/draw/pen.ts'
+import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
-import { distanceToBox, RING_REACH } from '../layout/list-placement.ts'
+import { RING_REACH } from '../layout/list-placement.ts'
 import { NUMBER_SIZE } from '../list-formats.ts'
 import { arrowheads, routeBetween } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
@@ -112,20 +105,15 @@ function lineLabels(input: SceneInput, routes: (pairs: readonly NodePair[]) => C
   const size = LINE_TEXT * viewport.textScale
   const told = [...latest, ...earlier]
   const onArrows = routes(told).map((route) => range(0, 1, 0.025).map((share) => pointOn(route, share)))
-  const taken: Box[] = []
-  const isFree = (box: Box, own: NodePair): boolean =>
-    onArrows.every(
-      (points, index) => told[index] === own || points.every((point) => distanceToBox(point, box) > size / 3),
-    ) &&
-    positions.every((position) => distanceToBox(position, box) > RING_REACH * radius + size) &&
-    !taken.some((other) => overlaps(other, box))
+  const taken = withGap(positions, RING_REACH * radius + size)
   const shapes: Shape[] = []
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
   const labelOne = (pairs: readonly NodePair[], text: string, ink: Ink): void => {
     for (const [share, pair] of cross(LABEL_SHARES, pairs)) {
       const at = pointOn(routes([pair])[0] as Curve, share)
-      const box = boxAround(at, { width: textWidth(text, size), height: 1.3 * size })
-      if (!isFree(box, pair)) continue
+      const box = boxAround(at, { width: textWidth(text, size) + 4, height: 1.3 * size })
+      const otherArrows = onArrows.filter((_, index) => told[index] !== pair).flat()
+      if (!firstClear([box], [...taken, ...withGap(otherArrows, size / 3)])) continue
       taken.push(box)
       pen.rect(box, { fill: 'paper' })
       pen.text(text, at.x, at.y, { size, ink, anchor: 'middle' })

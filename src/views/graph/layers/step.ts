@@ -7,16 +7,9 @@ import { sort } from 'd3'
 import type { ShownStep, Timeout } from '../../../model/cluster.ts'
 import { NO_CHANGES } from '../../../model/lists/changes.ts'
 import { pointOn } from '../../../ui/draw/curve.ts'
-import {
-  type Box,
-  boxAround,
-  directionOf,
-  distance,
-  overlaps,
-  type Size,
-  scaled,
-} from '../../../ui/draw/geometry.ts'
+import { type Box, boxAround, directionOf, distance, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, textWidth } from '../../../ui/draw/pen.ts'
+import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { clearPlace } from '../card-placement.ts'
@@ -189,9 +182,7 @@ function timerLabels(
   const scale = labelScale(input)
   const placed: PlacedLabel[] = []
   const taken = [...others.map(({ box }) => box), ...nodes.flatMap((node) => listBoxOf(input, node) ?? [])]
-  const isFree = (box: Box): boolean =>
-    !taken.some((other) => overlaps(box, other, 2)) &&
-    input.positions.every((position) => distanceToBox(position, box) > input.radius)
+  const bodies = withGap(input.positions, input.radius)
   for (const { observer, member, label } of unshown.length > MAX_LABELS ? unshown.slice(0, 1) : unshown) {
     const waiting = t.steps.waiting(member)
     const inner = Math.max(...[waiting, label].map((text) => textWidth(text, LABEL_SIZE, true)))
@@ -201,7 +192,8 @@ function timerLabels(
     const radius = radiusOf(input, observer)
     const wanted = listBox(at, towards, scaled(size, scale), radius)
     const box = clearPlace(input, wanted, { subjects: [observer, member], texts: taken })
-    if (placed.length > 0 && (!isFree(box) || distanceToBox(at, box) > MAX_TIMER_DISTANCE * radius)) continue
+    const isFree = firstClear([box], [...withGap(taken, 2), ...bodies])
+    if (placed.length > 0 && (!isFree || distanceToBox(at, box) > MAX_TIMER_DISTANCE * radius)) continue
     const shapes: Shape[] = []
     drawTimer(createPen(shapes, box, scale), size, left > 0 ? waiting : label, left)
     placed.push({ box, shapes })

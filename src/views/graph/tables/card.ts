@@ -28,6 +28,8 @@ interface CardContent {
   /** A note below the lines; empty for none. */
   readonly note: string
   readonly ink: Ink
+  /** Set if the rows are named by the table beside the card. */
+  readonly omitsNames?: boolean
 }
 
 const SMALL: Metrics = { headHeight: 18, rowHeight: 15, textSize: 12 }
@@ -47,12 +49,15 @@ export function shortKind(name: string): string {
 }
 
 /** Lays out a card. Pass a table's metrics to align the card's lines with that table's rows. */
-export function messageCard({ heading, lines, note, ink }: CardContent, metrics = SMALL): MessageCard {
+export function messageCard(
+  { heading, lines, note, ink, omitsNames }: CardContent,
+  metrics = SMALL,
+): MessageCard {
   const { headHeight, rowHeight, textSize } = metrics
   const rows = lines.filter((row) => row !== null)
   const widest = (texts: readonly string[], isBold: boolean): number =>
     Math.max(0, ...texts.map((text) => textWidth(text, textSize, isBold)))
-  const nameOf = ({ member, name }: MessageRow): string => name ?? nodeName(member)
+  const nameOf = ({ member, name }: MessageRow): string => (omitsNames ? '' : (name ?? nodeName(member)))
   const rowWidth =
     widest(rows.map(nameOf), false) +
     5 +

@@ -6,7 +6,7 @@
 
 import type { MemberLists, Merge, MessageRow } from '../../../model/lists/member-lists.ts'
 import { type Box, between, type Point, type Size } from '../../../ui/draw/geometry.ts'
-import type { Pen } from '../../../ui/draw/pen.ts'
+import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { eased } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawEnvelope, type Fate, messageCard, shortKind } from './card.ts'
@@ -35,10 +35,10 @@ export interface Landing {
 /** A message with fewer entries than this is drawn as a table, because a strip would be mostly gaps. */
 const MIN_ROWS_IN_STRIP = 4
 
-export function landingOf(input: SceneInput, tables: TableInput, merge: Merge): Landing {
+export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, omitsNames = false): Landing {
   const isStrip =
     input.level === 'strip' && merge.merged.drains && (merge.rows?.length ?? 0) >= MIN_ROWS_IN_STRIP
-  return (isStrip ? stripLanding : tableLanding)(input, tables, merge)
+  return (isStrip ? stripLanding : tableLanding)(input, tables, merge, omitsNames)
 }
 
 /**
@@ -83,7 +83,7 @@ const GAP = 3
 /** Below this width, the compact table is used, because a full one would leave no room for the two nodes. */
 const NARROW_PX = 560
 
-function tableLanding(input: SceneInput, tables: TableInput, merge: Merge): Landing {
+function tableLanding(input: SceneInput, tables: TableInput, merge: Merge, omitsNames: boolean): Landing {
   const { sizes, viewport, t } = input
   const { merged: after, changes, flight, isLost, isScripted } = merge
   const rows = merge.rows ?? []
@@ -109,7 +109,7 @@ function tableLanding(input: SceneInput, tables: TableInput, merge: Merge): Land
   let note = unshown > 0 ? t.lists.more(unshown) : ''
   if (rows.length === 0 && isScripted) note = t.merge.opaque
   const lines = rows.length > 0 ? members.map(rowOf) : []
-  const card = messageCard({ heading: shortKind(merge.kind), lines, note, ink: 'ink' }, format)
+  const card = messageCard({ heading: shortKind(merge.kind), lines, note, ink: 'ink', omitsNames }, format)
   const list = isLost || members.length === 0 ? null : { x: card.size.width + GAP, y: 0, ...format.size }
   const { stepOf, fateOf, tablesAt } = turnsOf(tables, merge, members)
   const fromMiddle = sizes?.table && {
@@ -145,7 +145,7 @@ function tableLanding(input: SceneInput, tables: TableInput, merge: Merge): Land
         const from = { x: copyAt.x + card.valueRight, y: copyAt.y + rowY }
         const { x, y } = between(from, { x: list.x + format.valueRight, y: rowY }, step)
         const text = row.isAdded ? `+${row.text}` : row.text
-        const width = 0.68 * format.textSize * text.length + 6
+        const width = textWidth(text, format.textSize, true) + 6
         pen.rect(
           { x: x - width + 3, y: y - format.rowHeight / 2, width, height: format.rowHeight },
           { fill: 'ink', radius: 4 },

@@ -87,23 +87,23 @@ export function drawSingleRow(
 }
 
 export const TAG_SIZE: Size = { width: 78, height: 17 }
-const TAG_TEXT = 11.5
+const TAG_TEXT = 12.5
 const TAG_BAR: Box = { x: (TAG_SIZE.width - BAR.width) / 2, y: 13, width: BAR.width, height: 3 }
 
-/** Draws an entry as one line without a card. It names the member, or a verdict would seem to be about the observer. */
+/** Draws an entry as one line without a card. The key names the member, once for all nodes. */
 export function drawTag(pen: Pen, { lists, muted }: TableInput, observer: number, row: MemberListRow): void {
   const { member, belief, state } = row
   if (muted.beliefs.has(belief)) return
   const middle = TAG_SIZE.width / 2
   const style = { size: TAG_TEXT, anchor: 'middle', maxWidth: TAG_SIZE.width - GAP } as const
   if (belief === LIVE || belief === UNKNOWN) {
-    pen.text(`${nodeName(member)}: ${valueText(lists, row) || state}`, middle, 6, style)
+    pen.text(valueText(lists, row) || state, middle, 6, style)
     if (lists.drains && row.left !== null) drawTimeLeft(pen, TAG_BAR, row, true)
     return
   }
   const isWrong = lists.checkVerdict(observer, member, belief) !== null
-  const text = `${nodeName(member)} ${state}${isWrong ? ` ${WRONG_SIGN}` : ''}`
-  const width = Math.min(style.maxWidth, textWidth(text, TAG_TEXT)) + GAP
+  const text = isWrong ? `${state} ${WRONG_SIGN}` : state
+  const width = Math.min(style.maxWidth, textWidth(text, TAG_TEXT) + GAP) + GAP
   const fill = belief === REMOVED ? 'removed' : 'stale'
   pen.rect(
     { x: middle - width / 2, y: 0, width, height: 15 },

@@ -9,7 +9,7 @@ import type { Muted } from '../../../model/muted.ts'
 import { WRONG_SIGN, type WrongVerdict } from '../../../model/verdicts.ts'
 import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Box, Size } from '../../../ui/draw/geometry.ts'
-import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
+import type { Pen } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
 import { OVERDUE } from '../layout/links.ts'
 
@@ -44,7 +44,7 @@ const COMPACT_VALUE_WIDTH = 33
 const SMALL_TEXT = 11
 const CORNER = 8
 const FOOT_HEIGHT = 5
-const ARROW_WIDTH = 12
+const ARROW_WIDTH = 13
 const BAR_HEIGHT = 8
 const DETAIL_WIDTH = 46
 /**
@@ -246,10 +246,10 @@ function drawWrongRow(
 ): void {
   const { size, textSize, valueLeft, valueRight, detailRight, stateLeft } = format
   const right = size.width - TAG_MARGIN
-  const stateWidth = textWidth(row.state, stateSize(format), true)
-  const slack = Math.max(0, valueRight - valueLeft - textWidth(row.value, textSize))
+  const stateWidth = pen.measure(row.state, stateSize(format), true)
+  const slack = Math.max(0, valueRight - valueLeft - pen.measure(row.value, textSize))
   const overflow = (tag: string): number =>
-    Math.max(0, stateLeft + stateWidth + TAG_GAP + textWidth(tag, SMALL_TEXT, true) - right)
+    Math.max(0, stateLeft + stateWidth + TAG_GAP + pen.measure(tag, SMALL_TEXT, true) - right)
   const worded = `${WRONG_SIGN} ${input.lists.truthText(wrong)}`
   const tag = !format.isCompact && overflow(worded) <= slack ? worded : WRONG_SIGN
   const shift = Math.min(slack, overflow(tag))
@@ -341,9 +341,9 @@ function drawChange(pen: Pen, old: string, value: string, { right, width, y }: C
   const share = (1.25 * value.length) / (1.25 * value.length + old.length)
   const maxWidth = (width - ARROW_WIDTH) * share
   const faint = { size: Math.max(SMALL_TEXT, size - 2), anchor: 'end', ink: 'soft' } as const
-  const arrowRight = right - Math.min(maxWidth, textWidth(value, style.size, true)) - 1
+  const arrowRight = right - Math.min(maxWidth, pen.measure(value, style.size, true)) - 1
   // The parts are written in reading order, for screen readers and for copying.
-  pen.text(old, arrowRight - ARROW_WIDTH + 1, y, { ...faint, maxWidth: width - ARROW_WIDTH - maxWidth })
+  pen.text(old, arrowRight - ARROW_WIDTH + 0.5, y, { ...faint, maxWidth: width - ARROW_WIDTH - maxWidth })
   pen.text('→', arrowRight, y, { ...faint, size: SMALL_TEXT })
   pen.text(value, right, y, { ...style, bold: true, maxWidth })
 }
