@@ -1,5 +1,10 @@
 import { defineConfig, mergeConfig, type TestProjectInlineConfiguration } from 'vitest/config'
+import { tuneV8 } from './scripts/testing/tune-v8.mjs'
+import { TIMEOUT_MS } from './test/support/sample.ts'
+import { ResetsLast } from './test/support/sequencer.ts'
 import vite from './vite.config.ts'
+
+tuneV8()
 
 const NOT_UNIT = [
   'test/browser/',
@@ -13,11 +18,12 @@ const unit = {
   include: ['test/**/*.test.{ts,tsx}'],
   exclude: NOT_UNIT.map((folder) => `${folder}**`),
   // Generous, because a busy machine is not a bug.
-  testTimeout: 60_000,
+  testTimeout: TIMEOUT_MS,
   setupFiles: ['test/support/seed.ts'],
   // The tests leave no global state behind, so the files of one thread can share their imports.
   pool: 'threads',
   isolate: false,
+  sequence: { sequencer: ResetsLast },
   maxWorkers: '100%',
 }
 

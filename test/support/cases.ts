@@ -1,16 +1,13 @@
 import { test } from 'vitest'
-import { combinations, IS_FULL, IS_NIGHTLY, SAMPLE, share, slowShare } from './sample.ts'
+import { combinations, IS_FULL, IS_NIGHTLY, share, slowShare, TIMEOUT_MS } from './sample.ts'
 
-export { combinations, IS_FULL, IS_NIGHTLY, share, slowShare }
+export { combinations, IS_FULL, IS_NIGHTLY, share, slowShare, TIMEOUT_MS }
 
 /** A test that needs many trials or a very large cluster. It runs in the full suite only. */
 export const slowTest = test.runIf(IS_FULL)
 
 /** A statistical test whose bound holds only for a sample that is too slow for the full suite. */
 export const nightly = test.runIf(IS_NIGHTLY)
-
-/** A test's timeout, which grows with the sample. */
-export const TIMEOUT_MS = 60_000 * Math.max(1, SAMPLE)
 
 export const CASES = {
   /** A property of a single function. */

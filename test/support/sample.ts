@@ -9,6 +9,9 @@ export const IS_FULL = SAMPLE >= 0.1
 
 export const IS_NIGHTLY = SAMPLE >= 1
 
+/** A unit test's timeout. Beyond the full suite's sample, it grows with the number of cases. */
+export const TIMEOUT_MS = 60_000 * Math.max(1, 10 * SAMPLE)
+
 /** How many of `count` cases to try in this run. */
 export function share(count: number, atLeast = 1): number {
   return Math.max(atLeast, Math.round(count * SAMPLE))

@@ -1,5 +1,6 @@
 /** The event log, the panel, Spread and a lesson's figure agree with the picture. */
-import { afterAll, expect, test, vi } from 'vitest'
+
+import { expect, test } from 'vitest'
 import { TradeOffFigures } from '../../src/app/playground/controls/trade-off-figures.tsx'
 import { lesson } from '../../src/lessons/lifeguard/lesson.ts'
 import { countFalsePositivesBetween } from '../../src/lessons/trace-queries.ts'
@@ -14,14 +15,9 @@ import { SpreadView } from '../../src/views/spread/spread-view.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { plain, textsOf } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
+import { stubWidth } from '../support/width.ts'
 
-// Test files share their modules, so the mocks need fresh ones and must not outlive this file.
-vi.hoisted(() => vi.resetModules())
-vi.mock('../../src/ui/use-width.ts', () => ({ useWidth: () => [null, 600], useHeight: () => [null, 0] }))
-afterAll(() => {
-  vi.doUnmock('../../src/ui/use-width.ts')
-  vi.resetModules()
-})
+stubWidth(600)
 
 const KILL = { at: 100, kind: 'kill', node: 3 }
 const ZOMBIE = {

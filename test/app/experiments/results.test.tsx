@@ -1,5 +1,6 @@
 /** What the Experiments page says about a result. */
-import { afterAll, expect, test, vi } from 'vitest'
+
+import { beforeAll, expect, test, vi } from 'vitest'
 import { comparisonPlan } from '../../../src/app/experiments/comparison-plan.ts'
 import { formDiffersFromPlan, planDraftOf } from '../../../src/app/experiments/form-state.ts'
 import { FORMER_QUESTIONS } from '../../../src/app/experiments/questions.ts'
@@ -28,17 +29,12 @@ import { slowTest } from '../../support/cases.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
 import { planOf, sweep } from '../../support/sweep.ts'
+import { stubWidth } from '../../support/width.ts'
 
-// Test files share their modules, so the mocks need fresh ones and must not outlive this file.
-vi.hoisted(() => vi.resetModules())
-vi.mock('../../../src/ui/use-width.ts', () => ({ useWidth: () => [null, 800], useHeight: () => [null, 0] }))
-vi.mock('../../../src/app/page-url.ts', () => ({ pageUrl: () => 'http://localhost/' }))
-vi.mock('../../../src/app/route-link.tsx', () => ({ RouteLink: ({ children }) => children }))
-afterAll(() => {
-  vi.doUnmock('../../../src/ui/use-width.ts')
-  vi.doUnmock('../../../src/app/page-url.ts')
-  vi.doUnmock('../../../src/app/route-link.tsx')
-  vi.resetModules()
+stubWidth(800)
+beforeAll(() => {
+  vi.stubGlobal('location', new URL('http://localhost/'))
+  return () => vi.unstubAllGlobals()
 })
 
 const OPENING = { nodes: 5, params: { exchange: 'push-pull', tFailMs: 2000 } }
