@@ -1,20 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
-import { share, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { drawListingCase, PROTOCOL_LISTINGS, type ProtocolListing } from '../support/listings.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
 
 describe('a teaching script reproduces its protocol’s runs, event for event', () => {
-  test.each(
-    someOf(
-      PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const),
-      2,
-    ),
-  )(
+  test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as const))(
     '%s',
     (_, listing) => {
-      for (let number = 0; number < share(200); number++) {
+      for (let number = 0; number < (IS_FULL ? share(200) : 2); number++) {
         const { scenario, rounds } = drawListingCase(listing, 16, number)
         // In some runs, other nodes use the built-in protocol, which has the same messages.
         const coded = { ...scenario, code: { text: listing.text, members: number % 2 === 0 ? '' : '1-2' } }

@@ -5,7 +5,6 @@ import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { remarksOf } from '../../../src/views/space-time/events.ts'
-import { someOf } from '../../support/cases.ts'
 import { drawAt } from '../../support/open-run.ts'
 import { some } from '../../support/some.ts'
 import { drawSpaceTime, LAPTOP, openStory } from '../../support/space-time.ts'
@@ -154,37 +153,35 @@ test('a story from a link is checked', () => {
   })
 })
 
-test.each(
-  someOf(
-    DECLARATIONS.map(({ name }) => name),
-    2,
-  ),
-)('under %s, no label of a pair collides or is clipped', async (protocol) => {
-  const actions = [
-    { at: 20, kind: 'loss', percent: 20 },
-    { at: 49, kind: 'freeze', node: 3, forTicks: 230 },
-  ]
-  const run = await openStory({ protocol, nodes: 6, actions }, 0, 3, null)
-  const stories: StoryOptions[] = [
-    { observer: 0 },
-    { observer: 3 },
-    { observer: 0, lanes: [1] },
-    { observer: 0, rangeMs: [1e9, 1e15], countMs: 1 },
-  ]
-  for (const tick of [0, 150, 400]) {
-    await drawAt(run, tick)
-    for (const story of stories) {
-      run.viewState.set({ story })
-      for (const screen of SCREENS) {
-        const boxes = drawSpaceTime(run, screen).labels.map((label) => ({
-          ...boxOfLabel(label),
-          text: label.text,
-        }))
-        expect(boxes.filter((box) => !encloses({ x: 0, y: 0, ...screen.size }, box))).toEqual([])
-        expect(boxes.filter((box) => boxes.some((other) => other !== box && overlaps(box, other)))).toEqual(
-          [],
-        )
+test.each(DECLARATIONS.map(({ name }) => name))(
+  'under %s, no label of a pair collides or is clipped',
+  async (protocol) => {
+    const actions = [
+      { at: 20, kind: 'loss', percent: 20 },
+      { at: 49, kind: 'freeze', node: 3, forTicks: 230 },
+    ]
+    const run = await openStory({ protocol, nodes: 6, actions }, 0, 3, null)
+    const stories: StoryOptions[] = [
+      { observer: 0 },
+      { observer: 3 },
+      { observer: 0, lanes: [1] },
+      { observer: 0, rangeMs: [1e9, 1e15], countMs: 1 },
+    ]
+    for (const tick of [0, 150, 400]) {
+      await drawAt(run, tick)
+      for (const story of stories) {
+        run.viewState.set({ story })
+        for (const screen of SCREENS) {
+          const boxes = drawSpaceTime(run, screen).labels.map((label) => ({
+            ...boxOfLabel(label),
+            text: label.text,
+          }))
+          expect(boxes.filter((box) => !encloses({ x: 0, y: 0, ...screen.size }, box))).toEqual([])
+          expect(boxes.filter((box) => boxes.some((other) => other !== box && overlaps(box, other)))).toEqual(
+            [],
+          )
+        }
       }
     }
-  }
-})
+  },
+)

@@ -10,7 +10,7 @@ import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { notesUpTo } from '../../../src/views/space-time/annotations.ts'
 import { eventsInView } from '../../../src/views/space-time/events.ts'
-import { slowTest, someOf } from '../../support/cases.ts'
+import { slowTest } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { some } from '../../support/some.ts'
@@ -76,12 +76,7 @@ test('each of two failures has someone who heard last', async () => {
   expect([...new Set(heard.map(({ stamp }) => stamp))]).toEqual([1000, 6000])
 })
 
-describe.each(
-  someOf(
-    DECLARATIONS.map(({ name }) => name),
-    2,
-  ),
-)('under %s', (protocol) => {
+describe.each(DECLARATIONS.map(({ name }) => name))('under %s', (protocol) => {
   test.each([5, 12])(
     '%i nodes have the step’s messages, and no label collides or is clipped',
     async (nodes) => {
