@@ -1,12 +1,13 @@
 import { defineConfig } from '@playwright/test'
-import { QUIET_ARGS } from './scripts/testing/browser-args.mjs'
+import { SHORT_VISIT_ARGS } from './scripts/testing/browser-args.mjs'
 import { findBrowser, findHeadlessShell } from './scripts/testing/find-browser.mjs'
+import { IS_NIGHTLY } from './test/support/sample.ts'
 
-const browser = { executablePath: findBrowser(), args: QUIET_ARGS }
+const browser = { executablePath: findBrowser(), args: SHORT_VISIT_ARGS }
 const headlessShell = {
   executablePath: findHeadlessShell() ?? browser.executablePath,
   // See test/browser/shared-context.ts.
-  args: [...QUIET_ARGS, '--process-per-site'],
+  args: [...SHORT_VISIT_ARGS, '--process-per-site'],
 }
 
 /**
@@ -14,6 +15,18 @@ const headlessShell = {
  * folder, and in the complete browser because the headless shell cannot install an app.
  */
 const DISTRIBUTION = /(embed|offline|one-file|scorm)\.test\.ts$/
+
+/** The tests of what moves, and of what waits for playback. */
+const ANIMATED = [
+  '{animation,frame-work,graph,monkey,pictures,presentation,replay,surfaces,views}.test.ts',
+  '{announcements,course,exercises,guide,lessons,opening,playlist,your-turn}.test.ts',
+  '{code,editor,own-protocol,script-tests}.test.ts',
+]
+
+/** Without a GPU, animation takes about a third of a test's CPU. So the other tests animate only at night. */
+const reducedMotion = IS_NIGHTLY ? 'no-preference' : 'reduce'
+
+const shared = { launchOptions: headlessShell, sharesContext: true }
 
 // `npm test` runs the tests tagged @smoke; `npm run test:full` runs all.
 export default defineConfig<{ sharesContext: boolean }>({
@@ -41,7 +54,13 @@ export default defineConfig<{ sharesContext: boolean }>({
     serviceWorkers: 'block',
   },
   projects: [
-    { name: 'distribution', testMatch: DISTRIBUTION, workers: 1, use: { launchOptions: browser } },
-    { name: 'page', testIgnore: DISTRIBUTION, use: { launchOptions: headlessShell, sharesContext: true } },
+    {
+      name: 'distribution',
+      testMatch: DISTRIBUTION,
+      workers: 1,
+      use: { launchOptions: browser, reducedMotion },
+    },
+    { name: 'animated', testMatch: ANIMATED, use: shared },
+    { name: 'page', testIgnore: [DISTRIBUTION, ...ANIMATED], use: { ...shared, reducedMotion } },
   ],
 })

@@ -7,3 +7,12 @@ export const QUIET_ARGS = [
   '--disable-component-update',
   '--disable-sync',
 ]
+
+/**
+ * For tests, whose pages live for seconds. V8 optimises only the hottest code, and does not parse a script while it
+ * downloads, which it would do even if it had compiled that script before.
+ */
+export const SHORT_VISIT_ARGS = [
+  ...QUIET_ARGS,
+  '--js-flags=--no-script-streaming --invocation-count-for-maglev=4000 --invocation-count-for-turbofan=20000',
+]

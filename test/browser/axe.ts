@@ -7,7 +7,7 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 
 /** Returns the axe violations on the current page, each with its location. */
 export async function violations(page: Page): Promise<readonly string[]> {
-  await page.evaluate(axeSource)
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axeSource)
   return page.evaluate(async () => {
     const { run } = (window as unknown as { axe: typeof axe }).axe
     const found = await run(document, { resultTypes: ['violations'] })

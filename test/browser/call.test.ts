@@ -11,6 +11,7 @@ test.beforeEach(async ({ page }) => {
 })
 
 test('a partner is picked by mouse, taken back, and called', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   const caption = page.locator('.stage-caption')
   await nodeOf(page, 1).click()
   await buttonOf(page, 'Call…').click()

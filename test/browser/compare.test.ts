@@ -1,3 +1,4 @@
+import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { showView, startComparing } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -5,6 +6,7 @@ import { call, expect, openPage, test } from './fixture.ts'
 test('a run is shown beside a comparison run that differs in one thing, and both share a cursor', async ({
   page,
 }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page)
   await call(page, 'step', 4)
   const digest = await call(page, 'digest')
@@ -113,7 +115,7 @@ test('clusters of up to 256 nodes can be compared, and larger ones say why not',
 
 for (const [mode, viewport] of [
   ['on a small laptop', { width: 1366, height: 650 }],
-  ['on a laptop', { width: 1536, height: 730 }],
+  ...atNight([['on a laptop', { width: 1536, height: 730 }]]),
   ['on a phone', { width: 390, height: 664 }],
   ['when presented', { width: 1280, height: 720 }],
 ] as const)
@@ -145,15 +147,6 @@ for (const [mode, viewport] of [
     for (const figure of await figures.all()) await expect(figure).toBeInViewport({ ratio: 1 })
     expect(await picture.boundingBox()).toEqual(before)
   })
-
-test('runs that differ from the start are summarised in whole sentences', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'twin', { params: { fanout: 2 } })
-  const summary = page.locator('.compare-divergence')
-  // No message has been delivered yet.
-  await call(page, 'seek', 1)
-  await expect(summary).toHaveText(/^The two runs differ from the start\. \w[^.]+\.\s*$/)
-})
 
 test('a phone shows a caption only while the slider shows one whole run', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 })

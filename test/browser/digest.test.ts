@@ -5,6 +5,7 @@ import { createRng } from '../../src/sim/core/rng.ts'
 import type { Action, Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
+import { ONE_OF_EACH_KIND } from '../support/every-protocol.ts'
 import { drawListingCase, PROTOCOL_LISTINGS } from '../support/listings.ts'
 import { drawScenario } from '../support/numbered-scenarios.ts'
 import { digestOf, endTick, play, scenarioOf } from '../support/play.ts'
@@ -18,6 +19,8 @@ const ACTED = share(8, 3)
 const SCHEDULES = 36
 /** Scenarios per protocol that has a script. */
 const SCRIPTED = share(2)
+/** test/invariants/listings.test.ts runs them all. */
+const LISTINGS = PROTOCOL_LISTINGS.filter(({ protocol }) => IS_NIGHTLY || ONE_OF_EACH_KIND.includes(protocol))
 
 test.describe.configure({ timeout: 600_000 })
 
@@ -84,7 +87,7 @@ test('scripted nodes, in full or mixed clusters, give the same digest without br
   page,
 }) => {
   await openPage(page)
-  for (const [index, listing] of PROTOCOL_LISTINGS.entries())
+  for (const [index, listing] of LISTINGS.entries())
     for (let number = 0; number < SCRIPTED; number++) {
       const { scenario, rounds } = drawListingCase(listing, 18, number)
       const code = { text: listing.text, members: (index + number) % 2 === 0 ? '' : '1-3' }

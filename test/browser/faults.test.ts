@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { violations } from './axe.ts'
 import { showView } from './controls.ts'
+import { findDrawn } from './find-drawn.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 const nodeButton = (page: Page, node: number): Locator => page.locator('.graph-node').nth(node)
@@ -33,22 +34,12 @@ async function strikeDrawn(page: Page, kind: 'message' | 'link'): Promise<void> 
     places = await placesNow()
     expect(places).toBe(before)
   }).toPass({ intervals: [700] })
-  const point = await stage.evaluate((element, wanted) => {
-    const { left, top, width, height } = element.getBoundingClientRect()
-    for (let x = left + 8; x < left + width; x += 4)
-      for (let y = top + 8; y < top + height; y += 4) {
-        if (document.elementFromPoint(x, y)?.tagName !== 'CANVAS') continue
-        const place = { clientX: x, clientY: y, pointerType: 'mouse', bubbles: true }
-        element.dispatchEvent(new PointerEvent('pointermove', place))
-        if ((element as HTMLElement).dataset.over === wanted) return { x, y }
-      }
-    return null
-  }, kind)
-  expect(point, `a ${kind} is drawn`).not.toBeNull()
-  await page.mouse.click(point?.x ?? 0, point?.y ?? 0, { button: 'right' })
+  const { x, y } = await findDrawn(page, kind)
+  await page.mouse.click(x, y, { button: 'right' })
 }
 
 test('n3 is frozen in two clicks and resumed in one, and undo reverts it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openCluster(page)
   await nodeButton(page, 3).click({ button: 'right' })
   await expect(menu(page).getByRole('heading', { name: 'n3', exact: true })).toBeVisible()
@@ -121,6 +112,7 @@ test('the last used values are offered again, and invalid input is reported at i
 })
 
 test('an in-flight message is dropped, and its link is cut', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openCluster(page, 0)
   await call(page, 'seek', 165)
   await strikeDrawn(page, 'message')

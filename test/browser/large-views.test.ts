@@ -38,6 +38,7 @@ test('one click starts thousands of nodes, and all of them detect a failure', as
 test('dots are selected, walked, zoomed and given faults like the nodes of a small graph', async ({
   page,
 }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page, linkTo('crowd', { scenario: KILLED, member: 7, round: 25 }))
   const dot = page.locator('.graph-node')
   await expect(dot).toHaveAccessibleName(/^n7: up/, SLOW)

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { TWELVE_NODE_DIGEST } from '../support/opening.ts'
 import { atNight } from '../support/sample.ts'
+import { findDrawn } from './find-drawn.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
@@ -221,19 +222,8 @@ test('clicking a message shows its contents first', async ({ page }) => {
   await openPage(page)
   await call(page, 'seek', 25)
   await waitForLayout(page)
-  const point = await page.locator('.graph').evaluate((element) => {
-    const { left, top, width, height } = element.getBoundingClientRect()
-    for (let x = left + 8; x < left + width; x += 4)
-      for (let y = top + 8; y < top + height; y += 4) {
-        if (document.elementFromPoint(x, y)?.tagName !== 'CANVAS') continue
-        const place = { clientX: x, clientY: y, pointerType: 'mouse', bubbles: true }
-        element.dispatchEvent(new PointerEvent('pointermove', place))
-        if ((element as HTMLElement).dataset.over === 'message') return { x, y }
-      }
-    return null
-  })
-  expect(point, 'a message is drawn').not.toBeNull()
-  await page.mouse.click(point?.x ?? 0, point?.y ?? 0)
+  const { x, y } = await findDrawn(page, 'message')
+  await page.mouse.click(x, y)
   const content = page.locator('.message-content')
   await expect(content.getByText('in the message')).toBeVisible()
   const { timestamps } = await call(page, 'frame')

@@ -48,6 +48,7 @@ test('a click made before the lazy chunks have loaded takes effect afterwards', 
 })
 
 test('a step is exactly one round, forward and back', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page)
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '8 rounds/s' })
   await page.getByRole('button', { name: 'Next round' }).click()
@@ -61,6 +62,7 @@ test('a step is exactly one round, forward and back', async ({ page }) => {
 })
 
 test('Space plays and pauses @smoke', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page)
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '8 rounds/s' })
   await page.getByRole('heading', { level: 1 }).click()

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { BufferSource, Input, WEBM } from 'mediabunny'
-import { call, expect, openPage, test } from './fixture.ts'
+import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 
 const tickOf = async (page: Page): Promise<number> => (await call(page, 'state')).tick
 
@@ -12,24 +12,28 @@ async function press(page: Page, key: string): Promise<void> {
 
 test('stepping back shows the same frames as stepping forward', async ({ page }) => {
   await openPage(page)
-  await call(page, 'act', { kind: 'kill', node: 4, at: 55 })
+  await call(page, 'load', { params: { tFailMs: 1000 }, actions: [{ kind: 'kill', node: 4, at: 135 }] })
+  // Round 16 has a keyframe.
+  await call(page, 'step', 10)
   const digests: string[] = []
   const frames: unknown[] = []
-  for (let round = 0; round < 30; round++) {
+  for (let round = 10; round < 20; round++) {
     digests.push(await call(page, 'digest'))
     frames.push(await call(page, 'frame'))
     await press(page, 'ArrowRight')
     await expect.poll(() => tickOf(page)).toBe((round + 1) * 10)
   }
-  for (let round = 29; round >= 0; round--) {
+  expect(await beliefsOf(page, 4), 'the rounds include a detection').toContain('stale')
+  for (let round = 19; round >= 10; round--) {
     await press(page, 'ArrowLeft')
     await expect.poll(() => tickOf(page)).toBe(round * 10)
-    expect(await call(page, 'digest')).toBe(digests[round])
-    expect(await call(page, 'frame')).toEqual(frames[round])
+    expect(await call(page, 'digest')).toBe(digests.pop())
+    expect(await call(page, 'frame')).toEqual(frames.pop())
   }
 })
 
 test('the video-editor keys play, pause and play backward', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page)
   await call(page, 'seek', 100)
   await press(page, 'j')
@@ -200,6 +204,7 @@ test('a caption typed in Share is on the stage and in the picture, until it is c
 })
 
 async function recordVideo(page: Page): Promise<Buffer> {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page)
   await page.getByRole('button', { name: 'More controls' }).click()
   await page.getByRole('button', { name: 'Record a video' }).click()
@@ -249,7 +254,7 @@ test('evicted rounds are identical when they are viewed again', async ({ page })
 })
 
 test.describe('with reduced motion', () => {
-  test.use({ contextOptions: { reducedMotion: 'reduce' } })
+  test.use({ reducedMotion: 'reduce' })
 
   test('a step jumps instead of animating', async ({ page }) => {
     await openPage(page)

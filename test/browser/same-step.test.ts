@@ -1,5 +1,7 @@
 /** Every view shows the stage's step. */
+
 import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
+import { ONE_OF_EACH_KIND } from '../support/every-protocol.ts'
 import { IS_NIGHTLY } from '../support/sample.ts'
 import { showView, VIEW_NAMES } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -14,9 +16,6 @@ async function nodesIn(page, view) {
       : await panel.locator('[data-step-nodes]').getAttribute('data-step-nodes')
   return [...new Set(text.match(/\d+/g))].sort()
 }
-
-/** Gossiped lists, probes, a node table and a partial view. */
-const ONE_OF_EACH_KIND = ['timestamps', 'swim', 'push-sum', 'peer-sampling']
 
 for (const { name, holds } of PROTOCOLS.filter(({ name }) => IS_NIGHTLY || ONE_OF_EACH_KIND.includes(name)))
   test(`every view shows the same steps of ${name}`, async ({ page }) => {

@@ -1,7 +1,7 @@
 import { generateFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { digestOf, play } from '../support/play.ts'
-import { share } from '../support/sample.ts'
+import { atNight, share } from '../support/sample.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 /**
@@ -20,7 +20,7 @@ async function runIn(page: Page, shards: number): Promise<void> {
   }, shards)
 }
 
-for (const shards of [1, 2, 3, 4])
+for (const shards of [1, 3, ...atNight([2, 4])])
   test(`${FUZZ_RUNS} fuzzed scenarios give the same digest in ${shards} real workers and on one thread`, async ({
     page,
   }) => {

@@ -15,7 +15,19 @@ const newest = (stamps: readonly (number | null)[]): number => Math.max(...stamp
 const showsRound = (page: Page, round: number) =>
   expect(page.locator('.position b')).toHaveText(`round ${round}`, SLOW)
 
-for (const nodes of [5, 256, 10_000, ...atNight([64, 4096])])
+test('the largest cluster runs, and a node of it can be killed', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { nodes: 10_000, params: PARAMS })
+  await call(page, 'step', 3)
+  await call(page, 'act', { kind: 'kill', node: 3 })
+  await call(page, 'seek', 50)
+  await showsRound(page, 5)
+  const stamps = await stampsOf(page, 3)
+  expect([stamps.length, stamps[3], newest(stamps)]).toEqual([10_000, null, 500])
+})
+
+// A worker for each node, several nodes in each worker, and a large cluster.
+for (const nodes of [5, 65, 300, ...atNight([64, 256, 4096, 10_000])])
   test(`${nodes} nodes: load, step, kill, step back, act in the past, undo, redo, share and reload`, async ({
     page,
     context,

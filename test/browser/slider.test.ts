@@ -48,6 +48,7 @@ for (const isPlaying of [false, true])
   test(`a drag through many values ${isPlaying ? 'while playing' : 'while paused'} is one rerun`, async ({
     page,
   }) => {
+    if (isPlaying) await page.emulateMedia({ reducedMotion: 'no-preference' })
     await openRun(page)
     await call(page, 'select', 1)
     const first = { scenario: await scenarioOf(page), digest: await call(page, 'digest') }

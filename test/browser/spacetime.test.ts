@@ -106,6 +106,7 @@ test('a plain wheel over an embedded space-time diagram scrolls the host page', 
 test('the space-time diagram zooms, pans, follows the cursor again, and has an equivalent table', async ({
   page,
 }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page)
   await call(page, 'load', { nodes: 60 })
   await call(page, 'step', 12)

@@ -8,3 +8,6 @@ export const EVERY_PROTOCOL = [
   ...PROTOCOL_LISTINGS.map(({ protocol, text }) => [`${protocol} as a script`, { protocol, code: { text } }]),
   ['own', { protocol: 'own', code: { text: STARTER_SCRIPT, declares: { messages: ['push'] } } }],
 ]
+
+/** Gossiped lists, probes, a node table and a partial view. */
+export const ONE_OF_EACH_KIND = ['timestamps', 'swim', 'push-sum', 'peer-sampling']

@@ -1,13 +1,13 @@
 /** Drives Chromium with Playwright, for the tests that it shares with the other engines. */
 import { chromium } from '@playwright/test'
-import { QUIET_ARGS } from '../../../scripts/testing/browser-args.mjs'
+import { SHORT_VISIT_ARGS } from '../../../scripts/testing/browser-args.mjs'
 import type { Browser } from './browser.ts'
 
 export async function startChromium(
   executablePath: string,
 ): Promise<Pick<Browser, 'open' | 'run' | 'press' | 'click' | 'resize' | 'close'>> {
-  const browser = await chromium.launch({ executablePath, args: QUIET_ARGS })
-  const page = await browser.newPage()
+  const browser = await chromium.launch({ executablePath, args: SHORT_VISIT_ARGS })
+  const page = await browser.newPage({ reducedMotion: 'reduce' })
   return {
     open: async (url) => void (await page.goto(url)),
     run: (what, ...args) => page.evaluate(`(${what})(...${JSON.stringify(args)})`),

@@ -3,6 +3,7 @@ import type { ServerResponse } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { type Plugin, preview } from 'vite'
 import { keepConnections } from '../../../scripts/testing/serve-page.mjs'
+import { securityHeaders } from '../../../scripts/vite/security-headers.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
@@ -32,6 +33,8 @@ const watched = (isDropped: (path: string) => boolean): Plugin => ({
       response.end(text)
     }
     middlewares.use((request, response, next) => {
+      // Compressing every file again for each visit only costs time here.
+      delete request.headers['accept-encoding']
       const path = request.url?.split('?')[0]
       if (isDropped(path ?? '')) request.socket.destroy()
       else if (path === '/watch.js') answer(response, 'text/javascript', WATCH)
@@ -48,7 +51,15 @@ export async function serveWatched(
   isDropped = (_path: string) => false,
 ): Promise<{ readonly url: string; close(): Promise<void> }> {
   const where = { port: 0, host: '127.0.0.1' }
-  const server = await preview({ root, logLevel: 'warn', preview: where, plugins: [watched(isDropped)] })
+  const server = await preview({
+    root,
+    // Vite would bundle its configuration again for every server.
+    configFile: false,
+    appType: 'mpa',
+    logLevel: 'warn',
+    preview: where,
+    plugins: [securityHeaders(), watched(isDropped)],
+  })
   keepConnections(server.httpServer)
   return { url: server.resolvedUrls?.local[0] ?? '', close: () => server.close() }
 }

@@ -18,3 +18,12 @@ test('runs that diverge in a simultaneous timeout single out no node', async () 
     'The runs diverge in round 35.1 (8.775\u00a0s). Only on the right, 11 nodes mark n3 stale at the same moment.',
   )
 })
+
+test('runs that differ from the start are summarised in whole sentences', async () => {
+  const [run, second] = [1, 2].map((fanout) => openLocalRun(scenarioOf({ params: { fanout } })))
+  // No message has been delivered yet.
+  await Promise.all([drawAt(run, 1), drawAt(second, 1)])
+  expect(describeDivergence(run, second, currentDivergence(run, second), enLazy)).toMatch(
+    /^The two runs differ from the start\. \w[^.]+\.$/,
+  )
+})
