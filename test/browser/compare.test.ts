@@ -1,4 +1,3 @@
-import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { showView, startComparing } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -115,7 +114,7 @@ test('clusters of up to 256 nodes can be compared, and larger ones say why not',
 
 for (const [mode, viewport] of [
   ['on a small laptop', { width: 1366, height: 650 }],
-  ...atNight([['on a laptop', { width: 1536, height: 730 }]]),
+  ['on a laptop', { width: 1536, height: 730 }],
   ['on a phone', { width: 390, height: 664 }],
   ['when presented', { width: 1280, height: 720 }],
 ] as const)

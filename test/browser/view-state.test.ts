@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test'
-import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
 import { showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -73,14 +72,12 @@ test('projector mode has larger type and no axe violations', async ({ page }) =>
 })
 
 for (const { what, ...viewport } of [
+  { what: 'a phone', ...phone },
   { what: 'a small phone', width: 360, height: 640 },
   { what: 'a phone held sideways', width: 844, height: 390 },
   { what: 'a small tablet', width: 744, height: 1133 },
+  { what: 'a tablet', width: 820, height: 1180 },
   { what: 'a large screen', width: 1920, height: 1080 },
-  ...atNight([
-    { what: 'a phone', ...phone },
-    { what: 'a tablet', width: 820, height: 1180 },
-  ]),
 ])
   test.describe(`on ${what}`, () => {
     test.use({ viewport })
