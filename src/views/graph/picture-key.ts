@@ -6,7 +6,7 @@ import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
 import { pathTo } from './layers/spread.ts'
 import { isHoneycomb } from './layout/honeycomb.ts'
-import { MAX_FULLY_LINKED } from './layout/links.ts'
+import { linksOf, MAX_FULLY_LINKED, MAX_LINKED } from './layout/links.ts'
 import { isBetweenRounds } from './scene-input.ts'
 import { styleOf } from './styles.ts'
 
@@ -34,7 +34,7 @@ export function pictureKey(
       cluster.motion === 'playing'
         ? cluster.retriesSeeds?.()
         : cluster.calls().some(({ isSeedRetry }) => isSeedRetry)
-    if (hasRetries) return [picture.seedRetries]
+    if (hasRetries && !step) return [picture.seedRetries]
     const isWaiting = (node: number): boolean => cluster.left(node, cluster.focus) !== null
     if (!cluster.lists?.drains && !cluster.observes(cluster.focus) && cluster.order.some(isWaiting))
       return [picture.timers]
@@ -44,9 +44,17 @@ export function pictureKey(
   const { topology, position, hasRounds, detectsFailures } = cluster
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
-  if (!cluster.order.some(isPurple))
-    return [detectsFailures && !(isHoneycomb(cluster) && cluster.lists) ? picture.links : '']
-  return [metric.shadeKey]
+  if (cluster.order.some(isPurple)) return [metric.shadeKey]
+  return [hasFailingLink(cluster) ? picture.links : '']
+}
+
+/** Whether the picture has a link that is about to snap, or the ends of one that has. */
+function hasFailingLink(cluster: Cluster): boolean {
+  const { detectsFailures, size, lists } = cluster
+  if (!detectsFailures || size > MAX_LINKED || (isHoneycomb(cluster) && lists)) return false
+  return linksOf(cluster).some(({ states }) =>
+    states?.some((state) => state !== 'alive' && state !== 'removed'),
+  )
 }
 
 /** Whether the key has a row of its own on the stage. Without tables, the picture cannot be read without it. */
