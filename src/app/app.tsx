@@ -21,7 +21,7 @@ import { firstScreen } from './first-screen.ts'
 import { Header } from './header/header.tsx'
 import { installShortcuts } from './keyboard/shortcuts.ts'
 import { DownloadNotice, useReloadAfterFailedRetry } from './notices/download-notice.tsx'
-import { LiveRegion } from './notices/live-region.tsx'
+import { LiveRegion, ReplayLiveRegion } from './notices/live-region.tsx'
 import type { OpenDialog } from './overlays.tsx'
 import { FileDrop } from './playground/share/file-drop.tsx'
 import { SidePanel } from './playground/side-panel.tsx'
@@ -176,7 +176,7 @@ export function App({ run }: RunProps) {
         {(hasFirstScreen || open || Page) && (
           <Overlays run={run} open={open} cut={() => setCut({ sideA: null })} close={close} />
         )}
-        {simulation && <LiveRegion run={simulation} />}
+        {simulation ? <LiveRegion run={simulation} /> : <ReplayLiveRegion run={run} />}
         <FileDrop run={run} />
       </div>
     </OpenMenuContext>

@@ -1,25 +1,7 @@
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
+import { listen, region } from './speech.ts'
 
-/** Records what a screen reader would say: the text of each live region that changes. */
-async function listen(page: Page): Promise<() => Promise<string[]>> {
-  const heard = await page.evaluateHandle(() => {
-    const texts: string[] = []
-    new MutationObserver((records) => {
-      const regions = records.map(({ target }) =>
-        (target instanceof Element ? target : target.parentElement)?.closest(
-          '[aria-live], [role=status], output',
-        ),
-      )
-      for (const region of new Set(regions))
-        if (region && region.ariaLive !== 'off') texts.push(region.textContent.trim())
-    }).observe(document.body, { subtree: true, childList: true, characterData: true })
-    return texts
-  })
-  return () => heard.jsonValue()
-}
-
-const region = (page: Page) => page.locator('[aria-live=polite].unseen')
 const caption = async (page: Page) => (await page.locator('.stage-caption').textContent()) ?? ''
 
 /** Opens a settled cluster, and waits until what there is to say about it has been said. */

@@ -23,7 +23,7 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   const killed = page.getByRole('button', { name: /^n4, killed/ })
   await expect(killed).toHaveCount(2)
   await expect(killed.first()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .*11 believe it is alive/)
-  await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; .* 0 believe it is alive/)
+  await expect(killed.last()).toHaveAccessibleName(/^n4, killed 3\.0\ss ago; of the others, (?!.*alive)/)
   await expect(page.locator('.compare-divergence')).toContainText(
     /The runs diverge in round 4\.1 \(1\.025\ss\)\. Only on the right, /,
   )

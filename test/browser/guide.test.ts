@@ -3,6 +3,7 @@
 import { atNight } from '../support/sample.ts'
 import { beliefsOf, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
+import { listen, region } from './speech.ts'
 
 const TIMEOUT = '[data-setting="tFailMs"] input'
 
@@ -63,6 +64,15 @@ const textsUnderTools = (page: Page) =>
       .map((text) => text.textContent)
   })
 
+/** Waits until the prompt has been announced with its action, and returns that text. */
+async function expectAnnounced(page: Page): Promise<string> {
+  const shown = await page.locator('.guide p').textContent()
+  const [button] = await page.locator('.guide-action').allTextContents()
+  const spoken = button ? shown.replace(button, `Press ${button}.`) : shown
+  await expect(region(page)).toContainText(spoken)
+  return spoken
+}
+
 for (const [width, height] of [
   [1366, 650],
   [360, 640],
@@ -71,7 +81,7 @@ for (const [width, height] of [
     [390, 664],
   ]),
 ])
-  test(`at ${width}×${height} each prompt is in view with its control, and no node is covered`, async ({
+  test(`at ${width}×${height} each prompt is announced once and in view with its control, and no node is covered`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height })
@@ -79,12 +89,17 @@ for (const [width, height] of [
     await openPage(page, '/')
     const root = page.locator('html')
     const stage = await page.locator('.captioned').boundingBox()
+    const prompts: string[] = []
+    await expectAnnounced(page)
+    const heard = await listen(page)
     for (const [step, selector, value] of STEPS)
       await test.step(step, async () => {
         const control = page.locator(selector)
         await expect(root).toHaveAttribute('data-guide', step, { timeout: 30_000 })
         // The prompt appears while the twelve nodes are still starting.
         if (step === 'pick') await expect(page.locator('.position b')).toHaveText('round 13')
+        if (step !== 'start') prompts.push(await expectAnnounced(page))
+        if (step === 'recovered') await expect(control).toBeFocused()
         do {
           await waitForLayout(page)
           await expect(page.locator('.guide p')).toBeInViewport({ ratio: 0.99 })
@@ -116,6 +131,10 @@ for (const [width, height] of [
           await waitForLayout(page)
         } while ((await root.getAttribute('data-guide')) === step)
       })
+    const speech = await heard()
+    for (const prompt of prompts) expect(speech.filter((text) => text.includes(prompt))).toHaveLength(1)
+    expect(speech).toContain('Playing.')
+    expect(speech.join()).not.toContain('not been killed')
     await expect(page.locator('.guide')).toHaveCount(0)
     await expect(page.locator('.position b')).toHaveText('round 8')
     expect(await beliefsOf(page, 4), 'the last step gives a healthy cluster').toEqual(Array(11).fill('live'))

@@ -38,5 +38,5 @@ test('Follow one can be pressed before the picture is there', async ({ page }) =
   await page.getByRole('button', { name: '64 nodes', exact: true }).click()
   await page.getByRole('button', { name: 'Follow one' }).click()
   await release()
-  await expect(page.locator('.suggestion [role=status]')).toContainText(/\d\srounds/, { timeout: 60_000 })
+  await expect(page.locator('.suggestion-question')).toContainText(/\d\srounds/, { timeout: 60_000 })
 })

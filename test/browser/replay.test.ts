@@ -60,6 +60,7 @@ test('logs replay by event in the graph, matrix, timeline and list, with their n
   await lanes.click({ position: { x: 250, y: 100 } })
   await expect(current, 'a lane seeks').toContainText('line 2')
   await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await expect(page.locator('[aria-live].unseen')).toHaveText('Playing.')
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '64×' })
   await expect(current).toContainText('line 5')
   await expect(clock).toContainText('2025-03-11')

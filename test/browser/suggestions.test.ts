@@ -1,5 +1,6 @@
 /** What the side panel offers after a protocol or a size is picked. */
 import { expect, openPage, test } from './fixture.ts'
+import { region } from './speech.ts'
 
 test('a protocol suggests something to try and its lesson, also after the guide is closed', async ({
   page,
@@ -35,4 +36,15 @@ test('at 64 and 4,096 nodes, one click follows a timestamp and one kills a node'
   }
   await button('Kill a node').click()
   await expect(page.locator('.sample-status')).toContainText('will detect the failure', { timeout: 60_000 })
+})
+
+test('a suggestion is read aloud with its button, and loses its box when only links are left', async ({
+  page,
+}) => {
+  await openPage(page, '/')
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
+  await expect(region(page)).toContainText('What if a ping gets no answer? Press Kill a node.')
+  await page.locator('.split-button').click()
+  await expect(page.locator('.guide')).toHaveCSS('background-color', 'rgba(0, 0, 0, 0)')
+  await expect(page.getByRole('button', { name: 'Back to the guide' })).toBeVisible()
 })

@@ -62,6 +62,8 @@ export const enGuide = {
   back: 'Back to the guide',
   /** Follows the first prompt where there is room. */
   lists: 'Each lists when every member was last known alive.',
+  /** How a prompt's own button is read aloud. */
+  press: (button: string): string => `Press ${button}.`,
   measure: 'Measure it',
   healthy: 'Play with a healthy cluster',
   /** What the picture shows at each step. With what it asks, each must fit three lines on a phone. */

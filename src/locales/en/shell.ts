@@ -79,6 +79,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       onTheWay: (round: number): string => `to round ${number(round)} …`,
       replaying: (round: number, until: number): string => `computing ${number(round)} of ${number(until)}`,
       position: 'Position in the run',
+      playing: { forward: 'Playing.', backward: 'Playing backward.' },
       positionOf: (round: number, ms: number): string => `round ${number(round)}, ${seconds(ms)}`,
       starting: (count: number): string => `starting ${nodes(count)} …`,
       ended: (node: number, how: string): string => `${nodeName(node)} ${how}`,
@@ -108,14 +109,18 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       zoomIn: 'Zoom in (I)',
       zoomOut: 'Show the whole cluster',
       node: (name: string, truth: string, opinions: readonly string[]): string =>
-        `${name}, ${truth}; of the others, ${opinions.join(', ')}`,
+        opinions.length === 0
+          ? `${name}, ${truth}`
+          : `${name}, ${truth}; of the others, ${opinions.join(', ')}`,
       opinions: {
-        live: (count: number): string => `${number(count)} believe it is alive`,
-        stale: (count: number): string => `${number(count)} believe it is stale`,
-        removed: (count: number): string => `${number(count)} have removed it`,
-        suspect: (count: number): string => `${number(count)} suspect it`,
-        dead: (count: number): string => `${number(count)} have declared it dead`,
-        unknown: (count: number): string => `${number(count)} do not know it`,
+        live: (count: number): string =>
+          `${number(count)} ${plural(count, 'believes', 'believe')} it is alive`,
+        stale: (count: number): string =>
+          `${number(count)} ${plural(count, 'believes', 'believe')} it is stale`,
+        removed: (count: number): string => `${number(count)} ${plural(count, 'has', 'have')} removed it`,
+        suspect: (count: number): string => `${number(count)} ${plural(count, 'suspects', 'suspect')} it`,
+        dead: (count: number): string => `${number(count)} ${plural(count, 'has', 'have')} declared it dead`,
+        unknown: (count: number): string => `${number(count)} ${plural(count, 'does', 'do')} not know it`,
       },
       signs: {
         ahead: (ms: number): string => (ms < 0 ? `−${roughly(-ms)}` : `+${roughly(ms)}`),

@@ -73,7 +73,7 @@ export const enSuggestions = ({ number, plural }: Format) => ({
   },
   original:
     'This is the original’s rule: a node that receives a list sends its own to every member, and each of them does the same. Playback pauses before the rounds become slow.',
-  next: (title: string): string => `The lesson “${title}” goes on from here.`,
+  namedLesson: (title: string): string => `Take the lesson “${title}”`,
   lesson: 'Take the lesson',
   size: {
     timeout: (timeout: string, stamp: string): string =>

@@ -53,6 +53,7 @@ export const zhHelp: typeof enHelp = {
 export const zhGuide: typeof enGuide = {
   back: '回到引导',
   lists: '每个节点都记录着最后一次确知各成员存活的时间。',
+  press: (button) => `点击“${button}”。`,
   measure: '测一测',
   healthy: '用健康的集群自由尝试',
   explains: {

@@ -74,6 +74,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     replaying: (round, until) => `正在计算 ${number(round)}/${number(until)}`,
     onTheWay: (round) => `正前往第 ${number(round)} 轮…`,
     position: '运行中的位置',
+    playing: { forward: '正在播放。', backward: '正在倒放。' },
     positionOf: (round, ms) => `第 ${number(round)} 轮，${seconds(ms)}`,
     starting: (count) => `正在启动 ${number(count)} 个节点……`,
     ended: (node, how) => `${nodeName(node)} ${how}`,
@@ -99,7 +100,8 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     tools: '排列与缩放',
     zoomIn: '放大（I）',
     zoomOut: '显示整个集群',
-    node: (name, truth, opinions) => `${name}，${truth}；其他节点中 ${opinions.join('，')}`,
+    node: (name, truth, opinions) =>
+      opinions.length === 0 ? `${name}，${truth}` : `${name}，${truth}；其他节点中 ${opinions.join('，')}`,
     opinions: {
       live: (count) => `${number(count)} 个认为它存活`,
       stale: (count) => `${number(count)} 个将它标记为过期`,

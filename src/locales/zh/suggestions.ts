@@ -58,7 +58,7 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
   buttons: { kill: '终止一个节点', killMonitor: '终止监控节点', write: '写入新值', replay: '从头观看' },
   original:
     '这是原文的规则：节点每收到一份列表，就把自己的列表发给所有成员，而它们也都照做。播放会在计算变慢之前暂停。',
-  next: (title) => `接下来可以学习课程“${title}”。`,
+  namedLesson: (title) => `学习课程“${title}”`,
   lesson: '学习相关课程',
   size: {
     timeout: (timeout, stamp) =>

@@ -104,10 +104,11 @@ function describeNode(run: Run, lists: MemberLists, node: number, t: OpeningMess
   if (observer !== null && node !== observer)
     return `${name}: ${describeCell(run, { observer, subject: node }, t)}`
   const opinions = beliefCountsOf(presenterFor(run.protocol).frameOf(run), node)
-  const sentences = beliefsShown(run.protocol).map((belief) => {
+  const sentences = beliefsShown(run.protocol).flatMap((belief) => {
     const count = opinions[belief] as number
+    if (count === 0) return []
     const sentence = t.graph.opinions[beliefName(belief)](count)
-    const isWrong = count > 0 && lists.members.some((other) => lists.checkVerdict(other, node, belief))
+    const isWrong = lists.members.some((other) => lists.checkVerdict(other, node, belief))
     return isWrong ? t.verdicts.wrongly(sentence) : sentence
   })
   return t.graph.node(name, describeNodeState(run, node, t), sentences)

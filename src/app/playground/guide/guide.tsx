@@ -1,6 +1,7 @@
 /** The first-visit guide, which says what the picture shows and what to click next. */
 import './guide.css'
 import { type ReactNode, useEffect, useRef } from 'react'
+import type { OpeningMessages } from '../../../locales/index.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { latestDetection } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
@@ -8,16 +9,16 @@ import { hasSettings, isEmbedded } from '../../../session/page-parts.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import { subjectStateOf } from '../../../session/subject-reducer.ts'
 import type { Verdict } from '../../../sim/trace/queries/verdicts.ts'
+import { isFocusUnclaimed } from '../../../ui/focus.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useOpeningMessages } from '../../../ui/messages.ts'
-import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { OPENING } from '../../opening.ts'
 import { finishGuide } from '../start-over.ts'
 import { pickFalsePositive } from './false-positive.ts'
-import { GuideButton } from './guide-button.tsx'
+import { type GuideAction, GuidePrompt } from './guide-prompt.tsx'
 import { closeGuide, guideState } from './guide-state.ts'
 import { LessonOffer } from './intro.tsx'
 import { type GuideStep, guideStepOf, pendingDetectionOf, timeoutTickOf } from './next-step.ts'
@@ -44,6 +45,9 @@ const ASKS = {
   lengthen: 'longer',
   price: null,
 } as const satisfies Record<GuideStep, string | null>
+
+/** The steps whose prompt is read aloud instead of the caption. */
+const NARRATED: readonly GuideStep[] = ['start', 'noticed', 'accused', 'recovered']
 
 /** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
 export function Guide({ run, children }: RunProps & { readonly children: ReactNode }) {
@@ -87,6 +91,14 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
       delete dataset.nextNode
     }
   }, [step, next, node])
+  // When the guide's button gives way to the slider, so does the focus. The nearest control would be Dismiss.
+  const wasPressed = useRef(false)
+  useEffect(() => {
+    if (next !== 'longer') return
+    if (wasPressed.current && isFocusUnclaimed())
+      document.querySelector<HTMLElement>('[data-setting="tFailMs"] input')?.focus({ preventScroll: true })
+    wasPressed.current = false
+  }, [next])
   const box = useRef<HTMLDivElement>(null)
   // A phone's sheet is low, and may have been scrolled to reach a button.
   useEffect(() => {
@@ -128,21 +140,25 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
     timeout: format.exactSeconds(timeoutMs),
     detectionTime: detectionMs ? format.roughly(detectionMs) : null,
   }
-  const ask = next && <Names>{guide.asks[next](facts)}</Names>
+  const explanation = guide.explains[step](facts)
+  const actionOf = (): GuideAction => {
+    if (step === 'price') return lastAction(run, guide)
+    const label = next ? guide.asks[next](facts) : ''
+    if (next !== 'example' && next !== 'recovery') return { label }
+    const press = (): void => {
+      wasPressed.current = true
+      showFalsePositive(run, verdict)
+    }
+    return { label, press }
+  }
   return (
     <>
       <div className={isLast ? 'guide last' : 'guide'} ref={box}>
-        <p role="status">
-          <Names>{guide.explains[step](facts)}</Names> {step === 'start' && !isCompact && `${guide.lists} `}
-          <strong>
-            {next === 'example' || next === 'recovery' ? (
-              <GuideButton press={() => showFalsePositive(run, verdict)}>{ask}</GuideButton>
-            ) : (
-              ask
-            )}
-            {step === 'price' && <PriceButton run={run} />}
-          </strong>
-        </p>
+        <GuidePrompt
+          text={step === 'start' && !isCompact ? `${explanation} ${guide.lists}` : explanation}
+          action={actionOf()}
+          isNarration={NARRATED.includes(step)}
+        />
         {step !== 'start' && <RoundButton icon="close" label={dismiss} onClick={closeGuide} />}
       </div>
       {children}
@@ -152,15 +168,14 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
 }
 
 /** Leads on to the measured detection time if the run has not reached it, and then out of the guide. */
-function PriceButton({ run }: RunProps) {
-  const { guide } = useOpeningMessages()
+function lastAction(run: Run, guide: OpeningMessages['guide']): GuideAction {
   const pending = pendingDetectionOf(run)
-  if (pending === null) return <GuideButton press={() => finishGuide(run)}>{guide.healthy}</GuideButton>
+  if (pending === null) return { label: guide.healthy, press: () => finishGuide(run) }
   const showDetection = (): void => {
     turnTo(run, pending.node)
     void run.player.seek(pending.tick)
   }
-  return <GuideButton press={showDetection}>{guide.measure}</GuideButton>
+  return { label: guide.measure, press: showDetection }
 }
 
 function turnTo({ viewState }: Run, member: number): void {

@@ -85,7 +85,9 @@ function detectionStepOf(run: Run): Suggestion {
   const [kill] = actions
   if (kill) {
     const { truth, believers, detected, node } = detectionCountsOf(frame, Number(kill.node))
-    if (truth !== 'down') return { step: 'rewound', node }
+    // A new kill is in the scenario a moment before it is in the picture.
+    const isArriving = playing ? Math.ceil(cursorTick) >= kill.at : run.wantedTick > kill.at
+    if (truth !== 'down') return { step: isArriving ? 'wait' : 'rewound', node }
     if (believers === 0 && detected > 0) return { step: 'noticed', node }
     const isDue = !playing && cursorTick >= (timeoutTickOf(run) ?? Number.POSITIVE_INFINITY)
     return { step: isDue ? 'due' : 'wait', node }

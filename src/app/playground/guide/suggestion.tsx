@@ -1,6 +1,7 @@
 /** Off the guide's path: one thing to try with the run's protocol or size, and the lesson about it. */
 import './suggestion.css'
 import { useEffect, useRef } from 'react'
+import type { OpeningMessages } from '../../../locales/index.ts'
 import { readFollowedUpdate } from '../../../model/followed-update.ts'
 import { isEpidemic } from '../../../model/presenters/registry.ts'
 import { stampName } from '../../../model/presenters/stamps.ts'
@@ -10,7 +11,7 @@ import { useChanges } from '../../../model/use-run.ts'
 import { runsOriginalRule } from '../../../session/original-rule.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import { timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
-import type { RunProps } from '../../../session/session.ts'
+import type { Run, RunProps } from '../../../session/session.ts'
 import { safeTimeoutRounds } from '../../../sim/core/main-parameter.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
@@ -18,6 +19,7 @@ import { useOpeningMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useStore } from '../../../ui/use-store.ts'
+import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { baselineOf } from '../controls/baseline.ts'
 import { returnToGuide } from '../start-over.ts'
@@ -25,7 +27,14 @@ import { whenOpen } from '../when-open.ts'
 import { GuideButton } from './guide-button.tsx'
 import { closeGuide, guideState, MANY_NODES } from './guide-state.ts'
 import { rememberSpreadTime, spreadTimeAtOtherSize } from './spread-times.ts'
-import { hasTried, SUGGESTIONS, targetOf, trySuggestion } from './suggestions.ts'
+import {
+  actionsSincePicked,
+  carriesOut,
+  hasTried,
+  SUGGESTIONS,
+  targetOf,
+  trySuggestion,
+} from './suggestions.ts'
 
 const SIZE_LESSON = 'growing'
 
@@ -36,7 +45,8 @@ function isAboutSize({ protocol, nodes, params: { topology, spread = 'gossip' } 
 
 export function Suggestion({ run }: RunProps) {
   useChanges(run)
-  const { guide, suggestions, lessonTitles, dismiss } = useOpeningMessages()
+  const t = useOpeningMessages()
+  const { guide, suggestions, lessonTitles, dismiss } = t
   const canReturn = useStore(guideState, ({ isOpen }) => isOpen)
   const { scenario } = run.store.get()
   // The host of an embedded page chooses its run, so nothing may lead away from that.
@@ -52,18 +62,33 @@ export function Suggestion({ run }: RunProps) {
   const protocol = scenario.code ? '' : scenario.protocol
   const hasSizePrompt = !scenario.code && isAboutSize(scenario)
   const lesson = hasSizePrompt ? SIZE_LESSON : SUGGESTIONS[protocol]?.lesson
-  if (!lesson && !canReturn && hasTried(run, { does: 'kill' })) return null
+  const title = lesson && lessonTitles[lesson]?.title
+  const suggested = SUGGESTIONS[protocol] ?? { does: 'kill' }
+  const actions = actionsSincePicked(run)
+  const isPassedOver = actions.some((action) => !carriesOut(action, suggested))
+  const isAsking = hasSizePrompt
+    ? actions.length === 0 || run.viewState.get().followed !== null
+    : !isPassedOver && !hasTried(run, suggested)
+  if (!isAsking && !lesson && !canReturn) return null
   // A selected node's actions, or the figures after a slider has moved, need the room.
   const isBrief =
     run.viewState.get().selected !== null || baselineOf(run)?.scenario.protocol === scenario.protocol
+  const background = hasSizePrompt ? explainTimeout(run, t) : suggestions.protocols[protocol]?.holds
+  const hasBackground = background !== undefined && !isBrief && !isPassedOver
   return (
     <div className={isBrief ? 'guide suggestion brief' : 'guide suggestion'}>
       <div>
-        {hasSizePrompt ? <SizePrompt run={run} /> : <ProtocolPrompt run={run} protocol={protocol} />}
+        {hasBackground && (
+          <p className="background">
+            <Names>{background}</Names>
+          </p>
+        )}
+        {isAsking &&
+          (hasSizePrompt ? <SizePrompt run={run} /> : <ProtocolPrompt run={run} protocol={protocol} />)}
         <div className="suggestion-links">
           {lesson && (
-            <RouteLink to={{ lesson }} title={lessonTitles[lesson]?.title}>
-              {suggestions.lesson}
+            <RouteLink to={{ lesson }} title={isAsking ? title : undefined}>
+              {title && !isAsking ? suggestions.namedLesson(title) : suggestions.lesson}
             </RouteLink>
           )}
           {canReturn && (
@@ -78,33 +103,32 @@ export function Suggestion({ run }: RunProps) {
   )
 }
 
+/** Says why a large cluster has a longer timeout, if it has. */
+function explainTimeout(run: Run, t: OpeningMessages): string | undefined {
+  const { scenario } = run.store.get()
+  const isScaledUp =
+    scenario.nodes > run.registry.maximumNodes && timeoutRoundsOf(scenario) === safeTimeoutRounds(scenario)
+  if (!isScaledUp) return undefined
+  const timeout = t.format.exactSeconds(Number(scenario.params.tFailMs))
+  return t.suggestions.size.timeout(timeout, stampName(run.protocol, t))
+}
+
 function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: string }) {
-  const { suggestions, lessonTitles } = useOpeningMessages()
-  const { holds, question = suggestions.question } = suggestions.protocols[protocol] ?? {}
-  const { does = 'kill', node = targetOf(run), lesson } = SUGGESTIONS[protocol] ?? {}
-  const isTried = hasTried(run, SUGGESTIONS[protocol] ?? { does })
-  const title = lesson && lessonTitles[lesson]?.title
+  const { guide, suggestions } = useOpeningMessages()
+  const { question } = suggestions.protocols[protocol] ?? suggestions
+  const { does = 'kill', node = targetOf(run) } = SUGGESTIONS[protocol] ?? {}
   const isImpossible = does !== 'replay' && run.frame.tick > 0 && !isRunning(run.frame, node)
+  useSpokenPrompt(question, isImpossible ? '' : guide.press(suggestions.buttons[does]))
   return (
     <>
-      {holds && (
-        <p className="background">
-          <Names>{holds}</Names>
-        </p>
-      )}
-      {isTried && title && <p>{suggestions.next(title)}</p>}
-      {!isTried && (
-        <>
-          <p role="status">
-            <Names>{question}</Names>
-          </p>
-          <div className="suggestion-actions">
-            <GuideButton disabled={isImpossible} press={() => void trySuggestion(run, does, node)}>
-              {suggestions.buttons[does]}
-            </GuideButton>
-          </div>
-        </>
-      )}
+      <p className="suggestion-question">
+        <Names>{question}</Names>
+      </p>
+      <div className="suggestion-actions">
+        <GuideButton disabled={isImpossible} press={() => void trySuggestion(run, does, node)}>
+          {suggestions.buttons[does]}
+        </GuideButton>
+      </div>
     </>
   )
 }
@@ -136,22 +160,16 @@ function SizePrompt({ run }: RunProps) {
     stopsWhenSpread.current = false
     void trySuggestion(run, 'kill', targetOf(run))
   }
-  const isScaledUp =
-    scenario.nodes > run.registry.maximumNodes && timeoutRoundsOf(scenario) === safeTimeoutRounds(scenario)
   const isImpossible = !run.isOpening && !isRunning(run.frame, targetOf(run))
   const otherSize = scenario.actions.length === 0 ? spreadTimeAtOtherSize(scenario) : undefined
+  const text =
+    curve && rounds !== null
+      ? size.answer(curve.nodes, rounds, otherSize)
+      : size.question(scenario.nodes, stamp)
+  useSpokenPrompt(text, curve || isImpossible ? '' : t.guide.press(size.follow))
   return (
     <>
-      {isScaledUp && (
-        <p className="background">
-          {size.timeout(t.format.exactSeconds(Number(scenario.params.tFailMs)), stamp)}
-        </p>
-      )}
-      <p role="status">
-        {curve && rounds !== null
-          ? size.answer(curve.nodes, rounds, otherSize)
-          : size.question(scenario.nodes, stamp)}
-      </p>
+      <p className="suggestion-question">{text}</p>
       <div className="suggestion-actions">
         <GuideButton disabled={isImpossible} press={() => void whenOpen(run, follow)}>
           {size.follow}

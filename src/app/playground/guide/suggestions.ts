@@ -2,7 +2,7 @@
 
 import type { Run } from '../../../session/session.ts'
 import { entryIn, MAX_VALUE } from '../../../sim/core/node-table.ts'
-import type { Scenario } from '../../../sim/core/scenario.ts'
+import type { Action, Scenario } from '../../../sim/core/scenario.ts'
 import { cellsOf } from '../../../sim/trace/queries/node-tables.ts'
 import { faultContextOf } from '../faults/fault-choices.ts'
 
@@ -12,6 +12,8 @@ interface ProtocolSuggestion {
   /** The node to act on, if no other will do. */
   readonly node?: number
 }
+
+type Suggested = Omit<ProtocolSuggestion, 'lesson'>
 
 export const SUGGESTIONS: Readonly<Record<string, ProtocolSuggestion>> = {
   timestamps: { lesson: 'noticing', does: 'kill' },
@@ -42,15 +44,33 @@ export function targetOf(run: Run): number {
 const replayed = new WeakSet<Scenario>()
 
 /** Whether the suggestion has been carried out, by its button or in any other way. */
-export function hasTried({ store }: Run, { does, node }: Omit<ProtocolSuggestion, 'lesson'>): boolean {
+export function hasTried({ store }: Run, suggested: Suggested): boolean {
   const { scenario, history } = store.get()
-  if (does === 'replay')
+  if (suggested.does === 'replay')
     return [scenario, ...history.map((step) => step.scenario)].some(
       (each) => each.protocol === scenario.protocol && replayed.has(each),
     )
+  return scenario.actions.some((action) => carriesOut(action, suggested))
+}
+
+export function carriesOut(action: Action, { does, node }: Suggested): boolean {
+  if (does === 'replay') return false
   // The writes at tick 0 are the replicas' starting values.
-  if (does === 'write') return scenario.actions.some(({ kind, at }) => kind === 'write' && at > 0)
-  return scenario.actions.some((action) => action.kind === 'kill' && action.node === (node ?? action.node))
+  if (does === 'write') return action.kind === 'write' && action.at > 0
+  return action.kind === 'kill' && action.node === (node ?? action.node)
+}
+
+/** What the user has done to the cluster since picking its protocol and size. A slider only changes a setting. */
+export function actionsSincePicked({ store }: Run): Action[] {
+  const { history } = store.get()
+  const { protocol, nodes, actions } = store.get().scenario
+  const picked = history.findLastIndex(
+    ({ scenario }) => scenario.protocol !== protocol || scenario.nodes !== nodes,
+  )
+  return history
+    .slice(picked + 1)
+    .flatMap(({ change, gesture }) => (change?.kind === 'act' && !gesture ? [change.action] : []))
+    .filter((added) => actions.some(({ kind }) => kind === added.kind))
 }
 
 /** Does what is suggested, and plays so that its effect shows. */

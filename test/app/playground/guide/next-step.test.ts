@@ -122,3 +122,21 @@ test.each([8, 12, 20])(
     expect(pendingDetectionOf(run)).toBeNull()
   },
 )
+
+test.each([false, true])(
+  'a node that is being killed is never “not killed yet” (playing: %s)',
+  async (plays) => {
+    const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
+    await drawAt(run, 50)
+    run.viewState.dispatch({ type: 'select', node: 4 })
+    if (plays) run.player.play()
+    const steps = new Set()
+    run.changes.watch(() => steps.add(guideStepOf(run)?.step))
+    await run.inject({ kind: 'kill', node: 4 })
+    run.player.draw(0, false)
+    expect([...steps]).toEqual(['kill', 'wait'])
+    run.player.pause()
+    await drawAt(run, 50)
+    expect(guideStepOf(run)?.step).toBe('rewound')
+  },
+)

@@ -37,3 +37,26 @@ test.each(CARDS)(
     expect(card()).toContain(t.suggestions.buttons[does])
   },
 )
+
+test.each(CARDS)(
+  '%s, %i nodes: a suggestion that is passed over leaves only links',
+  async (protocol, nodes) => {
+    const run = openLocalRun(scenarioOf({ nodes }))
+    await run.rerun((base) => withProtocol(base, protocol, run))
+    await drawAt(run, 20)
+    const card = () => plain(markupOf(<Suggestion run={run} />, t))
+    const offered = card()
+    await run.inject({ kind: 'partition', members: '0-1' })
+    expect(card()).toMatch(/^Take the lesson “[^”]+”Back to the guide$/)
+    await run.undo()
+    expect(card()).toBe(offered)
+  },
+)
+
+test('another protocol makes its suggestion, although the last one was passed over', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 5 }))
+  await drawAt(run, 20)
+  await run.inject({ kind: 'partition', members: '0-1' })
+  await run.rerun((base) => withProtocol(base, 'swim', run))
+  expect(markupOf(<Suggestion run={run} />, t)).toContain(t.suggestions.buttons.kill)
+})

@@ -1,0 +1,93 @@
+import { expect, test } from 'vitest'
+import { createNarrator } from '../../../src/app/notices/narrator.ts'
+import { NO_PROMPT } from '../../../src/app/notices/spoken-prompt.ts'
+import { enLazy as t } from '../../../src/locales/en-lazy.ts'
+import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { readCluster } from '../../../src/model/read.ts'
+import { useEventFeed } from '../../../src/model/simulated/event-feed.ts'
+import { defaultScenario } from '../../../src/session/session.ts'
+import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { markupOf, plain } from '../../support/page-text/render.tsx'
+
+/** Opens the guide's run just before the timeout for n4, with everything up to there said. */
+async function beforeDetection() {
+  const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
+  const narrate = createNarrator(run)
+  const Speech = ({ prompt }) => narrate({ feed: useEventFeed(run), tick: run.frame.tick, prompt, t })
+  const hear = (prompt = {}) => {
+    run.player.draw(0, false)
+    return plain(markupOf(<Speech prompt={{ ...NO_PROMPT, ...prompt }} />, t))
+  }
+  await drawAt(run, 50)
+  await run.inject({ kind: 'kill', node: 4 })
+  await drawAt(run, 120)
+  hear()
+  return { run, hear }
+}
+
+test('playback is announced when it starts or turns, and its end gives the position', async () => {
+  const { run, hear } = await beforeDetection()
+  run.player.play()
+  expect([hear(), hear()]).toEqual(['Playing.', ''])
+  run.player.store.set({ backward: true })
+  expect(hear()).toBe('Playing backward.')
+  run.player.pause()
+  expect(hear()).toMatch(/^round 12/)
+})
+
+test('a prompt is said once, with its action, and an action that returns is said alone', async () => {
+  const { hear } = await beforeDetection()
+  const prompt = { text: 'The others wait.', action: 'Press Play.' }
+  expect([prompt, prompt, { ...prompt, action: '' }, prompt].map(hear)).toEqual([
+    'The others wait. Press Play.',
+    '',
+    '',
+    'Press Play.',
+  ])
+})
+
+test.each(['step', 'stepMessage'])('after %s, only the caption tells a detection', async (move) => {
+  const { run, hear } = await beforeDetection()
+  await run.player[move](1)
+  const heard = hear().replace(/^round .*? s\. /, '')
+  expect(heard).toBe(plain(readCluster(run, t).caption()))
+  expect(heard).toMatch(/stale|detected/)
+})
+
+test('a detection is one event if the caption is about another node', async () => {
+  const { run, hear } = await beforeDetection()
+  run.viewState.dispatch({ type: 'highlight', member: 1 })
+  await run.player.step(1)
+  expect(hear()).toMatch(/^round 13, 3.25 s\. all nodes have marked n4 stale\. n1 /)
+})
+
+test('a detection is one event during playback', async () => {
+  const { run, hear } = await beforeDetection()
+  await drawAt(run, 130)
+  run.player.play()
+  expect(hear()).toBe('Playing. all nodes have marked n4 stale.')
+  run.player.pause()
+})
+
+test('a prompt that tells a detection replaces the caption, for that step only', async () => {
+  const { run, hear } = await beforeDetection()
+  const prompt = { text: 'Each node marked n4 stale.', isNarration: true }
+  await run.player.step(1)
+  expect(hear(prompt)).toBe('round 13, 3.25 s. Each node marked n4 stale.')
+  await run.player.step(1)
+  expect(hear(prompt)).toContain('n4 is down')
+})
+
+test('a node’s name has no count of zero', async () => {
+  const { run } = await beforeDetection()
+  const name = (messages = t) => readCluster(run, messages).describe(0)
+  expect(name()).toBe('n0, up since the start; of the others, 3 believe it is alive')
+  expect(name(zhLazy)).toMatch(/其他节点中 3 个认为它存活$/)
+  for (const node of [2, 3]) await run.act({ kind: 'kill', node })
+  await drawAt(run, 121)
+  expect(name()).toMatch(/others, 1 believes it is alive$/)
+  await run.act({ kind: 'kill', node: 1 })
+  await drawAt(run, 122)
+  expect(name()).toBe('n0, up since the start')
+})
