@@ -117,6 +117,7 @@ for (const [width, height] of [
           if (['mistaken', 'accused', 'recovered', 'price'].includes(step))
             await expect.soft(page.locator('.trade-off .reading .value')).toBeInViewport({ ratio: 0.99 })
           if (step === 'price') {
+            await expect(control).toHaveAccessibleDescription(/The price/)
             for (const part of ['.trade-off', '.age-chart h2', '.stage-caption'])
               await expect(page.locator(part)).toContainText('n4')
             await page.getByRole('button', { name: 'Measure it' }).click()

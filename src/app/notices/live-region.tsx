@@ -28,13 +28,15 @@ export function LiveRegion({ run }: RunProps) {
   const prompt = useStore(spokenPrompt)
   const motion = usePlayer(run, motionOf)
   const isPlaying = typeof motion !== 'number'
+  // The feed and the prompt belong to this tick and scenario, which the run may have left.
   const { tick } = run.frame
+  const { scenario } = run.store.get()
   const last = useRef({ motion, prompt, atMs: 0 })
   const changedAtMs = useRef(0)
 
   /** Says what is new, if the time has come. Returns whether there is nothing more to wait for. */
   const announce = useEffectEvent((): boolean => {
-    const { status, scenario, wantedScenario } = run.store.get()
+    const { status, wantedScenario } = run.store.get()
     const nowMs = performance.now()
     const mustWait = isPlaying
       ? motion === last.current.motion && nowMs < last.current.atMs + PAUSE_MS

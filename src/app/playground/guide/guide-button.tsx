@@ -5,6 +5,7 @@ import { ignoreSecondClick } from '../../../ui/slips.ts'
 interface Props {
   readonly children: ReactNode
   readonly disabled?: boolean
+  readonly 'aria-description'?: string | undefined
   press(): void
 }
 

@@ -6,6 +6,7 @@ import { GuideButton } from './guide-button.tsx'
 /** A sentence that names a control or, with `press`, the label of the guide's own button. */
 export interface GuideAction {
   readonly label: string
+  readonly description?: string
   press?(): void
 }
 
@@ -16,13 +17,21 @@ interface Props {
 }
 
 /** Shows one of the guide's prompts with its action, and has both read aloud. */
-export function GuidePrompt({ text, action: { label, press }, isNarration }: Props) {
+export function GuidePrompt({ text, action: { label, description, press }, isNarration }: Props) {
   const { guide } = useOpeningMessages()
   useSpokenPrompt(text, press ? guide.press(label) : label, isNarration)
   return (
     <p>
       <Names>{text}</Names>{' '}
-      <strong>{press ? <GuideButton press={press}>{label}</GuideButton> : <Names>{label}</Names>}</strong>
+      <strong>
+        {press ? (
+          <GuideButton press={press} aria-description={description}>
+            {label}
+          </GuideButton>
+        ) : (
+          <Names>{label}</Names>
+        )}
+      </strong>
     </p>
   )
 }

@@ -61,7 +61,7 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   const timeoutMs = Number(params.tFailMs)
   const tooShortMs = useStore(guideState, (state) => state.tooShortMs)
   const hasConcluded = useStore(guideState, (state) => state.hasConcluded)
-  const now = guideStepOf(run, tooShortMs)
+  const now = useGuideStep(run, tooShortMs)
   const verdict = now?.verdict
   useEffect(() => {
     if (verdict) guideState.set({ tooShortMs: timeoutMs })
@@ -142,7 +142,8 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   }
   const explanation = guide.explains[step](facts)
   const actionOf = (): GuideAction => {
-    if (step === 'price') return lastAction(run, guide)
+    // This step redraws so much that Orca may drop its announcement, so the button carries the conclusion too.
+    if (step === 'price') return { ...lastAction(run, guide), description: explanation }
     const label = next ? guide.asks[next](facts) : ''
     if (next !== 'example' && next !== 'recovery') return { label }
     const press = (): void => {
@@ -165,6 +166,15 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
       {isLast && !isEmbedded(viewState) && <LessonOffer />}
     </>
   )
+}
+
+/** Keeps the step while a change is computed. The old run with the new subject would bring back an earlier prompt. */
+function useGuideStep(run: Run, tooShortMs: number | null): ReturnType<typeof guideStepOf> {
+  const { scenario, wantedScenario } = run.store.get()
+  const step = guideStepOf(run, tooShortMs)
+  const held = useRef({ scenario, step })
+  if (scenario === wantedScenario || scenario !== held.current.scenario) held.current = { scenario, step }
+  return held.current.step
 }
 
 /** Leads on to the measured detection time if the run has not reached it, and then out of the guide. */

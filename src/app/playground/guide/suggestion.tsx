@@ -74,6 +74,7 @@ export function Suggestion({ run }: RunProps) {
   const isBrief =
     run.viewState.get().selected !== null || baselineOf(run)?.scenario.protocol === scenario.protocol
   const background = hasSizePrompt ? explainTimeout(run, t) : suggestions.protocols[protocol]?.holds
+  const namesLesson = title !== undefined && !isAsking && !isPassedOver
   const hasBackground = background !== undefined && !isBrief && !isPassedOver
   return (
     <div className={isBrief ? 'guide suggestion brief' : 'guide suggestion'}>
@@ -87,8 +88,8 @@ export function Suggestion({ run }: RunProps) {
           (hasSizePrompt ? <SizePrompt run={run} /> : <ProtocolPrompt run={run} protocol={protocol} />)}
         <div className="suggestion-links">
           {lesson && (
-            <RouteLink to={{ lesson }} title={isAsking ? title : undefined}>
-              {title && !isAsking ? suggestions.namedLesson(title) : suggestions.lesson}
+            <RouteLink to={{ lesson }} title={namesLesson ? undefined : title}>
+              {namesLesson ? suggestions.namedLesson(title) : suggestions.lesson}
             </RouteLink>
           )}
           {canReturn && (

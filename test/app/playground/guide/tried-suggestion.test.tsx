@@ -47,7 +47,7 @@ test.each(CARDS)(
     const card = () => plain(markupOf(<Suggestion run={run} />, t))
     const offered = card()
     await run.inject({ kind: 'partition', members: '0-1' })
-    expect(card()).toMatch(/^Take the lesson “[^”]+”Back to the guide$/)
+    expect(card()).toBe(t.suggestions.lesson + t.guide.back)
     await run.undo()
     expect(card()).toBe(offered)
   },
