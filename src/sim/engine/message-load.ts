@@ -36,6 +36,7 @@ export function createRoundLoad(
   let total: ClusterLoad = {
     bytes: startBytes,
     flightBytes: startBytes,
+    inFlight: before,
     multiplies: false,
     isRunaway: false,
     limitBytes,
@@ -44,7 +45,7 @@ export function createRoundLoad(
   const shareOf = (inFlight: number): number => Math.floor((total.bytes * inFlight) / Math.max(1, messages))
   return {
     startBytes,
-    current: (inFlight) => ({ ...total, flightBytes: shareOf(inFlight) }),
+    current: (inFlight) => ({ ...total, inFlight, flightBytes: shareOf(inFlight) }),
     markExhausted() {
       total.isRunaway = true
     },
@@ -68,8 +69,8 @@ export interface NodeLimits {
   readonly scenario: Scenario
   readonly budget: MemoryBudget
   readonly flights: FlightCount
-  /** Whether an estimate of the memory may stop the node. It can be too high, so only code that 1.3.0 refused allows it. */
-  readonly allowsEstimate: boolean
+  /** Whether the bodies count towards running out of memory. Their estimate can be too high for code that 1.3.0 ran. */
+  readonly weighsBodies: boolean
 }
 
 /** Weighs what one node sends in one window. */
@@ -83,7 +84,7 @@ export interface LoadMeter {
 }
 
 export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMeter {
-  const { scenario, budget, flights, allowsEstimate } = limits
+  const { scenario, budget, flights, weighsBodies } = limits
   const load = { bytes: 0, multiplies: false, isRunaway: false }
   const roomBytes = before.limitBytes - before.bytes
   /** Measuring the memory is slow, so it happens once per megabyte beyond the limit. */
@@ -98,7 +99,8 @@ export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMe
       load.isRunaway ||= replies > 1 && flights.total > flightLimit(scenario, flights.longestTicks)
       if (load.bytes <= nextCheckBytes) return
       nextCheckBytes = load.bytes + MB
-      load.isRunaway ||= budget.isExhausted(allowsEstimate ? before.flightBytes + load.bytes : 0)
+      const flightBytes = weighsBodies ? before.flightBytes + load.bytes : before.inFlight * MESSAGE_BYTES
+      load.isRunaway ||= budget.isExhausted(flightBytes)
     },
     overflows: () => ((before.multiplies && before.isRunaway) || load.isRunaway) && load.bytes > roomBytes,
   }

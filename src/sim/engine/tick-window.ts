@@ -103,6 +103,8 @@ export interface MessageLoad {
 export interface ClusterLoad extends MessageLoad {
   /** The part of `bytes` that has not been read yet. */
   flightBytes: number
+  /** The number of messages in flight when the window began. */
+  readonly inFlight: number
   readonly limitBytes: number
 }
 

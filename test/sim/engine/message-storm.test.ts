@@ -90,15 +90,11 @@ test('a checkpoint keeps the count of a node’s messages in flight', () => {
 })
 
 test('messages that only the network multiplies run until the memory is exhausted', () => {
-  const code = { ...DUPLICATED_ECHO.code, text: `${DUPLICATED_ECHO.code.text}\nconst pi = Math.PI` }
   const [early, late] = [0.2, 2].map((megabytes) => {
     stubLimit(0.1, (flightBytes) => flightBytes > megabytes * MB)
-    return catchStorm(() => simulate({ ...DUPLICATED_ECHO, code }, { rounds: 10 }))?.values.tick
+    return catchStorm(() => simulate(DUPLICATED_ECHO, { rounds: 10 }))?.values.tick
   })
   expect(late).toBeGreaterThan(early)
-  // Measured memory stops a script of any release.
-  stubLimit(0.1, () => true)
-  expect(catchStorm(() => simulate(DUPLICATED_ECHO, { rounds: 10 }))?.code).toBe('message-storm')
 })
 
 test('an estimate alone does not stop a registered protocol’s finite fan-out', () => {
@@ -160,12 +156,12 @@ test('running out of memory is no storm unless messages multiply', () => {
   expect(load.add(sending(2000, false))).toBeNull()
 })
 
-test('an estimate of the memory stops only a script that 1.3.0 refused', () => {
-  stubLimit(0.001, (flightBytes) => flightBytes > 0)
+test('an estimate of the bodies stops only a script that 1.3.0 refused', () => {
+  stubLimit(0.001, (flightBytes) => flightBytes > 0.1 * MB)
   const finite = `let memberList = perMember(ABSENT)
     let beliefs = perMember(UNKNOWN)
     function onRound() { for (const id of neighbours()) send(id, 'm', 0) }
-    function onMessage(from, kind, hops) { if (hops === 0) for (const id of neighbours()) send(id, 'm', 1) }`
+    function onMessage(from, kind, hops) { if (hops === 0) for (const id of neighbours()) send(id, 'm', range(2000)) }`
   const stormOf = (text) => {
     const code = { text, declares: { messages: ['m'] } }
     return catchStorm(() => simulate({ protocol: 'own', nodes: 5, code }, { rounds: 3 }))

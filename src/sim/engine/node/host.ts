@@ -100,8 +100,8 @@ export function createHost(options: HostOptions): Host {
 
   /** Creates the process at the environment's current tick. */
   const host = (state: NodeState): Process => {
-    const allowsEstimate = protocol.isModernScript === true
-    const limits = budget && flights ? { scenario, budget, flights, allowsEstimate } : undefined
+    const weighsBodies = protocol.isModernScript === true
+    const limits = budget && flights ? { scenario, budget, flights, weighsBodies } : undefined
     process = createProcess({ protocol, node, world, inbox, outbox, record, limits }, state)
     return process
   }
