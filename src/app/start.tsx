@@ -74,12 +74,14 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   startDrawing(run)
   surviveTranslation(root)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
-  void loadTypeface()
   setUpBrowser(run, { fetchMessages, snapshot })
   // A page that is cached already must listen at once, because the browser is checking for a new version.
   const isCached = hasServiceWorker()
   if (isCached) void registerServiceWorker(trusted)
-  await waitForFirstScreen(run)
+  const firstScreen = waitForFirstScreen(run)
+  // Over the network, the typeface would compete with the workers.
+  void (isCached ? loadTypeface() : firstScreen.then(loadTypeface))
+  await firstScreen
   // Prefetch the lazy chunks so that nobody waits for them on first use.
   await prefetchLazyComponents()
   // On a first visit this comes last, because the service worker downloads every file.

@@ -1,7 +1,7 @@
 /** What a first visit must download. Each test holds back all other files, so it counts what the page really needs. */
 import { gzipSync } from 'node:zlib'
 import { PROMPT_BYTES } from '../bench/size.ts'
-import { expect, type Page, test } from './fixture.ts'
+import { expect, type Page, test, waitForTypeface } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 
 /** The chunks, by their names without the hash. */
@@ -74,6 +74,8 @@ test('what is done before the rest of the page arrives is kept, and nothing move
   await expect(page.getByRole('button', { name: 'Back to the guide' })).toBeVisible()
   await expect(page.getByRole('progressbar')).toHaveCount(0)
   await page.getByRole('tab', { name: 'Matrix' }).click()
+  network.allow((chunk) => chunk.startsWith('inter-'))
+  await waitForTypeface(page)
   const before = await boxesOf(page)
   expect(isCaching).toBe(false)
 

@@ -61,6 +61,12 @@ const USUAL = `/#run=${btoa('{"scenario":{}}')}`
 export async function openPage(page: Page, address = USUAL): Promise<void> {
   await page.goto(address)
   await expect(page.locator('.position b:visible, .content > h2'), 'the page has started').toBeVisible()
+  await waitForTypeface(page)
+}
+
+/** Text reflows when the typeface arrives. */
+export async function waitForTypeface(page: Page): Promise<void> {
+  await expect.poll(() => page.evaluate(() => document.fonts.size), { intervals: [30] }).toBe(1)
 }
 
 /** Calls a command of the page's API. */

@@ -3,6 +3,7 @@
 import { atNight } from '../support/sample.ts'
 import { beliefsOf, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
+import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
 import { listen, region } from './speech.ts'
 
 const TIMEOUT = '[data-setting="tFailMs"] input'
@@ -86,6 +87,7 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height })
     await page.emulateMedia({ reducedMotion: 'reduce' })
+    await watchCanvasTexts(page)
     await openPage(page, '/')
     const root = page.locator('html')
     const stage = await page.locator('.captioned').boundingBox()
@@ -107,6 +109,7 @@ for (const [width, height] of [
           await expect(control).toBeInViewport({ ratio: 0.99 })
           expect.soft(await coversOf(page, `.guide p, .graph-node, ${selector}`)).toEqual([])
           expect.soft(await textsUnderTools(page)).toEqual([])
+          expect.soft(await illegibleTexts(page)).toEqual([])
           expect.soft(await page.locator('.captioned').boundingBox()).toEqual(stage)
           // This prompt says to watch the lists.
           if (step === 'wait') await expect(page.locator('.graph-text .list').first()).toBeVisible()

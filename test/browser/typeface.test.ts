@@ -11,7 +11,6 @@ test.use({ reducedMotion: 'reduce' })
 
 test('the table of widths is that of the shipped typeface', async ({ page, request }) => {
   await openPage(page, '/')
-  await page.waitForFunction(() => document.fonts.size === 1)
   const letters = [...Array.from({ length: 95 }, (_, at) => String.fromCharCode(32 + at)), ...'’“”–·…×−']
   for (const weight of [400, 650]) {
     const widths = await page.evaluate(
@@ -34,7 +33,7 @@ test('a lost typeface needs no notice', async ({ page }) => {
   await page.route('**/inter-latin-*', (route) =>
     route.fulfill({ contentType: 'text/javascript', body: 'throw 0' }),
   )
-  await openPage(page, '/')
+  await Promise.all([page.waitForResponse('**/inter-latin-*'), page.goto('/')])
   await page.locator('[data-guide="start"] .next-message').click()
   await expect(page.locator('.stage-caption')).toContainText('n2 offers to swap lists with n0')
   await expect(page.getByRole('alert')).toHaveCount(0)

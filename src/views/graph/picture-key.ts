@@ -6,7 +6,7 @@ import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
 import { pathTo } from './layers/spread.ts'
 import { isHoneycomb } from './layout/honeycomb.ts'
-import { linksOf, MAX_FULLY_LINKED, MAX_LINKED } from './layout/links.ts'
+import { isGivenUp, linksOf, MAX_FULLY_LINKED, MAX_LINKED } from './layout/links.ts'
 import { isBetweenRounds } from './scene-input.ts'
 import { styleOf } from './styles.ts'
 
@@ -52,9 +52,12 @@ export function pictureKey(
 function hasFailingLink(cluster: Cluster): boolean {
   const { detectsFailures, size, lists } = cluster
   if (!detectsFailures || size > MAX_LINKED || (isHoneycomb(cluster) && lists)) return false
-  return linksOf(cluster).some(({ states }) =>
-    states?.some((state) => state !== 'alive' && state !== 'removed'),
+  const { sides } = cluster.network
+  // A wall replaces the stubs between two sides.
+  const drawn = linksOf(cluster).filter(
+    ({ a, b, states }) => sides?.[a] === sides?.[b] || !states?.every(isGivenUp),
   )
+  return drawn.some(({ states }) => states?.some((state) => state !== 'alive' && state !== 'removed'))
 }
 
 /** Whether the key has a row of its own on the stage. Without tables, the picture cannot be read without it. */

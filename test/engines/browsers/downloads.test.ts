@@ -97,7 +97,8 @@ const trialWorker = readFileSync(
   inProject(`dist/assets/${assets.find((file) => nameOf(file) === 'trial.worker')}`),
   'utf8',
 )
-const files = assets.filter((file) => !trialWorker.includes(file))
+// The typeface needs no notice, which test/browser/typeface.test.ts checks.
+const files = assets.filter((file) => !trialWorker.includes(file) && !file.startsWith('inter-'))
 
 /** The entry, the styles, a language, a page, the editor, a worker, and a worker that another starts. */
 const ONE_OF_EACH_KIND = [

@@ -49,9 +49,10 @@ export function listShapes(input: SceneInput, tables: TableInput | null, node: n
     const pen = createPen(shapes, box, scale)
     const size = scaled(box, 1 / scale)
     const hasEntry = tables && cluster.state(node) === 'running' && showsOwnList(input, node)
-    if (hasEntry && sizes?.isTag && cluster.detectsFailures)
-      drawTag(pen, tables, node, focusRow(input, tables, node))
-    else if (hasEntry && sizes?.row) {
+    if (hasEntry && sizes?.isTag && cluster.detectsFailures) {
+      // Among one observer's entries, this tag would seem to be about the observer.
+      if (input.observer === null) drawTag(pen, tables, node, focusRow(input, tables, node))
+    } else if (hasEntry && sizes?.row) {
       drawRowCard(pen, size)
       drawSingleRow(pen, tables, sizes.row, node, focusRow(input, tables, node))
     } else if (level === 'number' || tables === null) shapes.push(...labelShapes(input, node))
