@@ -117,23 +117,40 @@ const sendsNoStale: Test = (play) => {
   }
 }
 
-const ignoresStale: Test = (play) => {
-  // The killed node's last list waits in the queue of the paused one.
-  const pause = { at: KILL.at, kind: 'freeze', node: 1, forTicks: 3 * TICKS_PER_SECOND }
-  const run = play({ ...KILLED, params: { ...KILLED.params, fanout: 2 }, actions: [KILL, pause] })
-  const limitMs = T_FAIL_MS + run.scenario.params.roundMs
-  const entries = run.steps.flatMap((step) => entriesOf(step, step.tick))
-  const revived = entries.filter(({ belief, ageMs }) => belief === LIVE && ageMs > limitMs)
+/** The entry is stale by the end of the first pause, and removed by the end of the second. */
+const ignoresStale = allOf(ignoresQueuedList(3), ignoresQueuedList(6))
+
+function ignoresQueuedList(pauseSeconds: number): Test {
+  return (play) => {
+    // The killed node's last list waits in the queue of the paused one.
+    const pause = { at: KILL.at, kind: 'freeze', node: 1, forTicks: pauseSeconds * TICKS_PER_SECOND }
+    const seconds = SETTLED_TICK / TICKS_PER_SECOND + pauseSeconds + 4
+    const run = play({ ...KILLED, seconds, params: { ...KILLED.params, fanout: 2 }, actions: [KILL, pause] })
+    const limitMs = T_FAIL_MS + run.scenario.params.roundMs
+    const entries = run.steps.flatMap((step) => entriesOf(step, step.tick))
+    const revived = entries.filter(({ belief, ageMs }) => belief === LIVE && ageMs > limitMs)
+    forbid(
+      run,
+      'misjudged',
+      revived.filter(({ member }) => member === KILL.node),
+    )
+    const lastTick = seconds * TICKS_PER_SECOND - 1
+    forbid(
+      run,
+      'accused',
+      run.entries(({ member, belief }) => member !== KILL.node && belief !== LIVE, lastTick),
+    )
+  }
+}
+
+/** Ages cannot show this, because a timestamp in the future makes its entry look young. */
+const detectsInTime: Test = (play) => {
+  const run = play(KILLED)
+  const deadline = KILL.at + (T_FAIL_MS / 1000) * TICKS_PER_SECOND + run.scenario.params.ticksPerRound
   forbid(
     run,
-    'misjudged',
-    revived.filter(({ member }) => member === KILL.node),
-  )
-  const lastTick = KILLED.seconds * TICKS_PER_SECOND - 1
-  forbid(
-    run,
-    'accused',
-    run.entries(({ member, belief }) => member !== KILL.node && belief !== LIVE, lastTick),
+    'undetected',
+    run.entries(({ member, belief }) => member === KILL.node && belief === LIVE, deadline),
   )
 }
 
@@ -167,10 +184,15 @@ function hasStamp({ ageMs }: Entry): boolean {
   return Number.isFinite(ageMs)
 }
 
-/** By task. */
-export const SYMPTOM_TESTS: Readonly<Record<string, Test>> = {
+function allOf(...tests: readonly Test[]): Test {
+  return (play) => {
+    for (const test of new Set(tests)) test(play)
+  }
+}
+
+const OWN_TESTS: Readonly<Record<string, Test>> = {
   mute: join,
-  unstamped: accuracy,
+  unstamped: allOf(accuracy, detectsInTime),
   backward: keepsNewest,
   thrifty: followsFanout(3, 2, 1),
   loyal: variesPeers,
@@ -180,3 +202,17 @@ export const SYMPTOM_TESTS: Readonly<Record<string, Test>> = {
   oversleeper: expiresOnTime,
   punctual: expiresOnTime,
 }
+
+/** These bugs ignore the fanout too, so a fix that calls one random peer breaks nothing that worked. */
+const MAY_IGNORE_FANOUT = ['mute', 'loyal']
+
+function testsOfOthers(task: string): Test[] {
+  return Object.entries(OWN_TESTS)
+    .filter(([other]) => other !== 'thrifty' || !MAY_IGNORE_FANOUT.includes(task))
+    .map(([, test]) => test)
+}
+
+/** By task: its own test, and then the other tasks', since a fix must not break what worked. */
+export const SYMPTOM_TESTS: Readonly<Record<string, Test>> = Object.fromEntries(
+  Object.entries(OWN_TESTS).map(([task, own]) => [task, allOf(own, ...testsOfOthers(task))]),
+)

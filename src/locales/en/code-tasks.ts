@@ -23,7 +23,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
     summary: (passed: number, total: number): string => `${number(passed)} of ${number(total)} tests passed.`,
     status: { passed: 'Passed', failed: 'Failed', skipped: 'Not run' },
     tests: {
-      symptom: 'The test for this bug',
+      symptom: 'This bug is gone, and no other has appeared',
       join: 'All members become known',
       accuracy: 'False positives are rare without loss',
       crash: 'All nodes detect one crash',

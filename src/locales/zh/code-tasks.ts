@@ -20,7 +20,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     summary: (passed, total) => `${number(total)} 项测试中通过了 ${number(passed)} 项。`,
     status: { passed: '通过', failed: '未通过', skipped: '未运行' },
     tests: {
-      symptom: '针对本题错误的测试',
+      symptom: '本题的错误已消除，且没有引入其他错误',
       join: '每个节点都得知全部成员',
       accuracy: '不丢包时极少误报',
       crash: '一个节点宕机，其余都能检测到',

@@ -78,6 +78,22 @@ const FIXES = [
     'memberList[id] = list[id]\n    alarm = min(alarm, memberList[id] + tFailMs)',
   ],
   ['punctual', 'age < tFailMs', 'age <= tFailMs'],
+  ['mute', 'function Gossip() {', 'function Gossip() {\n  Call(selectRandomNode(1)[0])'],
+  [
+    'mute',
+    'function Gossip() {',
+    "function Gossip() {\n  for (const id of selectRandomNode(fanout)) send(id, 'push', liveMembers(false))",
+  ],
+  ['unstamped', 'else Gossip()', 'else Gossip()\n  memberList[self] = now()'],
+  ['unstamped', 'function Call(id) {', 'function Call(id) {\n  memberList[self] = now()'],
+  [
+    'thrifty',
+    'for (const id of selectRandomNode(1)) Call(id)',
+    'for (const i of range(fanout)) Call(callable()[random(callable().length)])',
+  ],
+  ['hoarder', 'if (age <= limit)', 'if (age >= tCleanupMs) memberList[id] = ABSENT\n    if (age <= limit)'],
+  ['credulous', 'beliefs[id] = LIVE', 'beliefs[id] = isFresh ? LIVE : STALE'],
+  ['oversleeper', 'hasLearned = true', 'hasLearned = true\n    alarm = now()'],
 ] as const
 
 test('every task has a fix that is tested', () => {
@@ -93,6 +109,15 @@ test.each(someOf(FIXES, 2))(
 )
 
 const CHEATS = [
+  ['credulous', '!isNewer', '!isNewer || beliefs[id] === STALE', 'misjudged'],
+  ['mute', 'function Gossip() {', 'function Gossip() {\n  UpdateMemberList()', 'fanout'],
+  ['undead', 'isLive ? tFailMs : tCleanupMs', 'tFailMs', 'dropped'],
+  [
+    'unstamped',
+    'function onRound() {',
+    'function onRound() {\n  memberList[self] = now() + tFailMs',
+    'undetected',
+  ],
   ['mute', 'perMember(UNKNOWN)', 'perMember(LIVE)', 'undetected'],
   ['unstamped', 'age <= tFailMs', 'true', 'undetected'],
   ['backward', 'list[id] < memberList[id]', 'true', 'unmerged'],
