@@ -1,21 +1,44 @@
-/**
- * A challenge is a goal that the student reaches with any faults or settings. The goal is checked against the
- * trace.
- */
-import { frameAt } from '../sim/trace/derived.ts'
-import { type Frame, isRunning } from '../sim/trace/frame.ts'
-import type { Figure, Figures, LessonSetup, ScenarioTrace } from './lesson.ts'
+/** A challenge is a goal that the student reaches with faults or settings. The goal is checked against the trace. */
+import type { ActiveFault } from '../sim/core/active-fault.ts'
+import type { Fault } from '../sim/core/fault.ts'
+import type { Params } from '../sim/core/parameter.ts'
+import type { Frame } from '../sim/trace/frame.ts'
+import type { Evidence, Figure, Figures, LessonSetup, ScenarioTrace } from './lesson.ts'
 
 export interface Challenge extends LessonSetup {
+  /** The challenge's name in `?lesson=` and in the stored progress. Never rename one. */
   readonly name: string
+  /** The tick at which it opens, if it needs nodes that all know each other. */
+  readonly startTick?: number
   /** The number of actions that suffices; 0 if changing the settings is enough. */
   readonly par: number
-  /** Returns how the run stands towards the goal, or null while there is nothing to say. */
-  goal(played: ScenarioTrace): Goal | null
-  /** Parameters of a control run, in which the same actions must not reach the goal. */
-  readonly controlParams?: Readonly<Record<string, boolean | number | string>>
+  /** Whether the student may change the settings. The protocol and the number of nodes are always fixed. */
+  readonly isTunable?: boolean
+  /** Whether a second fault fails the attempt. Ending the first one does not. */
+  readonly takesOneFault?: boolean
+  /** Returns whether the student may use a fault. By default, all are allowed. */
+  allows?(fault: Fault): boolean
+  /** Returns how the run stands towards the goal, or null while there is nothing to say. `judge` adds the rules above. */
+  goal(attempt: Attempt): Goal | null
+  readonly control?: Control
   /** Progress figures, for the placeholders in the challenge's text. */
-  figures?(played: ScenarioTrace): Figures
+  figures?(attempt: Attempt): Figures
+}
+
+/** A second run with other parameters, which must withstand the same actions. */
+export interface Control {
+  readonly params: Params
+  /** How many rounds it goes on after the student's run has reached the goal. */
+  readonly furtherRounds: number
+  withstands(played: ScenarioTrace): boolean
+}
+
+/** The student's run, as far as it is judged. */
+export interface Attempt extends ScenarioTrace {
+  /** The trace may go on beyond this tick. */
+  readonly now: number
+  /** The scenario's faults, without the actions that only end one. */
+  readonly faults: readonly ActiveFault[]
 }
 
 export interface Goal {
@@ -24,26 +47,28 @@ export interface Goal {
   readonly isReached: boolean
   /** Why it has not been reached. */
   readonly miss?: Miss
+  /** The picture that shows a reached goal and its cause. */
+  readonly evidence?: Evidence
 }
 
 /** A condition of the goal that the run does not meet. */
 export interface Miss {
   /** A key of `misses` in the challenge's text. */
   readonly condition: string
-  /** The moment that shows it, or null if it is about the setup. */
+  /** The moment that shows it, or null if it is about the setup or the present. */
   readonly tick: number | null
   readonly figures: Figures
   /** Whether playing on cannot help. Playback then stops at that moment. */
   readonly isFinal: boolean
 }
 
-export function goalReachedAt(tick: number): Goal {
-  return { tick, isReached: true }
+export function goalReachedAt(tick: number, evidence: Evidence): Goal {
+  return { tick, isReached: true, evidence }
 }
 
 /** A condition that the run does not meet so far. */
-export function unmet(condition: string, tick: number | null = null, figures: Figures = {}): Goal {
-  return { tick: null, isReached: false, miss: { condition, tick, figures, isFinal: false } }
+export function unmet(condition: string, figures: Figures = {}): Goal {
+  return { tick: null, isReached: false, miss: { condition, tick: null, figures, isFinal: false } }
 }
 
 /** A condition that the run has broken for good. */
@@ -53,71 +78,6 @@ export function failed(condition: string, tick: number | null = null, figures: F
 
 export const nodeFigure = (value: number): Figure => ({ value, unit: 'node' })
 export const countFigure = (value: number): Figure => ({ value, unit: 'count' })
-
-/** Fails a challenge that allows one action at the second. */
-export function secondAction({ scenario }: ScenarioTrace): Goal | null {
-  const second = scenario.actions[1]
-  return second ? failed('actions', second.at + 1) : null
-}
-
-/** Reports the first of the nodes, by default of all, that is not running at the end of the trace. */
-export function stoppedNode({ trace }: ScenarioTrace, nodes?: readonly number[]): Goal | null {
-  const frame = frameAt(trace, trace.rounds * trace.ticksPerRound)
-  const node = (nodes ?? [...frame.up.keys()]).find((one) => !isRunning(frame, one))
-  if (node === undefined) return null
-  const since = (frame.up[node] === 1 ? frame.frozenTick : frame.sinceTick)[node] as number
-  return unmet('stopped', since + 1, { node: nodeFigure(node) })
-}
-
-/**
- * Looks for `rounds` consecutive rounds at whose end `holds` is true. An unfinished streak gives the projected
- * tick. The miss is the end of the longest streak that broke, with its length as `rounds`.
- */
-export function goalAfterStreak(
-  { trace }: ScenarioTrace,
-  rounds: number,
-  holds: (frame: Frame) => boolean,
-  fromRound: number,
-): Goal | null {
-  let streak = 0
-  let longest = -1
-  let broken: Goal | null = null
-  for (let round = fromRound; round <= trace.rounds; round++) {
-    const tick = round * trace.ticksPerRound
-    if (holds(frameAt(trace, tick))) streak++
-    else {
-      if (streak > longest) broken = unmet('streak', tick, { rounds: { value: streak, unit: 'rounds' } })
-      longest = Math.max(longest, streak)
-      streak = 0
-    }
-    if (streak >= rounds) return goalReachedAt(tick)
-  }
-  if (streak === 0) return broken
-  const tick = (trace.rounds + rounds - streak) * trace.ticksPerRound
-  // A streak that is the longest so far makes the earlier ones irrelevant.
-  return { ...(streak <= longest && broken), tick, isReached: false }
-}
-
-/**
- * Looks for a round at whose end `lacking` is 0. The miss is the first round that came closest, with what was
- * lacking then as `count`. Rounds in which it is infinite do not count.
- */
-export function goalWhenNoneLack(
-  { trace }: ScenarioTrace,
-  lacking: (frame: Frame) => number,
-  fromRound: number,
-): Goal | null {
-  let fewest = Number.POSITIVE_INFINITY
-  let closest: Goal | null = null
-  for (let round = fromRound; round <= trace.rounds; round++) {
-    const tick = round * trace.ticksPerRound
-    const count = lacking(frameAt(trace, tick))
-    if (count === 0) return goalReachedAt(tick)
-    if (count < fewest) closest = unmet('closest', tick, { count: countFigure(count) })
-    fewest = Math.min(fewest, count)
-  }
-  return closest
-}
 
 /** Returns whether any node matches the predicate. */
 export function someNode({ nodes }: Pick<Frame, 'nodes'>, predicate: (node: number) => boolean): boolean {

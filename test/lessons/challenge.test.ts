@@ -1,185 +1,239 @@
+/** The idea of each challenge wins, nothing else does, and every loss has a reason that is true of the run. */
 import { describe, expect, test } from 'vitest'
-import type { Challenge, Goal } from '../../src/lessons/challenge.ts'
+import { attemptOf, controlRunOf, judge } from '../../src/lessons/challenges/judge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
 import { fillFigures } from '../../src/lessons/lesson-text.ts'
 import { enLazy } from '../../src/locales/en-lazy.ts'
 import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { isFailed, LIVE } from '../../src/sim/core/belief.ts'
+import { createRng, pickSome } from '../../src/sim/core/rng.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { frameAt } from '../../src/sim/trace/derived.ts'
+import { slowTest } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
-/** An attempt: the student's actions and changed parameters. */
-interface Try {
-  readonly actions: readonly object[]
-  readonly params?: object
-}
+const MAX_ROUNDS = 200
+const range = (length) => Array.from({ length }, (_, i) => i)
 
-const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000, tCleanupMs: 30_000 }
-
-/** For each challenge: the rounds to run, a solution, and three attempts that fail. */
-const TRIES: Readonly<Record<string, { rounds: number; right: Try; wrong: readonly [Try, Try, Try] }>> = {
-  liar: {
-    rounds: 60,
-    right: { actions: [{ at: 200, kind: 'cut', from: 0, to: 5 }] },
-    wrong: [
-      { actions: [{ at: 200, kind: 'kill', node: 5 }] },
-      { actions: [{ at: 200, kind: 'kill', node: 0 }] },
-      { actions: [{ at: 200, kind: 'cut', from: 1, to: 5 }] },
-    ],
-  },
-  buried: {
-    rounds: 80,
-    right: { actions: [{ at: 200, kind: 'offset', node: 3, aheadMs: -6000 }] },
-    wrong: [
-      { actions: [{ at: 200, kind: 'kill', node: 3 }] },
-      { actions: [{ at: 200, kind: 'freeze', node: 3, forTicks: 400 }] },
-      { actions: [{ at: 200, kind: 'offset', node: 3, aheadMs: -1000 }] },
-    ],
-  },
-  last: {
-    rounds: 40,
-    right: { actions: [{ at: 1, kind: 'partition', members: '7', forTicks: 200 }] },
-    wrong: [
-      { actions: [] },
-      { actions: [{ at: 1, kind: 'partition', members: '8', forTicks: 200 }] },
-      { actions: [{ at: 1, kind: 'kill', node: 7 }] },
-    ],
-  },
-  quarrel: {
-    rounds: 140,
-    right: { actions: [{ at: 200, kind: 'offset', node: 3, aheadMs: 6000 }] },
-    wrong: [
-      { actions: [{ at: 200, kind: 'kill', node: 3 }] },
-      { actions: [{ at: 200, kind: 'cut', from: 3, to: 4 }] },
-      { actions: [{ at: 200, kind: 'partition', members: '0-5', forTicks: 300 }] },
-    ],
-  },
-  undead: {
-    rounds: 120,
-    right: { actions: [{ at: 120, kind: 'kill', node: 5 }] },
-    wrong: [
-      { actions: [] },
-      { actions: [{ at: 120, kind: 'freeze', node: 5, forTicks: 200 }] },
-      { actions: [{ at: 120, kind: 'kill', node: 5 }], params: { withhold: true, tCleanupMs: 24_000 } },
-    ],
-  },
-  parted: {
-    rounds: 150,
-    right: { actions: [{ at: 200, kind: 'partition', members: '0-5', forTicks: 1200 }] },
-    wrong: [
-      { actions: [{ at: 200, kind: 'partition', members: '0-5', forTicks: 60 }] },
-      { actions: [{ at: 200, kind: 'partition', members: '0-5' }] },
-      { actions: [{ at: 200, kind: 'kill', node: 3 }] },
-    ],
-  },
-  reunion: {
-    rounds: 90,
-    right: { actions: [{ at: 200, kind: 'partition', members: '0-5', forTicks: 320 }] },
-    wrong: [
-      { actions: [{ at: 200, kind: 'partition', members: '0-5', forTicks: 160 }] },
-      { actions: [{ at: 200, kind: 'partition', members: '0-5', forTicks: 480 }] },
-      { actions: [{ at: 200, kind: 'partition', members: '0', forTicks: 320 }] },
-    ],
-  },
-  lifeguard: {
-    rounds: 80,
-    right: { actions: [{ at: 200, kind: 'latency', to: '3', minTicks: 100, maxTicks: 100 }] },
-    wrong: [
-      { actions: [{ at: 200, kind: 'latency', to: '3', minTicks: 20, maxTicks: 20 }] },
-      { actions: [{ at: 200, kind: 'freeze', node: 3, forTicks: 200 }] },
-      // The control run fails under this too.
-      { actions: [{ at: 200, kind: 'partition', members: '0-5' }] },
-    ],
-  },
-  thrifty: {
-    rounds: 100,
-    right: { actions: [], params: { ...ONCE_A_SECOND, fanout: 3 } },
-    wrong: [
-      // Too many bytes, too many false positives, too late.
-      { actions: [], params: { ...ONCE_A_SECOND, fanout: 5 } },
-      { actions: [], params: ONCE_A_SECOND },
-      { actions: [], params: { ...ONCE_A_SECOND, fanout: 3, tFailMs: 15_000 } },
-    ],
-  },
-  lossy: {
-    rounds: 140,
-    right: {
-      actions: [{ at: 200, kind: 'loss', percent: 20 }],
-      params: { tFailMs: 5000, fanout: 2 },
-    },
-    wrong: [
-      { actions: [{ at: 200, kind: 'loss', percent: 20 }] },
-      { actions: [{ at: 200, kind: 'loss', percent: 10 }], params: { tFailMs: 5000, fanout: 2 } },
-      { actions: [{ at: 200, kind: 'loss', percent: 20 }], params: { tFailMs: 60_000, tCleanupMs: 120_000 } },
-    ],
-  },
-}
-
-/** The condition that each failed attempt is told, and its moment. `control` is a failed control run. */
-const MISSES: Readonly<Record<string, readonly string[]>> = {
-  liar: ['stopped at 201', 'stopped at 201', 'closest at 100'],
-  buried: ['stopped at 201', 'closest at 610', 'closest at 200'],
-  last: ['early at 35', 'early at 35', 'unheard at 109'],
-  quarrel: ['stopped at 201', 'agreed', 'streak at 650'],
-  undead: ['alive', 'alive', 'gone at 215'],
-  parted: ['streak at 320', 'partition', 'partition'],
-  reunion: ['early at 360', 'closest at 680', 'early at 520'],
-  lifeguard: ['few', 'few at 308', 'control'],
-  thrifty: ['bytes', 'alarm at 92', 'slow at 500'],
-  lossy: ['streak at 300', 'loss', 'timeout'],
-}
-
-/** Returns how an attempt stands, or `control` if the control run reaches the goal too. */
-function outcomeOf(challenge: Challenge, { actions, params }: Try, rounds: number): Goal | 'control' | null {
+/** Plays a move until it is decided. An action's `at` counts from `delay` rounds after the challenge has opened. */
+function attempt(name, { actions = [], params = {}, ...rest }, delay = 0) {
+  const challenge = CHALLENGES.find((one) => one.name === name)
   const start = scenarioOf(challenge.scenario)
-  const goalWith = (more?: object): Goal | null => {
-    const all = [...start.actions, ...actions]
-    const scenario = scenarioOf({ ...start, params: { ...start.params, ...params, ...more }, actions: all })
-    return challenge.goal({ scenario, trace: traceOf(scenario, play(scenario, rounds)) })
-  }
-  const goal = goalWith()
-  const { controlParams } = challenge
-  return goal?.isReached && controlParams && goalWith(controlParams)?.isReached ? 'control' : goal
-}
-
-/** Returns where an attempt reaches the goal, or null if it does not. */
-function reached(challenge: Challenge, attempt: Try, rounds: number): number | null {
-  const outcome = outcomeOf(challenge, attempt, rounds)
-  return outcome !== 'control' && outcome?.isReached ? outcome.tick : null
-}
-
-test('every challenge has test attempts', () => {
-  expect(Object.keys(TRIES).sort()).toEqual(CHALLENGES.map(({ name }) => name).sort())
-})
-
-test('a kill ends an attempt at "buried", and a pause does not', () => {
-  const buried = CHALLENGES.find(({ name }) => name === 'buried') as Challenge
-  const outcomes = TRIES.buried?.wrong.slice(0, 2).map((one) => outcomeOf(buried, one, 25))
-  expect(outcomes).toMatchObject([
-    { miss: { condition: 'stopped', isFinal: true } },
-    { miss: { condition: 'stopped', isFinal: false } },
-  ])
-})
-
-for (const challenge of CHALLENGES) {
-  const { rounds, right, wrong } = TRIES[challenge.name] as (typeof TRIES)[string]
-  describe(`the challenge "${challenge.name}"`, () => {
-    test('is not won by waiting', () => expect(reached(challenge, { actions: [] }, 60)).toBeNull())
-
-    test('is won at par by its solution', () => {
-      expect(right.actions).toHaveLength(challenge.par)
-      expect(reached(challenge, right, rounds)).toBeGreaterThan(0)
-    })
-
-    test.each(wrong)('is not won by $actions with $params, and says why', (one) => {
-      const outcome = outcomeOf(challenge, one, rounds)
-      const miss = outcome === 'control' ? null : outcome?.miss
-      const said = miss ? `${miss.condition}${miss.tick === null ? '' : ` at ${miss.tick}`}` : outcome
-      expect(said).toBe(MISSES[challenge.name]?.[wrong.indexOf(one)])
-      if (outcome === 'control' || !miss) return
-      expect(outcome?.isReached).toBe(false)
-      for (const t of [enLazy, zhLazy]) {
-        const text = t.challengeMessages[challenge.name]?.misses[miss.condition] ?? ''
-        expect(fillFigures(text, miss.figures, t)).toMatch(/^[^{}]+$/)
-      }
-    })
+  const { ticksPerRound } = start.params
+  const tick = (challenge.startTick ?? 0) + Math.round(delay * ticksPerRound)
+  const added = actions.map((action) => ({ ...action, at: tick + (action.at ?? 0) }))
+  const scenario = scenarioOf({
+    ...challenge.scenario,
+    ...rest,
+    params: rest.protocol ? {} : { ...challenge.scenario.params, ...params },
+    actions: [...start.actions, ...added].sort((a, b) => a.at - b.at),
   })
+  const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
+  const played = { scenario, trace: traceOf(scenario, []) }
+  const goalAt = (now?: number) => judge(challenge, start, attemptOf(played, LOCAL_REGISTRY.faults, now))
+  let goal = goalAt()
+  for (let round = 20; round <= MAX_ROUNDS && !goal?.isReached && !goal?.miss?.isFinal; round += 20) {
+    for (const chunk of engine.run(round * ticksPerRound)) played.trace.append(chunk)
+    goal = goalAt()
+  }
+  for (const miss of [goal?.miss, goalAt(tick + 1)?.miss]) if (miss) expectTrue(name, miss, played)
+  const endTick = goal?.isReached ? goal.tick : goal?.miss?.tick
+  if (endTick) expect(goalAt(endTick), 'the verdict needs nothing that comes later').toEqual(goal)
+  let verdict = goal?.isReached ? 'won' : (goal?.miss?.condition ?? 'nothing')
+  if (goal?.isReached && challenge.control) {
+    const other = controlRunOf(challenge.control, scenario, goal.tick)
+    const trace = traceOf(other.scenario, play(other.scenario, other.rounds))
+    if (!challenge.control.withstands({ scenario: other.scenario, trace })) verdict = 'control'
+  }
+  return { ...played, goal, goalAt, verdict }
 }
+
+/** What each reason says that its observer believes. */
+const STATED_BELIEFS = {
+  alarm: isFailed,
+  others: isFailed,
+  early: (belief) => !isFailed(belief),
+  merged: (belief) => belief === LIVE,
+  late: (belief) => belief !== LIVE,
+  unlisted: (belief) => belief !== LIVE,
+}
+
+function expectTrue(name, { condition, tick, figures }, { trace }) {
+  for (const t of [enLazy, zhLazy])
+    expect(fillFigures(t.challengeMessages[name].misses[condition] ?? '', figures, t), condition).toMatch(
+      /^[^{}]+$/,
+    )
+  const { observer, node, count } = figures
+  const beliefOf = (one) => frameAt(trace, tick).beliefs[one * trace.nodes + node.value]
+  if (observer) expect(beliefOf(observer.value), condition).toSatisfy(STATED_BELIEFS[condition])
+  if (condition === 'believed')
+    expect(range(trace.nodes).filter((one) => one !== node.value && beliefOf(one) === LIVE)).toHaveLength(
+      count.value,
+    )
+}
+
+const act = (kind, fields = {}) => ({ actions: [{ kind, ...fields }] })
+const skew = (aheadMs, node = 3) => act('offset', { node, aheadMs })
+const delayed = (rounds, to = '3') => act('latency', { to, minTicks: 20 * rounds, maxTicks: 20 * rounds })
+const split = (rounds, members = '0-5') => act('partition', { members, forTicks: 20 * rounds })
+const both = (...moves) => ({ actions: moves.flatMap(({ actions }) => actions) })
+const splitAndHeal = (rounds, members = '0-5') => both(split(0, members), act('heal', { at: 20 * rounds }))
+const ONCE_A_SECOND = { roundMs: 1000, tFailMs: 9000 }
+const SAFE = { tFailMs: 5000, fanout: 2 }
+
+function choicesFor(round) {
+  const rng = createRng(1, 0, round, 'move')
+  const between = (min, max) => min + rng.below(max - min + 1)
+  return {
+    between,
+    oneOf: (...items) => items[rng.below(items.length)],
+    side: () =>
+      pickSome(range(12), between(4, 8), rng)
+        .sort((a, b) => a - b)
+        .join(),
+  }
+}
+
+/** The intended move, with varied nodes and values. */
+const IDEAS = {
+  liar: ({ oneOf }) =>
+    oneOf(
+      act('cut', { from: 0, to: 5 }),
+      act('cut', { from: 5, to: 0, forTicks: 100 }),
+      act('one-way', { from: 5, to: 0 }),
+      split(0, '5'),
+    ),
+  buried: ({ between }) => skew(-1000 * between(5, 60), between(0, 11)),
+  last: ({ oneOf, between }) =>
+    oneOf(
+      split(between(8, 30), '7'),
+      act('freeze', { node: 7, forTicks: between(160, 600) }),
+      both(act('freeze', { node: 7 }), act('thaw', { node: 7, at: 200 })),
+    ),
+  quarrel: ({ between }) => skew(1000 * between(5, 60), between(0, 11)),
+  undead: ({ between }) => act('kill', { node: between(0, 9) }),
+  parted: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(50, 90), side()),
+  reunion: ({ oneOf, between, side }) => oneOf(split, splitAndHeal)(between(14, 36), side()),
+  lifeguard: ({ between }) => delayed(between(5, 19), String(between(0, 11))),
+  lossy: ({ between }) => ({
+    ...act('loss', { percent: between(20, 25) }),
+    params: { tFailMs: 500 * between(7, 10), fanout: between(2, 4) },
+  }),
+  thrifty: ({ between }) => ({
+    params: { roundMs: 50 * between(20, 22), tFailMs: 100 * between(90, 99), fanout: 3 },
+  }),
+}
+
+test('the names under which challenges are linked and stored stay as they are', () => {
+  expect(CHALLENGES.map(({ name }) => name)).toEqual(Object.keys(IDEAS))
+})
+
+describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick }) => {
+  const start = scenarioOf(scenario)
+
+  if (startTick)
+    test('opens with nodes that all list each other as alive', () => {
+      const trace = traceOf(start, play(start, startTick / start.params.ticksPerRound))
+      expect(new Set(frameAt(trace, startTick).beliefs)).toEqual(new Set([LIVE]))
+    })
+
+  slowTest('is won by its idea in nine of ten attempts, whenever the student acts', () => {
+    // Nothing can make n7 the last once it has heard, so these moves are spread over the rounds before that.
+    const spacing = name === 'last' ? 0.15 : 1
+    const verdicts = range(20).map((i) => attempt(name, IDEAS[name](choicesFor(i)), i * spacing).verdict)
+    console.log(name, verdicts.join())
+    expect(verdicts.filter((verdict) => verdict === 'won').length, verdicts.join()).toBeGreaterThanOrEqual(18)
+  })
+
+  slowTest('is not won by doing nothing, by brute force, or with another protocol', () => {
+    const params = name === 'lossy' ? SAFE : {}
+    const moves = [
+      {},
+      both(...range(start.nodes).map((node) => act('kill', { node }))),
+      act('loss', { percent: 100 }),
+      split(0),
+      split(0, '0,2,4,6,8'),
+      { ...IDEAS[name](choicesFor(0)), protocol: name === 'last' ? 'timestamps' : 'rumour' },
+    ]
+    const verdicts = moves.map((move) => attempt(name, { params, ...move }).verdict)
+    console.log(name, verdicts.join())
+    expect(verdicts).not.toContain('won')
+    expect(verdicts.slice(1), 'each attempt is told why').not.toContain('nothing')
+  })
+})
+
+test.each([
+  ['liar', 'won', act('cut', { from: 0, to: 5 })],
+  ['liar', 'won', both(act('cut', { from: 1, to: 5 }), act('cut', { from: 0, to: 5, at: 200 }))],
+  ['liar', 'believed', act('cut', { from: 1, to: 5 })],
+  ['liar', 'others', act('cut', { from: 0, to: 4 })],
+  ['liar', 'forbidden', act('freeze', { node: 5, forTicks: 100 })],
+  ['liar', 'premature', act('cut', { from: 0, to: 5, at: -50 })],
+  ['buried', 'won', skew(-6000)],
+  ['buried', 'won', act('drift', { node: 3, ppt: -200 })],
+  ['buried', 'ahead', skew(6000)],
+  ['buried', 'believed', skew(-1000)],
+  ['buried', 'forbidden', act('kill', { node: 3 })],
+  ['buried', 'actions', both(skew(-3000), skew(-3000))],
+  ['buried', 'settings', { params: { tFailMs: 100 } }],
+  ['buried', 'nodes', { ...skew(-6000), nodes: 4 }],
+  ['last', 'won', split(10, '7')],
+  ['last', 'early', act('freeze', { node: 7, forTicks: 200, at: 40 })],
+  ['last', 'unheard', act('kill', { node: 7 })],
+  ['last', 'over', split(0, '7')],
+  ['quarrel', 'won', skew(6000)],
+  ['quarrel', 'agreed', skew(-6000)],
+  ['quarrel', 'brief', skew(3500)],
+  ['undead', 'won', act('kill', { node: 5 })],
+  ['undead', 'alive', act('freeze', { node: 5, forTicks: 200 })],
+  ['undead', 'gone', both(act('kill', { node: 5 }), act('loss', { percent: 100 }))],
+  ['parted', 'won', split(70)],
+  ['parted', 'merged', split(3)],
+  ['parted', 'heal', split(0)],
+  ['reunion', 'won', splitAndHeal(20)],
+  ['reunion', 'early', split(5)],
+  ['reunion', 'removed', split(60)],
+  ['lifeguard', 'won', delayed(5)],
+  ['lifeguard', 'few', delayed(1)],
+  ['lifeguard', 'control', delayed(40)],
+  ['lifeguard', 'forbidden', split(0)],
+  ['lossy', 'won', { ...act('loss', { percent: 20, at: -200, forTicks: 1000 }), params: SAFE }],
+  ['lossy', 'alarm', act('loss', { percent: 20 })],
+  ['lossy', 'unlisted', act('loss', { percent: 100, at: -200 })],
+  ['lossy', 'loss', both(act('loss', { percent: 20 }), act('heal', { at: 10 }))],
+  ['lossy', 'loss', act('loss', { percent: 10 })],
+  ['lossy', 'timeout', { params: { tFailMs: 60_000 } }],
+  ['thrifty', 'won', { params: { ...ONCE_A_SECOND, fanout: 3 } }],
+  ['thrifty', 'bytes', { params: { ...ONCE_A_SECOND, fanout: 5 } }],
+  ['thrifty', 'alarm', { params: ONCE_A_SECOND }],
+  ['thrifty', 'slow', { params: { ...ONCE_A_SECOND, fanout: 3, tFailMs: 15_000 } }],
+  ['thrifty', 'unlisted', { params: { tFailMs: 1 } }],
+])('%s says "%s" to %j', (name, verdict, move) => {
+  expect(attempt(name, move).verdict).toBe(verdict)
+})
+
+test('a fault after the goal does not undo it', () => {
+  const buried = CHALLENGES.find(({ name }) => name === 'buried')
+  const { scenario, trace, goal } = attempt('buried', skew(-6000))
+  const actions = [...scenario.actions, { at: goal.tick, kind: 'kill', node: 1 }]
+  const later = attemptOf({ scenario: { ...scenario, actions }, trace }, LOCAL_REGISTRY.faults)
+  expect(judge(buried, scenario, later)).toEqual(goal)
+})
+
+test('progress is that of the cursor, although the trace goes on', () => {
+  expect(attempt('buried', skew(-6000)).goalAt(210).miss).toMatchObject({
+    isFinal: false,
+    figures: { count: { value: 11 } },
+  })
+})
+
+slowTest('halves that are told that they have removed each other never merge', () => {
+  for (const delay of range(4)) {
+    const removedTick = attempt('reunion', split(0), delay).goal.miss.tick
+    const { scenario, verdict } = attempt('reunion', split((removedTick - 100) / 20 - delay), delay)
+    expect(verdict).toBe('removed')
+    const { beliefs } = frameAt(traceOf(scenario, play(scenario, 120)), 2400)
+    expect(beliefs.filter((belief) => belief === LIVE)).toHaveLength(72)
+  }
+})

@@ -78,13 +78,12 @@ function NamedLesson({ run, name, learn }: LessonPanelProps) {
     challengeMessages[name.slice(CHALLENGE_PREFIX.length)] ??
     taskMessages[name.slice(TASK_PREFIX.length)]
   useDocumentTitle(heading?.title ?? pages.lessons)
-  const close = (): void => learn(null)
   if (name.startsWith(EXERCISE_PREFIX))
     return <ExercisePanel run={run} name={name.slice(EXERCISE_PREFIX.length)} learn={learn} />
   if (name.startsWith(TASK_PREFIX))
     return <TaskPanel run={run} name={name.slice(TASK_PREFIX.length)} learn={learn} />
   if (name.startsWith(CHALLENGE_PREFIX))
-    return <ChallengePanel run={run} name={name.slice(CHALLENGE_PREFIX.length)} close={close} />
+    return <ChallengePanel run={run} name={name.slice(CHALLENGE_PREFIX.length)} learn={learn} />
   return <ActiveLesson run={run} name={name} learn={learn} />
 }
 

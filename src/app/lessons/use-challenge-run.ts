@@ -5,16 +5,18 @@ import type { Run } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
 import { applyLessonView, saveStudentRun, waitForRestore } from './student-run.ts'
 
+type Setup = LessonSetup & { readonly startTick?: number }
+
 /**
  * Loads the challenge's run, and restores the student's own on unmount. `names` holds the two branch names.
- * Returns the number of actions that the challenge starts with, or null until it has loaded.
+ * Returns whether it has loaded.
  */
 export function useChallengeRun(
   run: Run,
-  challenge: LessonSetup,
+  challenge: Setup,
   names: { readonly title: string; readonly home: string },
-): number | null {
-  const [initialActions, setInitialActions] = useState<number | null>(null)
+): boolean {
+  const [isLoaded, setLoaded] = useState(false)
   // An effect event, because switching the language must not restart the challenge.
   const currentNames = useEffectEvent(() => names)
   useEffect(() => {
@@ -28,30 +30,33 @@ export function useChallengeRun(
       // Set the view before loading, so that the nodes start under it, and again afterwards, because loading
       // resets the run-specific view state.
       applyLessonView(run, challenge.viewState)
-      await run.load(challenge.scenario)
+      await run.load(challenge.scenario, { tick: challenge.startTick })
       if (!isMounted) return
       run.rename(run.store.get().branch, currentNames().title)
       // The student may have chosen another view while the nodes started.
       const { view, beside } = run.viewState.get()
       applyLessonView(run, { ...challenge.viewState, view, beside })
       run.player.setSpeed(challenge.roundsPerSecond)
-      setInitialActions(run.store.get().scenario.actions.length)
+      setLoaded(true)
     }
     void begin()
     return () => {
       isMounted = false
       run.player.hold(null)
       run.player.pause()
+      // The evidence's comparison would otherwise start again for the student's run.
+      if (restore) run.viewState.set({ twin: null })
       void restore?.()
     }
   }, [run, challenge])
-  return initialActions
+  return isLoaded
 }
 
-/** Loads the challenge's run afresh, with the update or member that it follows, which loading resets. */
-export async function restartChallenge(run: Run, { scenario, viewState }: LessonSetup): Promise<void> {
-  await run.load(scenario)
-  run.viewState.load({ followed: viewState.followed ?? null, focus: viewState.focus ?? null })
+/** Loads the challenge's run afresh, in the view that it opened with. */
+export async function restartChallenge(run: Run, { scenario, viewState, startTick }: Setup): Promise<void> {
+  run.player.pause()
+  applyLessonView(run, viewState)
+  await run.load(scenario, { tick: startTick, viewState })
   // On a phone the graph may have scrolled out of sight.
   scrollTo(0, 0)
 }

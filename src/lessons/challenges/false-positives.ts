@@ -1,108 +1,160 @@
-/** Challenges about false positives: cause them, or avoid them. */
-import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
-import { type Frame, isRunning } from '../../sim/trace/frame.ts'
-import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
-import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
+/** Challenges in which the student causes false positives. */
+import { DEAD, isFailed, LIVE } from '../../sim/core/belief.ts'
+import type { Fault } from '../../sim/core/fault.ts'
 import {
+  type Attempt,
   type Challenge,
   countFigure,
   failed,
-  goalAfterStreak,
+  type Goal,
   goalReachedAt,
-  goalWhenNoneLack,
-  secondAction,
-  someNode,
-  stoppedNode,
+  nodeFigure,
   unmet,
 } from '../challenge.ts'
+import type { Evidence, ScenarioTrace } from '../lesson.ts'
+import {
+  changesBetween,
+  type Entry,
+  entriesAt,
+  pairFigures,
+  rangeAround,
+  roundEnds,
+  ticksIn,
+} from './queries.ts'
 
-/** Counts the nodes that have not given up on a running node. A node that is not running cannot be buried alive. */
-function countBelievers(frame: Frame, node: number): number {
-  const opinions = beliefCountsOf(frame, node)
-  return isRunning(frame, node)
-    ? (opinions[LIVE] as number) + (opinions[UNKNOWN] as number)
-    : Number.POSITIVE_INFINITY
+const NODES = 12
+
+/** Returns the tick by which the faults have shown their effect. A drifting clock first has to be off by `waitMs`. */
+function deadlineOf(attempt: Attempt, waitMs: number): number {
+  const waitTicks = ticksIn(attempt, waitMs)
+  const deadlines = attempt.faults.map(({ action: { ppt }, from, until }) => {
+    const driftTicks = ppt ? Math.ceil((waitTicks * 1000) / Math.abs(Number(ppt))) : 0
+    return Math.min(from + driftTicks, until) + waitTicks
+  })
+  return Math.max(...deadlines)
 }
 
-/**
- * Make all the other nodes give up on a node that is running. One skewed clock or one partition is enough.
- */
-export const buried: Challenge = {
-  name: 'buried',
-  scenario: { nodes: 12, seed: 7 },
-  viewState: { view: 'graph' },
-  roundsPerSecond: 4,
-  par: 1,
-  goal(played) {
-    const fewestBelievers = (frame: Frame): number =>
-      Math.min(...Array.from(frame.up.keys(), (node) => countBelievers(frame, node)))
-    // Before round 20, the nodes have not all discovered each other.
-    const goal = secondAction(played) ?? goalWhenNoneLack(played, fewestBelievers, 20)
-    if (goal?.isReached || goal?.miss?.isFinal) return goal
-    const stopped = stoppedNode(played)
-    // A pause ends by itself, but undoing a kill would take a second action.
-    if (stopped?.miss && played.scenario.actions[0]?.kind === 'kill')
-      return failed('stopped', stopped.miss.tick, stopped.miss.figures)
-    return stopped ?? goal
-  },
+/** The goal that all nodes give up on one member, and on no other. */
+function singledOut(attempt: Attempt, victim: number, waitMs: number, story: Evidence['story']): Goal | null {
+  const [first] = attempt.faults
+  if (!first) return null
+  const deadline = deadlineOf(attempt, waitMs)
+  const believersIn = (entries: readonly Entry[]): number =>
+    entries.filter(({ member, belief }) => member === victim && !isFailed(belief)).length
+  const isBystander = ({ observer, member, belief }: Entry): boolean =>
+    observer !== victim && member !== victim && isFailed(belief)
+  const node = nodeFigure(victim)
+  for (const tick of roundEnds(attempt, first.from)) {
+    const entries = entriesAt(attempt, tick)
+    const [believers, bystander] = [believersIn(entries), entries.find(isBystander)]
+    if (believers === 0 && !bystander) {
+      const rangeMs = rangeAround(attempt, first.from, tick)
+      return goalReachedAt(tick, { view: 'space-time', focus: victim, story: { ...story, rangeMs } })
+    }
+    if (tick < deadline) continue
+    if (bystander) return failed('others', tick, pairFigures(bystander))
+    return failed('believed', tick, { node, count: countFigure(believers) })
+  }
+  return unmet('waiting', { node, count: countFigure(believersIn(entriesAt(attempt, attempt.now))) })
 }
 
-const MONITOR = 0
 const VICTIM = 5
 
-/** Make the central monitor convince all nodes that n5 is dead while both are running. */
+/** Make the central monitor convince all nodes that n5 is dead while it is running. */
 export const liar: Challenge = {
   name: 'liar',
-  scenario: { protocol: 'central', nodes: 12, seed: 7, params: { tFailMs: 1000 } },
-  viewState: { view: 'graph' },
+  scenario: { protocol: 'central', nodes: NODES, seed: 7, params: { tFailMs: 1000 } },
+  viewState: { view: 'graph', focus: VICTIM },
+  startTick: 50,
   roundsPerSecond: 2,
   par: 1,
-  goal(played) {
-    const believers = (frame: Frame): number =>
-      isRunning(frame, MONITOR) ? countBelievers(frame, VICTIM) : Number.POSITIVE_INFINITY
-    const goal = goalWhenNoneLack(played, believers, 10)
-    return goal?.isReached ? goal : (stoppedNode(played, [MONITOR, VICTIM]) ?? goal)
+  allows: ({ category }) => category !== 'process',
+  goal: (attempt) => singledOut(attempt, VICTIM, 3000, { omit: ['values'] }),
+}
+
+/** Timestamp gossip on a network that works. Only the clocks can be tampered with. */
+const WRONG_CLOCKS = {
+  scenario: { nodes: NODES, seed: 7 },
+  viewState: { view: 'graph' },
+  startTick: 200,
+  par: 1,
+  allows: ({ category }: Fault): boolean => category === 'clock',
+}
+/** T_fail, and the time that a timestamp takes to spread. */
+const CLOCK_WAIT_MS = 8000
+
+/** Make all the other nodes give up on a node that is running, by setting its clock back. */
+export const buried: Challenge = {
+  ...WRONG_CLOCKS,
+  name: 'buried',
+  roundsPerSecond: 4,
+  takesOneFault: true,
+  goal(attempt) {
+    const [first] = attempt.faults
+    if (first?.fault.category !== 'clock') return null
+    const { aheadMs, ppt } = first.action
+    const node = Number(first.action.node)
+    if (Number(aheadMs ?? ppt) > 0) return failed('ahead', null, { node: nodeFigure(node) })
+    return singledOut(attempt, node, CLOCK_WAIT_MS, { observer: node === 0 ? 1 : 0 })
   },
 }
 
 const DISAGREEMENT_ROUNDS = 50
 
-/** Make two running nodes disagree about a third running node for fifty rounds. */
-export const quarrel: Challenge = {
-  name: 'quarrel',
-  scenario: { nodes: 12, seed: 7 },
-  viewState: { view: 'graph' },
-  roundsPerSecond: 8,
-  par: 1,
-  goal(played) {
-    const goal = goalAfterStreak(
-      played,
-      DISAGREEMENT_ROUNDS,
-      (frame) =>
-        someNode(frame, (subject) => {
-          const someObserver = (matches: (belief: number) => boolean): boolean =>
-            someNode(
-              frame,
-              (observer) =>
-                observer !== subject &&
-                isRunning(frame, observer) &&
-                matches(frame.beliefs[observer * frame.nodes + subject] as number),
-            )
-          return (
-            isRunning(frame, subject) &&
-            someObserver(isSuspectedOrFailed) &&
-            someObserver((belief) => belief === LIVE)
-          )
-        }),
-      20,
+/** Returns a key for each three nodes of which one has given up on the third, and the other lists it as alive. */
+function disagreementsIn(entries: readonly Entry[]): string[] {
+  return entries
+    .filter(({ belief }) => isFailed(belief))
+    .flatMap(({ observer, member }) =>
+      entries
+        .filter((other) => other.member === member && other.belief === LIVE)
+        .map((other) => `${observer} ${other.observer} ${member}`),
     )
-    if (goal?.tick !== null || goal.miss?.figures.rounds?.value !== 0) return goal
-    return stoppedNode(played) ?? unmet('agreed')
+}
+
+/** Make two running nodes disagree about a third for fifty rounds, by setting a clock ahead. */
+export const quarrel: Challenge = {
+  ...WRONG_CLOCKS,
+  name: 'quarrel',
+  roundsPerSecond: 8,
+  goal(attempt) {
+    const [first] = attempt.faults
+    if (!first) return null
+    const deadline = deadlineOf(attempt, CLOCK_WAIT_MS)
+    /** For how many rounds each of the present disagreements has lasted. */
+    let streaks = new Map<string, number>()
+    let [current, longest] = [0, 0]
+    for (const tick of roundEnds(attempt, first.from)) {
+      const keys = disagreementsIn(entriesAt(attempt, tick)).filter(
+        (key) => tick <= deadline || streaks.has(key),
+      )
+      streaks = new Map(keys.map((key) => [key, (streaks.get(key) ?? 0) + 1]))
+      current = Math.max(0, ...streaks.values())
+      longest = Math.max(longest, current)
+      if (current >= DISAGREEMENT_ROUNDS) return goalReachedAt(tick, { view: 'matrix' })
+      if (current === 0 && tick >= deadline)
+        return failed(longest === 0 ? 'agreed' : 'brief', tick, {
+          rounds: { value: longest, unit: 'rounds' },
+        })
+    }
+    return unmet('waiting', { count: countFigure(current) })
   },
 }
 
 const MIN_DECLARED_DEAD = 5
-const lifeguardParams = (on: boolean) => ({ awareness: on, dynamicSuspicion: on, buddy: on })
+const LIFEGUARD_WAIT_MS = 30_000
+const LIFEGUARD = { awareness: true, dynamicSuspicion: true, buddy: true }
+export const NO_LIFEGUARD = { awareness: false, dynamicSuspicion: false, buddy: false }
+
+/** Returns the ticks at which a further member was declared dead, up to the number that the goal asks for. */
+function deathTicks(played: ScenarioTrace, toTick: number): number[] {
+  const ticks = new Map<number, number>()
+  for (const { tick, member, belief } of changesBetween(played, 0, toTick)) {
+    if (belief === DEAD && !ticks.has(member)) ticks.set(member, tick)
+    if (ticks.size === MIN_DECLARED_DEAD) break
+  }
+  return [...ticks.values()]
+}
 
 /**
  * With one slow link, make plain SWIM declare healthy members dead on the word of a node whose acks all
@@ -112,56 +164,33 @@ export const lifeguard: Challenge = {
   name: 'lifeguard',
   scenario: {
     protocol: 'swim',
-    nodes: 12,
+    nodes: NODES,
     seed: 7,
-    params: { dialect: 'memberlist', ...lifeguardParams(false) },
+    params: { dialect: 'memberlist', acquainted: true, ...NO_LIFEGUARD },
   },
   viewState: { view: 'graph' },
+  startTick: 100,
   roundsPerSecond: 2,
   par: 1,
-  controlParams: lifeguardParams(true),
-  goal(played) {
-    if (played.scenario.actions.length !== 1) return secondAction(played)
-    const declaredDead = new Set<number>()
-    let latest: number | null = null
-    for (const item of clusterEventsOf(played.trace)) {
-      if (item.kind !== 'declared' || !item.wrongly || declaredDead.has(item.node)) continue
-      declaredDead.add(item.node)
-      latest = item.tick + 1
-      if (declaredDead.size >= MIN_DECLARED_DEAD) return goalReachedAt(latest)
-    }
-    return unmet('few', latest, { count: countFigure(declaredDead.size) })
+  takesOneFault: true,
+  allows: ({ category }) => category === 'delay' || category === 'slowdown',
+  control: {
+    params: LIFEGUARD,
+    // Lifeguard delays every verdict. A node that hears nothing at all takes about 40 rounds longer with it.
+    furtherRounds: 60,
+    withstands: (played) => deathTicks(played, Number.POSITIVE_INFINITY).length < MIN_DECLARED_DEAD,
   },
-}
-
-const LOSSY_ROUNDS = 100
-const MIN_LOSS_PERCENT = 20
-const MAX_TIMEOUT_MS = 5000
-
-/** Lose at least a fifth of all messages, with no false positive for a hundred rounds. */
-export const lossy: Challenge = {
-  name: 'lossy',
-  scenario: { nodes: 12, seed: 7, params: { tFailMs: 2500 } },
-  viewState: { view: 'graph' },
-  roundsPerSecond: 8,
-  par: 1,
-  goal(played) {
-    const { actions, params } = played.scenario
-    // The loss must apply to every link, for the whole observation period.
-    const loss = actions.find(
-      ({ kind, percent, from, to, forTicks }) =>
-        kind === 'loss' &&
-        Number(percent) >= MIN_LOSS_PERCENT &&
-        !from &&
-        !to &&
-        (!forTicks || Number(forTicks) >= LOSSY_ROUNDS * params.ticksPerRound),
-    )
-    if (actions.length > 1) return secondAction(played)
-    if (played.scenario.nodes < 12) return failed('nodes')
-    // An unlimited timeout would avoid false positives trivially.
-    if (Number(params.tFailMs) > MAX_TIMEOUT_MS) return failed('timeout')
-    if (loss === undefined) return unmet('loss')
-    const from = Math.max(20, Math.ceil(loss.at / params.ticksPerRound))
-    return goalAfterStreak(played, LOSSY_ROUNDS, ({ beliefs }) => !beliefs.some(isSuspectedOrFailed), from)
+  goal(attempt) {
+    const { scenario, faults, now } = attempt
+    if (faults.length === 0) return null
+    const deadline = deadlineOf(attempt, LIFEGUARD_WAIT_MS)
+    const ticks = deathTicks(attempt, Math.min(now, deadline))
+    const lastTick = ticks[MIN_DECLARED_DEAD - 1]
+    if (lastTick !== undefined) {
+      const comparedWith = { scenario: { ...scenario, params: { ...scenario.params, ...LIFEGUARD } } }
+      return goalReachedAt(lastTick + 1, { view: 'matrix', comparedWith })
+    }
+    const figures = { count: countFigure(ticks.length) }
+    return now >= deadline ? failed('few', deadline, figures) : unmet('waiting', figures)
   },
 }

@@ -1,103 +1,124 @@
 /** Challenges about what happens after a partition heals or a dead member is removed. */
-import { DEAD, LIVE, REMOVED } from '../../sim/core/belief.ts'
+import type { ActiveFault } from '../../sim/core/active-fault.ts'
+import { isFailed, LIVE, REMOVED } from '../../sim/core/belief.ts'
+import { NEVER } from '../../sim/core/clock.ts'
+import type { Fault } from '../../sim/core/fault.ts'
+import { inMemberSet } from '../../sim/core/member-set.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
-import { type Frame, isRunning } from '../../sim/trace/frame.ts'
-import { readEvents } from '../../sim/trace/reader.ts'
 import {
+  type Attempt,
   type Challenge,
   countFigure,
   failed,
-  goalAfterStreak,
+  type Goal,
   goalReachedAt,
-  goalWhenNoneLack,
   nodeFigure,
-  secondAction,
-  someNode,
   unmet,
 } from '../challenge.ts'
+import { NO_LIFEGUARD } from './false-positives.ts'
+import {
+  changesBetween,
+  type Entry,
+  entriesAt,
+  pairFigures,
+  rangeAround,
+  roundEnds,
+  ticksIn,
+} from './queries.ts'
 
-const SEPARATE_ROUNDS = 60
+const OBSERVE_MS = 60_000
+
+/** The partition may have a duration, or be healed by hand. */
+const ONE_PARTITION = {
+  viewState: { view: 'graph' },
+  startTick: 100,
+  par: 1,
+  takesOneFault: true,
+  allows: ({ kind }: Fault): boolean => kind === 'partition',
+}
+
+/** Returns what the two sides of a partition believe about each other. */
+function entriesAcross(attempt: Attempt, { action }: ActiveFault, tick: number): Entry[] {
+  const sideOf = (node: number): boolean => inMemberSet(String(action.members), node)
+  return entriesAt(attempt, tick).filter(({ observer, member }) => sideOf(observer) !== sideOf(member))
+}
+
+/** Says how far the two sides have got while they are split. */
+function whileSplit(attempt: Attempt, partition: ActiveFault, isReady: (belief: number) => boolean): Goal {
+  if (partition.until !== NEVER) return unmet('split')
+  const entries = entriesAcross(attempt, partition, attempt.now)
+  return unmet(entries.every(({ belief }) => isReady(belief)) ? 'heal' : 'endless')
+}
+
+const isRemoved = (belief: number): boolean => belief === REMOVED
 
 /** Cause a partition after which the two halves are still separate a minute after it has healed. */
 export const parted: Challenge = {
+  ...ONE_PARTITION,
   name: 'parted',
-  scenario: { protocol: 'swim', nodes: 12, seed: 7, params: { dialect: 'memberlist' } },
-  viewState: { view: 'graph' },
+  scenario: { protocol: 'swim', nodes: 12, seed: 7, params: { dialect: 'memberlist', acquainted: true } },
   roundsPerSecond: 8,
-  par: 1,
-  goal(played) {
-    const { actions, params } = played.scenario
-    const partition = actions.find(({ kind, forTicks }) => kind === 'partition' && Number(forTicks) > 0)
-    if (partition === undefined || actions.length > 1) return secondAction(played) ?? unmet('partition')
-    const healedRound = Math.ceil((partition.at + Number(partition.forTicks)) / params.ticksPerRound)
-    return goalAfterStreak(
-      played,
-      SEPARATE_ROUNDS,
-      (frame) =>
-        // Every node is running and is missing at least one member.
-        !someNode(
-          frame,
-          (node) =>
-            !isRunning(frame, node) ||
-            !someNode(frame, (other) => frame.beliefs[node * frame.nodes + other] !== LIVE),
-        ),
-      healedRound,
-    )
+  goal(attempt) {
+    const [partition] = attempt.faults
+    if (partition?.action.kind !== 'partition') return null
+    if (attempt.now < partition.until) return whileSplit(attempt, partition, isRemoved)
+    const deadline = partition.until + ticksIn(attempt, OBSERVE_MS)
+    for (const tick of roundEnds(attempt, partition.until)) {
+      const link = entriesAcross(attempt, partition, tick).find(({ belief }) => belief === LIVE)
+      if (link) return failed('merged', tick, pairFigures(link))
+      if (tick >= deadline) return goalReachedAt(tick, { view: 'matrix' })
+    }
+    return { ...unmet('waiting'), tick: deadline }
   },
 }
-
-const NODES = 12
-const OBSERVE_MS = 60_000
-
-/** Counts the members about which `observer` holds `belief`. */
-const countBeliefs = ({ nodes, beliefs }: Frame, observer: number, belief: number): number =>
-  beliefs.subarray(observer * nodes, (observer + 1) * nodes).filter((one) => one === belief).length
 
 /** Heal a partition after each half has declared the other dead, but early enough that they still merge. */
 export const reunion: Challenge = {
+  ...ONE_PARTITION,
   name: 'reunion',
-  // With the default timeout, late nacks slow detection down so much that winning depends on the start time.
+  // Plain memberlist reaches dead members only with leftover gossip, so its halves merge by luck. Serf tries them again.
   scenario: {
     protocol: 'swim',
-    nodes: NODES,
+    nodes: 12,
     seed: 7,
-    params: { dialect: 'memberlist', probeTimeoutMs: 400 },
+    params: {
+      dialect: 'serf',
+      acquainted: true,
+      reconnectMs: 2000,
+      reconnectTimeoutMs: 30_000,
+      ...NO_LIFEGUARD,
+    },
   },
-  viewState: { view: 'graph' },
-  roundsPerSecond: 4,
-  par: 1,
-  goal(played) {
-    const { trace, scenario } = played
-    const { actions, params, nodes } = scenario
-    const partition = actions.find(({ kind, forTicks }) => kind === 'partition' && Number(forTicks) > 0)
-    if (nodes !== NODES) return failed('nodes')
-    if (partition === undefined || actions.length > 1) return secondAction(played) ?? unmet('partition')
-    const healedTick = partition.at + Number(partition.forTicks)
-    const healedRound = Math.ceil(healedTick / params.ticksPerRound)
-    if (trace.rounds < healedRound) return null
-    const healed = frameAt(trace, healedTick)
-    const declared = Array.from(healed.up.keys(), (node) => countBeliefs(healed, node, DEAD))
-    const fewest = Math.min(...declared)
-    if (fewest < NODES / 2) {
-      const node = declared.indexOf(fewest)
-      const hasForgotten = countBeliefs(healed, node, REMOVED) > 0
-      return failed(hasForgotten ? 'removed' : 'early', healedTick, {
-        node: nodeFigure(node),
-        count: countFigure(fewest),
-      })
+  roundsPerSecond: 2,
+  goal(attempt) {
+    const [partition] = attempt.faults
+    if (partition?.action.kind !== 'partition') return null
+    const healedTick = partition.until
+    const isHealed = attempt.now >= healedTick
+    const atHealing = isHealed ? entriesAcross(attempt, partition, healedTick) : []
+    const undecided = atHealing.find(({ belief }) => !isFailed(belief))
+    if (undecided) return failed('early', healedTick, pairFigures(undecided))
+    for (const tick of roundEnds(attempt, partition.from)) {
+      if (entriesAcross(attempt, partition, tick).every(({ belief }) => isRemoved(belief)))
+        return failed('removed', tick)
+      if (tick <= healedTick) continue
+      const missing = entriesAt(attempt, tick).find(({ belief }) => belief !== LIVE)
+      if (!missing)
+        return goalReachedAt(tick, {
+          view: 'space-time',
+          focus: atHealing[0]?.member,
+          story: {
+            rangeMs: rangeAround(attempt, partition.from, tick),
+            omit: ['probes', 'losses', 'values', 'brackets'],
+          },
+        })
+      if (tick >= healedTick + ticksIn(attempt, OBSERVE_MS)) return failed('late', tick, pairFigures(missing))
     }
-    const countIncomplete = (frame: Frame): number =>
-      [...frame.up.keys()].filter((node) => countBeliefs(frame, node, LIVE) < NODES).length
-    const found = goalWhenNoneLack(played, countIncomplete, healedRound)
-    const deadline = healedTick + Math.floor((OBSERVE_MS * params.ticksPerRound) / params.roundMs)
-    if (found?.isReached && Number(found.tick) <= deadline) return found
-    return trace.rounds * trace.ticksPerRound > deadline ? failed('late', deadline) : found
+    return isHealed ? unmet('waiting') : whileSplit(attempt, partition, isFailed)
   },
 }
 
-/**
- * Create a zombie. A node removes a dead member and then lists it as alive again, while it is still dead.
- */
+/** Create a zombie. A node removes a dead member and then lists it as alive again, while it is still dead. */
 export const undead: Challenge = {
   name: 'undead',
   scenario: {
@@ -115,29 +136,32 @@ export const undead: Challenge = {
     },
   },
   viewState: { view: 'graph' },
+  startTick: 40,
   roundsPerSecond: 4,
   par: 1,
-  goal({ trace }) {
-    const down = new Set<number>()
-    const removed = new Set<number>()
-    let found: number | null = null
-    let firstRemoval: number | null = null
-    for (let round = 0; round < trace.rounds && found === null; round++)
-      readEvents(trace.wordsOf(round), {
-        down: (_tick, node) => down.add(node),
-        up(_tick, node) {
-          down.delete(node)
-        },
-        judge(tick, observer, subject, _from, to) {
-          const pair = observer * trace.nodes + subject
-          if (!down.has(subject)) return
-          if (to === REMOVED) {
-            removed.add(pair)
-            firstRemoval ??= tick + 1
-          } else if (to === LIVE && removed.has(pair)) found ??= tick + 1
-        },
+  goal(attempt) {
+    const { trace, now } = attempt
+    for (const { tick, member, from, belief } of changesBetween(attempt, 0, now)) {
+      if (from !== REMOVED || belief !== LIVE) continue
+      const { up, sinceTick } = frameAt(trace, tick + 1)
+      if (up[member] === 1) continue
+      const rangeMs = rangeAround(attempt, sinceTick[member] as number, tick)
+      return goalReachedAt(tick + 1, {
+        view: 'space-time',
+        focus: member,
+        story: { rangeMs, omit: ['losses', 'values'] },
       })
-    if (found !== null) return goalReachedAt(found)
-    return firstRemoval === null ? unmet(down.size > 0 ? 'listed' : 'alive') : unmet('gone', firstRemoval)
+    }
+    const up = [...frameAt(trace, now).up]
+    if (!up.includes(0)) return unmet('alive')
+    if (up.filter(Boolean).length < 2) return failed('deserted')
+    const listingAt = (tick: number): Entry[] =>
+      entriesAt(attempt, tick).filter(({ member, belief }) => up[member] === 0 && belief === LIVE)
+    const listing = listingAt(now)
+    // A list that was sent in the last round may still arrive.
+    const node = (listing[0] ?? listingAt(Math.max(0, now - trace.ticksPerRound))[0])?.member
+    if (node === undefined) return unmet('gone')
+    const count = listing.filter(({ member }) => member === node).length
+    return unmet('waiting', { node: nodeFigure(node), count: countFigure(count) })
   },
 }

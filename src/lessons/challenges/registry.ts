@@ -1,8 +1,9 @@
 /** The challenge registry. */
 import type { Challenge } from '../challenge.ts'
-import { last, thrifty } from './dissemination.ts'
-import { buried, liar, lifeguard, lossy, quarrel } from './false-positives.ts'
+import { last } from './dissemination.ts'
+import { buried, liar, lifeguard, quarrel } from './false-positives.ts'
 import { parted, reunion, undead } from './recovery.ts'
+import { lossy, thrifty } from './tuning.ts'
 
 /** All challenges, easiest first. */
 export const CHALLENGES: readonly Challenge[] = [

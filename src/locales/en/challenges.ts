@@ -1,132 +1,176 @@
 /** Titles, goals, hints and feedback of the challenges, in English. */
 import type { ByName, ChallengeText } from '../types.ts'
 
-const ACTIONS = 'You used more than one action. Start again, or delete one.'
-const PARTITION = 'This needs a partition that heals. Give it a duration when you create it.'
+const RULES = {
+  protocol: 'This challenge is about the protocol that it opens with. Start again.',
+  nodes: 'The cluster must keep its {count} nodes. Start again.',
+  settings: 'The settings must stay as they are here. Start again.',
+  actions: 'You may use only one fault. Start again.',
+  premature:
+    'You acted before all nodes knew each other, so your action may miss its effect. Start again, and they do.',
+}
+
+const PARTITION = {
+  forbidden: 'This needs a partition, and no other fault. Start again.',
+  split: 'Play on until the partition heals.',
+  endless: 'This partition lasts until you press Heal. Play on, and watch what the halves believe.',
+}
+
+const TUNING = {
+  alarm:
+    'A false positive: {observer} gave up on {node}, which is running. The timeout is too short for this rate of gossip.',
+  unlisted: '{observer} does not list {node} as alive. Too few fresh timestamps reach it.',
+  waiting: 'No false positive so far. Play on.',
+}
 
 export const enChallenges: ByName<ChallengeText> = {
   liar: {
     title: 'Fool the monitor',
-    goal: 'n0 monitors all other nodes, and they accept its decisions. Make them believe that n5 is dead. Both must keep running: a paused node does not count.',
-    hint: 'The monitor knows only the nodes whose heartbeats reach it. Run a few rounds first, so that it hears from all of them.',
+    goal: 'n0 monitors all other nodes, and they accept its decisions. Make them believe that n5, and only n5, is dead. All nodes must keep running.',
+    hint: 'The monitor knows only the heartbeats that reach it. Which link do n5’s take? Cut it under “Break something”.',
     why: 'All nodes take the monitor’s word, and the monitor cannot tell a crash from missing heartbeats. So one bad link between n5 and n0 misleads the whole cluster.',
     misses: {
-      stopped: '{node} is not running. Both n0 and n5 must keep running.',
-      closest: 'Not all nodes believe that n5 is dead. At the closest, {count} did not.',
+      ...RULES,
+      forbidden: 'All nodes must keep running as they are. Start again, and try the network.',
+      waiting: '{node} is still alive in {count} of 11 lists. Play on.',
+      others: '{observer} has given up on {node}. Only n5 may be taken for dead.',
+      believed:
+        'Well after the timeout, n5 is still alive in {count} of 11 lists. The monitor must miss its heartbeats for over a second, and still reach the others.',
     },
   },
   buried: {
     title: 'Buried alive',
-    goal: 'Make all other nodes mark a running node stale. You may use only one action.',
-    hint: 'They rely on the timestamps that the node writes itself. A clock can also be set back.',
-    why: 'The others judge a node only by the timestamps that reach them. If those stop coming or look old, a running node cannot be told from a dead one.',
+    goal: 'Make all other nodes mark a running node stale. Use one action, and leave the processes and the network alone.',
+    hint: 'They rely on the timestamps that the node writes itself, and the timeout is 5 seconds. Skew its clock: a negative value sets it back.',
+    why: 'The others compare a node’s timestamps with their own clocks. If its clock is behind by more than the timeout, even its newest timestamp looks expired. It cannot be told from a dead node.',
     misses: {
-      actions: ACTIONS,
-      stopped: '{node} is not running. A killed or paused node does not count.',
-      closest:
-        'No running node is stale in all other lists. At the closest, {count} still listed it as alive.',
+      ...RULES,
+      forbidden:
+        'Leave the processes and the network alone. What else does a node’s verdict depend on? Start again.',
+      ahead:
+        '{node}’s clock is ahead, so its timestamps look newer to the others. Start again, and make them look old.',
+      waiting: '{node} is still alive in {count} of 11 lists. Play on.',
+      others: '{observer} has given up on {node}. Your action must single out one node.',
+      believed:
+        '{node} is still alive in {count} of 11 lists. Its clock must stay behind by more than the timeout of 5 seconds.',
     },
   },
   last: {
     title: 'The last to know',
-    goal: 'n0 starts a rumour. Make n7 the last to hear it, after all others.',
-    hint: 'Keep messages from reaching n7, but only for a while.',
+    goal: 'n0 starts a rumour. Make n7 the last to hear it, after all others. Act early: left alone, n7 hears it in round 3.',
+    hint: 'Pause n7, or cut it off, until all others have heard. Then let it back in.',
     why: 'Gossip reaches the others without n7. The nodes keep repeating the rumour, so n7 still hears it once messages reach it again.',
     misses: {
-      early: 'n7 heard the rumour too early. Of the other nodes, {count} had not heard it earlier.',
-      unheard: 'All others have heard the rumour, but n7 has not. It must hear it too.',
+      ...RULES,
+      early:
+        'n7 heard the rumour too early. Of the other nodes, {count} had not heard it earlier. Start again, and keep it from n7 until they have.',
+      waiting:
+        'Other nodes that have yet to hear it: {count}. Play on, and make sure that messages can reach them.',
+      stopped: '{node} is not running, so it can neither hear the rumour nor pass it on.',
+      unheard:
+        'All others have heard the rumour. Now n7 must hear it too: end any fault that keeps it away, and play on.',
+      over: 'The nodes have stopped repeating the rumour, and n7 never heard it. Start again, and end the fault sooner.',
     },
   },
   quarrel: {
     title: 'Disagreement',
-    goal: 'Make two nodes disagree about a third for 50 rounds: one believes it is alive, the other does not. All three must keep running.',
-    hint: 'Two nodes with the same list may compare it with different clocks.',
-    why: 'There is no vote: each node applies its own clock to its own list. Two nodes disagree for as long as their clocks, or the timestamps that reach them, differ by enough.',
+    goal: 'Make two nodes disagree about a third for 50 rounds: one believes it is alive, the other does not. Leave the processes and the network alone.',
+    hint: 'Two nodes with the same list may compare it with different clocks. Skew one, so that every timestamp looks over 5 seconds old to it.',
+    why: 'There is no vote: each node applies its own clock to its own list. To a node whose clock is far ahead, every timestamp looks expired. Its row differs from the others for as long as its clock does.',
     misses: {
-      streak: 'The longest disagreement ended after {rounds}. It must last for 50.',
-      stopped: '{node} is not running. The disagreement must be among running nodes.',
-      agreed: 'No two nodes disagree about a running node yet.',
+      ...RULES,
+      forbidden:
+        'Leave the processes and the network alone. What else does a node’s verdict depend on? Start again.',
+      waiting: 'Rounds of disagreement so far: {count} of 50. Play on.',
+      brief:
+        'The longest disagreement ended after {rounds}. For 50, one clock must stay ahead by more than the timeout.',
+      agreed: 'No two nodes disagree about a third. One clock must stay ahead by more than the timeout.',
     },
   },
   undead: {
     title: 'The undead',
     goal: 'Make a node remove a dead one from its list, and later believe that it is alive again.',
-    hint: 'Here failed nodes are removed at once. What do older lists still contain?',
+    hint: 'Here a node is removed as soon as it times out. Kill one: what do the other lists still contain then?',
     why: 'Nodes time out at different moments. One that has removed the entry takes the old counter in another’s list for a new member. Waiting for T_cleanup, and not gossiping failed entries, prevents that.',
     misses: {
+      ...RULES,
       alive: 'No node is dead. A paused or unreachable node does not count.',
-      listed: 'No node has removed the dead one yet. Play on.',
-      gone: 'The dead node was removed, but no list has brought it back.',
+      deserted:
+        'It takes two survivors: one that removes the dead node, and one that still lists it. Start again.',
+      waiting: 'Nodes that still list {node} as alive: {count}. Play on.',
+      gone: 'No running node lists a dead one any more, so none can bring it back. Kill another, while the rest can gossip.',
     },
   },
   parted: {
     title: 'Permanent partition',
     goal: 'Partition the network for a while. A minute after it heals, the halves must still not know each other.',
-    hint: 'No node contacts a member that it has removed. But removal takes a while.',
-    why: 'The partition lasted until each side had removed the other. A node contacts only members that it lists, so nobody finds out that the network has healed.',
+    hint: 'No node contacts a member that it has removed, but removal takes about a minute. Split the network, play on, and then heal it.',
+    why: 'The partition lasted until each side had given the other up. These nodes do not probe dead members, and soon remove them. So nobody finds out that the network has healed.',
     misses: {
-      actions: ACTIONS,
-      partition: PARTITION,
-      streak:
-        'After the partition healed, a node listed all members as alive again. The halves stayed apart for only {rounds}.',
+      ...RULES,
+      ...PARTITION,
+      heal: 'The halves have removed each other, but the network is still split. Press Heal, and play on.',
+      waiting: 'The network has healed. Play on: the halves must stay apart for a minute.',
+      merged:
+        'After the partition, {observer} lists {node} on the other side as alive. It healed before the halves had forgotten each other.',
     },
   },
   reunion: {
     title: 'Just in time',
-    goal: 'Partition the network until each half has declared the other dead. Within a minute after it heals, all must know each other again.',
-    hint: 'Dead nodes are remembered for a while, and contacted occasionally. Try a partition of 10 rounds, then a longer one.',
-    why: 'Dead members stay listed for a while and still get some gossip. A node that hears of its own death refutes it with a higher incarnation number, and the halves merge.',
+    goal: 'These nodes keep trying to reach a dead member for 30 seconds. Partition the network until each half has declared the other dead. Within a minute after it heals, all must know each other again.',
+    hint: 'Declaring the other half dead takes about 10 rounds, and it is removed 30 rounds later. Split the network, and heal it in between.',
+    why: 'As in Serf, a node tries to reconnect to the dead members that it remembers. One that hears of its own death refutes it with a higher incarnation number, and the halves merge.',
     misses: {
-      actions: ACTIONS,
-      partition: PARTITION,
-      nodes: 'The cluster must keep its 12 nodes.',
+      ...RULES,
+      ...PARTITION,
+      heal: 'Each half has declared the other dead. Press Heal before they give up trying.',
       early:
-        'When the partition healed, {node} had declared only {count} of 6 members dead. It was too short, or its halves were unequal.',
-      removed:
-        'When the partition healed, {node} had already removed members of the other half. It lasted too long.',
-      closest: 'The halves have not merged yet. Nodes that still miss a member: {count}. Play on.',
-      late: 'A minute after the partition healed, some nodes still did not know all others.',
+        'When the partition healed, {observer} had not yet declared {node} dead. Start again, and wait longer.',
+      removed: 'The halves have removed each other, so no node will try again. Start again, and heal sooner.',
+      waiting: 'The network has healed, but the halves have not merged yet. Play on.',
+      late: 'A minute after the partition healed, {observer} still did not list {node} as alive.',
     },
   },
   lifeguard: {
     title: 'One slow link',
-    goal: 'With one action, make these nodes declare 5 healthy members dead. Nodes with Lifeguard must withstand the same action.',
-    hint: 'A node that receives every ack too late declares all others dead. Make the messages to one node very slow.',
+    goal: 'With one action that only delays messages, get 5 running members declared dead within 30 seconds. Nodes with Lifeguard must withstand the same action.',
+    hint: 'A node that receives every ack too late declares the others dead. Change the latency of all messages to one node, to 5 rounds or more.',
     tooMuch:
-      'Reached. But nodes with Lifeguard did not withstand it either. Do less: one target node is enough.',
+      'With Lifeguard, 5 members are declared dead too, at most a minute later. Start again and do less: one target node, and a delay under 20 rounds.',
     why: 'The slow node gets its acks too late and suspects healthy members, and their refutations reach it too late as well. With Lifeguard it takes that as a sign of its own trouble, and waits longer.',
     misses: {
-      actions: ACTIONS,
-      few: 'Healthy members declared dead so far: {count} of 5. A killed node does not count.',
+      ...RULES,
+      forbidden: 'All nodes must keep running, and every message must arrive, only late. Start again.',
+      waiting: 'Members declared dead so far: {count} of 5. Play on.',
+      few: 'Members declared dead in 30 seconds: {count} of 5. Every message to one node must take longer than a suspicion lasts, about 4 rounds.',
     },
   },
   thrifty: {
     title: 'On a budget',
     goal: 'n5 fails in round 40. All others must detect it within 10 seconds, without a false positive until a minute later. A node may send at most 1,500 bytes a second.',
-    hint: 'Longer rounds save the most. Then raise the fanout and the timeout.',
+    hint: 'Open the settings at the top. Longer rounds save the most: try 1 second. Then raise the fanout, and set the timeout just under the deadline.',
     soFar: 'So far: {bytes} a second from each node, {alarms}.',
     why: 'Bytes a second grow with fanout divided by round length. Longer rounds pay for a higher fanout, which spreads a heartbeat in few rounds, so a timeout just under the deadline is safe.',
     misses: {
+      ...RULES,
       setup:
-        'The 64 nodes, the loss and the failure of n5 must stay as they are, with no other action. Change only the settings.',
-      alarm:
-        'A false positive: {observer} gave up on {node}, which is running. The timeout is too short for this rate of gossip.',
+        'The loss and the failure of n5 must stay as they are, with no other action. Change only the settings.',
+      ...TUNING,
       slow: 'Ten seconds after n5 failed, not all nodes had detected it.',
       bytes: 'Each node sends {bytes} a second. The budget is 1,500.',
     },
   },
   lossy: {
     title: 'A lossy network',
-    goal: 'Lose 20% of all messages for 100 rounds, without a single false positive. T_fail may be at most 5 seconds.',
-    hint: 'Open the settings at the top. What if the fanout were greater than 1?',
+    goal: 'Lose 20% of all messages for 25 seconds, without a single false positive. You may change the settings, but T_fail may be at most 5 seconds.',
+    hint: 'Open the settings at the top, and raise the fanout and the timeout. Then choose “Lose messages” under “Break something”.',
     why: 'A false positive needs every path of a fresh timestamp to fail for the whole of T_fail. A higher fanout and a longer timeout each add paths, so that becomes very unlikely.',
     misses: {
-      actions: ACTIONS,
-      nodes: 'The cluster must keep at least 12 nodes.',
+      ...RULES,
+      forbidden: 'Lost messages must be the only fault. Start again.',
       timeout: 'T_fail is longer than 5 seconds.',
-      loss: 'At least 20% of the messages must be lost, on all links and for at least 100 rounds.',
-      streak:
-        'A running node was marked stale. The longest stretch without that was {rounds}, and 100 are needed.',
+      loss: 'At least 20% of the messages must be lost, on all links and for at least 25 seconds.',
+      ...TUNING,
     },
   },
 }

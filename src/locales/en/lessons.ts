@@ -207,7 +207,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
     unmet: 'Not reached yet.',
     goTo: (round: number): string => `Go to that moment, in round ${number(round)}`,
     why: 'Why it works',
-    comparing: 'Reached. Now the same fault is tested against the other configuration.',
+    comparing: 'Now the same fault is tested against the other configuration.',
     won: (round: number, actions: number): string =>
       actions === 0
         ? `Reached in round ${number(round)}.`

@@ -199,7 +199,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     unmet: '尚未达成。',
     goTo: (round) => `跳到那一刻（第 ${number(round)} 轮）`,
     why: '为什么有效',
-    comparing: '已达成。正在用同样的故障测试另一种配置。',
+    comparing: '正在用同样的故障测试另一种配置。',
     won: (round, actions) =>
       `第 ${number(round)} 轮达成${actions === 0 ? '' : `，用了 ${number(actions)} 个操作`}。`,
     hint: '提示',

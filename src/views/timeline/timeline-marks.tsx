@@ -104,7 +104,7 @@ const Strokes = memo(function Strokes({
 function GoalLine({ run, track: { goal, span }, width }: RunProps & TrackProps) {
   const { lessons } = useOpeningMessages()
   if (goal === null || goal > span) return null
-  const round = Math.ceil(goal / run.trace.ticksPerRound)
+  const round = Math.floor(goal / run.trace.ticksPerRound)
   return (
     <span
       className="goal-line"

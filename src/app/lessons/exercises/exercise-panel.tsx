@@ -173,7 +173,7 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
 /** Loads the exercise's run and holds it at the question. `show` plays it from there to the answer. */
 function useDemo(run: Run, demo: Demo, title: string) {
   const { lessons } = useMessages()
-  const isReady = useChallengeRun(run, demo, { title, home: lessons.home }) !== null
+  const isReady = useChallengeRun(run, demo, { title, home: lessons.home })
   const [hasBegun, setBegun] = useState(false)
   const { player } = run
   /** The demo that is on the page. The student may leave while `show` waits for the run. */

@@ -1,0 +1,85 @@
+/** Judges the page's run against a challenge's goal. */
+import { useEffect, useMemo, useState } from 'react'
+import type { Challenge, Control, Goal } from '../../lessons/challenge.ts'
+import { attemptOf, controlRunOf, judge } from '../../lessons/challenges/judge.ts'
+import type { Figures, ScenarioTrace } from '../../lessons/lesson.ts'
+import { usePlayer, useRun } from '../../model/use-run.ts'
+import { runOthers } from '../../session/other-runs.ts'
+import type { Run } from '../../session/session.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { parseScenario } from './lesson-state.ts'
+
+interface Progress {
+  /** How the run stands at the cursor. */
+  readonly goal: Goal | null
+  readonly figures: Figures | undefined
+  /** The number of the student's actions, up to the goal if that has been reached. */
+  readonly actions: number
+  /** Whether the control run withstands them: true if there is none, and null while it is pending. */
+  readonly withstands: boolean | null
+}
+
+/** Also marks the goal on the timeline, and stops playback there or where the attempt fails for good. */
+export function useGoal(run: Run, challenge: Challenge, isLoaded: boolean): Progress {
+  const start = useMemo(() => parseScenario(challenge, run), [challenge, run])
+  const scenario = useRun(run, (state) => state.scenario)
+  const settled = usePlayer(run, (state) => state.settledRounds)
+  // During playback, one verdict a round is enough.
+  const tick = usePlayer(run, ({ cursorTick, playing }) =>
+    playing ? cursorTick - (cursorTick % scenario.params.ticksPerRound) : Math.ceil(cursorTick),
+  )
+  // The trace grows in place, so its length is part of the snapshot: any new round may reach the goal.
+  const played = useMemo(() => ({ scenario, trace: run.trace, settled }), [run, scenario, settled])
+  const ahead = useMemo(
+    () => (isLoaded ? judge(challenge, start, attemptOf(played, run.registry.faults)) : null),
+    [run, challenge, start, played, isLoaded],
+  )
+  const stopTick = (ahead?.isReached ? ahead.tick : ahead?.miss?.tick) ?? null
+  const isAtStop = usePlayer(run, ({ cursorTick }) => stopTick !== null && cursorTick >= stopTick)
+  const { goal, figures } = useMemo(() => {
+    if (!isLoaded) return { goal: null, figures: undefined }
+    const attempt = attemptOf(played, run.registry.faults, tick)
+    return {
+      goal: isAtStop ? ahead : judge(challenge, start, attempt),
+      figures: challenge.figures?.(attempt),
+    }
+  }, [run, challenge, start, played, isLoaded, tick, isAtStop, ahead])
+  const goalTick = ahead?.tick ?? null
+  useEffect(() => run.viewState.set({ goal: goalTick }), [run, goalTick])
+  // Release the hold once the cursor is there.
+  useEffect(() => run.player.hold(isAtStop ? null : stopTick), [run, stopTick, isAtStop])
+  const reachedTick = goal?.isReached ? goal.tick : null
+  const withstands = useControlRun(run, challenge.control, scenario, reachedTick)
+  const counted = scenario.actions.filter(({ at }) => reachedTick === null || at < reachedTick)
+  return { goal, figures, withstands, actions: counted.length - start.actions.length }
+}
+
+/** A browser may terminate a worker, but hardly this many times in a row. */
+const MAX_ATTEMPTS = 4
+
+/** Replays the student's actions with the control's parameters, once the goal has been reached at `tick`. */
+function useControlRun(
+  run: Run,
+  control: Control | undefined,
+  scenario: Scenario,
+  tick: number | null,
+): boolean | null {
+  const [result, setResult] = useState<{ readonly of: Scenario; readonly withstands: boolean } | null>(null)
+  useEffect(() => {
+    if (!control || tick === null) return
+    const other = controlRunOf(control, scenario, tick)
+    const onResult = (played: ScenarioTrace): void =>
+      setResult({ of: scenario, withstands: control.withstands(played) })
+    let cancel = (): void => undefined
+    const attempt = (remaining: number): void => {
+      if (remaining > 0)
+        cancel = runOthers([other.scenario], run.registry, other.rounds, onResult, () =>
+          attempt(remaining - 1),
+        )
+    }
+    attempt(MAX_ATTEMPTS)
+    return () => cancel()
+  }, [run, control, scenario, tick])
+  if (!control) return true
+  return result?.of === scenario ? result.withstands : null
+}

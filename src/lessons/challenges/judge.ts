@@ -1,0 +1,71 @@
+/** The verdict on an attempt: the rules that all challenges share, and then the challenge's own goal. */
+import { activeFaultsOf } from '../../sim/core/active-fault.ts'
+import { UNKNOWN } from '../../sim/core/belief.ts'
+import type { Fault } from '../../sim/core/fault.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { frameAt } from '../../sim/trace/derived.ts'
+import {
+  type Attempt,
+  type Challenge,
+  type Control,
+  countFigure,
+  failed,
+  type Goal,
+  unmet,
+} from '../challenge.ts'
+import type { ScenarioTrace } from '../lesson.ts'
+
+/** Returns the attempt up to a tick, by default as far as it has been computed. */
+export function attemptOf(
+  { scenario, trace }: ScenarioTrace,
+  registered: readonly Fault[],
+  tick = Number.POSITIVE_INFINITY,
+): Attempt {
+  const faults = activeFaultsOf(scenario.actions, registered).filter(
+    ({ fault }) => fault.category !== 'recovery',
+  )
+  return { scenario, trace, faults, now: Math.min(tick, trace.rounds * trace.ticksPerRound) }
+}
+
+/** `start` is the challenge's own scenario. */
+export function judge(challenge: Challenge, start: Scenario, attempt: Attempt): Goal | null {
+  const changed = changedSetup(challenge, start, attempt.scenario)
+  if (changed) return changed
+  const goal = challenge.goal(attempt)
+  // What the student tries after reaching the goal does not undo it.
+  const faults = attempt.faults.filter(({ from }) => !goal?.isReached || from < Number(goal.tick))
+  if (faults.some(({ fault }) => challenge.allows?.(fault) === false)) return failed('forbidden')
+  if (challenge.takesOneFault && faults.length > 1) return failed('actions')
+  if (!goal?.miss || !isPremature(challenge, attempt)) return goal
+  return goal.miss.isFinal ? failed('premature', goal.miss.tick) : unmet('premature')
+}
+
+function changedSetup({ isTunable }: Challenge, start: Scenario, scenario: Scenario): Goal | null {
+  if (scenario.protocol !== start.protocol || scenario.code) return failed('protocol')
+  if (scenario.nodes !== start.nodes) return failed('nodes', null, { count: countFigure(start.nodes) })
+  const isTuned = Object.entries(start.params).some(([name, value]) => scenario.params[name] !== value)
+  return isTuned && !isTunable ? failed('settings') : null
+}
+
+/** Whether the student went back, and acted before the nodes knew each other. */
+function isPremature(
+  { startTick = 0, isTunable }: Challenge,
+  { trace, faults: [first], now }: Attempt,
+): boolean {
+  // New settings start the run again, so a tunable challenge has to allow for that itself.
+  if (isTunable || !first || first.from >= startTick || first.from >= now) return false
+  return frameAt(trace, first.from + 1).beliefs.includes(UNKNOWN)
+}
+
+/** Returns the control run for a scenario that has reached its goal at `tick`. Later actions play no part. */
+export function controlRunOf(
+  { params, furtherRounds }: Control,
+  scenario: Scenario,
+  tick: number,
+): { readonly scenario: Scenario; readonly rounds: number } {
+  const actions = scenario.actions.filter(({ at }) => at < tick)
+  return {
+    scenario: { ...scenario, actions, params: { ...scenario.params, ...params } },
+    rounds: Math.ceil(tick / scenario.params.ticksPerRound) + furtherRounds,
+  }
+}
