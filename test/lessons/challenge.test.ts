@@ -121,7 +121,7 @@ const IDEAS = {
     params: { tFailMs: 500 * between(7, 10), fanout: between(2, 4) },
   }),
   thrifty: ({ between }) => ({
-    params: { roundMs: 50 * between(20, 22), tFailMs: 100 * between(90, 99), fanout: 3 },
+    params: { roundMs: 50 * between(20, 22), tFailMs: 100 * between(100, 119), fanout: 3 },
   }),
 }
 

@@ -57,7 +57,8 @@ export const lossy: Challenge = {
 const NODES = 64
 const DEAD = 5
 const KILLED_ROUND = 40
-const MAX_DETECTION_MS = 10_000
+/** Within the budget, a timestamp can take 9 seconds to spread. This leaves a range of timeouts that work. */
+const MAX_DETECTION_MS = 12_000
 const OBSERVE_MS = 60_000
 /** Per node and second. */
 const MAX_BYTES = 1500

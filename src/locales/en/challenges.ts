@@ -147,7 +147,7 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   thrifty: {
     title: 'On a budget',
-    goal: 'n5 fails in round 40. All others must detect it within 10 seconds, without a false positive until a minute later. A node may send at most 1,500 bytes a second.',
+    goal: 'n5 fails in round 40. All others must detect it within 12 seconds, without a false positive until a minute later. A node may send at most 1,500 bytes a second.',
     hint: 'Open the settings at the top. Longer rounds save the most: try 1 second. Then raise the fanout, and set the timeout just under the deadline.',
     soFar: 'So far: {bytes} a second from each node, {alarms}.',
     why: 'Bytes a second grow with fanout divided by round length. Longer rounds pay for a higher fanout, which spreads a heartbeat in few rounds, so a timeout just under the deadline is safe.',
@@ -156,7 +156,7 @@ export const enChallenges: ByName<ChallengeText> = {
       setup:
         'The loss and the failure of n5 must stay as they are, with no other action. Change only the settings.',
       ...TUNING,
-      slow: 'Ten seconds after n5 failed, not all nodes had detected it.',
+      slow: 'Twelve seconds after n5 failed, not all nodes had detected it.',
       bytes: 'Each node sends {bytes} a second. The budget is 1,500.',
     },
   },
