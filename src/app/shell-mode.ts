@@ -12,10 +12,10 @@ import { type Route, route } from './route.ts'
 type Mode = Route['page'] | 'lesson' | 'exercise'
 
 /**
- * What a lesson or an exercise shows: a question, a playlist's stop, the closing practice, a form in the panel, or a
- * table to fill in on the stage.
+ * What a lesson or an exercise shows: a question, a playlist's stop, the closing practice, a form in the panel, a
+ * table to fill in on the stage, or a worked table in place of a run.
  */
-type Step = 'question' | 'stop' | 'practice' | 'form' | 'table'
+type Step = 'question' | 'stop' | 'practice' | 'form' | 'table' | 'worked'
 
 const current = createStore<{
   readonly step?: Step

@@ -85,6 +85,14 @@ test('a failed challenge stops at the condition that failed, and a solved one sa
   await expect(page.locator('.stage-caption')).toContainText('the rumour. 11 of 12 have it')
 })
 
+test('a mark stands in the option that was chosen', async ({ page }) => {
+  await openPage(page, '/?lesson=exercise-tradeoffs&at=s2041')
+  await page.locator('.blank').getByRole('radio').first().check()
+  await page.getByRole('button', { name: 'Check' }).click()
+  await expect(page.locator('.blank').getByRole('img')).toHaveCount(1)
+  await expect(page.locator('.choice-answer:has(:checked)').getByRole('img')).toBeVisible()
+})
+
 test('a demo that the student leaves at once does not play their own run', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 3)

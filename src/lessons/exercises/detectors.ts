@@ -207,7 +207,7 @@ export const probes: Exercise<Probes> = {
           ...(helpers === 1 ? [] : [[probeFailureProbability(loss, 1), t.oneHelper] as const]),
         ]),
       ],
-      why: t.why(loss, helpers),
+      why: t.why({ loss, helpers, direct, relayed: probeFailureProbability(loss, 1) / direct, indirect }),
       watch: t.watch,
     }
   },

@@ -1,9 +1,10 @@
 /** Exercises about spreading information and computing with it. */
+import type { ExerciseText } from '../../locales/en/problems.ts'
 import { exp } from '../../sim/core/math.ts'
 import type { Share } from '../../sim/core/node-table.ts'
 import { uninformedAfterRound } from '../../sim/core/spread-theory.ts'
 import { addShare, splitShare } from '../../sim/protocols/push-sum.ts'
-import { between, type Exercise, numberBlank, oneOf } from './exercise.ts'
+import { between, type Exercise, numberBlank, oneOf, type ProblemTable } from './exercise.ts'
 
 export interface Endgame {
   readonly nodes: number
@@ -23,6 +24,8 @@ export const endgame: Exercise<Endgame> = {
   toProblem({ nodes, left }, { endgame: t }) {
     const after = (exchange: 'push' | 'pull', rounds: number): number =>
       rounds === 0 ? left : nodes * uninformedAfterRound(after(exchange, rounds - 1) / nodes, exchange)
+    const sharesOf = (exchange: 'push' | 'pull') =>
+      [left / nodes, after(exchange, 1) / nodes, after(exchange, 2) / nodes] as const
     const blank = (exchange: 'push' | 'pull', rounds: number) => {
       const [before, exact] = [after(exchange, rounds - 1), after(exchange, rounds)]
       return numberBlank(t.label(exchange, rounds), Math.round(exact), {
@@ -47,7 +50,7 @@ export const endgame: Exercise<Endgame> = {
     return {
       statement: t.statement(nodes, left),
       blanks: [blank('pull', 1), blank('pull', 2), blank('push', 1), blank('push', 2)],
-      why: t.why(left / nodes),
+      why: t.why(nodes, sharesOf('pull'), sharesOf('push')),
       watch: t.watch,
     }
   },
@@ -59,12 +62,38 @@ export interface PushSumStep {
   readonly b: Readonly<Share>
 }
 
+const estimateOf = ({ sum, weight }: Share): number => sum / weight
+
+const MAX_MESSAGES = 30
+/** With the last row, these fit a phone's stage. */
+const FIRST_ROWS = 6
+
+/** Lets A and B send in turn, until their estimates agree to two decimals. */
+function takeTurns(given: PushSumStep, t: ExerciseText['pushSum']): ProblemTable {
+  const [a, b] = [{ ...given.a }, { ...given.b }]
+  const cellsOf = (share: Share): string[] =>
+    [share.sum, share.weight, estimateOf(share)].map((value) => value.toFixed(2))
+  const rows = [[t.start, ...cellsOf(a).with(2, ''), ...cellsOf(b).with(2, '')]]
+  for (let sent = 1; sent <= MAX_MESSAGES; sent++) {
+    const isFromA = sent % 2 === 1
+    addShare(isFromA ? b : a, splitShare(isFromA ? a : b))
+    rows.push([`${sent}. ${isFromA ? 'A → B' : 'B → A'}`, ...cellsOf(a), ...cellsOf(b)])
+    if (cellsOf(a)[2] === cellsOf(b)[2]) break
+  }
+  return {
+    caption: t.caption,
+    groups: ['A', 'B'].map((heading) => ({ heading, columns: ['s', 'w', t.estimates] })),
+    rows: rows.length > FIRST_ROWS + 2 ? [...rows.slice(0, FIRST_ROWS), ['…'], ...rows.slice(-1)] : rows,
+  }
+}
+
 export const pushSum: Exercise<PushSumStep> = {
   draw(rng) {
     const a = { sum: between(rng, 9, 24), weight: oneOf(rng, [1, 1, 2]) }
     const b = { sum: between(rng, 1, 4), weight: oneOf(rng, [1, 1, 0.5]) }
-    const scenario = { protocol: 'push-sum', nodes: 5, seed: rng.below(1000) }
-    const demo = { scenario, viewState: { view: 'graph' }, roundsPerSecond: 1, askedTick: 0, until: 150 }
+    // A run cannot start with these shares, so it only provides the stage for the worked table.
+    const scenario = { protocol: 'push-sum', nodes: 2 }
+    const demo = { scenario, viewState: { view: 'graph' }, roundsPerSecond: 1, askedTick: 0, until: 0 }
     return { given: { a, b }, demo }
   },
   toProblem({ a, b }, { pushSum: t }) {
@@ -72,7 +101,6 @@ export const pushSum: Exercise<PushSumStep> = {
     addShare(receiver, splitShare(sender))
     const total = { ...sender }
     addShare(total, receiver)
-    const estimateOf = ({ sum, weight }: Share): number => sum / weight
     const blank = (label: string, exact: number, rule: string, mistakes: (readonly [number, string])[]) =>
       numberBlank(label, Number(exact.toFixed(2)), { tolerance: 0.005, rule, mistakes })
     const parts = ['sum', 'weight'] as const
@@ -104,6 +132,7 @@ export const pushSum: Exercise<PushSumStep> = {
           [(estimateOf(sender) + estimateOf(receiver)) / 2, t.unweighted],
         ]),
       ],
+      worked: takeTurns({ a, b }, t),
       why: t.why(total.sum, total.weight),
       watch: t.watch,
     }

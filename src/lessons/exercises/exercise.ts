@@ -34,6 +34,8 @@ export interface Problem {
   readonly blanks: readonly Blank[]
   /** If set, the blanks are the last columns of this table, row by row. */
   readonly table?: ProblemTable
+  /** Takes the demo's place where no run can start with the problem's numbers. Its first row is what is given. */
+  readonly worked?: ProblemTable
   /** The worked solution. */
   readonly why: string
   /** What to look for in the demo. */

@@ -1,9 +1,12 @@
 /** The exercises' statements, feedback and solutions, in English. They load with the exercises only. */
 
+import { type ProbeFigures, probeSteps, pullSteps, pushSteps, type Shares } from '../arithmetic.ts'
 import { createFormat } from '../format.ts'
 
 const { number } = createFormat('en')
 const count = (value: number, one: string): string => `${number(value)} ${one}${value === 1 ? '' : 's'}`
+const nodesLeft = (nodes: number, [, ...shares]: Shares): string =>
+  shares.map((share) => number(Math.round(nodes * share))).join(' and then ')
 const option = (text: string, reply = '') => ({ text, reply })
 
 interface ExpiryFigures {
@@ -66,8 +69,8 @@ export const enProblems = {
       ]
         .filter(Boolean)
         .join(' '),
-    stale: (name: string): string => `After what time is ${name} stale (failed)?`,
-    deleted: (name: string): string => `After what time is ${name} deleted?`,
+    stale: (name: string): string => `What does the clock show when ${name} goes stale (fails)?`,
+    deleted: (name: string): string => `What does the clock show when ${name} is deleted?`,
     staleRule: 'Add T_fail to the time at which the counter last grew.',
     deletedRule: 'Add T_cleanup to the time at which the entry went stale.',
     fromArrival: 'You counted from the list’s arrival. Only a higher counter restarts the timeout.',
@@ -77,13 +80,13 @@ export const enProblems = {
     fromHeartbeat: 'You counted T_cleanup from the last heartbeat. Here it starts when the entry goes stale.',
     atOnce: 'A stale entry is kept for T_cleanup, so that old gossip cannot add it again as a new member.',
     why: (times: Readonly<Record<'heard' | 'tFail' | 'furtherWait' | 'stale' | 'deleted', number>>): string =>
-      `The counter last grew at ${times.heard} s. Stale after ${times.heard} + ${times.tFail} = ${times.stale} s, and deleted after ${times.stale} + ${times.furtherWait} = ${times.deleted} s.`,
+      `The counter last grew at ${times.heard} s. It goes stale at ${times.heard} + ${times.tFail} = ${times.stale} s, and is deleted at ${times.stale} + ${times.furtherWait} = ${times.deleted} s.`,
     watch: (receiver: string, name: string): string =>
       `Watch ${name}’s row in ${receiver}’s table until it is removed.`,
   },
   endgame: {
     statement: (nodes: number, left: number): string =>
-      `Of ${number(nodes)} nodes, ${number(left)} have not heard an update. Each node contacts one random node a round. How many do you expect not to have heard, to the nearest node?`,
+      `Of ${number(nodes)} nodes, ${number(left)} have not heard an update. Each node contacts one random node a round. If a share p has not heard, a round of pull leaves p², and a round of push leaves p·e^−(1−p). How many nodes do you expect not to have heard, to the nearest node?`,
     label: (exchange: 'push' | 'pull', rounds: number): string =>
       `With ${exchange}, after ${count(rounds, 'round')}`,
     rules: {
@@ -101,8 +104,8 @@ export const enProblems = {
     oldShare: 'You used the first round’s share again. More nodes know now, so square the new share.',
     allPush: 'You let all nodes push. Only the share 1 − p has something to send.',
     noWaste: 'There are more senders than uninformed nodes, but most pushes go to nodes that know already.',
-    why: (share: number): string =>
-      `The share that has not heard starts at p = ${number(share)}. Each round, pull turns p into p², and push turns it into p·e^−(1−p). So once most nodes know, pull ends in O(log log n) rounds, while push needs O(log n).`,
+    why: (nodes: number, pull: Shares, push: Shares): string =>
+      `At first, p = ${number(Math.round(nodes * pull[0]))} / ${number(nodes)} = ${number(pull[0])}. Pull: ${pullSteps(pull)}. Times ${number(nodes)}, that is ${nodesLeft(nodes, pull)} nodes. Push: ${pushSteps(push)}, or ${nodesLeft(nodes, push)} nodes. So once most nodes know, pull ends in O(log log n) rounds, while push needs O(log n).`,
     watch: 'A smaller cluster of 64 nodes pulls. It starts slowly; see how fast the last nodes hear.',
   },
   complete: {
@@ -176,8 +179,10 @@ export const enProblems = {
     oneHelper: 'You counted one helper. All of them must fail.',
     share: 'That is the probability. Give it in percent.',
     success: 'That is how often the probe succeeds.',
-    why: (loss: number, helpers: number): string =>
-      `With loss q, a probe fails with probability (1 − (1 − q)²)(1 − (1 − q)⁴)^k. Here q = ${number(loss)}, and k is 0 or ${helpers}. Each helper is one more independent path.`,
+    why(figures: ProbeFigures): string {
+      const { direct, relayed, all } = probeSteps(figures)
+      return `A direct probe needs 2 messages, so it fails with probability ${direct}. A helper’s needs 4: ${relayed}. The paths are independent, and all must fail: ${all}.`
+    },
     watch: 'Eight nodes probe each other under this loss. A lost ping or ack is followed by ping-reqs.',
   },
   tradeoffs: {
@@ -264,7 +269,7 @@ export const enProblems = {
   },
   quorum: {
     statement: (masters: number, replicas: number): string =>
-      `A Redis Cluster has ${masters} masters and ${replicas} replicas. One master stops responding, and the others begin to flag it PFAIL.`,
+      `A Redis Cluster has ${masters} masters, which hold the data, and ${replicas} replicas, which copy it. A node whose ping times out flags the member PFAIL (possibly failed), and gossips that. The flag becomes FAIL (failed) once a majority of all masters report it. Now one master stops responding.`,
     needed: 'How many masters must flag it before it becomes FAIL?',
     fails: (masters: number, replicas: number): string =>
       `${masters} masters and ${replicas} replicas have flagged it, and all know each other’s reports. Is it FAIL?`,
@@ -299,7 +304,10 @@ export const enProblems = {
     unweighted: 'You averaged the two estimates. A node with more weight counts for more.',
     why: (sum: number, weight: number): string =>
       `A halves its sum and its weight, so its estimate s/w stays. B adds the other halves. The totals ${number(sum)} and ${number(weight)} never change, so both estimates tend to ${number(sum)} / ${number(weight)}.`,
-    watch: 'Five nodes with other values run push-sum. Their estimates meet, while the totals stay.',
+    caption: 'What A and B hold',
+    start: 'Start',
+    estimates: 'estimate',
+    watch: 'In the table, A and B go on sending in turn. Their estimates meet, while the totals stay.',
   },
 }
 

@@ -1,8 +1,12 @@
 /** The exercises' statements, feedback and solutions, in Chinese. */
+
+import { probeSteps, pullSteps, pushSteps, type Shares } from '../arithmetic.ts'
 import type { ExerciseText } from '../en/problems.ts'
 import { createFormat } from '../format.ts'
 
 const { number } = createFormat('zh-CN')
+const nodesLeft = (nodes: number, [, ...shares]: Shares): string =>
+  shares.map((share) => number(Math.round(nodes * share))).join(' 和 ')
 const option = (text: string, reply = '') => ({ text, reply })
 
 export const zhProblems: ExerciseText = {
@@ -48,8 +52,8 @@ export const zhProblems: ExerciseText = {
         sent === null ? '' : `第 ${now} 秒收到一份列表，其中 ${name} 的计数为 ${sent}。`,
         '此后再没有更大的计数到达。',
       ].join(''),
-    stale: (name) => `${name} 在哪个时刻之后过期（判为失效）？`,
-    deleted: (name) => `${name} 在哪个时刻之后被删除？`,
+    stale: (name) => `${name} 过期（判为失效）时，时钟的读数是多少？`,
+    deleted: (name) => `${name} 被删除时，时钟的读数是多少？`,
     staleRule: '在计数最后一次增大的时刻上加 T_fail。',
     deletedRule: '在表项过期的时刻上加 T_cleanup。',
     fromArrival: '你从列表到达时算起了。只有更大的计数才会重新开始计时。',
@@ -59,12 +63,12 @@ export const zhProblems: ExerciseText = {
     fromHeartbeat: '你从最后一次心跳开始计算 T_cleanup。本题中它从表项过期时算起。',
     atOnce: '过期的表项还要保留 T_cleanup，以免过时的消息把它当作新成员加回来。',
     why: ({ heard, tFail, furtherWait, stale, deleted }) =>
-      `计数最后一次增大是在第 ${heard} 秒。${heard} + ${tFail} = ${stale} 秒之后过期，${stale} + ${furtherWait} = ${deleted} 秒之后删除。`,
+      `计数最后一次增大是在第 ${heard} 秒。${heard} + ${tFail} = ${stale} 秒时过期，${stale} + ${furtherWait} = ${deleted} 秒时删除。`,
     watch: (receiver, name) => `观察 ${receiver} 的表中 ${name} 这一行，直到它被移除。`,
   },
   endgame: {
     statement: (nodes, left) =>
-      `${number(nodes)} 个节点中，还有 ${number(left)} 个没有收到某条更新。每个节点每轮随机联系一个节点。预计还剩多少个节点没有收到？结果取整。`,
+      `${number(nodes)} 个节点中，还有 ${number(left)} 个没有收到某条更新。每个节点每轮随机联系一个节点。若未收到的比例为 p，拉模式一轮后变为 p²，推模式一轮后变为 p·e^−(1−p)。预计还剩多少个节点没有收到？结果取整。`,
     label: (exchange, rounds) => `${exchange === 'push' ? '推' : '拉'}模式，${rounds} 轮之后`,
     rules: {
       pull: '设未收到的比例为 p。只有问到的节点也没收到时，节点才仍未收到，所以 p 变为 p²。',
@@ -81,8 +85,8 @@ export const zhProblems: ExerciseText = {
     oldShare: '你沿用了第一轮的比例。现在知道的节点更多了，应对新的比例求平方。',
     allPush: '你让所有节点都推送了。只有比例为 1 − p 的节点有内容可发。',
     noWaste: '发送方虽然比未收到的节点多，但多数推送发给了已经知道的节点。',
-    why: (share) =>
-      `未收到的比例起初为 p = ${number(share)}。每过一轮，拉模式使 p 变为 p²，推模式使 p 变为 p·e^−(1−p)。因此多数节点知道后，拉模式只需 O(log log n) 轮，推模式则需 O(log n) 轮。`,
+    why: (nodes, pull, push) =>
+      `起初 p = ${number(Math.round(nodes * pull[0]))} / ${number(nodes)} = ${number(pull[0])}。拉模式：${pullSteps(pull)}。乘以 ${number(nodes)}，依次为 ${nodesLeft(nodes, pull)} 个节点。推模式：${pushSteps(push)}，依次为 ${nodesLeft(nodes, push)} 个节点。因此多数节点知道后，拉模式只需 O(log log n) 轮，推模式则需 O(log n) 轮。`,
     watch: '一个 64 节点的小集群使用拉模式。起步很慢，请注意最后几个节点收到得有多快。',
   },
   complete: {
@@ -149,8 +153,10 @@ export const zhProblems: ExerciseText = {
     oneHelper: '你只算了一个代为探测的节点。它们必须全部失败。',
     share: '这是小数形式的概率。请用百分数表示。',
     success: '这是探测成功的概率。',
-    why: (loss, helpers) =>
-      `丢包率为 q 时，探测失败的概率为 (1 − (1 − q)²)(1 − (1 − q)⁴)^k。本题 q = ${number(loss)}，k 为 0 或 ${helpers}。每个代为探测的节点都多提供一条独立路径。`,
+    why(figures) {
+      const { direct, relayed, all } = probeSteps(figures)
+      return `直接探测需要 2 条消息，失败概率为 ${direct}。每次间接探测需要 4 条：${relayed}。各条路径相互独立，且须全部失败：${all}。`
+    },
     watch: '八个节点在这一丢包率下互相探测。ping 或 ack 丢失后，会接着发出 ping-req。',
   },
   tradeoffs: {
@@ -211,7 +217,7 @@ export const zhProblems: ExerciseText = {
   },
   quorum: {
     statement: (masters, replicas) =>
-      `一个 Redis 集群有 ${masters} 个主节点和 ${replicas} 个从节点。某个主节点不再响应，其他节点陆续将它标记为主观下线 (PFAIL)。`,
+      `一个 Redis 集群有 ${masters} 个保存数据的主节点，以及 ${replicas} 个复制数据的从节点。节点 ping 某成员超时后，将它标记为主观下线 (PFAIL)，并通过 Gossip 传播。全部主节点中的多数都这样报告后，标记变为客观下线 (FAIL)。现在某个主节点不再响应。`,
     needed: '需要多少个主节点标记它，它才会变为客观下线 (FAIL)？',
     fails: (masters, replicas) =>
       `已有 ${masters} 个主节点和 ${replicas} 个从节点标记了它，且彼此都收到了报告。它是否为 FAIL？`,
@@ -245,6 +251,9 @@ export const zhProblems: ExerciseText = {
     unweighted: '你对两个估计值取了平均。权重大的节点所占分量更大。',
     why: (sum, weight) =>
       `A 的和与权重都减半，估计值 s/w 不变。B 加上另一半。总量 ${number(sum)} 和 ${number(weight)} 始终不变，所以两个估计值都趋于 ${number(sum)} / ${number(weight)}。`,
-    watch: '五个持有其他数值的节点运行 push-sum。估计值逐渐一致，总量保持不变。',
+    caption: 'A 和 B 持有的值',
+    start: '开始',
+    estimates: '估计值',
+    watch: '表中 A 和 B 继续轮流发送。估计值逐渐一致，总量保持不变。',
   },
 }

@@ -155,3 +155,30 @@ test('answers are read as people write them', () => {
   expect(['0,77', '0.773 %'].map((text) => replyTo(losses, 1, text))).toEqual(['right', 'right'])
   expect(['three', ' '].map((text) => replyTo(rates, 0, text))).toEqual(['unreadable', 'empty'])
 })
+
+test('the solutions show their arithmetic', () => {
+  const { why } = endgame.toProblem({ nodes: 10_000, left: 2000 }, en)
+  for (const step of ['0.2² = 0.04', '400 and then 16', '0.2·e^−0.8 ≈ 0.0898658', '899 and then 362'])
+    expect(why).toContain(step)
+  expect(probes.toProblem({ lossPercent: 10, helpers: 2 }, en).why).toContain(
+    '0.19 × 0.3439 × 0.3439 ≈ 2.25%',
+  )
+})
+
+test('the worked table of push-sum leads from the key’s first message to the key’s limit', () => {
+  for (let sum = 9; sum <= 24; sum++)
+    for (const [weight, other] of [
+      [1, 1],
+      [1, 0.5],
+      [2, 1],
+      [2, 0.5],
+    ])
+      for (const otherSum of [1, 2, 3, 4]) {
+        const { worked, blanks } = pushSum.toProblem(
+          { a: { sum, weight }, b: { sum: otherSum, weight: other } },
+          en,
+        )
+        const shown = [...worked.rows[1].slice(1), worked.rows.at(-1)[3]]
+        expect(shown.map(Number)).toEqual(blanks.map(({ answer }) => answer))
+      }
+})

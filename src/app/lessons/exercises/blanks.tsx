@@ -37,6 +37,7 @@ export function BlankField(props: FieldProps) {
           <>
             <NumberCell {...props} />
             {blank.unit && text.units[blank.unit]}
+            <MarkSign mark={mark} />
           </>
         ) : (
           <div className={blank.options.length > 2 ? 'choice-guess' : 'choice-guess blank-pair'}>
@@ -49,11 +50,11 @@ export function BlankField(props: FieldProps) {
                   onChange={() => change(String(at))}
                 />
                 <span>{option.text}</span>
+                <MarkSign mark={written === String(at) ? mark : null} />
               </label>
             ))}
           </div>
         )}
-        <MarkSign mark={mark} />
       </div>
       <div id={`${id}-feedback`}>
         {feedback && <p className="blank-feedback">{feedback}</p>}

@@ -74,7 +74,7 @@ interface OpenProps extends Omit<LessonPanelProps, 'name'> {
 function OpenExercise({ run, exercise, title, learn }: OpenProps) {
   const messages = useMessages()
   const { exercises: t, language } = messages
-  const { statement, blanks, table, why, watch } = useMemo(
+  const { statement, blanks, table, worked, why, watch } = useMemo(
     () => exercise.toProblem(language),
     [exercise, language],
   )
@@ -113,7 +113,9 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
     setChecked([...written])
   }
   const isOnGraph = table !== undefined && slot !== null && !demo.hasBegun
-  useShellStep(isOnGraph ? 'table' : 'form')
+  const formStep = isOnGraph ? 'table' : 'form'
+  useShellStep(worked && slot ? 'worked' : formStep)
+  const workedRows = worked?.rows.slice(0, demo.hasBegun ? undefined : 1) ?? []
   const form = (
     <form
       className={isOnGraph ? 'exercise-form on-graph' : 'exercise-form'}
@@ -146,6 +148,9 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
     <>
       <p>{statement}</p>
       {isOnGraph ? createPortal(form, slot) : form}
+      {worked &&
+        slot &&
+        createPortal(<BlankTable table={{ ...worked, rows: workedRows }} cell={() => null} />, slot)}
       <div role="status" className="exercise-result" ref={result}>
         {checked ? (
           <p className={isSolved ? 'lesson-happened' : undefined}>
@@ -210,7 +215,7 @@ function useDemo(run: Run, demo: Demo, title: string) {
     if (current.current !== demo) return
     player.hold(demo.until === 'message' ? null : demo.until)
     if (demo.until === 'message') await player.stepMessage(1)
-    else player.play()
+    else if (demo.until > demo.askedTick) player.play()
   }
   return { isReady, hasBegun, show: () => void show() }
 }
