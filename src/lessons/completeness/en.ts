@@ -44,7 +44,7 @@ export const en: LessonText = {
     },
   ],
   practice:
-    'Now the ring is repaired: nodes skip the members that they know are dead. In round 10, n2, n3 and n4 crash again. Press Play and watch the completeness indicator. Who detects n2, and why so late?',
+    'Now the ring is repaired: nodes skip dead members. n2, n3 and n4 crash in round 10. Press Play. Who detects n2, and why so late?',
   modelAnswer:
     'n5 detects it. Both of n2’s watchers crashed with it. n5 starts to watch n2 only once the ring is repaired. Then a second timeout has to run out.',
   notes: {

@@ -39,7 +39,7 @@ export const en: LessonText = {
         },
       ],
       happened: 'After 10 rounds, only {dead} of the healer’s links lead to dead nodes.',
-      why: 'A dead node sends no new entries for itself. So the entries for it only grow older, and soon they are the oldest in every view. The healer drops exactly those, without a timeout or a ping. The swapper passes them on like any others.',
+      why: 'A dead node sends no new entries for itself. The healer keeps dropping its oldest entries, and only running nodes replace theirs. So the dead fade out, without a timeout or a ping. The few that remain are mostly still young, because entries age only in a completed exchange. The swapper passes entries on at any age.',
       source: 'Jelasity et al. 2007',
     },
     {

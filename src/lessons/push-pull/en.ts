@@ -48,7 +48,7 @@ export const en: LessonText = {
     ],
     pointAt: [
       'The bars under the bracket: in the last round, 60 of 62 messages go to nodes that already know.',
-      'The two brackets. With pull, hardly a node asks in vain at the end. Work out ½, ¼, 1/16, 1/256 on the board.',
+      'The two brackets. With pull, the dotted line shows that hardly a node asks in vain at the end. Work out ½, ¼, 1/16, 1/256 on the board.',
     ],
   },
 }

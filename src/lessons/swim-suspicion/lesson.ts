@@ -68,7 +68,8 @@ export const lesson: Lesson = {
       scenario: {
         protocol: 'swim',
         nodes: 6,
-        seed: 11,
+        // With this seed, the suspicion spreads slowly enough for the five events to stand apart.
+        seed: 127,
         actions: [{ at: SILENT_TICK, kind: 'kill', node: SILENT }],
       },
       viewState: { view: 'graph', focus: SILENT, oneRow: true },

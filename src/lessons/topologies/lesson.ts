@@ -36,7 +36,8 @@ const spreading: Omit<Question, keyof LessonSetup | 'claim'> = {
 export const lesson: Lesson = {
   questions: [
     {
-      ...gossip('line', 16, 10),
+      // With this seed, most hops take the two rounds that they take on average.
+      ...gossip('line', 16, 70),
       ...spreading,
       accepted: [24, 34],
       mistakes: [[15, 16]],

@@ -61,9 +61,13 @@ export function laneLabels(
     ({ node }) => node,
     ({ texts }) => texts[0],
   )
+  const isState = ({ kind, belief }: Note): boolean => belief === REMOVED || kind === 'turn'
+  const lastStates = new Map(notes.filter(isState).map((note) => [note.node, note]))
   const isRepeat = (note: Note): boolean => {
     const all = alike.get(note.node)?.get(note.texts[0])
-    return note !== all?.[0] && note !== all?.at(-1)
+    // A zombie's lane ends with its removal or its return, but not with both.
+    const isOutdated = isState(note) && note !== lastStates.get(note.node)
+    return note !== all?.[0] && (note !== all?.at(-1) || isOutdated)
   }
   const major = sort(
     notes.filter((note) => !isMinor(note) && !isRepeat(note)),

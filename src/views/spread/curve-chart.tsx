@@ -128,7 +128,10 @@ function SecondHalf({ from, to, layout: { x, left, right, top, bottom, linePx } 
 function missedSeries({ kind, counts }: MissedCalls, { spread }: OpeningMessages): Series {
   const name = spread.missed[kind]
   const points = counts.map((y, x) => ({ x, y, label: `${name} · ${spread.rateAt(x + 1, y)}` }))
-  return { name, mark: 'bars', color: 'past', points }
+  if (kind === 'push') return { name, mark: 'bars', color: 'past', points }
+  // These are nodes and not calls, so they must not look like the bars of a run beside them.
+  const atRoundEnds = points.map((point) => ({ ...point, x: point.x + 1 }))
+  return { name, mark: 'line', color: 'ink', dash: 'dotted', points: atRoundEnds }
 }
 
 /** Returns the 5–95 % band, the mean, and the range of rounds in which nine runs in ten finish. */

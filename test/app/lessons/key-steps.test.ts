@@ -58,7 +58,7 @@ const STOPS = {
   clock: [['they mark it stale'], ['they mark it stale']],
   zombies: [['marks it alive', null]],
   suspicion: [
-    ['pings n5', 'asks 3 others', 'n3 marks it suspect', 'marks n5 suspect', 'marks it dead'],
+    ['pings n5', 'asks 3 others', 'n0 marks it suspect', 'marks n5 suspect', 'marks it dead'],
     ['incarnation', null],
   ],
   healing: [['in touch again', null], [null]],

@@ -282,7 +282,28 @@ export function markShapes(input: SceneInput): Shape[] {
     pen.rect(box, { fill: 'paper', ink, radius: 4 })
     pen.text(name, box.x + box.width / 2, box.y + box.height / 2, { size, ink, bold: true, anchor: 'middle' })
   }
+  for (const node of unnamedStopped(input)) {
+    const name = cluster.name(node)
+    const box = clearestBox(input, node, { width: textWidth(name, size, true), height: size })
+    if (tags.some((other) => overlaps(other, box))) continue
+    tags.push(box)
+    pen.text(name, box.x + box.width / 2, box.y + box.height / 2, { size, ink: 'ink', anchor: 'middle' })
+  }
   return shapes
+}
+
+/** More names, or more nodes around them, would clutter a picture that has no room for labels. */
+const MAX_NAMED = { stopped: 3, nodes: 16 }
+
+/** Returns the few nodes that are not running and have neither a label nor a tag. */
+function unnamedStopped(input: SceneInput): number[] {
+  const { cluster, viewport } = input
+  if (cluster.size > MAX_NAMED.nodes || !cluster.hasShortNames) return []
+  const stopped = range(cluster.size).filter((node) => cluster.state(node) !== 'running')
+  if (stopped.length > MAX_NAMED.stopped) return []
+  return stopped
+    .filter((node) => node !== cluster.metric.centre && node !== cluster.selected && !isNamed(input, node))
+    .filter((node) => contains({ x: 0, y: 0, ...viewport.size }, positionOf(input, node)))
 }
 
 /** Returns the box beside a node that is furthest from the other nodes. */
