@@ -142,7 +142,6 @@ describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick })
     // Nothing can make n7 the last once it has heard, so these moves are spread over the rounds before that.
     const spacing = name === 'last' ? 0.15 : 1
     const verdicts = range(20).map((i) => attempt(name, IDEAS[name](choicesFor(i)), i * spacing).verdict)
-    console.log(name, verdicts.join())
     expect(verdicts.filter((verdict) => verdict === 'won').length, verdicts.join()).toBeGreaterThanOrEqual(18)
   })
 
@@ -157,7 +156,6 @@ describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick })
       { ...IDEAS[name](choicesFor(0)), protocol: name === 'last' ? 'timestamps' : 'rumour' },
     ]
     const verdicts = moves.map((move) => attempt(name, { params, ...move }).verdict)
-    console.log(name, verdicts.join())
     expect(verdicts).not.toContain('won')
     expect(verdicts.slice(1), 'each attempt is told why').not.toContain('nothing')
   })
@@ -199,6 +197,8 @@ test.each([
   ['lifeguard', 'control', delayed(40)],
   ['lifeguard', 'forbidden', split(0)],
   ['lossy', 'won', { ...act('loss', { percent: 20, at: -200, forTicks: 1000 }), params: SAFE }],
+  ['lossy', 'won', { ...act('loss', { percent: 20, to: '0-11' }), params: SAFE }],
+  ['lossy', 'loss', act('loss', { percent: 20, to: '0-10' })],
   ['lossy', 'alarm', act('loss', { percent: 20 })],
   ['lossy', 'unlisted', act('loss', { percent: 100, at: -200 })],
   ['lossy', 'loss', both(act('loss', { percent: 20 }), act('heal', { at: 10 }))],

@@ -53,6 +53,9 @@ function OpenChallenge({ run, challenge, learn }: OpenProps) {
     markCompleted(CHALLENGE_PREFIX + challenge.name)
     run.viewState.dispatch({ type: 'select', node: null })
     if (goal?.evidence) void applyEvidence(run, goal.evidence)
+    // An action can leave the cursor within the tick that reaches the goal.
+    if (reachedTick !== null && run.player.store.get().cursorTick < reachedTick)
+      void run.player.seek(reachedTick)
   })
   useEffect(() => {
     if (isWon) onWin()

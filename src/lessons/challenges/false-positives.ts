@@ -13,6 +13,7 @@ import {
 } from '../challenge.ts'
 import type { Evidence, ScenarioTrace } from '../lesson.ts'
 import {
+  type Change,
   changesBetween,
   type Entry,
   entriesAt,
@@ -146,14 +147,14 @@ const LIFEGUARD_WAIT_MS = 30_000
 const LIFEGUARD = { awareness: true, dynamicSuspicion: true, buddy: true }
 export const NO_LIFEGUARD = { awareness: false, dynamicSuspicion: false, buddy: false }
 
-/** Returns the ticks at which a further member was declared dead, up to the number that the goal asks for. */
-function deathTicks(played: ScenarioTrace, toTick: number): number[] {
-  const ticks = new Map<number, number>()
-  for (const { tick, member, belief } of changesBetween(played, 0, toTick)) {
-    if (belief === DEAD && !ticks.has(member)) ticks.set(member, tick)
-    if (ticks.size === MIN_DECLARED_DEAD) break
+/** Returns the first verdict on each member that was declared dead, up to the number that the goal asks for. */
+function firstDeaths(played: ScenarioTrace, toTick: number): Change[] {
+  const deaths = new Map<number, Change>()
+  for (const change of changesBetween(played, 0, toTick)) {
+    if (change.belief === DEAD && !deaths.has(change.member)) deaths.set(change.member, change)
+    if (deaths.size === MIN_DECLARED_DEAD) break
   }
-  return [...ticks.values()]
+  return [...deaths.values()]
 }
 
 /**
@@ -178,19 +179,27 @@ export const lifeguard: Challenge = {
     params: LIFEGUARD,
     // Lifeguard delays every verdict. A node that hears nothing at all takes about 40 rounds longer with it.
     furtherRounds: 60,
-    withstands: (played) => deathTicks(played, Number.POSITIVE_INFINITY).length < MIN_DECLARED_DEAD,
+    withstands: (played) => firstDeaths(played, Number.POSITIVE_INFINITY).length < MIN_DECLARED_DEAD,
   },
   goal(attempt) {
     const { scenario, faults, now } = attempt
-    if (faults.length === 0) return null
+    if (!faults[0]) return null
     const deadline = deadlineOf(attempt, LIFEGUARD_WAIT_MS)
-    const ticks = deathTicks(attempt, Math.min(now, deadline))
-    const lastTick = ticks[MIN_DECLARED_DEAD - 1]
-    if (lastTick !== undefined) {
-      const comparedWith = { scenario: { ...scenario, params: { ...scenario.params, ...LIFEGUARD } } }
-      return goalReachedAt(lastTick + 1, { view: 'matrix', comparedWith })
+    const deaths = firstDeaths(attempt, Math.min(now, deadline))
+    const last = deaths[MIN_DECLARED_DEAD - 1]
+    if (last) {
+      // The slow node reaches most verdicts. Its first follows a probe that the run with Lifeguard makes too.
+      const isRepeated = (one: Change): boolean =>
+        deaths.some((other) => other !== one && other.observer === one.observer)
+      const { observer, member } = deaths.find(isRepeated) ?? last
+      return goalReachedAt(last.tick + 1, {
+        view: 'space-time',
+        focus: member,
+        story: { observer, rangeMs: rangeAround(attempt, faults[0].from, last.tick) },
+        comparedWith: { scenario: { ...scenario, params: { ...scenario.params, ...LIFEGUARD } } },
+      })
     }
-    const figures = { count: countFigure(ticks.length) }
+    const figures = { count: countFigure(deaths.length) }
     return now >= deadline ? failed('few', deadline, figures) : unmet('waiting', figures)
   },
 }

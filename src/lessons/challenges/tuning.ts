@@ -1,9 +1,10 @@
 /** Challenges in which the student finds settings that avoid false positives. */
 import { isFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { inMemberSet } from '../../sim/core/member-set.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
-import { type Challenge, failed, goalReachedAt, unmet } from '../challenge.ts'
+import { type Challenge, failed, goalReachedAt, someNode, unmet } from '../challenge.ts'
 import type { Figure, ScenarioTrace } from '../lesson.ts'
 import { countFalsePositivesBetween, tickAfterDetection } from '../trace-queries.ts'
 import { changesBetween, entriesAt, pairFigures, rangeAround, ticksIn } from './queries.ts'
@@ -15,8 +16,19 @@ const MIN_LOSS_PERCENT = 20
 const MAX_TIMEOUT_MS = 5000
 
 /** Whether an action loses at least a share of the gossip on every link. */
-function losesEverywhere({ kind, percent, from, to, transport }: Action, minPercent: number): boolean {
-  return kind === 'loss' && Number(percent) >= minPercent && !from && !to && transport !== 'streams'
+function losesEverywhere(
+  { kind, percent, from, to, transport }: Action,
+  minPercent: number,
+  nodes: number,
+): boolean {
+  const isLeftOut = (node: number): boolean =>
+    !inMemberSet(String(from), node) || !inMemberSet(String(to), node)
+  return (
+    kind === 'loss' &&
+    Number(percent) >= minPercent &&
+    transport !== 'streams' &&
+    !someNode({ nodes }, isLeftOut)
+  )
 }
 
 /** Lose at least a fifth of all messages, with no false positive. */
@@ -35,7 +47,8 @@ export const lossy: Challenge = {
     if (Number(scenario.params.tFailMs) > MAX_TIMEOUT_MS) return failed('timeout')
     const duration = ticksIn(attempt, LOSSY_MS)
     const loss = faults.find(
-      ({ action, from, until }) => losesEverywhere(action, MIN_LOSS_PERCENT) && until - from >= duration,
+      ({ action, from, until }) =>
+        losesEverywhere(action, MIN_LOSS_PERCENT, scenario.nodes) && until - from >= duration,
     )
     if (!loss) return unmet('loss')
     const endTick = loss.from + duration
@@ -69,7 +82,7 @@ const LOST_PERCENT = 10
 const hasRequiredActions = ({ actions, params }: Scenario): boolean => {
   const killedTick = KILLED_ROUND * params.ticksPerRound
   const isLost = actions.some(
-    (action) => losesEverywhere(action, LOST_PERCENT) && action.at === 0 && !action.forTicks,
+    (action) => losesEverywhere(action, LOST_PERCENT, NODES) && action.at === 0 && !action.forTicks,
   )
   const isKilled = actions.some(({ at, kind, node }) => at === killedTick && kind === 'kill' && node === DEAD)
   return isLost && isKilled && actions.length === 2

@@ -20,7 +20,7 @@ const TUNING = {
   alarm:
     'A false positive: {observer} gave up on {node}, which is running. The timeout is too short for this rate of gossip.',
   unlisted: '{observer} does not list {node} as alive. Too few fresh timestamps reach it.',
-  waiting: 'No false positive so far. Play on.',
+  waiting: 'No false positive under the loss so far. Play on.',
 }
 
 export const enChallenges: ByName<ChallengeText> = {
@@ -41,7 +41,7 @@ export const enChallenges: ByName<ChallengeText> = {
   buried: {
     title: 'Buried alive',
     goal: 'Make all other nodes mark a running node stale. Use one action, and leave the processes and the network alone.',
-    hint: 'They rely on the timestamps that the node writes itself, and the timeout is 5 seconds. Skew its clock: a negative value sets it back.',
+    hint: 'They rely on the timestamps that the node writes itself, and the timeout is 5 seconds. Under “Break something”, open the options beside the clock: a negative value sets it back.',
     why: 'The others compare a node’s timestamps with their own clocks. If its clock is behind by more than the timeout, even its newest timestamp looks expired. It cannot be told from a dead node.',
     misses: {
       ...RULES,
@@ -134,7 +134,7 @@ export const enChallenges: ByName<ChallengeText> = {
   lifeguard: {
     title: 'One slow link',
     goal: 'With one action that only delays messages, get 5 running members declared dead within 30 seconds. Nodes with Lifeguard must withstand the same action.',
-    hint: 'A node that receives every ack too late declares the others dead. Change the latency of all messages to one node, to 5 rounds or more.',
+    hint: 'A node that receives every ack too late declares the others dead. Under “Break something”, choose Cluster and open the latency’s options. Make all messages to one node take 5 to 15 rounds.',
     tooMuch:
       'With Lifeguard, 5 members are declared dead too, at most a minute later. Start again and do less: one target node, and a delay under 20 rounds.',
     why: 'The slow node gets its acks too late and suspects healthy members, and their refutations reach it too late as well. With Lifeguard it takes that as a sign of its own trouble, and waits longer.',
@@ -163,7 +163,7 @@ export const enChallenges: ByName<ChallengeText> = {
   lossy: {
     title: 'A lossy network',
     goal: 'Lose 20% of all messages for 25 seconds, without a single false positive. You may change the settings, but T_fail may be at most 5 seconds.',
-    hint: 'Open the settings at the top, and raise the fanout and the timeout. Then choose “Lose messages” under “Break something”.',
+    hint: 'Open the settings at the top, and raise the fanout and the timeout. Set “Loss from the start” there too.',
     why: 'A false positive needs every path of a fresh timestamp to fail for the whole of T_fail. A higher fanout and a longer timeout each add paths, so that becomes very unlikely.',
     misses: {
       ...RULES,

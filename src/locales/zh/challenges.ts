@@ -18,7 +18,7 @@ const PARTITION = {
 const TUNING = {
   alarm: '出现误报：{observer} 认为运行中的 {node} 已失效。相对于 Gossip 的频率，超时太短。',
   unlisted: '{observer} 没有把 {node} 列为存活：它收到的新时间戳太少。',
-  waiting: '目前没有误报。请继续播放。',
+  waiting: '丢包期间还没有误报。请继续播放。',
 }
 
 export const zhChallenges: ByName<ChallengeText> = {
@@ -39,7 +39,7 @@ export const zhChallenges: ByName<ChallengeText> = {
   buried: {
     title: '全体误报',
     goal: '只用一个操作，让其他所有节点把一个运行中的节点标记为过期。不能干扰进程或网络。',
-    hint: '判断的依据是节点自己写入的时间戳，超时为 5 秒。调整它的时钟：负数表示拨慢。',
+    hint: '判断的依据是节点自己写入的时间戳，超时为 5 秒。在“制造故障”中打开时钟旁的选项：负数表示拨慢。',
     why: '其他节点用自己的时钟检查它的时间戳。它的时钟落后超过超时时间后，连最新的时间戳也像是过期的，于是与宕机节点无法区分。',
     misses: {
       ...RULES,
@@ -121,7 +121,7 @@ export const zhChallenges: ByName<ChallengeText> = {
   lifeguard: {
     title: '一条慢链路',
     goal: '只用一个延迟消息的操作，在 30 秒内使 5 个运行中的节点被判定为失效；而启用 Lifeguard 的集群须能承受同样的操作。',
-    hint: '如果 ack 总是迟到，节点会判定其他成员失效。把发往某个节点的所有消息的延迟改为 5 轮或更长。',
+    hint: '如果 ack 总是迟到，节点会判定其他成员失效。在“制造故障”中选择“集群”，打开延迟的选项，让发往某个节点的所有消息延迟 5 到 15 轮。',
     tooMuch:
       '启用 Lifeguard 后，最多晚一分钟，同样有 5 个成员被判定为失效。请重新开始并减轻故障：只针对一个节点，延迟少于 20 轮。',
     why: '慢节点收到 ack 太晚，于是怀疑正常成员，而对方的反驳同样来得太晚。启用 Lifeguard 后，它会把这视为自身有问题，从而等待更久。',
@@ -149,7 +149,7 @@ export const zhChallenges: ByName<ChallengeText> = {
   lossy: {
     title: '丢包的网络',
     goal: '连续 25 秒丢失 20% 的消息，且不出现任何误报。可以修改设置，但 T_fail 最多 5 秒。',
-    hint: '打开上方的设置，增大扇出和超时。再在“制造故障”中设置丢包。',
+    hint: '打开上方的设置，增大扇出和超时。“全程丢包率”也在那里设置。',
     why: '只有新时间戳的所有传播路径在整个 T_fail 内都失败，才会误报。增大扇出和延长超时都会增加路径，使这种情况极难发生。',
     misses: {
       ...RULES,
