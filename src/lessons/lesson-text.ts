@@ -17,6 +17,8 @@ export interface LessonText {
   readonly practiceHint?: string
   /** Shown once the student has answered the closing exercise, or done its task. It has no placeholders. */
   readonly modelAnswer?: string
+  /** The wording of each closing exercise that this one has replaced, oldest first. Stored answers are shown with it. */
+  readonly earlierPractice?: readonly string[]
   readonly notes?: TeacherNotes
 }
 

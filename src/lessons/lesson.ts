@@ -4,6 +4,7 @@
  * more (Crouch, Fagen, Callan and Mazur 2004). Each question has a scenario, an answer form, and functions
  * that read the answer from the trace. The texts are in each lesson's folder.
  */
+import type { MainParameter } from '../sim/core/main-parameter.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import type { Incident } from '../sim/trace/incident.ts'
 import type { Trace } from '../sim/trace/trace.ts'
@@ -25,6 +26,19 @@ export interface Practice extends LessonSetup {
   isDone?(played: ScenarioTrace, tick: number): boolean
   /** How the answer is checked. Without it, the student compares a free answer with the model answer. */
   readonly check?: PracticeCheck
+  /** Whether the lesson ends without it, and leads on to its challenge. It is then offered as one more question. */
+  readonly isOptional?: boolean
+  /** Takes the place of the protocol's slider. Only the runs that it leads to can do the task. */
+  readonly slider?: PracticeSlider
+}
+
+/** A duration in ms that the student has to find. */
+export interface PracticeSlider {
+  readonly range: MainParameter
+  /** Returns NaN if the student has changed the run so that it has no such value. */
+  valueIn(scenario: Scenario): number
+  /** Returns the closing exercise's unvalidated scenario with this value. */
+  scenarioWith(value: number): object
 }
 
 /** Reads a number, or a yes or no, from the closing exercise's own run. `tick` is the end of that run. */

@@ -1,6 +1,7 @@
 /** Marks an answer to a closing exercise. Answers are stored as text, and a yes or no in English. */
 import { normalizeNumberText, parseNumber } from '../sim/core/number-text.ts'
-import type { PracticeCheck } from './lesson.ts'
+import { type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
+import type { Practice, PracticeCheck } from './lesson.ts'
 
 /** `unchecked` means that the run could not be computed. */
 export type Verdict = 'right' | 'close' | 'wrong' | 'too-high' | 'too-low' | 'unreadable' | 'unchecked'
@@ -25,4 +26,11 @@ export function markAnswer(check: PracticeCheck, answer: string, actual: number 
   if (error === 0) return 'right'
   if (Math.abs(error) <= (check.tolerance ?? 0)) return 'close'
   return error > 0 ? 'too-high' : 'too-low'
+}
+
+/** Whether a run may do the task. With a slider, it must differ from the task's own run in nothing else. */
+export function countsFor({ slider }: Practice, scenario: Scenario, registry: Registry): boolean {
+  if (!slider) return true
+  const expected = readScenario(slider.scenarioWith(slider.valueIn(scenario)), registry)
+  return expected.ok && JSON.stringify(expected.value) === JSON.stringify(scenario)
 }

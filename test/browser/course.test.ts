@@ -56,7 +56,7 @@ test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', a
 
   await page.goto('/?lesson=challenge-buried')
   await expect(page.locator('.chip'), 'the challenge has loaded').toContainText('push ·')
-  await expect(page.locator('.position')).toContainText('round 0')
+  await expect(page.locator('.position')).toContainText('round 20')
   await page.locator('.graph-node[data-node="3"]').click()
   const kill = await page.getByRole('button', { name: 'Kill n3' }).boundingBox()
   const controls = await page.locator('footer').boundingBox()

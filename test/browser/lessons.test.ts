@@ -400,14 +400,16 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await page.getByRole('link', { name: 'One slow link' }).click()
   await expect(page.getByRole('heading', { name: 'One slow link' })).toBeVisible()
   await expect(page.locator('.chip'), 'its run has begun').toContainText('SWIM')
-  await expect.poll(async () => (await call(page, 'state')).tick).toBe(0)
-  await call(page, 'seek', 200)
+  await expect.poll(async () => (await call(page, 'state')).tick).toBe(100)
   await call(page, 'act', { kind: 'latency', to: '3', minTicks: 100, maxTicks: 100 })
   await call(page, 'step', 20)
   const standing = page.locator('.lesson-place > [role=status]')
   await expect(standing).toHaveText(/^Reached in round \d+, with 1 action\.$/, { timeout: 30_000 })
   const [, round] = /round (\d+)/.exec((await standing.textContent()) ?? '') ?? []
   await expect(page.getByRole('img', { name: `Goal: round ${round}` })).toBeVisible()
+  await expect(page.locator('.page'), 'the evidence compares it with Lifeguard').toHaveAttribute(
+    'data-comparing',
+  )
   await page.getByRole('button', { name: 'Leave the challenge' }).click()
   await expect.poll(() => call(page, 'digest'), 'the original run is restored').toBe(digest)
 })

@@ -34,7 +34,7 @@ for (const language of LANGUAGES)
     })
 
     test('the feedback on a closing task does not move the picture', async ({ page }) => {
-      await page.goto('/?lesson=pause&at=2-ask')
+      await page.goto('/?lesson=clock&at=3-ask')
       await expectInSight(page.locator('.your-turn > p'))
       const box = await page.locator('main').boundingBox()
       for (const [choice, feedback] of ['.lesson-reply', '.lesson-model'].entries()) {
@@ -43,6 +43,11 @@ for (const language of LANGUAGES)
         await expectInSight(page.locator(feedback))
         expect(await page.locator('main').boundingBox()).toEqual(box)
       }
+    })
+
+    test('a closing task opens with its field in view', async ({ page }) => {
+      await page.goto('/?lesson=completeness&at=4-ask')
+      await expectInSight(page.locator('.your-turn > p, .lesson-answer textarea'))
     })
 
     const lessons = combinations(LESSONS, LANGUAGES).filter(([, one]) => one === language)

@@ -184,7 +184,7 @@ test('without storage, an embedded lesson warns once, and holds up its host only
   await page.route('**/host.html', (route) =>
     route.fulfill({
       contentType: 'text/html',
-      body: '<iframe src="/?lesson=pause" width="1300" height="800"></iframe>',
+      body: '<iframe src="/?lesson=cost&at=2-ask" width="1300" height="800"></iframe>',
     }),
   )
   await page.goto('/host.html')
@@ -195,10 +195,10 @@ test('without storage, an embedded lesson warns once, and holds up its host only
   await click('Dismiss')
   for (const name of ['Why?', 'Continue']) await click(name)
   expect(await asksBeforeLeaving(frame)).toBe(false)
-  await frame.getByRole('radio', { name: 'No', exact: true }).check()
+  await frame.getByRole('textbox', { name: 'Your answer' }).fill('2')
   await click('Check')
   await click('Finish')
-  await expect(frame.locator('.lesson-result')).toHaveText('Your answer: No')
+  await expect(frame.locator('.lesson-result')).toHaveText('Your answer: 2')
   await expect(frame.getByRole('alert')).toHaveCount(0)
   expect(await asksBeforeLeaving(frame)).toBe(true)
 })

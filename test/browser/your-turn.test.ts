@@ -161,3 +161,29 @@ test('an answer to an earlier version of a question is shown with the result, an
   await openExercise(page, 'learning', 3)
   expect(await copyAnswers(page)).toMatch(note)
 })
+
+test('the slider finds the pause, and the answer to the task before it is kept', async ({ page }) => {
+  await openPage(page)
+  const record = JSON.stringify({ savedAt: 1, answers: [null], practice: 'no', practiceVersion: 2 })
+  await page.evaluate((text) => localStorage.setItem('gossip-playground-answered-pause', text), record)
+  await openExercise(page, 'pause', 2)
+  await expect(button(page, 'Finish')).toBeDisabled()
+  await page.getByRole('slider', { name: 'Pause' }).fill('3000')
+  await button(page, 'Finish').click()
+  expect(await copyAnswers(page)).toMatch(/You have done the task\.\n.*only 2 seconds.*\nYour answer: No$/)
+})
+
+test('a lesson leads on to its challenge, which the first move solves', async ({ page }) => {
+  await openPage(page, '/?lesson=zombies&at=2-why')
+  for (const name of ['Continue', 'The undead']) await button(page, name).click()
+  await expect(page.locator('.position b')).toHaveText('round 10')
+  await page.locator('.graph-node[data-node="3"]').click()
+  await button(page, 'Kill n3').click()
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await expect(page.locator('.page')).toHaveAttribute('data-view', 'space-time', { timeout: 30_000 })
+  const [round] = (await page.locator('.lesson-happened').innerText()).match(/round \d+/)
+  await expect(page.locator('.position b')).toHaveText(round)
+  expect(await page.evaluate(() => localStorage.getItem('gossip-playground-lessons'))).toBe(
+    '["zombies","challenge-undead"]',
+  )
+})

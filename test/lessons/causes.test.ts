@@ -328,7 +328,7 @@ lesson('learning', ([fixed, phi], longer) => {
   slowTest('false positives continue because the delay varies and the timeout is fixed and short', () => {
     expect(late(fixed)).toBeGreaterThan(100)
     expect(late(fixed, { actions: steady })).toBe(0)
-    expect(late(longer)).toBe(0)
+    expect(late(longer, { params: { tFailMs: 2000 } })).toBe(0)
     expect(late(phi)).toBeLessThan(mean(figures(phi, 'early', {}, 3)) / 20)
   })
 

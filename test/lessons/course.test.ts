@@ -128,7 +128,7 @@ describe.each(LANGUAGES)('in %s', async (language) => {
 
 describe('the suggestions', () => {
   const suggest = (done: readonly string[], last: string | null) => {
-    const { lesson, practice } = suggestNext(new Set(done), last)
+    const { lesson, challenge, practice = challenge } = suggestNext(new Set(done), last)
     return [lesson?.name, practice?.name]
   }
 
@@ -142,6 +142,15 @@ describe('the suggestions', () => {
       'zombies',
       'challenge-quarrel',
     ])
+  })
+
+  test('lead from a lesson to its challenge, which takes the place of a closing question', async () => {
+    for (const { name, challenges, load } of LESSONS) {
+      const [{ practice }] = await load()
+      const { challenge } = suggestNext(new Set(namesOf(LESSONS)), name)
+      expect(challenge?.name).toBe(challenges[0] && `challenge-${challenges[0]}`)
+      expect(practice.isOptional === true, name).toBe(challenges.length > 0 && !practice.isDone)
+    }
   })
 
   test('continue after the lesson of an exercise that was opened from its link', () => {

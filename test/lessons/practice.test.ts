@@ -1,7 +1,9 @@
 /** The closing exercise of each lesson is checked against the run, or asks a question. */
 import { expect, test } from 'vitest'
-import { markAnswer } from '../../src/lessons/practice.ts'
+import { countsFor, markAnswer } from '../../src/lessons/practice.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { someOf } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 
 /** What the student adds to the exercise's scenario. */
@@ -30,15 +32,36 @@ const ATTEMPTS: Record<string, { right: Attempt; wrong: readonly Attempt[] }> = 
     right: { actions: [act('restart', 0, 300)] },
     wrong: [{ actions: [act('kill', 1, 250), act('restart', 1, 300)] }],
   },
-  replicas: {
-    right: { actions: [{ ...act('write', 1, 300), key: 'b', value: 1 }] },
-    wrong: [{ actions: [act('kill', 1, 300)] }],
-  },
 }
+
+const THRESHOLDS_MS = { pause: 3000, learning: 1600, replicas: 15_000 }
 
 for (const { name, load } of LESSONS) {
   const [{ practice }, { en, zh }] = await load()
   const attempts = ATTEMPTS[name]
+
+  if (practice.slider) {
+    const { range, scenarioWith, valueIn } = practice.slider
+    const threshold = THRESHOLDS_MS[name]
+    test(`${name} is done from the value of its model answer on, and by no other change`, () => {
+      const values = [threshold - range.step, threshold]
+      for (let value = range.minimum; value <= range.maximum; value += range.step) values.push(value)
+      for (const value of someOf([...new Set(values)], 2)) {
+        const scenario = scenarioOf(scenarioWith(value))
+        const played = { scenario, trace: traceOf(scenario, play(scenario, practice.startTick / 10)) }
+        expect(countsFor(practice, scenario, LOCAL_REGISTRY)).toBe(true)
+        expect(practice.isDone(played, practice.startTick), String(value)).toBe(value >= threshold)
+        expect(practice.isDone(played, 150), 'after rewinding').toBe(false)
+      }
+      expect(valueIn(scenarioOf(practice.scenario))).toBeLessThan(threshold)
+      for (const { modelAnswer } of [en, zh]) expect(modelAnswer).toContain(` ${threshold / 1000} `)
+      for (const change of [{ actions: [] }, { nodes: 7 }, { protocol: 'rumour', params: {}, actions: [] }])
+        expect(
+          countsFor(practice, scenarioOf({ ...scenarioWith(threshold), ...change }), LOCAL_REGISTRY),
+        ).toBe(false)
+    })
+    continue
+  }
 
   if (!attempts) {
     test(`${name} asks a question, since its run is not checked`, () => {

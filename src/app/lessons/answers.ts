@@ -8,6 +8,7 @@ import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { showControls } from '../../sim/core/control-characters.ts'
 import {
+  type EarlierPractice,
   hasPractised,
   type PracticeResult,
   type StoredAnswer,
@@ -22,7 +23,7 @@ import type { LessonState } from './lesson-state.ts'
  * the answers of earlier visits, and `earlier` has those to earlier versions of the questions.
  */
 export function formatAnswers(
-  { questions }: Lesson,
+  { questions, practice: { isOptional } }: Lesson,
   texts: LessonText,
   { guesses, outcomes, isFinished }: Pick<LessonState, 'guesses' | 'outcomes' | 'isFinished'>,
   messages: Messages,
@@ -30,6 +31,7 @@ export function formatAnswers(
   practice: PracticeResult = '',
   version: AnsweredVersion = 'current',
   earlier: StoredAnswers = [],
+  replaced: EarlierPractice | null = null,
 ): string {
   const parts = questions.flatMap((question, i) => {
     if (question.form.kind === 'none') return []
@@ -45,13 +47,15 @@ export function formatAnswers(
     const current = before.length > 0 && !guess && !figures ? [] : [expected, happened]
     return formatLines(`${i + 1}. ${text.question}`, ...current, ...before)
   })
-  if (texts.practice !== '')
+  const wasNotAsked = isOptional && isFinished && practice === ''
+  if (texts.practice !== '' && !wasNotAsked)
     parts.push(
       formatLines(
         messages.lessons.yourTurn,
         texts.practice,
         describePractice(practice, isFinished, messages),
         version === 'current' ? '' : messages.course.answeredVersion[version],
+        ...describeEarlierPractice(texts, replaced, messages),
       ),
     )
   return parts.join('\n\n')
@@ -73,6 +77,22 @@ export function describeEarlierAnswer(
     ...(wording.question === text.question ? [] : [wording.question]),
     guess ? lessons.youSaid(formatGuess(question, guess, wording, messages)) : lessons.noGuess,
     ...(figures ? [fillFigures(wording.happened, figures, messages)] : []),
+  ]
+}
+
+/** Quotes a closing exercise that has been replaced, and what the student made of it. */
+export function describeEarlierPractice(
+  texts: LessonText,
+  earlier: EarlierPractice | null,
+  messages: Messages,
+): string[] {
+  if (!earlier) return []
+  const task = texts.earlierPractice?.[earlier.version - 1]
+  return [
+    task ? messages.lessons.practice.earlier(task) : messages.course.answeredVersion.earlier,
+    earlier.result === true
+      ? messages.lessons.practice.doneEarlier
+      : describePractice(earlier.result, false, messages),
   ]
 }
 

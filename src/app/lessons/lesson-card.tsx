@@ -14,9 +14,11 @@ import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
 import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
 import { useShellPreparing, useShellStep } from '../shell-mode.ts'
+import { describeEarlierPractice } from './answers.ts'
 import {
   type AnswerSheet,
   earlierAnswers,
+  earlierPractice,
   recordPractice,
   storedPractice,
   storedPracticeVersion,
@@ -43,7 +45,8 @@ interface Props {
 }
 
 export function LessonCard({ run, lesson, texts, session, sheet, finish, ending }: Props) {
-  const { lessons, playlist } = useMessages()
+  const messages = useMessages()
+  const { lessons, playlist } = messages
   const state = useStore(session)
   const { question, phase, isAway, isFinished } = state
   const asked = lesson.questions[question]
@@ -71,7 +74,9 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
   // Read from storage, so that a written answer follows other tabs.
   useStore(storageChanges)
   const practiceResult = storedPractice(sheet.name)
-  const version = storedPracticeVersion(sheet.name, lesson)
+  const version = storedPracticeVersion(sheet.name)
+  const earlierTask = describeEarlierPractice(texts, earlierPractice(sheet.name), messages)
+  const offersPractice = isFinished && lesson.practice.isOptional && practiceResult === ''
   const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const showsNode = hasSelection && !asked && !isFinished
   const takesAnswers = lesson.questions.some(({ form }) => form.kind !== 'none')
@@ -115,7 +120,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
       {isFinished && (
         <>
           <h2 className="lesson-done">{`✓ ${lessons.finished}`}</h2>
-          {texts.practice !== '' && !isPresented && (
+          {texts.practice !== '' && !isPresented && !offersPractice && (
             <PracticeSummary
               run={run}
               practice={lesson.practice}
@@ -142,6 +147,9 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
           />
         </>
       )}
+      {!asked && !isPresented && earlierTask.length > 0 && (
+        <p className="note lesson-earlier">{earlierTask.join(messages.steps.space)}</p>
+      )}
       {!isPresented && <MergeTable run={run} />}
       {showsNode && <SelectedNodePanel run={run} />}
       {showsProperties && <DetectorProperties run={run} />}
@@ -154,7 +162,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
       <div className="lesson-ends">
         {(question > 0 || (phase !== 'ask' && phasesOf(asked)[0] !== 'reveal')) && (
           <button type="button" className="quiet" onClick={session.back}>
-            {`‹ ${lessons.back}`}
+            {offersPractice ? lessons.practice.oneMore : `‹ ${lessons.back}`}
           </button>
         )}
         {!asked && takesAnswers && (
@@ -200,14 +208,14 @@ function stepClass(step: number, current: number): string | undefined {
 function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) {
   useEffect(() => {
     card.current?.focus({ preventScroll: true })
-    const why = card.current?.querySelector('.lesson-why')
+    const why = card.current?.querySelector('.next-steps .prime, .lesson-why')
     if (why) readFrom(why, why)
     else {
       card.current?.closest('.panel')?.scrollTo({ top: 0 })
       // On a phone the question is below the graph, and the student needs to see the graph now.
       window.scrollTo({ top: 0 })
       readFrom(
-        card.current?.querySelector('.lesson-happened, ol.order-guess'),
+        card.current?.querySelector('.lesson-happened, ol.order-guess, p:has(+ .lesson-answer)'),
         card.current?.querySelector('.lesson-reply, .past ~ .number-guess'),
       )
     }

@@ -24,6 +24,7 @@ import {
   type AnswerSheet,
   answersName,
   earlierAnswers,
+  earlierPractice,
   recordAnswer,
   storedAnswers,
   storedPractice,
@@ -95,13 +96,14 @@ function LessonEnding({
   const { lessons } = useMessages()
   return (
     <>
-      {learnt && (
-        <div className="lesson-why">
-          <h3>{lessons.learnt}</h3>
-          <p>{learnt}</p>
-        </div>
-      )}
-      <NextSteps learn={learn} />
+      <NextSteps learn={learn}>
+        {learnt && (
+          <div className="lesson-why">
+            <h3>{lessons.learnt}</h3>
+            <p>{learnt}</p>
+          </div>
+        )}
+      </NextSteps>
       <button type="button" onClick={() => learn(null)}>
         {lessons.toYourRun}
       </button>
@@ -118,10 +120,6 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
   const [dismissed, setDismissed] = useState(0)
   useShellPreparing(open === null && !failed)
   const close = (): void => learn(null)
-  const finish = (): void => {
-    markCompleted(name)
-    open?.session.finish()
-  }
   const texts = open && inLanguage(open.texts, language)
   const written = open?.written
   const warning = open?.warnings?.[dismissed]
@@ -145,7 +143,12 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
       const at = readLessonPosition(route.get().at, found.lesson)
       const storedAs = answersName(name, name === CUSTOM_LESSON ? route.get().fragment : '')
       const guesses = storedAnswers(storedAs, found.lesson).map((answer) => answer?.guess ?? null)
-      const started = startLesson(run, found.lesson, { ...branchNames(found.title), at, guesses })
+      const started = startLesson(run, found.lesson, {
+        ...branchNames(found.title),
+        at,
+        guesses,
+        onFinish: () => markCompleted(name),
+      })
       session = started
       const toText = (): string => {
         const t = latestMessages.current
@@ -157,8 +160,9 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
           t,
           stored,
           storedPractice(storedAs),
-          storedPracticeVersion(storedAs, found.lesson),
+          storedPracticeVersion(storedAs),
           earlierAnswers(storedAs, found.lesson),
+          earlierPractice(storedAs),
         )
       }
       const sheet = { name: storedAs, lesson: found.lesson, toText }
@@ -187,7 +191,7 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
           texts={texts}
           session={open.session}
           sheet={open.sheet}
-          finish={written && isPlaylist(open.lesson) ? close : finish}
+          finish={written && isPlaylist(open.lesson) ? close : open.session.finish}
           ending={
             <LessonEnding learnt={texts.notes?.aim ?? messages.lessonTitles[name]?.goal} learn={learn} />
           }

@@ -40,6 +40,7 @@ interface LessonSessionOptions {
   readonly at?: { readonly question: number; readonly phase: QuestionPhase }
   /** The guesses of an earlier visit. Those of questions that are still to be asked are ignored. */
   readonly guesses?: LessonState['guesses']
+  onFinish?(): void
 }
 
 /** Starts a lesson on a run. */
@@ -60,6 +61,16 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
     store.set(change)
     void nav.show()
   }
+  const finish = (): void => {
+    options.onFinish?.()
+    goTo({ question: lesson.questions.length, isFinished: true, phase: 'reveal', isAway: false })
+  }
+  const leaveQuestion = (): void => {
+    const { question, inClass } = store.get()
+    // A class can answer the closing question aloud, but cannot take up a challenge.
+    if (question === lesson.questions.length - 1 && lesson.practice.isOptional && !inClass) finish()
+    else goTo({ question: question + 1, phase: phasesAt(question + 1)[0] })
+  }
   const stopFollowing = followRun(context, nav)
   void nav.show()
 
@@ -76,7 +87,7 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
       if (isPaused) return run.player.playThrough()
       const following = phasesAt(question).find((one) => PHASES.indexOf(one) > PHASES.indexOf(phase))
       if (phase === 'run') void nav.skip()
-      else if (following === undefined) goTo({ question: question + 1, phase: phasesAt(question + 1)[0] })
+      else if (following === undefined) leaveQuestion()
       else if (phase === 'ask') goTo({ phase: following })
       else store.set({ phase: following })
       if (phase === 'stopped') void showEvidence(context)
@@ -92,7 +103,7 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
       else if (phase !== 'ask' && phases.includes('run')) goTo({ phase: 'ask' })
     },
     isOver: () => currentQuestion() === null,
-    finish: () => goTo({ isFinished: true, phase: 'reveal', isAway: false }),
+    finish,
     setInClass: (inClass) => store.set({ inClass }),
     returnToLesson: () => void nav.show(),
     async leave() {

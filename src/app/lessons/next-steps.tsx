@@ -1,5 +1,6 @@
-/** Suggests the next unfinished lesson, and practice for a finished one. */
+/** Suggests a lesson's challenge, the next unfinished lesson, and practice for a finished one. */
 import './next-steps.css'
+import type { ReactNode } from 'react'
 import { storageChanges } from '../../session/storage.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -9,18 +10,27 @@ import { completedLessons, lastCompleted } from './progress.ts'
 interface Props {
   /** What has just been solved, if that may not be on record. */
   readonly after?: string
+  /** Goes below a challenge, which must be in view on a phone, and above the other suggestions. */
+  readonly children?: ReactNode
   learn(name: string): void
 }
 
-export function NextSteps({ after, learn }: Props) {
+export function NextSteps({ after, learn, children }: Props) {
   const messages = useMessages()
   useStore(storageChanges)
   const done = after ? new Set([...completedLessons(), after]) : completedLessons()
-  const { lesson, practice } = suggestNext(done, after ?? lastCompleted.get().name)
+  const { lesson, challenge, practice } = suggestNext(done, after ?? lastCompleted.get().name)
   return (
     <div className="next-steps">
+      {challenge && (
+        <button type="button" className="prime" onClick={() => learn(challenge.name)}>
+          <span>{messages.lessons.challenges.next}</span>
+          <strong>{titleOf(challenge.name, messages)}</strong>
+        </button>
+      )}
+      {children}
       {lesson && (
-        <button type="button" className="next-lesson" onClick={() => learn(lesson.name)}>
+        <button type="button" onClick={() => learn(lesson.name)}>
           <span>{messages.lessons.nextLesson}</span>
           <strong>{titleOf(lesson.name, messages)}</strong>
         </button>

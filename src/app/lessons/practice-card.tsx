@@ -3,10 +3,11 @@ import './guess/guess.css'
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { Practice } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
-import { isAccepted, isYesOrNo } from '../../lessons/practice.ts'
+import { countsFor, isAccepted, isYesOrNo } from '../../lessons/practice.ts'
 import { useChanges, useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { taskSlider } from '../playground/controls/task-slider.tsx'
 import { hasPractised, type PracticeResult } from './course/answered.ts'
 import type { AnsweredVersion } from './course/practice-versions.ts'
 import { readFrom } from './in-sight.tsx'
@@ -32,7 +33,17 @@ export function PracticeCard(props: Props) {
   const { lessons } = useMessages()
   const isPresented = useViewState(run, (viewState) => viewState.present)
   const played = { scenario: run.store.get().scenario, trace: run.trace }
-  const isJustDone = result !== true && !isPreparing && practice.isDone?.(played, Math.floor(run.frame.tick))
+  const counts = useMemo(
+    () => countsFor(practice, played.scenario, run.registry),
+    [practice, played.scenario, run],
+  )
+  const isJustDone =
+    result !== true && !isPreparing && counts && practice.isDone?.(played, Math.floor(run.frame.tick))
+  useEffect(() => {
+    if (isPreparing) return
+    taskSlider.set({ slider: practice.slider })
+    return () => taskSlider.set({ slider: undefined })
+  }, [practice, isPreparing])
   useEffect(() => {
     if (isJustDone) record(true)
   }, [isJustDone, record])
@@ -40,6 +51,9 @@ export function PracticeCard(props: Props) {
   return (
     <>
       <p>{texts.practice || lessons.tryAnything}</p>
+      {!counts && !isPreparing && result !== true && (
+        <p className="lesson-away">{lessons.practice.onlySlider}</p>
+      )}
       {isPresented || texts.practice === '' ? <OpenTask {...props} /> : <Task {...props} />}
     </>
   )

@@ -53,9 +53,12 @@ export const en: LessonText = {
     },
   ],
   practice:
-    'Now tombstones are kept for 30 seconds. Press Play and see whether a stays deleted. Then select a node, and write a key under “Break something”.',
+    'Again, a is deleted at second 10, and n5 is cut off until second 25. Drag the Tombstone slider up until a stays deleted.',
   modelAnswer:
-    'The key a stays deleted. The tombstones still exist when n5 returns, and they are newer than its value. Your write has a newer version too, so it spreads in the same way.',
+    'This run needs 15 seconds: n5 gets a tombstone just before they are dropped. A tombstone must outlast the longest outage, and the time that it then takes to reach that replica.',
+  earlierPractice: [
+    'Now tombstones are kept for 30 seconds. Press Play and see whether a stays deleted. Then select a node, and write a key under “Break something”.',
+  ],
   notes: {
     aim: 'Replicas converge because versions are totally ordered. A delete must be a version too, and forgetting it is safe only once every replica has it.',
     mistakes: [

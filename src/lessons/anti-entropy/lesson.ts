@@ -63,6 +63,11 @@ const MISSED_DELETE = [
   { at: tickOf(10), kind: 'delete', node: 0, key: 'a' },
 ]
 
+/** Even the slider's longest tombstones are gone by then. */
+const PRACTICE_TICK = tickOf(38)
+const keptFor = (tombstoneMs: number): LessonSetup =>
+  replicas({ exchange: 'digest', tombstoneMs }, MISSED_DELETE, 2)
+
 export const lesson: Lesson = {
   questions: [
     {
@@ -109,8 +114,15 @@ export const lesson: Lesson = {
     },
   ],
   practice: {
-    ...replicas({ exchange: 'digest', tombstoneMs: 30_000 }, MISSED_DELETE, 2),
-    isDone: ({ scenario }, tick) => scenario.actions.some(({ kind, at }) => kind === 'write' && at < tick),
+    ...keptFor(10_000),
+    viewState: { view: 'spread', chart: 'table' },
+    startTick: PRACTICE_TICK,
+    slider: {
+      range: { name: 'tombstoneMs', minimum: 5000, maximum: 25_000, step: 1000 },
+      valueIn: ({ params }) => Number(params.tombstoneMs),
+      scenarioWith: (ms) => keptFor(ms).scenario,
+    },
+    isDone: (played, tick) => tick >= PRACTICE_TICK && newestA(played, tick).value < 0,
   },
 }
 

@@ -87,6 +87,7 @@ export const lesson: Lesson = {
     },
     viewState: { view: 'graph', focus: WRONG },
     roundsPerSecond: 4,
+    isOptional: true,
     check: {
       kind: 'yes-no',
       lastRound: 80,

@@ -98,6 +98,7 @@ export const lesson: Lesson = {
   ],
   practice: {
     ...healthy(8),
+    isOptional: true,
     check: {
       kind: 'number',
       lastRound: TO_TICK / 10,

@@ -94,6 +94,7 @@ export const lesson: Lesson = {
   ],
   practice: {
     ...withSlowNodes({ ...NO_LIFEGUARD, awareness: true }),
+    isOptional: true,
     check: {
       kind: 'yes-no',
       lastRound: TO_TICK / TICKS_PER_ROUND,

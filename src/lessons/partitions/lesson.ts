@@ -96,6 +96,7 @@ export const lesson: Lesson = {
   practice: {
     ...brief,
     roundsPerSecond: 2,
+    isOptional: true,
     check: {
       kind: 'yes-no',
       lastRound: brief.lastRound,

@@ -51,11 +51,12 @@ export const en: LessonText = {
     },
   ],
   practice:
-    'Here the timeout is fixed again, but at 2 seconds. Is that enough to avoid false positives? Press Play, and think about what it costs.',
-  practiceHint:
-    'A fixed timeout errs only if a gap between heartbeats is longer. Compare the longest gap with 2 seconds.',
+    'The timeout is fixed again. Drag the Timeout slider up until the whole run has no false positives. What does that cost?',
   modelAnswer:
-    'Yes. On this network, no gap between two heartbeats reaches 2 seconds. But detecting a crash now takes about 2 seconds, even while the network is fast.',
+    'This run needs 1.6 seconds, to outlast the longest gap between two heartbeats. But detecting a crash then takes about that long, even while the network is fast.',
+  earlierPractice: [
+    'Here the timeout is fixed again, but at 2 seconds. Is that enough to avoid false positives? Press Play, and think about what it costs.',
+  ],
   notes: {
     aim: 'No fixed timeout suits every network. A phi accrual detector, as in Cassandra and Akka, derives it from the intervals that it has observed.',
     mistakes: [

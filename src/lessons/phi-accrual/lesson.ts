@@ -72,12 +72,16 @@ export const lesson: Lesson = {
     },
   ],
   practice: {
-    ...detector('all-to-all', { tFailMs: 2000 }),
-    check: {
-      kind: 'yes-no',
-      lastRound: LAST_TICK / TICKS_PER_ROUND,
-      answer: (played, tick) => countFalsePositivesBetween(played, 0, tick) === 0,
+    ...fixed,
+    // With this seed, this pair has one of the longest gaps.
+    viewState: { ...DEADLINE, focus: 5, story: { ...DEADLINE.story, observer: 8 } },
+    startTick: LAST_TICK,
+    slider: {
+      range: { name: 'tFailMs', minimum: 500, maximum: 2000, step: 100 },
+      valueIn: ({ params }) => Number(params.tFailMs),
+      scenarioWith: (tFailMs) => detector('all-to-all', { tFailMs }).scenario,
     },
+    isDone: (played, tick) => tick >= LAST_TICK && countFalsePositivesBetween(played, 0, tick) === 0,
   },
 }
 

@@ -26,11 +26,14 @@ export const en: LessonText = {
       source: 'Dadgar et al. 2018',
     },
   ],
-  practice: 'Here n5 is paused for only 2 seconds. Is any node marked stale? Press Play.',
-  practiceHint:
-    'A pause alone marks nobody stale. Watch how old n5’s timestamp gets, and compare that with the timeout.',
+  practice:
+    'The timeout is 5 seconds. How short a pause is enough for a false positive? Drag the Pause slider up until a node marks n5 stale.',
   modelAnswer:
-    'No. After the pause, new timestamps still have about 3 seconds to spread before the timeout. A longer pause can cause a false positive, even if it is shorter than the timeout.',
+    'In this run, 3 seconds are enough. n5’s next timestamp still has to spread, and reaches one node too late. So a timeout must cover the pause and the time to spread.',
+  earlierPractice: [
+    'Here n5 is paused for only 3 seconds. Is any node marked stale? Press Play.',
+    'Here n5 is paused for only 2 seconds. Is any node marked stale? Press Play.',
+  ],
   notes: {
     aim: 'From outside, a paused node looks dead. From inside, everyone else does. Garbage collection and suspended virtual machines cause both.',
     mistakes: [

@@ -7,7 +7,7 @@ import { isSuspectedOrFailed } from '../../sim/core/belief.ts'
 import type { Act } from '../../sim/trace/queries/acts.ts'
 import type { Lesson } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
-import { countSuspectedBy, countSuspecting, firstStep } from '../trace-queries.ts'
+import { countFalsePositivesBetween, countSuspectedBy, countSuspecting, firstStep } from '../trace-queries.ts'
 import { en } from './en.ts'
 import { zh } from './zh.ts'
 
@@ -22,6 +22,14 @@ const A_FEW = 1
 const ALL = 2
 
 const marksStale = ({ changes }: Act): boolean => changes.some(({ to }) => isSuspectedOrFailed(to))
+
+const MS_PER_TICK = 25
+
+const pausedFor = (ms: number): object => ({
+  nodes: 12,
+  seed: 7,
+  actions: [{ at: PAUSE_TICK, kind: 'freeze', node: PAUSED, forTicks: ms / MS_PER_TICK }],
+})
 
 export const lesson: Lesson = {
   questions: [
@@ -55,18 +63,22 @@ export const lesson: Lesson = {
     },
   ],
   practice: {
-    scenario: {
-      nodes: 12,
-      seed: 7,
-      actions: [{ at: PAUSE_TICK, kind: 'freeze', node: PAUSED, forTicks: 80 }],
+    scenario: pausedFor(1000),
+    viewState: {
+      view: 'space-time',
+      focus: PAUSED,
+      // With this seed, n11 is the last to get the first timestamp after the pause.
+      story: { observer: 11, rangeMs: [2000, 14_000], maxSilenceMs: 8000 },
     },
-    viewState: { view: 'graph', focus: PAUSED },
     roundsPerSecond: 4,
-    check: {
-      kind: 'yes-no',
-      lastRound: 80,
-      answer: (played) => firstStep(played, PAUSE_TICK, marksStale) !== null,
+    startTick: 14_000 / MS_PER_TICK,
+    slider: {
+      range: { name: 'pause', minimum: 250, maximum: 6000, step: 250 },
+      valueIn: ({ actions }) => Number(actions.find(({ kind }) => kind === 'freeze')?.forTicks) * MS_PER_TICK,
+      scenarioWith: pausedFor,
     },
+    // Much later, a timestamp may be late by chance.
+    isDone: (played, tick) => countFalsePositivesBetween(played, PAUSE_TICK, Math.min(tick, RESUME_TICK)) > 0,
   },
 }
 

@@ -62,6 +62,7 @@ export const lesson: Lesson = {
   ],
   practice: {
     ...gossip(32, 1),
+    isOptional: true,
     check: {
       kind: 'number',
       lastRound: 24,

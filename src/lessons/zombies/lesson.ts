@@ -43,7 +43,8 @@ const death = (params: Readonly<Record<string, unknown>>): Omit<Question, 'claim
   scenario: {
     protocol: 'heartbeats',
     nodes: 6,
-    seed: 7,
+    // Zombies come and go. With this seed, all who have listed one lately still do when the run ends.
+    seed: 14,
     params: {
       roundMs: 1000,
       ticksPerRound: TICKS_PER_ROUND,
@@ -81,6 +82,7 @@ export const lesson: Lesson = {
   practice: {
     ...death({ tCleanupMs: 16_000, withhold: false }),
     viewState: { view: 'graph', focus: DEAD },
+    isOptional: true,
     check: {
       kind: 'yes-no',
       lastRound: MINUTE_LATER_TICK / TICKS_PER_ROUND,

@@ -12,6 +12,7 @@ const sliders: ByName<string> = {
   k: 'Persistence',
   viewSize: 'View size',
   tombstoneMs: 'Tombstone',
+  pause: 'Pause',
   loss: 'Loss',
 }
 

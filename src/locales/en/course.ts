@@ -61,7 +61,7 @@ const lab: PlanText = {
   steps: {
     predict: {
       title: 'Predict',
-      does: 'Agree on each prediction before you run it. Hand in: the text from “Copy my answers” at the end of each lesson, and one sentence on a prediction that was wrong.',
+      does: 'Agree on each prediction before you run it, and leave the challenges for later. Hand in: the text from “Copy my answers” at the end of each lesson, and one sentence on a prediction that was wrong.',
     },
     calculate: {
       title: 'Calculate',
@@ -69,15 +69,15 @@ const lab: PlanText = {
     },
     break: {
       title: 'Break the detector',
-      does: 'Reach each goal with as few actions as you can. Hand in: what you did, and which assumption of the protocol it violates.',
+      does: 'Each cluster opens ready, and one action is enough. Hand in: what you did, what the final picture shows, and which assumption of the protocol it violates.',
     },
     tune: {
       title: 'Tune it',
-      does: 'Change one setting at a time until the goal is reached. Hand in: your settings, and what they cost in messages.',
+      does: 'Add the loss, and watch it cause a false positive. Then change one setting at a time until the goal is reached. Hand in: your settings, and what they cost in messages.',
     },
     debug: {
       title: 'Repair the code',
-      does: 'Each script has one bug. Watch the cluster before you read the code. Hand in: each corrected line, and the symptom that led you to it.',
+      does: 'Each script has one bug, and your fix must not cause another. Watch the cluster before you read the code. Hand in: each corrected line, and the symptom that led you to it.',
     },
     discuss: {
       title: 'Discuss',
@@ -122,6 +122,7 @@ export const enCourse = ({ number, plural }: Format) => ({
     aim: 'Aim',
     mistakes: 'Wrong answers',
     pointAt: 'Point at',
+    challenge: (title: string): string => `Challenge: ${title}`,
   },
   plans: { lecture, lab },
   startLecture: 'Open all questions as a playlist',

@@ -141,6 +141,10 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
     unchecked: 'Your answer could not be checked. Compare it with this one.',
     needsNumber: 'Write one number, in digits.',
     otherRun: 'You have changed the run. The question is about the original one.',
+    onlySlider: 'You have changed something else in the run. Move the task’s slider to return to it.',
+    earlier: (task: string): string => `The task used to be: “${task}”`,
+    doneEarlier: 'You did that task.',
+    oneMore: 'One more question',
     modelAnswer: 'Model answer',
     notYet: 'Not done yet. The page checks your run.',
     done: 'You have done the task.',
@@ -199,6 +203,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   goalAt: (round: number): string => `Goal: round ${number(round)}`,
   challenges: {
     one: 'A challenge',
+    next: 'Your turn: a challenge',
     leave: 'Leave the challenge',
     notYet: (par: number): string =>
       `Not reached yet. It can be done with ${number(par)} ${plural(par, 'action', 'actions')}. Select a node or “Break something” (the lightning bolt), and press Play.`,

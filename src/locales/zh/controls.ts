@@ -13,6 +13,7 @@ export const zhControls: typeof enControls = {
     nodeTimeoutMs: '节点超时',
     k: '坚持次数',
     viewSize: '视图大小',
+    pause: '暂停',
     tombstoneMs: '墓碑保留',
     loss: '丢包率',
   },

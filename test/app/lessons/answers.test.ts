@@ -28,12 +28,17 @@ test('shows the control characters of a custom lesson', async () => {
 test.each([
   [true, 'You have done the task.'],
   ['9,\n=I think ', 'Your answer: 9, =I think'],
-  ['', 'You skipped the task in “Your turn”.'],
+  [false, 'You skipped the task in “Your turn”.'],
   [' \n', 'You skipped the task in “Your turn”.'],
 ] as const)('a finished lesson reports the closing exercise: %j', async (result, line) => {
   const state = { guesses: [], outcomes: [], isFinished: true }
   const answers = formatAnswers(rumour, texts.en, state, await loadAllMessages('en'), [], result)
   expect(answers.split('\n').at(-1)).toBe(line)
+})
+
+test('a closing question that the lesson went past is not called skipped', async () => {
+  const state = { guesses: [], outcomes: [], isFinished: true }
+  expect(formatAnswers(rumour, texts.en, state, await loadAllMessages('en'))).not.toContain('Your turn')
 })
 
 test('an answer to an earlier version of the exercise says so', async () => {

@@ -4,7 +4,13 @@ import { readLink } from '../../../session/share/link.ts'
 import { readJson, type StorageArea, save } from '../../../session/storage.ts'
 import { digestOfText } from '../../../sim/core/digest.ts'
 import type { LessonState } from '../lesson-state.ts'
-import { type AnsweredVersion, answeredVersion, practiceVersionOf } from './practice-versions.ts'
+import {
+  type AnsweredVersion,
+  answeredVersion,
+  isReplaced,
+  practiceVersionOf,
+  replacedVersion,
+} from './practice-versions.ts'
 
 const KEY_PREFIX = 'gossip-playground-answered-'
 
@@ -83,13 +89,28 @@ export function earlierAnswers(name: string, lesson: Lesson): StoredAnswers {
   })
 }
 
-export const storedPractice = (name: string): PracticeResult => read(name).practice
+export function storedPractice(name: string): PracticeResult {
+  const { practice, found } = read(name)
+  return isReplaced(name) ? (found ?? '') : practice
+}
+
+/** What the student made of a closing exercise that has since been replaced. */
+export interface EarlierPractice {
+  readonly result: PracticeResult
+  readonly version: number
+}
+
+export function earlierPractice(name: string): EarlierPractice | null {
+  const { practice, practiceVersion } = read(name)
+  if (!isReplaced(name) || !hasPractised(practice)) return null
+  return { result: practice, version: replacedVersion(name, practice, practiceVersion) }
+}
 
 /** Returns the version of the closing exercise that the stored answer was written for. */
-export function storedPracticeVersion(name: string, lesson: Lesson): AnsweredVersion {
+export function storedPracticeVersion(name: string): AnsweredVersion {
   const { practice, practiceVersion } = read(name)
   const isWritten = typeof practice === 'string' && hasPractised(practice)
-  return isWritten ? answeredVersion(name, lesson.practice, practice, practiceVersion) : 'current'
+  return isWritten ? answeredVersion(name, practiceVersion) : 'current'
 }
 
 /** Where a lesson's answers are stored. */
@@ -119,7 +140,10 @@ export function recordAnswer(sheet: AnswerSheet, state: LessonState): void {
 }
 
 export function recordPractice(sheet: AnswerSheet, practice: PracticeResult): void {
-  record(sheet, 'practice', () => ({ practice, practiceVersion: practiceVersionOf(sheet.name) }))
+  const change = isReplaced(sheet.name)
+    ? { found: practice === true }
+    : { practice, practiceVersion: practiceVersionOf(sheet.name) }
+  record(sheet, 'practice', () => change)
 }
 
 interface LessonRecord {
@@ -127,6 +151,8 @@ interface LessonRecord {
   readonly answers: StoredAnswers
   readonly practice: PracticeResult
   readonly practiceVersion?: number | undefined
+  /** The result of a task that has replaced another. `practice` keeps the answer to the old one. */
+  readonly found?: boolean | undefined
 }
 
 /** Changes one part of a lesson's record, and keeps what another tab has stored in the others. */
@@ -148,18 +174,21 @@ function record(
   save(`${KEY_PREFIX}${name} ${part}`, update, () => ({
     name: `answers-${name}.txt`,
     text: toText(),
-    isProgress: part !== 'practice' || typeof read(name).practice !== 'string',
+    isProgress: part !== 'practice' || typeof storedPractice(name) !== 'string',
   }))
 }
 
 function read(lesson: string, storage?: StorageArea): LessonRecord {
-  const { savedAt, answers, practice, practiceVersion } = Object(readJson(KEY_PREFIX + lesson, storage))
+  const { savedAt, answers, practice, practiceVersion, found } = Object(
+    readJson(KEY_PREFIX + lesson, storage),
+  )
   if (!Number.isFinite(savedAt) || !Array.isArray(answers)) return { savedAt: 0, answers: [], practice: '' }
   return {
     savedAt,
     answers: answers.map((answer) => (isStoredAnswer(answer) ? answer : null)),
     practice: typeof practice === 'boolean' || typeof practice === 'string' ? practice : '',
     practiceVersion: Number.isInteger(practiceVersion) ? practiceVersion : undefined,
+    found: typeof found === 'boolean' ? found : undefined,
   }
 }
 

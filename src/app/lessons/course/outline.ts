@@ -47,6 +47,8 @@ export function titleOf(name: string, messages: Messages): string {
 export interface Suggestions {
   readonly lesson: LessonEntry | undefined
   readonly practice: Practice | undefined
+  /** The main way on: a challenge of the lesson that was just completed, or of the same lesson as that practice. */
+  readonly challenge: Practice | undefined
 }
 
 /**
@@ -58,12 +60,13 @@ export function suggestNext(done: ReadonlySet<string>, last: string | null): Sug
   const isOpen = ({ name }: Practice | LessonEntry): boolean => !done.has(name)
   const index = LESSONS.findIndex((lesson) => isLast(lesson) || practiceOf(lesson).some(isLast))
   const fromLast = index < 0 ? LESSONS : [...LESSONS.slice(index), ...LESSONS.slice(0, index)]
-  return {
-    // Practice can be opened from a link, without its lesson.
-    lesson: [...LESSONS.slice(index + 1), ...LESSONS].find(isOpen),
-    practice: fromLast
-      .filter(({ name }) => done.has(name))
-      .flatMap(practiceOf)
-      .find(isOpen),
-  }
+  const open = fromLast
+    .filter(({ name }) => done.has(name))
+    .flatMap(practiceOf)
+    .filter(isOpen)
+  const own = LESSONS[index]?.challenges.map((name) => CHALLENGE_PREFIX + name)
+  const challenge = open.find(({ name }) => own?.includes(name))
+  // Practice can be opened from a link, without its lesson.
+  const lesson = [...LESSONS.slice(index + 1), ...LESSONS].find(isOpen)
+  return { lesson, challenge, practice: challenge ? undefined : open[0] }
 }

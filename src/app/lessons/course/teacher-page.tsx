@@ -10,6 +10,7 @@ import { ContentPage, LinkCard } from '../../content-page.tsx'
 import { PLAYLIST, updateRoute } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { printQuestion } from '../print-question.ts'
+import { CHALLENGE_PREFIX } from '../progress.ts'
 import { titleOf } from './outline.ts'
 import { Contents, courseRoute, PrintButton, place, useScrollToPlace } from './page-parts.tsx'
 
@@ -53,9 +54,9 @@ export function TeacherPage() {
                 <h4 {...place(`teach-${chapter.name}`)}>
                   {course.chapter(i + 1, course.chapters[chapter.name] ?? '')}
                 </h4>
-                {chapter.lessons.map(({ name }) => {
+                {chapter.lessons.map(({ name, challenges }) => {
                   const text = texts.get(name)?.[language]
-                  return text && <LessonNotes key={name} name={name} text={text} />
+                  return text && <LessonNotes key={name} name={name} challenges={challenges} text={text} />
                 })}
               </section>
             ))}
@@ -73,10 +74,11 @@ async function loadTexts(): Promise<TextsByLesson> {
 
 interface NotesProps {
   readonly name: string
+  readonly challenges: readonly string[]
   readonly text: LessonText
 }
 
-function LessonNotes({ name, text: { questions, notes } }: NotesProps) {
+function LessonNotes({ name, challenges, text: { questions, notes, practice, modelAnswer } }: NotesProps) {
   const messages = useMessages()
   const { teach } = messages.course
   const at = `teach-${name}`
@@ -116,6 +118,23 @@ function LessonNotes({ name, text: { questions, notes } }: NotesProps) {
               </li>
             ))}
           </ol>
+        </dd>
+        <dt>{messages.lessons.yourTurn}</dt>
+        <dd>
+          <ul>
+            {challenges.map((challenge) => (
+              <li key={challenge}>
+                <RouteLink to={{ lesson: CHALLENGE_PREFIX + challenge }}>
+                  {teach.challenge(titleOf(CHALLENGE_PREFIX + challenge, messages))}
+                </RouteLink>
+                {messages.challengeMessages[challenge]?.why}
+              </li>
+            ))}
+            <li>
+              <RouteLink to={{ lesson: name, at: `${questions.length + 1}-ask` }}>{practice}</RouteLink>
+              {modelAnswer}
+            </li>
+          </ul>
         </dd>
       </dl>
     </article>

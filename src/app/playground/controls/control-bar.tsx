@@ -21,6 +21,7 @@ import { rerunWithBaseline } from './baseline.ts'
 import { withProtocol, withSetting } from './changes.ts'
 import { lossAtCursor, lossEdits } from './loss.ts'
 import { SettingSlider } from './setting-slider.tsx'
+import { TaskSlider, taskSlider } from './task-slider.tsx'
 
 const LOSS_RANGE = { name: LOSS.name, minimum: LOSS.minimum, maximum: LOSS.maximum, step: 5 }
 
@@ -34,6 +35,7 @@ export function ControlBar({ run, folds, openSettings }: Props) {
   const t = useOpeningMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const progress = useRun(run, (state) => state.rerunProgress)
+  const { slider } = useStore(taskSlider)
   const [isOpen, setOpen] = useState(false)
   const toggle = useRef<HTMLButtonElement>(null)
   // A cluster of another size needs the room that the open settings take.
@@ -66,7 +68,7 @@ export function ControlBar({ run, folds, openSettings }: Props) {
       >
         <ProtocolSelect run={run} />
         <SizePresets run={run} onChoose={fold} />
-        <MainSlider run={run} />
+        {slider ? <TaskSlider run={run} slider={slider} /> : <MainSlider run={run} />}
         <LossSlider run={run} />
         <button type="button" className="chip quiet" title={t.header.change} onClick={openSettings}>
           <Icon name="tune" />

@@ -1,8 +1,10 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import { formatAnswers } from '../../../../src/app/lessons/answers.ts'
 import {
   answeredIn,
   answersName,
   earlierAnswers,
+  earlierPractice,
   recordAnswer,
   recordPractice,
   storedAnswers,
@@ -11,6 +13,8 @@ import {
 } from '../../../../src/app/lessons/course/answered.ts'
 import type { LessonState } from '../../../../src/app/lessons/lesson-state.ts'
 import type { Answer, AnswerForm, Lesson } from '../../../../src/lessons/lesson.ts'
+import { LESSONS } from '../../../../src/lessons/registry.ts'
+import { enLazy } from '../../../../src/locales/en-lazy.ts'
 import { writeLink } from '../../../../src/session/share/link.ts'
 import { retryPending, unsavedWork } from '../../../../src/session/storage.ts'
 
@@ -113,20 +117,17 @@ test('the closing exercise and the questions keep each other’s answers', () =>
 })
 
 test.each([
-  ['pause', 'yes-no', { practice: 'Yes, after 3 s' }, 'earlier'],
-  ['pause', 'yes-no', { practice: 'no' }, 'current'],
-  ['pause', 'yes-no', { practice: false }, 'current'],
-  ['growing', 'number', { practice: '0' }, 'unknown'],
-  ['growing', 'number', { practice: '0', practiceVersion: 1 }, 'earlier'],
-  ['clock', 'yes-no', { practice: 'I think so' }, 'current'],
-])('in %s (%s), the version of %j is %s until it is answered again', (name, kind, stored, version) => {
+  ['growing', { practice: false }, 'current'],
+  ['growing', { practice: '0' }, 'unknown'],
+  ['growing', { practice: '0', practiceVersion: 1 }, 'earlier'],
+  ['clock', { practice: 'I think so' }, 'current'],
+])('in %s, the version of %j is %s until it is answered again', (name, stored, version) => {
   stubStorage(JSON.stringify({ savedAt: 1, answers: [], ...stored }))
-  const lesson = { ...LESSON, practice: { check: { kind } } } as Lesson
-  const sheet = { ...SHEET, name, lesson }
+  const sheet = { ...SHEET, name }
   recordAnswer(sheet, { question: 0, phase: 'why', guesses: [[1]], outcomes: [] } as unknown as LessonState)
-  expect([storedPractice(name), storedPracticeVersion(name, lesson)]).toEqual([stored.practice, version])
+  expect([storedPractice(name), storedPracticeVersion(name)]).toEqual([stored.practice, version])
   recordPractice(sheet, 'None')
-  expect(storedPracticeVersion(name, lesson)).toBe('current')
+  expect(storedPracticeVersion(name)).toBe('current')
 })
 
 test('an answer to an earlier version of a question is kept apart, whatever is answered later', () => {
@@ -147,3 +148,29 @@ test('an answer to an earlier version of a question is kept apart, whatever is a
   expect(earlierAnswers('clock', lesson)).toEqual([null, old])
   expect(answeredIn('clock')).toMatchObject({ count: 2 })
 })
+
+test.each([
+  ['pause', { practice: 'Yes, n11' }, /only 3 seconds.*\nYour answer: Yes, n11$/],
+  ['pause', { practice: 'no' }, /only 2 seconds.*\nYour answer: No$/],
+  ['pause', { practice: 'Hardly', practiceVersion: 2 }, /only 2 seconds.*\nYour answer: Hardly$/],
+  ['learning', { practice: 'yes' }, /but at 2 seconds.*\nYour answer: Yes$/],
+  ['replicas', { practice: true }, /kept for 30 seconds.*\nYou did that task\.$/],
+])(
+  'in %s, %j stays with the task that it answered, whatever becomes of the new one',
+  async (name, stored, quoted) => {
+    stubStorage(JSON.stringify({ savedAt: 1, answers: [], ...stored }))
+    const [lesson, { en }] = await LESSONS.find((one) => one.name === name).load()
+    const [sheet, state] = [
+      { ...SHEET, name, lesson },
+      { question: 0, phase: 'why', guesses: [[1]], outcomes: [] },
+    ]
+    for (const result of ['', false, true]) {
+      if (result !== '') recordPractice(sheet, result)
+      recordAnswer(sheet, state)
+      expect(storedPractice(name)).toBe(result)
+      expect(
+        formatAnswers(lesson, en, state, enLazy, [], result, 'current', [], earlierPractice(name)),
+      ).toMatch(quoted)
+    }
+  },
+)

@@ -1,0 +1,24 @@
+/** The slider of a lesson's closing exercise, which takes the place of the protocol's. */
+import type { PracticeSlider } from '../../../lessons/lesson.ts'
+import { useRun } from '../../../model/use-run.ts'
+import type { RunProps } from '../../../session/session.ts'
+import { createStore } from '../../../session/store.ts'
+import { useOpeningMessages } from '../../../ui/messages.ts'
+import { rerunWithBaseline } from './baseline.ts'
+import { SettingSlider } from './setting-slider.tsx'
+
+export const taskSlider = createStore<{ readonly slider?: PracticeSlider | undefined }>({})
+
+export function TaskSlider({ run, slider }: RunProps & { readonly slider: PracticeSlider }) {
+  const { format } = useOpeningMessages()
+  const value = slider.valueIn(useRun(run, (state) => state.wantedScenario))
+  return (
+    <SettingSlider
+      range={slider.range}
+      canFollow={run.canPreview}
+      change={(next, gesture) => void rerunWithBaseline(run, () => slider.scenarioWith(next), gesture)}
+      value={Number.isNaN(value) ? slider.range.minimum : value}
+      describe={format.exactSeconds}
+    />
+  )
+}
