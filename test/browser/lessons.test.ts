@@ -159,7 +159,7 @@ test.describe('a lesson', () => {
   for (const { name, load } of LESSONS.filter(({ name }) => name in PLAYED))
     test(`"${name}" can be completed in both languages, and reports the run's outcomes`, async ({ page }) => {
       test.setTimeout(240_000)
-      const [{ questions, finalPicture }, texts] = await load()
+      const [{ questions, finalPicture, practice }, texts] = await load()
       await openPage(page, `/?lesson=${name}`)
       for (const [number, question] of questions.entries()) {
         // The later questions are asked in Chinese.
@@ -194,7 +194,7 @@ test.describe('a lesson', () => {
       }
       await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
       expect(await violations(page), 'in the closing exercise').toEqual([])
-      await reach(page, '.lesson-foot .quiet', 'Enter')
+      if (!practice.isOptional) await reach(page, '.lesson-foot .quiet', 'Enter')
       await expect(page.locator('.lesson-done')).toBeVisible()
       await expect(page.locator('.lesson-why')).toContainText(texts.zh.notes?.aim ?? 'no aim')
       await expect(page.getByRole('button', { name: '下一课' })).toBeVisible()
@@ -400,7 +400,7 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await page.getByRole('link', { name: 'One slow link' }).click()
   await expect(page.getByRole('heading', { name: 'One slow link' })).toBeVisible()
   await expect(page.locator('.chip'), 'its run has begun').toContainText('SWIM')
-  await expect.poll(async () => (await call(page, 'state')).tick).toBe(100)
+  await expect.poll(async () => (await call(page, 'state')).tick).toBe(1000)
   await call(page, 'act', { kind: 'latency', to: '3', minTicks: 100, maxTicks: 100 })
   await call(page, 'step', 20)
   const standing = page.locator('.lesson-place > [role=status]')

@@ -167,10 +167,11 @@ export const lifeguard: Challenge = {
     protocol: 'swim',
     nodes: NODES,
     seed: 7,
-    params: { dialect: 'memberlist', acquainted: true, ...NO_LIFEGUARD },
+    params: { dialect: 'memberlist', ...NO_LIFEGUARD },
   },
   viewState: { view: 'graph' },
-  startTick: 100,
+  // The last join is known to all only after an exchange of whole lists.
+  startTick: 1000,
   roundsPerSecond: 2,
   par: 1,
   takesOneFault: true,
