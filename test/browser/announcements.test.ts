@@ -64,3 +64,10 @@ test('after a rerun, only what the next step passes is announced', async ({ page
   await expect(region(page)).toContainText('round 25')
   await expect(region(page)).not.toContainText('n3 was killed')
 })
+
+test('Why? moves the focus to the explanation, so that it is read', async ({ page }) => {
+  await page.goto('/?lesson=rumour')
+  await page.getByRole('button', { name: 'Run without a prediction' }).click()
+  await page.getByRole('button', { name: 'Why?' }).press('Enter')
+  await expect(page.locator('.lesson-why')).toBeFocused()
+})

@@ -5,7 +5,8 @@ import { LESSONS } from '../../src/lessons/registry.ts'
 import { loadAllMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { combinations } from '../support/sample.ts'
-import { expect, test } from './fixture.ts'
+import { expect, test, waitForTypeface } from './fixture.ts'
+import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
 import { outcomeOf } from './lesson-outcome.ts'
 
 const INPUTS = '.choice-answer, .nodes-guess button:enabled, .number-guess input, .drawing'
@@ -62,7 +63,9 @@ for (const language of LANGUAGES)
         const inputs = page.locator(INPUTS)
         const skip = page.locator('.lesson-foot:has([role=status]) .quiet')
         const result = page.locator('.lesson-happened')
+        await watchCanvasTexts(page)
         await page.goto(`/?lesson=${name}`)
+        await waitForTypeface(page)
         for (const [at, question] of questions.entries()) {
           const { form, offersSliders } = question
           const text = texts[language].questions[at]
@@ -86,6 +89,7 @@ for (const language of LANGUAGES)
           await expect(result).toHaveText(fillFigures(text.happened, outcomeOf(question).figures, t))
           await expectInSight(result.or(page.locator('.lesson-reply')).or(prime))
           expect(await stage.boundingBox(), 'with the result').toEqual(box)
+          await expect.poll(() => illegibleTexts(page)).toEqual([])
 
           await prime.tap()
           await expectInSight(stage.or(page.locator('.lesson-why h3')))

@@ -207,7 +207,9 @@ function stepClass(step: number, current: number): string | undefined {
 /** Mounts with each phase and moves the focus to the card, for screen reader and keyboard users. */
 function PhaseFocus({ card }: { readonly card: RefObject<HTMLElement | null> }) {
   useEffect(() => {
-    card.current?.focus({ preventScroll: true })
+    // A screen reader has read the card already, and may not read it again for the explanation.
+    const target = card.current?.querySelector<HTMLElement>('.lesson-why[tabindex]') ?? card.current
+    target?.focus({ preventScroll: true })
     const why = card.current?.querySelector('.next-steps .prime, .lesson-why')
     if (why) readFrom(why, why)
     else {

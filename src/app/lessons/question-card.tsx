@@ -79,7 +79,7 @@ export function QuestionCard({ run, question, texts, session, state, earlier }: 
         <p className="lesson-happened">{keepUnits(lessons.didNotHappen(question.lastRound))}</p>
       )}
       {phase === 'why' && texts.why !== '' && (
-        <div className="lesson-why">
+        <div className="lesson-why" tabIndex={-1}>
           <h3>{lessons.because}</h3>
           <p>{texts.why}</p>
           {texts.source !== '' && <p className="note">{lessons.source(texts.source)}</p>}
