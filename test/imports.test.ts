@@ -55,6 +55,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'locales',
     'node:',
     'commander',
+    'tinyglobby',
     'tinypool',
     'sirv',
     '@polka',

@@ -48,6 +48,9 @@ const EditPane = lazy(
     prefetch: false,
   },
 )
+const ScriptFileButtons = lazy(
+  async () => (await import('./playground/script/script-files.tsx')).ScriptFileButtons,
+)
 const PAGE_COMPONENTS = {
   lessons: lazy(async () => (await import('./lessons/lessons-page.tsx')).LessonsPage, DialogLoading),
   worksheet: lazy(async () => (await import('./lessons/exercises/worksheet.tsx')).Worksheet, DialogLoading, {
@@ -139,7 +142,9 @@ export function App({ run }: RunProps) {
                 line={editing.line}
                 isPrimary={lesson === null}
                 onRun={() => main.current?.scrollIntoView({ block: 'center' })}
-              />
+              >
+                <ScriptFileButtons run={run} />
+              </EditPane>
             </TasksContext>
           )}
           <main ref={main} tabIndex={-1}>

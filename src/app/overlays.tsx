@@ -17,6 +17,7 @@ import { Toast } from './notices/toast.tsx'
 import { FaultDialog, type FaultDialogTarget } from './playground/faults/fault-dialog.tsx'
 import { asksForLogs, closeLogsDialog, logRequest } from './playground/logs/log-request.ts'
 import { LogsForm } from './playground/logs/logs-dialog.tsx'
+import { useLabRoute } from './playground/script/open-lab.ts'
 import { SettingsForm } from './playground/settings/settings-form.tsx'
 import { SharePanel } from './playground/share/share-panel.tsx'
 import { shareRequest } from './playground/share/share-request.ts'
@@ -51,6 +52,7 @@ export function Overlays({ run, open, cut, close }: Props) {
     if (navigations > 0) closeShare()
   }, [navigations])
   useEffect(() => experimentRequest.watch(() => void openRequestedExperiment(run)), [run])
+  useLabRoute(run)
   const { simulation } = useShown(run)
   useEffect(() => {
     // Logs that are dropped on these dialogs would leave them acting on a run that is out of sight.

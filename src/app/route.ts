@@ -13,6 +13,9 @@ const ALL_PAGES = [...PAGES, 'worksheet'] as const
 /** The value of `at` that opens the playlist editor beside the user's run. */
 export const PLAYLIST = 'playlist'
 
+/** The value of `at` that opens the lab. The address then names the lab's run instead. */
+export const LAB = 'lab'
+
 export interface Route {
   readonly page: (typeof ALL_PAGES)[number]
   /** The lesson, challenge or task that is open in the playground. */

@@ -1,12 +1,12 @@
 #!/usr/bin/env node
-/** The entry point of the `gossip-playground` command. Its worker threads load this file too. */
+/** The entry point of the `gossip-playground` command. Its worker threads and child processes load this file too. */
 import { fileURLToPath } from 'node:url'
 import { isMainThread } from 'node:worker_threads'
 import { EXIT_INTERRUPTED } from './errors.ts'
 import { runCli } from './program.ts'
 import { serveShard } from './threads.ts'
 
-// The tasks of the thread pools.
+// The tasks of the pools.
 export { gradeScript } from '../experiments/grading/grade.ts'
 export { runSweepTask } from '../experiments/sweep/task.ts'
 
@@ -28,6 +28,8 @@ async function main(): Promise<void> {
   })
 }
 
+const isPoolProcess = process.send !== undefined && process.env.TINYPOOL_WORKER_ID !== undefined
+
 // Not awaited: lazily loaded chunks import this module, and would deadlock on a top-level await.
-if (isMainThread) void main()
-else serveShard()
+if (!isMainThread) serveShard()
+else if (!isPoolProcess) void main()

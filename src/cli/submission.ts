@@ -1,27 +1,22 @@
-/** Reads a student's file for the `grade` command: a script, or a scenario that holds one. */
+/** Reads a student's file for the `grade` command: a script, or a scenario or link that holds one. */
 import { decodeText } from '../formats/encoding.ts'
 import { readScenarioFile } from '../formats/reader.ts'
+import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
 import { TASK_PROTOCOL } from '../lessons/tasks.ts'
-import { CUSTOM_PROTOCOL, MAX_KINDS, MAX_SCRIPT_LENGTH } from '../sim/core/custom-protocol.ts'
+import { readFragment } from '../session/share/link.ts'
+import { CUSTOM_PROTOCOL, EMPTY_DECLARATION, MAX_SCRIPT_LENGTH } from '../sim/core/custom-protocol.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
-import { sentKinds } from '../sim/script/sent-kinds.ts'
 import { compileErrorOf } from './compile-script.ts'
 import type { Context } from './context.ts'
 import { CliError, unwrap } from './errors.ts'
 import { readBytes } from './input.ts'
+import { isFolder } from './paths.ts'
 
 /** @throws a `CliError` if the file cannot be tested. */
 export async function loadSubmission(path: string, isTask: boolean, context: Context): Promise<Scenario> {
-  const decoded = decodeText(unwrap(await readBytes(path, context, false)))
-  if (!decoded.ok) throw new CliError('The file is not readable text. Save it as plain text in UTF-8.')
-  const text = decoded.value
-  if (text.trim() === '') throw new CliError('The file is empty.')
   const protocol = isTask ? TASK_PROTOCOL : CUSTOM_PROTOCOL
-  const isScenario = /\.jsonc?$/i.test(path) || /^\s*\{\s*"/.test(text)
-  const scenario = isScenario
-    ? unwrap(readScenarioFile(text, LOCAL_REGISTRY)).scenario
-    : scenarioWith(text.replace(/\r\n?/g, '\n'), protocol)
+  const scenario = scenarioIn(await readText(path, context), path, protocol)
   if (!scenario.code) throw new CliError('The scenario has no script.')
   const compileError = compileErrorOf(scenario)
   if (compileError) throw new CliError(compileError)
@@ -32,11 +27,41 @@ export async function loadSubmission(path: string, isTask: boolean, context: Con
   return scenario
 }
 
+/** Whether a file is meant as a script, unlike a report that was handed in with it. */
+export async function isSubmission(path: string, context: Context): Promise<boolean> {
+  if (hasScriptName(path)) return true
+  const text = await readText(path, context).catch(() => '')
+  // A report may quote the code.
+  if (/\.(md|tex|rtf)$/i.test(path)) return holdsLink(text)
+  return looksLikeScript(text) || holdsLink(text) || /"code"\s*:\s*\{/.test(text)
+}
+
+async function readText(path: string, context: Context): Promise<string> {
+  if (isFolder(path)) throw new CliError('The folder has no files.')
+  if (/\.(zip|rar|7z|tar|t?gz)$/i.test(path)) throw new CliError('This is an archive. Unpack it first.')
+  const decoded = decodeText(unwrap(await readBytes(path, context, false)))
+  if (!decoded.ok) throw new CliError('The file is not readable text. Save it as plain text in UTF-8.')
+  if (decoded.value.trim() === '') throw new CliError('The file is empty.')
+  return decoded.value
+}
+
+/** A script may have a link in a comment. */
+function holdsLink(text: string): boolean {
+  return /(#|%(25)*23)run(=|%|&#)/i.test(text) && !looksLikeScript(text)
+}
+
+function scenarioIn(text: string, path: string, protocol: string): Scenario {
+  if (/\.jsonc?$/i.test(path) || /^\s*\{\s*"/.test(text))
+    return unwrap(readScenarioFile(text, LOCAL_REGISTRY)).scenario
+  if (holdsLink(text)) return unwrap(readFragment(text, LOCAL_REGISTRY)).scenario
+  if (/^\s*(<|%PDF|https?:)/.test(text))
+    throw new CliError('The file is not a script, and has no link to a run.')
+  return scenarioWith(withUnixLineEndings(text), protocol)
+}
+
 function scenarioWith(text: string, protocol: string): Scenario {
   if (text.length > MAX_SCRIPT_LENGTH)
     throw new CliError(`The script is longer than the limit of ${MAX_SCRIPT_LENGTH} characters.`)
-  const declares = protocol === CUSTOM_PROTOCOL ? { messages: sentKinds(text) } : undefined
-  if (declares && declares.messages.length > MAX_KINDS)
-    throw new CliError(`The script sends more than ${MAX_KINDS} kinds of message.`)
+  const declares = protocol === CUSTOM_PROTOCOL ? EMPTY_DECLARATION : undefined
   return unwrap(readScenario({ protocol, code: { text, declares } }, LOCAL_REGISTRY))
 }

@@ -4,18 +4,52 @@ import type { Messages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
 import { ABSENT, beliefName } from '../sim/core/belief.ts'
 import { clockAt } from '../sim/core/clock.ts'
+import type { Action } from '../sim/core/fault.ts'
+import { inMemberSet } from '../sim/core/member-set.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
 
 /** Says which cluster ran, and what went wrong in it. */
 export function describeFailingCase(failure: FailingCase, t: Messages): string {
-  const { nodes, actions, params } = failure.scenario
-  const { grading } = t.ownText
+  const { scenario, finding } = failure
+  const when = t.format.exactSeconds(clockAt(finding.tick, scenario.params))
+  return t.ownText.grading.failingCase(
+    scenario.nodes,
+    describeFaults(scenario, t),
+    when,
+    describeFinding(failure, t),
+  )
+}
+
+function describeFaults({ actions, nodes, params }: Scenario, t: Messages): string[] {
+  const { faults } = t.ownText.grading
   const timeOf = (tick: number): string => t.format.exactSeconds(clockAt(tick, params))
-  const faults = (['kill', 'freeze', 'loss'] as const).flatMap((kind) => {
-    const ofKind = actions.filter((action) => action.kind === kind)
-    const names = ofKind.map(({ node }) => nodeName(Number(node)))
-    return ofKind[0] ? [grading.faults[kind](names, timeOf(ofKind[0].at))] : []
+  const keyOf = (action: Action): string => JSON.stringify({ ...action, node: null })
+  return actions.flatMap((action) => {
+    // Actions that differ only in their node share a clause.
+    const alike = actions.filter((other) => keyOf(other) === keyOf(action))
+    if (alike[0] !== action) return []
+    const names = alike.map(({ node }) => nodeName(Number(node)))
+    const from = timeOf(action.at)
+    const until = timeOf(action.at + Number(action.forTicks))
+    switch (action.kind) {
+      case 'kill':
+      case 'freeze':
+      case 'restart':
+        return faults[action.kind](names, from)
+      case 'offset':
+        return faults.offset(names, t.format.exactSeconds(Number(action.aheadMs)))
+      case 'loss': {
+        const loss = faults.loss(Number(action.percent))
+        return action.forTicks ? faults.during(loss, from, until) : loss
+      }
+      case 'partition': {
+        const side = [...Array(nodes).keys()].filter((node) => inMemberSet(String(action.members), node))
+        return faults.during(faults.partition(side.map(nodeName)), from, until)
+      }
+      default:
+        return []
+    }
   })
-  return grading.failingCase(nodes, faults, timeOf(failure.finding.tick), describeFinding(failure, t))
 }
 
 function describeFinding({ finding, scenario: { params } }: FailingCase, t: Messages): string {
@@ -26,7 +60,10 @@ function describeFinding({ finding, scenario: { params } }: FailingCase, t: Mess
     case 'error':
       return findings.error(node, t.code.diagnostic(finding.diagnostic))
     case 'storm':
-      return findings.storm(finding.limit)
+    case 'memory':
+      return findings[finding.code](finding.limit)
+    case 'traffic':
+      return findings.traffic(node, finding.limit)
     case 'fanout':
     case 'few-peers':
       return findings[finding.code](node, finding.actual, finding.expected)

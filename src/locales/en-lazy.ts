@@ -10,6 +10,7 @@ import { enCourse } from './en/course.ts'
 import { enErrors } from './en/errors.ts'
 import { enExercises, enExerciseTitles } from './en/exercises.ts'
 import { enExperiments } from './en/experiments.ts'
+import { enLab } from './en/lab.ts'
 import { enLogFindings } from './en/log-findings.ts'
 import { enLogs } from './en/logs.ts'
 import { enMeasure } from './en/measure.ts'
@@ -40,6 +41,7 @@ export const enLazy = {
   codeWarning: enCodeWarning(format),
   codeNames: enBuiltins,
   codeMessages: enKeywords,
+  lab: enLab,
   ownText: enScriptTests(format),
 }
 

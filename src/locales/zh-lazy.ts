@@ -11,6 +11,7 @@ import { zhCourse } from './zh/course.ts'
 import { zhErrors } from './zh/errors.ts'
 import { zhExercises, zhExerciseTitles } from './zh/exercises.ts'
 import { zhExperiments } from './zh/experiments.ts'
+import { zhLab } from './zh/lab.ts'
 import { zhLogFindings } from './zh/log-findings.ts'
 import { zhLogs } from './zh/logs.ts'
 import { zhMeasure } from './zh/measure.ts'
@@ -41,5 +42,6 @@ export const zhLazy: Messages = {
   codeWarning: zhCodeWarning(format),
   codeNames: zhBuiltins,
   codeMessages: zhKeywords,
+  lab: zhLab,
   ownText: zhScriptTests(format),
 }

@@ -3,7 +3,7 @@
  * user action goes through it.
  */
 
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
+import { scenarioDeclaration, withUndeclaredKinds } from '../sim/core/custom-protocol.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import type { InputError, Result } from '../sim/core/result.ts'
 import { type Action, type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
@@ -247,7 +247,8 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
       return store.get().replay ?? player
     },
     get protocol() {
-      return scenarioDeclaration(store.get().scenario, registry)
+      const declared = scenarioDeclaration(store.get().scenario, registry)
+      return withUndeclaredKinds(declared, cursor.recording.trace.undeclaredKinds)
     },
     get kind() {
       return store.get().replay ? 'incident' : cursor.recording.kind

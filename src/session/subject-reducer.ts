@@ -6,7 +6,7 @@ export interface Followed {
   readonly stamp: number
   /** Follow the member's first stamp at or after this value. */
   readonly next?: true
-  /** In a large cluster: follow the member's first stamp after this round, whatever `stamp` is. */
+  /** In a large cluster or a link: follow the member's first stamp after this round, whatever `stamp` is. */
   readonly round?: number
 }
 

@@ -59,7 +59,7 @@ test('the editor completes and explains built-in names, and marks errors in plac
     'A list with the same number for each member.',
   )
   expect(await violations(page)).toEqual([])
-  await page.keyboard.press('Enter')
+  await page.keyboard.press('Tab')
   await page.keyboard.type('(0)\nlet beliefs = memberList')
   await expect(page.getByRole('option', { name: 'memberList', selected: true })).toBeVisible()
   await page.keyboard.press('Enter')
@@ -81,6 +81,18 @@ test('the editor completes and explains built-in names, and marks errors in plac
   await page.keyboard.type('0')
   await expect(error).toHaveCount(0)
   await expect(page.getByText('The script is ready to run.')).toBeVisible()
+})
+
+test('Enter never accepts a suggestion', async ({ page }) => {
+  await startTyping(page)
+  for (const line of ['body.value', 'body.ts']) {
+    await page.keyboard.type(line)
+    await expect(page.getByRole('listbox', { name: 'Suggestions' })).toBeVisible()
+    // A list that has only just opened ignores the keys.
+    await page.clock.setFixedTime((await page.evaluate(() => Date.now())) + 1000)
+    await page.keyboard.press('Enter')
+  }
+  expect(await lines(page)).toEqual(['body.value', 'body.ts', ''])
 })
 
 test('search and replace are translated, and can be undone', async ({ page }) => {

@@ -1,7 +1,9 @@
 /** Writing a protocol: the editor beside the cluster, its problems, crashes and output. */
+
+import { runScenario } from '../../src/experiments/run.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
-import { STARTER_SCRIPT } from '../../src/views/code/editor/custom-script.ts'
+import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
 import { violations } from './axe.ts'
 import { openEditor } from './editor.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
@@ -71,16 +73,16 @@ test('the starter detects a crash, and its output follows the cursor', async ({ 
   await expect(lines).toHaveCount(0)
 })
 
-test('old errors go, a warning stops nothing, and an invalid kind is not ready to run', async ({ page }) => {
+test('old errors go, and a warning stops nothing', async ({ page }) => {
   await openScript(page)
   await openEditor(page)
   const ready = page.getByText('The script is ready to run.')
-  for (const text of ['let x = 1', 'let y = z', STARTER_SCRIPT.replace("'push'", "'no good'")]) {
+  for (const text of ['let x = 1', 'let y = z', STARTER_SCRIPT.replace("'push'", 'noGood')]) {
     await write(page, text)
     await expect(button(page, 'Run this')).toBeDisabled()
     await expect(ready).toHaveCount(0)
   }
-  await expect(problems(page)).toHaveText([/no good/])
+  await expect(problems(page)).toHaveText([/noGood/])
   await write(page, STARTER_SCRIPT.replace('onMessage', 'onMesage'))
   await expect(problems(page)).toHaveText([/onMesage is never called/])
   await expect(page.locator('.cm-lintRange-warning')).toHaveText('onMesage')
@@ -90,15 +92,13 @@ test('old errors go, a warning stops nothing, and an invalid kind is not ready t
   await expect(problems(page)).toHaveCount(0)
 })
 
-test('the editor declares the kinds that are sent, and offers counters', async ({ page }) => {
-  await openScript(page)
-  await openEditor(page)
-  await write(page, STARTER_SCRIPT.replace("'push'", "self > 2 ? 'ping-req' : 'ack'"))
-  await page.getByLabel('The member list holds').selectOption('counters')
-  await button(page, 'Run this').click()
-  await expect
-    .poll(async () => (await runningCode(page))?.declares)
-    .toMatchObject({ stamp: 'heartbeat', messages: ['ping-req', 'ack'] })
+test('a computed kind is shown by its name, and the workers agree with one thread', async ({ page }) => {
+  await openScript(page, STARTER_SCRIPT.replace("'push'", "'hello ' + self % 2"))
+  await call(page, 'seek', 40)
+  const { scenario, digest } = readFragment(new URL(await call(page, 'link')).hash, LOCAL_REGISTRY).value
+  expect(digest).toBe(runScenario(scenario, 4).digest)
+  await button(page, 'Next step').click()
+  await expect(page.locator('main')).toContainText(/hello [01]/)
 })
 
 test('the first crash pauses the run and marks its line, in the editor and the debugger', async ({

@@ -1,6 +1,6 @@
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { PROTOCOL_LISTINGS } from '../../src/sim/script/listings/registry.ts'
-import { STARTER_SCRIPT } from '../../src/views/code/editor/custom-script.ts'
+import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
 
 /** A named scenario for each protocol: built in, as a script, and the user's own. */
 export const EVERY_PROTOCOL = [

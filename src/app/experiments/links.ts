@@ -46,6 +46,9 @@ export function trialUrl(plan: SweepPlan, cell: number, trial: number, registry:
 /** Returns the next update of the trial's node, assuming no faults until then. */
 export function trialUpdateOf({ scenario, tick, node }: SweepTrial, registry: Registry): Followed | null {
   if (node === null) return null
-  const counts = scenarioDeclaration(scenario, registry).stamp === 'heartbeat'
+  const { stamp } = scenarioDeclaration(scenario, registry)
+  // What a script stores cannot be predicted.
+  if (stamp === 'number') return { member: node, stamp: 0, next: true, round: SETTLED_ROUNDS }
+  const counts = stamp === 'heartbeat'
   return { member: node, stamp: counts ? SETTLED_ROUNDS + 1 : clockAt(tick, scenario.params), next: true }
 }

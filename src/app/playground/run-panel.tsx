@@ -79,7 +79,7 @@ export function RunPanel({ run }: RunProps) {
       {hasTwoParts && isFollowing && <hr />}
       <div className="run-panel">
         {isEditing && <PlaylistEditor run={run} />}
-        {hasScript && <ScriptPanel run={run} />}
+        {hasScript && <ScriptPanel key={run.protocol.name} run={run} />}
         {selected === null ? (
           now
         ) : (

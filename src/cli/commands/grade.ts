@@ -2,39 +2,33 @@
 import { availableParallelism } from 'node:os'
 import { Command, Option } from 'commander'
 import { Tinypool } from 'tinypool'
-import { type Figures, type Grade, gradeScript } from '../../experiments/grading/grade.ts'
+import { gradeScript } from '../../experiments/grading/grade.ts'
+import { BASIC_TESTS, LAB_TESTS, type LabTest } from '../../experiments/grading/test-names.ts'
 import type { OnProgress } from '../../experiments/progress.ts'
-import { describeFailingCase } from '../../formats/describe-grade.ts'
 import { TASKS } from '../../lessons/tasks.ts'
 import { enTasks } from '../../locales/en/code-tasks.ts'
-import { loadAllMessages, type Messages } from '../../locales/index.ts'
+import { loadAllMessages } from '../../locales/index.ts'
 import { showControls } from '../../sim/core/control-characters.ts'
+import { findSubmissions } from '../class-folder.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_FAILURE } from '../errors.ts'
-import { countOption } from '../options.ts'
+import { type Row, rowOf, saveFailures, tableOf, ungradedRow } from '../grade-report.ts'
+import { countOption, parseDecimal, seedOption } from '../options.ts'
 import { alignColumns, examples, printReport } from '../output.ts'
 import { withProgress } from '../progress-bar.ts'
 import { loadSubmission } from '../submission.ts'
 
 interface Options {
   readonly task?: string
+  readonly tests?: readonly LabTest[]
+  readonly seed: number
+  readonly failures?: string
   readonly json?: boolean
   readonly jobs: number
   readonly timeout: number
 }
 
-interface Row {
-  readonly file: string
-  readonly passed: boolean
-  /** Why the first test failed, or why none could run. */
-  readonly reason: string | null
-  readonly tests: readonly {
-    readonly name: string
-    readonly status: string
-    readonly reason: string | null
-  }[]
-  readonly figures: Figures | null
-}
+const MAX_TIMEOUT_MS = 86_400_000
 
 export function gradeCommand(context: Context): Command {
   const tasks = alignColumns(TASKS.map(({ name }) => [`  ${name}`, enTasks[name]?.title ?? '']))
@@ -43,53 +37,89 @@ export function gradeCommand(context: Context): Command {
     .description(
       'Test each script as a protocol of its own, or as the fix for a coding task. Prints a row for each, and fails if any script does.',
     )
-    .argument('<file...>', 'scripts, or scenarios that hold one')
+    .argument('<file...>', 'scripts, scenarios or files with a link; or folders of them')
     .addOption(
       new Option('--task <name>', 'the coding task that they solve').choices(TASKS.map(({ name }) => name)),
     )
+    .addOption(
+      new Option(
+        '--tests <names>',
+        `all, or some of ${LAB_TESTS.join(',')} (default: the first ${BASIC_TESTS.length})`,
+      )
+        .argParser(parseTests)
+        .conflicts('task'),
+    )
+    .addOption(seedOption().conflicts('task'))
+    .option('--failures <folder>', 'save each failure as a run that the page opens at its moment')
     .option('--json', 'print every test and figure as JSON')
     .addOption(
-      countOption('jobs', 'threads', { default: Math.min(8, availableParallelism()), maximum: 1024 }),
+      countOption('jobs', 'scripts at a time', {
+        default: Math.min(8, availableParallelism()),
+        maximum: 1024,
+      }),
     )
-    .addOption(countOption('timeout', 'seconds that one script may take', { default: 60, maximum: 86_400 }))
+    .option('--timeout <time>', 'how long one script may take, in seconds or with a unit', parseTimeout, 60)
     .addHelpText('after', ['', 'Tasks:', ...tasks].join('\n'))
-    .addHelpText('after', examples('grade submissions/*.js', 'grade --task undead --json fixes/*.js'))
-    .action(async (files: readonly string[], options: Options) => {
+    .addHelpText(
+      'after',
+      examples(
+        'grade submissions/*.js',
+        'grade --tests all --seed 2718 --failures failed submissions',
+        'grade --task undead --json fixes/*.js',
+      ),
+    )
+    .action(async (paths: readonly string[], options: Options) => {
+      const files = await findSubmissions(paths, context)
       const rows = await withProgress(context, (onProgress) =>
         gradeFiles(files, options, context, onProgress),
       )
       const failed = rows.filter(({ passed }) => !passed).length
-      if (options.json) printReport(context, { task: options.task ?? null, scripts: rows })
-      else context.stdout(`${tableOf(rows).join('\n')}\n`)
+      if (options.json)
+        printReport(context, { task: options.task ?? null, seed: options.seed, scripts: rows })
+      else printTable(rows, context)
+      if (options.failures !== undefined) saveFailures(rows, options.failures)
       if (failed > 0) throw new CliError(`${failed} of ${rows.length} failed.`, EXIT_FAILURE)
     })
 }
 
+function printTable(rows: readonly Row[], context: Context): void {
+  const warnings = rows.flatMap((row) =>
+    row.warnings.map(({ message }) => showControls(`${row.file}: ${message}`)),
+  )
+  context.stdout(`${tableOf(rows).join('\n')}\n`)
+  if (warnings.length > 0) context.stdout(`\n${warnings.join('\n')}\n`)
+}
+
 async function gradeFiles(
   files: readonly string[],
-  { task, jobs, timeout }: Options,
+  { task, tests, seed, jobs, timeout }: Options,
   context: Context,
   onProgress?: OnProgress,
 ): Promise<Row[]> {
   const t = await loadAllMessages('en')
   const threads = Math.min(jobs, files.length)
   const filename = context.workerFile
+  // A thread that runs out of memory can end the whole process, so the scripts run in child processes.
   const pool = filename
-    ? new Tinypool({ filename, name: 'gradeScript', minThreads: threads, maxThreads: threads })
+    ? new Tinypool({
+        filename,
+        name: 'gradeScript',
+        runtime: 'child_process',
+        serialization: 'advanced',
+        env: process.env as Record<string, string>,
+        minThreads: threads,
+        maxThreads: threads,
+      })
     : null
   const gradeFile = async (file: string): Promise<Row> => {
     try {
-      const request = { scenario: await loadSubmission(file, task !== undefined, context), task }
-      const signal = AbortSignal.timeout(timeout * 1000)
-      return rowOf(file, pool ? await pool.run(request, { signal }) : gradeScript(request), t)
+      const scenario = await loadSubmission(file, task !== undefined, context)
+      const request = { scenario, task, tests, seed }
+      const signal = AbortSignal.timeout(Math.round(timeout * 1000))
+      return rowOf(file, scenario, pool ? await pool.run(request, { signal }) : gradeScript(request), t)
     } catch (error) {
-      // Whatever happens to one script or its thread, the others are still graded.
-      const { name, message } = error as Error
-      const reason =
-        name === 'AbortError'
-          ? `The tests took more than ${timeout} s. To allow more, raise --timeout.`
-          : message
-      return { file, passed: false, reason, tests: [], figures: null }
+      // Whatever happens to one script or its process, the others are still graded.
+      return ungradedRow(file, describeAbort(error as Error, timeout))
     }
   }
   const rows: Row[] = []
@@ -107,37 +137,28 @@ async function gradeFiles(
   return rows
 }
 
-function rowOf(file: string, grade: Grade, t: Messages): Row {
-  const tests = grade.tests.map(({ name, status, failure }) => ({
-    name,
-    status,
-    reason: failure ? describeFailingCase(failure, t).replaceAll('\u00a0', ' ') : null,
-  }))
-  const reason = tests.find(({ status }) => status === 'failed')?.reason ?? null
-  return { file, passed: grade.passed, reason, tests, figures: grade.figures }
+function describeAbort({ name, message }: Error, timeout: number): string {
+  if (name === 'AbortError') return `The tests took more than ${timeout} s. To allow more, raise --timeout.`
+  return message === 'Worker exited unexpectedly'
+    ? 'The process that ran the tests died, probably for lack of memory.'
+    : message
 }
 
-const HEADINGS = [
-  'File',
-  'Result',
-  'Tests',
-  'Detection',
-  'Messages/node/s',
-  'False positives (10% loss)',
-  'Reason',
-]
+/** Returns the tests in the lab's order. A repeated option adds to the earlier ones. */
+function parseTests(text: string, earlier: readonly LabTest[] = []): LabTest[] {
+  const names = text.toLowerCase().match(/[^\s,]+/g) ?? ['']
+  const unknown = names.find((name) => name !== 'all' && !LAB_TESTS.some((test) => test === name))
+  if (unknown !== undefined)
+    throw new CliError(
+      `There is no test called "${unknown}". --tests takes all, or some of ${LAB_TESTS.join(',')}.`,
+    )
+  return LAB_TESTS.filter((test) => names.includes('all') || names.includes(test) || earlier.includes(test))
+}
 
-/** Leaves out the empty columns: a task has no figures. */
-function tableOf(rows: readonly Row[]): string[] {
-  const cells = rows.map(({ file, passed, reason, tests, figures }) => [
-    showControls(file),
-    passed ? 'pass' : 'FAIL',
-    tests.length > 0 ? `${tests.filter(({ status }) => status === 'passed').length}/${tests.length}` : '',
-    typeof figures?.detectionMs === 'number' ? `${(figures.detectionMs / 1000).toFixed(2)} s` : '',
-    figures?.messagesPerNodePerSecond.toFixed(1) ?? '',
-    String(figures?.falsePositivesWithLoss ?? ''),
-    showControls(reason ?? ''),
-  ])
-  const isUsed = HEADINGS.map((_, column) => cells.some((row) => row[column] !== ''))
-  return alignColumns([HEADINGS, ...cells].map((row) => row.filter((_, column) => isUsed[column])))
+/** Returns seconds. */
+function parseTimeout(text: string): number {
+  const ms = parseDecimal(text, { unit: 'ms', bareUnit: 's', minimum: 1000, maximum: MAX_TIMEOUT_MS })
+  if (ms === null)
+    throw new CliError(`--timeout must be a time from 1 s to 24 h, such as 30s, not "${text}".`)
+  return ms / 1000
 }

@@ -1,17 +1,39 @@
 /** Grades a script by what its cluster does. The page and the `grade` command share this. */
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { accuracy, CALM, crash, crashes, join, ONE_CRASH } from './membership-tests.ts'
+import {
+  accuracy,
+  CALM,
+  crash,
+  crashes,
+  join,
+  LOSSY,
+  MEMBERSHIP_TESTS,
+  ONE_CRASH,
+} from './membership-tests.ts'
 import { SYMPTOM_TESTS } from './symptom-tests.ts'
-import { type Finding, runSetup, type Setup, type Test, TestFailure, type TestRun } from './test-run.ts'
+import { BASIC_TESTS, type LabTest } from './test-names.ts'
+import {
+  type Finding,
+  runSetup,
+  type Setup,
+  type SharedStart,
+  type Test,
+  TestFailure,
+  type TestRun,
+} from './test-run.ts'
 
 export interface GradeRequest {
   /** Contains the script. */
   readonly scenario: Scenario
   /** The coding task that the script solves. Without one, it is a protocol of its own. */
   readonly task?: string
+  /** The tests of a protocol of its own. Defaults to the basic ones. */
+  readonly tests?: readonly LabTest[]
+  /** Varies the faults and the nodes' random choices. */
+  readonly seed?: number
 }
 
-type TestName = 'symptom' | 'join' | 'accuracy' | 'crash' | 'crashes' | 'loss'
+type TestName = 'symptom' | LabTest
 
 /** What went wrong, and the run that shows it. */
 export interface FailingCase {
@@ -19,9 +41,9 @@ export interface FailingCase {
   readonly finding: Finding
 }
 
-interface TestResult {
+export interface TestResult {
   readonly name: TestName
-  readonly status: 'passed' | 'failed' | 'skipped'
+  readonly status: 'passed' | 'failed' | 'skipped' | 'pending'
   readonly failure?: FailingCase
 }
 
@@ -39,38 +61,58 @@ export interface Figures {
 export interface Grade {
   readonly passed: boolean
   readonly tests: readonly TestResult[]
-  /** Null for a task, and if the tests ended early. */
+  /** Null for a task, and if the script cannot complete the runs. */
   readonly figures: Figures | null
 }
 
-const LOSSY: Setup = { ...CALM, actions: [{ at: 0, kind: 'loss', percent: 10 }] }
-const WRONG_CLOCK: Setup = { ...CALM, actions: [{ at: 400, kind: 'offset', node: 5, aheadMs: -10_000 }] }
+const WRONG_CLOCK: Setup = { ...LOSSY, actions: [{ at: 400, kind: 'offset', node: 5, aheadMs: -10_000 }] }
 
-export function gradeScript({ scenario, task }: GradeRequest): Grade {
-  const runs = new Map<Setup, TestRun>()
+/** `onProgress` gets the results so far before each test. */
+export function gradeScript(
+  { scenario, task, tests: names = BASIC_TESTS, seed }: GradeRequest,
+  onProgress?: (grade: Grade) => void,
+): Grade {
+  const runs = new Map<string, TestRun>()
+  const starts: SharedStart[] = []
   const play = (setup: Setup): TestRun => {
-    const run = runs.get(setup) ?? runSetup(scenario, setup)
-    runs.set(setup, run)
+    const key = JSON.stringify(setup)
+    const run = runs.get(key) ?? runSetup(scenario, setup, seed, starts)
+    runs.set(key, run)
     return run
   }
-  let hasEnded = false
-  const tests = testsFor(task).map(([name, test]): TestResult => {
-    if (hasEnded) return { name, status: 'skipped' }
-    const outcome = attempt(() => test(play))
-    if (!(outcome instanceof TestFailure)) return { name, status: 'passed' }
-    const { finding } = outcome
-    // The later tests would say nothing: a node that knows nobody accuses nobody.
-    hasEnded = name === 'symptom' || name === 'join' || finding.code === 'error' || finding.code === 'storm'
-    return { name, status: 'failed', failure: { scenario: outcome.scenario, finding } }
-  })
+  const selected = testsFor(task, names)
+  const tests = selected.map(([name]): TestResult => ({ name, status: 'pending' }))
+  for (const [index, [name, test]] of selected.entries()) {
+    onProgress?.({ passed: false, tests: [...tests], figures: null })
+    tests[index] = tests.some(endsGrading)
+      ? { name, status: 'skipped' }
+      : resultOf(name, () => test(play, seed))
+  }
   const passed = tests.every(({ status }) => status === 'passed')
-  return { passed, tests, figures: hasEnded || task !== undefined ? null : measure(play) }
+  const figures = task !== undefined || tests.some(endsGrading) ? null : attempt(() => measure(play))
+  return { passed, tests, figures: figures instanceof TestFailure ? null : figures }
+}
+
+function resultOf(name: TestName, test: () => void): TestResult {
+  const outcome = attempt(test)
+  if (!(outcome instanceof TestFailure)) return { name, status: 'passed' }
+  return { name, status: 'failed', failure: { scenario: outcome.scenario, finding: outcome.finding } }
+}
+
+/** If a cluster does not even form without faults, the later tests would only repeat that. */
+function endsGrading({ name, failure }: TestResult): boolean {
+  if (!failure) return false
+  if (name === 'symptom') return true
+  return name === 'join' && failure.scenario.actions.length === 0 && failure.finding.code !== 'accused'
 }
 
 /** A task has the membership tests too, or a script that does nothing would cure most symptoms. */
-function testsFor(task: string | undefined): readonly (readonly [TestName, Test])[] {
+function testsFor(
+  task: string | undefined,
+  names: readonly LabTest[],
+): readonly (readonly [TestName, Test])[] {
   const membership = Object.entries({ join, accuracy, crash, crashes }) as [TestName, Test][]
-  if (task === undefined) return [...membership, ['loss', (play) => void play(LOSSY)]]
+  if (task === undefined) return names.map((name) => [name, MEMBERSHIP_TESTS[name]])
   const symptom = SYMPTOM_TESTS[task]
   if (!symptom) throw new Error(`there is no task called ${task}`)
   return [['symptom', symptom], ...membership]
@@ -97,5 +139,5 @@ function attempt<T>(work: () => T): T | TestFailure {
   }
 }
 
-/** The worker sends the `Grade` as an event. */
+/** The worker sends each `Grade` so far as an event. */
 export type GradeCalls = { grade(request: GradeRequest): void }

@@ -1,10 +1,11 @@
 /** The tests that any membership protocol should pass, whatever its messages and its rule. */
-import { isFailed, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { isFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { drawOnce } from '../../sim/core/rng.ts'
+import { expectSettled, SETTLED_SECONDS } from './settled.ts'
 import {
+  DEFAULT_SEED,
   type Entry,
-  entriesOf,
   forbid,
-  isKilled,
   type Setup,
   type Test,
   type TestRun,
@@ -12,23 +13,19 @@ import {
 } from './test-run.ts'
 
 const JOIN_SECONDS = 20
-const DETECTION_SECONDS = 25
-/** A detection must last, or a member that gossip keeps bringing back would pass. */
-const HOLD_SECONDS = 5
+/** How long a loss, a partition or a node's absence lasts. */
+const FAULT_SECONDS = 30
+/** How long a run goes on after its last fault. */
+const RECOVERY_SECONDS = 30
 
-const CRASH_TICK = JOIN_SECONDS * TICKS_PER_SECOND
-const DEADLINE_TICK = CRASH_TICK + DETECTION_SECONDS * TICKS_PER_SECOND
+/** Only half of the nodes are seeds. */
+export const CALM: Setup = { nodes: 6, seconds: JOIN_SECONDS + RECOVERY_SECONDS }
+export const ONE_CRASH = withFaults(JOIN_SECONDS, [kill(5, JOIN_SECONDS)])
+export const LOSSY = withFaults(JOIN_SECONDS, [{ at: 0, kind: 'loss', percent: 10 }])
 
-/** Only half of the nodes are seeds. It is as long as the runs with crashes, so a script cannot guess by the clock. */
-export const CALM: Setup = { nodes: 6, seconds: JOIN_SECONDS + DETECTION_SECONDS + HOLD_SECONDS }
-
-function withCrashes(...nodes: readonly number[]): Setup {
-  return { ...CALM, actions: nodes.map((node) => ({ at: CRASH_TICK, kind: 'kill', node })) }
-}
-
-export const ONE_CRASH = withCrashes(5)
-/** The first seed, and two neighbours on a ring. */
-const SEVERAL_CRASHES = withCrashes(0, 3, 4)
+const NODES = [5, 4, 3, 2, 1, 0]
+const LARGE_CLUSTER = 24
+const MINUTE_MS = 60_000
 
 /**
  * Random gossip now and then misses a node for several rounds, so a sound protocol's entries may be wrong for this share
@@ -39,8 +36,11 @@ const MAX_WRONG_SHARE = 0.01
 export const join: Test = (play) => {
   const run = play(CALM)
   const knownSince = firstLiveTicks(run)
-  const isUnheard = (entry: Entry): boolean => entry.tick === CRASH_TICK && knownSince(entry) > CRASH_TICK
-  forbid(run, 'unheard', run.entries(isUnheard, CRASH_TICK))
+  const deadline = ticksOf(JOIN_SECONDS)
+  const isUnheard = (entry: Entry): boolean => entry.tick === deadline && knownSince(entry) > deadline
+  forbid(run, 'unheard', run.entries(isUnheard, deadline))
+  expectSettled(play, CALM)
+  expectSettled(play, withFaults(2, [{ at: 0, kind: 'loss', percent: 100, forTicks: ticksOf(2) }]))
 }
 
 export const accuracy: Test = (play) => {
@@ -50,20 +50,100 @@ export const accuracy: Test = (play) => {
   if (wrong.length > MAX_WRONG_SHARE * total) forbid(run, 'accused', wrong)
   const small = play({ ...CALM, nodes: 3 })
   forbid(small, 'accused', accusations(small))
+  expectSettled(play, CALM)
 }
 
-export const crash: Test = (play) => checkDetection(play(ONE_CRASH))
+export const crash: Test = (play, seed) => {
+  const shift = choose([0, 1, 2, 3, 4, 5], seed, 'crash order')
+  for (const [turn, node] of [...NODES.slice(shift), ...NODES.slice(0, shift)].entries()) {
+    const second = JOIN_SECONDS + 4 * turn + choose([0, 1, 2], seed, `crash ${node}`)
+    expectSettled(play, withFaults(second, [kill(node, second)]))
+  }
+}
 
-export const crashes: Test = (play) => checkDetection(play(SEVERAL_CRASHES))
+export const crashes: Test = (play, seed) => {
+  const start = startOf(seed, 'crashes')
+  const killAll = (nodes: readonly number[], second: number): Setup =>
+    withFaults(
+      second,
+      nodes.map((node) => kill(node, second)),
+    )
+  // The first seed and two neighbours on a ring; then all the seeds.
+  expectSettled(play, killAll([0, 3, 4], start))
+  expectSettled(play, killAll([0, 1, 2], start + 7))
+}
 
-function checkDetection(run: TestRun): void {
-  const isDown = ({ member, tick }: Entry): boolean => isKilled(run.scenario, member, tick)
-  const listed = run.entries(({ belief }) => belief === LIVE || belief === SUSPECT, DEADLINE_TICK)
-  forbid(run, 'undetected', listed.filter(isDown))
-  // Giving up the survivors too is no detection.
-  const listedPairs = new Set(listed.map(pairOf))
-  const isAbandoned = (entry: Entry): boolean => !isDown(entry) && !listedPairs.has(pairOf(entry))
-  forbid(run, 'accused', run.entries(isAbandoned, DEADLINE_TICK))
+const loss: Test = (play, seed) => {
+  const start = startOf(seed, 'loss')
+  const lose = { at: ticksOf(start), kind: 'loss', percent: 10, forTicks: ticksOf(FAULT_SECONDS) }
+  const victim = choose(NODES, seed, 'loss victim')
+  expectSettled(play, withFaults(start + FAULT_SECONDS, [lose, kill(victim, start + FAULT_SECONDS / 2)]))
+  // Lists need not settle while the loss lasts, but a lost first message must not crash the script.
+  play(LOSSY)
+}
+
+const restart: Test = (play, seed) => {
+  const start = startOf(seed, 'restart')
+  const end = start + FAULT_SECONDS
+  // Many protocols give the first seed a role of its own, so a verdict must not depend on drawing it.
+  for (const node of [choose([4, 5], seed, 'restart victim'), 0])
+    expectSettled(play, withFaults(end, [kill(node, start), { at: ticksOf(end), kind: 'restart', node }]))
+}
+
+const partition: Test = (play, seed) => {
+  const start = startOf(seed, 'partition')
+  const members = choose(['0-2', '0,1,4', '0,2,4', '0,3,5', '0,4,5'], seed, 'side')
+  const split = { at: ticksOf(start), kind: 'partition', members, forTicks: ticksOf(FAULT_SECONDS) }
+  expectSettled(play, withFaults(start + FAULT_SECONDS, [split]))
+}
+
+const clocks: Test = (play, seed) => {
+  const start = startOf(seed, 'clocks')
+  const ahead = choose(NODES, seed, 'ahead')
+  const behind = choose(
+    NODES.filter((node) => node !== ahead),
+    seed,
+    'behind',
+  )
+  // Clocks start at 0, and no script expects a negative time. So one falls behind because all others are set forward.
+  const offsets = NODES.filter((node) => node !== behind)
+    .reverse()
+    .map((node) => ({ at: 0, kind: 'offset', node, aheadMs: node === ahead ? 2 * MINUTE_MS : MINUTE_MS }))
+  expectSettled(play, withFaults(start, [...offsets, kill(ahead, start)]))
+}
+
+const scale: Test = (play, seed) => {
+  const start = startOf(seed, 'scale')
+  // The victim is no seed, so that a hub's load shows.
+  const small = withFaults(start, [kill(choose([5, 4], seed, 'scale victim'), start)])
+  const maxSent = 2 * Math.max(...play(small).sentCounts)
+  expectSettled(play, { ...small, nodes: LARGE_CLUSTER, maxSent })
+}
+
+export const MEMBERSHIP_TESTS = { join, accuracy, crash, crashes, loss, restart, partition, clocks, scale }
+
+/** A run whose faults are over at `lastSecond`. */
+function withFaults(lastSecond: number, actions: readonly object[]): Setup {
+  return { ...CALM, seconds: lastSecond + RECOVERY_SECONDS, actions, lastSeconds: SETTLED_SECONDS }
+}
+
+function kill(node: number, second: number): object {
+  return { at: ticksOf(second), kind: 'kill', node }
+}
+
+function ticksOf(seconds: number): number {
+  return seconds * TICKS_PER_SECOND
+}
+
+/** The default seed takes the first option, which is the case that the manual describes. */
+function choose<T>(options: readonly T[], seed: number | undefined, purpose: string): T {
+  const isDefault = seed === undefined || seed === DEFAULT_SEED
+  return options[isDefault ? 0 : drawOnce(options.length, seed, 0, 0, purpose)] as T
+}
+
+/** Returns the second at which a test's faults begin. */
+function startOf(seed: number | undefined, test: string): number {
+  return JOIN_SECONDS + choose([0, 1, 2, 3, 4, 5, 6, 7], seed, test)
 }
 
 /** Returns the entries whose member is given up or forgotten. A suspicion can still be refuted. */
@@ -77,12 +157,14 @@ function accusations(run: TestRun): Entry[] {
 /** Returns a function that says when an entry's node first listed its member as alive. */
 function firstLiveTicks({ steps }: TestRun): (entry: Entry) => number {
   const ticks = new Map<number, number>()
-  for (const step of steps)
-    for (const entry of entriesOf(step, step.tick))
-      if (entry.belief === LIVE && !ticks.has(pairOf(entry))) ticks.set(pairOf(entry), step.tick)
+  for (const { tick, node, beliefs } of steps)
+    for (const [member, belief] of beliefs.entries()) {
+      const pair = pairOf({ node, member })
+      if (belief === LIVE && !ticks.has(pair)) ticks.set(pair, tick)
+    }
   return (entry) => ticks.get(pairOf(entry)) ?? Number.POSITIVE_INFINITY
 }
 
-function pairOf({ node, member }: Entry): number {
+function pairOf({ node, member }: Pick<Entry, 'node' | 'member'>): number {
   return node * CALM.nodes + member
 }

@@ -8,11 +8,14 @@ import { ROUND_MS, TICKS_PER_ROUND } from '../../sim/core/cluster-parameters.ts'
 import { type Diagnostic, unpackDiagnostic } from '../../sim/core/diagnostic.ts'
 import { readStorm } from '../../sim/core/message-storm.ts'
 import type { Params } from '../../sim/core/parameter.ts'
+import type { Message } from '../../sim/core/protocol.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { type MemoryBudget, MIN_LIMIT_BYTES } from '../../sim/engine/memory-budget.ts'
 import { createNodeRecorder, type NodeRecorder } from '../../sim/engine/node/node-recorder.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
-import { createLocalEngine } from '../../sim/engine/traced/local-engine.ts'
+import type { Checkpoint } from '../../sim/engine/traced/checkpoint.ts'
+import { createLocalEngine, type LocalEngine } from '../../sim/engine/traced/local-engine.ts'
+import type { Chunk } from '../../sim/engine/traced/trace-writer.ts'
 import { createReporter, type RunReport } from '../run.ts'
 
 /** A cluster to run the script in. */
@@ -21,6 +24,10 @@ export interface Setup {
   readonly seconds: number
   readonly params?: Params
   readonly actions?: readonly object[]
+  /** Set if only the end matters. Of the earlier steps, only each node's last is kept. */
+  readonly lastSeconds?: number
+  /** The run fails once a node has sent more messages than this. */
+  readonly maxSent?: number
 }
 
 /** What a node holds about another member. */
@@ -40,7 +47,7 @@ export type Finding = { readonly tick: number; readonly node: number } & (
     } & Entry)
   | { readonly code: 'unmerged'; readonly member: number; readonly expected: number; readonly actual: number }
   | { readonly code: 'fanout' | 'few-peers'; readonly expected: number; readonly actual: number }
-  | { readonly code: 'storm'; readonly limit: number }
+  | { readonly code: 'storm' | 'traffic' | 'memory'; readonly limit: number }
   | { readonly code: 'error'; readonly diagnostic: Diagnostic }
 )
 
@@ -56,8 +63,8 @@ export class TestFailure extends Error {
   }
 }
 
-/** Throws a `TestFailure` unless the script passes. `play` runs the script. */
-export type Test = (play: (setup: Setup) => TestRun) => void
+/** Throws a `TestFailure` unless the script passes. `play` runs the script, and `seed` varies the faults. */
+export type Test = (play: (setup: Setup) => TestRun, seed?: number) => void
 
 /** A node's start, wake-up or reading of a message, with its member list afterwards. */
 interface Step {
@@ -73,6 +80,8 @@ interface Step {
 export interface TestRun {
   readonly scenario: Scenario
   readonly report: RunReport
+  /** How many messages each node has sent. */
+  readonly sentCounts: readonly number[]
   /** In the order of their ticks. */
   readonly steps: readonly Step[]
   /** Returns the entries that match at the end of each tick, earliest first. A killed node has none. */
@@ -83,14 +92,18 @@ const TIME_BASE = { roundMs: ROUND_MS.default as number, ticksPerRound: TICKS_PE
 
 export const TICKS_PER_SECOND = (1000 / TIME_BASE.roundMs) * TIME_BASE.ticksPerRound
 
-/** Six nodes that flood every heartbeat send 180. The engine's own limit takes seconds to reach. */
+/** For up to six nodes, which send 180 if they flood every heartbeat. The engine's own limit takes seconds to reach. */
 const MAX_MESSAGES_PER_ROUND = 2000
 
 /** Stops large bodies at a fixed size, so that a mark does not depend on the machine's memory. */
 const BUDGET: MemoryBudget = { limitBytes: MIN_LIMIT_BYTES, isExhausted: () => true }
 
+/** The interpreter counts a state's entries, but not the length of its strings. These take up to 100 MB. */
+const MAX_STORED_CHARACTERS = 50_000_000
+const ROUNDS_PER_MEMORY_CHECK = 4
+
 /** Fixed, so that everyone gets the same cases and can discuss them. */
-const SEED = 1
+export const DEFAULT_SEED = 1
 
 /** Returns a node's entries about the others. A list lasts until the node's next step, so `tick` may be later. */
 export function entriesOf({ node, stamps, beliefs }: Step, tick: number): Entry[] {
@@ -101,7 +114,11 @@ export function entriesOf({ node, stamps, beliefs }: Step, tick: number): Entry[
 }
 
 export function isKilled({ actions }: Scenario, node: number, tick: number): boolean {
-  return actions.some((action) => action.kind === 'kill' && action.node === node && action.at <= tick)
+  const latest = actions.findLast(
+    (action) =>
+      action.node === node && action.at <= tick && (action.kind === 'kill' || action.kind === 'restart'),
+  )
+  return latest?.kind === 'kill'
 }
 
 /** Fails the test if there is such an entry. */
@@ -109,22 +126,45 @@ export function forbid(run: TestRun, code: Extract<Finding, Entry>['code'], [ent
   if (entry) throw new TestFailure(run.scenario, { code, ...entry })
 }
 
+/** A run just before its first fault. One script's other runs of that cluster are the same so far, and go on from it. */
+export interface SharedStart {
+  readonly cluster: string
+  readonly tick: number
+  readonly checkpoint: Checkpoint
+  readonly chunks: readonly Chunk[]
+  readonly sentCounts: readonly number[]
+}
+
 /**
  * Runs the script of `source` on every node of a setup.
- * @throws a `TestFailure` if a node crashes or messages multiply.
+ * @throws a `TestFailure` if a node crashes, or sends or stores too much.
  */
-export function runSetup(source: Scenario, setup: Setup): TestRun {
-  const scenario = scenarioOf(source, setup)
-  const endTick = setup.seconds * TICKS_PER_SECOND
+export function runSetup(
+  source: Scenario,
+  setup: Setup,
+  seed = DEFAULT_SEED,
+  starts: SharedStart[] = [],
+): TestRun {
+  const scenario = scenarioOf(source, setup, seed)
+  const { nodes, seconds, lastSeconds = seconds, maxSent = Number.POSITIVE_INFINITY } = setup
+  const endTick = seconds * TICKS_PER_SECOND
   const rounds = endTick / TIME_BASE.ticksPerRound
-  const { steps, recordOf } = createStepLog(scenario.nodes)
-  const storm = (): TestFailure => {
-    const { tick, node } = steps.at(-1) as Step
-    return new TestFailure(scenario, { code: 'storm', tick, node, limit: MAX_MESSAGES_PER_ROUND })
-  }
+  const firstLoggedTick = endTick - lastSeconds * TICKS_PER_SECOND
+  const { steps, recordOf } = createStepLog(nodes, firstLoggedTick)
+  const cluster = JSON.stringify([nodes, setup.params, setup.maxSent])
+  const sharedTick = Math.min(firstLoggedTick, ...scenario.actions.map(({ at }) => at))
+  const start = starts.findLast((one) => one.cluster === cluster && one.tick <= sharedTick)
+  const limit = Math.round(MAX_MESSAGES_PER_ROUND * Math.max(1, (nodes * nodes) / (6 * 6)))
+  const sentCounts: number[] = start ? [...start.sentCounts] : Array(nodes).fill(0)
+  let lastSend = { tick: 0, node: 0 }
+  const storm = (): TestFailure => new TestFailure(scenario, { code: 'storm', ...lastSend, limit })
   let messages = 0
-  const onTransmit = (): void => {
-    if (++messages > MAX_MESSAGES_PER_ROUND) throw storm()
+  const onTransmit = ({ from, sentTick }: Message): void => {
+    lastSend = { tick: sentTick, node: from }
+    sentCounts[from] = (sentCounts[from] ?? 0) + 1
+    if (++messages > limit) throw storm()
+    if (sentCounts[from] > maxSent)
+      throw new TestFailure(scenario, { code: 'traffic', ...lastSend, limit: maxSent })
   }
   const engine = createLocalEngine({
     scenario,
@@ -132,23 +172,26 @@ export function runSetup(source: Scenario, setup: Setup): TestRun {
     recordOf,
     onTransmit,
     forgetsCrashed: true,
+    from: start?.checkpoint,
   })
-  const reporter = createReporter(scenario)
-  for (let round = 1; round <= rounds; round++) {
+  const chunks = [...(start?.chunks ?? [])]
+  for (let round = chunks.length + 1; round <= rounds; round++) {
     messages = 0
     try {
-      reporter.read(engine.run(round * TIME_BASE.ticksPerRound))
+      chunks.push(...engine.run(round * TIME_BASE.ticksPerRound))
     } catch (error) {
       throw readStorm(error) ? storm() : error
     }
-    const [crash] = engine.crashes
-    const diagnostic = crash && unpackDiagnostic(crash.message)
-    if (diagnostic)
-      throw new TestFailure(scenario, {
-        code: 'error',
-        tick: crash.tick,
-        node: crash.nodes[0] ?? 0,
-        diagnostic,
+    const finding = findCrash(engine) ?? findOverflow(engine, round)
+    if (finding) throw new TestFailure(scenario, finding)
+    const tick = round * TIME_BASE.ticksPerRound
+    if (tick === sharedTick)
+      starts.push({
+        cluster,
+        tick,
+        checkpoint: engine.checkpoint(),
+        chunks: [...chunks],
+        sentCounts: [...sentCounts],
       })
   }
   // The engine runs one node for several ticks before it runs the next.
@@ -156,7 +199,12 @@ export function runSetup(source: Scenario, setup: Setup): TestRun {
   return {
     scenario,
     steps,
-    report: reporter.report(rounds),
+    sentCounts,
+    get report() {
+      const reporter = createReporter(scenario)
+      reporter.read(chunks)
+      return reporter.report(rounds)
+    },
     entries(matches, fromTick = 0) {
       const found: Entry[] = []
       const latest = new Map<number, Step>()
@@ -171,8 +219,30 @@ export function runSetup(source: Scenario, setup: Setup): TestRun {
   }
 }
 
+function findCrash({ crashes: [crash] }: LocalEngine): Finding | null {
+  const diagnostic = crash && unpackDiagnostic(crash.message)
+  return diagnostic ? { code: 'error', tick: crash.tick, node: crash.nodes[0] ?? 0, diagnostic } : null
+}
+
+function findOverflow({ hosts }: LocalEngine, round: number): Finding | null {
+  if (round % ROUNDS_PER_MEMORY_CHECK !== 0) return null
+  const sizes = hosts.map((host) => charactersIn(host?.memory()))
+  if (sizes.reduce((sum, size) => sum + size) <= MAX_STORED_CHARACTERS) return null
+  const tick = round * TIME_BASE.ticksPerRound - 1
+  return { code: 'memory', tick, node: sizes.indexOf(Math.max(...sizes)), limit: MAX_STORED_CHARACTERS }
+}
+
+function charactersIn(value: unknown): number {
+  if (typeof value === 'string') return value.length
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return 0
+  let sum = 0
+  for (const part of value instanceof Map || value instanceof Set ? value : Object.values(value))
+    sum += charactersIn(part)
+  return sum
+}
+
 /** Of the source's parameters, only the settings that its script declares are kept. */
-function scenarioOf({ protocol, code, params }: Scenario, setup: Setup): Scenario {
+function scenarioOf({ protocol, code, params }: Scenario, setup: Setup, seed: number): Scenario {
   const settings = Object.fromEntries(
     (code?.declares?.settings ?? []).map(({ name }) => [name, params[name]]),
   )
@@ -180,7 +250,7 @@ function scenarioOf({ protocol, code, params }: Scenario, setup: Setup): Scenari
     protocol,
     code: { ...code, members: '' },
     nodes: setup.nodes,
-    seed: SEED,
+    seed,
     params: { ...settings, ...setup.params },
     actions: setup.actions ?? [],
   }
@@ -189,15 +259,21 @@ function scenarioOf({ protocol, code, params }: Scenario, setup: Setup): Scenari
   return read.value
 }
 
-function createStepLog(nodes: number): { readonly steps: Step[]; recordOf(node: number): NodeRecorder } {
+function createStepLog(
+  nodes: number,
+  fromTick: number,
+): { readonly steps: Step[]; recordOf(node: number): NodeRecorder } {
   const steps: Step[] = []
   /** Read when a message is sent, because its receiver may change the body. */
   const stampsByMessage = new Map<string, readonly number[]>()
   const everyone = Array.from({ length: nodes }, (_, member) => member)
   const recordOf = (node: number): NodeRecorder => {
     const recorder = createNodeRecorder(node, nodes)
+    /** Of the process's latest step. */
+    let index = -1
     const add = (tick: number, { stamps, beliefs }: Members, received?: readonly number[]): void => {
-      steps.push({ tick, node, stamps: [...stamps], beliefs: [...beliefs], received, sent: [] })
+      if (index < 0 || tick >= fromTick) index = steps.length
+      steps[index] = { tick, node, stamps: toArray(stamps), beliefs: toArray(beliefs), received, sent: [] }
     }
     return {
       ...recorder,
@@ -205,23 +281,39 @@ function createStepLog(nodes: number): { readonly steps: Step[]; recordOf(node: 
         recorder.began(tick, members)
         add(tick, members)
       },
+      restart(members) {
+        recorder.restart(members)
+        add(0, members)
+      },
       woke(tick, members) {
         recorder.woke(tick, members)
         add(tick, members)
       },
       read(tick, message, members) {
         recorder.read(tick, message, members)
-        add(tick, members, stampsByMessage.get(`${message.from}/${message.seq}`))
+        add(
+          tick,
+          members,
+          tick < fromTick ? undefined : stampsByMessage.get(`${message.from}/${message.seq}`),
+        )
       },
       sent(message, isGarbled) {
         recorder.sent(message, isGarbled)
+        if (message.sentTick < fromTick) return
         const stamps = everyone.map((member) => stampIn(message.body, member))
         stampsByMessage.set(`${node}/${message.seq}`, stamps)
-        steps.at(-1)?.sent.push({ to: message.to, stamps })
+        steps[index]?.sent.push({ to: message.to, stamps })
       },
     }
   }
   return { steps, recordOf }
+}
+
+/** Several times faster than spreading a typed array. */
+function toArray(numbers: ArrayLike<number>): number[] {
+  const copy: number[] = []
+  for (let i = 0; i < numbers.length; i++) copy.push(numbers[i] as number)
+  return copy
 }
 
 /** Reads a body that is a member list: a list, an object or a Map. */

@@ -3,6 +3,7 @@ import { connectWorker } from '../../sim/engine/workers/rpc.ts'
 import { startWorker } from '../../sim/engine/workers/start-worker.ts'
 import type { ScriptCheckCalls, ScriptCheckResult } from '../fuzz/check-script.ts'
 import type { Grade, GradeCalls, GradeRequest } from '../grading/grade.ts'
+import { LAB_TESTS } from '../grading/test-names.ts'
 import checkScript from './script-check.worker.ts?worker&url'
 
 export type { ScriptCheckResult } from '../fuzz/check-script.ts'
@@ -24,7 +25,7 @@ export function startScriptCheck(
       onLost: () => onResult(null),
     },
   )
-  if (task !== undefined || scenario.code?.declares) void call('grade', { scenario, task })
+  if (task !== undefined || scenario.code?.declares) void call('grade', { scenario, task, tests: LAB_TESTS })
   else void call('check', { scenario, runs: FUZZ_RUNS })
   return { end: dispose }
 }

@@ -10,5 +10,9 @@ serveCalls<ScriptCheckCalls & GradeCalls>(self, {
   check(request) {
     for (const result of checkScriptInvariants(request)) emitEvent(self, result)
   },
-  grade: (request) => emitEvent(self, gradeScript(request)),
+  grade: (request) =>
+    emitEvent(
+      self,
+      gradeScript(request, (soFar) => emitEvent(self, soFar)),
+    ),
 })

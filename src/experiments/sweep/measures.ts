@@ -68,7 +68,7 @@ const spreading: Measure = {
   outcomes: { allKnow: 'rounds', halfKnow: 'rounds' },
   accepts: hasStamps,
   // Needs an update that a node produces every round without any event.
-  isOffered: ({ stamp }) => stamp === 'timestamp' || stamp === 'heartbeat',
+  isOffered: ({ stamp }) => stamp === 'timestamp' || stamp === 'heartbeat' || stamp === 'number',
   prepare: (scenario, rng) => ({
     scenario,
     tick: SETTLED_ROUNDS * scenario.params.ticksPerRound,

@@ -25,6 +25,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   async: ' Call `send(…)`, and handle the reply in `onMessage`.',
   timeout:
     ' Declare `let timer` at the top, set `timer = elapsed() + 500`, and put the code in `function onTimer()`.',
+  module: ' Delete it: a script is one file, and needs no imports or exports.',
   interval: ' Put the code in `function onRound()`, which runs once per round.',
 }
 
@@ -62,6 +63,9 @@ export const enCodeErrors = ({ number, plural }: Format) => {
     'lonely-else': () => '`else` must come right after the `}` of an `if (…) { … }`.',
     'wrong-character': ({ wrote, write, kind }) =>
       `${code(wrote)} is ${CHARACTERS[String(kind)]}. Write ${code(write)} instead.`,
+    invisible: ({ character }) =>
+      `There is an invisible character here, ${character}. Delete it, or type the line again.`,
+    reserved: ({ name }) => `${code(name)} is a reserved word in JavaScript, and cannot be used as a name.`,
     'unknown-name': ({ name, meant: other }) => `${code(name)} is not defined.${meant(other)}`,
     'new-name': ({ name, meant: other }) =>
       other
@@ -109,7 +113,7 @@ export const enCodeErrors = ({ number, plural }: Format) => {
     'not-entries': ({ node, fields }) =>
       `Node ${node} runs the built-in protocol, so the body must be a list of objects with the numbers ${code(`{ ${fields} }`)}.`,
     'unknown-kind': ({ name, kinds }) =>
-      `There is no message kind called ${code(name)}. The kinds are ${kinds}.`,
+      `The receiver runs the built-in protocol, which has no message kind ${code(name)}. Its kinds are ${kinds}.`,
     'unknown-transport': ({ name }) =>
       `The transport must be ${code("'datagram'")} or ${code("'stream'")}, not ${code(name)}.`,
     'not-per-member': ({ name }) =>

@@ -21,14 +21,19 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
   grading: {
     running: 'Running the tests …',
     summary: (passed: number, total: number): string => `${number(passed)} of ${number(total)} tests passed.`,
-    status: { passed: 'Passed', failed: 'Failed', skipped: 'Not run' },
+    outOfDate: 'Out of date: the script has changed. Run the tests again.',
+    status: { passed: 'Passed', failed: 'Failed', skipped: 'Not run', pending: 'Waiting' },
     tests: {
       symptom: 'This bug is gone, and no other has appeared',
       join: 'All members become known',
       accuracy: 'False positives are rare without loss',
       crash: 'All nodes detect one crash',
       crashes: 'All nodes detect three crashes',
-      loss: 'Lost messages cause no error',
+      loss: 'The lists recover from lost messages',
+      restart: 'A restarted node is listed again',
+      partition: 'The cluster reunites after a partition',
+      clocks: 'Wrong clocks do no harm',
+      scale: 'A node’s load stays low among 24',
     },
     measured: 'Not graded: 6 nodes for 50 s',
     figures: {
@@ -44,7 +49,12 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
       kill: (nodes: readonly string[], when: string): string => `with ${list(nodes)} killed at ${when}`,
       freeze: (nodes: readonly string[], when: string): string =>
         `${list(nodes)} paused at ${when} and later resumed`,
-      loss: (): string => '10% loss',
+      restart: (nodes: readonly string[], when: string): string => `${list(nodes)} restarted at ${when}`,
+      offset: (nodes: readonly string[], ahead: string): string =>
+        `the ${plural(nodes.length, 'clock', 'clocks')} of ${list(nodes)} ${ahead} ahead`,
+      loss: (percent: number): string => `${number(percent)}% loss`,
+      partition: (side: readonly string[]): string => `with ${list(side)} cut off from the rest`,
+      during: (fault: string, from: string, until: string): string => `${fault} from ${from} to ${until}`,
     },
     /** Each continues “At 5 s, …”. */
     findings: {
@@ -68,6 +78,10 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
         `${node} has contacted only ${number(actual)} of its ${number(expected)} peers so far.`,
       storm: (limit: number): string =>
         `a message storm ends the test, which allows ${number(limit)} messages in a round. Check what the code sends when it receives a message.`,
+      traffic: (node: string, limit: number): string =>
+        `${node} has sent over ${number(limit)} messages, twice as many as the busiest of 6 nodes sends in the whole run.`,
+      memory: (limit: number): string =>
+        `the nodes use too much memory: they store over ${number(limit)} characters. Look for a variable that only grows.`,
       error: (node: string, diagnostic: string): string => `the script crashes on ${node}. ${diagnostic}`,
     },
   },

@@ -53,7 +53,7 @@ export const enCodeView = ({ number }: Format) => ({
   closeEditor: 'Back to reading',
   editor: 'Script editor',
   editorKeys:
-    'Tab indents. To leave the editor, press Escape and then Tab. Ctrl+Space suggests names, and F8 goes to the next error.',
+    'Tab indents, or accepts a suggestion. To leave the editor, press Escape and then Tab. Ctrl+Space suggests names, and F8 goes to the next error.',
   storage: {
     saved: 'Your script stays in this browser.',
     unsaved: 'Your work is not saved: this browser’s storage is full or disabled.',
@@ -96,7 +96,7 @@ export const enCodeView = ({ number }: Format) => ({
   draftNotRunning: 'The running script does not include your latest edits. They are saved.',
   panels: {
     output: 'Output',
-    declaration: 'Messages and settings',
+    declaration: 'Script settings',
     reference: 'Language reference',
     drafts: 'Drafts',
   },
@@ -106,8 +106,24 @@ export const enCodeView = ({ number }: Format) => ({
     time: (ms: number): string => `${number(ms)} ms`,
   },
   showCrash: 'Show the crash',
-  referenceIntro: (kinds: string): string =>
-    `A node also knows self, nodes, seeds and every setting by its name, such as fanout or tFailMs. It must define memberList. Message kinds: ${kinds}.`,
+  /** Backticks enclose code. */
+  reference: {
+    memberList:
+      '`memberList` has one whole number under each known member’s id, such as a timestamp or a counter: `{ 0: 1250, 3: 1000 }`. A Map works too. A listed member is alive, unless `beliefs` says otherwise, and `delete memberList[id]` removes it.',
+    suspicion:
+      'To show a suspicion, declare `let beliefs = {}` and set `beliefs[id] = SUSPECT`. It stays until you set `LIVE` or `DEAD`, or delete it.',
+    table: (variables: string): string => `The script must define ${variables}, which the views show.`,
+    anyKind: 'In `send(member, kind, body)`, the kind is any string or number.',
+    kinds: (kinds: string): string => `Built-in nodes understand the message kinds ${kinds}.`,
+    names: (names: string): string => `This script can read ${names}.`,
+  },
+  files: {
+    open: 'Open…',
+    save: 'Save .js',
+    notRun:
+      'Your latest edits have not run, so the link and the saved run lack them. To include them, press “Run this” first.',
+    saveEdited: 'Save the edited script',
+  },
   canRun: 'The script is ready to run.',
   runThis: 'Run this',
   runIn: 'Run it in',
@@ -116,18 +132,15 @@ export const enCodeView = ({ number }: Format) => ({
   selectFirst: 'one node (select it first)',
   discardChanges: 'Discard all changes',
   restoreDraft: 'Restore my last edit',
+  restoreEarlier: (when: string, lines: number): string =>
+    `Restore the script of ${when} (${number(lines)} ${lines === 1 ? 'line' : 'lines'})`,
+  skeleton: 'Start from the lab’s skeleton',
   starter: 'Start from the example',
   blank: 'Start from an empty script',
   writeOwn: 'Write it yourself',
   createProtocol: 'Create my own protocol',
   declaring: {
-    sent: (kinds: string): string => `Your script sends ${kinds}.`,
-    messages: 'Other message kinds, if the script computes their names',
-    tooManyKinds: (maximum: number): string =>
-      `A protocol can have at most ${number(maximum)} message kinds.`,
-    holds: 'The member list holds',
-    timestamps: 'timestamps',
-    counters: 'counters',
+    lead: 'A setting is a whole number that your script reads by name, and that an experiment can vary.',
     setting: (place: number): string => `Setting ${number(place)}`,
     name: 'Name of the setting',
     default: 'default',

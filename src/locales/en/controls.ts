@@ -19,6 +19,7 @@ const sliders: ByName<string> = {
 export const enControls = {
   label: 'Main settings',
   protocol: 'Protocol',
+  lab: 'Write your own…',
   sliders,
   all: 'All settings',
   rerunning: 'Running again',

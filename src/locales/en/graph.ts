@@ -16,6 +16,7 @@ export const enGraph = ({ number, plural }: Format) => {
         incarnation: 'incarnation',
         rumour: 'rumour',
         age: 'age',
+        number: 'value',
       },
       timeLeft: 'time left',
       localTime: 'local time',

@@ -13,6 +13,7 @@ export const enMatrix = ({ number, plural }: Format) => ({
       heartbeat: 'Each row is one node’s list: its highest heartbeat count for each member.',
       incarnation:
         'Each row is one node’s list. The number is the incarnation, which a member raises to refute a suspicion.',
+      number: 'Each row is one node’s list: the number that its script stores for each member.',
       rumour: 'Each row is one node.',
       age: 'Each row is one node’s partial view: the members that it knows, with each entry’s age.',
     },

@@ -43,5 +43,6 @@ export const enStamps = ({ number, seconds }: Format) => ({
   heartbeat: { name: 'heartbeat', of: (count: number): string => `heartbeat ${number(count)}` },
   incarnation: { name: 'incarnation number', of: (count: number): string => `incarnation ${number(count)}` },
   rumour: { name: 'rumour', of: (count: number): string => `rumour ${number(count)}` },
+  number: { name: 'value', of: (value: number): string => `value ${number(value)}` },
   age: { name: 'age', of: (age: number): string => `age ${number(age)}` },
 })

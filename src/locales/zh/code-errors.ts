@@ -22,6 +22,7 @@ const ALTERNATIVES: Readonly<Record<string, string>> = {
   class: '请使用 `{ id, time }` 这样的普通对象，并把它传给函数。',
   async: '请调用 `send(…)`，并在 `onMessage` 中处理回复。',
   timeout: '请在开头声明 `let timer`，设置 `timer = elapsed() + 500`，并把代码放进 `function onTimer()`。',
+  module: '请删除它：代码只有一个文件，无需导入或导出。',
   interval: '请把代码放进 `function onRound()`，它每轮运行一次。',
 }
 
@@ -59,6 +60,8 @@ export const zhCodeErrors = ({ number }: Format) => {
     'lonely-else': () => '`else` 必须紧跟在 `if (…) { … }` 的 `}` 之后。',
     'wrong-character': ({ wrote, write, kind }) =>
       `${code(wrote)}是${CHARACTERS[String(kind)]}。请改用半角的${code(write)}。`,
+    invisible: ({ character }) => `这里有一个不可见字符 ${character}。请删除它，或重新输入这一行。`,
+    reserved: ({ name }) => `${code(name)}是 JavaScript 的保留字，不能用作名称。`,
     'unknown-name': ({ name, meant: other }) => `这里没有名为${code(name)}的变量。${meant(other)}`,
     'new-name': ({ name, meant: other }) =>
       other
@@ -104,7 +107,8 @@ export const zhCodeErrors = ({ number }: Format) => {
       `这条消息把 ${code(value)} 当作成员发送，但成员只能是 0 到 ${figure(maximum)} 的整数。`,
     'not-entries': ({ node, fields }) =>
       `节点 ${node} 运行内置协议，因此消息内容必须是由 ${code(`{ ${fields} }`)} 对象组成的列表，且各字段均为数字。`,
-    'unknown-kind': ({ name, kinds }) => `没有名为${code(name)}的消息类型。可用的类型：${kinds}。`,
+    'unknown-kind': ({ name, kinds }) =>
+      `接收方运行的是内置协议，其中没有名为${code(name)}的消息类型。可用的类型：${kinds}。`,
     'unknown-transport': ({ name }) =>
       `消息以${code("'datagram'")}或${code("'stream'")}传输，而不是${code(name)}。`,
     'not-per-member': ({ name }) => `${code(name)}必须是列表、对象或 Map，每个已知成员对应一个数字。`,

@@ -18,14 +18,19 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
   grading: {
     running: '正在运行测试 …',
     summary: (passed, total) => `${number(total)} 项测试中通过了 ${number(passed)} 项。`,
-    status: { passed: '通过', failed: '未通过', skipped: '未运行' },
+    outOfDate: '结果已过时：代码已修改，请重新运行测试。',
+    status: { passed: '通过', failed: '未通过', skipped: '未运行', pending: '等待中' },
     tests: {
       symptom: '本题的错误已消除，且没有引入其他错误',
       join: '每个节点都得知全部成员',
       accuracy: '不丢包时极少误报',
       crash: '一个节点宕机，其余都能检测到',
       crashes: '三个节点宕机，其余都能检测到',
-      loss: '丢包时代码不出错',
+      loss: '丢包之后列表恢复正确',
+      restart: '重启的节点重新进入列表',
+      partition: '网络恢复连通后集群重新合并',
+      clocks: '时钟不准也不受影响',
+      scale: '24 个节点时单个节点负载仍低',
     },
     measured: '不计入评分：6 个节点运行 50 秒',
     figures: {
@@ -40,7 +45,11 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     faults: {
       kill: (nodes, when) => `${list(nodes)} 在 ${when}时被终止`,
       freeze: (nodes, when) => `${list(nodes)} 在 ${when}时暂停，之后恢复`,
-      loss: () => '丢包 10%',
+      restart: (nodes, when) => `${list(nodes)} 在 ${when}时重启`,
+      offset: (nodes, ahead) => `${list(nodes)} 的时钟快 ${ahead}`,
+      loss: (percent) => `丢包 ${number(percent)}%`,
+      partition: (side) => `${list(side)} 与其余节点断开`,
+      during: (fault, from, until) => `${fault}（${from}至 ${until}）`,
     },
     findings: {
       unheard: ({ node, member }) => `${node} 仍未得知 ${member} 存活。`,
@@ -62,6 +71,9 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
         `${node} 只联系过其他 ${number(expected)} 个成员中的 ${number(actual)} 个。`,
       storm: (limit) =>
         `消息风暴使测试中止（每轮最多 ${number(limit)} 条消息）。请检查代码在收到消息时发送了什么。`,
+      traffic: (node, limit) =>
+        `${node} 已发送超过 ${number(limit)} 条消息，即 6 个节点时最忙节点全程发送量的两倍。`,
+      memory: (limit) => `节点占用内存过多，保存了超过 ${number(limit)} 个字符。请检查是否有只增不减的变量。`,
       error: (node, diagnostic) => `代码在 ${node} 上崩溃。${diagnostic}`,
     },
   },

@@ -50,7 +50,7 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   closeEditor: '返回阅读',
   editor: '代码编辑器',
   editorKeys:
-    'Tab 键用于缩进。先按 Escape 再按 Tab 可离开编辑器。Ctrl+空格键显示补全建议，F8 跳到下一个错误。',
+    'Tab 键用于缩进或接受补全建议。先按 Escape 再按 Tab 可离开编辑器。Ctrl+空格键显示补全建议，F8 跳到下一个错误。',
   storage: {
     saved: '代码保存在本浏览器中。',
     unsaved: '你的内容尚未保存：此浏览器的存储空间已满或已被禁用。',
@@ -88,15 +88,29 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   noNames: '本行没有使用内置名称。',
   continueEditing: '继续修改',
   draftNotRunning: '这里运行的代码不含你最近的修改。修改已保留。',
-  panels: { output: '输出', declaration: '消息与参数', reference: '语言参考', drafts: '草稿' },
+  panels: { output: '输出', declaration: '参数', reference: '语言参考', drafts: '草稿' },
   output: {
     empty: '代码用 console.log 输出的内容会显示在这里。',
     omitted: (lines) => `更早的 ${number(lines)} 行未显示`,
     time: (ms) => `${number(ms)} 毫秒`,
   },
   showCrash: '查看崩溃现场',
-  referenceIntro: (kinds) =>
-    `代码还可以使用 self、nodes、seeds 和各项参数（如 fanout、tFailMs），并且必须定义 memberList。消息类型：${kinds}。`,
+  reference: {
+    memberList:
+      '`memberList` 以已知成员的编号为键，各存一个整数（如时间戳或计数）：`{ 0: 1250, 3: 1000 }`。也可以用 Map。除非 `beliefs` 另有说明，列出的成员即为存活；`delete memberList[id]` 将其移除。',
+    suspicion:
+      '要表示怀疑，先声明 `let beliefs = {}`，再设置 `beliefs[id] = SUSPECT`。改为 `LIVE`、`DEAD` 或删除之前，它一直有效。',
+    table: (variables) => `代码必须定义 ${variables}，供视图显示。`,
+    anyKind: '`send(member, kind, body)` 中的消息类型可以是任意字符串或数字。',
+    kinds: (kinds) => `内置节点能处理的消息类型：${kinds}。`,
+    names: (names) => `这段代码可以读取 ${names}。`,
+  },
+  files: {
+    open: '打开…',
+    save: '保存 .js',
+    notRun: '你最近的修改尚未运行，因此链接和运行文件中没有这些修改。要包含它们，请先点击“运行这段代码”。',
+    saveEdited: '保存修改后的代码',
+  },
   canRun: '代码可以运行。',
   runThis: '运行这段代码',
   runIn: '运行范围',
@@ -105,16 +119,13 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   selectFirst: '一个节点（请先选择）',
   discardChanges: '撤销全部修改',
   restoreDraft: '恢复我上次写的代码',
+  restoreEarlier: (when, lines) => `恢复 ${when} 的代码（${number(lines)} 行）`,
+  skeleton: '从实验框架开始',
   starter: '从示例代码开始',
   blank: '从空白代码开始',
   createProtocol: '创建自己的协议',
   declaring: {
-    sent: (kinds) => `代码发送的消息类型：${kinds}。`,
-    messages: '其他消息类型（名称由代码计算得出时填写）',
-    tooManyKinds: (maximum) => `一个协议最多有 ${number(maximum)} 种消息类型。`,
-    holds: '成员列表保存',
-    timestamps: '时间戳',
-    counters: '计数',
+    lead: '参数是一个整数，代码按名称读取它，实验可以改变它的值。',
     setting: (place) => `参数 ${number(place)}`,
     name: '参数名称',
     default: '默认',

@@ -15,6 +15,12 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
   'assigns-in-condition': () => '这个条件是赋值。比较请用 `===`。',
   'early-send': () => '节点启动时不能发送消息。请在 `onRound` 中发送。',
   'in-list': (_, list) => `\`in\` 查找的是下标。查找值请用 \`${list}.includes(…)\`。`,
+  'unset-variable': (name) =>
+    `请给 \`${name}\` 赋初值，例如 \`let ${name} = null\`。否则它是 \`null\` 还是 \`undefined\`，取决于其余代码。`,
+  'list-of-ids': () =>
+    '`memberList` 不是编号列表，而是以成员编号为键、各存一个数，例如 `{ 0: 1250, 3: 1000 }`。请写 `memberList[id] = Date.now()` 和 `delete memberList[id]`。',
+  'own-beliefs': (_, names) =>
+    `\`beliefs\` 中自定义的数值可能被理解为别的状态。请直接使用内置常量，无需声明：\`${names}\`。`,
   shadowed: (name) => `这里又声明了一个 \`${name}\`，遮蔽了节点自己的同名变量。`,
 }
 

@@ -5,6 +5,7 @@ import { nodeName } from '../node-name.ts'
 export const zhControls: typeof enControls = {
   label: '主要设置',
   protocol: '协议',
+  lab: '自己编写…',
   sliders: {
     tFailMs: '超时',
     suspicionMult: '怀疑超时',

@@ -15,6 +15,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
         incarnation: 'incarnation',
         rumour: '谣言',
         age: '年龄',
+        number: '数值',
       },
       timeLeft: '剩余时间',
       localTime: '本地时间',

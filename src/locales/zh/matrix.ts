@@ -13,6 +13,7 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
       timestamp: '每行是一个节点的列表：它持有的各成员的最新时间戳（秒）。',
       heartbeat: '每行是一个节点的列表：它持有的各成员的最大心跳计数。',
       incarnation: '每行是一个节点的列表。数字是 incarnation 编号，成员通过增大它来反驳怀疑。',
+      number: '每行是一个节点的列表：代码为各成员保存的数值。',
       rumour: '每行是一个节点。',
       age: '每行是一个节点的局部视图：它知道的成员，以及各条目的年龄。',
     },

@@ -43,5 +43,6 @@ export const zhStamps = ({ number, seconds }: Format): ReturnType<typeof enStamp
   heartbeat: { name: '心跳', of: (count) => `心跳 ${number(count)}` },
   incarnation: { name: 'incarnation 编号', of: (count) => `incarnation 编号 ${number(count)}` },
   rumour: { name: '谣言', of: (count) => `谣言 ${number(count)}` },
+  number: { name: '数值', of: (value) => `数值 ${number(value)}` },
   age: { name: '年龄', of: (age) => `年龄 ${number(age)}` },
 })

@@ -38,6 +38,7 @@ export function createSampleRecording(options: Omit<SamplerOptions, 'block'>): R
 
   const firstFrame = (): Frame => ({ ...emptyFrame(0), ...emptyNodeStates(nodes), nodes })
   const trace: Trace = {
+    undeclaredKinds: [],
     nodes,
     ticksPerRound,
     notes: 0,

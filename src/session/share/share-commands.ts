@@ -1,10 +1,12 @@
 /** The commands for links, files and exports. */
 
+import { ABSENT } from '../../sim/core/belief.ts'
 import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import { RULES_EDITION } from '../../sim/core/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { scheduleOf } from '../../sim/core/schedule.ts'
+import { frameAt } from '../../sim/trace/derived.ts'
 import { openBranches } from '../branch-commands.ts'
 import { rootBranch } from '../branches.ts'
 import type { ExportFormat } from '../exports/export.ts'
@@ -70,7 +72,19 @@ export function createShareCommands(
     if (hiddenFollowed(shared.scenario) !== null) viewState.dispatch({ type: 'follow', update: null })
     if (shared.speed !== undefined) cursor.store.set({ roundsPerSecond: shared.speed })
     await wanted.caughtUp()
+    resolveFollowedRound()
     reportError(checkSharedDigest(share(), shared))
+  }
+  /** A link may name an update by its round, but a trace is searched by stamp. */
+  const resolveFollowedRound = (): void => {
+    const { followed } = viewState.get()
+    const { kind, trace } = cursor.recording
+    if (kind !== 'trace' || followed?.round === undefined || followed.round > trace.rounds) return
+    const { member, round } = followed
+    if (trace.missing({ from: round, to: round + 1 })) return
+    const before = frameAt(trace, round * trace.ticksPerRound).stamps[member * trace.nodes + member] ?? ABSENT
+    if (before !== ABSENT)
+      viewState.dispatch({ type: 'follow', update: { member, stamp: before + 1, next: true } })
   }
   /** Resolves to false if the user declines, or changes the run instead of answering. */
   const askForMemory = (nodes: number, megabytes: number): Promise<boolean> =>

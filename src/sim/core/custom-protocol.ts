@@ -10,7 +10,7 @@ import { MAXIMUM_MEMBERS } from './event.ts'
 import { MEMBER_LIST } from './holding.ts'
 import { inMemberSet } from './member-set.ts'
 import { memberSet, number, readInteger, readParams } from './parameter.ts'
-import { type Declaration, findProtocol } from './protocol.ts'
+import { type Declaration, findProtocol, type MessageKind } from './protocol.ts'
 import { abbreviateValue, err, ok, type Result } from './result.ts'
 
 /** The protocol name of a custom protocol in a scenario. */
@@ -25,12 +25,15 @@ export interface CustomSetting {
 }
 
 export interface CustomDeclaration {
-  /** What its member lists hold. */
+  /** Stored scenarios have it, but it has no effect: the views show the numbers as the script stores them. */
   readonly stamp: 'timestamp' | 'heartbeat'
   readonly settings: readonly CustomSetting[]
-  /** The names of its message kinds. */
+  /** The kinds that are numbered in advance, which is part of the digest. A script may send any other, too. */
   readonly messages: readonly string[]
 }
+
+/** The declaration of a script that comes on its own, such as a `.js` file. */
+export const EMPTY_DECLARATION: CustomDeclaration = { stamp: 'timestamp', settings: [], messages: [] }
 
 export const MAX_SETTINGS = 12
 export const MAX_KINDS = 8
@@ -104,22 +107,33 @@ function invalidName(names: readonly unknown[], pattern: RegExp): string | null 
   return invalid === undefined ? null : abbreviateValue(invalid)
 }
 
-function declare({ stamp, settings, messages }: CustomDeclaration): Declaration {
+function declare({ settings, messages }: CustomDeclaration): Declaration {
   return {
     name: CUSTOM_PROTOCOL,
     holds: MEMBER_LIST,
-    stamp,
+    stamp: 'number',
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
     check: ok,
     canReply: () => true,
     parameters: settings.map(({ name, ...bounds }) => number(name, { unit: 'count', ...bounds })),
-    messageKinds: messages.map((name) => ({
-      name,
-      shape: 'letter',
-      letter: name.slice(0, 1).toUpperCase(),
-      isOwn: true,
-    })),
+    messageKinds: messages.map(ownKind),
   }
+}
+
+function ownKind(name: string): MessageKind {
+  return { name, shape: 'letter', letter: name.slice(0, 1).toUpperCase(), isOwn: true }
+}
+
+const extended = new WeakMap<readonly string[], { base: Declaration; result: Declaration }>()
+
+/** Adds the kinds that a run's script has sent without declaring them. The result has a stable identity. */
+export function withUndeclaredKinds(base: Declaration, names: readonly string[]): Declaration {
+  if (names.length === 0) return base
+  const known = extended.get(names)
+  if (known?.base === base) return known.result
+  const result = { ...base, messageKinds: [...base.messageKinds, ...names.map(ownKind)] }
+  extended.set(names, { base, result })
+  return result
 }
 
 export interface Code {

@@ -25,6 +25,8 @@ export type DiagnosticCode =
   | 'otherwise'
   | 'lonely-else'
   | 'wrong-character'
+  | 'invisible'
+  | 'reserved'
   | 'unknown-name'
   | 'new-name'
   | 'unknown-function'

@@ -35,6 +35,11 @@ export const NOTE = 10
 export const PAUSE = 11
 export const TOUCH = 12
 export const CELL = 13
+/**
+ * Only in a node's report, never in a trace: one character of the name of the next send's undeclared kind, in the
+ * upper 16 bits.
+ */
+export const KIND_CHARACTER = 14
 
 /** Details of a pause. */
 export const FROZE = 0
@@ -56,6 +61,8 @@ export const QUIT = 5
 
 /** Added to the kind of a message that is sent over a stream. */
 export const BY_STREAM = 8192
+/** The kind of a message that has an `undeclaredKind`, until the trace gives it an index. */
+export const UNDECLARED = BY_STREAM - 1
 
 const FIRST_FAULT_REASON = 16
 
@@ -76,7 +83,7 @@ export const LINK_COPY = 0x40000000
 export const MANUAL_COPY = 0x80000000
 
 /** How many words an event takes, by kind. */
-export const EVENT_WORDS: readonly number[] = [0, 2, 1, 3, 1, 3, 1, 3, 1, 4, 2, 1, 4, 3]
+export const EVENT_WORDS: readonly number[] = [0, 2, 1, 3, 1, 3, 1, 3, 1, 4, 2, 1, 4, 3, 1]
 
 /** The most members that an event's node field can address. */
 export const MAXIMUM_MEMBERS = 16384

@@ -29,7 +29,7 @@ export interface Declaration<Parameters extends AnyParameters = AnyParameters> {
   readonly parameters: Parameters
   readonly holds: Holding
   /** What the number in an entry is called. A table names its own. */
-  readonly stamp: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour' | 'age'
+  readonly stamp: 'timestamp' | 'heartbeat' | 'incarnation' | 'rumour' | 'age' | 'number'
   /** Whether each node detects failures independently, purely by the timeout `tFailMs`. */
   readonly bySilence?: true
   /** The beliefs that a node can hold about a known member, from most to least optimistic. */
@@ -316,6 +316,8 @@ export interface Outgoing {
   readonly to: number
   /** Index into the protocol's `messageKinds`. */
   readonly kind: number
+  /** The kind as a script gave it, if `kind` is UNDECLARED. */
+  readonly undeclaredKind?: string | number
   /** Plain data; must not be mutated afterwards. */
   readonly body: unknown
   /** The message's size on a real network. */

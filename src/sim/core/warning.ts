@@ -20,3 +20,6 @@ export type WarningCode =
   | 'shadowed'
   | 'early-send'
   | 'in-list'
+  | 'unset-variable'
+  | 'list-of-ids'
+  | 'own-beliefs'

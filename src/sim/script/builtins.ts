@@ -2,6 +2,7 @@
 
 import { withChosenPartner } from '../core/chosen-calls.ts'
 import { tickIn } from '../core/clock.ts'
+import { UNDECLARED } from '../core/event.ts'
 import { exp, ln, log10 } from '../core/math.ts'
 import { inMemberSet, isMember } from '../core/member-set.ts'
 import { abbreviateValue } from '../core/result.ts'
@@ -235,8 +236,10 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): Value 
   const { env, kinds, outgoing } = machine
   const receiver = expectInteger(toIndex(to), 0, env.nodes - 1, at)
   if (receiver === env.self) fail(at, 'to-itself', typeof to === 'string' ? { key: to } : {})
-  const index = kinds.indexOf(expectString(kind, at))
-  if (index < 0) fail(at, 'unknown-kind', { name: String(kind), kinds: kinds.join(', ') })
+  const name = typeof kind === 'number' ? kind : expectString(kind, at)
+  const index = typeof name === 'string' ? kinds.indexOf(name) : -1
+  if (index < 0 && !inMemberSet(env.scripted ?? '', receiver))
+    fail(at, 'unknown-kind', { name, kinds: kinds.join(', ') })
   if (outgoing.length >= MAX_MESSAGES) fail(at, 'too-large', { what: 'messages', maximum: MAX_MESSAGES })
   const body = copyValue(content, at, (entries) => allocate(machine, entries, at))
   checkEntries(body, receiver, machine, at)
@@ -244,7 +247,10 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): Value 
     size === undefined ? defaultBodyBytes(body, machine, at) : expectInteger(size, 0, MAX_BYTES, at)
   if (transport !== 'datagram' && transport !== 'stream')
     fail(at, 'unknown-transport', { name: expectString(transport, at) })
-  const message = { to: receiver, kind: index, body, bytes }
+  const message =
+    index < 0
+      ? { to: receiver, kind: UNDECLARED, undeclaredKind: name, body, bytes }
+      : { to: receiver, kind: index, body, bytes }
   outgoing.push(transport === 'stream' ? { ...message, transport } : message)
   return machine.noValue
 }

@@ -7,7 +7,16 @@ import { memberOf } from './machine.ts'
 import type { Program } from './program.ts'
 import { type Hook, SPECIAL_GLOBALS } from './script-api.ts'
 import { formatLogLine } from './text.ts'
-import { isList, isNullish, isRecordValue, isTable, type Table, type Value, valueKind } from './value.ts'
+import {
+  type Fields,
+  isList,
+  isNullish,
+  isRecordValue,
+  isTable,
+  type Table,
+  type Value,
+  valueKind,
+} from './value.ts'
 
 /** The state of a scripted node, as plain data. */
 export interface ScriptState extends NodeState {
@@ -141,6 +150,7 @@ export function createSpecialGlobals(
     const variable = globals[slotOf(name)]
     if (isTable(variable) && variable.length === nodes && variable.every(isValid)) return variable
     const table = new Float64Array(nodes).fill(ABSENT)
+    if (isRecordValue(variable) && fillFromObject(table, variable, isValid)) return table
     for (const [key, entry] of entriesOf(variable) ?? program.failAtGlobal(name, 'not-per-member')) {
       if (isNullish(entry)) continue
       const member = memberOf(key, nodes)
@@ -226,6 +236,18 @@ export function createSpecialGlobals(
       }
     },
   }
+}
+
+/** The usual case, without turning the keys into strings. Returns false if the object has any other entry. */
+function fillFromObject(table: Table, fields: Fields, isValid: (entry: number) => boolean): boolean {
+  let count = 0
+  for (let member = 0; member < table.length; member++) {
+    const entry = fields[member]
+    if (typeof entry !== 'number' || !isValid(entry)) continue
+    table[member] = entry
+    count++
+  }
+  return count === Object.values(fields).length
 }
 
 function entriesOf(value: Value): Iterable<[Value, Value]> | null {

@@ -55,6 +55,16 @@ const MISSING_FEATURES: Readonly<Record<string, readonly string[]>> = {
   class: ['ClassDeclaration', 'ClassExpression', 'ThisExpression'],
   async: ['AwaitExpression', 'Promise'],
   timeout: ['setTimeout', 'clearTimeout'],
+  module: [
+    'ImportDeclaration',
+    'ImportExpression',
+    'ExportNamedDeclaration',
+    'ExportDefaultDeclaration',
+    'ExportAllDeclaration',
+    'require',
+    'module',
+    'exports',
+  ],
   interval: ['setInterval', 'clearInterval'],
 }
 
@@ -97,6 +107,12 @@ export function lookalikeAt(text: string, at: number, isUnclosed: boolean): Look
   if (write === wrote || !/^[!-~]+$/.test(write)) return null
   if (wrote >= '\u3000') return { start, wrote, write, kind: 'full-width' }
   return { start, wrote, write, kind: /['"]/.test(write) ? 'quote' : 'other' }
+}
+
+/** Returns the code point of a text's first invisible character, such as U+200B, or null. */
+export function invisibleIn(text: string): string | null {
+  const codePoint = /[\p{Cc}\p{Default_Ignorable_Code_Point}]/u.exec(text)?.[0].codePointAt(0)
+  return codePoint === undefined ? null : `U+${codePoint.toString(16).toUpperCase().padStart(4, '0')}`
 }
 
 /** Keywords that need parentheses around their condition or list. */

@@ -73,16 +73,14 @@ export function createMachine(
 
 /** Prepares the machine for a call. */
 export function resetMachine(machine: Machine, globals: Value[], env: Env): void {
-  Object.assign(machine, {
-    globals,
-    env,
-    isRoundDue: false,
-    fuel: fuelFor(env.nodes),
-    levels: 0,
-    random: null,
-    outgoing: [],
-  })
-  machine.streams.clear()
+  machine.globals = globals
+  machine.env = env
+  machine.isRoundDue = false
+  machine.fuel = fuelFor(env.nodes)
+  machine.levels = 0
+  machine.random = null
+  machine.outgoing = []
+  if (machine.streams.size > 0) machine.streams.clear()
 }
 
 /** Consumes fuel, and ends the program if it runs out. */

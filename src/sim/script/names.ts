@@ -1,7 +1,7 @@
 /** Resolves names: to the script's own variables and functions first, then to predefined values and built-ins. */
 import { BUILTINS, type Builtin } from './builtins.ts'
 import { type Binding, type CompileContext, type Evaluate, outerFrame } from './compile-context.ts'
-import { equivalentOf, missingFeature, similarName } from './hints.ts'
+import { equivalentOf, invisibleIn, missingFeature, similarName } from './hints.ts'
 import { spend } from './machine.ts'
 import type { AnyNode } from './parse.ts'
 import { fail } from './script-error.ts'
@@ -67,6 +67,8 @@ export function failUnknown(
   node: AnyNode,
   candidates: readonly string[],
 ): never {
+  const character = invisibleIn(name)
+  if (character) return fail(node, 'invisible', { character })
   const feature = missingFeature(name)
   if (feature) return fail(node, 'not-in-language', { feature })
   const standard = [`Math.${name}`, `new ${name}`].find((one) => FUNCTIONS.has(one))

@@ -2,7 +2,7 @@
 import { type AnyNode, type Program, parse, type Token } from 'acorn'
 import { MAX_SCRIPT_LENGTH } from '../core/custom-protocol.ts'
 import type { DiagnosticCode } from '../core/diagnostic.ts'
-import { lookalikeAt, syntaxHintAt } from './hints.ts'
+import { invisibleIn, lookalikeAt, syntaxHintAt } from './hints.ts'
 import { MAX_TREE_DEPTH } from './limits.ts'
 import { fail, NO_RANGE, ScriptError } from './script-error.ts'
 
@@ -16,7 +16,13 @@ export function parseScript(text: string): Program {
     fail({ start: MAX_SCRIPT_LENGTH, end: MAX_SCRIPT_LENGTH }, 'too-long', { maximum: MAX_SCRIPT_LENGTH })
   const tree = parseSafely(text)
   if (tree === null || depthOf(tree) > MAX_TREE_DEPTH) fail(NO_RANGE, 'too-deep', { maximum: MAX_TREE_DEPTH })
-  return tree
+  return { ...tree, body: tree.body.flatMap(withoutExport) }
+}
+
+/** Nothing imports a script, so `export` has no effect. */
+function withoutExport(node: Program['body'][number]): Program['body'] {
+  if (node.type !== 'ExportNamedDeclaration' || node.source) return [node]
+  return node.declaration ? [node.declaration] : []
 }
 
 const OPENS = new Set(['(', '[', '{', '${'])
@@ -47,8 +53,10 @@ function parseSafely(text: string): Program | null {
   } catch (error) {
     if (!(error instanceof SyntaxError) || error.message.startsWith('Not enough stack')) return null
     const { pos = 0 } = error as { readonly pos?: number }
-    const found = /^(\w+|\S)/.exec(text.slice(pos))?.[0] ?? ''
+    const found = /^(\w+|\S)/u.exec(text.slice(pos))?.[0] ?? ''
     const at = { start: pos, end: pos + found.length }
+    const character = invisibleIn(found)
+    if (character) fail(at, 'invisible', { character })
     const code = codeOf(error)
     const lookalike = lookalikeAt(text, pos, code === 'no-end')
     if (lookalike) {
@@ -65,6 +73,7 @@ function parseSafely(text: string): Program | null {
 /** The parser's messages are English only, so those that help a beginner are mapped to error codes. */
 function codeOf({ message }: SyntaxError): DiagnosticCode {
   if (message.startsWith('Unterminated')) return 'no-end'
+  if (/is reserved|^Unexpected keyword|^Binding \w+ in strict mode/.test(message)) return 'reserved'
   return message.includes('already been declared') ? 'taken-name' : 'syntax'
 }
 

@@ -50,8 +50,8 @@ export function scriptProtocol(program: Program, base: BaseProtocol): Protocol<S
       return outgoing
     },
 
-    onMessage: (state, { from, kind, body }, env) =>
-      answer('onMessage', [from, base.messageKinds[kind]?.name, body], state, env),
+    onMessage: (state, { from, kind, undeclaredKind, body }, env) =>
+      answer('onMessage', [from, undeclaredKind ?? base.messageKinds[kind]?.name, body], state, env),
 
     ...(has('resume') && {
       resume(memory: ScriptState, env: Env) {

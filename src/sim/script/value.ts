@@ -90,7 +90,9 @@ export function isCollection(value: Value): value is Map<Value, Value> | Set<Val
 }
 
 export function isRecordValue(value: Value): value is Fields {
-  return valueKind(value) === 'record'
+  if (typeof value !== 'object' || value === null) return false
+  // The first test is only a shortcut: a script's object may have a field of that name.
+  return value.constructor === Object || valueKind(value) === 'record'
 }
 
 /** Converts a key such as '3', as `Object.keys` returns it, to its number. Leaves any other value as it is. */
@@ -128,9 +130,11 @@ export function copyValue(
       return new Map(Array.from(one, ([key, item]) => [copy(key, depth + 1), copy(item, depth + 1)]))
     }
     const fields: Record<string, unknown> = { ...one }
-    const names = Object.keys(fields)
-    spend(names.length)
-    for (const name of names) fields[name] = copy(fields[name], depth + 1)
+    const values = Object.values(fields)
+    spend(values.length)
+    // A member list has only numbers, and turning its keys into strings is slow.
+    if (values.some((item) => typeof item !== 'number'))
+      for (const name of Object.keys(fields)) fields[name] = copy(fields[name], depth + 1)
     return fields as Fields
   }
   return copy(value, 0)
@@ -148,7 +152,7 @@ export function checkState(values: readonly Value[], at: SourceRange): void {
     const entries = isTable(value) ? [] : partsOf(value)
     size += isTable(value) ? value.length : entries.length + 1
     if (size > MAX_STATE_ENTRIES || depth > MAX_VALUE_DEPTH) fail(at, 'too-large', { what: 'state' })
-    for (const entry of entries) add(entry, depth + 1)
+    for (const entry of entries) if (typeof entry === 'object') add(entry, depth + 1)
   }
   for (const value of values) add(value, 0)
 }

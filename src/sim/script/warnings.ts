@@ -1,41 +1,17 @@
 /** Finds likely mistakes in a script that compiles. A warning never keeps a script from running. */
 import type { Identifier } from 'acorn'
 import { CUSTOM_PROTOCOL } from '../core/custom-protocol.ts'
+import { tableOf } from '../core/holding.ts'
 import type { Declaration } from '../core/protocol.ts'
-import type { Warning, WarningCode } from '../core/warning.ts'
+import type { Warning } from '../core/warning.ts'
 import { declaredNames } from './functions.ts'
 import { similarName } from './hints.ts'
-import {
-  type AnyNode,
-  childrenOf,
-  descendantsOf,
-  type FunctionNode,
-  isFunction,
-  parseScript,
-} from './parse.ts'
+import { isLegacyScript } from './legacy.ts'
+import { listsOfIds, ownBeliefs } from './member-list-warnings.ts'
+import { type AnyNode, childrenOf, descendantsOf, isFunction, parseScript } from './parse.ts'
 import { HOOKS, isHook, SPECIAL_GLOBALS } from './script-api.ts'
 import { lineAndColumn } from './script-error.ts'
-
-interface Finding {
-  readonly code: WarningCode
-  readonly at: AnyNode
-  readonly hint?: string | undefined
-}
-
-interface NamedFunction {
-  readonly id: Identifier
-  readonly definition: FunctionNode
-}
-
-interface Script {
-  readonly protocol: Declaration
-  readonly tree: AnyNode
-  /** Every node of the syntax tree. */
-  readonly nodes: readonly AnyNode[]
-  /** The names that are declared at the top level. */
-  readonly globals: readonly Identifier[]
-  readonly functions: readonly NamedFunction[]
-}
+import { type Finding, isNamed, type NamedFunction, type Script } from './warning-check.ts'
 
 const CHECKS = [
   uncalledFunctions,
@@ -47,6 +23,9 @@ const CHECKS = [
   shadowedGlobals,
   earlySends,
   searchesByIndex,
+  unsetVariables,
+  listsOfIds,
+  ownBeliefs,
 ]
 
 /** Returns the warnings in source order. Throws if the script does not parse. */
@@ -116,6 +95,7 @@ function changedSeeds({ nodes }: Script): Finding[] {
 
 function unsentKinds(script: Script): Finding[] {
   const possible = possibleKinds(script)
+  if (possible === null) return []
   const compared = comparedWithParameter(script, 'onMessage', 1)
   // A kind that has a branch of its own is not what was meant.
   const unhandled = possible.filter((kind) => !compared.some((node) => stringOf(node) === kind))
@@ -126,13 +106,15 @@ function unsentKinds(script: Script): Finding[] {
   })
 }
 
-/** Any declared kind may arrive if built-in nodes take part, or if the script computes a kind. */
-function possibleKinds({ protocol, nodes }: Script): string[] {
+/** Returns null if the script computes a kind. Built-in nodes may take part, and send any kind of their protocol. */
+function possibleKinds({ protocol, nodes }: Script): string[] | null {
   const sent = nodes.flatMap((node) =>
     node.type === 'CallExpression' && isNamed(node.callee, 'send') ? [stringOf(node.arguments[1])] : [],
   )
-  if (protocol.name === CUSTOM_PROTOCOL && sent.every((kind) => kind !== null)) return sent
-  return protocol.messageKinds.map(({ name }) => name)
+  if (!sent.every((kind) => kind !== null)) return null
+  return protocol.name === CUSTOM_PROTOCOL
+    ? sent
+    : [...protocol.messageKinds.map(({ name }) => name), ...sent]
 }
 
 const EQUALITY = ['===', '!==', '==', '!=']
@@ -240,12 +222,29 @@ function searchesByIndex({ nodes }: Script): Finding[] {
   )
 }
 
-function isUsed(declared: Identifier, nodes: readonly AnyNode[]): boolean {
-  return nodes.some((node) => node !== declared && isNamed(node, declared.name))
+/** Such a variable is `null` in a legacy script and `undefined` in any other, so an unrelated edit can change it. */
+function unsetVariables({ protocol, tree, nodes }: Script): Finding[] {
+  const settings = protocol.parameters.map(({ name }) => name)
+  const isLegacy = isLegacyScript(tree, !tableOf(protocol), settings)
+  const loopHeads = nodes.flatMap((node): AnyNode[] =>
+    node.type === 'ForOfStatement' || node.type === 'ForInStatement' ? [node.left] : [],
+  )
+  const comparedWithNull = nodes.flatMap((node) => {
+    if (node.type !== 'BinaryExpression' || !['===', '!=='].includes(node.operator)) return []
+    const sides = [node.left, node.right]
+    return sides.some((side) => side.type === 'Literal' && side.raw === 'null') ? sides : []
+  })
+  return nodes
+    .flatMap((node) =>
+      node.type === 'VariableDeclaration' && !loopHeads.includes(node) ? node.declarations : [],
+    )
+    .flatMap(({ id, init }) => (id.type === 'Identifier' && !init ? [id] : []))
+    .filter(({ name }) => isLegacy || comparedWithNull.some((side) => isNamed(side, name)))
+    .map((at) => ({ code: 'unset-variable', at }))
 }
 
-function isNamed(node: AnyNode, name: string): boolean {
-  return node.type === 'Identifier' && node.name === name
+function isUsed(declared: Identifier, nodes: readonly AnyNode[]): boolean {
+  return nodes.some((node) => node !== declared && isNamed(node, declared.name))
 }
 
 function stringOf(node: AnyNode | undefined): string | null {

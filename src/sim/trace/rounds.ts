@@ -10,6 +10,7 @@ export interface TraceChunk {
   readonly words: Uint32Array
   /** The digest of the trace from its start to this round's end. */
   readonly digest: Digest
+  readonly undeclaredKinds?: readonly string[]
 }
 
 /** The rounds in [from, to). */

@@ -34,6 +34,8 @@ export interface Trace {
   readonly rounds: number
   /** The size of the events and keyframes. */
   readonly bytes: number
+  /** The message kinds that a script has sent without declaring them. Their indexes follow the declared ones. */
+  readonly undeclaredKinds: readonly string[]
   append(chunk: TraceChunk): void
   /** Discards the rounds from `round` on. The rounds just before it must be in memory. */
   cut(round: number): void
@@ -83,6 +85,7 @@ export function createTrace(options: TraceOptions): Trace {
     for (const listener of listeners) listener[what]?.(round)
   }
   const rounds = createRoundStore(budgetBytes, (round) => emit('letGo', round))
+  let undeclaredKinds: readonly string[] = []
   const tail = firstFrame()
   /** The start of the last round that was rewound into, since one step back is usually followed by more. */
   const near = firstFrame()
@@ -110,8 +113,13 @@ export function createTrace(options: TraceOptions): Trace {
     get bytes() {
       return rounds.bytes + keyframes.bytes
     },
+    get undeclaredKinds() {
+      return undeclaredKinds
+    },
     append(chunk) {
       if (chunk.round !== rounds.count) throw new Error(`round ${chunk.round} follows ${rounds.count} rounds`)
+      const kinds = chunk.undeclaredKinds ?? []
+      if (kinds.some((name, index) => name !== undeclaredKinds[index])) undeclaredKinds = kinds
       rounds.append(chunk.words, chunk.digest)
       foldTo(tail, rounds.count * ticksPerRound)
       keyframes.offer(tail, rounds.count)

@@ -18,3 +18,6 @@ export function openScriptEditor({ viewState }: Session, line: number): void {
 export function closeScriptEditor(): void {
   scriptEditor.set({ request: null })
 }
+
+/** The text of a file that has been opened, until the editor has taken it. */
+export const openedScript = createStore<{ readonly text: string | null }>({ text: null })

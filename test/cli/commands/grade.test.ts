@@ -1,22 +1,32 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { bundleCli } from '../../../scripts/cli/run-from-checkout.mjs'
+import { readScenarioFile } from '../../../src/formats/reader.ts'
+import { readFragment, writeLink } from '../../../src/session/share/link.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
+import { BLANK_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { STORM, submission, WORKS } from '../../experiments/grading/submissions.ts'
 import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 
 vi.setConfig({ testTimeout: TIMEOUT_MS })
 
-function save(...contents: (string | Uint8Array)[]): string[] {
+function folderWith(files: Record<string, string | Uint8Array>): string {
   const folder = mkdtempSync(join(tmpdir(), 'grade-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
-  return contents.map((content, i) => {
-    writeFileSync(join(folder, `${i}.js`), content)
-    return join(folder, `${i}.js`)
-  })
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), content)
+  }
+  return folder
+}
+
+function save(...contents: (string | Uint8Array)[]): string[] {
+  const folder = folderWith(Object.fromEntries(contents.map((content, i) => [`${i}.js`, content])))
+  return contents.map((_, i) => join(folder, `${i}.js`))
 }
 
 const reasonsIn = (stdout: string) =>
@@ -65,7 +75,7 @@ test('--task tests a fix, and lists the tasks if there is no such one', async ()
   })
 })
 
-slowTest('a script that takes too long loses its thread, and the next is still graded', async () => {
+slowTest('a script that takes too long loses its process, and the next is still graded', async () => {
   const busy = WORKS.replace('body) {', 'body) {\n  for (let n = 0; n < 15000; n++) abs(n)').replace(
     'send(',
     'for (const n of range(300)) send(',
@@ -77,4 +87,86 @@ slowTest('a script that takes too long loses its thread, and the next is still g
     expect.stringContaining('Line 6'),
   ])
   expect(stderr, 'the progress bar').toContain('] 50%')
+})
+
+const LINK = `https://example.edu/${writeLink('run', JSON.stringify({ scenario: { protocol: 'own', code: { text: BLANK_SCRIPT, declares: {} } } }))}`
+
+test('a class’s folder gives each student a row, whatever they handed in', async () => {
+  const graded = {
+    'Ada (TA)_11_assignsubmission_file_/src/gossip.js': BLANK_SCRIPT,
+    'Bo_12_assignsubmission_onlinetext_/onlinetext.html': `<p style="color:#333"><a href="${LINK}">${LINK}</a></p>`,
+    'cy_LATE_13_901_gossip-1.js.txt': `// ${LINK.slice(0, 50)}\n${BLANK_SCRIPT}`,
+    'di_14_link.html': `<html><meta http-equiv="Refresh" content="0; url=${LINK}" /></html>`,
+    'ed.url': `[InternetShortcut]\r\nURL=${LINK}\r\n`,
+  }
+  const unreadable = { 'Fay_15_assignsubmission_file_/lab.zip': 'PK', 'gus_16_902_report.pdf': '%PDF-1.7' }
+  const skipped = {
+    'Bo_12_assignsubmission_file_/report.pdf': '%PDF',
+    'cy_LATE_13_903_notes.txt': 'Sorry',
+    'marks.csv': 'a,b',
+  }
+  const folder = folderWith({
+    ...graded,
+    ...unreadable,
+    ...skipped,
+    '.DS_Store': '',
+    '__MACOSX/gossip.js': '',
+  })
+  const { stdout, stderr } = await cli(['grade', '--json', folder])
+  expect(
+    JSON.parse(stdout).scripts.map(({ file, unchanged }) => [relative(folder, file), unchanged]),
+  ).toEqual([
+    ...Object.keys(graded).map((name) => [join(name), 'blank']),
+    ...Object.keys(unreadable).map((name) => [join(name), null]),
+  ])
+  expect(stderr.match(/^Skipped/gm)).toHaveLength(3)
+})
+
+test('a pattern is expanded, and one without a match or an empty folder gets a row', async () => {
+  const folder = folderWith({ 'a/1.js': '', 'b/2.js': LINK.slice(0, 50), 'b/3.txt': '', 'c/.keep': '' })
+  const { stdout } = await cli([
+    'grade',
+    '--json',
+    ...['*/*.js', '*.ts', 'c'].map((name) => join(folder, name)),
+  ])
+  expect(reasonsIn(stdout)).toEqual(
+    [/is empty/, /link/, /Cannot read/, /no files/].map((one) => expect.stringMatching(one)),
+  )
+})
+
+test('a failure comes with a link and a file that open it at its moment', async () => {
+  const folder = folderWith({})
+  const args = 'grade --json --tests clocks,crash --seed 7 --timeout 30s - --failures'.split(' ')
+  const { stdout } = await cli([...args, folder], { stdin: BLANK_SCRIPT })
+  const { tests } = JSON.parse(stdout).scripts[0]
+  expect(tests.map(({ name }) => name)).toEqual(['crash', 'clocks'])
+  const [, seconds, node, member] = /At (\d+) s, n(\d) .* n(\d)/.exec(tests[1].reason).map(Number)
+  const moment = {
+    scenario: { seed: 7 },
+    tick: seconds * 40 + 1,
+    viewState: { selected: node, focus: member },
+  }
+  expect(readFragment(tests[1].link, LOCAL_REGISTRY).value).toMatchObject(moment)
+  const file = readFileSync(join(folder, readdirSync(folder).sort()[0]))
+  expect(readScenarioFile(file, LOCAL_REGISTRY).value).toMatchObject({ run: moment, warnings: [] })
+})
+
+test('the table marks an unchanged template, and warnings follow it', async () => {
+  const { stdout } = await cli([
+    'grade',
+    ...save(BLANK_SCRIPT, BLANK_SCRIPT.replace('onMessage', 'onMesage')),
+  ])
+  expect(stdout).toMatch(
+    /0\.js .* unchanged blank .*\n.*\n\n.*1\.js: Warning, line 7: `onMesage` is never called/,
+  )
+})
+
+test.each([
+  ['--tests zombie', 'join,accuracy'],
+  ['--tests ,', 'join,accuracy'],
+  ['--tests all --task undead', '--task'],
+  ['--timeout soon', 'such as 30s'],
+  ['--seed -1', '--seed'],
+])('%s is refused', async (flags, advice) => {
+  expect(await cli(`grade ${flags} -`)).toMatchObject({ code: 2, stderr: expect.stringContaining(advice) })
 })

@@ -4,7 +4,6 @@
  */
 import { expect } from 'vitest'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
-import { sentKinds } from '../../../src/sim/script/sent-kinds.ts'
 import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { submission } from './submissions.ts'
@@ -21,7 +20,7 @@ slowTest.each(ASSIGNMENTS)(
   '%s passes, and detects a crash after about %i ms',
   (name, timeoutMs) => {
     const text = submission(`assignment-${name}`)
-    const code = { text, declares: { messages: sentKinds(text) } }
+    const code = { text, declares: {} }
     const { tests, figures } = gradeScript({ scenario: scenarioOf({ protocol: 'own', code }) })
     expect(tests.filter(({ status }) => status !== 'passed')).toEqual([])
     expect(figures?.detectionMs).toBeGreaterThanOrEqual(timeoutMs)

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { runScenario } from '../../../src/experiments/run.ts'
-import { STARTER_SCRIPT } from '../../../src/views/code/editor/custom-script.ts'
+import { STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { STORM, submission, WORKS } from './submissions.ts'
@@ -43,9 +43,21 @@ test('the script that a student starts from passes', () => {
 
 const FAULTY = [
   ['does nothing', submission('does-nothing'), ['join: unheard']],
-  ['never detects', submission('never-detects'), ['crash: undetected', 'crashes: undetected']],
-  ['only suspects', WORKS.replace('DEAD', 'SUSPECT'), ['crash: undetected', 'crashes: undetected']],
-  ['has too short a timeout', WORKS.replace('2000', '1000'), ['accuracy: accused']],
+  [
+    'never detects',
+    submission('never-detects'),
+    ['crash: undetected', 'crashes: undetected', 'loss: undetected'],
+  ],
+  [
+    'only suspects',
+    WORKS.replace('DEAD', 'SUSPECT'),
+    ['crash: undetected', 'crashes: undetected', 'loss: undetected'],
+  ],
+  [
+    'has too short a timeout',
+    WORKS.replace('2000', '1000'),
+    ['join: accused', 'accuracy: accused', 'crash: accused'],
+  ],
   [
     'accuses once, briefly',
     eachRound('if (round() === 50 && self === 0) beliefs[1] = DEAD'),
@@ -54,12 +66,12 @@ const FAULTY = [
   [
     'revives the dead',
     eachRound('if (round() % 8 === 0) beliefs = perMember(LIVE)'),
-    ['crash: undetected', 'crashes: undetected'],
+    ['crash: undetected', 'crashes: undetected', 'loss: undetected'],
   ],
   [
     'gives everyone up by the clock',
     eachRound('if (now() > 30000) beliefs = perMember(DEAD)'),
-    ['accuracy: accused', 'crash: accused', 'crashes: accused'],
+    ['join: accused', 'accuracy: accused', 'crash: accused', 'crashes: accused', 'loss: accused'],
   ],
   ['crashes', submission('off-by-one'), ['join: error']],
   ['storms', STORM, ['join: storm']],

@@ -1,6 +1,12 @@
 /** Each membership test at its limits, on member lists that are given instead of simulated. */
 import { describe, expect, test } from 'vitest'
-import { accuracy, crash, crashes, join } from '../../../src/experiments/grading/membership-tests.ts'
+import {
+  accuracy,
+  join,
+  MEMBERSHIP_TESTS,
+  ONE_CRASH,
+} from '../../../src/experiments/grading/membership-tests.ts'
+import { expectSettled } from '../../../src/experiments/grading/settled.ts'
 import {
   type Entry,
   type Setup,
@@ -88,26 +94,13 @@ describe('accuracy', () => {
   })
 })
 
-describe.each([
-  ['crash', crash, [5]],
-  ['crashes', crashes, [0, 3, 4]],
-])('%s', (_, check, killed) => {
-  const [member] = killed
+describe('a run in which n5 is killed at 20 s', () => {
+  const member = 5
+  const check: Test = (play) => expectSettled(play, ONE_CRASH)
 
-  test(`kills ${killed.join(', ')} after 20 seconds`, () => {
-    const actions = []
-    check((setup) => {
-      actions.push(...setup.actions)
-      return runWith(setup, { member: 2, belief: 'live' })
-    })
-    expect(actions).toEqual(killed.map((node) => ({ at: 20 * SECOND, kind: 'kill', node })))
-  })
-
-  test.each(killed)('allows 25 seconds to detect n%i', (member) => {
+  test('allows 25 seconds to detect it', () => {
     expect(resultOf(check, { member, belief: 'live', until: 45 * SECOND })).toBe('passed')
-    expect(resultOf(check, { member, belief: 'live', until: 45 * SECOND + 1 })).toBe(
-      `n${member} undetected at 45 s`,
-    )
+    expect(resultOf(check, { member, belief: 'live', until: 45 * SECOND + 1 })).toBe('n5 undetected at 45 s')
   })
 
   test('does not count a suspicion as a detection', () => {
@@ -124,9 +117,35 @@ describe.each([
     )
   })
 
-  test('fails if a survivor is given up for good', () => {
-    expect(resultOf(check, { member: 2, belief: 'dead' })).toBe('n2 accused at 45 s')
-    expect(resultOf(check, { member: 2, belief: 'dead', until: 49 * SECOND })).toBe('passed')
+  test('fails if a survivor is missing for half of the last 5 seconds', () => {
+    expect(resultOf(check, { member: 2, belief: 'dead', until: 47.5 * SECOND })).toBe('n2 accused at 45 s')
+    expect(resultOf(check, { member: 2, belief: 'dead', until: 47.5 * SECOND - 1 })).toBe('passed')
     expect(resultOf(check, { member: 2, belief: 'suspect' })).toBe('passed')
   })
+})
+
+function setupsOf(check: Test, seed: number): Setup[] {
+  const setups: Setup[] = []
+  check((setup) => {
+    setups.push(setup)
+    return { scenario: { actions: [] }, sentCounts: [1], entries: () => [] }
+  }, seed)
+  return setups
+}
+
+test.each([0, 1, 2, 4294967295])('with seed %i, each node crashes in turn, at a time of its own', (seed) => {
+  const kills = setupsOf(MEMBERSHIP_TESTS.crash, seed).flatMap(({ actions }) => actions)
+  expect(kills.map(({ node }) => node).sort()).toEqual([0, 1, 2, 3, 4, 5])
+  expect(new Set(kills.map(({ at }) => at).filter((at) => at >= 20 * SECOND && at <= 42 * SECOND)).size).toBe(
+    6,
+  )
+  const groups = setupsOf(MEMBERSHIP_TESTS.crashes, seed).map(({ actions }) =>
+    actions.map(({ node }) => node).join(),
+  )
+  expect(groups).toEqual(['0,3,4', '0,1,2'])
+})
+
+test.each(Object.entries(MEMBERSHIP_TESTS).slice(2))('the seed varies the faults of %s', (_, check) => {
+  const cases = [1, 2, 3, 4, 5, 6].map((seed) => JSON.stringify(setupsOf(check, seed)))
+  expect(new Set(cases).size).toBeGreaterThan(2)
 })

@@ -93,10 +93,7 @@ describe('errors are reported with their line, in words that a beginner can act 
     ],
     ['rnage(3)', 'Line 4: There is no function `rnage`. Did you mean `range`?'],
     ['send(1)', 'Line 4: `send` takes 2 to 5 arguments, not 1.'],
-    [
-      "send(1, 'pull', 3)",
-      'Line 4: There is no message kind called `pull`. The kinds are push, request, reply.',
-    ],
+    ['send(1, {}, 3)', 'Line 4: In `send(1, {}, 3)` there is an object where a string is needed.'],
     ["send(0, 'push', 3)", 'Line 4: A node cannot send a message to itself.'],
     ['const a = 3\na = 4', 'Line 5: `a` cannot be changed.'],
     ['self = 4', 'Line 4: `self` cannot be changed.'],

@@ -6,7 +6,6 @@ import { createOutputReader } from '../../../src/sim/engine/traced/script-output
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { compileProtocol } from '../../../src/sim/script/compile-protocol.ts'
 import { replayCall } from '../../../src/sim/script/replay-call.ts'
-import { sentKinds } from '../../../src/sim/script/sent-kinds.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { MAP_SCENARIO } from '../../support/map-script.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
@@ -104,19 +103,4 @@ describe('console.log', () => {
     const { lines } = createOutputReader(scenario, text, LOCAL_REGISTRY)(30)
     expect(lines.map((line) => line.text)).toEqual(Array(5).fill(`${'['.repeat(500)}…`))
   })
-})
-
-test.each([
-  [
-    "send(1, 'ping-req'); send(1, self ? 'ack' : `nack`); send(2, 'ack', 'body')",
-    ['ping-req', 'ack', 'nack'],
-  ],
-  ["const PING = 'ping', Kind = { ACK: 'ack' }; send(1, PING); send(1, Kind.ACK)", ['ping', 'ack']],
-  ["const tell = (kind) => { send(1, kind); tell(kind) }; tell('hello')", ['hello']],
-  ["const [NOTE, PING] = ['a note', 'ping']; send(1, PING, NOTE)", ['ping']],
-  ["function tell({ kind }) { send(1, kind) } tell({ kind: 'ack' })", ['ack']],
-  ["for (const kind of ['push', 'pull']) send(1, kind)", ['push', 'pull']],
-  ["send(1, 'ping'", []],
-])('the kinds that %s sends', (text, kinds) => {
-  expect(sentKinds(text)).toEqual(kinds)
 })

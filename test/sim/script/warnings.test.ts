@@ -4,8 +4,9 @@ import { customDeclarationOf } from '../../../src/sim/core/custom-protocol.ts'
 import { findProtocol } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { PROTOCOL_LISTINGS } from '../../../src/sim/script/listings/registry.ts'
+import { TEMPLATES } from '../../../src/sim/script/templates.ts'
 import { findWarnings } from '../../../src/sim/script/warnings.ts'
-import { BLANK_SCRIPT, STARTER_SCRIPT } from '../../../src/views/code/editor/custom-script.ts'
+import { submission } from '../../experiments/grading/submissions.ts'
 
 const OWN = customDeclarationOf({ stamp: 'timestamp', settings: [], messages: ['push', 'ack'] })
 const HEAD = "let memberList = {}\nfunction onRound() { send(0, 'push', memberList) }\n"
@@ -20,6 +21,14 @@ test.each([
   ["function start() { seeds.forEach((id) => send(id, 'push', 0)) }", 'cannot send while it starts'],
   ["send(0, 'push', 0)", 'cannot send while it starts'],
   [onMessage('if (!(from in body)) body.push(from)'), '`body.includes(…)`'],
+  [onMessage('memberList.push(from)'), 'not a list of ids'],
+  [onMessage('memberList = Object.keys(body).map(Number)'), 'not a list of ids'],
+  [onMessage('memberList = [...seeds]'), 'not a list of ids'],
+  [
+    `const State = { UP: 0 }, beliefs = new Map(); ${onMessage('beliefs.set(from, body ? State.UP : DEAD)')}`,
+    'built-in constants',
+  ],
+  [`let beliefs = {}; ${onMessage('beliefs[from] = 2')}`, 'built-in constants'],
   ['let timer = 0', 'when to call `onTimer`'],
   [onMessage('seeds.push(from)'), 'Changes to `seeds` are lost'],
   ['function onTimer() {}', 'variable `timer`'],
@@ -49,13 +58,25 @@ test.each([
   `${onMessage('body.forEach(merge)')} function merge() {}`,
   onMessage('if (from in memberList) return'),
   onMessage('const seeds = []; seeds.push(from)'),
+  onMessage('memberList = range(nodes).map(() => ABSENT); memberList.push(ABSENT)'),
+  onMessage('let last; if (last === undefined) last = from'),
+  `const UP = LIVE, beliefs = {}; ${onMessage('beliefs[from] = UP')}`,
   'let timer = 5; function onTimer() {}',
 ])('%s gets none', (line) => {
   expect(warningsOf(HEAD + line)).toEqual([])
 })
 
 test('the listings and the starting scripts get none', () => {
-  expect([STARTER_SCRIPT, BLANK_SCRIPT].flatMap(warningsOf)).toEqual([])
+  expect(Object.values(TEMPLATES).flatMap(warningsOf)).toEqual([])
   for (const listing of PROTOCOL_LISTINGS)
     expect(findWarnings(listing.text, findProtocol(listing, LOCAL_REGISTRY))).toEqual([])
+})
+
+test.each([
+  ['unset-variable', '', /line 3: Give `lastSent` a value/],
+  ['unset-variable', 'const unused = Math.PI', /line 3: Give `lastSent` a value/],
+  ['list-of-ids', '', /line 2: .*\{ 0: 1250/],
+  ['own-constants', '', /line 1: .*LIVE, SUSPECT/],
+])('%s %s gets its warning', (name, added, sentence) => {
+  expect(warningsOf(submission(name) + added)).toEqual([expect.stringMatching(sentence)])
 })

@@ -5,7 +5,7 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { ContentPage } from '../../content-page.tsx'
-import { updateRoute } from '../../route.ts'
+import { LAB, updateRoute } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { completedLessons, lastCompleted } from '../progress.ts'
 import { type Answered, answeredIn } from './answered.ts'
@@ -40,6 +40,7 @@ export function Syllabus() {
           )}
           <Contents prefix="" remark={({ lessons }) => course.count(countDone(lessons), lessons.length)} />
           <p className="course-links">
+            <RouteLink to={{ at: LAB }}>{messages.lab.heading}</RouteLink>
             <RouteLink to={courseRoute('glossary')}>{messages.help.glossary}</RouteLink>
             <RouteLink to={courseRoute('teach')}>{course.teach.heading}</RouteLink>
           </p>

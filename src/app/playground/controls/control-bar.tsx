@@ -6,7 +6,7 @@ import { choiceLabel, protocolName } from '../../../locales/label.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { parametersOf, TOPOLOGY } from '../../../sim/core/cluster-parameters.ts'
-import { scenarioDeclaration } from '../../../sim/core/custom-protocol.ts'
+import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../../sim/core/custom-protocol.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { scheduleOf } from '../../../sim/core/schedule.ts'
 import { LOSS } from '../../../sim/core/steady-loss.ts'
@@ -16,6 +16,7 @@ import { useOpeningMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { SizePresets } from '../../header/size-presets.tsx'
+import { LAB, navigate, route } from '../../route.ts'
 import { offerSuggestion } from '../guide/guide-state.ts'
 import { rerunWithBaseline } from './baseline.ts'
 import { withProtocol, withSetting } from './changes.ts'
@@ -87,10 +88,15 @@ function ProtocolSelect({ run }: RunProps) {
   const scenario = useRun(run, (state) => state.wantedScenario)
   const system = systemOf(scenario)
   const labelOf = (protocol: string): string => {
+    if (protocol === CUSTOM_PROTOCOL && protocol !== scenario.protocol) return t.controls.lab
     const name = protocolName(t.protocolNames, protocol)
     return protocol === scenario.protocol && system !== null && system !== name ? `${system}, ${name}` : name
   }
   const choose = (protocol: string): void => {
+    if (protocol === CUSTOM_PROTOCOL) {
+      navigate({ at: LAB }, { replace: route.get().lesson === null })
+      return
+    }
     offerSuggestion()
     void rerunWithBaseline(run, (base) =>
       base.protocol === protocol ? base : withProtocol(base, protocol, run),
@@ -99,7 +105,7 @@ function ProtocolSelect({ run }: RunProps) {
   return (
     <Select
       aria-label={t.controls.protocol}
-      options={[...new Set([...DECLARATIONS.map(({ name }) => name), scenario.protocol])]}
+      options={[...new Set([...DECLARATIONS.map(({ name }) => name), scenario.protocol, CUSTOM_PROTOCOL])]}
       value={scenario.protocol}
       labelOf={labelOf}
       change={choose}

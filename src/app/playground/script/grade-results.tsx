@@ -1,47 +1,68 @@
 /** Shows which tests a script passes, one failing case, and the protocol's figures. */
+import { useState } from 'react'
 import type { Figures, Grade } from '../../../experiments/grading/grade.ts'
 import { describeFailingCase } from '../../../formats/describe-grade.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
 import { bringIntoView } from '../../lessons/in-sight.tsx'
+import { LabGoal, LabHelp } from './lab-help.tsx'
 import type { CounterexampleState } from './use-script-tests.ts'
 
-const MARKS = { passed: '✓', failed: '✗', skipped: '–' }
+const MARKS = { passed: '✓', failed: '✗', skipped: '–', pending: '…' }
 
 interface Props {
   readonly grade: Grade
+  readonly isOutOfDate: boolean
   readonly example: CounterexampleState
 }
 
-export function GradeResults({ grade: { tests, figures }, example }: Props) {
+export function GradeResults({ grade: { tests, figures }, isOutOfDate, example }: Props) {
   const t = useMessages()
   const { grading, show } = t.ownText
-  const firstFailure = tests.find(({ failure }) => failure)?.failure
+  const [selected, select] = useState<string | null>(null)
+  const failed = tests.filter(({ failure }) => failure)
+  const open = failed.find(({ name }) => name === selected) ?? failed[0]
+  // A task has a hint of its own.
+  const labTest = tests[0]?.name !== 'symptom' && open?.name !== 'symptom' && open?.name
   return (
     <>
-      <ul className="script-tests">
+      <ul className="script-tests" data-out-of-date={isOutOfDate || undefined}>
         {tests.map(({ name, status, failure }) => (
           <li key={name} data-status={status}>
             <span role="img" aria-label={grading.status[status]}>
               {MARKS[status]}
             </span>
-            {grading.tests[name]}
-            {failure && failure === firstFailure && (
+            {failure && failed.length > 1 ? (
+              <button
+                type="button"
+                className="bare"
+                aria-expanded={name === open?.name}
+                onClick={() => select(name)}
+              >
+                {grading.tests[name]}
+              </button>
+            ) : (
+              grading.tests[name]
+            )}
+            {failure && name === open?.name && (
               <div className="own-text-shown" ref={bringIntoView}>
-                <p>
+                {labTest && <LabGoal test={labTest} />}
+                <p className="script-failure">
                   <InlineCode>{describeFailingCase(failure, t)}</InlineCode>
                 </p>
-                {example.name === null && (
+                {/* The failing run has the old script, which would replace the new one. */}
+                {example.name !== name && !isOutOfDate && (
                   <button type="button" onClick={() => void example.showCase(name, failure)}>
                     {show}
                   </button>
                 )}
+                {labTest && <LabHelp test={labTest} />}
               </div>
             )}
           </li>
         ))}
       </ul>
-      {figures && <FigureTable figures={figures} />}
+      {figures && !isOutOfDate && <FigureTable figures={figures} />}
     </>
   )
 }

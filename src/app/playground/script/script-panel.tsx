@@ -5,15 +5,18 @@ import { runsOriginalRule } from '../../../session/original-rule.ts'
 import type { Run } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { useStore } from '../../../ui/use-store.ts'
+import { openScriptEditor, scriptEditor } from '../../../views/requests/script-editor.ts'
 import { ScriptResults } from './script-results.tsx'
 import { useScriptTests } from './use-script-tests.ts'
 
 /** Tests the nodes' script, and links a failure to a run that shows it. */
 export function ScriptPanel({ run }: { readonly run: Run }) {
-  const { ownText } = useMessages()
+  const { ownText, lab } = useMessages()
   const tests = useScriptTests(run)
   const isOwn = run.protocol.name === CUSTOM_PROTOCOL
   const isOriginal = useRun(run, ({ scenario }) => runsOriginalRule(scenario))
+  const isEditing = useStore(scriptEditor, ({ request }) => request !== null)
   const removeScript = (): void => {
     const { code: _, ...scenario } = run.store.get().scenario
     void run.load(scenario)
@@ -22,10 +25,17 @@ export function ScriptPanel({ run }: { readonly run: Run }) {
     <section className="own-text">
       {!isOriginal && (
         <>
-          <h2>{ownText.heading}</h2>
+          <h2>{isOwn ? lab.heading : ownText.heading}</h2>
+          {isOwn && !tests.grade && <p>{lab.lead}</p>}
+          {isOwn && !isEditing && (
+            <button type="button" onClick={() => openScriptEditor(run, 1)}>
+              {lab.openEditor}
+            </button>
+          )}
           <button type="button" disabled={tests.isTesting} onClick={() => void tests.start()}>
             {isOwn ? ownText.judge : ownText.whatBroke}
           </button>
+          {tests.grade?.passed && <p>{lab.done}</p>}
           <ScriptResults run={run} tests={tests} />
         </>
       )}

@@ -20,13 +20,13 @@ import type { CounterexampleState, ScriptTests, ViolatedInvariant } from './use-
 /** Everything that follows the button that starts the tests. */
 export function ScriptResults({ run, tests }: { readonly run: Run; readonly tests: ScriptTests }) {
   const { ownText } = useMessages()
-  const { grade, verdict, diagnostic, example, isLost } = tests
+  const { grade, verdict, diagnostic, example, isLost, isOutOfDate } = tests
   return (
     <>
       <p className="note script-summary" aria-live="polite">
         {summaryOf(tests, ownText)}
       </p>
-      {grade && <GradeResults grade={grade} example={example} />}
+      {grade && <GradeResults grade={grade} example={example} isOutOfDate={isOutOfDate} />}
       {verdict && <Violations run={run} verdict={verdict} example={example} />}
       {example.name !== null && (
         <button type="button" onClick={() => void example.leave()}>
@@ -39,10 +39,15 @@ export function ScriptResults({ run, tests }: { readonly run: Run; readonly test
   )
 }
 
-function summaryOf({ grade, verdict, isTesting }: ScriptTests, ownText: Messages['ownText']): string | null {
+function summaryOf(
+  { grade, verdict, isTesting, isOutOfDate }: ScriptTests,
+  ownText: Messages['ownText'],
+): string | null {
+  if (isOutOfDate) return ownText.grading.outOfDate
   if (verdict)
     return verdict.isOver ? ownText.over(verdict.broken.length, verdict.runs) : ownText.trying(verdict.runs)
-  if (!grade) return isTesting ? ownText.grading.running : null
+  if (isTesting) return ownText.grading.running
+  if (!grade) return null
   const passed = grade.tests.filter(({ status }) => status === 'passed')
   return ownText.grading.summary(passed.length, grade.tests.length)
 }

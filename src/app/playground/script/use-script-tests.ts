@@ -3,24 +3,35 @@ import { useEffect, useState } from 'react'
 import type { FailingCase, Grade } from '../../../experiments/grading/grade.ts'
 import { type ScriptCheckResult, startScriptCheck } from '../../../experiments/page/script-check.ts'
 import { useRun } from '../../../model/use-run.ts'
+import { saveDraft } from '../../../session/drafts.ts'
 import type { Run } from '../../../session/session.ts'
+import { storageChanges } from '../../../session/storage.ts'
 import { customDeclarationOf } from '../../../sim/core/custom-protocol.ts'
 import type { Diagnostic } from '../../../sim/core/diagnostic.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { compile } from '../../../sim/script/program.ts'
-import { draftCode, runDraft } from '../../../views/code/editor/run-draft.ts'
+import { useStore } from '../../../ui/use-store.ts'
+import { draftCode, editorContents, runDraft } from '../../../views/code/editor/run-draft.ts'
 
 /** Returns what the results depend on: the script, and the values of the settings that it declares. */
 function subjectOf({ code, params }: Scenario): string {
   return JSON.stringify([code?.text, code?.declares?.settings.map(({ name }) => params[name])])
 }
 
+/** Identifies the script and its settings as they are in the editor. */
+function draftOf(run: Run): string {
+  const code = draftCode(run)
+  return JSON.stringify([code?.text, code?.declares?.settings])
+}
+
 export interface ScriptTests {
-  /** The results of a task or a protocol of its own; null until they arrive. */
+  /** The results so far of a task or a protocol of its own. */
   readonly grade: Grade | null
   /** The results so far of an edited listing. */
   readonly verdict: ScriptCheckResult | null
   readonly isTesting: boolean
+  /** Whether the script has changed since it was tested. */
+  readonly isOutOfDate: boolean
   /** Why the latest draft cannot be tested; null if it can, or before a test. */
   readonly diagnostic: Diagnostic | null
   /** The run that shows a violation. */
@@ -30,7 +41,7 @@ export interface ScriptTests {
   start(): Promise<void>
 }
 
-/** Tests the page's script, as the fix for `task` if there is one. The results are hidden when the script changes. */
+/** Tests the page's script, as the fix for `task` if there is one. */
 export function useScriptTests(run: Run, task?: string): ScriptTests {
   const subject = useRun(run, ({ scenario }) => subjectOf(scenario))
   const example = useCounterexample(run)
@@ -42,18 +53,28 @@ export function useScriptTests(run: Run, task?: string): ScriptTests {
     const tests = startScriptCheck({ ...request, task }, (latest) => setResult(latest ?? 'lost'))
     return () => tests.end()
   }, [request, task])
-  const isRequested = request !== null && subjectOf(request.scenario) === subject
-  const shown = isRequested && result !== 'lost' ? result : null
-  const verdict = shown && 'broken' in shown ? shown : null
+  const [testedDraft, setTestedDraft] = useState<string | null>(null)
+  useStore(storageChanges)
+  const draft = useStore(editorContents, () => draftOf(run))
+  const isRunning = request !== null && subjectOf(request.scenario) === subject
+  const isOutOfDate = testedDraft !== null && (testedDraft !== draft || (request !== null && !isRunning))
+  const shown = result === 'lost' ? null : result
+  // An old grade stays, because its hint is needed during the edit.
+  const grade = shown && 'tests' in shown ? { ...shown, passed: shown.passed && !isOutOfDate } : null
+  const verdict = isRunning && shown && 'broken' in shown ? shown : null
+  const isPending = result === null || verdict?.isOver === false || grade?.tests.at(-1)?.status === 'pending'
   return {
-    grade: shown && 'tests' in shown ? shown : null,
+    grade,
     verdict,
-    isTesting: isRequested && (result === null || verdict?.isOver === false),
-    diagnostic,
+    isTesting: isRunning && isPending && !isOutOfDate,
+    isOutOfDate,
+    diagnostic: isOutOfDate ? null : diagnostic,
     example,
-    isLost: isRequested && result === 'lost',
+    isLost: isRunning && result === 'lost',
     async start() {
+      const tested = draftOf(run)
       const compileError = await loadScriptDraft(run, example.leave)
+      setTestedDraft(tested)
       setDiagnostic(compileError)
       const { scenario } = run.store.get()
       // A new object, so that the same script can be tested again.
@@ -125,7 +146,13 @@ function useCounterexample(run: Run): CounterexampleState {
       run.viewState.set({ step: line && { position: line.position, step: line.step } })
     },
     async leave() {
-      if (away) await run.switchBranch(away.home)
+      if (away) {
+        // The script may have been edited and run meanwhile, and must not turn back into the old one.
+        const home = run.store.get().branches[away.home]?.scenario.code?.text
+        const text = draftCode(run)?.text
+        if (home !== undefined && text !== undefined && text !== home) saveDraft(home, text)
+        await run.switchBranch(away.home)
+      }
       setShown(null)
     },
   }

@@ -1,6 +1,7 @@
-/** Opens a file of any kind where it belongs: a run or logs in the playground, a lesson, or an experiment. */
+/** Opens a file of any kind where it belongs: a run, a script or logs in the playground, a lesson, or an experiment. */
 import { blocksInCell, TRIALS_PER_BLOCK } from '../../../experiments/sweep/block.ts'
 import { editionOf } from '../../../experiments/sweep/table.ts'
+import { decodeText } from '../../../formats/encoding.ts'
 import {
   ALL_KINDS,
   type Content,
@@ -9,8 +10,10 @@ import {
   readFile,
   TOO_LONG,
 } from '../../../formats/reader.ts'
+import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../../../formats/script-file.ts'
 import type { Session } from '../../../session/session.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
+import { MAX_SCRIPT_LENGTH } from '../../../sim/core/custom-protocol.ts'
 import { err, ok, type Result } from '../../../sim/core/result.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
 import { planRoute } from '../../experiments/links.ts'
@@ -20,20 +23,22 @@ import { lessonFileFragment } from '../../lessons/custom/lesson-address.ts'
 import { navigate, route } from '../../route.ts'
 import { showSaved } from '../logs/imported-logs.ts'
 import { closeLogsDialog, isLogFile, logRequest } from '../logs/log-request.ts'
+import { openInEditor } from '../script/open-lab.ts'
 
 /** Lessons and plans live in the address, as if they came from a link. */
 const TOO_LONG_FOR_ADDRESS = err('too-long', { maximum: Math.floor((MAXIMUM_CHARACTERS * 3) / 4) })
 
 /**
- * Opens all the logs among the files, or else the first file. If that is invalid, the page shows why and
- * nothing else changes.
+ * Opens the first file if it is a script or there are no logs, and otherwise all the logs. If a file is invalid,
+ * the page shows why and nothing else changes.
  */
 export async function openAnyFiles(run: Session, files: readonly File[]): Promise<void> {
+  const [file] = files
+  if (file === undefined) return
+  if (await isScriptFile(file)) return openScriptFile(run, file)
   const areLogs = await Promise.all(files.map(isLogFile))
   const logs = files.filter((_, at) => areLogs[at])
-  const [file] = files
   if (logs.length > 0) return logRequest.set({ files: logs })
-  if (file === undefined) return
   closeLogsDialog()
   const input = run.reportError(await readBytes(file))
   if (!input.ok) return
@@ -48,6 +53,29 @@ export async function openAnyFiles(run: Session, files: readonly File[]): Promis
   const opened = run.reportError(await open(run, read.value))
   const [error] = read.value.kind === 'lesson' ? [] : read.value.warnings
   if (opened.ok && error && run.store.get().error === null) run.reportError({ ok: false, error })
+}
+
+async function isScriptFile(file: File): Promise<boolean> {
+  const bytes = await readBytes(file.slice(0, MAX_SCRIPT_LENGTH))
+  const head = bytes.ok ? new TextDecoder().decode(bytes.value).replace(/\0|^\ufffd+/g, '') : ''
+  // A scenario opens as one under any name.
+  return looksLikeScript(head) || (hasScriptName(file.name) && !/^\s*\{\s*"/m.test(head))
+}
+
+async function openScriptFile(run: Session, file: File): Promise<void> {
+  closeLogsDialog()
+  const text = run.reportError(await readScript(file))
+  if (!text.ok) return
+  run.dismiss()
+  await openInEditor(run, text.value)
+}
+
+async function readScript(file: File): Promise<Result<string>> {
+  const bytes = await readBytes(file)
+  const decoded = bytes.ok ? decodeText(new Uint8Array(bytes.value)) : bytes
+  if (!decoded.ok) return decoded
+  const text = withUnixLineEndings(decoded.value)
+  return text.length > MAX_SCRIPT_LENGTH ? err('too-long', { maximum: MAX_SCRIPT_LENGTH }) : ok(text)
 }
 
 async function readBytes(file: Blob): Promise<Result<ArrayBuffer>> {

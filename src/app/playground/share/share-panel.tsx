@@ -14,6 +14,7 @@ import { customLessonLink, type LessonJson } from '../../lessons/custom/custom-l
 import { pageUrl } from '../../page-url.ts'
 import { route } from '../../route.ts'
 import { IncidentShare } from '../logs/incident-share.tsx'
+import { UnrunEditsNote } from '../script/script-files.tsx'
 import { CopyLine } from './copy-line.tsx'
 import { download } from './download.ts'
 import { ShareAnimation } from './share-animation.tsx'
@@ -32,6 +33,7 @@ interface Props {
 export function SharePanel({ run, subject, close }: Props) {
   return (
     <div className={subject === 'run' ? 'share-dialog' : 'share-dialog short'}>
+      {subject === 'run' && run.simulation && <UnrunEditsNote run={run.simulation} />}
       {subject === 'run' &&
         (run.replay ? (
           <IncidentShare incident={run.replay.incident} />

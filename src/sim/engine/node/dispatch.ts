@@ -26,7 +26,12 @@ export interface DispatchOptions {
 
 /** Creates a dispatcher, which one node or all nodes may use. */
 export function createDispatch({ protocol, nodes, world, put }: DispatchOptions): Dispatch {
-  return (from, seq, { to, kind, body: original, bytes, transport = 'datagram' }, sentTick) => {
+  return (
+    from,
+    seq,
+    { to, kind, undeclaredKind, body: original, bytes, transport = 'datagram' },
+    sentTick,
+  ) => {
     if (!(to >= 0 && to < nodes) || to === from) throw new Error(`invalid message to node ${to}`)
     const { network } = world.schedule
     const isReply = isSolicited(protocol, world.env.params, kind)
@@ -42,6 +47,7 @@ export function createDispatch({ protocol, nodes, world, put }: DispatchOptions)
     const body = garbling === null ? original : corruptRandomStamp(protocol, original, nodes, garbling)
     const dueTick = sentTick + ticks
     const message = { from, to, seq, kind, body, bytes, transport, sentTick, dueTick }
+    if (undeclaredKind !== undefined) Object.assign(message, { undeclaredKind })
     put(message, lost, body !== original)
     if (copyTicks < 0) return
     put({ ...message, seq: seq + LINK_COPY, dueTick: sentTick + copyTicks }, -1, body !== original)

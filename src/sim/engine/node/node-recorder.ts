@@ -22,6 +22,7 @@ import {
   WAKE,
 } from '../../core/event.ts'
 import type { Message } from '../../core/protocol.ts'
+import { spellKind } from '../undeclared-kinds.ts'
 
 export interface NodeRecorder {
   /** The node started. */
@@ -82,7 +83,8 @@ export function createNodeRecorder(node: number, nodes: number): NodeRecorder {
       compare(members)
     },
     left: () => writer.write1(headWord(DOWN, node, LEFT)),
-    sent({ to, kind, seq, dueTick, bytes, transport }, isGarbled) {
+    sent({ to, kind, undeclaredKind, seq, dueTick, bytes, transport }, isGarbled) {
+      if (undeclaredKind !== undefined) spellKind(undeclaredKind, writer)
       const detail = transport === 'stream' ? kind + BY_STREAM : kind
       writer.write4(headWord(SEND, to, detail), seq, dueTick, bytes)
       if (isGarbled) writer.write4(headWord(TOUCH, to, GARBLED), node, seq, dueTick)

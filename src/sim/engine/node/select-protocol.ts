@@ -34,6 +34,14 @@ export function canReplyIn(scenario: Scenario, registry: Pick<EngineRegistry, 'p
   return scenario.code !== undefined || findProtocol(scenario, registry).canReply(scenario.params)
 }
 
+/** Returns how many message kinds are declared, or undefined if there is no script that could send others. */
+export function declaredKindsIn(
+  scenario: Scenario,
+  registry: Pick<EngineRegistry, 'protocols'>,
+): number | undefined {
+  return scenario.code && scenarioDeclaration(scenario, registry).messageKinds.length
+}
+
 /** Only a script or a registered protocol has a budget. The messages of a built-in one cannot multiply without end. */
 export function budgetFor(
   scenario: Scenario,

@@ -62,6 +62,7 @@ export interface CoordinatorSnapshot {
   readonly nodes: readonly NodeStatus[]
   readonly traffic: TrafficSnapshot
   readonly loadBytes?: number
+  readonly undeclaredKinds?: readonly string[]
 }
 
 export interface CoordinatorOptions {
@@ -69,6 +70,8 @@ export interface CoordinatorOptions {
   readonly faults: readonly Fault[]
   /** Whether handling a message can itself send one. */
   readonly canReply: boolean
+  /** How many message kinds the protocol declares. Set if a script runs, which may send others. */
+  readonly declaredKinds?: number
   /** Set if a message storm ends the run. */
   readonly limitBytes?: number
   /**
@@ -84,13 +87,14 @@ export function createCoordinator({
   scenario,
   faults,
   canReply,
+  declaredKinds,
   limitBytes,
   defersWrite,
   from,
 }: CoordinatorOptions): Coordinator {
   const schedule = scheduleOf(scenario, faults)
   const { ticksPerRound } = schedule.timeBase
-  const writer = createTraceWriter(ticksPerRound, from)
+  const writer = createTraceWriter(ticksPerRound, from, declaredKinds)
   const traffic = createTraffic(from?.traffic)
   const roster = createRoster(scenario.nodes, writer, traffic, from?.nodes)
   const { nodes, orders, pauses } = roster
@@ -186,6 +190,7 @@ export function createCoordinator({
         nodes,
         traffic: traffic.snapshot(),
         loadBytes: load?.startBytes,
+        undeclaredKinds: writer.undeclaredKinds,
       })
     },
   }

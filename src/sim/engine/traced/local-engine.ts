@@ -6,7 +6,7 @@ import type { Scenario } from '../../core/scenario.ts'
 import type { Crash } from '../engine.ts'
 import type { Host, HostReport } from '../node/host.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'
-import { budgetFor, canReplyIn } from '../node/select-protocol.ts'
+import { budgetFor, canReplyIn, declaredKindsIn } from '../node/select-protocol.ts'
 import type { EngineRegistry } from '../registry.ts'
 import { remainingAfter } from '../tick-window.ts'
 import { type Checkpoint, liveHostSnapshots } from './checkpoint.ts'
@@ -51,7 +51,14 @@ export function createLocalEngine(options: LocalOptions): LocalEngine {
   const canReply = canReplyIn(scenario, registry)
   const limitBytes = budgetFor(scenario, registry)?.limitBytes
   const coordinate = (next: Scenario, snapshot?: CoordinatorSnapshot): Coordinator =>
-    createCoordinator({ scenario: next, faults: registry.faults, canReply, limitBytes, from: snapshot })
+    createCoordinator({
+      scenario: next,
+      faults: registry.faults,
+      canReply,
+      declaredKinds: declaredKindsIn(scenario, registry),
+      limitBytes,
+      from: snapshot,
+    })
   let coordinator = coordinate(scenario, from?.coordinator)
   const shard = createShard({ scenario, registry, records, recordOf, onTransmit })
   const memories = [...(from?.memories ?? shard.hosts.map(() => null))]

@@ -4,6 +4,7 @@
 import { type Digest, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
 import { createEventWriter, EVENT_WORDS, eventKind, headWord, TICK } from '../../core/event.ts'
 import type { WindowReport } from '../tick-window.ts'
+import { numberKinds } from '../undeclared-kinds.ts'
 
 /** One round of the trace. */
 export interface Chunk {
@@ -11,11 +12,14 @@ export interface Chunk {
   readonly words: Uint32Array<ArrayBuffer>
   /** The digest of the trace from its start to this round's end. */
   readonly digest: Digest
+  /** The undeclared message kinds that a script has sent so far, if any. */
+  readonly undeclaredKinds?: readonly string[]
 }
 
 export interface TraceWriter {
   /** The digest of the completed rounds. */
   readonly digest: Digest
+  readonly undeclaredKinds: readonly string[]
   /** Records an event of the coordinator itself. */
   note(tick: number, ...words: number[]): void
   /**
@@ -35,13 +39,15 @@ interface Entry {
   readonly until: number
 }
 
-/** Creates a trace writer, optionally resuming at a round boundary. */
+/** Creates a trace writer, optionally resuming at a round boundary. `declaredKinds` is set if a script runs. */
 export function createTraceWriter(
   ticksPerRound: number,
-  from?: { readonly now: number; readonly digest: Digest },
+  from?: { readonly now: number; readonly digest: Digest; readonly undeclaredKinds?: readonly string[] },
+  declaredKinds?: number,
 ): TraceWriter {
   const writer = createEventWriter()
   let digest = from?.digest ?? EMPTY_DIGEST
+  const kinds = [...(from?.undeclaredKinds ?? [])]
   let chunks: Chunk[] = []
   let round = Math.floor((from?.now ?? 0) / ticksPerRound)
   let ownSegments: Segment[] = []
@@ -51,9 +57,10 @@ export function createTraceWriter(
   /** Emits a chunk for each completed round, even an empty one. */
   const closeRounds = (until: number): void => {
     while ((round + 1) * ticksPerRound <= until) {
-      const words = writer.take()
+      const written = writer.take()
+      const words = declaredKinds === undefined ? written : numberKinds(written, declaredKinds, kinds)
       digest = foldDigest(digest, words)
-      chunks.push({ round: round++, words, digest })
+      chunks.push({ round: round++, words, digest, ...(kinds.length > 0 && { undeclaredKinds: [...kinds] }) })
     }
   }
 
@@ -76,6 +83,10 @@ export function createTraceWriter(
     get digest() {
       write()
       return digest
+    },
+    get undeclaredKinds() {
+      write()
+      return kinds
     },
     note: (tick, ...words) =>
       ownSegments.push({ tick, node: -1, words: Uint32Array.from(words), start: 0, end: words.length }),

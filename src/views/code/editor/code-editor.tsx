@@ -3,7 +3,7 @@ import { isolateHistory } from '@codemirror/commands'
 import { setDiagnostics } from '@codemirror/lint'
 import { openSearchPanel } from '@codemirror/search'
 import { Compartment } from '@codemirror/state'
-import { EditorView } from '@codemirror/view'
+import { EditorView, type ViewUpdate } from '@codemirror/view'
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
 import type { Params } from '../../../sim/core/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
@@ -36,6 +36,8 @@ interface Props {
   readonly params: Params
   readonly problems: readonly Problem[]
   onChange(source: string): void
+  /** Called with the source before an edit that replaces or deletes most of it. */
+  onReplace(source: string): void
   onCursorMove(line: number): void
 }
 
@@ -78,13 +80,14 @@ export function CodeEditor(props: Props) {
         view?.focus()
       },
       replace(source) {
-        view?.dispatch({
-          changes: { from: 0, to: view.state.doc.length, insert: source },
+        const live = liveView.current
+        live?.dispatch({
+          changes: { from: 0, to: live.state.doc.length, insert: source },
           selection: { anchor: 0 },
           scrollIntoView: true,
           annotations: isolateHistory.of('full'),
         })
-        view?.focus()
+        live?.focus()
       },
       follow(source) {
         const live = liveView.current
@@ -115,14 +118,24 @@ function changeBetween(old: string, next: string) {
   return { from: start, to: old.length - end, insert: next.slice(start, next.length - end) }
 }
 
+function removesMost({ changes }: ViewUpdate): boolean {
+  let removed = 0
+  changes.iterChangedRanges((from, to) => {
+    removed += to - from
+  })
+  return removed > Math.max(1, changes.length / 2)
+}
+
 /**
  * Mounts the editor in a shadow root. There CodeMirror adopts a constructed style sheet; in the document it
  * would add a style element, which the content security policy forbids.
  */
 function createView(host: HTMLElement, props: () => Props): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
-  const listener = EditorView.updateListener.of(({ state, docChanged, selectionSet }) => {
+  const listener = EditorView.updateListener.of((update) => {
+    const { state, startState, docChanged, selectionSet } = update
     if (!docChanged && !selectionSet) return
+    if (removesMost(update)) props().onReplace(startState.doc.toString())
     if (docChanged) props().onChange(state.doc.toString())
     props().onCursorMove(state.doc.lineAt(state.selection.main.head).number)
   })

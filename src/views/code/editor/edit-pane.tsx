@@ -2,26 +2,27 @@
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useRun } from '../../../model/use-run.ts'
 import { draftKeyOf, readDraft, replacedDrafts } from '../../../session/drafts.ts'
+import { keepEarlierScript } from '../../../session/earlier-scripts.ts'
 import type { Run } from '../../../session/session.ts'
 import { unsavedWork } from '../../../session/storage.ts'
 import { showView } from '../../../session/view-state.ts'
-import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
+import { BLANK_SCRIPT, TEMPLATES } from '../../../sim/script/templates.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
-import { closeScriptEditor } from '../../requests/script-editor.ts'
+import { closeScriptEditor, openedScript } from '../../requests/script-editor.ts'
 import { TasksButton } from '../tasks-button.tsx'
-import { LineGlossary, ReferenceList } from '../token-help.tsx'
 import { CodeEditor, type EditorCommands } from './code-editor.tsx'
-import { BLANK_SCRIPT, STARTER_SCRIPT, savedOrStarterScript } from './custom-script.ts'
-import { DeclarationForm, StampField, useDeclarationEditor } from './declaration-form.tsx'
+import { DeclarationForm, useDeclarationEditor } from './declaration-form.tsx'
+import { LanguageReference } from './language-reference.tsx'
 import { mayLog, OutputPane } from './output-pane.tsx'
 import { ProblemList, useProblems } from './problems.tsx'
 import { editorContents, savedCode } from './run-draft.ts'
 import { RunScriptForm } from './run-script-form.tsx'
+import { ScriptPresets } from './script-presets.tsx'
 import { useDraft, useSavedProtocol } from './use-draft.ts'
 import './edit-pane.css'
 
@@ -31,6 +32,8 @@ interface Props {
   readonly line: number
   /** Whether Run is the page's main action. A lesson has its own. */
   readonly isPrimary: boolean
+  /** The buttons that open and save a file. */
+  readonly children: ReactNode
   onRun(): void
 }
 
@@ -56,7 +59,7 @@ function originalOf({ code, protocol }: Scenario): string {
 }
 
 /** Edits, checks and runs the protocol's script. The draft persists when the editor closes. */
-function ScriptEditor({ run, line: firstLine, isPrimary, onRun }: Props) {
+function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Props) {
   const { codeView } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const editor = useRef<EditorCommands>(null)
@@ -68,7 +71,7 @@ function ScriptEditor({ run, line: firstLine, isPrimary, onRun }: Props) {
     original,
     show: (source) => editor.current?.follow(source),
   })
-  const { protocol, declares, form, error } = useDeclarationEditor(run, text)
+  const { protocol, declares, form, error } = useDeclarationEditor(run)
   useSavedProtocol(text, declares, isFollowed)
   const code = { text, ...(declares && { declares }) }
   useLayoutEffect(() => {
@@ -81,6 +84,17 @@ function ScriptEditor({ run, line: firstLine, isPrimary, onRun }: Props) {
   useEffect(() => {
     if (crashLine) editor.current?.reveal(crashLine)
   }, [crashLine])
+  const openedText = useStore(openedScript, (state) => state.text)
+  useEffect(() => {
+    if (openedText === null) return
+    editor.current?.replace(openedText)
+    openedScript.set({ text: null })
+  }, [openedText])
+  const keep = (source: string): void => {
+    const provided = [...Object.values(TEMPLATES), protocolListingOf(scenario.protocol)?.text]
+    if (source.trim() !== '' && !provided.includes(source))
+      keepEarlierScript({ protocol: scenario.protocol, text: source, savedAt: Date.now() })
+  }
   const close = (): void => {
     closeScriptEditor()
     showView(run.viewState, 'code')
@@ -107,6 +121,7 @@ function ScriptEditor({ run, line: firstLine, isPrimary, onRun }: Props) {
         params={scenario.params}
         problems={problems}
         onChange={change}
+        onReplace={keep}
         onCursorMove={setLine}
       />
       <ProblemList
@@ -124,18 +139,18 @@ function ScriptEditor({ run, line: firstLine, isPrimary, onRun }: Props) {
         onRun={onRun}
       >
         <p aria-live="polite">{error === null && problems.length === 0 && codeView.canRun}</p>
-        {form && <StampField {...form} />}
+        {children}
       </RunScriptForm>
       <Panels
         byDefault={mayLog(scenario.code?.text) ? 'output' : 'drafts'}
         output={<OutputPane run={run} />}
         declaration={form && <DeclarationForm {...form} />}
         reference={
-          <>
-            <LineGlossary line={text.split('\n')[line - 1] ?? ''} params={scenario.params} />
-            <p className="note">{codeView.editorKeys}</p>
-            <ApiReference kinds={protocol.messageKinds.map(({ name }) => name)} />
-          </>
+          <LanguageReference
+            protocol={protocol}
+            params={scenario.params}
+            line={text.split('\n')[line - 1] ?? ''}
+          />
         }
         drafts={
           <>
@@ -185,62 +200,5 @@ function Panels({ byDefault, ...contents }: Record<Panel, ReactNode> & { readonl
         </div>
       )}
     </>
-  )
-}
-
-/** The script API reference: the handlers that a script defines and the built-ins that it can call. */
-function ApiReference({ kinds }: { readonly kinds: readonly string[] }) {
-  const { codeNames, codeView } = useMessages()
-  return (
-    <>
-      <p className="note">{codeView.referenceIntro(kinds.map((kind) => `'${kind}'`).join(', '))}</p>
-      <ReferenceList entries={Object.values(codeNames)} />
-    </>
-  )
-}
-
-interface ScriptPresetsProps {
-  readonly run: Run
-  readonly text: string
-  /** The source before any edits. */
-  readonly original: string
-  /** The draft saved earlier, if any. */
-  readonly savedDraft: string | null
-  /** The latest version that an edit overwrote, if any. */
-  readonly replaced: string | null
-  /** Whether the protocol is already a custom one. */
-  readonly isCustom: boolean
-  replace(source: string): void
-}
-
-/**
- * Buttons that replace the source with the original, an earlier draft or a blank script. Each can be undone.
- */
-function ScriptPresets({ run, text, original, savedDraft, replaced, isCustom, replace }: ScriptPresetsProps) {
-  const { codeView } = useMessages()
-  const presets = [
-    { label: codeView.discardChanges, source: original },
-    { label: codeView.restoreDraft, source: savedDraft ?? original },
-    { label: codeView.storage.restore, source: replaced ?? original },
-    { label: codeView.starter, source: isCustom ? STARTER_SCRIPT : original },
-    { label: codeView.blank, source: BLANK_SCRIPT },
-  ].filter(({ source }, i, all) => source !== text && all.findIndex((one) => one.source === source) === i)
-  const createProtocol = (): void => {
-    const { nodes, seed, actions } = run.store.get().scenario
-    void run.load({ protocol: CUSTOM_PROTOCOL, nodes, seed, actions, code: savedOrStarterScript() })
-  }
-  return (
-    <p className="code-presets">
-      {presets.map(({ label, source }) => (
-        <button key={label} type="button" className="quiet" onClick={() => replace(source)}>
-          {label}
-        </button>
-      ))}
-      {!isCustom && (
-        <button type="button" className="quiet" onClick={createProtocol}>
-          {codeView.createProtocol}
-        </button>
-      )}
-    </p>
   )
 }

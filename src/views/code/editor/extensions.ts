@@ -1,10 +1,5 @@
 /** The editor's general features and their keys: undo, indentation, search and the completion list. */
-import {
-  acceptCompletion,
-  autocompletion,
-  closeCompletion,
-  selectedCompletion,
-} from '@codemirror/autocomplete'
+import { acceptCompletion, autocompletion, closeCompletion } from '@codemirror/autocomplete'
 import { defaultKeymap, history, historyKeymap, indentWithTab, simplifySelection } from '@codemirror/commands'
 import { bracketMatching, indentOnInput } from '@codemirror/language'
 import { lintGutter, nextDiagnostic, previousDiagnostic } from '@codemirror/lint'
@@ -32,11 +27,9 @@ function releaseTab(view: EditorView): boolean {
   return true
 }
 
-/** Closes the completion list if its selected name is already typed in full, so that Enter starts a line. */
-function dismissFinishedCompletion(view: EditorView): boolean {
-  const { state } = view
-  const word = state.wordAt(state.selection.main.head)
-  if (word && selectedCompletion(state)?.label === state.sliceDoc(word.from, word.to)) closeCompletion(view)
+/** Enter always starts a line. A suggestion may only resemble what was typed, as `values` does `value`. */
+function dismissCompletion(view: EditorView): boolean {
+  closeCompletion(view)
   return false
 }
 
@@ -55,7 +48,7 @@ export const EDITING: Extension = [
   Prec.highest(
     keymap.of([
       { key: 'Escape', run: releaseTab },
-      { key: 'Enter', run: dismissFinishedCompletion },
+      { key: 'Enter', run: dismissCompletion },
       { key: 'Tab', run: acceptCompletion },
     ]),
   ),

@@ -41,7 +41,7 @@ export function useProblems(run: Run, text: string, protocol: Declaration): read
 interface Props {
   readonly run: Run
   readonly problems: readonly Problem[]
-  /** Why the protocol's message kinds or settings are invalid, if they are. */
+  /** Why the protocol's settings are invalid, if they are. */
   readonly declarationError: string | null
   goTo(problem: Problem): void
 }

@@ -38,7 +38,7 @@ export async function runDraft(run: Run, code: Code): ReturnType<Run['load']> {
 }
 
 /** Returns the scenario's parameter values that are still valid under the new declaration. */
-function settingsFor(declares: CustomDeclaration, scenario: Scenario, registry: Registry): Params {
+export function settingsFor(declares: CustomDeclaration, scenario: Scenario, registry: Registry): Params {
   const { params = {} } = withoutDefaults(scenario, registry) as { readonly params?: Params }
   const declared = parametersOf(customDeclarationOf(declares))
   const valid = declared.flatMap((parameter) => {

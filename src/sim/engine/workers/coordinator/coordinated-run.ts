@@ -2,7 +2,7 @@
 import { unpackDiagnostic } from '../../../core/diagnostic.ts'
 import { type Scenario, withAction } from '../../../core/scenario.ts'
 import type { Crash, Engine } from '../../engine.ts'
-import { budgetFor, canReplyIn } from '../../node/select-protocol.ts'
+import { budgetFor, canReplyIn, declaredKindsIn } from '../../node/select-protocol.ts'
 import type { EngineRegistry } from '../../registry.ts'
 import { CHECKPOINT_ROUNDS, type Checkpoint, createCheckpoints } from '../../traced/checkpoint.ts'
 import { type Coordinator, type CoordinatorSnapshot, createCoordinator } from '../../traced/coordinator.ts'
@@ -27,6 +27,7 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
       scenario: next,
       faults: registry.faults,
       canReply,
+      declaredKinds: declaredKindsIn(next, registry),
       limitBytes,
       defersWrite: true,
       from,

@@ -2,6 +2,7 @@
  * Packs message blocks, reports and work orders into flat arrays, which threads post and read much faster
  * than objects.
  */
+import { UNDECLARED } from '../../../core/event.ts'
 import type { Message, NodeState } from '../../../core/protocol.ts'
 import type { NodeOpening, StartOrder, TickWindow, WindowReport } from '../../tick-window.ts'
 
@@ -12,7 +13,7 @@ const NO_LIST = -1
 
 /**
  * Packs the messages that one shard sends to another in a window. A numeric list, which most protocols send,
- * is stored in the row; any other body goes into `bodies`.
+ * is stored in the row; any other body goes into `bodies`. So does an undeclared kind, after its message's body.
  *
  * | numbers       | content                                                                     |
  * | ------------- | --------------------------------------------------------------------------- |
@@ -35,7 +36,9 @@ export function packBlock(
   const bodies: unknown[] = []
   let at = 1
   for (let i = 0; i < messages.length; i++) {
-    const { from, to, seq, kind, body, bytes, transport, sentTick, dueTick } = messages[i] as Message
+    const { from, to, seq, kind, undeclaredKind, body, bytes, transport, sentTick, dueTick } = messages[
+      i
+    ] as Message
     const isList = body instanceof Float64Array
     row[at] = from
     row[at + 1] = to
@@ -51,6 +54,7 @@ export function packBlock(
       row.set(body, at)
       at += body.length
     } else bodies.push(body)
+    if (kind === UNDECLARED) bodies.push(undeclaredKind)
   }
   return bodies.length === 0 ? row : { row, bodies }
 }
@@ -71,7 +75,7 @@ export function unpackBlock(block: MessageBlock): Message[] {
   for (let at = 1; at < row.length; ) {
     const length = row[at + 8] as number
     const list = at + MESSAGE_HEAD
-    messages.push({
+    const message: Message = {
       from: integerAt(at),
       to: integerAt(at + 1),
       seq: integerAt(at + 2),
@@ -81,7 +85,9 @@ export function unpackBlock(block: MessageBlock): Message[] {
       transport: row[at + 5] === 1 ? 'stream' : 'datagram',
       sentTick: integerAt(at + 6),
       dueTick: integerAt(at + 7),
-    })
+    }
+    if (message.kind === UNDECLARED) Object.assign(message, { undeclaredKind: bodies[bodyIndex++] })
+    messages.push(message)
     at = list + Math.max(0, length)
   }
   return messages

@@ -1,0 +1,116 @@
+/** What the `grade` command reports about each script: its row, and the runs that show its failures. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { FailingCase, Figures, Grade } from '../experiments/grading/grade.ts'
+import { describeFailingCase } from '../formats/describe-grade.ts'
+import type { Messages } from '../locales/index.ts'
+import { rootBranch } from '../session/branches.ts'
+import { serializeRunFile } from '../session/share/file.ts'
+import { readFragment, writeFragment } from '../session/share/link.ts'
+import { showControls } from '../sim/core/control-characters.ts'
+import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
+import type { Scenario } from '../sim/core/scenario.ts'
+import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { unchangedTemplate } from '../sim/script/templates.ts'
+import { findWarnings } from '../sim/script/warnings.ts'
+import { CliError, reasonOf, unwrap } from './errors.ts'
+import { alignColumns } from './output.ts'
+
+export interface Row {
+  readonly file: string
+  readonly passed: boolean
+  /** Why the first test failed, or why none could run. */
+  readonly reason: string | null
+  readonly tests: readonly {
+    readonly name: string
+    readonly status: string
+    readonly reason: string | null
+    /** The fragment that opens the failure on the page. */
+    readonly link: string | null
+  }[]
+  readonly figures: Figures | null
+  readonly warnings: readonly { readonly line: number; readonly message: string }[]
+  /** The name of the template that was handed in as it is. */
+  readonly unchanged: string | null
+}
+
+export function ungradedRow(file: string, reason: string): Row {
+  return { file, passed: false, reason, tests: [], figures: null, warnings: [], unchanged: null }
+}
+
+export function rowOf(file: string, scenario: Scenario, grade: Grade, t: Messages): Row {
+  const tests = grade.tests.map(({ name, status, failure }) => ({
+    name,
+    status,
+    reason: failure ? describeFailingCase(failure, t).replaceAll('\u00a0', ' ') : null,
+    link: failure ? linkTo(failure) : null,
+  }))
+  const text = scenario.code?.text ?? ''
+  const warnings = findWarnings(text, scenarioDeclaration(scenario, LOCAL_REGISTRY))
+  return {
+    file,
+    passed: grade.passed,
+    reason: tests.find(({ status }) => status === 'failed')?.reason ?? null,
+    tests,
+    figures: grade.figures,
+    warnings: warnings.map((warning) => ({ line: warning.line, message: t.codeWarning(warning) })),
+    unchanged: unchangedTemplate(text),
+  }
+}
+
+function linkTo({ scenario, finding }: FailingCase): string {
+  const viewState = { selected: finding.node, focus: 'member' in finding ? finding.member : finding.node }
+  return writeFragment({ scenario, tick: finding.tick + 1, viewState, digest: null }, LOCAL_REGISTRY)
+}
+
+/** Even with four bytes a character, a name stays within the 255 bytes that file systems allow. */
+const MAX_NAME_LENGTH = 55
+
+/** Saves each failure as a file that the page opens. Its name begins with the number of its row, which makes it unique. */
+export function saveFailures(rows: readonly Row[], folder: string): void {
+  try {
+    mkdirSync(folder, { recursive: true })
+    for (const [index, { file, tests }] of rows.entries()) {
+      const words = file.replace(/assignsubmission_[a-z]+|\.\w+$/g, '').match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
+      const stem = [...words.join('-')].slice(-MAX_NAME_LENGTH).join('')
+      for (const { name, link } of tests)
+        if (link) writeFileSync(join(folder, `${index + 1}-${stem}.${name}.json`), runFileOf(link))
+    }
+  } catch (error) {
+    throw new CliError(`Cannot write to ${folder}: ${reasonOf(error)}.`)
+  }
+}
+
+function runFileOf(link: string): string {
+  const shared = unwrap(readFragment(link, LOCAL_REGISTRY))
+  return unwrap(serializeRunFile({ ...shared, branches: [rootBranch(0, shared.scenario)], branch: 0 }))
+}
+
+const HEADINGS = [
+  'File',
+  'Result',
+  'Tests',
+  'Failed',
+  'Detection',
+  'Messages/node/s',
+  'False positives (10% loss)',
+  'Note',
+  'Reason',
+]
+
+/** Leaves out the empty columns: a task has no figures. */
+export function tableOf(rows: readonly Row[]): string[] {
+  const cells = rows.map(({ file, passed, reason, tests, figures, unchanged }) => [
+    showControls(file),
+    passed ? 'pass' : 'FAIL',
+    tests.length > 0 ? `${tests.filter(({ status }) => status === 'passed').length}/${tests.length}` : '',
+    tests.flatMap(({ name, status }) => (status === 'failed' ? name : [])).join(','),
+    typeof figures?.detectionMs === 'number' ? `${(figures.detectionMs / 1000).toFixed(2)} s` : '',
+    figures?.messagesPerNodePerSecond.toFixed(1) ?? '',
+    String(figures?.falsePositivesWithLoss ?? ''),
+    unchanged ? `unchanged ${unchanged}` : '',
+    showControls(reason ?? ''),
+  ])
+  const isUsed = HEADINGS.map((_, column) => cells.some((row) => row[column] !== ''))
+  return alignColumns([HEADINGS, ...cells].map((row) => row.filter((_, column) => isUsed[column])))
+}

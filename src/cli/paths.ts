@@ -1,0 +1,41 @@
+/** Expands the folders and patterns among a command's file arguments. Windows shells leave patterns to the program. */
+import { existsSync, statSync } from 'node:fs'
+import { isAbsolute, join, sep } from 'node:path'
+import { globSync, isDynamicPattern } from 'tinyglobby'
+
+export interface InputPath {
+  readonly path: string
+  /** The folder in which it was found. Absent if an argument names the file, or matches it. */
+  readonly folder?: string
+}
+
+/** Hidden files are left out too. */
+const IGNORED = ['**/__MACOSX/**', '**/node_modules/**', '**/Thumbs.db', '**/desktop.ini']
+
+const byName = new Intl.Collator('en', { numeric: true }).compare
+
+/** Keeps the arguments' order. One that yields no file stays as it is, so that reading it reports the error. */
+export function expandPaths(args: readonly string[]): InputPath[] {
+  return args.flatMap(matchesOf).flatMap((path): InputPath[] => {
+    const names = isFolder(path) ? globSync('**', { cwd: path, ignore: IGNORED }).sort(byName) : []
+    return names.length > 0 ? names.map((name) => ({ path: join(path, name), folder: path })) : [{ path }]
+  })
+}
+
+export function isFolder(path: string): boolean {
+  return path !== '-' && existsSync(path) && statSync(path).isDirectory()
+}
+
+function matchesOf(arg: string): string[] {
+  const pattern = arg.replaceAll(sep, '/')
+  if (arg === '' || existsSync(arg) || !isDynamicPattern(pattern)) return [arg]
+  // `**` reaches the files of a folder by itself.
+  const onlyFiles = pattern.includes('**')
+  const matches = globSync(pattern, {
+    absolute: isAbsolute(arg),
+    expandDirectories: false,
+    onlyFiles,
+    ignore: IGNORED,
+  })
+  return matches.length > 0 ? matches.sort(byName) : [arg]
+}

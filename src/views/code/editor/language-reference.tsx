@@ -1,0 +1,44 @@
+/** The editor's Language reference: what the views read, and then every name that this script can use. */
+import { SUSPECT } from '../../../sim/core/belief.ts'
+import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
+import { tableOf } from '../../../sim/core/holding.ts'
+import type { Params } from '../../../sim/core/parameter.ts'
+import type { Declaration } from '../../../sim/core/protocol.ts'
+import { HOOKS, isHook, predefinedNames } from '../../../sim/script/script-api.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { InlineCode } from '../inline-code.tsx'
+import { LineGlossary, ReferenceList } from '../token-help.tsx'
+
+interface Props {
+  readonly protocol: Declaration
+  readonly params: Params
+  /** The line that the cursor is on. */
+  readonly line: string
+}
+
+export function LanguageReference({ protocol, params, line }: Props) {
+  const { codeNames, codeView, format } = useMessages()
+  const { reference } = codeView
+  const asCode = (names: Iterable<string>): string => format.list([...names].map((name) => `\`${name}\``))
+  const table = tableOf(protocol)
+  const kinds = protocol.messageKinds.map(({ name }) => `'${name}'`)
+  const paragraphs = [
+    table ? reference.table(asCode(table.variables)) : reference.memberList,
+    ...(protocol.beliefs.includes(SUSPECT) ? [reference.suspicion] : []),
+    protocol.name === CUSTOM_PROTOCOL ? reference.anyKind : reference.kinds(asCode(kinds)),
+    reference.names(asCode(predefinedNames(protocol).keys())),
+  ]
+  const functions = Object.entries(codeNames).filter(([name]) => !(name in HOOKS) || isHook(name, protocol))
+  return (
+    <>
+      {paragraphs.map((text) => (
+        <p key={text} className="code-reference">
+          <InlineCode>{text}</InlineCode>
+        </p>
+      ))}
+      <LineGlossary line={line} params={params} />
+      <p className="note">{codeView.editorKeys}</p>
+      <ReferenceList entries={functions.map(([, entry]) => entry)} />
+    </>
+  )
+}

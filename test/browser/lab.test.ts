@@ -1,0 +1,80 @@
+/** The lab, from its two entrances to the file that a student hands in. */
+import { readFileSync } from 'node:fs'
+import { writeLink } from '../../src/session/share/link.ts'
+import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
+import { submission } from '../experiments/grading/submissions.ts'
+import { violations } from './axe.ts'
+import { call, expect, openPage, type Page, test } from './fixture.ts'
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+
+test('the skeleton fails the first test, and an edit survives the way back from the failing run', async ({
+  page,
+}) => {
+  await openPage(page)
+  await page.getByRole('link', { name: 'Lessons' }).click()
+  await page.getByRole('link', { name: 'Lab: write your own gossip' }).click()
+  const editor = page.locator('.cm-content')
+  await expect(editor).toContainText('function Receive')
+  await button(page, 'Run tests').click()
+  await expect(page.getByText('0 of 9 tests passed.')).toBeVisible()
+  await expect(page.locator('.own-text-shown')).toContainText(/Every node must learn.*Hint.*Lesson 1/)
+  expect(await violations(page)).toEqual([])
+  await button(page, 'Show me').click()
+  await expect.poll(async () => (await call(page, 'state')).tick).toBe(801)
+
+  await editor.focus()
+  await page.keyboard.insertText('// mine\n')
+  await expect(page.locator('.script-summary')).toContainText('Out of date')
+  await button(page, 'Run this').click()
+  await expect.poll(async () => (await call(page, 'state')).playing).toBe(true)
+  await button(page, 'Back to my run').click()
+  await expect(button(page, 'Back to my run')).toHaveCount(0)
+  await expect(editor).toContainText('// mine')
+
+  await button(page, 'Share').click()
+  await expect(page.getByRole('dialog')).toContainText('Your latest edits have not run')
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    button(page, 'Save the edited script').click(),
+  ])
+  expect(file.suggestedFilename()).toBe('gossip.js')
+  expect(readFileSync(await file.path(), 'utf8')).toMatch(/^\/\/ mine\n\/\/ Every node/)
+})
+
+test('Drafts keeps a script that was replaced, also after a reload', async ({ page }) => {
+  await openPage(page)
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('Write your own…')
+  const editor = page.locator('.cm-content')
+  await editor.press('ControlOrMeta+a')
+  await page.keyboard.insertText('// mine')
+  await button(page, 'Start from an empty script').click()
+  await openPage(page, '/?at=lab')
+  await expect(editor).toContainText('function onRound')
+  await button(page, /^Restore the script of .*1 line/).click()
+  await expect(editor).toHaveText('// mine')
+})
+
+test('a .js file opens in the editor, and its numbers are shown as it stores them', async ({ page }) => {
+  await openPage(page)
+  await button(page, 'Share').click()
+  const buffer = Buffer.from(submission('seconds').replaceAll('\n', '\r\n'))
+  await page
+    .locator('dialog[open] input[type=file]')
+    .setInputFiles({ name: 'mine.js', mimeType: 'text/javascript', buffer })
+  await expect(page.locator('.cm-content')).toContainText('const TIMEOUT = 5 ')
+  await button(page, 'Run this').click()
+  await expect.poll(async () => (await call(page, 'state')).playing).toBe(true)
+  await call(page, 'pause')
+  await call(page, 'seek', 150)
+  await expect(page.locator('.node-list')).toContainText(/value.*n1\s*[23]\s*alive/)
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save .js').click()])
+  expect(readFileSync(await file.path(), 'utf8')).toBe(submission('seconds'))
+})
+
+test('an experiment’s link follows the value that a script stored in its round', async ({ page }) => {
+  const scenario = { protocol: 'own', nodes: 3, code: { text: STARTER_SCRIPT, declares: {} } }
+  const followed = { member: 1, stamp: 0, next: true, round: 3 }
+  await openPage(page, `/${writeLink('run', JSON.stringify({ scenario, tick: 31, followed }))}`)
+  await expect(page.locator('aside')).toContainText('value 750')
+})
