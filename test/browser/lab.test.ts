@@ -18,7 +18,7 @@ test('the skeleton fails the first test, and an edit survives the way back from 
   await expect(editor).toContainText('function Receive')
   await button(page, 'Run tests').click()
   await expect(page.getByText('0 of 9 tests passed.')).toBeVisible()
-  await expect(page.locator('.own-text-shown')).toContainText(/Every node must learn.*Hint.*Lesson 1/)
+  await expect(page.locator('.own-text-shown')).toContainText(/Every node must learn.*hint.*Lesson 1/)
   expect(await violations(page)).toEqual([])
   await button(page, 'Show me').click()
   await expect.poll(async () => (await call(page, 'state')).tick).toBe(801)

@@ -41,6 +41,8 @@ export function Syllabus() {
           <Contents prefix="" remark={({ lessons }) => course.count(countDone(lessons), lessons.length)} />
           <p className="course-links">
             <RouteLink to={{ at: LAB }}>{messages.lab.heading}</RouteLink>
+          </p>
+          <p className="course-links">
             <RouteLink to={courseRoute('glossary')}>{messages.help.glossary}</RouteLink>
             <RouteLink to={courseRoute('teach')}>{course.teach.heading}</RouteLink>
           </p>

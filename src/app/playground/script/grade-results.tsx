@@ -1,5 +1,5 @@
 /** Shows which tests a script passes, one failing case, and the protocol's figures. */
-import { useState } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { Figures, Grade } from '../../../experiments/grading/grade.ts'
 import { describeFailingCase } from '../../../formats/describe-grade.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -14,18 +14,37 @@ interface Props {
   readonly grade: Grade
   readonly isOutOfDate: boolean
   readonly example: CounterexampleState
+  /** Follows the failing case. */
+  readonly children: ReactNode
 }
 
-export function GradeResults({ grade: { tests, figures }, isOutOfDate, example }: Props) {
+export function GradeResults({ grade: { tests, figures }, isOutOfDate, example, children }: Props) {
   const t = useMessages()
   const { grading, show } = t.ownText
   const [selected, select] = useState<string | null>(null)
   const failed = tests.filter(({ failure }) => failure)
   const open = failed.find(({ name }) => name === selected) ?? failed[0]
+  const openFailure = open?.failure
   // A task has a hint of its own.
   const labTest = tests[0]?.name !== 'symptom' && open?.name !== 'symptom' && open?.name
   return (
     <>
+      {openFailure && (
+        <div key={open.name} className="own-text-shown script-case" ref={bringIntoView}>
+          {labTest && <LabGoal test={labTest} />}
+          <p className="script-failure">
+            <InlineCode>{describeFailingCase(openFailure, t)}</InlineCode>
+          </p>
+          {/* The failing run has the old script, which would replace the new one. */}
+          {example.name !== open.name && !isOutOfDate && (
+            <button type="button" onClick={() => void example.showCase(open.name, openFailure)}>
+              {show}
+            </button>
+          )}
+          {labTest && <LabHelp test={labTest} />}
+        </div>
+      )}
+      {children}
       <ul className="script-tests" data-out-of-date={isOutOfDate || undefined}>
         {tests.map(({ name, status, failure }) => (
           <li key={name} data-status={status}>
@@ -36,28 +55,13 @@ export function GradeResults({ grade: { tests, figures }, isOutOfDate, example }
               <button
                 type="button"
                 className="bare"
-                aria-expanded={name === open?.name}
+                aria-current={name === open?.name}
                 onClick={() => select(name)}
               >
                 {grading.tests[name]}
               </button>
             ) : (
               grading.tests[name]
-            )}
-            {failure && name === open?.name && (
-              <div className="own-text-shown" ref={bringIntoView}>
-                {labTest && <LabGoal test={labTest} />}
-                <p className="script-failure">
-                  <InlineCode>{describeFailingCase(failure, t)}</InlineCode>
-                </p>
-                {/* The failing run has the old script, which would replace the new one. */}
-                {example.name !== name && !isOutOfDate && (
-                  <button type="button" onClick={() => void example.showCase(name, failure)}>
-                    {show}
-                  </button>
-                )}
-                {labTest && <LabHelp test={labTest} />}
-              </div>
             )}
           </li>
         ))}

@@ -21,18 +21,23 @@ import type { CounterexampleState, ScriptTests, ViolatedInvariant } from './use-
 export function ScriptResults({ run, tests }: { readonly run: Run; readonly tests: ScriptTests }) {
   const { ownText } = useMessages()
   const { grade, verdict, diagnostic, example, isLost, isOutOfDate } = tests
+  const back = example.name !== null && (
+    <button type="button" onClick={() => void example.leave()}>
+      {ownText.back}
+    </button>
+  )
   return (
     <>
       <p className="note script-summary" aria-live="polite">
         {summaryOf(tests, ownText)}
       </p>
-      {grade && <GradeResults grade={grade} example={example} isOutOfDate={isOutOfDate} />}
-      {verdict && <Violations run={run} verdict={verdict} example={example} />}
-      {example.name !== null && (
-        <button type="button" onClick={() => void example.leave()}>
-          {ownText.back}
-        </button>
+      {grade && (
+        <GradeResults grade={grade} example={example} isOutOfDate={isOutOfDate}>
+          {back}
+        </GradeResults>
       )}
+      {verdict && <Violations run={run} verdict={verdict} example={example} />}
+      {!grade && back}
       {diagnostic && <CannotRun diagnostic={diagnostic} />}
       {isLost && <p>{ownText.lost}</p>}
     </>
