@@ -84,10 +84,14 @@ const loss: Test = (play, seed) => {
 
 const restart: Test = (play, seed) => {
   const start = startOf(seed, 'restart')
-  const end = start + FAULT_SECONDS
+  const outage = (node: number, second: number): Setup => {
+    const end = second + FAULT_SECONDS
+    return withFaults(end, [kill(node, second), { at: ticksOf(end), kind: 'restart', node }])
+  }
   // Many protocols give the first seed a role of its own, so a verdict must not depend on drawing it.
-  for (const node of [choose([4, 5], seed, 'restart victim'), 0])
-    expectSettled(play, withFaults(end, [kill(node, start), { at: ticksOf(end), kind: 'restart', node }]))
+  expectSettled(play, outage(0, start))
+  // After this long, a counter that restarts at 0 cannot overtake its old value before the run ends.
+  expectSettled(play, outage(choose([4, 5], seed, 'restart victim'), start + 20))
 }
 
 const partition: Test = (play, seed) => {

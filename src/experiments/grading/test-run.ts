@@ -153,7 +153,9 @@ export function runSetup(
   const { steps, recordOf } = createStepLog(nodes, firstLoggedTick)
   const cluster = JSON.stringify([nodes, setup.params, setup.maxSent])
   const sharedTick = Math.min(firstLoggedTick, ...scenario.actions.map(({ at }) => at))
-  const start = starts.findLast((one) => one.cluster === cluster && one.tick <= sharedTick)
+  const [start] = starts
+    .filter((one) => one.cluster === cluster && one.tick <= sharedTick)
+    .sort((a, b) => b.tick - a.tick)
   const limit = Math.round(MAX_MESSAGES_PER_ROUND * Math.max(1, (nodes * nodes) / (6 * 6)))
   const sentCounts: number[] = start ? [...start.sentCounts] : Array(nodes).fill(0)
   let lastSend = { tick: 0, node: 0 }

@@ -69,6 +69,9 @@ slowTest('each hint leads from the skeleton to a later failure, and the last to 
   expect(failures(text, ['crash']), 'zombies').toEqual(['crash'])
   edit('(memberList[id] ?? -1)', '(newest[id] ?? -1)')
   expect(failures(text)).toEqual([])
+  edit('memberList[self] = Date.now()', 'memberList[self] = (memberList[self] ?? 0) + 1')
+  edit('if (time >', 'if (id !== self && time >')
+  expect(failures(text, ['restart']), 'a counter that restarts at 0').toEqual(['restart'])
 })
 
 test('results arrive one by one, and an error under one fault costs only that test', () => {
