@@ -41,7 +41,7 @@ export interface FailingCase {
   readonly finding: Finding
 }
 
-export interface TestResult {
+interface TestResult {
   readonly name: TestName
   readonly status: 'passed' | 'failed' | 'skipped' | 'pending'
   readonly failure?: FailingCase
