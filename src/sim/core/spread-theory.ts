@@ -138,14 +138,14 @@ function withoutOne({ from, weights }: Distribution, all: number): Distribution 
   return { from: start, weights: next }
 }
 
-/** The distribution after one more push to one of `decimals` nodes, `without` of which began uninfected. */
-function afterPick({ from, weights }: Distribution, susceptible: number, decimals: number): Distribution {
+/** The distribution after one more push to one of `peers` nodes, `susceptible` of which began uninfected. */
+function afterPick({ from, weights }: Distribution, susceptible: number, peers: number): Distribution {
   const next = new Float64Array(Math.min(susceptible, from + weights.length) - from + 1)
   for (let i = 0; i < weights.length; i++) {
     const left = susceptible - from - i
     const weight = weights[i] as number
-    next[i] = (next[i] as number) + (weight * (decimals - left)) / decimals
-    if (left > 0) next[i + 1] = (weight * left) / decimals
+    next[i] = (next[i] as number) + (weight * (peers - left)) / peers
+    if (left > 0) next[i + 1] = (weight * left) / peers
   }
   return { from, weights: next }
 }
