@@ -1,13 +1,13 @@
 // Helpers for the scripts: project paths, freshness checks and running tools.
 import { spawnSync } from 'node:child_process'
 import { readdirSync, statSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 export const root = fileURLToPath(new URL('..', import.meta.url))
 
 /** @param {string} path */
-export const inProject = (path) => join(root, path)
+export const inProject = (path) => resolve(root, path)
 
 /** @param {string} path */
 const changedAt = (path) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0

@@ -59,14 +59,13 @@ export const install = () => {
   const present = packagesIn('node_modules/.package-lock.json')
   if (isComplete(wanted, present) && hasNativeCode(wanted, present, process)) return
   console.error('Installing the packages. This is needed only once.')
+  // On Windows npm is a batch file, which only a shell can start. Node warns if a shell is given separate arguments.
   const { status } = spawnSync(
-    'npm',
-    ['ci', '--include=dev', '--include=optional', '--ignore-scripts', '--no-audit', '--no-fund'],
+    'npm ci --include=dev --include=optional --ignore-scripts --no-audit --no-fund',
     {
       cwd: root,
       stdio: ['ignore', 2, 'inherit'],
-      // On Windows npm is a batch file, which only a shell can start.
-      shell: process.platform === 'win32',
+      shell: true,
     },
   )
   if (status !== 0) giveUp('The packages could not be installed. See the messages above.')

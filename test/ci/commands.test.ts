@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, relative } from 'node:path'
+import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { isFresh, root } from '../../scripts/project.mjs'
+import { isFresh } from '../../scripts/project.mjs'
 import { hasNativeCode, isComplete } from '../../scripts/setup/install-packages.mjs'
 
 describe('the packages count as installed', () => {
@@ -41,7 +41,8 @@ describe('the packages count as installed', () => {
 
 describe('an artifact is rebuilt', () => {
   let folder = ''
-  const path = (name: string) => join(relative(root, folder), name)
+  // On Windows the folder may be on another drive, which no relative path reaches.
+  const path = (name: string) => join(folder, name)
   const date = (name: string, second: number) => utimesSync(join(folder, name), second, second)
   const fresh = () => isFresh(path('product'), [path('sources')])
 
