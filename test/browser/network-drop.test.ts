@@ -42,6 +42,16 @@ test('the run goes on after going back from a protocol that could not be downloa
   expect(await call(page, 'state')).toMatchObject({ round: 4 })
 })
 
+test('a module that throws is not blamed on the connection', async ({ page }) => {
+  await page.route(/edit-pane/, (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: 'throw new TypeError("oops")' }),
+  )
+  await openPage(page)
+  await showView(page, 'code')
+  await page.getByRole('button', { name: 'Edit the code' }).click()
+  await expect(page.locator('.download-notice')).toContainText('failed to start (TypeError: oops)')
+})
+
 test('an editor that could not be downloaded can be closed', async ({ page }) => {
   await page.route(/edit-pane/, (route) => route.abort())
   await openPage(page)

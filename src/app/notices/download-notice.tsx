@@ -9,11 +9,12 @@ import './notices.css'
 /** Says what is missing. A modal dialog that starts downloads needs its own copy, because it blocks the page's. */
 export function DownloadNotice() {
   const { later } = useOpeningMessages()
-  const kind = useStore(failedDownloads, (failures) => failures.at(-1)?.kind)
-  if (!kind) return null
+  const failure = useStore(failedDownloads, (failures) => failures.at(-1))
+  if (!failure) return null
+  const text = failure.thrown === undefined ? later.notDownloaded[failure.kind] : later.threw(failure.thrown)
   return (
     <div className="download-notice">
-      <Notice text={later.notDownloaded[kind]} label={later.again} act={() => retryDownloads()} />
+      <Notice text={text} label={later.again} act={() => retryDownloads()} />
     </div>
   )
 }

@@ -155,6 +155,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       loading: 'Loading …',
       failed: 'This part of the page could not be loaded.',
       again: 'Try again',
+      threw: (error: string): string => `A part of the page failed to start (${error}). Your run is kept.`,
       notDownloaded: {
         feature: 'A part of the page could not be downloaded. Check the connection. Your run is kept.',
         language: 'That language could not be downloaded. Check the connection. Your run is kept.',

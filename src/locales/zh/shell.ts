@@ -138,6 +138,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     loading: '正在加载…',
     failed: '这部分页面加载失败。',
     again: '重试',
+    threw: (error) => `页面的一部分启动失败（${error}）。当前运行会保留。`,
     notDownloaded: {
       feature: '页面的一部分下载失败。请检查网络连接，当前运行会保留。',
       language: '所选语言下载失败。请检查网络连接，当前运行会保留。',

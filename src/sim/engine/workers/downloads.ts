@@ -10,11 +10,21 @@ interface FailedDownload {
   readonly kind: DownloadKind
   /** Whether the user has tried it again already. */
   readonly isRepeated: boolean
+  /** What the file threw, if it did arrive. */
+  readonly thrown?: string
   retry(isByUser: boolean): void
 }
 
 /** How a worker reports that a script which it needs did not arrive. */
 export const NOT_DOWNLOADED = 'a script could not be downloaded'
+
+/** Browsers reject a failed `import()` with a plain TypeError, so only its text tells it from a bug in the module. */
+const FAILED_IMPORT = /dynamically imported module|module script|MIME type|script load|Load failed/i
+
+export function isDownloadError(error: unknown): boolean {
+  if (error instanceof TypeError) return FAILED_IMPORT.test(error.message)
+  return error instanceof Error && error.message.endsWith(NOT_DOWNLOADED)
+}
 
 let failures: readonly FailedDownload[] = []
 const watchers = new Set<() => void>()
@@ -54,10 +64,12 @@ export async function loadWithRetry<T>(
   while (true) {
     try {
       return await load()
-    } catch {
+    } catch (error) {
+      const thrown = isDownloadError(error) ? undefined : String(error)
+      if (thrown !== undefined) console.error(error)
       isRepeated = await new Promise<boolean>((retry) => {
         if (signal?.aborted) return
-        const withdraw = reportFailedDownload({ kind, isRepeated, retry })
+        const withdraw = reportFailedDownload({ kind, isRepeated, thrown, retry })
         signal?.addEventListener('abort', withdraw)
       })
     }

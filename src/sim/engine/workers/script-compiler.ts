@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../core/scenario.ts'
 import type { EngineRegistry } from '../registry.ts'
-import { NOT_DOWNLOADED } from './downloads.ts'
+import { isDownloadError, NOT_DOWNLOADED } from './downloads.ts'
 
 /**
  * Returns the registry, with the compiler added if the scenario carries a script. Few scenarios do, and the
@@ -13,8 +13,8 @@ export async function withScriptCompiler(
   registry: EngineRegistry,
 ): Promise<EngineRegistry> {
   if (!scenario.code) return registry
-  const { compileProtocol } = await import('../../script/compile-protocol.ts').catch(() => {
-    throw new Error(NOT_DOWNLOADED)
+  const { compileProtocol } = await import('../../script/compile-protocol.ts').catch((error: unknown) => {
+    throw isDownloadError(error) ? new Error(NOT_DOWNLOADED) : error
   })
   return { ...registry, compile: compileProtocol }
 }
