@@ -12,7 +12,7 @@ import {
   quotesAround,
 } from '../interop/logs/quotes.ts'
 import type { Logs } from '../interop/logs/read.ts'
-import { LOG_SYSTEMS } from '../interop/logs/systems.ts'
+import { LOG_SYSTEMS, poolName } from '../interop/logs/systems.ts'
 import { isoOf } from '../interop/logs/time.ts'
 import { unmatchedHosts } from '../interop/logs/unmatched.ts'
 import { enLogFindings } from '../locales/en/log-findings.ts'
@@ -203,7 +203,7 @@ function headerOf({
   const notes = [
     ...pools
       .filter((pool) => pool !== system)
-      .map((pool) => `The logs also cover ${LOG_SYSTEMS[pool].name}: add --pool ${pool}.`),
+      .map((pool) => `The logs also cover ${poolName(pool, files)}: add --pool ${pool}.`),
     ...(guesses.length > 0
       ? [`The logs suggest that ${messages.logFindings.names(guesses)}. If not, correct it with --writer.`]
       : []),
@@ -240,7 +240,7 @@ function headerOf({
       .map((one) => `${describeInversion(one, incident, messages)} Correct it with --offset.`),
   ]
   return [
-    `System:   ${LOG_SYSTEMS[system].name}, ${fewestMembers < members.length ? `${format.number(fewestMembers)} to ` : ''}${format.number(members.length)} ${format.plural(members.length, 'member', 'members')} in the lines used`,
+    `System:   ${poolName(system, files)}, ${fewestMembers < members.length ? `${format.number(fewestMembers)} to ` : ''}${format.number(members.length)} ${format.plural(members.length, 'member', 'members')} in the lines used`,
     `Hosts:    ${hostNames(hosts)}`,
     `Time:     ${[firstMs, lastMs].map((timeMs) => isoOf(timeMs).slice(incident.undated ? 11 : 0)).join(' to ')}`,
     `Lines:    ${format.number(usedLines)} used, ${format.number(ignoredLines)} ignored`,

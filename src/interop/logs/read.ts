@@ -24,7 +24,7 @@ import { createLineSampler, type OtherLine } from './other-lines.ts'
 import { withOwnRefutations } from './own-refutations.ts'
 import type { LogRecord } from './parse.ts'
 import { bestQuotes, type Quote } from './quotes.ts'
-import { mostSpecific, systemOf } from './systems.ts'
+import { mostSpecific, productOf, systemOf } from './systems.ts'
 import { createTableReader } from './table.ts'
 import { type DateOrder, dateOrderIn } from './time.ts'
 
@@ -40,6 +40,8 @@ export interface FileSummary {
   readonly untimedLines: number
   /** The system that wrote the file. If no line was used, the user is told which log level that system needs. */
   readonly system?: LoggedSystem
+  /** Whether its start names Valkey, whose membership lines can be the same as Redis's. */
+  readonly namesValkey?: boolean
   /** The first line whose time is earlier than that of the same writer's previous line. */
   readonly clockStep?: ClockStep
 }
@@ -173,6 +175,7 @@ export async function readLogs(
       usedLines,
       untimedLines,
       system: mostSpecific(used) ?? mostSpecific(sniffed),
+      ...(sniffed.has('valkey') && { namesValkey: true }),
     })
   }
 
@@ -223,7 +226,7 @@ export async function readLogs(
   // A healthy Redis node also logs that the cluster is ok, so that alone is nothing to report.
   if (events.some(({ kind }) => kind !== 'cluster-up')) return { ok: true, value }
   const lines = summaries.reduce((sum, { untimedLines }) => sum + untimedLines, 0)
-  const system = mostSpecific(summaries.map((file) => file.system))
+  const system = mostSpecific(summaries.map((file) => file.system && productOf(file.system, [file])))
   if (lines > 0) return { ok: false, error: { code: 'no-times', lines } }
   return { ok: false, error: { code: 'no-events', system }, quotes: bestQuotes(value.others) }
 }

@@ -102,6 +102,16 @@ export const LOG_SYSTEMS: Readonly<Record<LoggedSystem, System>> = {
   },
 }
 
+type Files = readonly { readonly namesValkey?: boolean }[]
+
+/** A pool with the identifier `redis` may be Valkey, which writes the same lines. */
+export function productOf(pool: LoggedSystem, files: Files): LoggedSystem {
+  return pool === 'redis' && files.some(({ namesValkey }) => namesValkey) ? 'valkey' : pool
+}
+
+export const poolName = (pool: LoggedSystem, files: Files = []): string =>
+  LOG_SYSTEMS[productOf(pool, files)].name
+
 /** Loki sends all gossip over TCP, even the packets that memberlist's messages call UDP. */
 export const usesUdp = (system: LoggedSystem): boolean =>
   LOG_SYSTEMS[system].family === 'memberlist' && system !== 'loki'

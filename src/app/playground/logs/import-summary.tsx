@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react'
 import { describeInversion } from '../../../interop/logs/describe.ts'
 import type { Corrections, Host } from '../../../interop/logs/incident.ts'
 import type { Inversion } from '../../../interop/logs/inversions.ts'
-import { LOG_SYSTEMS } from '../../../interop/logs/systems.ts'
+import { LOG_SYSTEMS, poolName } from '../../../interop/logs/systems.ts'
 import { DATE_ORDERS } from '../../../interop/logs/time.ts'
 import { unmatchedHosts } from '../../../interop/logs/unmatched.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
@@ -42,7 +42,7 @@ export function ImportSummary({ run, replay }: { readonly run: Session; readonly
   }
   return (
     <section className="import-summary" aria-label={logs.summary}>
-      <h2>{logs.title(LOG_SYSTEMS[system].name, unmatched.fewestMembers, members.length, hosts)}</h2>
+      <h2>{logs.title(poolName(system, imported?.files), unmatched.fewestMembers, members.length, hosts)}</h2>
       <p className="hint figure">{spanOf(replay.incident)}</p>
       <p className="hint">
         {imported && !imported.source.saved
@@ -117,7 +117,7 @@ function Questions({ replay, imported, correct }: PartProps) {
           <Select
             options={summary.pools}
             value={replay.incident.system}
-            labelOf={(pool) => LOG_SYSTEMS[pool].name}
+            labelOf={(pool) => poolName(pool, imported.files)}
             change={(pool) => correct({ pool })}
           />
         </label>
