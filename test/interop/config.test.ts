@@ -264,6 +264,21 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ],
   ['{"data_dir":"/opt/nomad","server":{"enabled":true,"bootstrap_expect":3}}', 'nomad'],
   ['route:\n  receiver: a\nreceivers:\n- name: a', 'alertmanager-file'],
+  ['port 26379\nsentinel monitor shop 192.0.2.1 6379 2', 'sentinel'],
+  ['appendonly yes\ncluster-enabled no', 'sentinel'],
+  ['kind: RedisFailover\nmetadata:\n  name: my-redis-cluster', 'sentinel'],
+  ['sentinel:\n  downAfterMilliseconds: 2000\nconfig: |\n  cluster-enabled yes', 'redis'],
+  ['architecture: replication\nimage: postgres', 'unknown-system'],
+  // Blocks that a chart ignores, and similar ones that count.
+  ['loki:\n  auth_enabled: false\nmemberlist:\n  gossip_nodes: 5', 'loki; (chart@4)'],
+  [
+    'loki:\n  memberlistConfig:\n    bind_port: 1\n  extraMemberlistConfig:\n    gossip_nodes: 5',
+    'loki; (chart@5)',
+  ],
+  ['loki:\n  memberlistConfig: {}\n  extraMemberlistConfig:\n    gossip_nodes: 5', 'loki gossip_nodes=5@4'],
+  ['loki:\n  auth_enabled: false\n---\nmemberlist:\n  gossip_nodes: 5', 'loki gossip_nodes=5@5'],
+  ['memberlist: &m\n  gossip_nodes: 5\nloki:\n  extraMemberlistConfig: *m', 'loki gossip_nodes=5@2'],
+  ['tempo:\n  structuredConfig: {}\nmemberlist:\n  gossip_nodes: 5', 'loki gossip_nodes=5@4'],
   // Look-alikes.
   ['akka {\n  cluster.gossip-interval = 2s\n}', 'akka'],
   ['ingress:\n  path: /*\nconfig: |\n  cluster-node-timeout 5000', 'redis cluster-node-timeout=5000@4'],
@@ -291,7 +306,7 @@ test('no text of the file is in the result', () => {
 
 test('oversized and deeply nested text gets an error', () => {
   expect(summary('#'.repeat(MAX_CONFIG_LENGTH + 1))).toBe('too-long')
-  expect(summary('x'.repeat(100_001))).toBe('too-long')
+  expect(summary('x'.repeat(300_001))).toBe('too-long')
   expect(summary(`${'# note\n'.repeat(40_000)}phi_convict_threshold: 9`)).toBe(
     'cassandra phi_convict_threshold=9@40001',
   )
@@ -303,7 +318,9 @@ test.each(SYSTEMS.slice(0, 8))('what is written for $name is read back', (system
   const changed = Object.fromEntries(
     Object.entries(defaults).map(([name, value]) => [name, Math.abs(value - 1)]),
   )
-  expect(settingsOf(readConfig(writeConfig(system, changed, defaults, defaults)), system)).toEqual(changed)
+  expect(settingsOf(readConfig(writeConfig(system, changed, defaults, defaults)[0].text), system)).toEqual(
+    changed,
+  )
 })
 
 test.each([
@@ -318,7 +335,7 @@ test.each([
   const [{ system }] = config.systems
   const defaults = defaultSettings(system, LOCAL_REGISTRY)
   const settings = { ...defaults, suspicionMult: 7, gossipIntervalMs: 300 }
-  const block = writeConfig(system, settings, defaults, defaults, config.isJson)
+  const [{ text: block }] = writeConfig(system, settings, defaults, defaults, config)
   if (isJson)
     expect(JSON.parse(block)).toEqual({ gossip_lan: { suspicion_mult: 7, gossip_interval: '300ms' } })
   else expect(block).toBe('gossip_lan {\n  suspicion_mult  = 7\n  gossip_interval = "300ms"\n}')

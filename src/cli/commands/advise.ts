@@ -143,7 +143,7 @@ function textOf(
   answer: Answer,
   found: readonly FoundSetting[],
 ): string {
-  const { sentence, labels, columns, notes, configuration } = answer
+  const { sentence, labels, columns, notes, configuration, placement } = answer
   const recognised = found.map(({ setting, value, exact, line }) => {
     const source = exact === null ? timeout.fromLine(line) : timeout.roundedFrom(line, exact)
     return `  ${setting.key} = ${formatValue(system, setting, value)} (${source})`
@@ -158,7 +158,13 @@ function textOf(
   const heading =
     found.length > 0 ? timeout.recognised(system.name, found.length) : `${system.name}: default settings.`
   const label = recommended === current ? timeout.unchanged : timeout.configuration
-  return [[heading, ...recognised], [sentence, ...more], table, notes, [`${label}:`, configuration]]
+  return [
+    [heading, ...recognised],
+    [sentence, ...more],
+    table,
+    notes,
+    [...placement, `${label}:`, configuration],
+  ]
     .map((lines) => lines.join('\n'))
     .join('\n\n')
     .replaceAll('\u00a0', ' ')
@@ -166,7 +172,7 @@ function textOf(
 
 function reportOf(
   advice: Advice,
-  { sentence, notes, configuration }: Answer,
+  { sentence, notes, configuration, placement }: Answer,
   found: readonly FoundSetting[],
 ): object {
   const resultOf = ({
@@ -196,6 +202,7 @@ function reportOf(
     sentence,
     notes,
     configuration,
+    placement,
     current: resultOf(advice.current),
     recommended: resultOf(advice.recommended),
     candidates: advice.results.slice(1).map(resultOf),

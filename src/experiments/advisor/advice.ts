@@ -11,7 +11,7 @@ import {
   type TimeoutQuestion,
   timeoutQuestionOf,
 } from './plan.ts'
-import { defaultSettings, type Settings } from './systems.ts'
+import { changedSettings, defaultSettings, type Settings } from './systems.ts'
 
 /** A mean and its 90 % confidence interval, which one run may not give. */
 export interface Estimate {
@@ -74,7 +74,12 @@ export function advise(plan: SweepPlan, found: readonly BlockResult[], registry:
   const [current, ...others] = candidatesIn(plan, registry).map((one) => summarise(one, found, question))
   if (!current) return null
   const results = others.filter((one) => one !== null)
-  const alternatives = results.filter(({ system }) => system === current.system)
+  // The stored plans of earlier versions also try other systems, and reset unmeasured settings.
+  const alternatives = results.filter(
+    ({ system, settings }) =>
+      system === current.system &&
+      !changedSettings(system, current.settings, settings).some(({ isUnmeasured }) => isUnmeasured),
+  )
   const { verdict, alternative } = decide(current, alternatives, defaultSettings(current.system, registry))
   const recommended = alternative && (verdict === 'fewer' || verdict === 'faster') ? alternative : current
   const more = Math.min(CONDITION_RANGES.trials.maximum, Math.max(2 * MIN_RUNS, 3 * plan.trials))

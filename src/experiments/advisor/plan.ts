@@ -108,7 +108,9 @@ function candidatesOf(question: TimeoutQuestion, current: Settings, defaults: Se
   const base = probeFillsInterval(current)
     ? { ...current, probeTimeoutMs: Math.floor(Number(current.roundMs) / 2) }
     : current
-  return [{}, ...timeouts, ...(system.variants?.(base) ?? []), defaults]
+  const measured = system.settings.filter(({ isUnmeasured }) => !isUnmeasured)
+  const reset = settingsIn({ ...system, settings: measured }, defaults)
+  return [{}, ...timeouts, ...(system.variants?.(base) ?? []), reset]
     .map((change) => ({ ...base, ...change }))
     .filter((settings) => isAllowed(system, settings))
 }

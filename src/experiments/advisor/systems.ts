@@ -17,6 +17,8 @@ export interface Setting {
   readonly unit: 'ms' | 'count' | 'decimal'
   readonly minimum: number
   readonly maximum: number
+  /** The trials lack what it is for, such as a partition, a restart or a long history. Advice never changes it. */
+  readonly isUnmeasured?: boolean
 }
 
 export interface System {
@@ -45,6 +47,7 @@ function count(key: string, param: string, minimum: number, maximum: number): Se
   return { key, param, unit: 'count', minimum, maximum }
 }
 
+const unmeasured = (setting: Setting): Setting => ({ ...setting, isUnmeasured: true })
 const period = (key: string): Setting => time(key, 'roundMs', 10, 60_000)
 const probeTimeout = (key: string): Setting => time(key, 'probeTimeoutMs', 1, 60_000)
 
@@ -89,8 +92,8 @@ const PEKKO = {
     { ...count('threshold', 'threshold', 1, 100), unit: 'decimal' as const },
     time('acceptable-heartbeat-pause', 'pauseMs', 0, 1_000_000),
     time('min-std-deviation', 'minSdMs', 1, 1_000_000),
-    count('max-sample-size', 'window', 2, 1000),
-    count('monitored-by-nr-of-members', 'monitors', 1, 256),
+    unmeasured(count('max-sample-size', 'window', 2, 1000)),
+    unmeasured(count('monitored-by-nr-of-members', 'monitors', 1, 256)),
   ],
   timeoutParam: 'pauseMs',
   outlast: (pauseMs: number) => pauseMs + 1000,
@@ -109,10 +112,10 @@ export const SYSTEMS: readonly [System, ...System[]] = [
       count('retransmit_factor', 'retransmitMult', 1, 100),
       time('gossip_interval', 'gossipIntervalMs'),
       count('gossip_nodes', 'gossipNodes', 1, 64),
-      time('pull_push_interval', 'pushPullMs'),
-      time('gossip_to_dead_nodes_time', 'gossipToDeadMs'),
-      time('dead_node_reclaim_time', 'deadReclaimMs'),
-      time('rejoin_interval', 'rejoinMs'),
+      unmeasured(time('pull_push_interval', 'pushPullMs')),
+      unmeasured(time('gossip_to_dead_nodes_time', 'gossipToDeadMs')),
+      unmeasured(time('dead_node_reclaim_time', 'deadReclaimMs')),
+      unmeasured(time('rejoin_interval', 'rejoinMs')),
     ],
     // The probe times and the suspicion are fixed. Faster gossip only helps a refutation to arrive in time.
     timeoutParam: null,
@@ -131,9 +134,9 @@ export const SYSTEMS: readonly [System, ...System[]] = [
       period('probe-interval'),
       probeTimeout('probe-timeout'),
       time('gossip-interval', 'gossipIntervalMs'),
-      time('pushpull-interval', 'pushPullMs'),
-      time('reconnect-interval', 'reconnectMs'),
-      time('reconnect-timeout', 'reconnectTimeoutMs', 1),
+      unmeasured(time('pushpull-interval', 'pushPullMs')),
+      unmeasured(time('reconnect-interval', 'reconnectMs')),
+      unmeasured(time('reconnect-timeout', 'reconnectTimeoutMs', 1)),
     ],
     timeoutParam: 'roundMs',
     // Its suspicion multiplier is fixed at 4.

@@ -37,6 +37,20 @@ export function withoutTemplates(text: string): string {
     .replace(ALONE, '')
 }
 
+/** A comment that stands for a line of a template. */
+export const TEMPLATE_LINE = '#TEMPLATE'
+
+/**
+ * Gives the result of `withoutTemplates` the indentation of the original. The first line of a YAML string sets the
+ * indentation of the others, even if it is a template's statement.
+ */
+export function withIndentationOf(original: string, text: string): string {
+  const lines = text.split('\n')
+  const restore = (line: string, index: number): string =>
+    line.replace(/\S.*/, () => lines[index]?.trimStart() || TEMPLATE_LINE)
+  return original.split('\n').map(restore).join('\n')
+}
+
 /** Drops the comments of all syntaxes. Within a line, `/*` is more often a path than a comment. */
 export function withoutComments(text: string): string {
   return text.replace(/(?<!\S)(?:#|\/\/).*|^[ \t]*(?:;.*|\/\*[\s\S]*?(?:\*\/|$(?!\n)))/gm, blank)

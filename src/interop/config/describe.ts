@@ -27,6 +27,7 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
     case 'log':
     case 'nomad':
     case 'scylla':
+    case 'sentinel':
       return errors[error.code]
     case 'alertmanager-file':
       return errors.alertmanagerFile
@@ -132,8 +133,10 @@ export interface Answer {
   }[]
   /** The conditions, and whatever in the figures needs an explanation. */
   readonly notes: readonly string[]
-  /** The recommended settings in the system's syntax. */
+  /** The recommended settings, to merge into the configuration. */
   readonly configuration: string
+  /** Where they go, if `configuration` does not show that. */
+  readonly placement: readonly string[]
 }
 
 /** A smaller increase in bandwidth is noise. */
@@ -150,7 +153,7 @@ export function describeAdvice(
   const other = alternative ?? current
   const time = ({ detectionMs }: CandidateResult): string =>
     detectionMs ? format.roughly(detectionMs.mean) : timeout.notDetected
-  const sentence = timeout.verdicts[verdict]({
+  const conclusion = timeout.verdicts[verdict]({
     change: alternative && describeChange(alternative, advice, messages),
     runs: Math.min(current.dailyByRun.length, other.dailyByRun.length),
     rateBefore: format.number(roundRate(current.falsePositives.mean)),
@@ -187,13 +190,20 @@ export function describeAdvice(
     ...roundings,
   ]
   const defaults = defaultSettings(current.system, registry)
-  const configuration = writeConfig(
-    current.system,
-    recommended.settings,
-    current.settings,
-    defaults,
-    config?.isJson,
-    config?.wrapper,
-  )
-  return { sentence, labels: figureLabels(advice, messages), columns, notes, configuration }
+  const blocks = writeConfig(current.system, recommended.settings, current.settings, defaults, config)
+  const found = config?.systems.find(({ system }) => system === current.system)?.found
+  const changed = changedSettings(current.system, current.settings, recommended.settings)
+  const repeated = found?.filter(({ setting, lines }) => lines.length > 1 && changed.includes(setting)) ?? []
+  const isAssumed = found?.length === 0 && Object.keys(question.settings).length === 0
+  return {
+    sentence: isAssumed ? timeout.assumingDefaults(conclusion) : conclusion,
+    labels: figureLabels(advice, messages),
+    columns,
+    notes,
+    configuration: blocks.map(({ text }) => text).join('\n\n'),
+    placement: [
+      ...blocks.flatMap(({ keys, within }) => (within ? timeout.within(format.list(keys), within) : [])),
+      ...repeated.map(({ setting, lines }) => timeout.repeated(setting.key, format.list(lines.map(String)))),
+    ],
+  }
 }

@@ -14,6 +14,27 @@ export interface Entry {
   readonly line: number
   /** Whether the value's line breaks are escapes, which do not count as lines of the file. */
   readonly isEscaped?: boolean
+  /** The line on which a YAML string ends. */
+  readonly lastLine?: number
+  /** The index of its YAML document. */
+  readonly document?: number
+  /** The path of the list or string that holds it. */
+  readonly within?: string
+  /** Set in YAML and JSON. `keys` start at the root, or else at the innermost list. */
+  readonly mapping?: {
+    readonly syntax: 'yaml' | 'json'
+    readonly keys: readonly string[]
+    readonly isQuoted: boolean
+  }
+  /** Set if it was found by its full name. */
+  readonly spelling?: Spelling
+}
+
+/** A full name as written, with the text just before it and that between it and its value. */
+export interface Spelling {
+  readonly before: string
+  readonly name: string
+  readonly separator: string
 }
 
 export interface Parsed {
@@ -42,9 +63,16 @@ export function parseJson(text: string): Parsed {
     text,
     {
       onLiteralValue(value: unknown, _offset, _length, line, _column, pathOf) {
-        const keys = pathOf().filter((step) => typeof step === 'string')
-        const path = keys.map(quoteIfNeeded).join('.')
-        if (value !== null) entries.push({ ...entryAt(path, String(value), line + 1), isEscaped: true })
+        if (value === null) return
+        const steps = pathOf()
+        const keys = steps.filter((step) => typeof step === 'string')
+        const inner = steps.slice(steps.findLastIndex((step) => typeof step === 'number') + 1).map(String)
+        entries.push({
+          ...entryAt(keys.map(quoteIfNeeded).join('.'), String(value), line + 1),
+          isEscaped: true,
+          within: keys.slice(0, keys.length - inner.length).join('.') || undefined,
+          mapping: { syntax: 'json', keys: inner, isQuoted: typeof value === 'string' },
+        })
       },
       onError(code, _offset, _length, line) {
         hasMore ||=
@@ -56,6 +84,10 @@ export function parseJson(text: string): Parsed {
   )
   // Several files in a row, such as all of consul.d, are no longer JSON.
   return hasMore ? parseBlocks(text) : { entries, errorLine }
+}
+
+interface Position extends Pick<Entry, 'path' | 'document' | 'within'> {
+  readonly keys: readonly string[]
 }
 
 export function parseYaml(text: string): Parsed {
@@ -70,33 +102,46 @@ export function parseYaml(text: string): Parsed {
     return key.type === 'QUOTE_DOUBLE' ? quoteIfNeeded(String(key.source)) : String(key.source)
   }
   let visited = 0
-  const walk = (node: unknown, path: string, depth: number): void => {
-    if (depth > MAX_DEPTH || ++visited > MAX_NODES) return
-    if (isAlias(node)) walk(anchors.get(node.source), path, depth + 1)
+  const walk = (node: unknown, position: Position, depth: number): void => {
+    if (depth > MAX_DEPTH || ++visited > Math.max(MAX_NODES, text.length)) return
+    if (isAlias(node)) walk(anchors.get(node.source), position, depth + 1)
     if (!isScalar(node) && !isMap(node) && !isSeq(node)) return
     if (node.anchor) anchors.set(node.anchor, node)
     const line = lineAt(node.range?.[0] ?? 0)
+    const { path, keys, document, within } = position
+    const isQuoted = isScalar(node) && (node.type === 'QUOTE_DOUBLE' || node.type === 'QUOTE_SINGLE')
+    const entry: Entry = {
+      ...entryAt(path, '', line),
+      document,
+      within,
+      mapping: { syntax: 'yaml', keys, isQuoted },
+    }
     if (isScalar(node)) {
       const isBlock = node.type === 'BLOCK_LITERAL' || node.type === 'BLOCK_FOLDED'
       // Folding would join the lines of an embedded file.
       const value = isBlock ? text.slice(node.range?.[0], node.range?.[1]).replace(/^.*/, '') : node.source
-      if (node.value !== null) entries.push({ ...entryAt(path, value ?? '', line), isEscaped: !isBlock })
+      const lastLine = lineAt((node.range?.[1] ?? 1) - 1)
+      if (node.value !== null) entries.push({ ...entry, text: value ?? '', lastLine, isEscaped: !isBlock })
       return
     }
-    entries.push(entryAt(path, '', line))
-    if (isSeq(node)) for (const item of node.items) walk(item, path, depth + 1)
+    entries.push(entry)
+    if (isSeq(node))
+      for (const item of node.items)
+        walk(item, { path, keys: [], document, within: entry.path || undefined }, depth + 1)
     else {
       const own = new Set(node.items.map(({ key }) => withoutQuotes(join(path, nameOf(key)))))
       for (const { key, value } of node.items) {
         const [name, start] = [nameOf(key), entries.length]
         const isMerge = withoutQuotes(name) === '<<'
-        walk(value, isMerge ? path : join(path, name), depth + 1)
+        const child = { ...position, path: join(path, name), keys: [...keys, withoutQuotes(name)] }
+        walk(value, isMerge ? position : child, depth + 1)
         // A mapping's own keys win over merged ones, wherever they stand.
         if (isMerge) for (const one of entries.splice(start)) if (!own.has(one.path)) entries.push(one)
       }
     }
   }
-  for (const { contents } of documents) walk(contents, '', 0)
+  for (const [document, { contents }] of documents.entries())
+    walk(contents, { path: '', keys: [], document }, 0)
   const [error] = documents.flatMap(({ errors }) => errors)
   return { entries, errorLine: error ? lineAt(error.pos[0]) : null }
 }

@@ -1,18 +1,21 @@
 /**
- * Finds the gossip settings in a system's configuration. Only numbers and the name of a wrapper (see wrappers.ts) leave
+ * Finds the gossip settings in a system's configuration. Only numbers and the names of keys and flags leave
  * this module, so secrets in the text cannot reach a link or storage.
  */
 import { type Setting, type Settings, SYSTEMS, type System } from '../../experiments/advisor/systems.ts'
+import { ignoredByChart } from './charts.ts'
 import { PLACEHOLDER, tidy, withoutComments, withoutTemplates } from './clean.ts'
-import { type Entry, type Parsed, parseBlocks, parseJson, parseYaml } from './entries.ts'
-import { findByName, isEntryOf, isMarked } from './syntaxes.ts'
+import type { Entry } from './entries.ts'
+import { type Form, formsOf } from './forms.ts'
+import { parseConfig, parseOutline } from './parse.ts'
+import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
 import { parseValue } from './values.ts'
 import { wrapperIn, wrapperOf } from './wrappers.ts'
 
-/** The stock redis.conf and cassandra.yaml have about 100,000 characters. */
-export const MAX_CONFIG_LENGTH = 300_000
+/** The stock values of Loki's Helm chart have about 300,000 characters. */
+export const MAX_CONFIG_LENGTH = 2_000_000
 /** Most of that is comments. The rest is slow to parse, and the page parses it as you type. */
-const MAX_CODE_LENGTH = 100_000
+const MAX_CODE_LENGTH = 300_000
 
 export interface FoundSetting {
   readonly setting: Setting
@@ -20,11 +23,17 @@ export interface FoundSetting {
   /** The value as written, if the simulator needs it rounded to a whole number; otherwise null. */
   readonly exact: number | null
   readonly line: number
+  /** Every line that gives it a value. */
+  readonly lines: readonly number[]
+  /** Whether the value is only a variable's default. */
+  readonly isVariable: boolean
 }
 
 interface FoundSystem {
   readonly system: System
   readonly found: readonly FoundSetting[]
+  /** How to write each setting, by key. */
+  readonly forms: Readonly<Record<string, Form>>
 }
 
 interface AtSetting<Code> {
@@ -36,15 +45,15 @@ interface AtSetting<Code> {
 
 export type ConfigError =
   | { readonly code: 'too-long'; readonly maximum: number }
-  | { readonly code: 'unknown-system' | 'log' | 'nomad' | 'scylla' | 'alertmanager-file' }
+  | { readonly code: 'unknown-system' | 'log' | 'nomad' | 'scylla' | 'sentinel' | 'alertmanager-file' }
   | { readonly code: 'syntax' | 'tabs'; readonly line: number }
   | AtSetting<'bad-value' | 'out-of-range' | 'placeholder'>
 
 /** A reason why the running system's values may differ from those that were read. */
 export type ConfigWarning =
   | { readonly code: 'include' | 'syntax' | 'tabs'; readonly line: number }
-  | { readonly code: 'detector'; readonly line: number }
-  | AtSetting<'overridden' | 'default' | 'ignored'>
+  | { readonly code: 'detector' | 'operator'; readonly line: number }
+  | AtSetting<'overridden' | 'default' | 'ignored' | 'chart'>
   | { readonly code: 'outside'; readonly line: number; readonly wrapper: string }
 
 export interface Config {
@@ -67,15 +76,19 @@ const SCYLLA =
   /\b(failure[_-]detector[_-]timeout[_-]in[_-]ms|murmur3_partitioner_ignore_msb_bits|consistent_cluster_management|developer[_-]mode|api_(ui|doc)_dir|ScyllaCluster|SCYLLA_ARGS)\b|\/scylla(db)?(?![\w.-])|\bscylladb\/|\bscylla\.yaml\b/
 /** The heading of its stock file, or the file's name above an excerpt. */
 const SCYLLA_HEADING = /^(#|\$ (sudo )?cat|==>) *(\S{0,200}scylla\.yaml\b|Scylla(DB)? storage config)/im
+/** Sentinel's settings, and the ways in which files, charts and operators choose a mode other than Cluster. */
+const NO_REDIS_CLUSTER =
+  /\bsentinel (monitor|myid)\b|down[_-]?after[_-]?milliseconds|--sentinel\b|\b(redis|valkey)[_-]sentinel|\bsentinel:\s+enabled: true|\bkind: Redis(Sentinel|Failover|Replication)\b|\barchitecture: "?(replication|standalone)\b|cluster[_-]enabled\W{1,20}no\b/i
+const REDIS_CLUSTER =
+  /cluster[_-]enabled\W{1,20}(yes|true)\b|\bkind: (Redis|Valkey)Cluster\b|\b(REDIS|VALKEY)_NODES\b|-cli --cluster\b/i
+const REDIS_NAME = /redis|valkey|sentinel/i
 const ALERTMANAGER_FILE = /^route:/m
 /** A gossip block's key as JSON writes it (escaped, in a Helm chart's string), or the start of a JSON file. */
 const JSON_KEY = /"gossip_[lw]an\\?"\s*:|^\s*\{\s*"/
+/** Valkey's own operator writes its timeout after the user's settings. */
+const VALKEY_OPERATOR = /^apiVersion: ["']?valkey\.io\//
 /** As in redis.conf and HOCON. */
 const INCLUDE = /^[ \t]*include[ \t]+[^\s=:]/
-/** Text without any of these has no setting that needs a parser. */
-const KEYWORDS =
-  /gossip_|probe[_-]|_mult|retransmit_|pull_push_|_reclaim_|rejoin_|memberlist|phi_convict|failure-detector|heartbeat-pause|\b(?:akka|pekko)(?: ?\{|\.cluster)|alertmanager_cluster|cluster\.\w+-\w+: /
-
 /** A time that is not a key's value, a level, a JSON record's message, or a message of memberlist or Serf. */
 const LOG_LINE =
   /^(?!\s*(?:- )?"?[\w./-]+"?(?::| =) ).{0,100}\d:\d\d:\d\d|\[(?:DEBUG|INFO|WARN|ERR|ERROR)\]|\bmsg=|"(?:@?message|MESSAGE|msg)":|\b(?:memberlist|serf): [A-Z][a-z]/
@@ -95,10 +108,13 @@ export function readConfig(input: string): Config {
   const tooLong = (maximum: number): Config =>
     fail(isLog(input) ? { code: 'log' } : { code: 'too-long', maximum })
   if (input.length > MAX_CONFIG_LENGTH) return tooLong(MAX_CONFIG_LENGTH)
-  const text = withoutTemplates(tidy(input))
+  const original = tidy(input)
+  const text = withoutTemplates(original)
   const code = withoutComments(text)
   if (code.replace(/\s/g, '').length > MAX_CODE_LENGTH) return tooLong(MAX_CODE_LENGTH)
-  const { entries, errorLine } = parseAny(text, 0)
+  const { entries: all, errorLine } = parseConfig(text, original)
+  const unused = ignoredByChart(all)
+  const entries = all.filter((one) => !unused.has(one))
   const wrapper = wrapperIn(entries)
   const written = findWritten(entries, code)
   if (written.length === 0) {
@@ -110,27 +126,36 @@ export function readConfig(input: string): Config {
   if (detected.length === 0) detected.push(...SYSTEMS.filter(({ id }) => isMarked(id, code)).slice(0, 1))
   if (detected.every(({ id }) => id === 'cassandra') && (SCYLLA.test(code) || SCYLLA_HEADING.test(input)))
     return fail({ code: 'scylla' })
+  const isRedis = detected.length > 0 ? detected.every(({ id }) => id === 'redis') : REDIS_NAME.test(code)
+  if (isRedis && NO_REDIS_CLUSTER.test(code) && !REDIS_CLUSTER.test(code)) return fail({ code: 'sentinel' })
   if (detected.length === 0)
     return fail({ code: ALERTMANAGER_FILE.test(code) ? 'alertmanager-file' : 'unknown-system' })
 
   const errors: ConfigError[] = []
   const warnings: ConfigWarning[] = []
   const inForce = written.flatMap((one) => withinWrapper(one, wrapper, warnings))
-  const systems = detected.map((system) => ({
-    system,
-    found: inForce.filter((one) => one.system === system).flatMap((one) => readLast(one, errors, warnings)),
-  }))
+  const source = { code, entries: all.length > 0 ? entries : parseOutline(code) }
+  const systems = detected.map((system) => {
+    const own = inForce.filter((one) => one.system === system)
+    const found = own.flatMap((one) => readLast(one, errors, warnings))
+    return { system, found, forms: formsOf(system, entriesToEdit(own, wrapper), source) }
+  })
   const lines = code.split('\n')
-  const ignored = findIgnored(detected, written, lines)
+  const dropped = findDropped([...unused], written)
+  const ignored = findIgnored(detected, written, lines).filter(({ line }) =>
+    dropped.every((one) => one.line !== line),
+  )
   // A syntax error matters only if it may have hidden a setting.
   if (errorLine !== null) (ignored.length > 0 ? errors : warnings).push(syntaxError(text, errorLine))
   warnings.push(...findOtherDetector(detected, entries, code, wrapper))
   const include = lines.findIndex((line) => INCLUDE.test(line))
   if (include >= 0) warnings.push({ code: 'include', line: include + 1 })
+  const operator = lines.findIndex((line) => VALKEY_OPERATOR.test(line))
+  if (operator >= 0) warnings.push({ code: 'operator', line: operator + 1 })
   return {
     systems,
     errors,
-    warnings: [...warnings, ...ignored].sort((a, b) => a.line - b.line),
+    warnings: [...warnings, ...dropped, ...ignored].sort((a, b) => a.line - b.line),
     isJson: JSON_KEY.test(code),
     wrapper,
   }
@@ -176,8 +201,6 @@ function findWritten(entries: readonly Entry[], code: string): readonly Written[
   )
 }
 
-const isAkkaOrPekko = ({ id }: System): boolean => id === 'akka' || id === 'pekko'
-
 /** A wrapper's value wins over the top level's, and other wrappers configure other clusters. */
 function withinWrapper(written: Written, wrapper: string, warnings: ConfigWarning[]): Written[] {
   if (wrapper === '' || !isAkkaOrPekko(written.system)) return [written]
@@ -186,6 +209,24 @@ function withinWrapper(written: Written, wrapper: string, warnings: ConfigWarnin
   const inside = written.entries.filter((one) => wrapperOf(one) === wrapper)
   const entries = inside.length > 0 ? inside : written.entries.filter((one) => wrapperOf(one) === '')
   return entries.length > 0 ? [{ ...written, entries }] : []
+}
+
+/** Returns the entries in force, by key. Those that a wrapper only inherits may serve other clusters too. */
+function entriesToEdit(written: readonly Written[], wrapper: string): ReadonlyMap<string, Entry> {
+  const byKey = new Map<string, Entry>()
+  for (const { system, setting, entries } of written) {
+    const last = entries.at(-1) as Entry
+    if (!isAkkaOrPekko(system) || wrapperOf(last) === wrapper) byKey.set(setting.key, last)
+  }
+  return byKey
+}
+
+/** Finds the settings among the entries that a chart ignores, unless an alias uses them elsewhere. */
+function findDropped(unused: readonly Entry[], written: readonly Written[]): readonly ConfigWarning[] {
+  const used = new Set(written.flatMap(({ entries }) => entries.map(({ line }) => line)))
+  return findWritten(unused, '').flatMap(({ system, setting, entries }) =>
+    entries.flatMap(({ line }) => (used.has(line) ? [] : { code: 'chart' as const, line, system, setting })),
+  )
 }
 
 /** Reads the value in force, and adds what is wrong or doubtful about it to the lists. */
@@ -207,7 +248,17 @@ function readLast(
     if (other) warnings.push({ code: 'overridden', ...at, line: other.line })
     if (isPlaceholder) warnings.push({ code: 'default', ...at })
     const value = Math.round(exact)
-    return [{ setting, value, exact: value === exact ? null : exact, line: last.line }]
+    const lines = [...new Set(entries.map(({ line }) => line))].sort((a, b) => a - b)
+    return [
+      {
+        setting,
+        value,
+        exact: value === exact ? null : exact,
+        line: last.line,
+        lines,
+        isVariable: isPlaceholder,
+      },
+    ]
   }
   return []
 }
@@ -252,12 +303,6 @@ function findOtherDetector(
   })
 }
 
-function hasSetting({ entries }: Parsed): boolean {
-  return entries.some((entry) =>
-    SYSTEMS.some((system) => system.settings.some((setting) => isEntryOf(system, setting, entry))),
-  )
-}
-
 /** YAML forbids indenting with tabs, which look like spaces. JSON allows them, and quotes its keys. */
 function syntaxError(
   text: string,
@@ -265,47 +310,4 @@ function syntaxError(
 ): { readonly code: 'syntax' | 'tabs'; readonly line: number } {
   const isTabbedYaml = /^ *\t\s*(- |[\w./-]+:(\s|$))/.test(text.split('\n')[line - 1] ?? '')
   return { code: isTabbedYaml ? 'tabs' : 'syntax', line }
-}
-
-/** A ConfigMap or a Helm chart's values hold the real file in a string, sometimes within another. */
-const MAX_EMBEDDING = 3
-/** HOCON's `billing: ${common} { … }`, which YAML would read as a string. */
-const INHERITING_BLOCK = new RegExp(String.raw`^[\w.-]+:(?: \$\{[^}\n]*\}| ${PLACEHOLDER})+ ?\{`)
-const NOTHING: Parsed = { entries: [], errorLine: null }
-
-function parseAny(text: string, depth: number): Parsed {
-  if (depth > MAX_EMBEDDING || !KEYWORDS.test(text)) return NOTHING
-  const withEmbedded = (parse: (text: string) => Parsed): Parsed => {
-    const outer = parseSafely(parse, text)
-    let { errorLine } = outer
-    const entries = outer.entries.flatMap((entry) => {
-      const inner = /[\n{]/.test(entry.text) ? parseAny(entry.text, depth + 1) : NOTHING
-      const lineOf = (line: number): number => entry.line + (entry.isEscaped ? 0 : line - 1)
-      if (inner.errorLine !== null) errorLine ??= lineOf(inner.errorLine)
-      return [entry, ...inner.entries.map((one) => ({ ...one, line: lineOf(one.line) }))]
-    })
-    return { entries, errorLine }
-  }
-  const code = text.replace(/^[ \t]*(#|\/\/).*/gm, '').trimStart()
-  // A template's placeholders need not be valid JSON.
-  if (/^\{\s*"/.test(code)) return withEmbedded(code.includes(PLACEHOLDER) ? parseBlocks : parseJson)
-  // An excerpt of JSON, without the outer braces.
-  if (/^"gossip_[lw]an"/.test(code)) return withEmbedded(parseBlocks)
-  if (INHERITING_BLOCK.test(code)) return withEmbedded(parseBlocks)
-  // HCL and HOCON fail as YAML or come out as one long string, so YAML gets the first try if it starts like it.
-  const yaml = /^(---|- |["']?[\w./-]+["']?:(\s|$))/.test(code) ? withEmbedded(parseYaml) : null
-  if (yaml?.errorLine === null) return yaml
-  const isYamlSystem = /^[ \t]*(memberlist|phi_convict_threshold):/m.test(code)
-  if (yaml && (isYamlSystem || (hasSetting(yaml) && !code.includes('failure-detector')))) return yaml
-  const blocks = withEmbedded(parseBlocks)
-  return yaml && !hasSetting(blocks) && !/--cluster\.|cluster-node-timeout/.test(code) ? yaml : blocks
-}
-
-function parseSafely(parse: (text: string) => Parsed, text: string): Parsed {
-  try {
-    return parse(text)
-  } catch {
-    // The text is nested too deeply for the stack.
-    return { entries: [], errorLine: 1 }
-  }
 }

@@ -9,6 +9,8 @@ interface Syntax {
   readonly prefix: string
   /** Identifies a file that leaves all settings at their defaults. */
   readonly marker: RegExp
+  /** Other keys of the settings' block, which show where it is if none of the settings is there. */
+  readonly neighbours?: readonly string[]
 }
 
 /** By the systems' ids. A bare key, as in an excerpt, belongs to every system that has it. */
@@ -24,23 +26,27 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
     // Loki's Helm chart has memberlistConfig and extraMemberlistConfig.
     parent: /(^|memberlist(_?config)?\.)$/i,
     prefix: 'memberlist.',
+    neighbours: ['join_members', 'cluster_label', 'bind_port', 'bind_addr', 'join'],
     marker: /memberlist(Config)?"?:|\b(join_members|memberlist\.join|schema_?config|auth_enabled)/i,
   },
   alertmanager: {
     parent: /((^|\.)(extraArgs|args)\.|alertmanager[._])cluster\.$/,
     prefix: 'cluster.',
+    neighbours: ['peer', 'listen-address', 'advertise-address'],
     marker: /--cluster\.(peer|listen-address|advertise-address)|\balertmanagerSpec:|\bkind: Alertmanager$/m,
   },
   cassandra: {
     parent: /(^|\.)$/,
     prefix: '',
+    neighbours: ['num_tokens', 'endpoint_snitch', 'commitlog_sync'],
     marker: /\b(seed_provider|endpoint_snitch|num_tokens|commitlog_sync|cassandraYaml|CASSANDRA_SEEDS)\b/,
   },
   redis: {
     parent: /(^|\.)$/,
     prefix: '',
+    neighbours: ['cluster-enabled', 'cluster-config-file', 'appendonly'],
     marker:
-      /\b(cluster-enabled|cluster-config-file|appendonly|(redis|valkey)-cluster|(REDIS|VALKEY)_(NODES|CLUSTER_\w+))\b|-cli --cluster\b/,
+      /\b(kind: (Redis|Valkey)Cluster|cluster-enabled|cluster-config-file|appendonly|(redis|valkey)-cluster|(REDIS|VALKEY)_(NODES|CLUSTER_\w+))\b|-cli --cluster\b/,
   },
   akka: {
     parent: /(^|\.)akka\.cluster\.failure-detector\.$/,
@@ -58,6 +64,13 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
 export function isMarked(id: string, code: string): boolean {
   return SYNTAXES[id]?.marker.test(code) ?? false
 }
+
+export const isAkkaOrPekko = ({ id }: System): boolean => id === 'akka' || id === 'pekko'
+
+export const neighboursOf = ({ id }: System): readonly string[] => SYNTAXES[id]?.neighbours ?? []
+
+/** Spells a key of Loki's `memberlist` block as its flag does. */
+export const flagKeyOf = (key: string): string => key.replace('pull_push', 'pullpush').replaceAll('_', '-')
 
 export function isEntryOf({ id }: System, { key }: Pick<Setting, 'key'>, { path }: Entry): boolean {
   return path.endsWith(key) && (SYNTAXES[id]?.parent.test(path.slice(0, -key.length)) ?? false)
@@ -78,6 +91,8 @@ const SEPARATORS = [
 const VALUE = /[^\s"'\],;\\}]+(?: (?:[mnu]?s|[mhd]|milli\w*|seconds?|minutes?)\b)?/.source
 /** Finding a match's line takes a pass over the text. */
 const MAX_MATCHES = 10
+/** How far to look back for the start of a name, and for what precedes it. */
+const LOOKBEHIND = 200
 
 /**
  * Finds a setting by its full name in any spelling: `--cluster.probe-interval=2s`, `clusterProbeInterval: 2s`,
@@ -87,10 +102,20 @@ export function findByName({ id }: System, { key }: Pick<Setting, 'key'>, code: 
   const syntax = SYNTAXES[id]
   // Akka and Pekko have a cluster.gossip-interval too.
   if (!syntax || (id === 'alertmanager' && (isMarked('akka', code) || isMarked('pekko', code)))) return []
-  const name = `${syntax.prefix}${key}`.replace(/[._-]/g, '[._-]?')
-  const pattern = `(?<=^|[^a-z]|-D|\\\\n)${name}(?=["']?(?:${SEPARATORS.join('|')})["']?(${VALUE})?)`
+  return findEnding(syntax.prefix + key, code).map((entry) => ({ ...entry, path: key }))
+}
+
+/** Finds the values of all names that end in `path`, in any spelling. */
+export function findEnding(path: string, code: string): readonly Entry[] {
+  const name = path.replace(/[._-]/g, '[._-]?')
+  const pattern = `(?<=^|[^a-z]|-D|\\\\n)${name}(?=["']?(${SEPARATORS.join('|')})["']?(${VALUE})?)`
   return [...code.matchAll(new RegExp(pattern, 'gim'))]
-    .filter(([, text]) => text !== undefined && !text.startsWith('${?'))
+    .filter(([, , text]) => text !== undefined && !text.startsWith('${?'))
     .slice(-MAX_MATCHES)
-    .map(({ 1: text = '', index }) => ({ path: key, text, line: code.slice(0, index).split('\n').length }))
+    .map(({ 0: end, 1: separator = '', 2: text = '', index }) => {
+      const preceding = code.slice(Math.max(0, index - LOOKBEHIND), index).replaceAll('\\n', '\n')
+      const start = preceding.search(/[\w.-]*$/)
+      const spelling = { before: preceding.slice(0, start), name: preceding.slice(start) + end, separator }
+      return { path, text, line: code.slice(0, index).split('\n').length, spelling }
+    })
 }

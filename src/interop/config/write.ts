@@ -1,10 +1,14 @@
-/** Writes settings in each system's own syntax. */
+/** Writes settings in the form of the user's configuration, or else in the system's own syntax. */
+import { Document } from 'yaml'
 import {
   changedSettings,
   type Setting,
   type Settings,
   type System,
 } from '../../experiments/advisor/systems.ts'
+import { groupBy } from '../logs/lists.ts'
+import type { Form } from './forms.ts'
+import { type Config, NO_CONFIG } from './read.ts'
 import { wrap } from './wrappers.ts'
 
 /** Formats a value as the system's configuration has it, without quotes. */
@@ -14,22 +18,74 @@ export function formatValue({ id }: System, { unit }: Setting, value: number): s
   return value % 1000 === 0 ? `${value / 1000}s` : `${value}ms`
 }
 
-/**
- * Writes the block that can replace the current one: every setting that differs from the current or the
- * default value, and the timeout in any case. `isJson` applies to Consul, which has two syntaxes, and `wrapper`
- * to Akka and Pekko.
- */
+/** Settings that belong in one place. */
+export interface Block {
+  readonly text: string
+  readonly keys: readonly string[]
+  /** The list or string to edit. It is not part of `text`, because merging that would replace all of its contents. */
+  readonly within?: string
+}
+
+/** Writes every setting that differs from the current or the default value, and the timeout in any case. */
 export function writeConfig(
   system: System,
   settings: Settings,
   current: Settings,
   defaults: Settings,
-  isJson = false,
-  wrapper = '',
-): string {
+  config: Config = NO_CONFIG,
+): readonly Block[] {
+  const { found = [], forms = {} } = config.systems.find((one) => one.system === system) ?? {}
   const changed = [current, defaults].flatMap((other) => changedSettings(system, other, settings))
   const main = system.timeoutParam ?? system.settings[0]?.param
-  const written = system.settings.filter((one) => changed.includes(one) || one.param === main)
+  const relevant = system.settings.filter((one) => changed.includes(one) || one.param === main)
+  // A setting that stays must not be rounded, nor lose its variable.
+  const unchanged = found.filter(({ setting, value }) => settings[setting.param] === value)
+  const values = { ...settings }
+  for (const { setting, value, exact } of unchanged) values[setting.param] = exact ?? value
+  const literal = relevant.filter(
+    (one) => !unchanged.some(({ setting, isVariable }) => setting === one && isVariable),
+  )
+
+  const formOf = ({ key }: Setting): Form => forms[key] ?? { kind: 'native' }
+  const groups = groupBy(literal.length > 0 ? literal : relevant, (one) => blockIdOf(formOf(one)))
+  return [...groups.values()].map((group) => {
+    const { kind, within } = formOf(group[0] as Setting)
+    const pairs = group.map(
+      (one) => [formOf(one), formatValue(system, one, Number(values[one.param]))] as const,
+    )
+    const text = kind === 'native' ? writeNative(system, group, values, config) : writeForms(pairs)
+    return { text, keys: group.map(({ key }) => key), within }
+  })
+}
+
+function blockIdOf(form: Form): string {
+  return JSON.stringify([form.kind, form.within, form.kind === 'argument' && form.joiner])
+}
+
+/** Writes values whose forms are all of one kind. */
+function writeForms(pairs: readonly (readonly [Form, string])[]): string {
+  const document = new Document()
+  const words: string[] = []
+  for (const [form, value] of pairs) {
+    if (form.kind === 'argument') {
+      const [before, between, after] = form.around
+      words.push(before + form.name + between + value + after)
+    } else if (form.kind !== 'native') {
+      const isString = form.isQuoted || Number.isNaN(Number(value))
+      document.setIn([...form.parents, form.name], isString ? value : Number(value))
+    }
+  }
+  const first = pairs[0]?.[0]
+  if (first?.kind === 'argument') return words.join(first.joiner)
+  return first?.kind === 'json' ? JSON.stringify(document.toJS(), null, 2) : document.toString().trimEnd()
+}
+
+function writeNative(
+  system: System,
+  written: readonly Setting[],
+  settings: Settings,
+  { isJson, wrapper }: Config,
+): string {
   const lines = (line: (key: string, value: string, isTime: boolean) => string, separator = '\n'): string =>
     written
       .map((one) => line(one.key, formatValue(system, one, Number(settings[one.param])), one.unit === 'ms'))

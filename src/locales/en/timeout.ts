@@ -66,7 +66,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     recognised: (system: string, count: number): string =>
       count > 0
         ? `${system}: ${number(count)} ${plural(count, 'setting', 'settings')} recognised.`
-        : `${system}: the text sets none of these, so the defaults apply.`,
+        : `${system}: the text sets none of these, so the defaults are assumed.`,
     alsoFound: (systems: string): string => `Also found: ${systems}. Choose it under System.`,
     fromLine: (line: number): string => `line ${line}`,
     roundedFrom: (line: number, exact: number): string => `line ${line}, rounded from ${exact}`,
@@ -80,6 +80,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         'This looks like Nomad, whose gossip timing cannot be configured. Its clients do not gossip: their timeout is heartbeat_grace.',
       scylla:
         'This looks like ScyllaDB, whose detector is not simulated. It ignores phi_convict_threshold and waits for a fixed time: set failure_detector_timeout_in_ms above your longest pause.',
+      sentinel:
+        'This looks like Redis or Valkey without cluster mode, so cluster-node-timeout has no effect. Sentinel is not modelled: its timeout is down-after-milliseconds.',
       alertmanagerFile:
         'This looks like alertmanager.yml, which has no gossip settings. Give the command line with its --cluster flags.',
       placeholder: (line: number, key: string): string =>
@@ -109,6 +111,10 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `Line ${line}: ${key} comes from a variable, whose default was used.`,
       outside: (line: number, wrapper: string): string =>
         `Line ${line}: this setting is outside ${wrapper}. The advice is for ${wrapper}, with the top level as its fallback. If your application loads another block, give only that one.`,
+      operator: (line: number, _key: string): string =>
+        `Line ${line}: this operator may force cluster-node-timeout to 2000, whatever spec.config says. Check it with CONFIG GET cluster-node-timeout.`,
+      chart: (line: number, key: string): string =>
+        `Line ${line}: this ${key} is ignored, because the Helm chart does not pass its block on.`,
       ignored: (line: number, key: string): string =>
         `Line ${line}: this ${key} was not read as a gossip setting, so the default applies.`,
     },
@@ -126,6 +132,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     advice: 'Recommendation',
     waiting: 'The first estimate appears after one run.',
     provisional: 'This is an early estimate. It may change until the runs finish.',
+    assumingDefaults: (verdict: string): string =>
+      `No timeout was found, so the defaults are assumed. An operator, a chart or a flag may set another, so check the running system. ${verdict}`,
     verdicts: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }: Comparison): string =>
         `Set ${change}: flaps fall from about ${rateBefore} a day to ${rateAfter ? `about ${rateAfter}` : `none in ${number(runs)} runs`}, and detecting a real failure takes ${timeAfter} instead of ${timeBefore}.`,
@@ -177,6 +185,10 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     },
     moreRuns: (runs: number): string => `Measure ${number(runs)} more runs of each`,
     configuration: 'Configuration',
+    within: (keys: string, path: string): string =>
+      `Set ${keys} inside ${path}, and keep the rest of its contents.`,
+    repeated: (key: string, lines: string): string =>
+      `${key} is set on lines ${lines}. Change each one that applies to this cluster.`,
     unchanged: 'Configuration (unchanged)',
     preliminary: 'Preliminary configuration: the remaining runs may change it',
     copy: 'Copy',

@@ -37,7 +37,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     recognised: (system, count) =>
       count > 0
         ? `${system}：识别出 ${number(count)} 项设置。`
-        : `${system}：文本中没有这些设置，使用默认值。`,
+        : `${system}：文本中没有这些设置，假定为默认值。`,
     alsoFound: (systems) => `还识别出：${systems}。可在“系统”中选择。`,
     fromLine: (line) => `第 ${line} 行`,
     roundedFrom: (line, exact) => `第 ${line} 行，由 ${exact} 取整`,
@@ -50,6 +50,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         '这像是 Nomad 的配置，它的 Gossip 时间参数不可配置。它的客户端不参与 Gossip，其超时由 heartbeat_grace 决定。',
       scylla:
         '这像是 ScyllaDB 的配置，它的故障检测器不在模拟范围内。它忽略 phi_convict_threshold，只等待固定的时间：请把 failure_detector_timeout_in_ms 设得比最长的暂停更长。',
+      sentinel:
+        '这像是未启用集群模式的 Redis 或 Valkey，cluster-node-timeout 对它无效。Sentinel 不在模拟范围内，其超时由 down-after-milliseconds 决定。',
       alertmanagerFile: '这像是 alertmanager.yml，其中没有 Gossip 设置。请提供带 --cluster 参数的命令行。',
       placeholder: (line, key) => `第 ${line} 行：${key} 取自变量。请替换为实际使用的值。`,
       tabs: (line) => `第 ${line} 行：YAML 不能用制表符缩进，请改用空格。`,
@@ -71,6 +73,9 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       default: (line, key) => `第 ${line} 行：${key} 取自变量，已采用该变量的默认值。`,
       outside: (line, wrapper) =>
         `第 ${line} 行：此设置不在 ${wrapper} 内。建议针对 ${wrapper}，其中未设置的值取自顶层。如果应用加载的是另一个配置块，请只提供那一块。`,
+      operator: (line) =>
+        `第 ${line} 行：无论 spec.config 如何设置，此 Operator 都可能把 cluster-node-timeout 固定为 2000。请用 CONFIG GET cluster-node-timeout 核对。`,
+      chart: (line, key) => `第 ${line} 行：Helm chart 不会传递这个配置块，因此此处的 ${key} 被忽略。`,
       ignored: (line, key) => `第 ${line} 行：此处的 ${key} 未被识别为 Gossip 设置，因此使用默认值。`,
     },
     fields: {
@@ -86,6 +91,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     advice: '建议',
     waiting: '完成一次运行后即显示初步估计。',
     provisional: '这是初步估计，在全部运行完成前仍可能变化。',
+    assumingDefaults: (verdict) =>
+      `未找到超时设置，因此假定为默认值。Operator、chart 或命令行参数可能另有设置，请核对运行中的系统。${verdict}`,
     verdicts: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }) =>
         `建议设置 ${change}：抖动从每天约 ${rateBefore} 次降到${rateAfter ? `约 ${rateAfter} 次` : ` ${number(runs)} 次运行中一次也没有`}，检测真实故障的时间从 ${timeBefore}变为 ${timeAfter}。`,
@@ -131,6 +138,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     },
     moreRuns: (runs) => `每个设置再运行 ${number(runs)} 次`,
     configuration: '配置',
+    within: (keys, path) => `请在 ${path} 内设置 ${keys}，并保留其余内容。`,
+    repeated: (key, lines) => `第 ${lines} 行都设置了 ${key}。凡用于此集群的都要修改。`,
     unchanged: '配置（未改动）',
     preliminary: '初步配置：其余运行完成后可能改变',
     copy: '复制',

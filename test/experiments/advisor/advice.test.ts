@@ -11,11 +11,12 @@ import {
   timeoutPlanOf,
   timeoutQuestionOf,
 } from '../../../src/experiments/advisor/plan.ts'
-import { SYSTEMS } from '../../../src/experiments/advisor/systems.ts'
+import { defaultSettings, SYSTEMS } from '../../../src/experiments/advisor/systems.ts'
 import { blocksOf, toBlockResult } from '../../../src/experiments/sweep/block.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { describeAdvice } from '../../../src/interop/config/describe.ts'
+import { readConfig } from '../../../src/interop/config/read.ts'
 import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { readFragment } from '../../../src/session/share/link.ts'
@@ -59,6 +60,54 @@ test.each(SYSTEMS)('$name has alternatives, and its plan gives back what was ent
   const plan = planOf(question)
   expect(plan.cells.length).toBeGreaterThanOrEqual(3)
   expect(timeoutQuestionOf(plan, registry)).toEqual(question)
+})
+
+test.each([
+  [
+    'loki',
+    { pushPullMs: 5000, gossipToDeadMs: 9000, deadReclaimMs: 30_000, rejoinMs: 90_000 },
+    'gossipNodes',
+  ],
+  ['alertmanager', { pushPullMs: 5000, reconnectMs: 3000, reconnectTimeoutMs: 60_000 }, 'gossipIntervalMs'],
+  ['pekko', { window: 500, monitors: 5 }, 'minSdMs'],
+  ['akka', { window: 500, monitors: 5 }, 'minSdMs'],
+])('every candidate for %s keeps %j, and one resets %s', (id, unmeasured, measured) => {
+  const system = SYSTEMS.find((one) => one.id === id)
+  const all = candidatesIn(planOf({ system, settings: { ...unmeasured, [measured]: 20 } }), registry)
+  for (const { settings } of all) expect(settings).toMatchObject(unmeasured)
+  expect(all.at(-1).settings[measured]).toBe(defaultSettings(system, registry)[measured])
+})
+
+test.each([
+  [90_000, true],
+  [0, false],
+])('a stored candidate that rejoins every %i ms is recommended: %s', (rejoinMs, isRecommended) => {
+  const system = SYSTEMS.find(({ id }) => id === 'loki')
+  const raw = timeoutPlanOf({ ...DEFAULT_QUESTION, system, settings: { rejoinMs: 90_000 } }, registry)
+  Object.values(raw.clusters)[1].params.rejoinMs = rejoinMs
+  const plan = unwrap(readPlan(raw, registry))
+  const found = [1, 0].map((pausedDeaths, cell) =>
+    toBlockResult(
+      plan,
+      { cell, block: 0 },
+      Array(10).fill({ noticed: 8000, falseDeaths: 0, pausedDeaths, bytes: 1 }),
+    ),
+  )
+  expect(advise(plan, found, registry).recommended.cell === 1).toBe(isRecommended)
+})
+
+test('a changed setting that is given twice is pointed out, with the string that holds it', () => {
+  const file = '  extraConfig: |\n    { "gossip_lan": { "suspicion_mult": 4 } }\n'
+  const advice = answerFor({ pauseMs: 15_000 }, 10, [
+    [11, 10],
+    [20, 0],
+  ])
+  expect(
+    describeAdvice(advice, registry, enLazy, readConfig(`server:\n${file}client:\n${file}`)).placement,
+  ).toEqual([
+    'Set suspicion_mult inside client.extraConfig, and keep the rest of its contents.',
+    'suspicion_mult is set on lines 3 and 6. Change each one that applies to this cluster.',
+  ])
 })
 
 test('the current settings come first, then a timeout that outlasts the pause', () => {

@@ -79,7 +79,7 @@ function Recommendation({ advice, isDone, canExtend, registry, children }: Recom
   const { timeout } = messages
   const { question, current, alternative, recommended, moreTrials } = advice
   const config = useStore(formState, ({ pasted }) => pasted?.config)
-  const { sentence, labels, columns, notes, configuration } = describeAdvice(
+  const { sentence, labels, columns, notes, configuration, placement } = describeAdvice(
     advice,
     registry,
     messages,
@@ -118,6 +118,7 @@ function Recommendation({ advice, isDone, canExtend, registry, children }: Recom
         </tbody>
       </table>
       <Configuration label={isDone ? finalLabel : timeout.preliminary} isDone={isDone} text={configuration} />
+      {placement.length > 0 && <p className="timeout-placement">{placement.join(' ')}</p>}
       <div className="measure-files">
         {alternative && (
           <RouteLink to={{ fragment: compareFragment(current, alternative, registry) }}>

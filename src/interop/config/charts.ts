@@ -1,0 +1,58 @@
+/** What Helm charts and Kubernetes operators do with the values that they are given. */
+import type { System } from '../../experiments/advisor/systems.ts'
+import type { Entry } from './entries.ts'
+
+const GRAFANA_VALUE =
+  /^((?:[\w-]+\.)?)(loki|mimir)\.(?:(?:extraMemberlist|memberlist|structured|schema|common)Config|auth_enabled|limits_config|storage)$/
+
+/** Recognises the values of Loki's or Mimir's chart. `root` is the prefix that a parent chart adds. */
+function grafanaChartIn(entries: readonly Entry[]) {
+  for (const { path, document, within } of entries) {
+    const [, root = '', name] = GRAFANA_VALUE.exec(path) ?? []
+    if (name === undefined) continue
+    const block = root + name
+    const hasReplacement = entries.some((one) => one.path.startsWith(`${block}.memberlistConfig.`))
+    return { root, block, hasReplacement, document, within }
+  }
+  return null
+}
+
+/**
+ * Returns the entries that never reach Loki or Mimir. In their charts the top-level `memberlist` is not the program's
+ * block of that name, and a `memberlistConfig` replaces `extraMemberlistConfig`.
+ */
+export function ignoredByChart(entries: readonly Entry[]): ReadonlySet<Entry> {
+  const chart = grafanaChartIn(entries)
+  if (chart === null) return new Set()
+  const blocks = [`${chart.root}memberlist.`]
+  if (chart.hasReplacement) blocks.push(`${chart.block}.extraMemberlistConfig.`)
+  const own = entries.filter(({ document, within }) => document === chart.document && within === chart.within)
+  return new Set(own.filter(({ path }) => blocks.some((block) => path.startsWith(block))))
+}
+
+/** Returns the path at which a chart or an operator takes the system's settings, if the entries are for one. */
+export function chartPathOf({ id }: System, entries: readonly Entry[]): string | undefined {
+  const find = (pattern: RegExp): string | undefined => entries.find(({ path }) => pattern.test(path))?.path
+  const isKind = (kind: string): boolean => entries.some(({ path, text }) => path === 'kind' && text === kind)
+  switch (id) {
+    case 'loki': {
+      const chart = grafanaChartIn(entries)
+      if (chart === null) return undefined
+      if (chart.hasReplacement) return `${chart.block}.memberlistConfig`
+      return find(/\.extraMemberlistConfig$/) ?? `${chart.block}.structuredConfig.memberlist`
+    }
+    case 'alertmanager': {
+      const spec = isKind('Alertmanager') ? 'spec' : find(/(^|\.)alertmanagerSpec$/)
+      return spec && `${spec}.additionalArgs`
+    }
+    case 'cassandra':
+      return find(/(^|\.)(cassandraYaml|cassandra-yaml)$/)
+    case 'redis':
+      return isKind('ValkeyCluster') ? 'spec.config' : undefined
+    case 'consul':
+    case 'consul-wan':
+      return find(/^(server\.bootstrapExpect|global\.gossipEncryption)$/) && 'server.extraConfig'
+    default:
+      return undefined
+  }
+}

@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest'
+import { defaultSettings } from '../../../src/experiments/advisor/systems.ts'
+import { readConfig, settingsOf } from '../../../src/interop/config/read.ts'
+import { writeConfig } from '../../../src/interop/config/write.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+
+const CHANGES = {
+  loki: { retransmitMult: 9 },
+  consul: { suspicionMult: 9 },
+  alertmanager: { roundMs: 9000 },
+  cassandra: { threshold: 9 },
+  redis: { nodeTimeoutMs: 9000 },
+  akka: { pauseMs: 9000 },
+}
+
+/** The blocks that apply the system's change, each followed by its list or string. */
+function adviceFor(input: string): string {
+  const config = readConfig(input)
+  const [{ system }] = config.systems
+  const defaults = defaultSettings(system, LOCAL_REGISTRY)
+  const current = { ...defaults, ...settingsOf(config, system) }
+  return writeConfig(system, { ...current, ...CHANGES[system.id] }, current, defaults, config)
+    .map(({ text, within }) => (within ? `${text} @${within}` : text))
+    .join(' + ')
+}
+
+test.each([
+  'mimir:\n  structuredConfig:\n    memberlist:\n      retransmit_factor: 7',
+  'ingester:\n  extraArgs:\n    memberlist.retransmit-factor: "7"',
+  '-memberlist.retransmit-factor=7 \\\n-memberlist.pullpush-interval=10s',
+  '--set loki.extraMemberlistConfig.retransmit_factor=7',
+  'consul_config:\n  gossip_lan:\n    suspicion_mult: 7',
+  'extraArgs:\n  cluster.probe-interval: 7s',
+  '--cluster.probe-interval 7s',
+  'spec:\n  cassandraYaml:\n    phi_convict_threshold: 7',
+  'CASSANDRA_CFG_YAML_PHI_CONVICT_THRESHOLD=7',
+  'cluster-node-timeout 7000',
+  '--cluster-node-timeout 7000',
+  'export REDIS_CLUSTER_NODE_TIMEOUT=7000',
+  'environment:\n  REDIS_CLUSTER_NODE_TIMEOUT: 7000',
+  'spec:\n  config:\n    cluster-node-timeout: "7000"',
+  '-Dakka.cluster.failure-detector.acceptable-heartbeat-pause=7s',
+  '-Dshop.akka.cluster.failure-detector.acceptable-heartbeat-pause=7s',
+  'akka.cluster.failure-detector {\n  threshold = 10.5\n  acceptable-heartbeat-pause = 7s\n}',
+])('only the number changes in %j', (input) => {
+  expect(adviceFor(input)).toBe(input.replace('7', '9'))
+})
+
+test.each([
+  // A new setting goes beside a related one.
+  ['loki -memberlist.join=a', '-memberlist.retransmit-factor=9'],
+  [
+    'write:\n  extraArgs:\n    - -memberlist.pullpush-interval=5s',
+    '- -memberlist.retransmit-factor=9\n- -memberlist.pullpush-interval=5s @write.extraArgs',
+  ],
+  ['memberlist:\n  gossip_interval: "1s"', 'memberlist:\n  retransmit_factor: 9\n  gossip_interval: 1s'],
+  ['redis-server --requirepass hunter2 --cluster-enabled yes', '--cluster-node-timeout 9000'],
+  ['command: ["redis-server", "--cluster-enabled", "yes"]', '"--cluster-node-timeout", "9000" @command'],
+  ['args:\n  - --cluster.peer\n  - a', '- --cluster.probe-interval\n- "9s" @args'],
+  // Or where its chart takes it.
+  ['loki:\n  auth_enabled: false', 'loki:\n  structuredConfig:\n    memberlist:\n      retransmit_factor: 9'],
+  ['loki:\n  extraMemberlistConfig: {}', 'loki:\n  extraMemberlistConfig:\n    retransmit_factor: 9'],
+  ['config:\n  cassandraYaml: {}', 'config:\n  cassandraYaml:\n    phi_convict_threshold: 9'],
+  [
+    'server:\n  bootstrapExpect: 3',
+    '{\n  "gossip_lan": {\n    "suspicion_mult": 9\n  }\n} @server.extraConfig',
+  ],
+  [
+    'kind: Alertmanager\nspec:\n  clusterGossipInterval: 1s',
+    '- name: cluster.probe-interval\n  value: "9s" @spec.additionalArgs + spec:\n  clusterGossipInterval: 1s',
+  ],
+  // A flag overrides the file.
+  [
+    'memberlist:\n  retransmit_factor: 2\n  gossip_nodes: 5\nargs:\n  - -memberlist.retransmit-factor=3',
+    '- -memberlist.retransmit-factor=9 @args + memberlist:\n  gossip_nodes: 5',
+  ],
+  // Strings and lists are named, not replaced.
+  [
+    'loki:\n  config: |\n    memberlist:\n      retransmit_factor: 2',
+    'memberlist:\n  retransmit_factor: 9 @loki.config',
+  ],
+  [
+    'redis:\n  configmap: |-\n    port 1\n    cluster-node-timeout 3000',
+    'cluster-node-timeout 9000 @redis.configmap',
+  ],
+  [
+    'env:\n  - name: REDIS_CLUSTER_NODE_TIMEOUT\n    value: "3000"',
+    '- name: REDIS_CLUSTER_NODE_TIMEOUT\n  value: "9000" @env',
+  ],
+  // A variable stays, and a report is no configuration.
+  [`memberlist:\n  rejoin_interval: \${REJOIN:-90s}`, 'memberlist:\n  retransmit_factor: 9'],
+  ['1) "cluster-node-timeout"\n2) "5000"', 'cluster-node-timeout 9000'],
+  ['{"DebugConfig":{"GossipLANSuspicionMult":6}}', '{\n  "gossip_lan": {\n    "suspicion_mult": 9\n  }\n}'],
+])('%j is answered with %j', (input, expected) => {
+  expect(adviceFor(input)).toBe(expected)
+  expect(JSON.stringify(readConfig(input))).not.toContain('hunter2')
+})
