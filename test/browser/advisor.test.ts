@@ -15,6 +15,12 @@ test('a pasted Consul block leads to a copied recommendation and a comparison', 
   await expect(text).toHaveAccessibleDescription(/^Line 2: probe_interval must be a duration/)
   await text.fill('gossip_lan {\n  suspicion_mult = 3\n  suspicion_mult = 5\n}')
   await expect(text).toHaveAccessibleDescription(/^Line 2: this suspicion_mult was not used/)
+  const comment = `# ${'x'.repeat(50_000)}\n`
+  await text.fill(`${comment}suspicion_mult = 7`)
+  await expect(page.getByRole('row', { name: 'suspicion_mult 7 line 2' })).toBeVisible()
+  await text.fill(`${comment}suspicion_mult = 8`)
+  await text.blur()
+  expect(await page.locator('.timeout-current .is-set').innerText()).toContain('8')
   await text.fill('encrypt = "hunter2"\ngossip_lan {\n  suspicion_mult = 2\n}')
   await expect(page.getByRole('row', { name: 'suspicion_mult 2 line 3' })).toBeVisible()
   await page.getByLabel('Nodes', { exact: true }).fill('5')

@@ -202,7 +202,9 @@ export function describeAdvice(
     notes,
     configuration: blocks.map(({ text }) => text).join('\n\n'),
     placement: [
-      ...blocks.flatMap(({ keys, within }) => (within ? timeout.within(format.list(keys), within) : [])),
+      ...blocks.flatMap(({ keys, within }) =>
+        within && changed.length > 0 ? timeout.within(format.list(keys), within) : [],
+      ),
       ...repeated.map(({ setting, lines }) => timeout.repeated(setting.key, format.list(lines.map(String)))),
     ],
   }

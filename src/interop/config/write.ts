@@ -6,7 +6,6 @@ import {
   type Settings,
   type System,
 } from '../../experiments/advisor/systems.ts'
-import { groupBy } from '../logs/lists.ts'
 import type { Form } from './forms.ts'
 import { type Config, NO_CONFIG } from './read.ts'
 import { wrap } from './wrappers.ts'
@@ -47,8 +46,10 @@ export function writeConfig(
   )
 
   const formOf = ({ key }: Setting): Form => forms[key] ?? { kind: 'native' }
-  const groups = groupBy(literal.length > 0 ? literal : relevant, (one) => blockIdOf(formOf(one)))
-  return [...groups.values()].map((group) => {
+  const written = literal.length > 0 ? literal : relevant
+  const ids = written.map((one) => blockIdOf(formOf(one)))
+  return [...new Set(ids)].map((id) => {
+    const group = written.filter((_, index) => ids[index] === id)
     const { kind, within } = formOf(group[0] as Setting)
     const pairs = group.map(
       (one) => [formOf(one), formatValue(system, one, Number(values[one.param]))] as const,

@@ -1,5 +1,5 @@
 /** The advisor's form: the operator's configuration and cluster. */
-import { useId, useState } from 'react'
+import { useId, useRef, useState } from 'react'
 import {
   CONDITION_RANGES,
   type Conditions,
@@ -28,6 +28,9 @@ interface Props {
 
 const FIELDS = Object.keys(CONDITION_RANGES) as (keyof Conditions)[]
 const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
+/** A longer text is too slow to read at every key, so it is read when typing pauses. */
+const LONG_TEXT = 50_000
+const TYPING_PAUSE_MS = 700
 
 /** Reads a pasted configuration, and asks for the cluster's size, loss, latency and pauses. */
 export function TimeoutForm({ cluster: { registry }, start }: Props) {
@@ -42,12 +45,20 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
     setRejection(null)
     formState.set({ question: { ...question, ...part } })
   }
+  const timer = useRef<number | undefined>(undefined)
   const paste = (text: string): void => {
+    clearTimeout(timer.current)
+    timer.current = undefined
     const read = text.trim() === '' ? NO_CONFIG : readConfig(text)
     const { system } =
       read.systems.find((one) => one.system === question.system) ?? read.systems[0] ?? question
     formState.set({ pasted: { text, config: read } })
     change({ system, settings: settingsOf(read, system) })
+  }
+  const pasteLater = (text: string): void => {
+    clearTimeout(timer.current)
+    timer.current = window.setTimeout(() => paste(text), TYPING_PAUSE_MS)
+    formState.set({ pasted: { text, config } })
   }
   const errors = config.errors.map((error) => describeConfigError(error, messages))
   const warnings = new Set(config.warnings.map((warning) => describeConfigWarning(warning, messages)))
@@ -84,7 +95,10 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
             aria-invalid={errors.length > 0}
             aria-describedby={`${id}-errors ${id}-hint`}
             value={pasted?.text ?? ''}
-            onChange={({ target }) => paste(target.value)}
+            onChange={({ target: { value } }) =>
+              value.length > LONG_TEXT ? pasteLater(value) : paste(value)
+            }
+            onBlur={({ target }) => timer.current !== undefined && paste(target.value)}
           />
           <div id={`${id}-errors`} aria-live="polite">
             {errors.map((error) => (

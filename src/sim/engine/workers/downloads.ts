@@ -18,7 +18,7 @@ interface FailedDownload {
 /** How a worker reports that a script which it needs did not arrive. */
 export const NOT_DOWNLOADED = 'a script could not be downloaded'
 
-/** Browsers reject a failed `import()` with a plain TypeError, so only its text tells it from a bug in the module. */
+/** Browsers reject a failed import with a plain TypeError, so only its text tells it from a bug in the module. */
 const FAILED_IMPORT = /dynamically imported module|module script|MIME type|script load|Load failed/i
 
 export function isDownloadError(error: unknown): boolean {
