@@ -5,7 +5,7 @@ import type { Entry, Spelling } from './entries.ts'
 import { findByName, findEnding, flagKeyOf, isAkkaOrPekko, isEntryOf, neighboursOf } from './syntaxes.ts'
 
 /** A key in nested mappings. */
-export interface KeyForm {
+interface KeyForm {
   readonly kind: 'yaml' | 'json'
   readonly parents: readonly string[]
   readonly name: string
@@ -14,7 +14,7 @@ export interface KeyForm {
 }
 
 /** A flag or a variable. */
-export interface ArgumentForm {
+interface ArgumentForm {
   readonly kind: 'argument'
   readonly name: string
   /** The text before the name, between the name and the value, and after the value. */
