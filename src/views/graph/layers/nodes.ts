@@ -285,7 +285,7 @@ export function markShapes(input: SceneInput): Shape[] {
   for (const node of unnamedStopped(input)) {
     const name = cluster.name(node)
     const box = clearestBox(input, node, { width: textWidth(name, size, true), height: size })
-    if (tags.some((other) => overlaps(other, box))) continue
+    if (!firstClear([box], tags)) continue
     tags.push(box)
     pen.text(name, box.x + box.width / 2, box.y + box.height / 2, { size, ink: 'ink', anchor: 'middle' })
   }
