@@ -12,7 +12,7 @@ export interface Challenge extends LessonSetup {
   readonly startTick?: number
   /** The number of actions that suffices; 0 if changing the settings is enough. */
   readonly par: number
-  /** Whether the student may change the settings. The protocol and the number of nodes are always fixed. */
+  /** Whether the student may change the settings. The protocol, the number of nodes and the seed are always fixed. */
   readonly isTunable?: boolean
   /** Whether a second fault fails the attempt. Ending the first one does not. */
   readonly takesOneFault?: boolean

@@ -2,7 +2,7 @@ import type { Locator } from '@playwright/test'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { combinations } from '../support/sample.ts'
 import { violations } from './axe.ts'
-import { expect, test } from './fixture.ts'
+import { call, expect, test } from './fixture.ts'
 
 test('the course shows stored progress, and a term leads to the glossary and back', async ({ page }) => {
   await page.addInitScript(() =>
@@ -120,7 +120,8 @@ test.describe('on a phone', () => {
     await expectInSight(page.locator('.blank-feedback').last())
 
     await page.goto('/?lesson=challenge-last')
-    await expect(page.locator('.chip'), 'the challenge has loaded').toContainText('seed 4')
+    await expect(page.locator('.chip'), 'the challenge has loaded').toContainText('seed 999')
+    await call(page, 'seek', 190)
     await page.getByRole('button', { name: 'Play', exact: true }).click()
     const goTo = page.getByRole('button', { name: 'Go to that moment' })
     await expect(goTo).toBeVisible({ timeout: 30_000 })
@@ -160,6 +161,12 @@ test('a lecturer finds the notes and a plan, prints them, and opens a question',
   expect(await violations(page)).toEqual([])
   await page.getByRole('link', { name: '2.1 Detecting a failure, question 3' }).click()
   await expect(page.locator('.lesson h2')).toHaveText('Who will mark n5 stale?')
+  const instruction = page.getByText('Select a node').filter({ visible: true })
+  await page.setViewportSize({ width: 390, height: 664 })
+  await expect(instruction).toHaveCount(1)
+  await page.emulateMedia({ media: 'print' })
+  await expect(instruction, 'nothing can be selected on paper').toHaveCount(0)
+  await page.emulateMedia({ media: 'screen' })
   await page.goBack()
   await page.getByRole('link', { name: 'Open all questions as a playlist' }).click()
   await expect(page.getByRole('list', { name: /^Question 1 of \d\d$/ })).toBeVisible()

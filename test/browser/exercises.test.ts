@@ -61,28 +61,32 @@ test('a failed challenge stops at the condition that failed, and a solved one sa
   page,
 }) => {
   await openPage(page, '/?lesson=challenge-last')
-  await expect(page.locator('.chip')).toContainText('seed 4', WAIT)
+  await expect(page.locator('.chip')).toContainText('seed 999', WAIT)
   const tick = async () => (await call(page, 'state')).tick
   const status = page.locator('.lesson-place > [role=status]')
+  await call(page, 'seek', 190)
   await page.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(status).toContainText('This attempt failed. n7 heard the rumour too early.', WAIT)
-  expect(await tick()).toBe(35)
-  await call(page, 'seek', 90)
+  expect(await tick()).toBe(207)
+  await call(page, 'seek', 260)
   await page.getByRole('button', { name: 'Go to that moment' }).click()
-  await expect.poll(tick).toBe(35)
+  await expect.poll(tick).toBe(207)
 
   await call(page, 'seek', 1)
-  await call(page, 'act', { kind: 'partition', members: '7', forTicks: 200 })
+  await call(page, 'act', { kind: 'partition', members: '7', forTicks: 320 })
   await call(page, 'step', 40)
   await expect(status).toContainText('Reached in round', WAIT)
-  await expect(page.locator('.lesson-why')).toContainText('Gossip reaches the others without n7.')
+  await expect(page.locator('.lesson-why')).toContainText('Gossip reaches the others without n7')
+  const [, round] = /round (\d+)/.exec(await status.innerText())
+  await call(page, 'seek', 10 * Number(round))
+  await expect(page.locator('.stage-caption')).toContainText(`It took ${round} rounds`)
 
   await page.getByRole('button', { name: 'Start again' }).click()
   await expect.poll(tick).toBe(0)
   await call(page, 'act', { kind: 'freeze', node: 7, forTicks: 400 })
-  await call(page, 'step', 15)
-  await expect(page.getByText('11 of 12 have it').first(), 'the rumour is still followed').toBeVisible()
-  await expect(page.locator('.stage-caption')).toContainText('the rumour. 11 of 12 have it')
+  await call(page, 'step', 35)
+  await expect(page.getByText('15 of 16 have it').first(), 'the rumour is still followed').toBeVisible()
+  await expect(page.locator('.stage-caption')).toContainText('the rumour. 15 of 16 have it')
 })
 
 test('a mark stands in the option that was chosen', async ({ page }) => {

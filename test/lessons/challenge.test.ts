@@ -107,9 +107,9 @@ const IDEAS = {
   buried: ({ between }) => skew(-1000 * between(5, 60), between(0, 11)),
   last: ({ oneOf, between }) =>
     oneOf(
-      split(between(8, 30), '7'),
-      act('freeze', { node: 7, forTicks: between(160, 600) }),
-      both(act('freeze', { node: 7 }), act('thaw', { node: 7, at: 200 })),
+      split(between(16, 40), '7'),
+      act('freeze', { node: 7, forTicks: between(320, 800) }),
+      both(act('freeze', { node: 7 }), act('thaw', { node: 7, at: 320 })),
     ),
   quarrel: ({ between }) => skew(1000 * between(5, 60), between(0, 11)),
   undead: ({ between }) => act('kill', { node: between(0, 9) }),
@@ -139,9 +139,7 @@ describe.each(CHALLENGES)('the challenge $name', ({ name, scenario, startTick })
     })
 
   slowTest('is won by its idea in nine of ten attempts, whenever the student acts', () => {
-    // Nothing can make n7 the last once it has heard, so these moves are spread over the rounds before that.
-    const spacing = name === 'last' ? 0.15 : 1
-    const verdicts = range(20).map((i) => attempt(name, IDEAS[name](choicesFor(i)), i * spacing).verdict)
+    const verdicts = range(20).map((i) => attempt(name, IDEAS[name](choicesFor(i)), i).verdict)
     expect(verdicts.filter((verdict) => verdict === 'won').length, verdicts.join()).toBeGreaterThanOrEqual(18)
   })
 
@@ -176,9 +174,12 @@ test.each([
   ['buried', 'actions', both(skew(-3000), skew(-3000))],
   ['buried', 'settings', { params: { tFailMs: 100 } }],
   ['buried', 'nodes', { ...skew(-6000), nodes: 4 }],
-  ['last', 'won', split(10, '7')],
-  ['last', 'early', act('freeze', { node: 7, forTicks: 200, at: 40 })],
-  ['last', 'unheard', act('kill', { node: 7 })],
+  ['last', 'won', split(16, '7')],
+  ['last', 'early', act('freeze', { node: 7, forTicks: 200, at: 210 })],
+  ['last', 'early', both(...range(5).map((i) => act('restart', { node: 0, at: 190 + i })))],
+  ['last', 'seed', { seed: 1 }],
+  ['last', 'unheard', act('freeze', { node: 7 })],
+  ['last', 'over', act('kill', { node: 7 })],
   ['last', 'over', split(0, '7')],
   ['quarrel', 'won', skew(6000)],
   ['quarrel', 'agreed', skew(-6000)],

@@ -13,32 +13,39 @@ const RUMOUR = { member: 0, stamp: 1 }
 /** Make n7 the last node to receive the rumour. */
 export const last: Challenge = {
   name: 'last',
-  scenario: { protocol: 'rumour', nodes: 12, seed: 4, params: { feedback: false, k: PERSISTENCE } },
-  viewState: { view: 'graph', followed: RUMOUR },
-  roundsPerSecond: 1,
+  // A ring leaves time to act, and a way around n7. With this seed, n7 hears in round 20, four rounds before the last.
+  scenario: {
+    protocol: 'rumour',
+    nodes: 16,
+    seed: 999,
+    params: { topology: 'ring', feedback: false, k: PERSISTENCE },
+  },
+  // On a phone, only a selected node has room for its name.
+  viewState: { view: 'graph', followed: RUMOUR, selected: LAST },
+  roundsPerSecond: 2,
   par: 1,
   goal(attempt) {
     const { trace, faults, now } = attempt
-    const infections = infectionIntervalsOf(trace, RUMOUR.member, RUMOUR.stamp, now).filter(
-      ({ infection }) => infection.tick < now,
-    )
-    const heard = infections.find(({ infection }) => infection.node === LAST)?.infection.tick
-    const others = infections
-      .filter(({ infection }) => infection.node !== LAST)
-      .map(({ infection }) => infection.tick)
-    const notBefore = trace.nodes - 1 - others.filter((tick) => heard === undefined || tick < heard).length
+    const { nodes, ticksPerRound } = trace
+    const infections = infectionIntervalsOf(trace, RUMOUR.member, RUMOUR.stamp, now)
+      .map(({ infection }) => infection)
+      .filter(({ tick }) => tick < now)
+    const heard = infections.find(({ node }) => node === LAST)?.tick
+    const earlier = infections.filter(({ tick }) => tick < (heard ?? now))
+    // A node that restarts hears the rumour again.
+    const notBefore = nodes - 1 - new Set(earlier.map(({ node }) => node)).size
     const count = countFigure(notBefore)
-    if (heard !== undefined)
-      return notBefore > 0
-        ? failed('early', heard + 1, { count })
-        : goalReachedAt(heard + 1, {
-            view: 'space-time',
-            followed: RUMOUR,
-            story: { rangeMs: rangeAround(attempt, 0, heard) },
-          })
+    if (heard !== undefined) {
+      if (notBefore > 0) return failed('early', heard + 1, { count })
+      // At the end of the round, the counter agrees with the number of rounds that the rumour took.
+      const endTick = (Math.floor(heard / ticksPerRound) + 1) * ticksPerRound
+      if (now < endTick) return { ...unmet('heard'), tick: endTick }
+      const story = { rangeMs: rangeAround(attempt, 0, heard) }
+      return goalReachedAt(endTick, { view: 'space-time', followed: RUMOUR, story })
+    }
     // Any other fault may keep a message or a sender waiting.
-    const areOnlyLost = faults.every(({ fault }) => fault.category === 'omission')
-    const silentTick = Math.max(0, ...others) + (PERSISTENCE + 2) * trace.ticksPerRound
+    const areOnlyLost = faults.every(({ fault }) => fault.category === 'omission' || fault.kind === 'kill')
+    const silentTick = Math.max(0, ...earlier.map(({ tick }) => tick)) + (PERSISTENCE + 2) * ticksPerRound
     if (areOnlyLost && now >= silentTick) return failed('over', silentTick)
     if (notBefore === 0) return unmet('unheard')
     const frame = frameAt(trace, now)

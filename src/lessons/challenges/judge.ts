@@ -43,6 +43,8 @@ export function judge(challenge: Challenge, start: Scenario, attempt: Attempt): 
 function changedSetup({ isTunable }: Challenge, start: Scenario, scenario: Scenario): Goal | null {
   if (scenario.protocol !== start.protocol || scenario.code) return failed('protocol')
   if (scenario.nodes !== start.nodes) return failed('nodes', null, { count: countFigure(start.nodes) })
+  // Another seed can reach a goal by luck.
+  if (scenario.seed !== start.seed) return failed('seed')
   const isTuned = Object.entries(start.params).some(([name, value]) => scenario.params[name] !== value)
   return isTuned && !isTunable ? failed('settings') : null
 }

@@ -4,6 +4,7 @@ import type { ByName, ChallengeText } from '../types.ts'
 const RULES = {
   protocol: 'This challenge is about the protocol that it opens with. Start again.',
   nodes: 'The cluster must keep its {count} nodes. Start again.',
+  seed: 'The random seed must stay as it is, so that luck does not decide. Start again.',
   settings: 'The settings must stay as they are here. Start again.',
   actions: 'You may use only one fault. Start again.',
   premature:
@@ -57,9 +58,9 @@ export const enChallenges: ByName<ChallengeText> = {
   },
   last: {
     title: 'The last to know',
-    goal: 'n0 starts a rumour. Make n7 the last to hear it, after all others. Act early: left alone, n7 hears it in round 3.',
+    goal: 'n0 starts a rumour, and each node tells only its two neighbours in a ring. Make n7 the last to hear it. Left alone, n7 hears it in round 20.',
     hint: 'Pause n7, or cut it off, until all others have heard. Then let it back in.',
-    why: 'Gossip reaches the others without n7. The nodes keep repeating the rumour, so n7 still hears it once messages reach it again.',
+    why: 'Gossip reaches the others without n7, because it goes both ways around the ring. The nodes keep repeating the rumour, so n7 still hears it once a message gets through.',
     misses: {
       ...RULES,
       early:
@@ -69,6 +70,7 @@ export const enChallenges: ByName<ChallengeText> = {
       stopped: '{node} is not running, so it can neither hear the rumour nor pass it on.',
       unheard:
         'All others have heard the rumour. Now n7 must hear it too: end any fault that keeps it away, and play on.',
+      heard: 'n7 was the last to hear it. Play on to the end of this round.',
       over: 'The nodes have stopped repeating the rumour, and n7 never heard it. Start again, and end the fault sooner.',
     },
   },
