@@ -258,3 +258,15 @@ test('a spare copy in another entry erases neither the accepted answer nor an ed
   launch('?lesson=clock', here, clock).stop()
   expect(JSON.parse(here.get(`${ANSWERS}clock`)).practice).toBe(long)
 })
+
+test('the result of a slider task comes back together with the answer to the task that it replaced', () => {
+  const before = launch('?lesson=pause', storageWith({ pause: written('no') })).stop()
+  const after = launch(
+    '?lesson=pause',
+    storageWith({ pause: { ...written(undefined, 2), found: true } }),
+    before,
+  ).stop()
+  const there = new Map()
+  launch('?lesson=pause', there, after).stop()
+  expect(JSON.parse(there.get(`${ANSWERS}pause`))).toEqual({ ...written('no', 2), found: true })
+})
