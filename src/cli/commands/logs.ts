@@ -21,6 +21,7 @@ import { nameOf } from '../input.ts'
 import { quoteBlock, quoteReport, reportOf, textOf } from '../logs-report.ts'
 import { parseDecimal } from '../options.ts'
 import { examples } from '../output.ts'
+import { expandPaths } from '../paths.ts'
 import { withProgress } from '../progress-bar.ts'
 
 interface Options {
@@ -40,7 +41,7 @@ export function logsCommand(context: Context): Command {
     .description(
       'Read the logs of a real cluster, list every outage, and name a cause where the lines show one.',
     )
-    .argument('<files...>', 'log files, plain or gzipped, or - for standard input')
+    .argument('<files...>', 'log files (plain or gzipped), folders, patterns, or - for standard input')
     .addOption(
       new Option('--pool <name>', 'the gossip pool, if the logs cover several').choices(LOGGED_SYSTEMS),
     )
@@ -59,7 +60,7 @@ export function logsCommand(context: Context): Command {
     )
     .option('--json', 'print one line of JSON')
     .addHelpText('after', examples('logs alder.log birch.log.gz', 'logs *.log --offset alder=-2s --json'))
-    .action((paths: string[], options: Options) => run(paths, options, context))
+    .action((args: string[], options: Options) => run(args, options, context))
 }
 
 function collect<T>(flag: string, parse: (text: string) => T) {
@@ -81,7 +82,8 @@ function parseOffset(text: string): number {
   return Math.round(offsetMs)
 }
 
-async function run(paths: readonly string[], options: Options, context: Context): Promise<void> {
+async function run(args: readonly string[], options: Options, context: Context): Promise<void> {
+  const paths = expandPaths(args).map(({ path }) => path)
   const read = await load(paths, options.dates, context)
   if (!read.ok) {
     const sentence = printable(describeRefusal(read.error, messages))

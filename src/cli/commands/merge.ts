@@ -8,15 +8,17 @@ import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
 import { loadFile } from '../input.ts'
 import { examples } from '../output.ts'
+import { expandPaths } from '../paths.ts'
 
 export function mergeCommand(context: Context): Command {
   return new Command('merge')
     .summary("print the table of a sweep's results")
     .description('Combine the results files of a sweep, one per shard, and print its table.')
-    .argument('<files...>', 'the .jsonl files that "sweep" wrote, or - for standard input')
+    .argument('<files...>', 'the .jsonl files that "sweep" wrote, folders, patterns, or - for standard input')
     .option('--csv', 'print CSV instead of JSON')
     .addHelpText('after', examples('merge plan.1-of-2.jsonl plan.2-of-2.jsonl --csv'))
-    .action(async (paths: [string, ...string[]], { csv }: { csv?: true }) => {
+    .action(async (args: string[], { csv }: { csv?: true }) => {
+      const paths = args.flatMap(resultsPaths)
       const files: Results[] = []
       for (const path of paths) files.push(await loadFile(path, ['results'], context))
       const { plan, text } = files[0] as Results
@@ -54,4 +56,13 @@ export function mergeCommand(context: Context): Command {
         `The results for ${values.name} ${fault}. Pass the file of every shard exactly once.`,
       )
     })
+}
+
+/** A sweep's folder also holds its plan, and perhaps copies of older results. */
+function resultsPaths(arg: string): string[] {
+  const files = expandPaths([arg]).filter(
+    ({ path, folder }) => folder === undefined || path.endsWith('.jsonl'),
+  )
+  if (files.length === 0) throw new CliError(`${arg} has no .jsonl files.`)
+  return files.map(({ path }) => path)
 }

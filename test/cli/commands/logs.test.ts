@@ -107,7 +107,6 @@ test('a known system without membership lines is no error, and its log level is 
 
 test.each([
   [['no-such.log'], 'Cannot read no-such.log: no such file'],
-  [[fileURLToPath(SAMPLES)], 'Cannot read '],
   [['-'], 'No line about membership was recognised. Alertmanager logs it at level debug'],
   [[pathOf('dockerd-swarm'), '--offset=dock1=3'], '--offset needs a time with its unit'],
   [[pathOf('dockerd-swarm'), '--offset=dock2=3s'], 'No host is called dock2. The logs have dock1.'],
