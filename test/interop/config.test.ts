@@ -269,7 +269,25 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['kind: RedisFailover\nmetadata:\n  name: my-redis-cluster', 'sentinel'],
   ['sentinel:\n  downAfterMilliseconds: 2000\nconfig: |\n  cluster-enabled yes', 'redis'],
   ['architecture: replication\nimage: postgres', 'unknown-system'],
+  ['redis:\n  architecture: replication', 'sentinel'],
+  ['architecture: replication\nconfig: |\n  cluster-node-timeout 5000', 'sentinel'],
+  ['redis-cluster:\n  usePassword: true\npostgresql:\n  architecture: standalone', 'redis'],
+  ['REDIS_SENTINEL_ENABLED=false\nREDIS_CLUSTER_NODE_TIMEOUT=5000', 'redis cluster-node-timeout=5000@2'],
+  ['cluster-enabled no\ninclude cluster.conf', 'redis; (include@2)'],
+  ['include base.conf\ncluster-enabled no', 'sentinel'],
   // Blocks that a chart ignores, and similar ones that count.
+  [
+    'spec:\n  values:\n    loki:\n      auth_enabled: false\n    memberlist:\n      gossip_nodes: 5',
+    'loki; (chart@6)',
+  ],
+  [
+    '{"loki":{"extraMemberlistConfig":{"gossip_nodes":2}},\n"memberlist":{"gossip_nodes":5}}',
+    'loki gossip_nodes=2@1; (chart@2)',
+  ],
+  [
+    'loki:\n  storage: {}\n  config: |\n    memberlist: {{ toJson .Values.memberlist }}\nmemberlist:\n  gossip_nodes: 5',
+    'loki gossip_nodes=5@6',
+  ],
   ['loki:\n  auth_enabled: false\nmemberlist:\n  gossip_nodes: 5', 'loki; (chart@4)'],
   [
     'loki:\n  memberlistConfig:\n    bind_port: 1\n  extraMemberlistConfig:\n    gossip_nodes: 5',

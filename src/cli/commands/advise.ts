@@ -23,6 +23,7 @@ import {
   type Config,
   type FoundSetting,
   NO_CONFIG,
+  productName,
   readConfig,
   settingsOf,
 } from '../../interop/config/read.ts'
@@ -101,7 +102,9 @@ async function run(path: string | undefined, options: Options, context: Context)
   for (const warning of config.warnings) context.stderr(`note: ${describeConfigWarning(warning, messages)}\n`)
   for (const { system: other } of config.systems)
     if (other !== system)
-      context.stderr(`note: The file also has ${other.name}. Use --system ${other.id} for it.\n`)
+      context.stderr(
+        `note: The file also has ${productName(other, config)}. Use --system ${other.id} for it.\n`,
+      )
   const settings = settingsOf(config, system)
   if (probeOutlastsInterval({ ...defaultSettings(system, LOCAL_REGISTRY), ...settings }))
     throw new CliError(timeout.errors.probeTimeout)
@@ -126,7 +129,7 @@ async function run(path: string | undefined, options: Options, context: Context)
   const answer = describeAdvice(advice, LOCAL_REGISTRY, messages, config)
   const found = config.systems.find((one) => one.system === system)?.found ?? []
   if (json) printReport(context, { ...conditions, ...reportOf(advice, answer, found) })
-  else context.stdout(`${textOf(advice, answer, found)}\n`)
+  else context.stdout(`${textOf(advice, answer, found, productName(system, config))}\n`)
 }
 
 async function loadConfig(path: string, context: Context): Promise<Config> {
@@ -142,6 +145,7 @@ function textOf(
   { question: { system }, verdict, moreTrials, current, recommended }: Advice,
   answer: Answer,
   found: readonly FoundSetting[],
+  name: string,
 ): string {
   const { sentence, labels, columns, notes, configuration, placement } = answer
   const recognised = found.map(({ setting, value, exact, line }) => {
@@ -155,8 +159,7 @@ function textOf(
   ]
   const table = alignColumns(rows)
   const more = verdict === 'unclear' && moreTrials ? [`For more runs, add --trials ${moreTrials}.`] : []
-  const heading =
-    found.length > 0 ? timeout.recognised(system.name, found.length) : `${system.name}: default settings.`
+  const heading = found.length > 0 ? timeout.recognised(name, found.length) : `${name}: default settings.`
   const label = recommended === current ? timeout.unchanged : timeout.configuration
   return [
     [heading, ...recognised],

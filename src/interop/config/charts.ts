@@ -3,9 +3,11 @@ import type { System } from '../../experiments/advisor/systems.ts'
 import type { Entry } from './entries.ts'
 
 const GRAFANA_VALUE =
-  /^((?:[\w-]+\.)?)(loki|mimir)\.(?:(?:extraMemberlist|memberlist|structured|schema|common)Config|auth_enabled|limits_config|storage)$/
+  /^((?:[\w-]+\.)*?)(loki|mimir)\.(?:(?:extraMemberlist|memberlist|structured|schema|common)Config|auth_enabled|limits_config|storage)(?:\.|$)/
+/** The user's own template may pass the top-level block on. */
+const PASSES_MEMBERLIST = /\.Values\.memberlist\b(?!\.service)/
 
-/** Recognises the values of Loki's or Mimir's chart. `root` is the prefix that a parent chart adds. */
+/** Recognises the values of Loki's or Mimir's chart. `root` is the prefix that a parent chart or a release adds. */
 function grafanaChartIn(entries: readonly Entry[]) {
   for (const { path, document, within } of entries) {
     const [, root = '', name] = GRAFANA_VALUE.exec(path) ?? []
@@ -21,25 +23,29 @@ function grafanaChartIn(entries: readonly Entry[]) {
  * Returns the entries that never reach Loki or Mimir. In their charts the top-level `memberlist` is not the program's
  * block of that name, and a `memberlistConfig` replaces `extraMemberlistConfig`.
  */
-export function ignoredByChart(entries: readonly Entry[]): ReadonlySet<Entry> {
+export function ignoredByChart(entries: readonly Entry[], original: string): ReadonlySet<Entry> {
   const chart = grafanaChartIn(entries)
   if (chart === null) return new Set()
-  const blocks = [`${chart.root}memberlist.`]
+  const blocks = PASSES_MEMBERLIST.test(original) ? [] : [`${chart.root}memberlist.`]
   if (chart.hasReplacement) blocks.push(`${chart.block}.extraMemberlistConfig.`)
   const own = entries.filter(({ document, within }) => document === chart.document && within === chart.within)
   return new Set(own.filter(({ path }) => blocks.some((block) => path.startsWith(block))))
 }
 
 /** Returns the path at which a chart or an operator takes the system's settings, if the entries are for one. */
-export function chartPathOf({ id }: System, entries: readonly Entry[]): string | undefined {
+export function chartPathOf({ id }: System, entries: readonly Entry[], original: string): string | undefined {
   const find = (pattern: RegExp): string | undefined => entries.find(({ path }) => pattern.test(path))?.path
   const isKind = (kind: string): boolean => entries.some(({ path, text }) => path === 'kind' && text === kind)
   switch (id) {
     case 'loki': {
       const chart = grafanaChartIn(entries)
       if (chart === null) return undefined
+      const structured = `${chart.block}.structuredConfig.memberlist`
+      // The other two places work only if the template reads them.
+      const hasTemplate = entries.some(({ path }) => path === `${chart.block}.config`)
+      if (hasTemplate && !original.includes('.Values.loki.extraMemberlistConfig')) return structured
       if (chart.hasReplacement) return `${chart.block}.memberlistConfig`
-      return find(/\.extraMemberlistConfig$/) ?? `${chart.block}.structuredConfig.memberlist`
+      return find(/\.extraMemberlistConfig$/) ?? structured
     }
     case 'alertmanager': {
       const spec = isKind('Alertmanager') ? 'spec' : find(/(^|\.)alertmanagerSpec$/)

@@ -13,7 +13,7 @@ import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { enTimeout } from '../../locales/en/timeout.ts'
 import type { OpeningMessages } from '../../locales/index.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
-import type { Config, ConfigError, ConfigWarning } from './read.ts'
+import { type Config, type ConfigError, type ConfigWarning, productName } from './read.ts'
 import { formatValue, writeConfig } from './write.ts'
 
 type Messages = ReturnType<typeof enTimeout> & Pick<OpeningMessages, 'controls' | 'format'>
@@ -180,7 +180,7 @@ export function describeAdvice(
   const isBelowDefault = verdict === 'no-false-positives' && isQuietAndFaster(other, current)
   const notes = [
     ...(probeFillsInterval(current.settings) ? [timeout.notes.noIndirectProbes] : []),
-    timeout.notes.conditions(question.system.name, question),
+    timeout.notes.conditions(productName(question.system, config), question),
     ...(current.falsePositives.mean === 0 ? [timeout.notes.notReproduced] : []),
     ...(shown.some(({ missedRuns }) => missedRuns > 0) ? [timeout.notes.missed] : []),
     timeout.notes.intervals,

@@ -1,6 +1,7 @@
 /** Works out where and how a configuration writes each setting, so that the advice can be written in the same way. */
 import type { System } from '../../experiments/advisor/systems.ts'
 import { chartPathOf } from './charts.ts'
+import { PLACEHOLDER } from './clean.ts'
 import type { Entry, Spelling } from './entries.ts'
 import { findByName, findEnding, flagKeyOf, isAkkaOrPekko, isEntryOf, neighboursOf } from './syntaxes.ts'
 
@@ -29,6 +30,8 @@ export type Form = (KeyForm | ArgumentForm | { readonly kind: 'native' }) & { re
 /** A configuration's text without comments, and its entries. */
 interface Source {
   readonly code: string
+  /** The text with its templates. */
+  readonly original: string
   readonly entries: readonly Entry[]
 }
 
@@ -46,19 +49,21 @@ export function formsOf(
   source: Source,
 ): Readonly<Record<string, Form>> {
   const known = new Map([...inForce].map(([key, entry]) => [key, formOf(system, key, entry, source)]))
-  const chartPath = chartPathOf(system, source.entries)
+  const chartPath = chartPathOf(system, source.entries, source.original)
   for (const key of neighboursOf(system)) {
     const entry =
       source.entries.findLast((one) => isEntryOf(system, { key }, one)) ??
       findByName(system, { key }, source.code).at(-1)
     const form = entry && formOf(system, key, entry, source)
+    // Only a few of Cassandra's settings have a flag.
+    if (system.id === 'cassandra' && form?.kind === 'argument') continue
     // A chart's own place is better than its template, or than the flags of one of its components.
     if (form && !(chartPath && form.within)) known.set(key, form)
   }
   const formFor = (key: string): Form =>
     known.get(key) ??
     [...known].map(([other, form]) => renamed(system, form, other, key)).find(Boolean) ??
-    (chartPath ? formInChart(system, key, chartPath) : { kind: 'native' })
+    (chartPath ? formInChart(system, key, chartPath, source.entries) : { kind: 'native' })
   return Object.fromEntries(system.settings.map(({ key }) => [key, formFor(key)]))
 }
 
@@ -67,6 +72,8 @@ function formOf(system: System, key: string, entry: Entry, { code, entries }: So
     const isExcerpt = entry.mapping.keys.length === 1
     // HOCON that is written with colons is also YAML.
     const isHocon = isAkkaOrPekko(system) && entry.mapping.syntax === 'yaml' && code.includes('{')
+    // Consul's JSON may have a list around the block, which the native form names itself.
+    if (/^gossip_[lw]an$/.test(entry.within ?? '')) return { kind: 'native' }
     return isExcerpt || isHocon ? { kind: 'native', within: entry.within } : keyFormOf(entry)
   }
   const { line } = entry
@@ -86,7 +93,7 @@ function formOf(system: System, key: string, entry: Entry, { code, entries }: So
 }
 
 function keyFormOf({ mapping, within }: Entry): Form {
-  if (!mapping) return { kind: 'native', within }
+  if (!mapping || mapping.keys.some((key) => key.includes(PLACEHOLDER))) return { kind: 'native', within }
   const { syntax, keys, isQuoted } = mapping
   return { kind: syntax, parents: keys.slice(0, -1), name: keys.at(-1) ?? '', isQuoted, within }
 }
@@ -121,12 +128,20 @@ function renamed(system: System, form: Form, from: string, to: string): Form | n
   return { ...form, name, isQuoted: form.isQuoted && system.id === 'redis' }
 }
 
-function formInChart({ id }: System, key: string, path: string): Form {
+function formInChart({ id }: System, key: string, path: string, entries: readonly Entry[]): Form {
   if (id === 'alertmanager')
     return { kind: 'argument', name: `cluster.${key}`, ...NAME_AND_VALUE, within: path }
   if (id === 'consul' || id === 'consul-wan') {
     const parents = [id === 'consul' ? 'gossip_lan' : 'gossip_wan']
     return { kind: 'json', parents, name: key, isQuoted: false, within: path }
   }
-  return { kind: 'yaml', parents: path.split('.'), name: key, isQuoted: id === 'redis' }
+  // The path may lead through a list or a string, which a mapping must not replace.
+  const ancestors = entries.filter((one) => one.mapping && `${path}.`.startsWith(`${one.path}.`))
+  const holder = ancestors.sort((a, b) => a.path.length - b.path.length).at(-1)
+  const rest = path
+    .slice(holder?.path.length ?? 0)
+    .split('.')
+    .filter(Boolean)
+  const parents = [...(holder?.mapping?.keys ?? []), ...rest]
+  return { kind: 'yaml', parents, name: key, isQuoted: id === 'redis', within: holder?.within }
 }

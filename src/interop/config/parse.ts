@@ -67,12 +67,27 @@ function parseAny(text: string, depth: number): Parsed {
   if (/^"gossip_[lw]an"/.test(code)) return withEmbedded(parseBlocks)
   if (INHERITING_BLOCK.test(code)) return withEmbedded(parseBlocks)
   // HCL and HOCON fail as YAML or come out as one long string, so YAML gets the first try if it starts like it.
-  const yaml = YAML_START.test(code) ? withEmbedded(parseYaml) : null
+  const yaml = YAML_START.test(code) ? withEmbedded(parseTabbedYaml) : null
   if (yaml?.errorLine === null) return yaml
   const isYamlSystem = /^[ \t]*(memberlist|phi_convict_threshold):/m.test(code)
   if (yaml && (isYamlSystem || (hasSetting(yaml) && !code.includes('failure-detector')))) return yaml
   const blocks = withEmbedded(parseBlocks)
   return yaml && !hasSetting(blocks) && !/--cluster\.|cluster-node-timeout/.test(code) ? yaml : blocks
+}
+
+const TAB_WIDTHS = [8, 2, 4]
+
+/** Tabs remain an error, but the nesting that they show decides whose setting a key is. */
+function parseTabbedYaml(text: string): Parsed {
+  const parsed = parseYaml(text)
+  if (parsed.errorLine === null || !/^ *\t/m.test(text)) return parsed
+  for (const width of TAB_WIDTHS) {
+    const spaced = parseYaml(
+      text.replace(/^[ \t]+/gm, (indent) => indent.replaceAll('\t', ' '.repeat(width))),
+    )
+    if (spaced.errorLine === null) return { ...parsed, entries: spaced.entries }
+  }
+  return parsed
 }
 
 function parseSafely(parse: (text: string) => Parsed, text: string): Parsed {

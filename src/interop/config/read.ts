@@ -8,6 +8,7 @@ import { PLACEHOLDER, tidy, withoutComments, withoutTemplates } from './clean.ts
 import type { Entry } from './entries.ts'
 import { type Form, formsOf } from './forms.ts'
 import { parseConfig, parseOutline } from './parse.ts'
+import { lacksClusterMode, namesValkey } from './redis.ts'
 import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
 import { parseValue } from './values.ts'
 import { wrapperIn, wrapperOf } from './wrappers.ts'
@@ -65,6 +66,7 @@ export interface Config {
   readonly isJson: boolean
   /** The block in which Akka's or Pekko's settings belong, or '' for the top level. */
   readonly wrapper: string
+  readonly isValkey?: boolean
 }
 
 export const NO_CONFIG: Config = { systems: [], errors: [], warnings: [], isJson: false, wrapper: '' }
@@ -76,11 +78,6 @@ const SCYLLA =
   /\b(failure[_-]detector[_-]timeout[_-]in[_-]ms|murmur3_partitioner_ignore_msb_bits|consistent_cluster_management|developer[_-]mode|api_(ui|doc)_dir|ScyllaCluster|SCYLLA_ARGS)\b|\/scylla(db)?(?![\w.-])|\bscylladb\/|\bscylla\.yaml\b/
 /** The heading of its stock file, or the file's name above an excerpt. */
 const SCYLLA_HEADING = /^(#|\$ (sudo )?cat|==>) *(\S{0,200}scylla\.yaml\b|Scylla(DB)? storage config)/im
-/** Sentinel's settings, and the ways in which files, charts and operators choose a mode other than Cluster. */
-const NO_REDIS_CLUSTER =
-  /\bsentinel (monitor|myid)\b|down[_-]?after[_-]?milliseconds|--sentinel\b|\b(redis|valkey)[_-]sentinel|\bsentinel:\s+enabled: true|\bkind: Redis(Sentinel|Failover|Replication)\b|\barchitecture: "?(replication|standalone)\b|cluster[_-]enabled\W{1,20}no\b/i
-const REDIS_CLUSTER =
-  /cluster[_-]enabled\W{1,20}(yes|true)\b|\bkind: (Redis|Valkey)Cluster\b|\b(REDIS|VALKEY)_NODES\b|-cli --cluster\b/i
 const REDIS_NAME = /redis|valkey|sentinel/i
 const ALERTMANAGER_FILE = /^route:/m
 /** A gossip block's key as JSON writes it (escaped, in a Helm chart's string), or the start of a JSON file. */
@@ -113,7 +110,7 @@ export function readConfig(input: string): Config {
   const code = withoutComments(text)
   if (code.replace(/\s/g, '').length > MAX_CODE_LENGTH) return tooLong(MAX_CODE_LENGTH)
   const { entries: all, errorLine } = parseConfig(text, original)
-  const unused = ignoredByChart(all)
+  const unused = ignoredByChart(all, original)
   const entries = all.filter((one) => !unused.has(one))
   const wrapper = wrapperIn(entries)
   const written = findWritten(entries, code)
@@ -127,14 +124,14 @@ export function readConfig(input: string): Config {
   if (detected.every(({ id }) => id === 'cassandra') && (SCYLLA.test(code) || SCYLLA_HEADING.test(input)))
     return fail({ code: 'scylla' })
   const isRedis = detected.length > 0 ? detected.every(({ id }) => id === 'redis') : REDIS_NAME.test(code)
-  if (isRedis && NO_REDIS_CLUSTER.test(code) && !REDIS_CLUSTER.test(code)) return fail({ code: 'sentinel' })
+  if (isRedis && lacksClusterMode(code, written.length > 0)) return fail({ code: 'sentinel' })
   if (detected.length === 0)
     return fail({ code: ALERTMANAGER_FILE.test(code) ? 'alertmanager-file' : 'unknown-system' })
 
   const errors: ConfigError[] = []
   const warnings: ConfigWarning[] = []
   const inForce = written.flatMap((one) => withinWrapper(one, wrapper, warnings))
-  const source = { code, entries: all.length > 0 ? entries : parseOutline(code) }
+  const source = { code, original, entries: all.length > 0 ? entries : parseOutline(code) }
   const systems = detected.map((system) => {
     const own = inForce.filter((one) => one.system === system)
     const found = own.flatMap((one) => readLast(one, errors, warnings))
@@ -158,7 +155,13 @@ export function readConfig(input: string): Config {
     warnings: [...warnings, ...dropped, ...ignored].sort((a, b) => a.line - b.line),
     isJson: JSON_KEY.test(code),
     wrapper,
+    isValkey: namesValkey(code, original),
   }
+}
+
+/** Valkey has the settings and the identifier of Redis. */
+export function productName({ id, name }: System, config?: Config): string {
+  return id === 'redis' && config?.isValkey ? 'Valkey Cluster' : name
 }
 
 /** Returns the values that a configuration gives for a system. */
@@ -196,7 +199,8 @@ function findWritten(entries: readonly Entry[], code: string): readonly Written[
     (one) =>
       !all.some(
         (other) =>
-          other.entries.at(-1) === one.entries.at(-1) && evidenceFor(other.system) > evidenceFor(one.system),
+          other.entries.includes(one.entries.at(-1) as Entry) &&
+          evidenceFor(other.system) > evidenceFor(one.system),
       ),
   )
 }

@@ -109,8 +109,11 @@ export function productOf(pool: LoggedSystem, files: Files): LoggedSystem {
   return pool === 'redis' && files.some(({ namesValkey }) => namesValkey) ? 'valkey' : pool
 }
 
-export const poolName = (pool: LoggedSystem, files: Files = []): string =>
-  LOG_SYSTEMS[productOf(pool, files)].name
+export function poolName(pool: LoggedSystem, files: Files = []): string {
+  // A saved incident does not record which of the two wrote its logs.
+  if (pool === 'redis' && files.length === 0) return 'Redis/Valkey Cluster'
+  return LOG_SYSTEMS[productOf(pool, files)].name
+}
 
 /** Loki sends all gossip over TCP, even the packets that memberlist's messages call UDP. */
 export const usesUdp = (system: LoggedSystem): boolean =>

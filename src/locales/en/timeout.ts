@@ -186,7 +186,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     moreRuns: (runs: number): string => `Measure ${number(runs)} more runs of each`,
     configuration: 'Configuration',
     within: (keys: string, path: string): string =>
-      `Set ${keys} inside ${path}, and keep the rest of its contents.`,
+      `Set ${keys} inside ${path}, and keep the rest of its contents. Every node needs the change.`,
     repeated: (key: string, lines: string): string =>
       `${key} is set on lines ${lines}. Change each one that applies to this cluster.`,
     unchanged: 'Configuration (unchanged)',

@@ -138,7 +138,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     },
     moreRuns: (runs) => `每个设置再运行 ${number(runs)} 次`,
     configuration: '配置',
-    within: (keys, path) => `请在 ${path} 内设置 ${keys}，并保留其余内容。`,
+    within: (keys, path) => `请在 ${path} 内设置 ${keys}，并保留其余内容。每个节点都需要此修改。`,
     repeated: (key, lines) => `第 ${lines} 行都设置了 ${key}。凡用于此集群的都要修改。`,
     unchanged: '配置（未改动）',
     preliminary: '初步配置：其余运行完成后可能改变',

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
+import { poolName } from '../../../src/interop/logs/systems.ts'
 import { cli } from '../../support/cli.ts'
 
 const input = (name) => readFileSync(new URL(`./deployments/${name}`, import.meta.url), 'utf8')
@@ -64,4 +65,25 @@ test('the report names Valkey, whose pool and JSON are those of Redis', async ()
   expect(await logs(valkey, '--json')).toBe(await logs(redis, '--json'))
   const healthy = await cli('logs -', { stdin: valkey.replace(/Marking.*/, 'Cluster state changed: ok') })
   expect(healthy.stdout + healthy.stderr).toContain('Valkey Cluster')
+})
+
+test.each([2, 4])('values with a tab for %i spaces keep their nesting', async (width) => {
+  const report = await advise(input('merged-values.yaml').replaceAll(' '.repeat(width), '\t'))
+  expect(report).toMatchObject({ system: 'loki', recognised: [{ value: 2000, line: 3 }] })
+  expect(report.stderr).toContain('cannot be indented with tabs')
+  expect(report.stderr).not.toContain('Consul')
+})
+
+test.each([
+  ['valkey-server', 'Valkey Cluster', 'Redis'],
+  ['redis-server', 'Redis Cluster', 'Valkey'],
+])('the advice for %s names %s', async (program, name, other) => {
+  const stdin = `${program} --cluster-node-timeout 2000`
+  const { stdout } = await cli('advise - --nodes 3 --trials 1 --jobs 1', { stdin })
+  expect(stdout).toContain(name)
+  expect(stdout).not.toContain(other)
+})
+
+test('without its log files, an incident may be of Redis or Valkey', () => {
+  expect(poolName('redis')).toBe('Redis/Valkey Cluster')
 })

@@ -98,8 +98,8 @@ test("ScyllaDB's file is refused, and its own timeout is named", async () => {
   })
 })
 
-test("Valkey's Compose file is Redis Cluster with its defaults", async () => {
+test("Valkey's Compose file is Valkey Cluster with its defaults", async () => {
   expect((await advise('valkey-compose', '--nodes=3', '--trials=1')).stdout).toContain(
-    'Redis Cluster: default settings.',
+    'Valkey Cluster: default settings.',
   )
 })

@@ -105,7 +105,7 @@ test('a changed setting that is given twice is pointed out, with the string that
   expect(
     describeAdvice(advice, registry, enLazy, readConfig(`server:\n${file}client:\n${file}`)).placement,
   ).toEqual([
-    'Set suspicion_mult inside client.extraConfig, and keep the rest of its contents.',
+    'Set suspicion_mult inside client.extraConfig, and keep the rest of its contents. Every node needs the change.',
     'suspicion_mult is set on lines 3 and 6. Change each one that applies to this cluster.',
   ])
 })

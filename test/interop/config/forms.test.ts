@@ -74,7 +74,23 @@ test.each([
     'memberlist:\n  retransmit_factor: 2\n  gossip_nodes: 5\nargs:\n  - -memberlist.retransmit-factor=3',
     '- -memberlist.retransmit-factor=9 @args + memberlist:\n  gossip_nodes: 5',
   ],
+  // A place that would have no effect is avoided.
+  ['-Dcassandra.num_tokens=4', 'phi_convict_threshold: 9'],
+  ['{{ .name }}:\n  memberlist:\n    retransmit_factor: 2', 'memberlist:\n  retransmit_factor: 9'],
+  ['{"gossip_lan":[{"suspicion_mult":3}]}', '{\n  "gossip_lan": {\n    "suspicion_mult": 9\n  }\n}'],
+  [
+    'loki:\n  config: |\n    memberlist: {}\n  extraMemberlistConfig: {}',
+    'loki:\n  structuredConfig:\n    memberlist:\n      retransmit_factor: 9',
+  ],
   // Strings and lists are named, not replaced.
+  [
+    'datacenters:\n  - config:\n      cassandraYaml: {}',
+    'config:\n  cassandraYaml:\n    phi_convict_threshold: 9 @datacenters',
+  ],
+  [
+    'values: |\n  loki:\n    extraMemberlistConfig: {}\n  memberlist: {}',
+    'loki:\n  extraMemberlistConfig:\n    retransmit_factor: 9 @values',
+  ],
   [
     'loki:\n  config: |\n    memberlist:\n      retransmit_factor: 2',
     'memberlist:\n  retransmit_factor: 9 @loki.config',

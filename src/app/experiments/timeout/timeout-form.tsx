@@ -11,7 +11,7 @@ import {
 import { defaultSettings, SYSTEMS, type System } from '../../../experiments/advisor/systems.ts'
 import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
-import { type Config, NO_CONFIG, readConfig, settingsOf } from '../../../interop/config/read.ts'
+import { type Config, NO_CONFIG, productName, readConfig, settingsOf } from '../../../interop/config/read.ts'
 import { formatValue } from '../../../interop/config/write.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -194,7 +194,7 @@ function CurrentSettings({ question: { system, settings }, config, registry }: C
         </tbody>
       </table>
       <p className="note" aria-live="polite">
-        {found && config.errors.length === 0 && timeout.recognised(system.name, found.length)}{' '}
+        {found && config.errors.length === 0 && timeout.recognised(productName(system, config), found.length)}{' '}
         {others.length > 0 && timeout.alsoFound(format.list(others))}
       </p>
     </>

@@ -8,6 +8,7 @@ import {
   type Figure,
   figureLabels,
 } from '../../../interop/config/describe.ts'
+import { productName } from '../../../interop/config/read.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { CopyButton } from '../../../ui/copy-button.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -85,7 +86,7 @@ function Recommendation({ advice, isDone, canExtend, registry, children }: Recom
     messages,
     config,
   )
-  const conditions = timeout.notes.conditions(question.system.name, question)
+  const conditions = timeout.notes.conditions(productName(question.system, config), question)
   const finalLabel = recommended === current ? timeout.unchanged : timeout.configuration
   return (
     <section className="timeout-advice" aria-label={timeout.advice}>
