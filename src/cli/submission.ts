@@ -7,11 +7,15 @@ import { readFragment } from '../session/share/link.ts'
 import { CUSTOM_PROTOCOL, EMPTY_DECLARATION, MAX_SCRIPT_LENGTH } from '../sim/core/custom-protocol.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
+import { parses } from '../sim/script/parse.ts'
 import { compileErrorOf } from './compile-script.ts'
 import type { Context } from './context.ts'
 import { CliError, unwrap } from './errors.ts'
 import { readBytes } from './input.ts'
 import { isFolder } from './paths.ts'
+
+/** A report may quote the code. */
+const REPORT_NAME = /\.(md|tex|rtf|html?)$/i
 
 /** @throws a `CliError` if the file cannot be tested. */
 export async function loadSubmission(path: string, isTask: boolean, context: Context): Promise<Scenario> {
@@ -31,9 +35,9 @@ export async function loadSubmission(path: string, isTask: boolean, context: Con
 export async function isSubmission(path: string, context: Context): Promise<boolean> {
   if (hasScriptName(path)) return true
   const text = await readText(path, context).catch(() => '')
-  // A report may quote the code.
-  if (/\.(md|tex|rtf)$/i.test(path)) return holdsLink(text)
-  return looksLikeScript(text) || holdsLink(text) || /"code"\s*:\s*\{/.test(text)
+  if (holdsLink(text, path)) return true
+  if (REPORT_NAME.test(path)) return false
+  return looksLikeScript(text) || /"code"\s*:\s*\{/.test(text)
 }
 
 async function readText(path: string, context: Context): Promise<string> {
@@ -46,14 +50,16 @@ async function readText(path: string, context: Context): Promise<string> {
 }
 
 /** A script may have a link in a comment. */
-function holdsLink(text: string): boolean {
-  return /(#|%(25)*23)run(=|%|&#)/i.test(text) && !looksLikeScript(text)
+function holdsLink(text: string, path: string): boolean {
+  if (!/(#|%(25)*23)run(=|%|&#)/i.test(text)) return false
+  if (text.includes('memberList') && parses(text)) return false
+  return REPORT_NAME.test(path) || !looksLikeScript(text)
 }
 
 function scenarioIn(text: string, path: string, protocol: string): Scenario {
   if (/\.jsonc?$/i.test(path) || /^\s*\{\s*"/.test(text))
     return unwrap(readScenarioFile(text, LOCAL_REGISTRY)).scenario
-  if (holdsLink(text)) return unwrap(readFragment(text, LOCAL_REGISTRY)).scenario
+  if (holdsLink(text, path)) return unwrap(readFragment(text, LOCAL_REGISTRY)).scenario
   if (/^\s*(<|%PDF|https?:)/.test(text))
     throw new CliError('The file is not a script, and has no link to a run.')
   return scenarioWith(withUnixLineEndings(text), protocol)

@@ -19,6 +19,16 @@ export function parseScript(text: string): Program {
   return { ...tree, body: tree.body.flatMap(withoutExport) }
 }
 
+export function parses(text: string): boolean {
+  try {
+    parseScript(text)
+    return true
+  } catch (error) {
+    if (error instanceof ScriptError) return false
+    throw error
+  }
+}
+
 /** Nothing imports a script, so `export` has no effect. */
 function withoutExport(node: Program['body'][number]): Program['body'] {
   if (node.type !== 'ExportNamedDeclaration' || node.source) return [node]

@@ -1,7 +1,6 @@
 import type { CustomSetting } from '../core/custom-protocol.ts'
 import type { Params } from '../core/parameter.ts'
-import { parseScript } from './parse.ts'
-import { ScriptError } from './script-error.ts'
+import { parses } from './parse.ts'
 
 /** Makes a script run without its declaration, as a `.js` file must. A name that it defines itself is left alone. */
 export function withSettingsAsConstants(
@@ -13,14 +12,4 @@ export function withSettingsAsConstants(
     (setting) => `const ${setting.name} = ${values[setting.name] ?? setting.default};\n`,
   )
   return lines.filter((line) => parses(line + text) || !parses(text)).join('') + text
-}
-
-function parses(text: string): boolean {
-  try {
-    parseScript(text)
-    return true
-  } catch (error) {
-    if (error instanceof ScriptError) return false
-    throw error
-  }
 }

@@ -97,6 +97,7 @@ test('a class’s folder gives each student a row, whatever they handed in', asy
     'Bo_12_assignsubmission_onlinetext_/onlinetext.html': `<p style="color:#333"><a href="${LINK}">${LINK}</a></p>`,
     'cy_LATE_13_901_gossip-1.js.txt': `// ${LINK.slice(0, 50)}\n${BLANK_SCRIPT}`,
     'di_14_link.html': `<html><meta http-equiv="Refresh" content="0; url=${LINK}" /></html>`,
+    'dora.md': `${LINK}\n\nMy code:\n\n${BLANK_SCRIPT}`,
     'ed.url': `[InternetShortcut]\r\nURL=${LINK}\r\n`,
   }
   const unreadable = { 'Fay_15_assignsubmission_file_/lab.zip': 'PK', 'gus_16_902_report.pdf': '%PDF-1.7' }
@@ -120,6 +121,11 @@ test('a class’s folder gives each student a row, whatever they handed in', asy
     ...Object.keys(unreadable).map((name) => [join(name), null]),
   ])
   expect(stderr.match(/^Skipped/gm)).toHaveLength(3)
+})
+
+test('a script is graded, and not the link in its comment', async () => {
+  const { stdout } = await cli('grade --json -', { stdin: `// ${LINK}\nlet beat = 0, memberList = {}` })
+  expect(JSON.parse(stdout).scripts[0]).toMatchObject({ unchanged: null, tests: { length: 5 } })
 })
 
 test('a pattern is expanded, and one without a match or an empty folder gets a row', async () => {
