@@ -58,7 +58,7 @@ export function gradeCommand(context: Context): Command {
         maximum: 1024,
       }),
     )
-    .option('--timeout <time>', 'how long one script may take, in seconds or with a unit', parseTimeout, 60)
+    .option('--timeout <time>', 'how long one script may take, in seconds or with a unit', parseTimeout, 180)
     .addHelpText('after', ['', 'Tasks:', ...tasks].join('\n'))
     .addHelpText(
       'after',

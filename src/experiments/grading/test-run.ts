@@ -10,7 +10,7 @@ import { readStorm } from '../../sim/core/message-storm.ts'
 import type { Params } from '../../sim/core/parameter.ts'
 import type { Message } from '../../sim/core/protocol.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
-import { type MemoryBudget, MIN_LIMIT_BYTES } from '../../sim/engine/memory-budget.ts'
+import { type MemoryBudget, MIN_LIMIT_BYTES, THREAD_BUDGET } from '../../sim/engine/memory-budget.ts'
 import { createNodeRecorder, type NodeRecorder } from '../../sim/engine/node/node-recorder.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Checkpoint } from '../../sim/engine/traced/checkpoint.ts'
@@ -98,8 +98,11 @@ const MAX_MESSAGES_PER_ROUND = 2000
 /** Stops large bodies at a fixed size, so that a mark does not depend on the machine's memory. */
 const BUDGET: MemoryBudget = { limitBytes: MIN_LIMIT_BYTES, isExhausted: () => true }
 
-/** The interpreter counts a state's entries, but not the length of its strings. These take up to 100 MB. */
-const MAX_STORED_CHARACTERS = 50_000_000
+/** The interpreter counts a state's entries, but not its characters. More than these run only while memory lasts. */
+const SAFE_CHARACTERS = 50_000_000
+const BYTES_PER_CHARACTER = 2
+/** A checkpoint copies every string, and a script's tests keep about ten checkpoints. */
+const MAX_COPIED_CHARACTERS = SAFE_CHARACTERS / 10
 const ROUNDS_PER_MEMORY_CHECK = 4
 
 /** Fixed, so that everyone gets the same cases and can discuss them. */
@@ -187,7 +190,7 @@ export function runSetup(
     const finding = findCrash(engine) ?? findOverflow(engine, round)
     if (finding) throw new TestFailure(scenario, finding)
     const tick = round * TIME_BASE.ticksPerRound
-    if (tick === sharedTick)
+    if (tick === sharedTick && charactersIn(statesOf(engine)) <= MAX_COPIED_CHARACTERS)
       starts.push({
         cluster,
         tick,
@@ -226,12 +229,17 @@ function findCrash({ crashes: [crash] }: LocalEngine): Finding | null {
   return diagnostic ? { code: 'error', tick: crash.tick, node: crash.nodes[0] ?? 0, diagnostic } : null
 }
 
-function findOverflow({ hosts }: LocalEngine, round: number): Finding | null {
+function statesOf({ hosts }: LocalEngine): unknown[] {
+  return hosts.map((host) => host?.memory())
+}
+
+function findOverflow(engine: LocalEngine, round: number): Finding | null {
   if (round % ROUNDS_PER_MEMORY_CHECK !== 0) return null
-  const sizes = hosts.map((host) => charactersIn(host?.memory()))
-  if (sizes.reduce((sum, size) => sum + size) <= MAX_STORED_CHARACTERS) return null
+  const sizes = statesOf(engine).map(charactersIn)
+  const total = sizes.reduce((sum, size) => sum + size)
+  if (total <= SAFE_CHARACTERS || !THREAD_BUDGET.isExhausted(total * BYTES_PER_CHARACTER)) return null
   const tick = round * TIME_BASE.ticksPerRound - 1
-  return { code: 'memory', tick, node: sizes.indexOf(Math.max(...sizes)), limit: MAX_STORED_CHARACTERS }
+  return { code: 'memory', tick, node: sizes.indexOf(Math.max(...sizes)), limit: SAFE_CHARACTERS }
 }
 
 function charactersIn(value: unknown): number {

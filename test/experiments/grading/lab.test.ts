@@ -1,10 +1,11 @@
 /** The lab's verdicts on model-written scripts, and the path that its hints describe. */
-import { describe, expect, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { ONE_CRASH } from '../../../src/experiments/grading/membership-tests.ts'
 import { BASIC_TESTS, LAB_TESTS, type LabTest } from '../../../src/experiments/grading/test-names.ts'
 import { runSetup } from '../../../src/experiments/grading/test-run.ts'
 import { runScenario } from '../../../src/experiments/run.ts'
+import { THREAD_BUDGET } from '../../../src/sim/engine/memory-budget.ts'
 import { SKELETON_SCRIPT, STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -104,6 +105,20 @@ test('a script that does nothing passes no test, however they are selected', () 
   for (const name of LAB_TESTS) expect(failures('let memberList = {}', [name])).toEqual([name])
 })
 
-slowTest('a script that hoards text fails before the memory runs out', () => {
-  expect(gradeScript({ scenario: own(submission('memory')) }).tests[0].failure?.finding.code).toBe('memory')
+test('a script that hoards text fails only if the memory is running out', () => {
+  const hoarder = own("let memberList = {}, notes = range(9000).fill('x'.repeat(1000))")
+  const setup = { nodes: 6, seconds: 1 }
+  const isExhausted = vi.spyOn(THREAD_BUDGET, 'isExhausted').mockReturnValue(false)
+  onTestFinished(() => isExhausted.mockRestore())
+  expect(() => runSetup(hoarder, setup)).not.toThrow()
+  isExhausted.mockReturnValue(true)
+  expect(() => runSetup(hoarder, setup)).toThrow('memory')
+  expect(() => runSetup(own(STARTER_SCRIPT), setup)).not.toThrow()
+})
+
+test('the clocks are wrong from the start, and never jump', () => {
+  const text = `let memberList = {}, zero = Date.now()
+function onRound() { if (zero < 0 || Date.now() - zero !== elapsed()) throw 'jumped' }`
+  const [{ failure }] = gradeScript({ scenario: own(text), tests: ['clocks'] }).tests
+  expect(failure?.finding.code).toBe('unheard')
 })
