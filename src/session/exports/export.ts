@@ -22,6 +22,8 @@ interface ExportContext {
   readonly scenario: Scenario
   /** The nodes' protocol. */
   readonly protocol: Declaration
+  /** Set if a script has sent kinds that the protocol does not declare. Their indexes follow the declared ones. */
+  readonly undeclaredKinds?: readonly string[]
   /** The faults that its actions may use. */
   readonly faults: readonly Fault[]
   readonly schedule: FaultSchedule

@@ -36,8 +36,8 @@ export const jsonLines: ExportFormat = {
   name: 'json-lines',
   extension: 'jsonl',
   mime: 'application/jsonl',
-  open: ({ scenario, protocol: { notes = [], holds }, faults }) => ({
-    head: `${JSON.stringify({ scenario, events: holds.kind === 'table' ? ALL_EVENTS : EVENTS, rules: RULES_EDITION })}\n`,
+  open: ({ scenario, protocol: { notes = [], holds }, undeclaredKinds, faults }) => ({
+    head: `${JSON.stringify({ scenario, events: holds.kind === 'table' ? ALL_EVENTS : EVENTS, rules: RULES_EDITION, undeclaredKinds })}\n`,
     round(words) {
       const lines: string[] = []
       const write = (event: keyof typeof ALL_EVENTS, tick: number, ...values: readonly unknown[]): void => {

@@ -119,7 +119,14 @@ export function createShareCommands(
     const { scenario } = store.get()
     const protocol = scenarioDeclaration(scenario, registry)
     const { faults } = registry
-    const writer = to.open({ scenario, protocol, faults, schedule: scheduleOf(scenario, faults) })
+    const { undeclaredKinds } = cursor.recording.trace
+    const writer = to.open({
+      scenario,
+      protocol,
+      faults,
+      schedule: scheduleOf(scenario, faults),
+      ...(undeclaredKinds.length > 0 && { undeclaredKinds }),
+    })
     return writeExport(cursor.recording, writer, cursor.store.get().cursorTick)
   }
   return {

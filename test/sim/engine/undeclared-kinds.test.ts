@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest'
+import { readScenarioFile } from '../../../src/formats/reader.ts'
+import { jsonLines } from '../../../src/session/exports/json-lines.ts'
 import { UNDECLARED } from '../../../src/sim/core/event.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
+import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { packBlock, unpackBlock } from '../../../src/sim/engine/workers/shard/packing.ts'
 import { submission } from '../../experiments/grading/submissions.ts'
+import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 function engineFor(text: string, messages: string[] = [], from = undefined) {
@@ -67,4 +71,13 @@ test('only a built-in receiver needs a kind that it knows', () => {
   const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })
   engine.run(1)
   expect(engine.crashes).toMatchObject([{ nodes: [1], message: expect.stringContaining('unknown-kind') }])
+})
+
+test('exported events name the kinds, and open again', async () => {
+  const scenario = scenarioOf({ protocol: 'own', nodes: 3, code: { text: sending("'hello'"), declares: {} } })
+  const run = openLocalRun(scenario, { startEngine: (next) => createLocalRun(next, LOCAL_REGISTRY) })
+  await run.player.step(1)
+  const parts = await run.export(jsonLines)
+  expect(JSON.parse(parts[0]).undeclaredKinds).toEqual(['hello'])
+  expect(readScenarioFile(parts.join(''), LOCAL_REGISTRY).value).toMatchObject({ scenario, warnings: [] })
 })
