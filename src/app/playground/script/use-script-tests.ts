@@ -150,7 +150,7 @@ function useCounterexample(run: Run): CounterexampleState {
         // The script may have been edited and run meanwhile, and must not turn back into the old one.
         const home = run.store.get().branches[away.home]?.scenario.code?.text
         const text = draftCode(run)?.text
-        if (home !== undefined && text !== undefined && text !== home) saveDraft(home, text)
+        if (home !== undefined && text !== undefined && text !== home) saveDraft(home, text, home)
         await run.switchBranch(away.home)
       }
       setShown(null)
