@@ -12,6 +12,7 @@ import {
   MAX_SCRIPT_LENGTH,
   MAX_SETTINGS,
   readCode,
+  STAMPS,
 } from '../sim/core/custom-protocol.ts'
 import type { Fault } from '../sim/core/fault.ts'
 import { type Parameter, type Params, readParams, readValue } from '../sim/core/parameter.ts'
@@ -63,7 +64,6 @@ export const WRITTEN_SCENARIO_KEYS = [...SCENARIO_KEYS, 'preset'] as const
 export const CODE_KEYS = ['text', 'members', 'declares'] as const
 export const DECLARATION_KEYS = ['stamp', 'settings', 'messages'] as const
 export const SETTING_KEYS = ['name', 'default', 'minimum', 'maximum'] as const
-export const STAMPS = ['timestamp', 'heartbeat'] as const
 
 /** What a plan's axes change in a scenario. */
 export interface Varied {

@@ -19,6 +19,7 @@ import {
   MAX_SCRIPT_LENGTH,
   MAX_SETTING_VALUE,
   MAX_SETTINGS,
+  STAMPS,
 } from '../sim/core/custom-protocol.ts'
 import { RULES_EDITION } from '../sim/core/digest.ts'
 import { MAXIMUM_MEMBERS } from '../sim/core/event.ts'
@@ -59,7 +60,6 @@ import {
   type DECLARATION_KEYS,
   mergeParameters,
   type SETTING_KEYS,
-  STAMPS,
   type WRITTEN_SCENARIO_KEYS,
 } from './scenario.ts'
 

@@ -72,8 +72,29 @@ test('a .js file opens in the editor, and its numbers are shown as it stores the
   expect(readFileSync(await file.path(), 'utf8')).toBe(submission('seconds'))
 })
 
-test('an experiment’s link follows the value that a script stored in its round', async ({ page }) => {
+test('a stored protocol keeps its kind of number until the user or a file changes it', async ({ page }) => {
   const scenario = { protocol: 'own', nodes: 3, code: { text: STARTER_SCRIPT, declares: {} } }
+  await openPage(page, `/${writeLink('run', JSON.stringify({ scenario }))}`)
+  await button(page, 'Open the editor').click()
+  await button(page, 'Script settings').click()
+  const holds = page.getByLabel('The member list holds')
+  await expect(holds.locator('option:checked')).toHaveText('timestamps in ms')
+  await holds.selectOption('heartbeat counters')
+  await button(page, 'Run this').click()
+  await expect(page.locator('.node-list')).toContainText('heartbeat')
+  const buffer = Buffer.from(submission('seconds'))
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'mine.js', mimeType: 'text/javascript', buffer })
+  await expect(holds.locator('option:checked')).toHaveText('any numbers')
+})
+
+test('an experiment’s link follows the value that a script stored in its round', async ({ page }) => {
+  const scenario = {
+    protocol: 'own',
+    nodes: 3,
+    code: { text: STARTER_SCRIPT, declares: { stamp: 'number' } },
+  }
   const followed = { member: 1, stamp: 0, next: true, round: 3 }
   await openPage(page, `/${writeLink('run', JSON.stringify({ scenario, tick: 31, followed }))}`)
   await expect(page.locator('aside')).toContainText('value 750')

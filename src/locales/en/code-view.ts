@@ -140,6 +140,8 @@ export const enCodeView = ({ number }: Format) => ({
   writeOwn: 'Write it yourself',
   createProtocol: 'Create my own protocol',
   declaring: {
+    holds: 'The member list holds',
+    stamps: { timestamp: 'timestamps in ms', heartbeat: 'heartbeat counters', number: 'any numbers' },
     lead: 'A setting is a whole number that your script reads by name, and that an experiment can vary.',
     setting: (place: number): string => `Setting ${number(place)}`,
     name: 'Name of the setting',

@@ -125,6 +125,8 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   blank: '从空白代码开始',
   createProtocol: '创建自己的协议',
   declaring: {
+    holds: '成员列表保存',
+    stamps: { timestamp: '时间戳（毫秒）', heartbeat: '心跳计数', number: '任意数值' },
     lead: '参数是一个整数，代码按名称读取它，实验可以改变它的值。',
     setting: (place) => `参数 ${number(place)}`,
     name: '参数名称',

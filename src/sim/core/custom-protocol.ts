@@ -24,16 +24,18 @@ export interface CustomSetting {
   readonly maximum: number
 }
 
+export const STAMPS = ['timestamp', 'heartbeat', 'number'] as const
+
 export interface CustomDeclaration {
-  /** Stored scenarios have it, but it has no effect: the views show the numbers as the script stores them. */
-  readonly stamp: 'timestamp' | 'heartbeat'
+  /** What its member lists hold. The views show a `number` as it is stored, and infer nothing from it. */
+  readonly stamp: (typeof STAMPS)[number]
   readonly settings: readonly CustomSetting[]
   /** The kinds that are numbered in advance, which is part of the digest. A script may send any other, too. */
   readonly messages: readonly string[]
 }
 
 /** The declaration of a script that comes on its own, such as a `.js` file. */
-export const EMPTY_DECLARATION: CustomDeclaration = { stamp: 'timestamp', settings: [], messages: [] }
+export const EMPTY_DECLARATION: CustomDeclaration = { stamp: 'number', settings: [], messages: [] }
 
 export const MAX_SETTINGS = 12
 export const MAX_KINDS = 8
@@ -69,7 +71,7 @@ export function readCustomDeclaration(raw: unknown): Result<CustomDeclaration> {
     messages = [],
     ...rest
   } = Object(raw) as Partial<CustomDeclaration>
-  const isWellFormed = Object.keys(rest).length === 0 && (stamp === 'timestamp' || stamp === 'heartbeat')
+  const isWellFormed = Object.keys(rest).length === 0 && STAMPS.includes(stamp)
   if (!isWellFormed || !Array.isArray(settings) || !Array.isArray(messages)) return err('not-a-scenario')
   if (settings.length > MAX_SETTINGS || messages.length > MAX_KINDS) return err('not-a-scenario')
   const read: CustomSetting[] = []
@@ -107,11 +109,11 @@ function invalidName(names: readonly unknown[], pattern: RegExp): string | null 
   return invalid === undefined ? null : abbreviateValue(invalid)
 }
 
-function declare({ settings, messages }: CustomDeclaration): Declaration {
+function declare({ stamp, settings, messages }: CustomDeclaration): Declaration {
   return {
     name: CUSTOM_PROTOCOL,
     holds: MEMBER_LIST,
-    stamp: 'number',
+    stamp,
     beliefs: [LIVE, SUSPECT, STALE, DEAD, REMOVED],
     check: ok,
     canReply: () => true,

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { memberLists } from '../../../src/session/exports/member-lists.ts'
 import { LIVE } from '../../../src/sim/core/belief.ts'
 import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../../src/sim/core/custom-protocol.ts'
 import { readScenario, withoutDefaults } from '../../../src/sim/core/scenario.ts'
@@ -35,6 +36,17 @@ describe('a custom protocol', () => {
     })
     expect(read({ params: { friends: 6 } })).toMatchObject({ ok: false, error: { code: 'out-of-range' } })
     expect(read({ params: { foes: 6 } })).toMatchObject({ ok: false, error: { code: 'unknown-parameter' } })
+  })
+
+  test.each([
+    [undefined, 'timestamp_ms'],
+    ['timestamp', 'timestamp_ms'],
+    ['heartbeat', 'heartbeat'],
+    ['number', 'number'],
+  ])('with the stamp %s exports the column %s', (stamp, column) => {
+    const scenario = read({ code: { text, declares: { stamp } } }).value
+    const { head } = memberLists.open({ scenario, protocol: scenarioDeclaration(scenario, LOCAL_REGISTRY) })
+    expect(head).toContain(`,${column},`)
   })
 
   test('runs its script on every node', () => {

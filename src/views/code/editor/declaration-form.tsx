@@ -1,4 +1,4 @@
-/** The form that declares a custom protocol's settings. */
+/** The form that declares a custom protocol's settings, and what its member list holds. */
 import { useId, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
 import {
@@ -7,27 +7,41 @@ import {
   customDeclarationOf,
   MAX_SETTINGS,
   readCustomDeclaration,
+  STAMPS,
   scenarioDeclaration,
 } from '../../../sim/core/custom-protocol.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { Select } from '../../../ui/select.tsx'
 import { NumberField } from '../../fields/number-field.tsx'
 import { savedCode } from './run-draft.ts'
 
 interface Props {
+  readonly stamp: CustomDeclaration['stamp']
   readonly settings: readonly CustomSetting[]
   change(settings: readonly CustomSetting[]): void
+  changeStamp(stamp: CustomDeclaration['stamp']): void
 }
 
 const NUMBERS = ['default', 'minimum', 'maximum'] as const
 
-export function DeclarationForm({ settings, change }: Props) {
+export function DeclarationForm({ stamp, settings, change, changeStamp }: Props) {
   const { declaring } = useMessages().codeView
   const id = useId()
   const set = (at: number, part: Partial<CustomSetting>): void =>
     change(settings.map((one, i) => (i === at ? { ...one, ...part } : one)))
   return (
     <div className="code-declaration">
+      <label htmlFor={id}>
+        {declaring.holds}{' '}
+        <Select
+          id={id}
+          options={STAMPS}
+          value={stamp}
+          labelOf={(one) => declaring.stamps[one]}
+          change={changeStamp}
+        />
+      </label>
       <p className="note">{declaring.lead}</p>
       {settings.map((one, at) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the name changes while it is being typed.
@@ -80,7 +94,7 @@ interface DeclarationEditor {
   readonly error: string | null
 }
 
-/** Derives a custom protocol's declaration from the form. Its other parts stay, because the digest depends on them. */
+/** Derives a custom protocol's declaration from the form. Its message kinds stay, because the digest depends on them. */
 export function useDeclarationEditor(run: Run): DeclarationEditor {
   const { errors } = useMessages()
   const { scenario } = run.store.get()
@@ -94,7 +108,12 @@ export function useDeclarationEditor(run: Run): DeclarationEditor {
   return {
     protocol: customDeclarationOf(declares),
     declares,
-    form: { settings, change },
+    form: {
+      stamp: declares.stamp,
+      settings,
+      change,
+      changeStamp: (stamp) => setDeclares({ ...declares, stamp }),
+    },
     error: read.ok ? null : errors[read.error.code](read.error.values),
   }
 }

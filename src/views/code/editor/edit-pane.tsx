@@ -88,8 +88,10 @@ function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Prop
   useEffect(() => {
     if (openedText === null) return
     editor.current?.replace(openedText)
+    // What was said about the previous script's numbers may be false of the file's.
+    form?.changeStamp('number')
     openedScript.set({ text: null })
-  }, [openedText])
+  }, [openedText, form])
   const keep = (source: string): void => {
     const provided = [...Object.values(TEMPLATES), protocolListingOf(scenario.protocol)?.text]
     if (source.trim() !== '' && !provided.includes(source))
