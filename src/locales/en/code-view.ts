@@ -131,6 +131,7 @@ export const enCodeView = ({ number }: Format) => ({
   onlyNode: (name: string): string => `${name} only`,
   selectFirst: 'one node (select it first)',
   discardChanges: 'Discard all changes',
+  restoreRunning: 'Restore the script that is running',
   restoreDraft: 'Restore my last edit',
   restoreEarlier: (when: string, lines: number): string =>
     `Restore the script of ${when} (${number(lines)} ${lines === 1 ? 'line' : 'lines'})`,

@@ -36,7 +36,7 @@ export const enLab = {
     },
     clocks: {
       goal: 'The lists must be right even if the nodes’ clocks are minutes apart.',
-      hint: 'Never compare another node’s timestamp with your own clock. Treat it as a counter that only its owner raises. In a second variable, note your own time whenever a member’s counter rises, and measure the timeout from that.',
+      hint: 'Never compare another node’s timestamp with your own clock. Treat it as a counter that only its owner raises. In a second variable, note your own time whenever a member’s counter rises, including your own, and measure the timeout from that. A deleted member may then come back and fail the crash tests, so keep its last counter.',
     },
     scale: {
       goal: 'Among 24 nodes, the lists must be right with at most twice as many messages per node as among 6.',

@@ -118,6 +118,7 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   onlyNode: (name) => `仅 ${name}`,
   selectFirst: '一个节点（请先选择）',
   discardChanges: '撤销全部修改',
+  restoreRunning: '恢复正在运行的代码',
   restoreDraft: '恢复我上次写的代码',
   restoreEarlier: (when, lines) => `恢复 ${when} 的代码（${number(lines)} 行）`,
   skeleton: '从实验框架开始',

@@ -1,7 +1,7 @@
 /** Keeps a canvas renderer in step with its container's size, the device pixel ratio and the theme. */
 import { type RefObject, useEffect } from 'react'
-import { TYPEFACE_LOADED } from '../typeface.ts'
 import type { Size } from './geometry.ts'
+import { TYPEFACE_LOADED } from './typeface.ts'
 
 /** The notifications that a canvas renderer receives. */
 export interface CanvasRenderer {

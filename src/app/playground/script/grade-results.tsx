@@ -41,7 +41,8 @@ export function GradeResults({ grade: { tests, figures }, isOutOfDate, example, 
               {show}
             </button>
           )}
-          {labTest && <LabHelp test={labTest} />}
+          {/* The test's hint would lead away from an error in the code. */}
+          {labTest && openFailure.finding.code !== 'error' && <LabHelp test={labTest} />}
         </div>
       )}
       {children}

@@ -6,7 +6,7 @@ import { showControls } from '../../../sim/core/control-characters.ts'
 import { paintScene } from '../../../ui/draw/canvas.ts'
 import { paintOnPaper } from '../../../ui/draw/picture-source.ts'
 import { sceneSvg } from '../../../ui/draw/svg.ts'
-import { withTypeface } from '../../../ui/typeface.ts'
+import { withTypeface } from '../../../ui/draw/typeface.ts'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
 import { FOOTER_HEIGHT, layOutPicture, type Panel, type PictureLayout } from './picture-layout.ts'
 

@@ -37,12 +37,14 @@ export function ScriptPresets({
   const earlier = earlierScripts(run.protocol.name).map(({ text: source, savedAt }) => {
     const when = new Date(savedAt).toLocaleString(LANGUAGE_TAGS[language], {
       dateStyle: 'medium',
-      timeStyle: 'short',
+      timeStyle: 'medium',
     })
     return { label: codeView.restoreEarlier(when, source.trimEnd().split('\n').length), source }
   })
+  const isTemplate = [SKELETON_SCRIPT, STARTER_SCRIPT, BLANK_SCRIPT].includes(text)
   const presets = [
-    { label: codeView.discardChanges, source: original },
+    // After a template has replaced the user's script, going back discards nothing of theirs.
+    { label: isCustom && isTemplate ? codeView.restoreRunning : codeView.discardChanges, source: original },
     { label: codeView.restoreDraft, source: savedDraft ?? original },
     { label: codeView.storage.restore, source: replaced ?? original },
     { label: codeView.skeleton, source: isCustom ? SKELETON_SCRIPT : original },
