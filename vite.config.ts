@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vite'
 import { offline } from './scripts/offline/plugin.ts'
 import { element } from './scripts/vite/element.ts'
+import { languageFiles } from './scripts/vite/language-files.ts'
 import { namedLayouts } from './scripts/vite/named-layouts.ts'
 import { plainExports } from './scripts/vite/plain-exports.ts'
 import { schemas } from './scripts/vite/schemas.ts'
@@ -19,7 +20,7 @@ const isPlayground = (id: string): boolean =>
 const CHUNKS = [
   { name: 'page', tags: ['$initial' as const] },
   // What the languages import. In a later chunk it would make the first words wait for all of that chunk.
-  { name: 'format', test: /src\/locales\/(format|fault-labels)\.ts/ },
+  { name: 'format', test: /src\/(locales\/(format|fault-labels)|sim\/core\/input-path)\.ts/ },
   { name: 'playground', test: isPlayground },
   { name: 'lessons', test: /src\/app\/lessons\/(?!exercises)/ },
   // Lessons and exercises come with their texts in every language, so they load only when one is opened.
@@ -39,6 +40,7 @@ export default defineConfig({
     element(),
     schemas(),
     typefaceLicence(),
+    languageFiles(),
     offline(),
     plainExports(),
   ],

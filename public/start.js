@@ -26,11 +26,29 @@
     document.querySelector('link[rel=stylesheet]') !== null &&
     getComputedStyle(document.querySelector('#start')).display === 'block'
 
+  const storedLanguage = () => {
+    try {
+      return JSON.parse(localStorage.getItem('gossip-playground')).language
+    } catch (_error) {
+      return null
+    }
+  }
+  // The page would ask for its language only once the entry has arrived. A wrong guess merely costs a download.
+  const preloadLanguage = () => {
+    const list = [new URLSearchParams(location.search).get('locale'), storedLanguage()]
+      .concat(navigator.languages, 'en')
+      .map((tag) => document.getElementsByName(`scripts-${String(tag).slice(0, 2)}`)[0])
+      .find(Boolean)
+    for (const href of list ? list.content.split(' ') : [])
+      document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }))
+  }
+
   document.querySelector('#start button').addEventListener('click', () => location.reload())
   if (isOld) stop('old')
   else if (!('Worker' in self)) stop('workers')
   else if (lacksStyles) stop(whyNotLoaded())
   else {
+    preloadLanguage()
     // The style sheet reveals this message if the start takes too long.
     selectMessage('part')
     addEventListener(

@@ -1,7 +1,7 @@
 /** Builds the lessons as a SCORM 1.2 package: a manifest, and the page that each entry opens. */
 import { strToU8, type Zippable, zipSync } from 'fflate'
 import { LESSONS } from '../../src/lessons/registry.ts'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 import type { Language } from '../../src/locales/language.ts'
 
 export { LANGUAGES } from '../../src/locales/language.ts'
@@ -60,7 +60,7 @@ export async function coursePackage(
   files: Zippable,
   isOneEntry = false,
 ): Promise<Uint8Array> {
-  const { course, lessonTitles } = await loadAllMessages(language)
+  const { course, lessonTitles } = await loadMessages(language)
   const titleOf = (name: string): string => lessonTitles[name]?.title ?? name
   const entries: readonly Entry[] = isOneEntry
     ? [{ id: 'course', query: `?page=lessons&locale=${language}`, title: 'Gossip Playground' }]

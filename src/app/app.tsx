@@ -7,7 +7,7 @@ import { spreadsRumour } from '../session/followed.ts'
 import type { RunProps } from '../session/session.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
 import { DialogLoading } from '../ui/dialog.tsx'
-import { useOpeningMessages } from '../ui/messages.ts'
+import { useMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import { useComparing } from '../views/compare/compare-button.tsx'
 import { lazy } from '../views/lazy.tsx'
@@ -66,7 +66,7 @@ const openTasks = (): void => navigate({ page: 'lessons', at: 'tasks' })
 
 /** Lays out the current page and tracks which dialog is open. */
 export function App({ run }: RunProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const [open, setOpen] = useState<OpenDialog | null>(null)
   const hasFirstScreen = useStore(firstScreen, (state) => state.isLoaded)
   const page = useStore(route, (state) => state.page)
@@ -190,7 +190,7 @@ export function App({ run }: RunProps) {
 
 /** Without a connection the editor may never arrive, so its column can be closed meanwhile. */
 function EditorLoading() {
-  const { settings } = useOpeningMessages()
+  const { settings } = useMessages()
   return (
     <div className="edit-pane">
       <DialogLoading />

@@ -1,6 +1,6 @@
 /** Loads the page's language: the one a link asks for, or else the user's preference. */
 
-import { loadAllMessages, loadMessages, type OpeningMessages } from '../locales/index.ts'
+import { loadMessages, type Messages } from '../locales/index.ts'
 import { LANGUAGE_TAGS, LANGUAGES, type Language } from '../locales/language.ts'
 import { loadWithRetry } from '../session/downloads.ts'
 import { createStore, type Store } from '../session/store.ts'
@@ -8,7 +8,7 @@ import type { ViewStateStore } from '../session/view-state.ts'
 import type { Preferences } from './preferences.ts'
 
 export interface PageLanguage {
-  readonly t: OpeningMessages
+  readonly t: Messages
 }
 
 /** Loads the current language and follows later changes. Keeps the document's title and `lang` in step. */
@@ -33,9 +33,7 @@ export async function openPageLanguage(
     request.abort()
     request = new AbortController()
     const { signal } = request
-    // Load the lazy messages too, so that no open component stays in the old language.
-    const loadBoth = () => Promise.all([loadMessages(language), loadAllMessages(language)])
-    const [t] = await loadWithRetry(loadBoth, { kind: 'language', signal })
+    const t = await loadWithRetry(() => loadMessages(language), { kind: 'language', signal })
     // The user may have picked another language while this one loaded.
     if (!signal.aborted) store.set({ t })
   }

@@ -7,7 +7,6 @@ import '../ui/base.css'
 import '../ui/button.css'
 import '../ui/field.css'
 import { createRoot } from 'react-dom/client'
-import { loadAllMessages } from '../locales/index.ts'
 import { withHandover } from '../session/rerun/handover.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
 import { isRunFragment } from '../session/share/link.ts'
@@ -69,12 +68,12 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   syncRootMode(run)
   const preferences = openPreferences(theme)
   const pageLanguage = await openPageLanguage(preferences, run.viewState)
-  const fetchMessages = () => loadAllMessages(pageLanguage.get().t.language)
-  window.playground = createApi(run, fetchMessages)
+  const getMessages = () => pageLanguage.get().t
+  window.playground = createApi(run, getMessages)
   startDrawing(run)
   surviveTranslation(root)
   createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
-  setUpBrowser(run, { fetchMessages, snapshot })
+  setUpBrowser(run, { getMessages, snapshot })
   // A page that is cached already must listen at once, because the browser is checking for a new version.
   const isCached = hasServiceWorker()
   if (isCached) void registerServiceWorker(trusted)

@@ -11,7 +11,7 @@ import type { Answer, Question, ScenarioTrace } from '../lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../lessons/lesson-text.ts'
 import { LESSONS } from '../lessons/registry.ts'
 import { enQuiz } from '../locales/en/quiz.ts'
-import { loadAllMessages } from '../locales/index.ts'
+import { loadMessages } from '../locales/index.ts'
 import type { Language } from '../locales/language.ts'
 import { nodeName } from '../locales/node-name.ts'
 import { zhQuiz } from '../locales/zh/quiz.ts'
@@ -68,7 +68,7 @@ function linkLines(base: URL | undefined, lesson: string, at: string, locale: La
 
 /** Returns the questions of all lessons that can stand alone. `base` is the page's address. */
 export async function lessonsAsGift(language: Language, base?: URL): Promise<string> {
-  const t = await loadAllMessages(language)
+  const t = await loadMessages(language)
   const quiz = QUIZ_TEXTS[language]
   const all: GiftQuestion[] = []
   for (const { name, load } of LESSONS) {
@@ -100,7 +100,7 @@ export async function worksheetsAsGift(
   language: Language,
   base?: URL,
 ): Promise<string> {
-  const t = await loadAllMessages(language)
+  const t = await loadMessages(language)
   const sheets: string[] = []
   for (const seed of seeds.map(readSeed)) {
     const exercises = await drawWorksheet(seed, async (scenario, rounds) => simulate(scenario, rounds))

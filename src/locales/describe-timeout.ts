@@ -3,7 +3,7 @@
 import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
 import { TIMEOUTS } from '../sim/core/main-parameter.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
-import type { OpeningMessages } from './index.ts'
+import type { Messages } from './index.ts'
 import { lookUpLabel } from './label.ts'
 
 export interface TimeoutText {
@@ -19,7 +19,7 @@ export interface TimeoutText {
 export function describeTimeout(
   scenario: Scenario,
   registry: Pick<Registry, 'protocols'>,
-  { controls, format }: Pick<OpeningMessages, 'controls' | 'format'>,
+  { controls, format }: Pick<Messages, 'controls' | 'format'>,
 ): TimeoutText | null {
   const { params, nodes, code } = scenario
   const main = scenarioDeclaration(scenario, registry).mainParameter?.(params, nodes)

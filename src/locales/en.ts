@@ -1,34 +1,51 @@
-/** The English messages that the opening page needs. */
+/** The English messages. */
 
 import { enAges } from './en/ages.ts'
+import { enChallenges } from './en/challenges.ts'
 import { enClusterStatus } from './en/cluster-status.ts'
+import { enCodeErrors } from './en/code-errors.ts'
+import { enBuiltins, enKeywords } from './en/code-reference.ts'
+import { enScriptTests, enTasks } from './en/code-tasks.ts'
+import { enCodeView } from './en/code-view.ts'
+import { enCodeWarning } from './en/code-warnings.ts'
 import { enCompare } from './en/compare.ts'
 import { enControls } from './en/controls.ts'
+import { enCourse } from './en/course.ts'
 import { enNode, enSwim } from './en/details.ts'
+import { enErrors } from './en/errors.ts'
 import { enEvents } from './en/events.ts'
+import { enExercises, enExerciseTitles } from './en/exercises.ts'
+import { enExperiments } from './en/experiments.ts'
 import { enFaultMenu } from './en/fault-menu.ts'
 import { enFaultFields, enFaults } from './en/faults.ts'
 import { enGlossary } from './en/glossary.ts'
 import { enGraph } from './en/graph.ts'
 import { enGuide, enHelp } from './en/help.ts'
+import { enLab } from './en/lab.ts'
 import { enLargeCluster } from './en/large-cluster.ts'
 import { enLessons, enLessonTitles } from './en/lessons.ts'
+import { enLogFindings } from './en/log-findings.ts'
+import { enLogs } from './en/logs.ts'
 import { enHeartbeats, enMatrix } from './en/matrix.ts'
+import { enMeasure } from './en/measure.ts'
 import { enMessageKinds, enStamps } from './en/message-kinds.ts'
 import { enNarration } from './en/narration.ts'
 import { enNumbers } from './en/numbers.ts'
 import { enOverlay } from './en/overlay.ts'
 import { enPicture } from './en/picture.ts'
+import { enPlaylist } from './en/playlist.ts'
 import { enChoices, enProtocolNames } from './en/protocol-names.ts'
 import { enIntro, enProtocols } from './en/protocols.ts'
 import { enReplay } from './en/replay.ts'
 import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enShell, enTime } from './en/shell.ts'
+import { enSpaceTime } from './en/space-time.ts'
 import { enSpread } from './en/spread.ts'
 import { enSteps } from './en/steps.ts'
 import { enSuggestions } from './en/suggestions.ts'
 import { enTables } from './en/tables.ts'
+import { enTimeout } from './en/timeout.ts'
 import { enViewNames, enViews } from './en/views.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
@@ -84,6 +101,26 @@ export const en = {
   protocolNames: enProtocolNames,
   choices: enChoices,
   protocols: enProtocols,
+  ...enMeasure(format),
+  ...enTimeout(format),
+  ...enLogFindings(format),
+  spaceTime: enSpaceTime(format),
+  experiments: enExperiments(format),
+  logs: enLogs(format),
+  playlist: enPlaylist(format),
+  challengeMessages: enChallenges,
+  taskMessages: enTasks,
+  exercises: enExercises,
+  exerciseTitles: enExerciseTitles,
+  course: enCourse(format),
+  errors: enErrors(format, { ...enFaultFields, ...enParameters }),
+  code: enCodeErrors(format),
+  codeView: enCodeView(format),
+  codeWarning: enCodeWarning(format),
+  codeNames: enBuiltins,
+  codeMessages: enKeywords,
+  lab: enLab,
+  ownText: enScriptTests(format),
 }
 
-export type OpeningMessages = typeof en
+export type Messages = typeof en

@@ -1,43 +1,60 @@
-/** The Chinese messages that the opening page needs. */
+/** The Chinese messages. */
 
-import type { OpeningMessages } from './en.ts'
+import type { Messages } from './en.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
 import { zhAges } from './zh/ages.ts'
+import { zhChallenges } from './zh/challenges.ts'
 import { zhClusterStatus } from './zh/cluster-status.ts'
+import { zhCodeErrors } from './zh/code-errors.ts'
+import { zhBuiltins, zhKeywords } from './zh/code-reference.ts'
+import { zhScriptTests, zhTasks } from './zh/code-tasks.ts'
+import { zhCodeView } from './zh/code-view.ts'
+import { zhCodeWarning } from './zh/code-warnings.ts'
 import { zhCompare } from './zh/compare.ts'
 import { zhControls } from './zh/controls.ts'
+import { zhCourse } from './zh/course.ts'
 import { zhNode, zhSwim } from './zh/details.ts'
+import { zhErrors } from './zh/errors.ts'
 import { zhEvents } from './zh/events.ts'
+import { zhExercises, zhExerciseTitles } from './zh/exercises.ts'
+import { zhExperiments } from './zh/experiments.ts'
 import { zhFaultMenu } from './zh/fault-menu.ts'
 import { zhFaultFields, zhFaults } from './zh/faults.ts'
 import { zhGlossary } from './zh/glossary.ts'
 import { zhGraph } from './zh/graph.ts'
 import { zhGuide, zhHelp } from './zh/help.ts'
+import { zhLab } from './zh/lab.ts'
 import { zhLargeCluster } from './zh/large-cluster.ts'
 import { zhLessons, zhLessonTitles } from './zh/lessons.ts'
+import { zhLogFindings } from './zh/log-findings.ts'
+import { zhLogs } from './zh/logs.ts'
 import { zhHeartbeats, zhMatrix } from './zh/matrix.ts'
+import { zhMeasure } from './zh/measure.ts'
 import { zhMessageKinds, zhStamps } from './zh/message-kinds.ts'
 import { zhNarration } from './zh/narration.ts'
 import { zhNumbers } from './zh/numbers.ts'
 import { zhOverlay } from './zh/overlay.ts'
 import { zhPicture } from './zh/picture.ts'
+import { zhPlaylist } from './zh/playlist.ts'
 import { zhChoices, zhProtocolNames } from './zh/protocol-names.ts'
 import { zhIntro, zhProtocols } from './zh/protocols.ts'
 import { zhReplay } from './zh/replay.ts'
 import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhShell, zhTime } from './zh/shell.ts'
+import { zhSpaceTime } from './zh/space-time.ts'
 import { zhSpread } from './zh/spread.ts'
 import { zhSteps } from './zh/steps.ts'
 import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTables } from './zh/tables.ts'
+import { zhTimeout } from './zh/timeout.ts'
 import { zhViewNames, zhViews } from './zh/views.ts'
 
 const format = createFormat('zh-CN')
 const faultMessages = zhFaults(format)
 
-export const zh: OpeningMessages = {
+export const zh: Messages = {
   language: 'zh',
   format,
   ...zhShell(format),
@@ -83,4 +100,24 @@ export const zh: OpeningMessages = {
   protocolNames: zhProtocolNames,
   choices: zhChoices,
   protocols: zhProtocols,
+  ...zhMeasure(format),
+  ...zhTimeout(format),
+  ...zhLogFindings(format),
+  spaceTime: zhSpaceTime(format),
+  experiments: zhExperiments(format),
+  logs: zhLogs(format),
+  playlist: zhPlaylist(format),
+  challengeMessages: zhChallenges,
+  taskMessages: zhTasks,
+  exercises: zhExercises,
+  exerciseTitles: zhExerciseTitles,
+  course: zhCourse(format),
+  errors: zhErrors(format, { ...zhFaultFields, ...zhParameters }),
+  code: zhCodeErrors(format),
+  codeView: zhCodeView(format),
+  codeWarning: zhCodeWarning(format),
+  codeNames: zhBuiltins,
+  codeMessages: zhKeywords,
+  lab: zhLab,
+  ownText: zhScriptTests(format),
 }

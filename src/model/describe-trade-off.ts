@@ -1,5 +1,5 @@
 /** Formats the detection time and the false positives, so that they read the same wherever they are shown. */
-import type { OpeningMessages } from '../locales/index.ts'
+import type { Messages } from '../locales/index.ts'
 import { countAware, countGivenUp } from '../sim/trace/queries/detection.ts'
 import type { Detection } from './trade-off.ts'
 
@@ -16,7 +16,7 @@ export function noteOn({
   wasPaused,
   headStart,
   hasRestarted,
-}: Detection): keyof OpeningMessages['controls']['figures']['notes'] | null {
+}: Detection): keyof Messages['controls']['figures']['notes'] | null {
   if (ms === 0) return 'already'
   if (ms !== null) return wasPaused ? 'fromCrash' : headStart
   if (counts === null) return null
@@ -26,10 +26,7 @@ export function noteOn({
 }
 
 /** Words that note. Samples cannot tell whether all detected a crash in the moments before a restart. */
-export function describeNote(
-  detection: Detection,
-  { controls, largeCluster }: OpeningMessages,
-): string | null {
+export function describeNote(detection: Detection, { controls, largeCluster }: Messages): string | null {
   const { ms, counts, isSampled, hasRestarted } = detection
   if (isSampled && hasRestarted && ms === null)
     return largeCluster.figures[counts ? 'lastSample' : 'noSample']
@@ -37,20 +34,13 @@ export function describeNote(
   return note && controls.figures.notes[note]
 }
 
-export function describeCount(
-  count: number | null,
-  { format }: OpeningMessages,
-  isLowerBound = false,
-): string {
+export function describeCount(count: number | null, { format }: Messages, isLowerBound = false): string {
   if (count === null) return NO_VALUE
   // The short form may round up.
   return count > MAX_EXACT_COUNT && !isLowerBound ? format.brief(count) : format.number(count)
 }
 
-export function describeDetection(
-  detection: Detection | null,
-  { clusterStatus, format }: OpeningMessages,
-): string {
+export function describeDetection(detection: Detection | null, { clusterStatus, format }: Messages): string {
   if (detection === null) return NO_VALUE
   const { ms, counts, isSampled } = detection
   // An upper bound must not be rounded down.

@@ -4,7 +4,7 @@
  */
 
 import { max } from 'd3'
-import type { OpeningMessages } from '../locales/index.ts'
+import type { Messages } from '../locales/index.ts'
 import { followedIn, spreadsRumour } from '../session/followed.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'
 import type { Run } from '../session/session.ts'
@@ -39,7 +39,7 @@ interface UpdateCurve extends Pick<SpreadCurve, 'counts' | 'now'> {
 }
 
 /** Returns the description of the followed update, or null if the user follows none. */
-export function readFollowedUpdate(run: Run, t: OpeningMessages): FollowedUpdate | null {
+export function readFollowedUpdate(run: Run, t: Messages): FollowedUpdate | null {
   const { samples, trace, frame } = run
   const followed = followedIn(run)
   if (followed === null) return null

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react'
 import type { Session } from '../session/session.ts'
-import { useOpeningMessages } from '../ui/messages.ts'
+import { useMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import type { Events } from './events.ts'
 import { loggedEvents } from './logged/events.ts'
@@ -14,7 +14,7 @@ import { simulatedEvents } from './simulated/events.ts'
  * Returns the events. The object stays the same until the events change, so that the log can memoise on it.
  */
 export function useEvents(run: Session): Events {
-  const t = useOpeningMessages()
+  const t = useMessages()
   useCluster(run)
   const { replay, simulation } = run
   const feed = useEventFeed(simulation)

@@ -3,7 +3,7 @@
  * only every node's entry for the focus member, and the whole list of the selected node.
  */
 
-import type { OpeningMessages } from '../locales/index.ts'
+import type { Messages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
 import type { Run } from '../session/session.ts'
 import { ABSENT, beliefName, LIVE, UNKNOWN } from '../sim/core/belief.ts'
@@ -15,7 +15,7 @@ import { isTimestamp } from './presenters/stamps.ts'
 import { contactsOf, countByBelief } from './sampled/counts.ts'
 
 /** Returns the member lists at the cursor, from whichever recording the run has. */
-export function memberListsOf(run: Run, t: OpeningMessages): MemberLists {
+export function memberListsOf(run: Run, t: Messages): MemberLists {
   const lists = readMemberLists(run, t)
   if (!run.samples) return lists
   const sample = run.samples.current
@@ -95,7 +95,7 @@ function failedFirst(members: readonly number[], list: Uint8Array): readonly num
 }
 
 /** Sums up entries by belief, as in "4,094 alive and 2 stale". */
-export function describeBeliefCounts(beliefs: Uint8Array, t: OpeningMessages): string {
+export function describeBeliefCounts(beliefs: Uint8Array, t: Messages): string {
   const { number, list } = t.format
   return list(
     countByBelief(beliefs).flatMap((count, belief) =>
@@ -113,7 +113,7 @@ const MAX_CONTACTS = 8
 function describeContacts(
   sample: RoundSample,
   node: number,
-  { largeCluster, lists, format }: OpeningMessages,
+  { largeCluster, lists, format }: Messages,
 ): string {
   const contacts = contactsOf(sample, node)
   const kinds = (['sentTo', 'lostTo', 'receivedFrom'] as const).filter((kind) => contacts[kind].length > 0)

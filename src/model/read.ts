@@ -1,7 +1,7 @@
 /** Reads the cluster from the recording that is shown, using the adapter for its kind. */
-import type { OpeningMessages } from '../locales/index.ts'
+import type { Messages } from '../locales/index.ts'
 import type { Session } from '../session/session.ts'
-import { useOpeningMessages } from '../ui/messages.ts'
+import { useMessages } from '../ui/messages.ts'
 import { useStore } from '../ui/use-store.ts'
 import type { Cluster } from './cluster.ts'
 import { lastValue } from './last-value.ts'
@@ -14,7 +14,7 @@ import { useChanges } from './use-run.ts'
  * Returns the cluster at the cursor, or null while there is nothing to show. This is cheap to call, because
  * anything expensive is computed only when a method of the result is called.
  */
-export function readCluster(run: Session, t: OpeningMessages): Cluster | null {
+export function readCluster(run: Session, t: Messages): Cluster | null {
   const { replay, simulation } = run
   if (replay) return readLoggedCluster(replay, t)
   return simulation.samples ? readSampledCluster(simulation, t) : readTracedCluster(simulation, t)
@@ -31,6 +31,6 @@ export function useCluster(run: Session): Cluster | null {
   useChanges(run)
   useStore(run.store)
   useStore(run.viewState)
-  const t = useOpeningMessages()
+  const t = useMessages()
   return sharedCluster([run, t, run.changes.get(), run.controls.position], () => readCluster(run, t))
 }

@@ -1,5 +1,5 @@
 /** What the page says about a run whose messages multiply. */
-import type { OpeningMessages } from '../locales/index.ts'
+import type { Messages } from '../locales/index.ts'
 import { runsOriginalRule } from '../session/original-rule.ts'
 import type { Run } from '../session/session.ts'
 import { type RoundStats, roundStatsBefore } from '../sim/trace/queries/round-stats.ts'
@@ -16,7 +16,7 @@ export function stormRounds({ trace, frame }: Run): readonly RoundStats[] {
 }
 
 /** Compares the last round with push gossip, in which each node sends one message. Null without a storm. */
-export function describeStorm(run: Run, t: OpeningMessages): string | null {
+export function describeStorm(run: Run, t: Messages): string | null {
   const last = isStorm(run) && stormRounds(run).at(-1)
   return last ? t.spread.storm.sent(last.messages, last.up) : null
 }

@@ -3,7 +3,7 @@
  * is short.
  */
 
-import type { OpeningMessages } from '../locales/index.ts'
+import type { Messages } from '../locales/index.ts'
 import { beliefName, DEAD, STALE, SUSPECT } from '../sim/core/belief.ts'
 import { LEFT } from '../sim/core/event.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
@@ -35,7 +35,7 @@ export const FALSE_POSITIVE_RANK = 4
  * Returns at most one mark per line of the event log. Nodes that go down together share a mark. Convergence
  * after mere false positives gets none, because a check mark would present it as a success.
  */
-export function timelineMarks(events: readonly ClusterEvent[], t: OpeningMessages): TimelineMark[] {
+export function timelineMarks(events: readonly ClusterEvent[], t: Messages): TimelineMark[] {
   const ended = new Map<string, number>()
   for (const item of events)
     if (item.kind === 'down') ended.set(endKey(item), (ended.get(endKey(item)) ?? 0) + 1)
@@ -65,7 +65,7 @@ type MarkContent = Omit<TimelineMark, 'key' | 'tick'>
 
 function falsePositivesMark(
   items: readonly LogEvent[],
-  { transport, happened }: OpeningMessages,
+  { transport, happened }: Messages,
 ): MarkContent | null {
   const nodes = new Set(items.flatMap((item) => (item.kind === 'false-alarm' ? [item.node] : [])))
   const [node] = nodes
@@ -77,7 +77,7 @@ function falsePositivesMark(
   return { look: 'stale', icon: 'alarm', text, rank: FALSE_POSITIVE_RANK }
 }
 
-function eventMark(item: LogEvent, t: OpeningMessages, together: number): MarkContent | null {
+function eventMark(item: LogEvent, t: Messages, together: number): MarkContent | null {
   const { ends, happened, transport, views } = t
   switch (item.kind) {
     case 'down': {

@@ -3,11 +3,11 @@
  * for a simulated run, and ms along the shortened time axis for real logs.
  */
 import { useState } from 'react'
-import type { OpeningMessages } from '../locales/index.ts'
+import type { Messages } from '../locales/index.ts'
 import type { Replay } from '../session/incident/replay.ts'
 import type { Run, Session } from '../session/session.ts'
 import { clockAt, roundOf } from '../sim/core/clock.ts'
-import { useOpeningMessages } from '../ui/messages.ts'
+import { useMessages } from '../ui/messages.ts'
 import { lastValue } from './last-value.ts'
 import { axisLabels } from './logged/axis.ts'
 import { loggedClock } from './logged/text.ts'
@@ -38,7 +38,7 @@ export interface TrackProps {
 /** Returns the same object while the axis is unchanged, so that what is drawn along it need not render again. */
 export function useTrack(run: Session): Track {
   useCluster(run)
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { replay, simulation } = run
   const rounds = simulation ? roundsToShow(simulation) : 0
   const [cached] = useState(lastValue<Track>)
@@ -47,7 +47,7 @@ export function useTrack(run: Session): Track {
   )
 }
 
-export function simulatedTrack(run: Run, { transport, time }: OpeningMessages, spanRounds: number): Track {
+export function simulatedTrack(run: Run, { transport, time }: Messages, spanRounds: number): Track {
   const timeBase = runTimeBase(run)
   return {
     span: spanRounds * timeBase.ticksPerRound,
@@ -73,7 +73,7 @@ function roundsToShow(run: Run): number {
   return timelineSpan(Math.max(horizon, ...scheduled))
 }
 
-function loggedTrack(replay: Replay, t: OpeningMessages): Track {
+function loggedTrack(replay: Replay, t: Messages): Track {
   const { axis, incident, store } = replay
   return {
     span: replay.end,

@@ -8,7 +8,7 @@ import {
   useLayoutEffect,
   useRef,
 } from 'react'
-import { useOpeningMessages } from './messages.ts'
+import { useMessages } from './messages.ts'
 import { RoundButton } from './round-button.tsx'
 import './dialog.css'
 
@@ -26,7 +26,7 @@ interface Props {
 
 /** A modal dialog. Its children are mounted only while it is open, so their state resets each time. */
 export function Dialog({ heading, open, children, className, at = null, close }: Props) {
-  const { dialogs } = useOpeningMessages()
+  const { dialogs } = useMessages()
   const ref = useRef<HTMLDialogElement>(null)
   const id = useId()
   useEffect(() => {
@@ -108,7 +108,7 @@ function useAnchoredPosition(ref: RefObject<HTMLElement | null>, at: Point | nul
 
 /** The placeholder shown in a dialog while its content loads. */
 export function DialogLoading() {
-  const { later } = useOpeningMessages()
+  const { later } = useMessages()
   return (
     <p className="dialog-meanwhile" role="status">
       {later.loading}

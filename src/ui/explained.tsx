@@ -2,7 +2,7 @@
 import './explained.css'
 import { type SyntheticEvent, useId, useRef } from 'react'
 import type { GlossaryEntry } from '../locales/types.ts'
-import { useOpeningMessages } from './messages.ts'
+import { useMessages } from './messages.ts'
 import { showTooltip } from './tooltip.ts'
 
 interface Props {
@@ -11,7 +11,7 @@ interface Props {
 
 /** Renders text with a tooltip on the first occurrence of each glossary term. */
 export function Explained({ children: text }: Props) {
-  const { glossary } = useOpeningMessages()
+  const { glossary } = useMessages()
   return splitAtTerms(text, Object.values(glossary)).map(({ term, piece, at }) =>
     term === null ? piece : <Term key={at} term={term} piece={piece} />,
   )

@@ -1,14 +1,11 @@
-/** Lazy loading of components and of the messages that they need. */
+/** Lazy loading of components. */
 import { type ComponentType, useEffect, useReducer } from 'react'
-import { getAllMessages, loadAllMessages } from '../locales/index.ts'
 import { loadWithRetry } from '../session/downloads.ts'
-import { MessagesContext, useOpeningMessages } from '../ui/messages.ts'
 
 const loaders: (() => Promise<void>)[] = []
 
 /**
- * Wraps a component that is loaded when it is first rendered, together with all messages, which it provides to its
- * subtree. Renders `Fallback`, or nothing, until then.
+ * Wraps a component that is loaded when it is first rendered. Renders `Fallback`, or nothing, until then.
  *
  * React's own `lazy` suspends even if the component has been prefetched, and Suspense then keeps its fallback for
  * 300 ms. Every view would open that much later.
@@ -24,23 +21,16 @@ export function lazy<Props extends object>(
   }
   if (prefetch) loaders.push(loadComponent)
   return function Lazy(props: Props) {
-    const { language } = useOpeningMessages()
-    const messages = getAllMessages(language)
-    const isLoaded = Component !== null && messages !== null
+    const isLoaded = Component !== null
     const [, rerender] = useReducer((times: number) => times + 1, 0)
     useEffect(() => {
       if (isLoaded) return
       const request = new AbortController()
-      const loadBoth = () => Promise.all([loadComponent(), loadAllMessages(language)])
-      void loadWithRetry(loadBoth, { signal: request.signal }).then(() => rerender())
+      void loadWithRetry(loadComponent, { signal: request.signal }).then(() => rerender())
       return () => request.abort()
-    }, [isLoaded, language])
-    if (!Component || !messages) return Fallback ? <Fallback /> : null
-    return (
-      <MessagesContext value={messages}>
-        <Component {...props} />
-      </MessagesContext>
-    )
+    }, [isLoaded])
+    if (!Component) return Fallback ? <Fallback /> : null
+    return <Component {...props} />
   }
 }
 

@@ -1,7 +1,7 @@
 /** The registry of views. */
 
 import { type ComponentType, createElement } from 'react'
-import type { OpeningMessages } from '../locales/index.ts'
+import type { Messages } from '../locales/index.ts'
 import { type Capabilities, capabilitiesOf, useCapabilities } from '../model/capabilities.ts'
 import { useViewState } from '../model/use-run.ts'
 import type { Run, RunProps, Session, SessionProps } from '../session/session.ts'
@@ -98,7 +98,7 @@ export function viewsFor(has: Capabilities): readonly View[] {
 export function whyUnsupported(
   name: string,
   has: Capabilities,
-  views: OpeningMessages['views'],
+  views: Messages['views'],
 ): string | undefined {
   const need = unmetNeed(name, has)
   return need && views[REASONS[need]](views.names[name] ?? name)

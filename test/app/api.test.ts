@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { createApi } from '../../src/app/api/api.ts'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { en } from '../../src/locales/en.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 
-const openApi = () => createApi(openLocalRun(scenarioOf({ nodes: 4 })), () => loadAllMessages('en'))
+const openApi = () => createApi(openLocalRun(scenarioOf({ nodes: 4 })), () => en)
 
 test.each([
   ['step', 3],

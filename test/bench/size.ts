@@ -4,9 +4,9 @@ import { gzipSync } from 'node:zlib'
 import { formatTable, verdict } from './table.ts'
 
 /** The limit for the gzipped script before the guide's first prompt, in the larger language. */
-export const PROMPT_BYTES = 400_000
+export const PROMPT_BYTES = 450_000
 
-/** Matches a language's initial messages by the file name before the build hash. */
+/** Matches a language's messages by the file name before the build hash. */
 const LANGUAGE = /^(en|zh)-[\w-]{8}\.js$/
 
 export interface SizeFigures {

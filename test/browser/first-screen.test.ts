@@ -118,3 +118,11 @@ test('stops that are added before the playlist arrives keep their own moments', 
   await expect(page.getByLabel('Caption of stop 2')).toBeVisible()
   await expect(page.locator('aside ol > li')).toContainText(['round 4', 'rounds 4–5'])
 })
+
+test('the language is requested before the entry has arrived', async ({ page }) => {
+  const network = await holdChunks(page)
+  network.allow((chunk) => chunk === 'style')
+  const request = page.waitForRequest(/assets\/(en|zh)-/)
+  await page.goto('/?locale=zh', { waitUntil: 'commit' })
+  expect((await request).url()).toContain('/zh-')
+})

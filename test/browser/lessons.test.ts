@@ -2,7 +2,7 @@ import { URL_DEBOUNCE_MS } from '../../src/app/browser/url-sync.ts'
 import type { Answer, Question } from '../../src/lessons/lesson.ts'
 import { fillFigures, type QuestionText } from '../../src/lessons/lesson-text.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 import { scenarioOf } from '../support/play.ts'
 import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
@@ -115,7 +115,7 @@ const PLAYED: Readonly<Record<string, readonly Play[]>> = {
 for (const { name, load } of atNight(LESSONS.filter(({ name }) => !(name in PLAYED))))
   test(`the lesson "${name}" asks its questions and reports the run's outcomes`, async ({ page }) => {
     const [{ questions }, texts] = await load()
-    const words = await loadAllMessages('en')
+    const words = await loadMessages('en')
     await openPage(page, `/?lesson=${name}`)
     for (const [number, question] of questions.entries()) {
       const said = texts.en.questions[number] as QuestionText
@@ -181,7 +181,7 @@ test.describe('a lesson', () => {
           await guess(page, question, kind === 'right' ? answer : wrongFor(question, answer), byTouch)
         await go(kind !== 'none' ? PRIME : '.lesson-foot .quiet')
         await skipRun(page)
-        const words = await loadAllMessages(language)
+        const words = await loadMessages(language)
         await expect(page.locator('.lesson-happened')).toHaveText(fillFigures(said.happened, figures, words))
         if (question.form.kind === 'choice' && kind === 'wrong')
           await expect(

@@ -31,7 +31,7 @@ test('component styles take precedence over element defaults', async ({ page }) 
 test('a click made before the lazy chunks have loaded takes effect afterwards', async ({ page }) => {
   let isHeld = true
   const held: (() => void)[] = []
-  await page.route(/assets\/(playground|en-lazy)-.*\.js/, async (route) => {
+  await page.route(/assets\/playground-.*\.js/, async (route) => {
     if (isHeld) await new Promise<void>((letGo) => held.push(letGo))
     await route.continue()
   })

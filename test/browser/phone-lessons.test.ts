@@ -2,7 +2,7 @@
 import type { Locator } from '@playwright/test'
 import { fillFigures } from '../../src/lessons/lesson-text.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { combinations } from '../support/sample.ts'
 import { expect, test, waitForTypeface } from './fixture.ts'
@@ -55,7 +55,7 @@ for (const language of LANGUAGES)
     for (const [{ name, load }] of lessons)
       test(`"${name}" is answered with the picture in view, and no result moves it`, async ({ page }) => {
         const [{ questions }, texts] = await load()
-        const t = await loadAllMessages(language)
+        const t = await loadMessages(language)
         const stage = page.locator('main')
         const prime = page.locator('.lesson-foot .prime')
         const scene = page.locator('.lesson-scene')

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readCustomLesson } from '../../src/app/lessons/custom/custom-lesson.ts'
 import { describeError } from '../../src/formats/describe-error.ts'
-import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { zh } from '../../src/locales/zh.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { contentOf, errorOf, read, sentenceOf } from '../support/files.ts'
 
@@ -27,8 +27,7 @@ test.each([
 ])('bare ticks under a preset whose ticks have changed get a warning: %j', (file, path, formerMs) => {
   const { warnings } = contentOf(file)
   expect(warnings).toMatchObject([{ values: { path, formerMs, currentMs: formerMs / 10 } }])
-  for (const messages of [undefined, zhLazy])
-    expect(sentenceOf(warnings[0], messages)).toContain('"rules": 6')
+  for (const messages of [undefined, zh]) expect(sentenceOf(warnings[0], messages)).toContain('"rules": 6')
   for (const rules of [6, 7]) expect(contentOf({ rules, ...file }).warnings).toEqual([])
 })
 
@@ -87,7 +86,7 @@ test.each([
   ['scenario', mixedLatency],
   ['plan', { measure: 'calm', scenario: mixedLatency, across: { name: 'nodes', values: [5] } }],
 ])('the error of a %s that is valid only under edition 6 names the fix', (kind, file) => {
-  for (const sentence of [errorOf(file), errorOf(file, zhLazy), describeError(read(file).error)])
+  for (const sentence of [errorOf(file), errorOf(file, zh), describeError(read(file).error)])
     expect(sentence).toContain('"rules": 6')
   expect(contentOf({ rules: 6, ...file }).kind).toBe(kind)
   expect(errorOf({ rules: 7, ...file })).not.toMatch(/accepted|"rules"/)

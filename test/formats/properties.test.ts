@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
 import { describeError } from '../../src/formats/describe-error.ts'
 import { simulate } from '../../src/index.ts'
-import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { zh } from '../../src/locales/zh.ts'
 import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import type { Parameter } from '../../src/sim/core/parameter.ts'
 import { createRng, type Rng } from '../../src/sim/core/rng.ts'
@@ -228,7 +228,7 @@ slowTest('a damaged file opens or gets a whole sentence in each language', { tim
     const result = read(input)
     for (const error of result.ok ? result.value.warnings : [result.error]) {
       codes.add(error.code)
-      for (const sentence of [sentenceOf(error), sentenceOf(error, zhLazy), describeError(error)])
+      for (const sentence of [sentenceOf(error), sentenceOf(error, zh), describeError(error)])
         expect(sentence, String(input)).toMatch(
           /^(?!.*(undefined|NaN|\[object|input is not valid)).{4,900}[.?。？]$/s,
         )

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { inProject } from '../../scripts/project.mjs'
 import { readCustomLesson } from '../../src/app/lessons/custom/custom-lesson.ts'
-import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { zh } from '../../src/locales/zh.ts'
 import { parseRunFile } from '../../src/session/share/file.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { contentOf, errorOf, sample, sampleJson, sentenceOf } from '../support/files.ts'
@@ -176,7 +176,7 @@ describe('lessons', () => {
     expect(errorOf(sample('l-third-bad'))).toBe(
       'In question 3, form.right: There is no answer “2”. Give its text, or its position from 0 to 1: the first is 0.',
     )
-    expect(errorOf(sample('l-third-bad'), zhLazy)).toMatch(/^第 3 题，form\.right：没有“2”这个选项。/)
+    expect(errorOf(sample('l-third-bad'), zh)).toMatch(/^第 3 题，form\.right：没有“2”这个选项。/)
   })
 
   test('the right answer can be given by its text', () => {

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import type { Scope } from '../../src/model/history.ts'
 import {
   describeAgainstTheory,
@@ -116,7 +116,7 @@ async function spaceTimeOf({ scenario, cursorTick, member, stamp }: Sight): Prom
 
 /** Renders a component in English. */
 function inEnglish(part: ReactNode): string {
-  return renderToStaticMarkup(<MessagesContext value={enLazy}>{part}</MessagesContext>)
+  return renderToStaticMarkup(<MessagesContext value={en}>{part}</MessagesContext>)
 }
 
 function spreadOf(sight: Sight): string {
@@ -136,9 +136,9 @@ function spreadOf(sight: Sight): string {
     })
     const nodes = scenario.nodes
     const label = checkTiming.theory
-      ? describeAgainstTheory(curve, checkTiming.theory, enLazy)
-      : enLazy.spread.heading
-    parts.push(`<p>${describeApplicability(checkTiming, enLazy)}</p>`)
+      ? describeAgainstTheory(curve, checkTiming.theory, en)
+      : en.spread.heading
+    parts.push(`<p>${describeApplicability(checkTiming, en)}</p>`)
     parts.push(
       inEnglish(
         <CurveChart

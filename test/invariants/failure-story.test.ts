@@ -1,7 +1,7 @@
 /** Under random faults, all that the page states about failures matches an independent count from the events. */
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import { enLazy as t } from '../../src/locales/en-lazy.ts'
+import { en as t } from '../../src/locales/en.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { outagesAt } from '../../src/sim/trace/queries/outages.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import { unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
@@ -22,7 +22,7 @@ describe('a malicious script', () => {
     const diagnostic = unpackDiagnostic(crash?.message ?? '')
     expect(diagnostic).not.toBeNull()
     if (diagnostic === null) return
-    for (const format of [enLazy.code.diagnostic, inChinese])
+    for (const format of [en.code.diagnostic, inChinese])
       expect(format(diagnostic).replaceAll(/`[^`]*`/g, '')).not.toMatch(/undefined|NaN/)
     expect(engine.crashes).toHaveLength(1)
     expect(crash).toMatchObject({ nodes: [2], tick: 0 })

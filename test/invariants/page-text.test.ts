@@ -3,7 +3,7 @@
  * sentence is checked against an independent reader of the trace. Planted falsehoods are caught.
  */
 import { describe, expect } from 'vitest'
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import type { Messages } from '../../src/locales/index.ts'
 import type { Run } from '../../src/session/session.ts'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/sim/core/belief.ts'
@@ -29,7 +29,7 @@ describe('the page’s statements are true after every round of any run', () => 
       async (one) => {
         for await (const { round, run, witness } of momentsOf(one))
           for (const { name, says, should } of textChecksFor(run.protocol))
-            expect(says(run, enLazy), `${name}, after ${round} rounds`).toEqual(should(witness, run, enLazy))
+            expect(says(run, en), `${name}, after ${round} rounds`).toEqual(should(witness, run, en))
       },
       20 * TIMEOUT_MS,
     )
@@ -54,7 +54,7 @@ const inFrame = (spoil: (frame: Frame, run: Run) => void): Lie => ({
 const mistaking = (one: number, other: number): Lie =>
   inFrame(({ beliefs }) => beliefs.set(beliefs.map((belief) => (belief === one ? other : belief))))
 
-const truth = enLazy.clusterStatus
+const truth = en.clusterStatus
 const inTruth = (lie: Partial<typeof truth>): Lie => ({
   t: () => ({ clusterStatus: { ...truth, ...lie } }),
 })
@@ -132,16 +132,16 @@ slowTest(
     const free = new Set(Object.keys(LIES))
     for await (const { run, witness, round } of momentsOf(EVENTFUL)) {
       if (free.size === 0) break
-      const should = TEXT_CHECKS.map((one) => one.should(witness, run, enLazy))
+      const should = TEXT_CHECKS.map((one) => one.should(witness, run, en))
       const isSo = (shown: Run, t: Messages): boolean =>
         TEXT_CHECKS.every(({ says }, i) => JSON.stringify(says(shown, t)) === JSON.stringify(should[i]))
       TEXT_CHECKS.forEach((one, i) => {
-        expect(one.says({ ...run }, enLazy), `${one.name}, after ${round} rounds`).toEqual(should[i])
+        expect(one.says({ ...run }, en), `${one.name}, after ${round} rounds`).toEqual(should[i])
       })
       for (const name of free) {
         const lie = LIES[name] as Lie
         const shown: Run = { ...run, ...lie.run?.(run) }
-        if (!isSo(shown, { ...enLazy, ...lie.t?.(enLazy) })) free.delete(name)
+        if (!isSo(shown, { ...en, ...lie.t?.(en) })) free.delete(name)
       }
     }
     expect([...free]).toEqual([])

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { attemptOf, controlRunOf, judge } from '../../src/lessons/challenges/judge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
 import { fillFigures } from '../../src/lessons/lesson-text.ts'
-import { enLazy } from '../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { en } from '../../src/locales/en.ts'
+import { zh } from '../../src/locales/zh.ts'
 import { isFailed, LIVE } from '../../src/sim/core/belief.ts'
 import { createRng, pickSome } from '../../src/sim/core/rng.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
@@ -60,7 +60,7 @@ const STATED_BELIEFS = {
 }
 
 function expectTrue(name, { condition, tick, figures }, { trace }) {
-  for (const t of [enLazy, zhLazy])
+  for (const t of [en, zh])
     expect(fillFigures(t.challengeMessages[name].misses[condition] ?? '', figures, t), condition).toMatch(
       /^[^{}]+$/,
     )

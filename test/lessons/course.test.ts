@@ -8,7 +8,7 @@ import type { Lesson } from '../../src/lessons/lesson.ts'
 import { LAB, LECTURE, loadLecture, minutesOf, PLANS } from '../../src/lessons/plans.ts'
 import { CHAPTERS, LESSONS } from '../../src/lessons/registry.ts'
 import { TASKS } from '../../src/lessons/tasks.ts'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 
 const loaded = new Map(
@@ -62,7 +62,7 @@ test('no chapter is empty', () => {
 })
 
 test('the manual lists the lessons with their numbers, titles and minutes', async () => {
-  const { lessonTitles } = await loadAllMessages('en')
+  const { lessonTitles } = await loadMessages('en')
   const manual = readFileSync(new URL('../../docs/lessons.md', import.meta.url), 'utf8')
   expect(manual.match(/^\| \d+\.\d+ .*\|/gm)).toEqual(
     LESSONS.map(
@@ -94,7 +94,7 @@ test('the lab keeps to chapter 2, as its handout says', () => {
 })
 
 describe.each(LANGUAGES)('in %s', async (language) => {
-  const messages = await loadAllMessages(language)
+  const messages = await loadMessages(language)
 
   test('every chapter and all practice have a title', () => {
     expect(Object.keys(messages.course.chapters)).toEqual(namesOf(CHAPTERS))

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { lessonsAsGift, worksheetsAsGift } from '../../src/cli/gift.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { enQuiz } from '../../src/locales/en/quiz.ts'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 import { zhQuiz } from '../../src/locales/zh/quiz.ts'
 import { slowTest } from '../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
@@ -61,7 +61,7 @@ test.each(questions.filter(({ question }) => question.accepted))(
 
 slowTest('the export accepts the right numbers and no expected mistake, and links to each run', async () => {
   const exported = (await lessonsAsGift('en', new URL('https://example.org/gossip/#old'))).split('\n\n')
-  const { lessonTitles } = await loadAllMessages('en')
+  const { lessonTitles } = await loadMessages('en')
   const asked = questions.filter(({ question }) => question.form.kind !== 'curve')
   expect(exported).toHaveLength(asked.length)
   for (const [index, { id, name, at }] of asked.entries()) {

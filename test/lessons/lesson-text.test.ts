@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { keepUnits, type LessonText } from '../../src/lessons/lesson-text.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 
 const MAX_WORDS = { en: 20, zh: 45 } as const
@@ -45,7 +45,7 @@ for (const { name, load, minutes } of LESSONS)
       const text = words[language]
 
       test(`has a title and all its texts in ${language}`, async () => {
-        expect((await loadAllMessages(language)).lessonTitles[name]?.title).toBeTruthy()
+        expect((await loadMessages(language)).lessonTitles[name]?.title).toBeTruthy()
         expect(text.questions).toHaveLength(questions.length)
         expect(textsOf(text).filter((text) => text.trim() === '')).toEqual([])
         for (const [at, { form, mistakes }] of questions.entries()) {
@@ -74,7 +74,7 @@ for (const { name, load, minutes } of LESSONS)
 
 test('the introduction links to the first lesson by its title', async () => {
   for (const language of LANGUAGES) {
-    const { intro, lessonTitles } = await loadAllMessages(language)
+    const { intro, lessonTitles } = await loadMessages(language)
     expect(intro.lesson).toBe(lessonTitles.rumour?.title)
   }
 })

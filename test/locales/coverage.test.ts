@@ -1,6 +1,6 @@
 /** Every registered protocol, fault, view and export has its messages in every language. */
 import { describe, expect, test } from 'vitest'
-import { loadAllMessages, type Messages } from '../../src/locales/index.ts'
+import { loadMessages, type Messages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { EXPORTS } from '../../src/session/exports/registry.ts'
 import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
@@ -77,23 +77,23 @@ function ofFault({ kind, fields }: Fault, language: string, t: Messages): string
 
 describe.each(LANGUAGES)('in %s', (language) => {
   test('every protocol has its messages', async () => {
-    const t = await loadAllMessages(language)
+    const t = await loadMessages(language)
     expect(DECLARATIONS.flatMap((declaration) => ofProtocol(declaration, language, t))).toEqual([])
   })
 
   test('every fault has its messages', async () => {
-    const t = await loadAllMessages(language)
+    const t = await loadMessages(language)
     expect(FAULTS.flatMap((fault) => ofFault(fault, language, t))).toEqual([])
   })
 
   test('every view and every export has a name', async () => {
-    const t = await loadAllMessages(language)
+    const t = await loadMessages(language)
     expect(lacking(language, 'the view', t.views.names, namesOf(VIEWS))).toEqual([])
     expect(lacking(language, 'the export', t.exports, namesOf(EXPORTS))).toEqual([])
   })
 
   test('a missing message is reported by name', async () => {
-    const t = await loadAllMessages(language)
+    const t = await loadMessages(language)
     const [first] = FAULTS
     const [protocol] = DECLARATIONS
     expect(ofFault({ ...(first as Fault), kind: 'no-fault' }, language, t)).toEqual([

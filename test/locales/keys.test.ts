@@ -1,6 +1,6 @@
 /** What the compiler cannot check: the keys of tables that are typed by name, and keys that replace each other. */
 import { expect, test } from 'vitest'
-import { loadAllMessages, loadMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 
 const isTable = (value: unknown): value is object =>
@@ -15,15 +15,7 @@ const keysOf = (messages: object, prefix = ''): string[] =>
 test.each(LANGUAGES.filter((language) => language !== 'en'))(
   '%s has the same keys as English',
   async (language) => {
-    const english = keysOf(await loadAllMessages('en'))
-    expect(keysOf(await loadAllMessages(language)).sort()).toEqual(english.sort())
+    const english = keysOf(await loadMessages('en'))
+    expect(keysOf(await loadMessages(language)).sort()).toEqual(english.sort())
   },
 )
-
-test.each(LANGUAGES)('no message of the opening page is replaced by a later one in %s', async (language) => {
-  const all = new Map(Object.entries(await loadAllMessages(language)))
-  const replaced = Object.entries(await loadMessages(language)).filter(
-    ([key, value]) => all.get(key) !== value,
-  )
-  expect(replaced.map(([key]) => key)).toEqual([])
-})

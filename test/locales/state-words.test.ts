@@ -1,7 +1,7 @@
 /** Chinese has one word for each state of a node, and keeps what happened apart from what others conclude. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 
 // Many messages are functions, so their source is searched.
 const lines = readdirSync('src', { recursive: true, encoding: 'utf8' })
@@ -16,7 +16,7 @@ const lines = readdirSync('src', { recursive: true, encoding: 'utf8' })
 const linesWith = (pattern: RegExp) => lines.filter(({ text }) => pattern.test(text))
 
 test('the states have their standard names', async () => {
-  const { beliefs, ends } = await loadAllMessages('zh')
+  const { beliefs, ends } = await loadMessages('zh')
   expect(beliefs).toMatchObject({ live: '存活', stale: '过期', suspect: '可疑', dead: '失效' })
   expect(ends).toMatchObject({ killed: '被终止', crashed: '崩溃' })
 })

@@ -1,6 +1,6 @@
 /** A result that is true but surprising says why, and only when that cause is at work. */
 import { expect, test } from 'vitest'
-import { enLazy as t } from '../../src/locales/en-lazy.ts'
+import { en as t } from '../../src/locales/en.ts'
 import { graphCaption } from '../../src/model/traced/caption.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import { type TimelineMark, timelineMarks } from '../../src/model/timeline-marks.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
 import { layoutMarks, type MarkConstraints, type PlacedMark } from '../../src/views/timeline/mark-layout.ts'
@@ -31,7 +31,7 @@ describe('marks on the timeline', () => {
     const actions = [20, 20, 20, 30].map((at, node) => ({ at, kind: 'kill', node }))
     const scenario = scenarioOf({ nodes: 6, actions })
     const kills = clusterEventsOf(traceOf(scenario, play(scenario, 4))).filter(({ kind }) => kind === 'down')
-    expect(timelineMarks(kills, enLazy).map(({ text }) => text)).toEqual(['3 nodes killed', 'n3 killed'])
+    expect(timelineMarks(kills, en).map(({ text }) => text)).toEqual(['3 nodes killed', 'n3 killed'])
   })
 
   test('are all placed before any gets a label', () => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { baselineOf, rerunWithBaseline } from '../../src/app/playground/controls/baseline.ts'
 import { withProtocol, withSetting } from '../../src/app/playground/controls/changes.ts'
 import { adaptActions, settingsDraftOf } from '../../src/app/playground/settings/settings-draft.ts'
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import { describeActions } from '../../src/model/describe-actions.ts'
 import { droppedActions } from '../../src/session/dropped-actions.ts'
 import { drawAt, openLocalRun, stateOf } from '../support/open-run.ts'
@@ -11,8 +11,7 @@ import file from './calls-then-kill.json' with { type: 'json' }
 
 const { rules: _, ...raw } = file
 const scenario = scenarioOf(raw)
-const droppedIn = (run) =>
-  describeActions(droppedActions(run.store.get(), run.registry), scenario.params, enLazy)
+const droppedIn = (run) => describeActions(droppedActions(run.store.get(), run.registry), scenario.params, en)
 
 test('SWIM drops the chosen calls, shows no earlier figures, and Undo restores the calls', async () => {
   const run = openLocalRun(scenario)

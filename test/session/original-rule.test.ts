@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { enLazy as t } from '../../src/locales/en-lazy.ts'
+import { en as t } from '../../src/locales/en.ts'
 import { isStorm, stormRounds } from '../../src/model/storm.ts'
 import { graphCaption } from '../../src/model/traced/caption.ts'
 import { STORM_DEMONSTRATION } from '../../src/session/original-rule.ts'

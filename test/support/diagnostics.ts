@@ -1,7 +1,7 @@
 /** Formats the diagnostics of a script. */
 
-import { enLazy } from '../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../src/locales/zh-lazy.ts'
+import { en } from '../../src/locales/en.ts'
+import { zh } from '../../src/locales/zh.ts'
 import { type Diagnostic, unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
 import { compile } from '../../src/sim/script/program.ts'
@@ -32,7 +32,7 @@ export function diagnosticsOf(text: string): readonly Diagnostic[] {
 
 /** Returns the diagnostics of some lines placed in the start function. */
 export function messagesOf(lines: string): readonly string[] {
-  return diagnosticsOf(`${HEAD}function start() {\n${lines}\n}`).map(enLazy.code.diagnostic)
+  return diagnosticsOf(`${HEAD}function start() {\n${lines}\n}`).map(en.code.diagnostic)
 }
 
-export const inChinese = zhLazy.code.diagnostic
+export const inChinese = zh.code.diagnostic

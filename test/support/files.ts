@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { inProject } from '../../scripts/project.mjs'
 import { ALL_KINDS, type Content, readFile } from '../../src/formats/reader.ts'
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import type { InputError, Result } from '../../src/sim/core/result.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { VIEW_NAMES } from '../../src/views/registry.ts'
@@ -15,7 +15,7 @@ export function read(input: unknown): Result<Content> {
   return readFile(input, ALL_KINDS, { registry: LOCAL_REGISTRY, views: VIEW_NAMES })
 }
 
-export const sentenceOf = ({ code, values }: InputError, messages = enLazy): string =>
+export const sentenceOf = ({ code, values }: InputError, messages = en): string =>
   messages.errors[code](values)
 
 /** Returns the content, or throws the error's sentence. */
@@ -26,7 +26,7 @@ export function contentOf(input: unknown): Content {
 }
 
 /** Returns the sentence with which the page rejects the input. */
-export function errorOf(input: unknown, messages = enLazy): string {
+export function errorOf(input: unknown, messages = en): string {
   const content = read(input)
   return content.ok ? 'accepted' : sentenceOf(content.error, messages)
 }

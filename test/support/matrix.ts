@@ -1,4 +1,4 @@
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import { type Cluster, isDown } from '../../src/model/cluster.ts'
 import { type Pairs, readPairs } from '../../src/model/pairs.ts'
 import { readCluster } from '../../src/model/read.ts'
@@ -7,7 +7,7 @@ import { type MatrixSort, sortAxes } from '../../src/views/matrix/axes.ts'
 
 /** Reads a run as the matrix view does. */
 export function readMatrix(run: Run, sort: MatrixSort = 'id') {
-  const cluster = readCluster(run, enLazy) as Cluster
-  const pairs = readPairs(run, cluster, enLazy) as Pairs
-  return { cluster, pairs, t: enLazy, axes: sortAxes(pairs, sort, (node) => isDown(cluster, node)) }
+  const cluster = readCluster(run, en) as Cluster
+  const pairs = readPairs(run, cluster, en) as Pairs
+  return { cluster, pairs, t: en, axes: sortAxes(pairs, sort, (node) => isDown(cluster, node)) }
 }

@@ -1,4 +1,4 @@
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import { describeStatus } from '../../src/model/sampled/status.ts'
 import { ABSENT, LIVE } from '../../src/sim/core/belief.ts'
 import { scenarioDeclaration } from '../../src/sim/core/custom-protocol.ts'
@@ -51,6 +51,6 @@ export function sampleRounds(raw: object, member: number, rounds: number) {
       protocol,
       frame: emptyFrame(scenario.nodes),
     }
-    return { ...source, now: current, status: () => describeStatus(source, current, enLazy).join(' ') }
+    return { ...source, now: current, status: () => describeStatus(source, current, en).join(' ') }
   }
 }

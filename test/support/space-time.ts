@@ -1,4 +1,4 @@
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import type { Scope } from '../../src/model/history.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { tracedHistory } from '../../src/model/traced/history.ts'
@@ -18,7 +18,7 @@ export const PHONE = { width: 374, height: 345 }
 /** Draws the space–time diagram at the cursor, in its default range. */
 export function drawSpaceTime(
   run: Run,
-  { size = LAPTOP, scope = 'member' as Scope, t = enLazy, textScale = 1 } = {},
+  { size = LAPTOP, scope = 'member' as Scope, t = en, textScale = 1 } = {},
 ) {
   run.player.draw(0, false)
   const history = tracedHistory(run, t, run, null, scope)

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { enLazy } from '../../src/locales/en-lazy.ts'
+import { en } from '../../src/locales/en.ts'
 import { type Axis, layoutChart, logAxisFromZero } from '../../src/ui/chart/layout.ts'
 import { type Target, targetAfterKey, targetAt } from '../../src/ui/chart/navigation.ts'
 import { seriesStyle } from '../../src/ui/chart/series.tsx'
 
 const UNIT: Axis = { domain: [0, 1] }
-const layoutOf = (x: Axis, y: Axis, width = 600) => layoutChart({ width, height: 260, x, y }, enLazy.format)
+const layoutOf = (x: Axis, y: Axis, width = 600) => layoutChart({ width, height: 260, x, y }, en.format)
 const labelsOf = (y: Axis) => layoutOf(UNIT, y).yTicks.map(({ text }) => text.replace('\u00a0', ' '))
 
 test('a linear axis has round ticks and covers all values', () => {
@@ -22,7 +22,7 @@ test('times are labelled in one unit, ms or s', () => {
 })
 
 test('a logarithmic axis puts zero on the baseline, below all other values', () => {
-  const axis = logAxisFromZero([0, 0.02, 30], enLazy.format.brief)
+  const axis = logAxisFromZero([0, 0.02, 30], en.format.brief)
   expect(labelsOf(axis)).toEqual(['0', '0.01', '0.1', '1', '10', '100'])
   const { y, top, bottom } = layoutOf(UNIT, axis)
   expect([y(0), y(1e-9), y(100)]).toEqual([bottom, bottom, top])

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { loadAllMessages } from '../../src/locales/index.ts'
+import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
 import { splitAtTerms } from '../../src/ui/explained.tsx'
 
 const explained = async (text: string) => {
-  const { glossary } = await loadAllMessages('en')
+  const { glossary } = await loadMessages('en')
   return splitAtTerms(text, Object.values(glossary)).filter(({ term }) => term !== null)
 }
 
 describe('the glossary', () => {
   test.each(LANGUAGES)('finds each of its terms in a sentence, in %s', async (language) => {
-    const { glossary } = await loadAllMessages(language)
+    const { glossary } = await loadMessages(language)
     for (const { word, means } of Object.values(glossary).filter(({ finds }) => finds !== undefined)) {
       const parts = splitAtTerms(`${word}: ${means}`, Object.values(glossary))
       expect(parts[0]?.term?.word).toBe(word)

@@ -1,7 +1,7 @@
 /** The caption, the figures, the status and the properties agree, also off the path of a single kill. */
 import { expect, test, vi } from 'vitest'
 import { watchRun } from '../../src/app/embed/watch-run.ts'
-import { enLazy as t } from '../../src/locales/en-lazy.ts'
+import { en as t } from '../../src/locales/en.ts'
 import { describedEvents } from '../../src/model/simulated/seen-events.ts'
 import { timelineMarks } from '../../src/model/timeline-marks.ts'
 import { graphCaption } from '../../src/model/traced/caption.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { enLazy as t } from '../../src/locales/en-lazy.ts'
+import { en as t } from '../../src/locales/en.ts'
 import { wrongVerdict } from '../../src/model/cluster.ts'
 import { eventIcon } from '../../src/model/simulated/event-filter.ts'
 import { describedEvents } from '../../src/model/simulated/seen-events.ts'

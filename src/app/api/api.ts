@@ -40,8 +40,8 @@ const NEEDS_WORKERS: readonly (keyof Playground)[] = ['load', 'step', 'play', 's
 
 const lacksWorkers = (): boolean => failedDownloads.get().some(({ kind }) => kind === 'cluster')
 
-/** Creates the API. `fetchMessages` loads the messages in the page's current language. */
-export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Playground {
+/** Creates the API. `getMessages` returns the messages in the page's current language. */
+export function createApi(run: Run, getMessages: () => Messages): Playground {
   let reader: typeof Reader
   let readerLoad: Promise<void> | null = null
   const loadReader = async (): Promise<void> => {
@@ -52,7 +52,7 @@ export function createApi(run: Run, fetchMessages: () => Promise<Messages>): Pla
   }
   const unwrap = async <T>(result: Result<T>): Promise<T> => {
     if (result.ok) return result.value
-    const { errors } = await fetchMessages()
+    const { errors } = getMessages()
     throw new Error(errors[result.error.code](result.error.values))
   }
   /** Rejects a call that needs the cluster if the cluster has failed. */

@@ -10,18 +10,18 @@ import type { TabSnapshot } from './session-snapshot.ts'
 import { openLinkedRuns, syncUrl } from './url-sync.ts'
 
 interface BrowserSetup {
-  /** Loads the messages in the page's current language. */
-  fetchMessages(): Promise<Messages>
+  /** Returns the messages in the page's current language. */
+  getMessages(): Messages
   /** The snapshot for the address at which the page was loaded. */
   readonly snapshot: TabSnapshot | null
 }
 
 /** Starts focus, touch and print handling, URL sync, session restore and embedding. */
-export function setUpBrowser(run: Run, { fetchMessages, snapshot }: BrowserSetup): void {
+export function setUpBrowser(run: Run, { getMessages, snapshot }: BrowserSetup): void {
   keepFocusInPage()
   ignoreSwipesOverSliders()
   setUpPrinting()
   syncUrl(run, setUpSessionRestore(run, snapshot))
   openLinkedRuns(run)
-  listenToHost(run, window.playground, fetchMessages)
+  listenToHost(run, window.playground, getMessages)
 }

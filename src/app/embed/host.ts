@@ -17,7 +17,7 @@ const MAX_LISTENERS = 8
 const RETRY_WINDOW_MS = 2000
 
 /** Starts listening for a host page. */
-export function listenToHost(run: Run, api: Playground, fetchMessages: () => Promise<Messages>): void {
+export function listenToHost(run: Run, api: Playground, getMessages: () => Messages): void {
   const listeners: MessagePort[] = []
   // A busy page answers a whole backlog of retries at once, and a host keeps the first or the last of those
   // ports. The ones in between are spare.
@@ -45,7 +45,7 @@ export function listenToHost(run: Run, api: Playground, fetchMessages: () => Pro
     if (request === null) return
     const { id, command, args } = request
     try {
-      if (!Object.hasOwn(api, command)) throw new Error((await fetchMessages()).embed.noCommand(command))
+      if (!Object.hasOwn(api, command)) throw new Error(getMessages().embed.noCommand(command))
       const call = api[command as keyof Playground] as (...all: readonly unknown[]) => Promise<unknown>
       port.postMessage({ id, answer: await call(...args) })
     } catch (error) {

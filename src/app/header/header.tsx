@@ -7,7 +7,7 @@ import { retryDownloads } from '../../session/downloads.ts'
 import type { Session, SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { PHONE } from '../../ui/layouts.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { ignoreSecondClick } from '../../ui/slips.ts'
 import { useMedia } from '../../ui/use-media.ts'
@@ -33,7 +33,7 @@ interface Props {
 
 /** The header of every page. Only the playground has the controls of the run. */
 export function Header({ run, openSettings, openHelp }: Props) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const isCompact = useMedia(PHONE)
   const { replay, simulation } = useShown(run)
   const isPlayground = useStore(route, ({ page }) => page === 'playground')
@@ -76,7 +76,7 @@ export function Header({ run, openSettings, openHelp }: Props) {
 }
 
 function StartOver({ run }: SessionProps) {
-  const { header } = useOpeningMessages()
+  const { header } = useMessages()
   const press = async (button: HTMLElement): Promise<void> => {
     button.closest<HTMLElement>('[popover]')?.hidePopover()
     const wasInLesson = route.get().lesson !== null
@@ -105,7 +105,7 @@ function StartOver({ run }: SessionProps) {
 
 /** The links to the three pages. A lesson runs in the playground but belongs to Lessons. */
 function Navigation() {
-  const { pages, header } = useOpeningMessages()
+  const { pages, header } = useMessages()
   const current = useStore(route, ({ page, lesson }) => (lesson === null ? page : 'lessons'))
   return (
     <nav className="navigation" aria-label={header.pages}>
@@ -133,7 +133,7 @@ interface PageMenuProps {
 
 /** The menu for language, theme and help. */
 function PageMenu({ run, openHelp, children }: PageMenuProps) {
-  const { language, header } = useOpeningMessages()
+  const { language, header } = useMessages()
   const [{ theme }, prefer] = usePreferences()
   const id = useId()
   useEffect(() => route.watch(() => document.getElementById(id)?.hidePopover()), [id])

@@ -4,7 +4,7 @@ import { useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD } from '../../ui/layouts.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { addNode } from '../playground/commands.ts'
 import { MANY_NODES, offerSuggestion } from '../playground/guide/guide-state.ts'
@@ -15,7 +15,7 @@ const PHONE_SIZES = [5, 12, 64, 1024]
 
 /** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
 export function SizePresets({ run, onChoose }: RunProps & { onChoose(): void }) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const nodes = useRun(run, (state) => state.wantedScenario.nodes)
   const sizes = useMedia(MAX_WIDTH_MD) ? PHONE_SIZES : SIZES
   return (

@@ -1,14 +1,14 @@
 /** The one notice for all of the page's files that failed to download. */
 import { useEffect } from 'react'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useStore } from '../../ui/use-store.ts'
 import './notices.css'
 
 /** Says what is missing. A modal dialog that starts downloads needs its own copy, because it blocks the page's. */
 export function DownloadNotice() {
-  const { later } = useOpeningMessages()
+  const { later } = useMessages()
   const failure = useStore(failedDownloads, (failures) => failures.at(-1))
   if (!failure) return null
   const text = failure.thrown === undefined ? later.notDownloaded[failure.kind] : later.threw(failure.thrown)

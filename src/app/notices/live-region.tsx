@@ -5,7 +5,7 @@ import { useEventFeed } from '../../model/simulated/event-feed.ts'
 import { useChanges, usePlayer } from '../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { Announcement } from '../../ui/announcement.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { useStore } from '../../ui/use-store.ts'
 import { createNarrator, motionOf } from './narrator.ts'
@@ -20,7 +20,7 @@ const PROMPT_DELAY_MS = 750
 
 /** Announces a step once, at its end, with its events and caption. During playback it leaves out the caption. */
 export function LiveRegion({ run }: RunProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   useChanges(run)
   const feed = useEventFeed(run)
   const [{ text, serial }, setAnnouncement] = useState({ text: '', serial: 0 })
@@ -71,7 +71,7 @@ export function LiveRegion({ run }: RunProps) {
 
 /** An incident announces its own events, but only at rest, so Play would get no answer. */
 export function ReplayLiveRegion({ run }: SessionProps) {
-  const { transport } = useOpeningMessages()
+  const { transport } = useMessages()
   const playing = useStore(run.controls.store, (state) => state.playing)
   const backward = useStore(run.controls.store, (state) => state.backward)
   return (

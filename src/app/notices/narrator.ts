@@ -1,5 +1,5 @@
 /** Decides what a screen reader is told about a run, given what it has been told already. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { readCluster } from '../../model/read.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import type { EventFeed } from '../../model/simulated/event-feed.ts'
@@ -20,7 +20,7 @@ interface Shown {
   readonly feed: EventFeed
   readonly tick: number
   readonly prompt: Prompt
-  readonly t: OpeningMessages
+  readonly t: Messages
 }
 
 /** Creates a function that returns what is new since its last call, which may be nothing. */
@@ -47,7 +47,7 @@ export function createNarrator(run: Run): (shown: Shown) => string {
   }
 }
 
-function describePosition(run: Run, t: OpeningMessages): string {
+function describePosition(run: Run, t: Messages): string {
   const timeBase = runTimeBase(run)
   const { tick } = run.frame
   return t.happened.joined([t.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))])

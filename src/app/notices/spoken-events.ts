@@ -1,5 +1,5 @@
 /** Chooses the events that are worth saying aloud, so that a detection is heard once. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { stepAtCursor } from '../../model/simulated/current-step.ts'
 import type { EventFeed } from '../../model/simulated/event-feed.ts'
 import type { Run } from '../../session/session.ts'
@@ -57,7 +57,7 @@ export function isInCaption(run: Run, event: LogEvent): boolean {
 export function describeEvents(
   { lines, describe }: EventFeed,
   events: readonly LogEvent[],
-  t: OpeningMessages,
+  t: Messages,
 ): string {
   const ranked = lines(events).toSorted(([a], [b]) => RANKS[a.kind] - RANKS[b.kind])
   const clauses = ranked.slice(0, MAX_SENTENCES).map(describe)

@@ -9,7 +9,7 @@ import type { Run, RunProps } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -109,7 +109,7 @@ function differsFromSubject(run: Run): boolean {
 
 function SubjectHeading({ run }: RunProps) {
   useChanges(run)
-  const { about } = useOpeningMessages().controls.figures
+  const { about } = useMessages().controls.figures
   const { kind, member } = subjectOf(run)
   return (
     <h2 className="subject-heading">
@@ -152,7 +152,7 @@ function Evidence({ run }: RunProps) {
  * text may refer to them.
  */
 function Background({ run }: RunProps) {
-  const { clusterStatus, views } = useOpeningMessages()
+  const { clusterStatus, views } = useMessages()
   const isShort = useMedia(MAX_HEIGHT_XL)
   const isOpen = useViewState(run, isEmbedded) || !isShort
   return (

@@ -4,7 +4,7 @@ import { type ReactElement, useEffect, useState } from 'react'
 import { useShown } from '../../model/use-run.ts'
 import type { Session } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { TradeOffFigures } from './controls/trade-off-figures.tsx'
 import { RunPanel } from './run-panel.tsx'
@@ -20,7 +20,7 @@ interface Props {
 
 /** Shows a lesson, or else what is open: a run or an incident. On a phone it can be expanded. */
 export function SidePanel({ run, lesson }: Props) {
-  const { panel } = useOpeningMessages()
+  const { panel } = useMessages()
   const [isExpanded, setExpanded] = useState(false)
   const { replay, simulation } = useShown(run)
   // After an import the findings matter most, and the collapsed sheet has no room for them.

@@ -7,7 +7,7 @@ import { BASIC_TESTS, LAB_TESTS, type LabTest } from '../../experiments/grading/
 import type { OnProgress } from '../../experiments/progress.ts'
 import { TASKS } from '../../lessons/tasks.ts'
 import { enTasks } from '../../locales/en/code-tasks.ts'
-import { loadAllMessages } from '../../locales/index.ts'
+import { loadMessages } from '../../locales/index.ts'
 import { showControls } from '../../sim/core/control-characters.ts'
 import { findSubmissions } from '../class-folder.ts'
 import type { Context } from '../context.ts'
@@ -96,7 +96,7 @@ async function gradeFiles(
   context: Context,
   onProgress?: OnProgress,
 ): Promise<Row[]> {
-  const t = await loadAllMessages('en')
+  const t = await loadMessages('en')
   const threads = Math.min(jobs, files.length)
   const filename = context.workerFile
   // A thread that runs out of memory can end the whole process, so the scripts run in child processes.

@@ -11,14 +11,14 @@ import { probeFillsInterval, simulatedTimes } from '../../experiments/advisor/pl
 import { changedSettings, defaultSettings } from '../../experiments/advisor/systems.ts'
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { enTimeout } from '../../locales/en/timeout.ts'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { type Config, type ConfigError, type ConfigWarning, productName } from './read.ts'
 import { formatValue, writeConfig } from './write.ts'
 
-type Messages = ReturnType<typeof enTimeout> & Pick<OpeningMessages, 'controls' | 'format'>
+type AdviceMessages = ReturnType<typeof enTimeout> & Pick<Messages, 'controls' | 'format'>
 
-export function describeConfigError(error: ConfigError, { timeout: { errors } }: Messages): string {
+export function describeConfigError(error: ConfigError, { timeout: { errors } }: AdviceMessages): string {
   switch (error.code) {
     case 'too-long':
       return errors.tooLong(error.maximum)
@@ -52,13 +52,17 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
   }
 }
 
-export function describeConfigWarning(warning: ConfigWarning, { timeout }: Messages): string {
+export function describeConfigWarning(warning: ConfigWarning, { timeout }: AdviceMessages): string {
   if (warning.code === 'outside') return timeout.warnings.outside(warning.line, warning.wrapper)
   return timeout.warnings[warning.code](warning.line, 'setting' in warning ? warning.setting.key : '')
 }
 
 /** Names a candidate by the settings in which it differs from the current ones. */
-export function describeChange(one: CandidateResult, { current }: Advice, { timeout }: Messages): string {
+export function describeChange(
+  one: CandidateResult,
+  { current }: Advice,
+  { timeout }: AdviceMessages,
+): string {
   if (one === current) return timeout.current
   const { system, settings } = one
   const isOther = system !== current.system
@@ -76,7 +80,7 @@ const MS_PER_MINUTE = 60_000
 /** A figure and, if known, its interval. */
 export type Figure = readonly [value: string, interval: string]
 
-type FigureName = keyof Messages['timeout']['figures']
+type FigureName = keyof AdviceMessages['timeout']['figures']
 
 /** The rows for pauses and for missed failures appear only if there are any. */
 function figureNames({ question, results }: Advice): readonly FigureName[] {
@@ -92,17 +96,21 @@ function figureNames({ question, results }: Advice): readonly FigureName[] {
   ]
 }
 
-function timeoutOf({ scenario, protocol }: CandidateResult, messages: Messages) {
+function timeoutOf({ scenario, protocol }: CandidateResult, messages: AdviceMessages) {
   return describeTimeout(scenario, { protocols: [protocol] }, messages)
 }
 
-export function figureLabels(advice: Advice, messages: Messages): readonly string[] {
+export function figureLabels(advice: Advice, messages: AdviceMessages): readonly string[] {
   const timeouts = new Set(advice.results.flatMap((one) => timeoutOf(one, messages)?.label ?? []))
   return [...figureNames(advice).map((name) => messages.timeout.figures[name]), [...timeouts].join(' / ')]
 }
 
 /** Returns a candidate's figures, in the order of `figureLabels`. */
-export function describeFigures(one: CandidateResult, advice: Advice, messages: Messages): readonly Figure[] {
+export function describeFigures(
+  one: CandidateResult,
+  advice: Advice,
+  messages: AdviceMessages,
+): readonly Figure[] {
   const { timeout, format } = messages
   const figure = ({ mean, interval }: Estimate, write: (value: number) => string): Figure => [
     write(mean),
@@ -145,7 +153,7 @@ const NOTABLE_INCREASE = 1.02
 export function describeAdvice(
   advice: Advice,
   registry: Registry,
-  messages: Messages,
+  messages: AdviceMessages,
   config?: Config,
 ): Answer {
   const { timeout, format } = messages

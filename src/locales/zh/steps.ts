@@ -1,10 +1,10 @@
 /** The captions of single steps, in Chinese. */
 import type { Nodes } from '../en/steps.ts'
-import type { OpeningMessages } from '../en.ts'
+import type { Messages } from '../en.ts'
 import type { Format } from '../format.ts'
 import { MAX_NAMED, nodeName } from '../node-name.ts'
 
-export const zhSteps = ({ number }: Format): OpeningMessages['steps'] => {
+export const zhSteps = ({ number }: Format): Messages['steps'] => {
   const names = (nodes: Nodes): string =>
     nodes.length <= MAX_NAMED
       ? nodes.map(nodeName).join('、')

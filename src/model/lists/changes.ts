@@ -1,6 +1,6 @@
 /** Which rows of the member lists have changed, and which rows of a message are new to its receiver. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, UNKNOWN } from '../../sim/core/belief.ts'
 import { hasStamps } from '../../sim/core/holding.ts'
@@ -42,7 +42,7 @@ const roundStartFrame = createFrameReader()
  * Returns the rows changed so far in the round being drawn. On a round boundary, uses the round that just
  * ended.
  */
-export function changesInRound(run: Run, t: OpeningMessages, now: MemberLists): RowChanges {
+export function changesInRound(run: Run, t: Messages, now: MemberLists): RowChanges {
   const { trace } = run
   const round = Math.ceil(now.frame.tick / trace.ticksPerRound) - 1
   if (round < 0 || trace.missing({ from: round, to: round + 1 }) !== null) return NO_CHANGES

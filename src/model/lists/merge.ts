@@ -1,6 +1,6 @@
 /** Reads the merge shown when stepping by message: the message, and the lists of its sender and receiver. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
@@ -28,7 +28,7 @@ export function isSteppingMessages({ player }: Pick<Run, 'player'>): boolean {
  */
 export function mergeOf(
   run: Run,
-  t: OpeningMessages,
+  t: Messages,
   { kind, flight, part, after }: Happening,
   old: MemberLists,
   merged: MemberLists,

@@ -1,6 +1,6 @@
 /** Reads a frame's member lists, in the columns of the protocol's presenter. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { ABSENT, beliefName, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { MessageEntry } from '../../sim/core/round-details.ts'
@@ -15,7 +15,7 @@ import { idsUpTo, type MemberListRow, type MemberLists, NOT_LISTED, type StampAg
 /** Returns the member lists of a frame. Defaults to the frame being drawn. */
 export function readMemberLists(
   run: Run,
-  t: OpeningMessages,
+  t: Messages,
   frame: Frame = presenterFor(run.protocol).frameOf(run),
 ): MemberLists {
   const source = { run, frame, t }

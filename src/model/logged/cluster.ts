@@ -1,6 +1,6 @@
 /** Adapts a real cluster's logs to the read model. They hold some beliefs, few actual states and no messages. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
@@ -11,7 +11,7 @@ import { bandsOf } from '../presenters/metrics.ts'
 import { NO_VERDICTS } from '../verdicts.ts'
 import { beliefWords, describeLoggedCell, describeMember, drawnBelief, fullName } from './text.ts'
 
-export function readLoggedCluster(replay: Replay, t: OpeningMessages): Cluster {
+export function readLoggedCluster(replay: Replay, t: Messages): Cluster {
   const { frame, order, shortNames, states } = replay
   const { count, selected, playing } = replay.store.get()
   const focus = replay.focus ?? order[0] ?? 0

@@ -2,7 +2,7 @@
  * Adapts a real cluster's logged events for the event log. They are never grouped, because each one is
  * evidence.
  */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { countUpTo } from '../../session/incident/time-axis.ts'
 import { beliefName } from '../../sim/core/belief.ts'
@@ -11,7 +11,7 @@ import type { EventFilter, EventLine, EventSign, Events, StrokeKind } from '../e
 import { gapPlaces } from './axis.ts'
 import { describeEvent, drawnBelief, eventTime, involves } from './text.ts'
 
-export function loggedEvents(replay: Replay, selected: number | null, t: OpeningMessages): Events {
+export function loggedEvents(replay: Replay, selected: number | null, t: Messages): Events {
   const { axis, incident, order, shortNames, store } = replay
   const { list } = t.replay
   const eventAt = (index: number) => incident.events[index] as LoggedEvent
@@ -50,7 +50,7 @@ export function loggedEvents(replay: Replay, selected: number | null, t: Opening
 }
 
 /** Returns the event log's line for `incident.events[index]`. */
-export function loggedLine(replay: Replay, index: number, t: OpeningMessages): EventLine {
+export function loggedLine(replay: Replay, index: number, t: Messages): EventLine {
   const event = replay.incident.events[index] as LoggedEvent
   const current = replay.store.get().count - 1
   return {

@@ -1,5 +1,5 @@
 /** Formats the events, beliefs and times in a real cluster's logs for display. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import {
@@ -23,7 +23,7 @@ export function drawnBelief(belief: LoggedBelief | null): number {
 }
 
 /** The words for the beliefs that logs and the simulator share, by index into BELIEFS. */
-export function beliefWords({ replay: { beliefs } }: OpeningMessages): Readonly<Record<number, string>> {
+export function beliefWords({ replay: { beliefs } }: Messages): Readonly<Record<number, string>> {
   return { [LIVE]: beliefs.live, [SUSPECT]: beliefs.suspect, [DEAD]: beliefs.dead }
 }
 
@@ -66,7 +66,7 @@ export function fullName({ incident }: Replay, member: number): string {
   return incident.members[member]?.name ?? ''
 }
 
-export function describeEvent({ shortNames }: Replay, event: LoggedEvent, t: OpeningMessages): string {
+export function describeEvent({ shortNames }: Replay, event: LoggedEvent, t: Messages): string {
   const name = (member: number | null = null): string | null =>
     member === null ? null : (shortNames[member] ?? null)
   const accuser = name(event.accuser)
@@ -82,12 +82,7 @@ export function describeEvent({ shortNames }: Replay, event: LoggedEvent, t: Ope
 }
 
 /** Describes what an observer last logged about a member, with full names. */
-export function describeLoggedCell(
-  replay: Replay,
-  observer: number,
-  subject: number,
-  t: OpeningMessages,
-): string {
+export function describeLoggedCell(replay: Replay, observer: number, subject: number, t: Messages): string {
   const { matrix, beliefs } = t.replay
   if (observer === subject) return matrix.self(fullName(replay, observer))
   const event = replay.incident.events[replay.frame.evidence(observer, subject) ?? -1]
@@ -100,7 +95,7 @@ export function describeLoggedCell(
 }
 
 /** Describes a member: its full name, its actual state, and how many other logs hold each belief. */
-export function describeMember(replay: Replay, member: number, t: OpeningMessages): string {
+export function describeMember(replay: Replay, member: number, t: Messages): string {
   const { frame } = replay
   const { beliefs, states, member: words } = t.replay
   const held = frame.witnesses(member).map((observer) => frame.belief(observer, member))

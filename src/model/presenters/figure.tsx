@@ -1,6 +1,6 @@
 /** Components for the labelled rows of the cluster summary in the side panel. */
 import './summary.css'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 
 interface FigureProps {
@@ -30,7 +30,7 @@ interface OldestProps {
 }
 
 export function OldestFigure({ label, oldest }: OldestProps) {
-  const { clusterStatus, format } = useOpeningMessages()
+  const { clusterStatus, format } = useMessages()
   if (oldest === null) return <Figure label={label} tone="calm" value={clusterStatus.noneTrusted} />
   return (
     <div className="oldest">

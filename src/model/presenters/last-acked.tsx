@@ -3,7 +3,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import type { RunProps } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { longestUnacked } from '../../sim/trace/queries/acks.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
 import { OldestFigure } from './figure.tsx'
 
@@ -12,7 +12,7 @@ import { OldestFigure } from './figure.tsx'
  * age.
  */
 export function LastAcked({ run }: RunProps) {
-  const { clusterStatus } = useOpeningMessages()
+  const { clusterStatus } = useMessages()
   const { frame, trace, protocol } = run
   const ack = protocol.messageKinds.findIndex(({ name }) => name === 'ack')
   const longest = longestUnacked(trace, frame, ack)

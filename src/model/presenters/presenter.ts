@@ -4,7 +4,7 @@
  */
 
 import type { ComponentType } from 'react'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
@@ -62,7 +62,7 @@ export interface Presenter {
    */
   explain(source: Source, happening: Happening, change: BeliefChange, after: Source['frame']): Reason | null
   /** Why a node that holds this belief about a member still offers it a list; null if that needs no explanation. */
-  whyStillCalled(belief: number, params: ScenarioParams): keyof OpeningMessages['steps']['stillCalled'] | null
+  whyStillCalled(belief: number, params: ScenarioParams): keyof Messages['steps']['stillCalled'] | null
   /** Adjusts how a merge is displayed, for example to give it a caption. `source.frame` is the frame after it. */
   retell?(merge: Merge, source: Source): Merge
   /** Returns a status line for a running node, shown below its action buttons; null if there is none. */
@@ -79,12 +79,12 @@ export interface Presenter {
    * Overrides cells of a row in a large cluster, where only the stamp is available because samples hold no
    * notes.
    */
-  sampledCells?(stamp: number, t: OpeningMessages): Partial<MemberListRow>
+  sampledCells?(stamp: number, t: Messages): Partial<MemberListRow>
   /**
    * Explains whether and when the sides of a healed partition will find each other again; null if they do so
    * at once.
    */
-  describeApart(apart: Apart, t: OpeningMessages): string | null
+  describeApart(apart: Apart, t: Messages): string | null
   /** Whether nodes stop contacting a member that they hold dead, so that a split cluster may stay split. */
   ignoresDead?(params: ScenarioParams): boolean
   /** Whether an old verdict can remove a member again after it has been added back. */

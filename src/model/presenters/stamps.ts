@@ -1,6 +1,6 @@
 /** Formats stamps (a protocol's timestamps, heartbeats or incarnation numbers) and computes their age. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
@@ -13,7 +13,7 @@ export function isTimestamp({ stamp }: StampKind): boolean {
 }
 
 /** The word for the protocol's stamps, for use in a sentence. */
-export function stampName({ stamp }: StampKind, { stamps }: OpeningMessages): string {
+export function stampName({ stamp }: StampKind, { stamps }: Messages): string {
   return stamps[stamp].name
 }
 
@@ -21,18 +21,14 @@ export function stampName({ stamp }: StampKind, { stamps }: OpeningMessages): st
 const LONGEST_PLAIN = 1e7
 
 /** Formats a stamp as a bare number, for a table. */
-export function formatStamp(protocol: StampKind, stamp: number, { format }: OpeningMessages): string {
+export function formatStamp(protocol: StampKind, stamp: number, { format }: Messages): string {
   const number = isTimestamp(protocol) ? stamp / 1000 : stamp
   if (Math.abs(number) >= LONGEST_PLAIN) return format.brief(number)
   return isTimestamp(protocol) ? format.hundredths(number) : String(number)
 }
 
 /** Formats a stamp with its kind, for use in a sentence. */
-export function describeStamp(
-  { stamp: kind }: StampKind,
-  stamp: number,
-  { stamps }: OpeningMessages,
-): string {
+export function describeStamp({ stamp: kind }: StampKind, stamp: number, { stamps }: Messages): string {
   return stamps[kind].of(stamp)
 }
 

@@ -1,6 +1,6 @@
 /** Adapts a large cluster's round samples to the read model. They hold only the beliefs about the focus member. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { followedIn, spreadsRumour } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
@@ -25,7 +25,7 @@ import { observerCounts, type SampledRun } from './failures.ts'
 import { spreadInSamples } from './spread.ts'
 import { describeStatus } from './status.ts'
 
-export function readSampledCluster(run: Run, t: OpeningMessages): Cluster | null {
+export function readSampledCluster(run: Run, t: Messages): Cluster | null {
   const { samples, frame, protocol } = run
   const sample = samples?.current
   if (!samples || !sample || sample.up.length !== frame.nodes) return null
@@ -93,7 +93,7 @@ function describeFocus(
   sample: RoundSample,
   counts: DetectionCounts,
   { checkVerdict }: MemberLists,
-  t: OpeningMessages,
+  t: Messages,
 ): string {
   const { node, believers, observers, detected } = counts
   if (detected > 0 && isRunning(frame, node)) {
@@ -176,13 +176,7 @@ function messageAt({ from, to, isLost, isNews }: Call, sentTick: number, progres
 }
 
 /** Describes a node's actual state and its entry for the focus member. */
-function describeNode(
-  run: Run,
-  sample: RoundSample,
-  lists: MemberLists,
-  node: number,
-  t: OpeningMessages,
-): string {
+function describeNode(run: Run, sample: RoundSample, lists: MemberLists, node: number, t: Messages): string {
   const state = `${nodeName(node)}: ${describeNodeState(run, node, t)}`
   if (sample.up[node] !== 1) return state
   if (spreadsRumour(run.protocol)) return `${state} · ${lists.row(node, sample.member).state}`

@@ -1,6 +1,6 @@
 /** Explains a large cluster's state: how the focus member's failure was detected, and what divides the nodes. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { spreadsRumour } from '../../session/followed.ts'
 import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/round-samples.ts'
@@ -142,7 +142,7 @@ type Source = SampledRun & Pick<Run, 'protocol' | 'frame'>
  * Returns sentences that explain what the graph cannot show. They change seldom, so a screen reader can
  * announce them.
  */
-export function describeStatus(source: Source, now: RoundSample, t: OpeningMessages): readonly string[] {
+export function describeStatus(source: Source, now: RoundSample, t: Messages): readonly string[] {
   const { schedule, protocol, samples } = source
   const { largeCluster } = t
   if (spreadsRumour(protocol))
@@ -153,7 +153,7 @@ export function describeStatus(source: Source, now: RoundSample, t: OpeningMessa
   return [...describeDetection(source, now, t), ...describePartition(source, now, t)]
 }
 
-function describeDetection(source: Source, now: RoundSample, t: OpeningMessages): string[] {
+function describeDetection(source: Source, now: RoundSample, t: Messages): string[] {
   const { schedule, protocol, samples } = source
   const { largeCluster, format } = t
   const outages = outagesIn(source, now)
@@ -191,7 +191,7 @@ function describeDetection(source: Source, now: RoundSample, t: OpeningMessages)
 function describeSuspicion(
   { samples }: Source,
   now: RoundSample,
-  { largeCluster, format }: OpeningMessages,
+  { largeCluster, format }: Messages,
 ): string[] {
   const first = detectionIn(samples, now, (belief) => belief === SUSPECT)?.first
   if (!first) return []
@@ -203,11 +203,7 @@ function describeSuspicion(
   return countGivenUp(sampleCounts(now)) === 0 ? [who, largeCluster.onlySuspected] : [who]
 }
 
-function describePartition(
-  { schedule, protocol, frame }: Source,
-  now: RoundSample,
-  t: OpeningMessages,
-): string[] {
+function describePartition({ schedule, protocol, frame }: Source, now: RoundSample, t: Messages): string[] {
   const { largeCluster } = t
   const { params } = schedule.scenario
   const status = partitionStatus(schedule, now)

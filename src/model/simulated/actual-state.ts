@@ -1,6 +1,6 @@
 /** A node's actual state at the cursor: up, frozen or down, and its clock skew, slowdown and partition. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import { clockAt, type TimeBase } from '../../sim/core/clock.ts'
@@ -16,12 +16,7 @@ export function runTimeBase(run: Run): TimeBase {
 }
 
 /** Describes a node's actual state: up since when, frozen for how long, or how and when it stopped. */
-export function describeActualState(
-  frame: Frame,
-  node: number,
-  timeBase: TimeBase,
-  t: OpeningMessages,
-): string {
+export function describeActualState(frame: Frame, node: number, timeBase: TimeBase, t: Messages): string {
   const nowMs = clockAt(frame.tick, timeBase)
   const sinceMs = clockAt(frame.sinceTick[node] as number, timeBase)
   if (frame.frozen[node] === 1)
@@ -32,7 +27,7 @@ export function describeActualState(
 }
 
 /** Maps `reason`, an index into REASONS, to its message key. Defaults to "killed". */
-export function exitReasonKey(reason: number): keyof OpeningMessages['ends'] {
+export function exitReasonKey(reason: number): keyof Messages['ends'] {
   if (reason === CRASHED) return 'crashed'
   if (reason === LEFT) return 'left'
   return reason === QUIT ? 'quit' : 'killed'
@@ -45,7 +40,7 @@ export function clockSkewMs(run: Run, node: number, timeBase: TimeBase = runTime
 }
 
 /** Describes a node's actual state and the faults that affect it. */
-export function describeNodeState(run: Run, node: number, t: OpeningMessages): string {
+export function describeNodeState(run: Run, node: number, t: Messages): string {
   const { clock, slow } = nodeBadges(run, node, t)
   const { signs } = t.graph
   const parts = [describeActualState(run.frame, node, runTimeBase(run), t)]
@@ -70,7 +65,7 @@ export interface NodeBadges {
 }
 
 /** Returns the clock skew and slowdown badges of a node. */
-export function nodeBadges(run: Run, node: number, { graph }: OpeningMessages): NodeBadges {
+export function nodeBadges(run: Run, node: number, { graph }: Messages): NodeBadges {
   if (run.frame.up[node] !== 1) return { clock: null, slow: null }
   const aheadMs = clockSkewMs(run, node)
   const every = slowdownOf(run, node)

@@ -1,6 +1,6 @@
 /** Lists and describes the belief states that the views show. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Pair } from '../../session/view-state.ts'
 import { ABSENT, beliefName, UNKNOWN } from '../../sim/core/belief.ts'
@@ -25,14 +25,14 @@ export function beliefsShown(protocol: Pick<Declaration, 'beliefs'>): readonly n
 type Verdicts = Pick<MemberLists, 'belief' | 'checkVerdict'>
 
 /** Says what an observer believes about another member, and whether that is wrong. */
-export function describeVerdict(lists: Verdicts, { observer, subject }: Pair, t: OpeningMessages): string {
+export function describeVerdict(lists: Verdicts, { observer, subject }: Pair, t: Messages): string {
   const belief = lists.belief(observer, subject)
   const sentence = t.views.believes[beliefName(belief)](observer, subject)
   return lists.checkVerdict(observer, subject, belief) ? t.verdicts.wrongly(sentence) : sentence
 }
 
 /** Describes briefly what an observer believes about a member. */
-export function describeBelief(run: Run, pair: Pair, t: OpeningMessages): string {
+export function describeBelief(run: Run, pair: Pair, t: Messages): string {
   const { frame } = run
   if (frame.up[pair.observer] !== 1) return t.views.cell.ended(pair.observer)
   if (pair.observer === pair.subject) return t.views.cell.self(pair.observer, null)
@@ -42,7 +42,7 @@ export function describeBelief(run: Run, pair: Pair, t: OpeningMessages): string
 }
 
 /** Describes in one sentence an observer's belief about a member, its evidence, and the actual state. */
-export function describeCell(run: Run, { observer, subject }: Pair, t: OpeningMessages): string {
+export function describeCell(run: Run, { observer, subject }: Pair, t: Messages): string {
   const { frame, protocol } = run
   const { cell } = t.views
   if (frame.up[observer] !== 1) return cell.ended(observer)

@@ -3,7 +3,7 @@
  * faults.
  */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run } from '../../session/session.ts'
@@ -28,7 +28,7 @@ import { presenterFor } from '../presenters/registry.ts'
 import { describeActualState, describeNodeState, nodeBadges, runTimeBase } from './actual-state.ts'
 import { beliefsShown } from './beliefs.ts'
 
-export function simulatedParts(run: Run, t: OpeningMessages) {
+export function simulatedParts(run: Run, t: Messages) {
   const { frame, protocol, viewState } = run
   const presenter = presenterFor(protocol)
   return {
@@ -110,7 +110,7 @@ export function describeTrouble(
   counts: DetectionCounts,
   { reason, frozen }: Frame,
   nextMs: number | null,
-  { narration }: OpeningMessages,
+  { narration }: Messages,
 ): string | null {
   const { node, truth, believers, detected, suspicious } = counts
   const observers = countAware(counts)
@@ -130,7 +130,7 @@ const DIAL_ROUNDS = 4
  * Adapts a metric for following an update: a node's dial distance becomes the round in which the update
  * reached it.
  */
-export function followingMetric(run: Run, t: OpeningMessages, metric: Metric, spread: Spread): Metric {
+export function followingMetric(run: Run, t: Messages, metric: Metric, spread: Spread): Metric {
   let latest = 0
   for (let node = 0; node < run.frame.nodes; node++) latest = Math.max(latest, spread.round(node) ?? 0)
   const rounds = DIAL_ROUNDS * Math.max(1, Math.ceil(latest / DIAL_ROUNDS))

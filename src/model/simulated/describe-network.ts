@@ -1,12 +1,12 @@
 /** The sentence with which a caption begins while the network is the subject. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { actualSides } from './sides.ts'
 
 /** Says before a caption about members that the network is split, or that a partition has ended. */
-export function withNetwork(run: Run, { narration, steps }: OpeningMessages, caption: string): string {
+export function withNetwork(run: Run, { narration, steps }: Messages, caption: string): string {
   if (subjectOf(run).kind !== 'network') return caption
   const sizes = sideSizes(actualSides(run))
   if (sizes.length > 1) return narration.partitioned(sizes) + steps.space + caption

@@ -1,6 +1,6 @@
 /** Describes the followed update and how far it has spread. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { countUp } from '../../sim/trace/frame.ts'
@@ -13,18 +13,14 @@ import { describeStamp, stampName } from '../presenters/stamps.ts'
 const MAX_NAMED = 6
 
 /** Names the followed update, such as "n0’s timestamp 1.50 s". */
-export function nameUpdate(
-  { protocol }: Run,
-  { origin, stamp, isRumour }: Spread,
-  t: OpeningMessages,
-): string {
+export function nameUpdate({ protocol }: Run, { origin, stamp, isRumour }: Spread, t: Messages): string {
   if (isRumour) return t.picture.following.rumour
   if (stamp === null) return t.picture.following.nextUpdate(origin, stampName(protocol, t))
   return t.picture.following.update(origin, describeStamp(protocol, stamp, t))
 }
 
 /** Says who got the update in the round being drawn, and how many of the nodes that are up have it. */
-export function describeSpread(run: Run, spread: Spread, t: OpeningMessages): string {
+export function describeSpread(run: Run, spread: Spread, t: Messages): string {
   const { following } = t.picture
   const { frame, trace, samples } = run
   const name = nameUpdate(run, spread, t)
@@ -65,7 +61,7 @@ export function describeSpread(run: Run, spread: Spread, t: OpeningMessages): st
 }
 
 /** Describes the message that brings the update to one more node. */
-export function describeDelivery(run: Run, spread: Spread, delivery: Infection, t: OpeningMessages): string {
+export function describeDelivery(run: Run, spread: Spread, delivery: Infection, t: Messages): string {
   const { following } = t.picture
   const { frame, protocol } = run
   const { from, node, kind, stamp } = delivery
@@ -83,7 +79,7 @@ export function describeDelivery(run: Run, spread: Spread, delivery: Infection, 
 export function describeInfectionPath(
   { infections, first }: Infections,
   node: number,
-  { followed }: OpeningMessages,
+  { followed }: Messages,
 ): string | null {
   const infection = infections[node]
   if (!infection) return first === null ? null : followed.notYet(nodeName(node))

@@ -1,6 +1,6 @@
 /** The feed of the event log: a run's events and faults, and the sentences that describe them. */
 import { useMemo, useRef } from 'react'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import { areSame } from '../../session/equality.ts'
 import { MAX_NODES } from '../../session/samples/limits.ts'
@@ -16,7 +16,7 @@ import {
   type MinorEvent,
 } from '../../sim/trace/queries/event-groups.ts'
 import { mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { exitReasonKey, runTimeBase } from './actual-state.ts'
 import { createPartitionCheck } from './partition-check.ts'
 import { describedEvents, furthestTickShown } from './seen-events.ts'
@@ -40,7 +40,7 @@ export interface EventFeed {
  * `useCluster`. The same object is returned until its items change.
  */
 export function useEventFeed(run: Run | null): EventFeed | null {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const schedule = run?.schedule
   const horizonTick = run ? furthestTickShown(run) : 0
   const scheduled = useMemo(() => (schedule ? scheduledEventsOf(schedule) : []), [schedule])
@@ -83,7 +83,7 @@ function isSome<Item>(items: readonly Item[]): items is readonly [Item, ...Item[
 }
 
 /** Describes an event as a sentence, without the full stop. */
-function describeEvent(item: ClusterEvent, { happened, views }: OpeningMessages): string {
+function describeEvent(item: ClusterEvent, { happened, views }: Messages): string {
   switch (item.kind) {
     case 'down':
       return happened[exitReasonKey(item.reason)](item.node)
@@ -112,7 +112,7 @@ function describeEvent(item: ClusterEvent, { happened, views }: OpeningMessages)
 
 function describeFirstDetection(
   { node, observer, to, tied }: Judged & Tied,
-  happened: OpeningMessages['happened'],
+  happened: Messages['happened'],
 ): string {
   return tied
     ? happened.tie(tied.length, node, beliefName(to))
@@ -126,7 +126,7 @@ function describeFirstDetection(
 export function describeTransientEvents(
   items: readonly [MinorEvent, ...MinorEvent[]],
   isCut: boolean,
-  { happened, views }: Pick<OpeningMessages, 'happened' | 'views'>,
+  { happened, views }: Pick<Messages, 'happened' | 'views'>,
 ): string {
   const [{ kind, node, observer, to }] = items
   const { again, doubted, falseAlarm, cutOff } = happened

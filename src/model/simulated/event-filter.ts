@@ -1,6 +1,6 @@
 /** Categorises events, picks their icons, and filters them for the event log. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { type EventGroup, groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { faultAffects } from '../../sim/trace/queries/fault-events.ts'
 import type { IconName } from '../../ui/icon.tsx'
@@ -8,7 +8,7 @@ import type { EventFilter } from '../events.ts'
 import { isSuspicion } from '../timeline-marks.ts'
 import { faultIcon } from './fault-icon.ts'
 
-type EventCategory = keyof OpeningMessages['eventLog']['kinds']
+type EventCategory = keyof Messages['eventLog']['kinds']
 
 const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, IconName>> = {
   down: 'cross',

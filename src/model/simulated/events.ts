@@ -1,5 +1,5 @@
 /** Adapts a simulated run's events for the event log and the timeline. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
@@ -14,7 +14,7 @@ import { runTimeBase } from './actual-state.ts'
 import type { EventFeed } from './event-feed.ts'
 import { eventCategory, eventIcon, filterLines } from './event-filter.ts'
 
-export function simulatedEvents(run: Run, feed: EventFeed, t: OpeningMessages): Events {
+export function simulatedEvents(run: Run, feed: EventFeed, t: Messages): Events {
   const { events, items } = feed
   const { eventLog, transport, format } = t
   const timeBase = runTimeBase(run)

@@ -1,6 +1,6 @@
 /** The dissemination curve (how many nodes had the followed stamp in each round) and its description. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Followed } from '../../session/subject-reducer.ts'
 import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
 import {
@@ -61,7 +61,7 @@ export function roundsToReach({ counts }: Pick<SpreadCurve, 'counts'>, nodes: nu
 export function describeAgainstTheory(
   curve: Pick<SpreadCurve, 'counts'>,
   theory: SpreadTheory,
-  { spread, format }: OpeningMessages,
+  { spread, format }: Messages,
 ): string {
   const full = roundsToReach(curve, theory.nodes)
   const round = curve.counts.length - 1
@@ -77,7 +77,7 @@ export function describeAgainstTheory(
 /** Describes the model behind the expected curve, or why none applies. */
 export function describeApplicability(
   { theory, mismatch }: TheoryApplicability,
-  { spread }: OpeningMessages,
+  { spread }: Messages,
 ): string {
   if (theory) return spread.source(theory.nodes, spread.gossipModes[theory.exchange], theory.fanout)
   return mismatch === null ? '' : spread.mismatches[mismatch]

@@ -3,7 +3,7 @@
  * member's status.
  */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
 import { ABSENT, LIVE } from '../../sim/core/belief.ts'
@@ -43,13 +43,13 @@ export interface GraphCaption {
   readonly text: string
 }
 
-export function graphCaption(run: Run, t: OpeningMessages): GraphCaption {
+export function graphCaption(run: Run, t: Messages): GraphCaption {
   const reading = readStep(run, t)
   const { phase, text } = captionOf(run, t, reading)
   return { phase, text: withChoices(run, t, text, reading?.step) }
 }
 
-function captionOf(run: Run, t: OpeningMessages, reading: StepReading | null): GraphCaption {
+function captionOf(run: Run, t: Messages, reading: StepReading | null): GraphCaption {
   const following = spreadCaption(run, t, reading?.step)
   if (following !== null) return { phase: null, text: following }
   if (reading) return { phase: null, text: withAwaitedUpdate(run, t, stepCaption(run, t, reading)) }
@@ -61,7 +61,7 @@ function captionOf(run: Run, t: OpeningMessages, reading: StepReading | null): G
 /**
  * Returns the phase and caption for the tick being drawn; null if nothing is sent, delivered or in flight.
  */
-function phaseOf(run: Run, { narration }: OpeningMessages): GraphCaption | null {
+function phaseOf(run: Run, { narration }: Messages): GraphCaption | null {
   const { trace, shownTick, protocol } = run
   const now = Math.floor(shownTick)
   const senders = new Set<number>()
@@ -102,7 +102,7 @@ function phaseOf(run: Run, { narration }: OpeningMessages): GraphCaption | null 
  * Returns the caption for when no step is shown. A partition is always mentioned. The focus member's status follows
  * if it is the subject, or if it is not running, because the partition does not explain that.
  */
-function statusInWords(run: Run, t: OpeningMessages): string {
+function statusInWords(run: Run, t: Messages): string {
   const { frame, protocol } = run
   const { narration } = t
   const { status, scenario } = run.store.get()
@@ -129,7 +129,7 @@ function statusInWords(run: Run, t: OpeningMessages): string {
  * Returns a caption about sides in a network that is whole, if there are any. While the focus member's failure is still
  * being detected, that is the more urgent news.
  */
-function sidesInWords(run: Run, t: OpeningMessages): string | null {
+function sidesInWords(run: Run, t: Messages): string | null {
   const counts = detectionCountsOf(run.frame, subjectOf(run).member)
   if (!detectsFailures(run.protocol) || (counts.truth !== 'up' && !isDetectedByAll(counts))) return null
   if (echoInWords(run, t) !== null) return null
@@ -140,7 +140,7 @@ function sidesInWords(run: Run, t: OpeningMessages): string | null {
  * Returns the caption about the focus member and about false positives on other members. If there are any,
  * they replace the caption of a running focus member, and are appended to that of one that is down, paused or the subject.
  */
-function verdictsInWords(run: Run, t: OpeningMessages): string {
+function verdictsInWords(run: Run, t: Messages): string {
   const { frame } = run
   const checkVerdict = createVerdictCheck(run, frame)
   const { kind, member: focus } = subjectOf(run)
@@ -181,7 +181,7 @@ function verdictsInWords(run: Run, t: OpeningMessages): string {
 const RESUME_ROUNDS = 2
 
 /** A resumed node may take its verdicts back at once, so that only the count of false positives shows them. */
-function resumeInWords(run: Run, t: OpeningMessages): string | null {
+function resumeInWords(run: Run, t: Messages): string | null {
   const { trace, frame, protocol, schedule } = run
   const { kind, member } = subjectOf(run)
   if (!protocol.bySilence || schedule.scenario.code || kind === 'network') return null
@@ -201,7 +201,7 @@ function resumeInWords(run: Run, t: OpeningMessages): string | null {
 }
 
 /** Explains why a running member is declared dead over and over; null if none is. */
-function echoInWords(run: Run, t: OpeningMessages): string | null {
+function echoInWords(run: Run, t: Messages): string | null {
   const { trace, frame, protocol, schedule } = run
   const { params, code } = schedule.scenario
   if (code || !presenterFor(protocol).echoesVerdicts?.(params)) return null
@@ -213,7 +213,7 @@ function echoInWords(run: Run, t: OpeningMessages): string | null {
   return member === undefined ? null : t.verdicts.echo(member)
 }
 
-function focusInWords(run: Run, t: OpeningMessages): string {
+function focusInWords(run: Run, t: Messages): string {
   const { frame, protocol } = run
   const { narration } = t
   const { describeStatus, leavesSilently } = presenterFor(protocol)

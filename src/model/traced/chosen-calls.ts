@@ -1,6 +1,6 @@
 /** The partners that the user can choose or has chosen, and the sentences about them. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { followedIn, spreadsRumour } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { callsUnderWay, openingMessage } from '../../session/steps/chosen-exchanges.ts'
@@ -86,11 +86,7 @@ export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick
 }
 
 /** Says in which round each call will be made. The rounds can differ if the nodes do not start theirs together. */
-function describePlan(
-  run: Run,
-  pending: readonly ChosenCall[],
-  { calls }: OpeningMessages['steps'],
-): string[] {
+function describePlan(run: Run, pending: readonly ChosenCall[], { calls }: Messages['steps']): string[] {
   const roundOfCall = ({ from }: ChosenCall): number => roundOf(from, run.schedule.timeBase)
   return [...new Set(pending.map(roundOfCall))].map((round) =>
     calls.pending(
@@ -134,7 +130,7 @@ function timedOutMeanwhile({ frame, trace, schedule }: Run, message: InFlightMes
 }
 
 /** Replaces a caption with what the user is choosing, or adds what came of the choice. */
-export function withChoices(run: Run, { steps }: OpeningMessages, caption: string, step?: Step): string {
+export function withChoices(run: Run, { steps }: Messages, caption: string, step?: Step): string {
   const { calls, space } = steps
   const { caller } = run.player.store.get()
   if (caller !== null)

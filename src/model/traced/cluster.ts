@@ -1,6 +1,6 @@
 /** Adapts a full trace to the read model. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { followedIn } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
@@ -25,7 +25,7 @@ import { retriesSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
 import { readStep, showStep } from './step.ts'
 
-export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
+export function readTracedCluster(run: Run, t: Messages): Cluster {
   const { protocol, trace } = run
   const presenter = presenterFor(protocol)
   const lists = readMemberLists(run, t)
@@ -96,7 +96,7 @@ export function readTracedCluster(run: Run, t: OpeningMessages): Cluster {
 }
 
 /** Describes a node's actual state and the others' beliefs about it, or one observer's belief. */
-function describeNode(run: Run, lists: MemberLists, node: number, t: OpeningMessages): string {
+function describeNode(run: Run, lists: MemberLists, node: number, t: Messages): string {
   const { observer } = run.viewState.get()
   const name = nodeName(node)
   // An open tooltip may still refer to a node of the previous, larger cluster.

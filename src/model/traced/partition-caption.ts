@@ -1,6 +1,6 @@
 /** The caption's sentences about a partition: while it lasts, while its sides wait for each other, and when they meet. */
 import { least } from 'd3'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
@@ -17,14 +17,14 @@ import { runTimeBase } from '../simulated/actual-state.ts'
 /** For how long the caption tells of a reunion. */
 const REUNION_ROUNDS = 4
 
-export function acrossInWords(frame: Frame, sides: Int32Array, { narration }: OpeningMessages): string {
+export function acrossInWords(frame: Frame, sides: Int32Array, { narration }: Messages): string {
   const entries = entriesAcross(frame, sides)
   const count = (belief: number): number => entries.filter((pair) => frame.beliefs[pair] === belief).length
   return narration.across(count(LIVE), count(SUSPECT), entries.length)
 }
 
 /** Describes the time from the end of the last partition until just after its sides have met; otherwise null. */
-export function healingInWords(run: Run, t: OpeningMessages): string | null {
+export function healingInWords(run: Run, t: Messages): string | null {
   const { frame, trace } = run
   const healed = lastHealing(run)
   if (healed === null) return null
@@ -58,7 +58,7 @@ export function healingInWords(run: Run, t: OpeningMessages): string | null {
  * Describes groups that have given each other up although the network is whole; null if there are none. A single node
  * does not count as a group.
  */
-export function apartInWords(run: Run, { narration }: OpeningMessages): string | null {
+export function apartInWords(run: Run, { narration }: Messages): string | null {
   const groups = sideSizes(believedSidesOf(run.frame))
   if (groups.filter((size) => size > 1).length < 2) return null
   return narration.apart(groups, ignoresDead(run) ? 'nothing' : null)

@@ -1,5 +1,5 @@
 /** Reads from a full trace how far the followed update has spread. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { followedIn, spreadsRumour } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
@@ -39,7 +39,7 @@ export function tracedSpread(run: Run, { member, stamp, next }: Followed): Sprea
 }
 
 /** Returns the caption about the followed update; null if none is followed, or the step does not deliver it. */
-export function spreadCaption(run: Run, t: OpeningMessages, step: Step | undefined): string | null {
+export function spreadCaption(run: Run, t: Messages, step: Step | undefined): string | null {
   const followed = followedIn(run)
   if (followed === null || run.store.get().status === 'starting') return null
   const spread = tracedSpread(run, followed)
@@ -50,7 +50,7 @@ export function spreadCaption(run: Run, t: OpeningMessages, step: Step | undefin
 }
 
 /** Begins a step's caption with the followed update if that has yet to be written, so that following shows at once. */
-export function withAwaitedUpdate(run: Run, t: OpeningMessages, caption: string): string {
+export function withAwaitedUpdate(run: Run, t: Messages, caption: string): string {
   const followed = followedIn(run)
   const spread = followed && tracedSpread(run, followed)
   return spread?.stamp === null ? describeSpread(run, spread, t) + t.steps.space + caption : caption

@@ -4,7 +4,7 @@
  */
 
 import { groups } from 'd3'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
@@ -29,10 +29,10 @@ import { fateOf, type StepReading, waitingIn } from './step.ts'
 
 interface Context extends StepReading {
   readonly run: Run
-  readonly t: OpeningMessages
+  readonly t: Messages
 }
 
-export function stepCaption(run: Run, t: OpeningMessages, reading: StepReading): string {
+export function stepCaption(run: Run, t: Messages, reading: StepReading): string {
   const context = { ...reading, run, t }
   const { step, merge } = reading
   if (merge?.caption && !merge.isLost) return merge.caption

@@ -1,6 +1,6 @@
 /** Adapts the step at the cursor to the read model: its messages, its timeouts and the rows that it changed. */
 import { least, sort } from 'd3'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
@@ -48,7 +48,7 @@ function withMemberFirst(step: Step, member: number): Step {
   return { ...step, happenings: [reorder(first), ...rest.map(reorder)] }
 }
 
-export function readStep(run: Run, t: OpeningMessages): StepReading | null {
+export function readStep(run: Run, t: Messages): StepReading | null {
   const step = stepAtCursor(run)
   if (step === null) return null
   const before = readMemberLists(run, t, frameBefore(run.trace, step.before))
@@ -72,7 +72,7 @@ export function fateOf({ kind, node }: Arrival, { frame }: MemberLists): 'lost' 
  */
 export function showStep(
   run: Run,
-  t: OpeningMessages,
+  t: Messages,
   { step, before, after, merge }: StepReading,
 ): Omit<ShownStep, 'before'> {
   const { happenings } = step
@@ -165,7 +165,7 @@ function probeOf({ part, retries, failedProbe }: Happening) {
   return part?.probe ?? failedProbe ?? retries[0]?.part?.probe
 }
 
-function timeoutsOf(happening: Happening, { stateText }: MemberLists, t: OpeningMessages): Timeout[] {
+function timeoutsOf(happening: Happening, { stateText }: MemberLists, t: Messages): Timeout[] {
   const { kind, node: observer, changes, retries } = happening
   if (kind !== 'wake') return []
   if (changes.length > 0)

@@ -8,7 +8,7 @@ import {
   useContext,
   useState,
 } from 'react'
-import { useOpeningMessages } from '../messages.ts'
+import { useMessages } from '../messages.ts'
 import { oneDecimal } from '../round-off.ts'
 import { useHeight } from '../use-width.ts'
 import { type ChartLayout, type ChartSpec, layoutChart } from './layout.ts'
@@ -44,7 +44,7 @@ export function Chart(props: Props) {
   const fills = useContext(ChartFillsContext)
   const [room, roomHeight] = useHeight<HTMLDivElement>()
   const height = roomHeight || props.height
-  const layout = layoutChart({ width, height, x, y }, useOpeningMessages().format)
+  const layout = layoutChart({ width, height, x, y }, useMessages().format)
   const targets = series.flatMap((one, at) =>
     one.points.flatMap((point, index) => {
       if (!point.label) return []
@@ -146,7 +146,7 @@ interface SurfaceProps {
 
 /** The SVG element, with one tab stop for all points. It holds the active point, so hovering redraws no series. */
 function Surface({ width, height, label, targets, children }: SurfaceProps) {
-  const { chart } = useOpeningMessages()
+  const { chart } = useMessages()
   const [last, setLast] = useState<Target>()
   // The data may have changed since the point became active.
   const active = last && targets.find(({ series, index }) => series === last.series && index === last.index)

@@ -7,7 +7,7 @@ import { type ReactNode, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { StopFollowing } from '../follow/stop-following.tsx'
 import { hasKeyRow, pictureKey } from '../graph/picture-key.ts'
@@ -44,7 +44,7 @@ export function Captioned({ run, views, children }: Props) {
 }
 
 function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean }) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const cluster = useCluster(run)
   const { hasRounds } = useCapabilities(run)
   // Without rounds to narrate, the caption is only a note on the graph's arrows.

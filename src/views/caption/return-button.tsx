@@ -1,10 +1,10 @@
 /** The way back from an earlier moment that a figure or an event has led to. */
 import { usePlayer } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 
 export function ReturnButton({ run }: RunProps) {
-  const { backTo } = useOpeningMessages().picture.following
+  const { backTo } = useMessages().picture.following
   const place = usePlayer(run, ({ returnPlace }) => returnPlace)
   if (place === null) return null
   return (

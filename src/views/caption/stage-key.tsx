@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from 'react'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -12,7 +12,7 @@ import { hasKeyRow, keyRow, pictureKey } from '../graph/picture-key.ts'
 
 /** The key of a cluster with many nodes, between the picture and the caption. */
 export function KeyRow({ run }: SessionProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const cluster = useCluster(run)
   const hasTags = useStore(marksOf(run)).names?.has('tag') ?? false
   if (!cluster || !hasKeyRow(cluster)) return null
@@ -27,7 +27,7 @@ export function KeyRow({ run }: SessionProps) {
 
 /** The key of a small cluster in a small window. */
 export function KeyLine({ run }: SessionProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const cluster = useCluster(run)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const isSmall = useMedia(MAX_HEIGHT_XL) || isNarrow

@@ -5,7 +5,7 @@ import { useViewState } from '../../model/use-run.ts'
 import type { Session } from '../../session/session.ts'
 import { COMPARE, setComparing } from '../../session/view-state.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { whyUnsupported } from '../registry.ts'
 
 /** Whether the page shows a comparison, which needs the full trace. */
@@ -27,7 +27,7 @@ interface Props {
 }
 
 export function CompareButton({ run, explain }: Props) {
-  const { views } = useOpeningMessages()
+  const { views } = useMessages()
   const isOn = useComparing(run)
   const reason = whyUnsupported(COMPARE, useCapabilities(run), views)
   const toggle = (): unknown => (isOn ? stopComparing(run) : setComparing(run.viewState, true))

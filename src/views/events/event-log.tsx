@@ -5,11 +5,11 @@ import type { EventFilter, EventList, Events } from '../../model/events.ts'
 import { useEvents } from '../../model/read-events.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { eventRows } from './event-row.tsx'
 
 export function EventLog({ run }: SessionProps) {
-  const { eventLog } = useOpeningMessages()
+  const { eventLog } = useMessages()
   const events = useEvents(run)
   return events.isEmpty() ? <p className="note">{eventLog.none}</p> : <FilteredEvents events={events} />
 }
@@ -49,7 +49,7 @@ interface FilterBarProps {
 }
 
 function FilterBar({ events: { categories, members, words }, filter, change }: FilterBarProps) {
-  const { eventLog } = useOpeningMessages()
+  const { eventLog } = useMessages()
   const toggle = (category: string): void => {
     const shown = new Set(filter.categories)
     if (!shown.delete(category)) shown.add(category)
@@ -98,7 +98,7 @@ const LATEST_LINES = 40
 
 /** The lines up to the cursor, newest first. The later ones are only counted. */
 const LatestLines = memo(function LatestLines({ list }: { readonly list: EventList }) {
-  const { eventLog } = useOpeningMessages()
+  const { eventLog } = useMessages()
   const [limit, setLimit] = useState(LATEST_LINES)
   const { length, reached } = list
   return (
@@ -129,7 +129,7 @@ const LOOKAHEAD_PX = 56
 
 /** All lines in order of time, on the cursor's page. A page that the user turns to stays until the cursor moves. */
 function AllLines({ list }: { readonly list: EventList }) {
-  const words = useOpeningMessages().replay.list
+  const words = useMessages().replay.list
   const { length, reached } = list
   const current = Math.max(0, reached - 1)
   const [turned, setTurned] = useState<{ reached: number; first: number } | null>(null)

@@ -5,7 +5,7 @@ import { useState } from 'react'
 import type { EventLine, EventList, EventSign } from '../../model/events.ts'
 import { showControls } from '../../sim/core/control-characters.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 
@@ -20,7 +20,7 @@ export function eventRows({ length, line }: Omit<EventList, 'reached'>, start: n
 
 /** A click seeks to its event or, if the line groups several, expands it. The current event shows its source. */
 export function EventRow({ line }: { readonly line: EventLine }) {
-  const { eventLog } = useOpeningMessages()
+  const { eventLog } = useMessages()
   const [isOpen, setOpen] = useState(false)
   const { time, seconds, parts, sign } = line
   return (
@@ -77,7 +77,7 @@ export function WholeNames({ text }: { readonly text: string }) {
 
 /** A log line's place and its text, which is untrusted and only ever a text node. */
 export function LogLineText({ line }: { readonly line: EventLine['source'] }) {
-  const { replay } = useOpeningMessages()
+  const { replay } = useMessages()
   if (!line) return <p className="log-line">{replay.noLine}</p>
   return (
     <p className="log-line">

@@ -1,8 +1,8 @@
 /** The page's number fields. They join the parser to the input, which may not import the simulator. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { parseNumberList } from '../../sim/core/number-list.ts'
 import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/number-text.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { type InputAttributes, NumberInput, type Verdict } from '../../ui/number-input.tsx'
 import { formatRounds, nearestTick } from './rounds-input.ts'
 import { shownSize } from './shown-units.ts'
@@ -23,7 +23,7 @@ const STEP_MS = 50
 
 /** A field for one number. Rounds with a time base go to the nearest tick, and the note says so. */
 export function NumberField({ spec, value, optional, checkedByForm, change, ...attributes }: Props) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { minimum = Number.NEGATIVE_INFINITY, maximum = Number.POSITIVE_INFINITY } = spec
   const ticksPerRound = spec.unit === 'rounds' && spec.fractional ? spec.timeBase?.ticksPerRound : undefined
   const onTick = (number: number): number =>
@@ -89,7 +89,7 @@ interface ListProps extends InputAttributes {
 
 /** A field for a list of numbers. */
 export function NumberListField({ spec, value, change, ...attributes }: ListProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const textOf = (list: string): string =>
     list.replace(/\S+/g, (one) => String(Number(one) / shownSize(spec)))
   const judge = (typed: string | null): Verdict<string> => {
@@ -128,7 +128,7 @@ function unreadable(
   reading: Reading<unknown>,
   spec: NumberSpec,
   isList: boolean,
-  { numbers }: OpeningMessages,
+  { numbers }: Messages,
 ): string {
   if (reading.kind === 'ambiguous') return numbers.which
   const remedy = isList ? numbers.enterList : numbers.enter(spec.unit)
@@ -136,7 +136,7 @@ function unreadable(
 }
 
 /** Explains why a number does not fit the spec; null if it does. */
-function misfit(shown: number, exact: number, spec: NumberSpec, t: OpeningMessages): string | null {
+function misfit(shown: number, exact: number, spec: NumberSpec, t: Messages): string | null {
   if (fitsSpec(exact, spec)) return null
   const { minimum = exact, maximum = exact } = spec
   const text = (number: number): string => describe([number], spec, t)
@@ -148,7 +148,7 @@ function misfit(shown: number, exact: number, spec: NumberSpec, t: OpeningMessag
 /** A longer list is shown by its start and its end. */
 const MAX_SHOWN = 12
 
-function describe(values: readonly number[], spec: NumberSpec, t: OpeningMessages, grouped = true): string {
+function describe(values: readonly number[], spec: NumberSpec, t: Messages, grouped = true): string {
   // The locale's format would round a fraction to three decimals.
   const texts = values
     .map((one) => one / shownSize(spec))
@@ -159,6 +159,6 @@ function describe(values: readonly number[], spec: NumberSpec, t: OpeningMessage
 }
 
 /** Without digit groups, which are what the question is about. */
-function choiceLabel(values: readonly number[], spec: NumberSpec, t: OpeningMessages): string {
+function choiceLabel(values: readonly number[], spec: NumberSpec, t: Messages): string {
   return describe(values, spec, t, false)
 }

@@ -5,7 +5,7 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { roundsToReach } from '../../model/simulated/spread-curve.ts'
 import { useChanges } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useWidth } from '../../ui/use-width.ts'
 import { CurveChart } from '../spread/curve-chart.tsx'
@@ -17,13 +17,13 @@ const MAX_COUNTS = 6
 export function FollowPanel({ run }: RunProps) {
   useChanges(run)
   useStore(run.viewState)
-  const update = readFollowedUpdate(run, useOpeningMessages())
+  const update = readFollowedUpdate(run, useMessages())
   return update && <Progress run={run} update={update} />
 }
 
 /** The latest counts in one line, for a phone's low sheet, which cuts the chart off. */
 function Counts({ counts, nodes }: { readonly counts: readonly number[]; readonly nodes: number }) {
-  const { format } = useOpeningMessages()
+  const { format } = useMessages()
   const untilAll = counts.slice(0, (roundsToReach({ counts }, nodes) ?? counts.length) + 1)
   const latest = untilAll.slice(-MAX_COUNTS).map(format.number)
   return <p className="counts">{(untilAll.length > MAX_COUNTS ? ['…', ...latest] : latest).join(' → ')}</p>

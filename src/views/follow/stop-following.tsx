@@ -2,10 +2,10 @@
 import { useShown, useViewState } from '../../model/use-run.ts'
 import { spreadsRumour } from '../../session/followed.ts'
 import type { SessionProps } from '../../session/session.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 
 export function StopFollowing({ run }: SessionProps) {
-  const { stop } = useOpeningMessages().picture.following
+  const { stop } = useMessages().picture.following
   const { simulation } = useShown(run)
   const followed = useViewState(run, (viewState) => viewState.followed)
   if (!simulation || !followed || spreadsRumour(simulation.protocol)) return null

@@ -1,5 +1,5 @@
 /** Chooses the graph's layout, and lists the choices under Arrange by. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import type { LayoutName } from './layout/layout.ts'
@@ -25,7 +25,7 @@ interface ArrangeChoice {
   readonly arrange: Arrangement
 }
 
-export function arrangeChoices(cluster: Cluster, current: Arrangement, t: OpeningMessages): ArrangeChoice[] {
+export function arrangeChoices(cluster: Cluster, current: Arrangement, t: Messages): ArrangeChoice[] {
   const { arrange: words } = t.picture
   const { metric, spread } = cluster
   const choice = (name: LayoutName, arrange: Arrangement, label: string, title: string): ArrangeChoice => ({

@@ -2,7 +2,7 @@
 import type { Cluster } from '../../model/cluster.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { Session } from '../../session/session.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 import { ViewTools } from '../caption/view-tools.tsx'
 import { arrangeChoices } from './arrangements.ts'
@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function GraphTools({ run, cluster, zoom }: Props) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   return (
     <ViewTools run={run} menuLabel={cluster?.hasAllPairs ? t.graph.tools : null}>
       {cluster?.hasAllPairs && <ArrangeButtons run={run} cluster={cluster} />}
@@ -29,7 +29,7 @@ export function GraphTools({ run, cluster, zoom }: Props) {
 }
 
 function ArrangeButtons({ run, cluster }: { readonly run: Session; readonly cluster: Cluster }) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const arrange = useViewState(run, (viewState) => viewState.arrange)
   return (
     <fieldset className="arrange">

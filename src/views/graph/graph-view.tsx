@@ -18,7 +18,7 @@ import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains } from '../../ui/draw/geometry.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { lazy } from '../lazy.tsx'
 import { usePartitionDraft } from '../requests/partition-draft.ts'
@@ -42,7 +42,7 @@ const PartitionLayer = lazy(async () => (await import('./partition-layer.tsx')).
 const MAX_DESCRIBED_NODES = 32
 
 export function GraphView({ run }: SessionProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const cluster = useCluster(run)
   const { size = 0, selected = null } = cluster ?? {}
   const stage = useRef<HTMLDivElement>(null)

@@ -1,6 +1,6 @@
 /** Builds the key: the sentence or two below the caption that explain how to read the graph. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
@@ -11,11 +11,7 @@ import { isBetweenRounds } from './scene-input.ts'
 import { styleOf } from './styles.ts'
 
 /** Returns the key's main sentence, and an optional second one that a small screen hides. */
-export function pictureKey(
-  cluster: Cluster,
-  arrange: Arrangement,
-  t: OpeningMessages,
-): readonly [string, string?] {
+export function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readonly [string, string?] {
   const { picture } = t
   const { metric, spread, selected, step } = cluster
   const hasTimeout = metric.circles.some(({ isTimeout, label }) => isTimeout && label)
@@ -66,7 +62,7 @@ export function hasKeyRow({ size, hasRounds }: Cluster): boolean {
 }
 
 /** Returns the sentences of that row. `hasTags` says whether the nodes have room for their entries. */
-export function keyRow(cluster: Cluster, arrange: Arrangement, hasTags: boolean, t: OpeningMessages): string {
+export function keyRow(cluster: Cluster, arrange: Arrangement, hasTags: boolean, t: Messages): string {
   const { picture } = t
   const isDial = layoutFor(cluster, arrange) === 'age'
   const hasOwnCalls =
@@ -85,7 +81,7 @@ export function exportedCaption(
   cluster: Cluster,
   arrange: Arrangement,
   hasTags: boolean,
-  t: OpeningMessages,
+  t: Messages,
 ): string {
   const key = hasKeyRow(cluster) ? keyRow(cluster, arrange, hasTags, t) : ''
   return [cluster.caption(), key].filter(Boolean).join(t.steps.space)

@@ -1,7 +1,7 @@
 /** Collects the input of the graph's layers: the cluster, the geometry and the user's selections. */
 
 import { groups } from 'd3'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import type { Call, Cluster, ShownMessage } from '../../model/cluster.ts'
 import type { ComparedRun } from '../../model/compared-run.ts'
@@ -30,7 +30,7 @@ export interface Staging extends Geometry {
 
 /** The state of the page that the picture depends on, apart from the cluster. */
 export interface SceneContext {
-  readonly t: OpeningMessages
+  readonly t: Messages
   /** The other run, in a comparison. */
   readonly compared: ComparedRun | null
   /** What the pointer is over. */

@@ -1,5 +1,5 @@
 /** The styles in which the graph can show links. A protocol's presenter selects one in its topology. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Topology } from '../../model/presenters/presenter.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
@@ -19,9 +19,9 @@ interface GraphStyle {
   /** Returns the links that are drawn, including broken ones, which appear as stubs. */
   links(input: SceneInput): readonly Link[]
   shapes(input: SceneInput): Shape[]
-  legend(source: LegendSource, t: OpeningMessages): LegendItems
+  legend(source: LegendSource, t: Messages): LegendItems
   /** An extra sentence about the links for the key below the graph, or null. */
-  note?(cluster: Cluster, t: OpeningMessages): string | null
+  note?(cluster: Cluster, t: Messages): string | null
 }
 
 interface LegendSource {

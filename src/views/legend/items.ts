@@ -1,6 +1,6 @@
 /** Lists the legend's items, the most important first. The page and exported pictures share the list. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
@@ -25,11 +25,7 @@ import {
   STATE_SYMBOLS,
 } from './symbols.ts'
 
-export function legendItems(
-  run: Run,
-  t: OpeningMessages,
-  signs = legendOf(supportedViews(run)),
-): LegendItem[] {
+export function legendItems(run: Run, t: Messages, signs = legendOf(supportedViews(run))): LegendItem[] {
   if (signs === null) return []
   const killed: LegendItem = {
     name: MUTED_DOWN,
@@ -71,13 +67,13 @@ export function legendItems(
   ]
 }
 
-function linkItems(run: Run, t: OpeningMessages): LegendItems {
+function linkItems(run: Run, t: Messages): LegendItems {
   const topology = presenterFor(run.protocol).topology({ run, frame: run.frame, t })
   const { observer } = run.viewState.get()
   return styleOf(topology).legend({ topology, observer, detects: detectsFailures(run.protocol) }, t)
 }
 
-function beliefItems(run: Run, t: OpeningMessages, isGraph: boolean): LegendItems {
+function beliefItems(run: Run, t: Messages, isGraph: boolean): LegendItems {
   const { stateText, drains } = readMemberLists(run, t)
   const matrixSymbol = marksOf(run).get().hasMatrixNumbers ? entrySymbol : cellSymbol
   return beliefsShown(run.protocol).map((belief) => {
@@ -89,7 +85,7 @@ function beliefItems(run: Run, t: OpeningMessages, isGraph: boolean): LegendItem
   })
 }
 
-function messageItems(run: Run, t: OpeningMessages): LegendItems {
+function messageItems(run: Run, t: Messages): LegendItems {
   const { protocol, schedule } = run
   const { legend } = t.picture
   const news = { name: 'news', sign: arrowSymbol(PLAIN_ARROW, 'follow'), text: legend.news }
@@ -105,7 +101,7 @@ function messageItems(run: Run, t: OpeningMessages): LegendItems {
 }
 
 /** The signs in the lists. */
-function listItems(run: Run, t: OpeningMessages): LegendItems {
+function listItems(run: Run, t: Messages): LegendItems {
   const { table, drains, rule, capacity } = readMemberLists(run, t)
   const symbol = table?.symbol
   return [
@@ -127,7 +123,7 @@ function listItems(run: Run, t: OpeningMessages): LegendItems {
   ]
 }
 
-function stateItems(t: OpeningMessages, states: readonly (keyof typeof STATE_SYMBOLS)[]): LegendItems {
+function stateItems(t: Messages, states: readonly (keyof typeof STATE_SYMBOLS)[]): LegendItems {
   return states.map((state) => ({
     name: `state ${state}`,
     sign: STATE_SYMBOLS[state],

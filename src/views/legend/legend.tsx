@@ -14,7 +14,7 @@ import { patchShapes } from '../../ui/draw/svg-layer.ts'
 import { fontScale, labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_HEIGHT_XL } from '../../ui/layouts.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { useWidth } from '../../ui/use-width.ts'
@@ -27,7 +27,7 @@ import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 export function Legend({ run }: RunProps) {
   useCluster(run)
   const marks = useStore(marksOf(run))
-  const items = legendItems(run, useOpeningMessages())
+  const items = legendItems(run, useMessages())
   const [cached] = useState(lastValue<readonly LegendItem[]>)
   // Playback rarely changes an item. The symbols are functions, so the key has the state that they come from.
   const entries = cached([JSON.stringify(items), run.store.get(), run.viewState.get(), marks], () => items)
@@ -53,7 +53,7 @@ function fittingEntries(entries: readonly LegendItem[], width: number): LegendIt
 
 /** Says how to read the graph. It is empty while the graph is not shown, or has its key on the stage. */
 function useGraphKey(run: Session): string {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const cluster = useCluster(run)
   const viewState = supportedViews(run)
   if (!cluster || hasKeyRow(cluster) || legendOf(viewState) !== 'all') return ''
@@ -70,7 +70,7 @@ export function LegendRow({ run, entries }: RowProps) {
 }
 
 const Row = memo(function Row({ run, entries, graphKey: key }: RowProps & { readonly graphKey: string }) {
-  const { legend, views } = useOpeningMessages()
+  const { legend, views } = useMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()
   const present = entries.filter(({ isAbsent }) => !isAbsent)

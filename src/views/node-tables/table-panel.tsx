@@ -5,12 +5,12 @@ import { presenterFor } from '../../model/presenters/registry.ts'
 import type { NodeProps } from '../../model/use-run.ts'
 import { KEYS, MAX_VALUE } from '../../sim/core/node-table.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../fields/number-field.tsx'
 
 export function TablePanel({ run, node, level }: NodeProps & { readonly level: number }) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { frameOf, table } = presenterFor(run.protocol)
   const frame = frameOf(run)
   const presenter = table?.({ run, frame, t })
@@ -32,7 +32,7 @@ export function TablePanel({ run, node, level }: NodeProps & { readonly level: n
 }
 
 function WriteForm({ run, node }: NodeProps) {
-  const { faultFields, tables } = useOpeningMessages()
+  const { faultFields, tables } = useMessages()
   const id = useId()
   const [key, setKey] = useState<string>(KEYS[0])
   const [value, setValue] = useState(2)

@@ -10,7 +10,7 @@ import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'
 import { fontScale } from '../../ui/draw/text-width.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { useWidth } from '../../ui/use-width.ts'
 
@@ -26,12 +26,12 @@ const VERDICT_STYLES = [
 
 /** Shows nothing if the protocol or the recording has no age to plot. */
 export function AgeChart({ run, node }: NodeProps) {
-  const ages = readAges({ run, frame: run.frame, t: useOpeningMessages() }, node, observerInStep(run, node))
+  const ages = readAges({ run, frame: run.frame, t: useMessages() }, node, observerInStep(run, node))
   return ages && <AgeSection run={run} ages={ages} />
 }
 
 function AgeSection({ run, ages }: RunProps & { readonly ages: Ages }) {
-  const { ages: t, format } = useOpeningMessages()
+  const { ages: t, format } = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
   const { kind, member, limit, emphasised, lines, observers, headStartMs } = ages
   const { params } = run.schedule.scenario
@@ -98,7 +98,7 @@ function AgeSection({ run, ages }: RunProps & { readonly ages: Ages }) {
 
 /** The lines have gaps and run off the top of the chart, so they are not series. */
 function AgeLines({ ages, layout }: { readonly ages: Ages; readonly layout: ChartLayout }) {
-  const t = useOpeningMessages().ages
+  const t = useMessages().ages
   const { left, right, top, bottom, x, y } = layout
   const unclampedY = y.copy().clamp(false)
   const path = line<AgePoint>()

@@ -1,16 +1,16 @@
 /** The tree of a session's branches. */
 import './branch-tree.css'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import { usePlayer, useRun } from '../../model/use-run.ts'
 import type { Branch } from '../../session/branches.ts'
 import type { RunProps } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/clock.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { compareWithScenario } from '../compare/commands.ts'
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
-function branchName(branch: Branch, t: OpeningMessages): string {
+function branchName(branch: Branch, t: Messages): string {
   const { branches } = t.recording
   if (branch.name) return branch.name
   if (branch.cause === null) return branches.name(branch.id + 1)
@@ -45,7 +45,7 @@ function Branches({
 }
 
 function BranchRow({ run, branch }: RunProps & { readonly branch: Branch }) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const current = useRun(run, (state) => state.branch)
   const { branches } = t.recording
   const { ticksPerRound, roundMs } = branch.scenario.params

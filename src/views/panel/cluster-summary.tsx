@@ -1,6 +1,6 @@
 /** The side panel's cluster summary: how well the nodes' beliefs match the actual state. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { Figure, OldestFigure } from '../../model/presenters/figure.tsx'
 import { presenterFor } from '../../model/presenters/registry.ts'
@@ -32,7 +32,7 @@ import {
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { falsePositivesAt, outOfDateAt } from '../../sim/trace/queries/verdicts.ts'
 import { Icon, type IconName } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { DetectorProperties } from './detector-properties.tsx'
 import { SampleSummary } from './sample-summary.tsx'
@@ -59,7 +59,7 @@ export function ClusterSummary({ run }: RunProps) {
 
 /** Shows how far the whole cluster has converged. */
 function TraceSummary({ run }: RunProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { format, clusterStatus: truth } = t
   const { frame, protocol } = run
   const metrics = metricsOf(frame, sideSizes(actualSides(run)).length > 1, outOfDateAt(run.trace, frame.tick))
@@ -108,7 +108,7 @@ function TraceSummary({ run }: RunProps) {
 function describeCondition(
   { condition, returned }: Metrics,
   run: Run,
-  { clusterStatus: truth, views }: OpeningMessages,
+  { clusterStatus: truth, views }: Messages,
 ): string {
   const { frame, trace } = run
   if (condition === null) return views.nobody
@@ -138,7 +138,7 @@ const MAX_DETECTION_LINES = 4
  * suspected.
  */
 function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly frame: Frame }) {
-  const truth = useOpeningMessages().clusterStatus
+  const truth = useMessages().clusterStatus
   const { silent, condition } = metrics
   // In a partition, every node would get a line.
   const alarms = condition === 'split' ? [] : metrics.alarms
@@ -174,7 +174,7 @@ function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly
  * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
  */
 function OldestLiveStamp({ run }: RunProps) {
-  const truth = useOpeningMessages().clusterStatus
+  const truth = useMessages().clusterStatus
   const found = oldestTrusted(run.frame, stampAges(run))
   const oldest = found && {
     ms: found.age,

@@ -7,12 +7,12 @@ import type { RunProps } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/clock.ts'
 import { detectorPropertiesAt } from '../../sim/trace/queries/detector-properties.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 
 export function DetectorProperties({ run }: RunProps) {
   useChanges(run)
-  const { properties: t, format } = useOpeningMessages()
+  const { properties: t, format } = useMessages()
   const { hasCrashes, undetected, firstMistake } = detectorPropertiesAt(run.trace, run.frame.tick)
   if (!hasCrashes && firstMistake === null) return null
   const timeBase = runTimeBase(run)
@@ -47,7 +47,7 @@ interface PropertyProps {
 }
 
 function Property({ icon, verdict, jump, children = '' }: PropertyProps) {
-  const { properties } = useOpeningMessages()
+  const { properties } = useMessages()
   const id = useId()
   return (
     <li className={icon}>

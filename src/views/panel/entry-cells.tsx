@@ -5,7 +5,7 @@ import { useViewState } from '../../model/use-run.ts'
 import { WRONG_SIGN, type WrongVerdict } from '../../model/verdicts.ts'
 import type { Run } from '../../session/session.ts'
 import { beliefName, LIVE, STALE, UNKNOWN } from '../../sim/core/belief.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 
 /** Longer tables are cut short. One that nobody asked for would push the cluster's status out of sight. */
@@ -15,7 +15,7 @@ const MORE_ROWS = 50
 
 /** Shortens a large cluster's table. Returns the nodes to show, and the button that shows more. */
 export function useFirstRows(run: Run, nodes: readonly number[]): readonly [readonly number[], ReactNode] {
-  const { lists } = useOpeningMessages()
+  const { lists } = useMessages()
   const [limit, setLimit] = useState(FIRST_ROWS)
   const maxRows = useViewState(run, ({ selected }) => MAX_ROWS[selected === null ? 'unasked' : 'selected'])
   if (nodes.length <= Math.max(maxRows, limit)) return [nodes, null]
@@ -75,7 +75,7 @@ export function EntryCells(props: CellsProps) {
 }
 
 function WrongTag({ wrong }: { readonly wrong: WrongVerdict }) {
-  const { verdicts } = useOpeningMessages()
+  const { verdicts } = useMessages()
   const truth = verdicts.truths[wrong]
   return (
     <>
@@ -93,7 +93,7 @@ function WrongTag({ wrong }: { readonly wrong: WrongVerdict }) {
 }
 
 function StateCell({ row, wrong, isSelf, isFocus, remark }: CellsProps) {
-  const { beliefs, format } = useOpeningMessages()
+  const { beliefs, format } = useMessages()
   const { belief, state, left, leftMs } = row
   const hasBar = belief === LIVE && left !== null
   const hasRunOut = belief === STALE && !wrong

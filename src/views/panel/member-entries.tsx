@@ -12,7 +12,7 @@ import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 import { FoldContent } from './fold-content.tsx'
@@ -25,7 +25,7 @@ interface Props {
 
 /** What each of the other nodes holds for a member, and how long is left until that times out. */
 export function MemberEntries({ run, member, isOpenByDefault }: Props) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { entries } = t.node
   const { frame } = run
   const lists = memberListsOf(run, t)

@@ -9,7 +9,7 @@ import { useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
 
@@ -22,7 +22,7 @@ interface Props {
 
 /** Shows a node's whole member list. Clicking a member's name follows the spread of the stamp held for it. */
 export function MemberList({ run, observer, isUnseen }: Props) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run
   const focus = hasStamps(protocol) ? subjectOf(run).member : null

@@ -5,11 +5,11 @@ import { nodeName } from '../../locales/node-name.ts'
 import { NOT_LISTED } from '../../model/lists/member-lists.ts'
 import { useCluster } from '../../model/read.ts'
 import type { RunProps } from '../../session/session.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 
 export function MergeTable({ run }: RunProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const merge = useCluster(run)?.merge
   if (!merge?.rows || merge.isLost) return null
   const { flight, rows, before, merged, changes, changed } = merge

@@ -7,7 +7,7 @@ import type { Run } from '../../session/session.ts'
 import { LIVE } from '../../sim/core/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 
 interface Props {
@@ -21,7 +21,7 @@ interface Props {
  */
 export function ObserverBanner({ run, observer }: Props) {
   useChanges(run)
-  const { observer: t, views } = useOpeningMessages()
+  const { observer: t, views } = useMessages()
   const { frame } = run
   const close = (
     <RoundButton icon="close" label={t.stop} onClick={() => run.viewState.set({ observer: null })} />

@@ -9,7 +9,7 @@ import { type Pair, selectPair } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { type Hop, pathIn } from '../../sim/trace/queries/gossip-path.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
 
 interface Props {
@@ -19,7 +19,7 @@ interface Props {
 
 /** Shows what an observer believes about a member, and the chain of messages that brought the stamp. */
 export function PairDetails({ run, pair }: Props) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { answer } = t
   const { observer, subject } = pair
   const { frame, trace } = run
@@ -69,7 +69,7 @@ interface HopProps {
 
 /** One message of the chain. A click seeks to its delivery. */
 function HopRow({ run, hop, timeOf }: HopProps) {
-  const { answer } = useOpeningMessages()
+  const { answer } = useMessages()
   const sent = hop.sentTick < 0 ? null : timeOf(hop.sentTick)
   const read = timeOf(hop.deliveredTick)
   return (

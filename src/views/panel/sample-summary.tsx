@@ -8,12 +8,12 @@ import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { countJoined } from '../../sim/trace/queries/detection.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { NumberField } from '../fields/number-field.tsx'
 
 export function SampleSummary({ run }: { readonly run: Run }) {
   const counts = useCluster(run)?.overview?.counts
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { format, largeCluster, clusterStatus } = t
   const { protocol, frame, viewState } = run
   const id = useId()

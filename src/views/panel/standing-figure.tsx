@@ -3,11 +3,11 @@ import { useCluster } from '../../model/read.ts'
 import { countStandingFalsePositives } from '../../model/standing-false-positives.ts'
 import type { RunProps } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 
 /** The false positives about the subject that have not been taken back. */
 export function StandingFigure({ run }: RunProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { standing, standingAbout } = t.controls.figures
   const cluster = useCluster(run)
   const { kind, member } = subjectOf(run)

@@ -1,5 +1,5 @@
 /** The chart of a stamp's dissemination, with the theoretical band. */
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import type { MissedCalls } from '../../model/simulated/missed-calls.ts'
 import { roundsToReach, type SpreadCurve } from '../../model/simulated/spread-curve.ts'
 import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
@@ -7,7 +7,7 @@ import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'
 import { fontScale } from '../../ui/draw/text-width.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { useRoundAxis } from './round-axis.ts'
 
@@ -50,7 +50,7 @@ export function CurveChart({
   height = HEIGHT_PX,
   isCompact,
 }: Props) {
-  const messages = useOpeningMessages()
+  const messages = useMessages()
   const { spread, format } = messages
   const expectedEnd = theory ? theory.band.to + PADDING_ROUNDS : 0
   const full = roundsToReach(curve, nodes)
@@ -111,7 +111,7 @@ interface SecondHalfProps {
 
 /** Brackets the rounds from half of the nodes to all of them. */
 function SecondHalf({ from, to, layout: { x, left, right, top, bottom, linePx } }: SecondHalfProps) {
-  const { spread } = useOpeningMessages()
+  const { spread } = useMessages()
   const y = top + linePx / 2
   const isLeft = x(to) < (left + right) / 2
   return (
@@ -125,7 +125,7 @@ function SecondHalf({ from, to, layout: { x, left, right, top, bottom, linePx } 
   )
 }
 
-function missedSeries({ kind, counts }: MissedCalls, { spread }: OpeningMessages): Series {
+function missedSeries({ kind, counts }: MissedCalls, { spread }: Messages): Series {
   const name = spread.missed[kind]
   const points = counts.map((y, x) => ({ x, y, label: `${name} · ${spread.rateAt(x + 1, y)}` }))
   if (kind === 'push') return { name, mark: 'bars', color: 'past', points }
@@ -135,7 +135,7 @@ function missedSeries({ kind, counts }: MissedCalls, { spread }: OpeningMessages
 }
 
 /** Returns the 5–95 % band, the mean, and the range of rounds in which nine runs in ten finish. */
-function theorySeries(theory: SpreadTheory, last: number, { spread, format }: OpeningMessages): Series[] {
+function theorySeries(theory: SpreadTheory, last: number, { spread, format }: Messages): Series[] {
   const { nodes, expected, low, high, band } = theory
   const points = Array.from({ length: last + 1 }, (_, x) => ({ x, y: expected[x] ?? nodes }))
   const label = spread.ends(band.from, band.to, format.percent(band.coverage))

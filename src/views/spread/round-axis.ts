@@ -2,7 +2,7 @@
 import { useContext } from 'react'
 import { ComparedRunContext } from '../../model/compared-run.ts'
 import type { Axis } from '../../ui/chart/layout.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 
 /** Returns the period of the other run in a comparison, or `roundMs` outside one. */
 export function useOtherRoundMs(roundMs: number): number {
@@ -15,7 +15,7 @@ export function useRoundAxis(
   roundMs: number,
   title: 'rounds' | 'roundAxis',
 ): Axis {
-  const { spread, time } = useOpeningMessages()
+  const { spread, time } = useMessages()
   return useOtherRoundMs(roundMs) === roundMs
     ? { domain, integer: true, title: time.axisTitle(spread[title], roundMs) }
     : { domain, unit: 'ms', factor: roundMs, title: spread.timeAxes[title] }

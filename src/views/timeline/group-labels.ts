@@ -1,6 +1,6 @@
 /** Names the actions that share one button below the timeline. */
 import { groups } from 'd3'
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../sim/core/clock.ts'
@@ -8,11 +8,7 @@ import type { TimeBase } from '../../sim/core/clock.ts'
 const MAX_LISTED = 3
 
 /** Returns the wordings from the longest to the shortest: each action with its target, then each kind of fault. */
-export function groupLabels(
-  activeFaults: readonly ActiveFault[],
-  timeBase: TimeBase,
-  t: OpeningMessages,
-): string[] {
+export function groupLabels(activeFaults: readonly ActiveFault[], timeBase: TimeBase, t: Messages): string[] {
   const actions = activeFaults.map(({ action }) => action)
   const kinds = groups(actions, ({ kind }) => kind)
   const names = kinds.map(([kind, alike]) => {

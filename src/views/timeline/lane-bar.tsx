@@ -5,7 +5,7 @@ import { faultIcon } from '../../model/simulated/fault-icon.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../sim/core/clock.ts'
 import { Icon } from '../../ui/icon.tsx'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { elementCentre } from '../requests/context-menu.ts'
 import type { PlacedBar } from './lane-layout.ts'
@@ -42,7 +42,7 @@ const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 
 /** A bar that can be moved, resized, opened and removed. */
 export function LaneBar(props: Props) {
   const { activeFault, bar, isMoving, isCurrent, timeBase, hint, reschedule } = props
-  const t = useOpeningMessages()
+  const t = useMessages()
   const hold = (grip: Grip): BarGrab => ({ key: bar.key, activeFault, grip })
   const canResize = isResizable(activeFault)
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -10,7 +10,7 @@ import type { TimeBase } from '../../sim/core/clock.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useOpenMenu } from '../requests/context-menu.ts'
 import { groupLabels } from './group-labels.ts'
@@ -23,7 +23,7 @@ import './lanes.css'
 
 /** Shows the scheduled actions, in a few rows unless expanded. Renders nothing if there are none. */
 export const Lanes = memo(function Lanes({ run, track, width }: RunProps & TrackProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const hint = useId()
   const list = useRef<HTMLDivElement>(null)
   const { activeFaults, scenario } = useSchedule(run)
@@ -124,7 +124,7 @@ interface GroupProps {
 
 /** A button that stands for several overlapping actions. */
 function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { acting, time } = t
   const { ticksPerRound, roundMs } = timeBase
   const from = Math.min(...activeFaults.map((activeFault) => activeFault.from)) / ticksPerRound
@@ -186,7 +186,7 @@ function useLanes(
   { width, pxPerTick, all }: LaneOptions,
   nextOf: Reschedule['nextOf'],
 ): DrawnLanes {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { activeFaults, faults, scenario } = useSchedule(run)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const restingRows = useMedia(MAX_HEIGHT_XL) || isNarrow ? 1 : 2

@@ -1,6 +1,6 @@
 /** Pure functions that describe, move and resize a scheduled action. */
 
-import type { OpeningMessages } from '../../locales/index.ts'
+import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import type { ActiveFault } from '../../sim/core/active-fault.ts'
 import { NEVER, type TimeBase } from '../../sim/core/clock.ts'
@@ -58,11 +58,7 @@ function endOf(action: Action): number {
 }
 
 /** Describes a scheduled action and its time range. */
-export function describeScheduledAction(
-  activeFault: ActiveFault,
-  timeBase: TimeBase,
-  t: OpeningMessages,
-): string {
+export function describeScheduledAction(activeFault: ActiveFault, timeBase: TimeBase, t: Messages): string {
   return t.acting.lanes.at(
     actionLabel(t.faultMessages, activeFault.action, timeBase),
     describeTimeRange(activeFault, timeBase, t),
@@ -73,7 +69,7 @@ export function describeScheduledAction(
 export function describeTimeRange(
   activeFault: ActiveFault,
   { ticksPerRound, roundMs }: TimeBase,
-  { acting, time }: OpeningMessages,
+  { acting, time }: Messages,
 ): string {
   const from = activeFault.from / ticksPerRound
   if (!isResizable(activeFault)) return time.moment(from, roundMs)

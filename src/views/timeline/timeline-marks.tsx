@@ -8,7 +8,7 @@ import type { RunProps, SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD, PHONE_SMALL } from '../../ui/layouts.ts'
-import { useOpeningMessages } from '../../ui/messages.ts'
+import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
@@ -21,7 +21,7 @@ const THUMB_REACH_PX = 20
 
 /** Clicking a mark shows the step in which its event happened. */
 export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) {
-  const { eventLog } = useOpeningMessages()
+  const { eventLog } = useMessages()
   const events = useEvents(run)
   const others = useStore(extraMarks, ({ marks }) => marks)
   const isPresented = useViewState(run, ({ present }) => present)
@@ -102,7 +102,7 @@ const Strokes = memo(function Strokes({
 })
 
 function GoalLine({ run, track: { goal, span }, width }: RunProps & TrackProps) {
-  const { lessons } = useOpeningMessages()
+  const { lessons } = useMessages()
   if (goal === null || goal > span) return null
   const round = Math.floor(goal / run.trace.ticksPerRound)
   return (

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { runLink } from '../../../src/app/api/api.ts'
 import { syncUrl } from '../../../src/app/browser/url-sync.ts'
 import { SharePanel } from '../../../src/app/playground/share/share-panel.tsx'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { readFragment } from '../../../src/session/share/link.ts'
 import { PAGE_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { MessagesContext } from '../../../src/ui/messages.ts'
@@ -56,7 +56,7 @@ describe('the URL', () => {
     expect(runLink(long)).toEqual({ ok: false, error: { code: 'too-long-for-link', values: {} } })
   })
 
-  test.each([enLazy, zhLazy])(
+  test.each([en, zh])(
     'is not offered in the share panel for such a run, which suggests a file instead',
     (t) => {
       const panelOf = (count: number): string =>

@@ -6,14 +6,14 @@ import {
 } from '../../../src/app/experiments/axis-labels.ts'
 import { acrossAxis } from '../../../src/app/experiments/sweep-chart.tsx'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 const inWords = (across: object): string => {
   const scenario = { protocol: 'swim', nodes: 16 }
   const plan = readPlan({ measure: 'calm', scenario, across }, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.error.code)
-  return describeSweepCluster(plan.value, enLazy)
+  return describeSweepCluster(plan.value, en)
 }
 
 test('a linked measurement describes its cluster, except for the swept parameters', () => {
@@ -28,8 +28,8 @@ test('a measurement of one real system is called by its name', () => {
 })
 
 test('long durations are shown in minutes', () => {
-  expect(enLazy.measure.left(90_400)).toMatch(/^about 91\ss left$/)
-  expect(enLazy.measure.left(1_142_000)).toBe('about 20 minutes left')
+  expect(en.measure.left(90_400)).toMatch(/^about 91\ss left$/)
+  expect(en.measure.left(1_142_000)).toBe('about 20 minutes left')
 })
 
 test('an axis of ticks shows times, by the length of each cell’s tick', () => {
@@ -37,11 +37,11 @@ test('an axis of ticks shows times, by the length of each cell’s tick', () => 
   const lines = { name: 'roundMs', values: [250, 2500] }
   const plan = readPlan({ measure: 'calm', across, lines }, LOCAL_REGISTRY)
   if (!plan.ok) throw new Error(plan.error.code)
-  const { axis, xs } = acrossAxis(plan.value, enLazy)
+  const { axis, xs } = acrossAxis(plan.value, en)
   expect(xs).toEqual([200, 400, 2000, 4000])
   expect(xs.map((x) => axis.format?.(x))).toEqual(['0.2\u00a0s', '0.4\u00a0s', '2\u00a0s', '4\u00a0s'])
   expect(axis.title).not.toContain('tick')
-  expect(axisValueLabel(across.name, 8, plan.value, enLazy)).toBe('0.2\u00a0s – 2\u00a0s')
+  expect(axisValueLabel(across.name, 8, plan.value, en)).toBe('0.2\u00a0s – 2\u00a0s')
 })
 
 test('the conditions state each protocol’s own timeout, at each size if it depends on that', () => {
@@ -56,7 +56,7 @@ test('the conditions state each protocol’s own timeout, at each size if it dep
       LOCAL_REGISTRY,
     )
     if (!plan.ok) throw new Error(plan.error.code)
-    return describeConditions(plan.value, enLazy).replace(/\s/g, ' ')
+    return describeConditions(plan.value, en).replace(/\s/g, ' ')
   }
   expect(conditionsAt([5])).toMatch(/Timeout \(timestamps\): 2 s · Suspicion \(SWIM\): 1.5 s$/)
   expect(conditionsAt([5, 12, 16])).toMatch(

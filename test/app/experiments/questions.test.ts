@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { answerOf, QUESTIONS, type Question } from '../../../src/app/experiments/questions.ts'
 import { sweepRows } from '../../../src/experiments/sweep/table.ts'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { slowTest } from '../../support/cases.ts'
 import { planOf, sweep } from '../../support/sweep.ts'
 
@@ -47,7 +47,7 @@ slowTest.each(QUESTIONS)(
     expect(rows.filter(({ happened, trials }) => happened < trials)).toEqual([])
     const means = rows.map(({ mean }) => mean ?? Number.NaN)
     expect(CLAIMS[question.name](means), means.join(' ')).toBe(true)
-    for (const t of [enLazy, zhLazy]) {
+    for (const t of [en, zh]) {
       const answer = answerOf(question, rows, t)
       expect(answer).toContain(String(plan.across.values.at(-1)))
       expect(answer).not.toMatch(/NaN|undefined/)

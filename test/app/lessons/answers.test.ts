@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { formatAnswers } from '../../../src/app/lessons/answers.ts'
 import * as phi from '../../../src/lessons/phi-accrual/lesson.ts'
 import { lesson as rumour, texts } from '../../../src/lessons/rumour-spreading/lesson.ts'
-import { loadAllMessages } from '../../../src/locales/index.ts'
+import { loadMessages } from '../../../src/locales/index.ts'
 
 test('formats the answers of a student as plain text', async () => {
-  const t = await loadAllMessages('en')
+  const t = await loadMessages('en')
   const figures = { rounds: { value: 5, unit: 'rounds' }, nodes: { value: 8, unit: 'nodes' } } as const
   const outcomes = [{ didHappen: true, tick: 50, answer: [5], figures, marked: null }, null]
   const curve = Array.from({ length: 41 }, (_, round) => Math.min(64, 1 + round * 2))
@@ -21,7 +21,7 @@ test('formats the answers of a student as plain text', async () => {
 test('shows the control characters of a custom lesson', async () => {
   const questions = texts.en.questions.map((text) => ({ ...text, question: 'a\u001b\u202eb' }))
   const state = { guesses: [], outcomes: [] }
-  const answers = formatAnswers(rumour, { ...texts.en, questions }, state, await loadAllMessages('en'))
+  const answers = formatAnswers(rumour, { ...texts.en, questions }, state, await loadMessages('en'))
   expect(answers).toContain('1. a\\u001b\\u202eb')
 })
 
@@ -32,18 +32,18 @@ test.each([
   [' \n', 'You skipped the task in “Your turn”.'],
 ] as const)('a finished lesson reports the closing exercise: %j', async (result, line) => {
   const state = { guesses: [], outcomes: [], isFinished: true }
-  const answers = formatAnswers(rumour, texts.en, state, await loadAllMessages('en'), [], result)
+  const answers = formatAnswers(rumour, texts.en, state, await loadMessages('en'), [], result)
   expect(answers.split('\n').at(-1)).toBe(line)
 })
 
 test('a closing question that the lesson went past is not called skipped', async () => {
   const state = { guesses: [], outcomes: [], isFinished: true }
-  expect(formatAnswers(rumour, texts.en, state, await loadAllMessages('en'))).not.toContain('Your turn')
+  expect(formatAnswers(rumour, texts.en, state, await loadMessages('en'))).not.toContain('Your turn')
 })
 
 test('an answer to an earlier version of the exercise says so', async () => {
   const state = { guesses: [], outcomes: [] }
-  const answers = formatAnswers(rumour, texts.en, state, await loadAllMessages('en'), [], '3 s', 'earlier')
+  const answers = formatAnswers(rumour, texts.en, state, await loadMessages('en'), [], '3 s', 'earlier')
   expect(answers).toContain('Your answer: 3 s\nYou gave this answer to an earlier version of the question.')
 })
 
@@ -51,7 +51,7 @@ test('an answer to an earlier version of a question is quoted in that version’
   const figures = { all: { value: 2, unit: 'count' }, late: { value: 0, unit: 'count' } }
   const earlier = [null, { guess: [0], figures }]
   const state = { guesses: [], outcomes: [] }
-  const t = await loadAllMessages('en')
+  const t = await loadMessages('en')
   const answers = formatAnswers(phi.lesson, phi.texts.en, state, t, [], '', 'current', earlier)
   expect(answers.split('\n\n')[1].split('\n')).toEqual([
     '2. What happens to the false positives now?',

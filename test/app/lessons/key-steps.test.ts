@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest'
 import { startLesson } from '../../../src/app/lessons/lesson-session.ts'
 import { LESSONS } from '../../../src/lessons/registry.ts'
-import { loadAllMessages } from '../../../src/locales/index.ts'
+import { loadMessages } from '../../../src/locales/index.ts'
 import { stepAtCursor } from '../../../src/model/simulated/current-step.ts'
 import { graphCaption } from '../../../src/model/traced/caption.ts'
 import { slowTest } from '../../support/cases.ts'
 import { openSmallRun } from '../../support/small-run.ts'
 
-const en = await loadAllMessages('en')
+const en = await loadMessages('en')
 const lessons = Object.fromEntries(
   await Promise.all(LESSONS.map(async ({ name, load }) => [name, (await load())[0]])),
 )

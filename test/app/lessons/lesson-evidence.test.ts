@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest'
 import { startLesson } from '../../../src/app/lessons/lesson-session.ts'
 import { lesson as pushPull } from '../../../src/lessons/push-pull/lesson.ts'
 import { lesson as timeouts } from '../../../src/lessons/timeouts/lesson.ts'
-import { loadAllMessages } from '../../../src/locales/index.ts'
+import { loadMessages } from '../../../src/locales/index.ts'
 import { readFollowedUpdate } from '../../../src/model/followed-update.ts'
 import { ageDistribution } from '../../../src/model/simulated/age-distribution.ts'
 import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
@@ -13,7 +13,7 @@ import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { openSmallRun } from '../../support/small-run.ts'
 
-const t = await loadAllMessages('en')
+const t = await loadMessages('en')
 const until = (holds) => vi.waitUntil(holds, { timeout: 20_000, interval: 5 })
 
 async function open(lesson, question, phase) {

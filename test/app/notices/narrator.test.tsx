@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { createNarrator } from '../../../src/app/notices/narrator.ts'
 import { NO_PROMPT } from '../../../src/app/notices/spoken-prompt.ts'
-import { enLazy as t } from '../../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { en as t } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { readCluster } from '../../../src/model/read.ts'
 import { useEventFeed } from '../../../src/model/simulated/event-feed.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
@@ -83,7 +83,7 @@ test('a node’s name has no count of zero', async () => {
   const { run } = await beforeDetection()
   const name = (messages = t) => readCluster(run, messages).describe(0)
   expect(name()).toBe('n0, up since the start; of the others, 3 believe it is alive')
-  expect(name(zhLazy)).toMatch(/其他节点中 3 个认为它存活$/)
+  expect(name(zh)).toMatch(/其他节点中 3 个认为它存活$/)
   for (const node of [2, 3]) await run.act({ kind: 'kill', node })
   await drawAt(run, 121)
   expect(name()).toMatch(/others, 1 believes it is alive$/)

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { ControlBar } from '../../../src/app/playground/controls/control-bar.tsx'
 import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
-import { enLazy as t } from '../../../src/locales/en-lazy.ts'
+import { en as t } from '../../../src/locales/en.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'

@@ -12,7 +12,7 @@ import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-
 import { faultsInForce } from '../../../src/app/playground/faults/in-force.ts'
 import { targetOf, trySuggestion } from '../../../src/app/playground/guide/suggestions.ts'
 import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
-import { enLazy as t } from '../../../src/locales/en-lazy.ts'
+import { en as t } from '../../../src/locales/en.ts'
 import { readCluster } from '../../../src/model/read.ts'
 import { pendingCalls, possiblePartners } from '../../../src/model/traced/chosen-calls.ts'
 import { tradeOffOf } from '../../../src/model/trade-off.ts'

@@ -69,7 +69,6 @@ const USES: Record<string, Use> = {
     ]),
   ),
   zh: CHINESE,
-  'zh-lazy': CHINESE,
   playground: { view: 'matrix', shows: '.matrix' },
   lessons: { clicks: [LESSONS], shows: '.content > h2', back: [PLAYGROUND] },
   course: LESSON,

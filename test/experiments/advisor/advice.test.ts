@@ -17,7 +17,7 @@ import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { describeAdvice } from '../../../src/interop/config/describe.ts'
 import { readConfig } from '../../../src/interop/config/read.ts'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { readFragment } from '../../../src/session/share/link.ts'
 import type { Result } from '../../../src/sim/core/result.ts'
@@ -51,7 +51,7 @@ function answerFor(
   })
   const advice = advise(plan, found, registry)
   if (advice === null) throw new Error('there is no advice')
-  const answer = describeAdvice(advice, registry, enLazy)
+  const answer = describeAdvice(advice, registry, en)
   return { ...advice, ...answer, sentence: answer.sentence.replaceAll('\u00a0', ' ') }
 }
 
@@ -103,7 +103,7 @@ test('a changed setting that is given twice is pointed out, with the string that
     [20, 0],
   ])
   expect(
-    describeAdvice(advice, registry, enLazy, readConfig(`server:\n${file}client:\n${file}`)).placement,
+    describeAdvice(advice, registry, en, readConfig(`server:\n${file}client:\n${file}`)).placement,
   ).toEqual([
     'Set suspicion_mult inside client.extraConfig, and keep the rest of its contents. Every node needs the change.',
     'suspicion_mult is set on lines 3 and 6. Change each one that applies to this cluster.',
@@ -208,7 +208,7 @@ test('a run that misses the failure is counted, and the others give the detectio
     return toBlockResult(plan, { cell, block: 0 }, outcomes)
   })
   const advice = advise(plan, found, registry)
-  const { labels, columns } = describeAdvice(advice, registry, enLazy)
+  const { labels, columns } = describeAdvice(advice, registry, en)
   expect(labels[1]).toBe('Runs in which a node missed it')
   expect(columns.map(({ figures }) => [figures[0][0], figures[1][0]])).toEqual([
     ['8.0\u00a0s', '1 of 20'],
@@ -245,7 +245,7 @@ test('a change is recommended exactly if the printed intervals do not overlap', 
         const [[low = 0, high = 0] = [], [otherLow = 0, otherHigh = 0] = []] = describeAdvice(
           advice,
           registry,
-          enLazy,
+          en,
         ).columns.map(({ figures }) =>
           figures[cause === 'pausedDeaths' ? 1 : 2]?.[1]
             .match(/[\d,.]+/g)
@@ -293,8 +293,8 @@ test('a faster timeout is recommended down to the default, but not below it', ()
   // More runs would not change this answer, so it does not ask for them.
   const kept = answerFor({ pauseMs: 0 }, 10, cells)
   expect(kept).toMatchObject({ verdict: 'no-false-positives', recommended: { cell: 0 } })
-  expect(kept.notes).toContain(enLazy.timeout.notes.belowDefault('suspicion_mult = 3'))
-  expect(kept.labels).not.toContain(enLazy.timeout.figures.paused)
+  expect(kept.notes).toContain(en.timeout.notes.belowDefault('suspicion_mult = 3'))
+  expect(kept.labels).not.toContain(en.timeout.figures.paused)
   expect(answerFor({ pauseMs: 0 }, 10, cells.slice(0, 3)).verdict).toBe('no-false-positives')
 })
 

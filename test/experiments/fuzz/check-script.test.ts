@@ -4,7 +4,7 @@ import {
   SCRIPT_INVARIANTS,
   type ScriptCheckResult,
 } from '../../../src/experiments/fuzz/check-script.ts'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
@@ -63,7 +63,7 @@ describe('checking a script against the invariants', () => {
   )
 
   test('every invariant has a message on the page, where the comparison has a sentence of its own', () => {
-    expect([...Object.keys(enLazy.ownText.invariants), 'same'].sort()).toEqual(
+    expect([...Object.keys(en.ownText.invariants), 'same'].sort()).toEqual(
       SCRIPT_INVARIANTS.map(({ name }) => name).sort(),
     )
   })

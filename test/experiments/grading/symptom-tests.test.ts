@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { describeFailingCase } from '../../../src/formats/describe-grade.ts'
 import { plantBug, TASKS } from '../../../src/lessons/tasks.ts'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -38,8 +38,8 @@ test.each(TASKS)(
     expect(TIMESTAMPS.split(task.right), 'the replaced code occurs once').toHaveLength(2)
     const text = plantBug(TIMESTAMPS, task)
     const failure = failureOf(task.name, text)
-    expect(failure && describeFailingCase(failure, enLazy)).toMatch(SYMPTOMS[task.name] as RegExp)
-    expect(enLazy.taskMessages).toHaveProperty(task.name)
+    expect(failure && describeFailingCase(failure, en)).toMatch(SYMPTOMS[task.name] as RegExp)
+    expect(en.taskMessages).toHaveProperty(task.name)
     expect(text, 'no gap marks the missing code').not.toMatch(/\{\n\s*\n|\n\s*\n\s+\S/)
   },
   TIMEOUT_MS,

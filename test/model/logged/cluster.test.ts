@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { axisLabels } from '../../../src/model/logged/axis.ts'
 import { accusationsOf, readLoggedCluster } from '../../../src/model/logged/cluster.ts'
 import { lanesOf } from '../../../src/model/logged/lanes.ts'
@@ -28,8 +28,8 @@ import { scenarioOf } from '../../support/play.ts'
 const waitingRun = openLocalRun(scenarioOf({ nodes: 2 }))
 
 function draw(replay: Replay, area = { width: 900, height: 600 }) {
-  const cluster = readLoggedCluster(replay, enLazy)
-  const { input, scene } = drawCluster(waitingRun, cluster, { t: enLazy, viewport: viewportOf({ area }) })
+  const cluster = readLoggedCluster(replay, en)
+  const { input, scene } = drawCluster(waitingRun, cluster, { t: en, viewport: viewportOf({ area }) })
   return { ...input, scene: wholePicture(input, scene) }
 }
 
@@ -66,7 +66,7 @@ describe('the graph', () => {
   })
 
   test('reads another moment for other logs, and when a pause begins between two events', () => {
-    const momentOf = (replay) => readLoggedCluster(replay, enLazy).moment
+    const momentOf = (replay) => readLoggedCluster(replay, en).moment
     expect(areSame(momentOf(replayAt(3)), momentOf(replayAt(3)))).toBe(false)
     const [first] = OUTAGE.events
     const pause = {
@@ -103,7 +103,7 @@ describe('the graph', () => {
     const replay = replayAt(rows.length, incidentOf(names, rows))
     const staged = draw(replay)
     const belief = vi.spyOn(replay.frame, 'belief')
-    const scene = graphScene({ ...staged, cluster: readLoggedCluster(replay, enLazy) }).shapes
+    const scene = graphScene({ ...staged, cluster: readLoggedCluster(replay, en) }).shapes
     const live = scene.flatMap((shape) =>
       shape.shape === 'sector' && shape.ink === 'live' ? [shape.to - shape.from] : [],
     )
@@ -184,18 +184,14 @@ test('each label of the axis gives the time at its place, and none overlap', () 
 describe('words', () => {
   test('say what is not known', () => {
     const replay = replayAt(2)
-    expect(describeMember(replay, 2, enLazy)).toBe(
-      'c. Actual state: not known. In the other logs: dead in 1.',
-    )
-    expect(describeLoggedCell(replay, 1, 2, enLazy)).toBe('b about c: not known')
-    expect(describeLoggedCell(replay, 0, 2, enLazy)).toBe(
-      'a about c: dead, logged at 2025-03-04 09:00:14 UTC',
-    )
+    expect(describeMember(replay, 2, en)).toBe('c. Actual state: not known. In the other logs: dead in 1.')
+    expect(describeLoggedCell(replay, 1, 2, en)).toBe('b about c: not known')
+    expect(describeLoggedCell(replay, 0, 2, en)).toBe('a about c: dead, logged at 2025-03-04 09:00:14 UTC')
   })
 
   test('exist for every kind of event, whatever its line leaves out', () => {
     const replay = replayAt(0)
-    for (const t of [enLazy, zhLazy])
+    for (const t of [en, zh])
       for (const kind of [...LOGGED_BELIEFS, ...LOGGED_SIGNALS])
         for (const subject of [null, 0, 1])
           expect(describeEvent(replay, { timeMs: 0, kind, observer: 0, subject }, t)).toMatch(
@@ -205,7 +201,7 @@ describe('words', () => {
 
   test('name the member from which a belief came', () => {
     const event = { timeMs: 0, kind: 'dead', observer: 0, subject: 2, accuser: 1 } as const
-    expect(describeEvent(replayAt(0), event, enLazy)).toBe('a marks c dead, as told by b')
+    expect(describeEvent(replayAt(0), event, en)).toBe('a marks c dead, as told by b')
   })
 
   test('give milliseconds only if the logs do', () => {

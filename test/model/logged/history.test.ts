@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import serf from '../../../src/lessons/real-logs/incident.json' with { type: 'json' }
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { loggedHistory } from '../../../src/model/logged/history.ts'
 import { createReplay } from '../../../src/session/incident/replay.ts'
 
 function notesOf(incident, member) {
   const replay = createReplay(incident)
-  const history = loggedHistory(replay, enLazy)
+  const history = loggedHistory(replay, en)
   replay.select(member)
   const { lines, periods } = history.window(history.following(800)).logged
   const inWords = ({ node, texts }) => `${incident.members[node].name}: ${texts[0].replace(/\s/g, ' ')}`

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { lesson as replicas } from '../../../src/lessons/anti-entropy/lesson.ts'
 import { lesson as sampling } from '../../../src/lessons/peer-sampling/lesson.ts'
 import { lesson as averaging } from '../../../src/lessons/push-sum/lesson.ts'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { presenterFor } from '../../../src/model/presenters/registry.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -19,7 +19,7 @@ async function columnsOf({ scenario, lastRound, evidence }) {
       round,
       value: read(frameAt(run.trace, round * ticksPerRound)),
     }))
-  const charts = presenterFor(run.protocol).charts({ run, frame: run.frame, t: enLazy }, sample)
+  const charts = presenterFor(run.protocol).charts({ run, frame: run.frame, t: en }, sample)
   return charts.find(({ name }) => name === evidence().chart).columns
 }
 

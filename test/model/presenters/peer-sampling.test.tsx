@@ -1,6 +1,6 @@
 import { mean } from 'd3'
 import { expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
@@ -44,7 +44,7 @@ test('the links are the views, with their direction, and the shade grows with th
 })
 
 test('a node alone has a shade and a place', async () => {
-  const { metric } = readTracedCluster(await open(1, ROUND), enLazy)
+  const { metric } = readTracedCluster(await open(1, ROUND), en)
   expect(metric.shade(0)).toBe(0)
   expect(metric.distance(0)).toBeGreaterThan(0)
 })
@@ -64,10 +64,10 @@ test('before the first tick the graph shows the starting overlay', async () => {
 test('before the first tick the list, the description and the measures agree with it', async () => {
   const run = await open(12, 1, { viewSize: 4 })
   await drawAt(run, 0)
-  const { lists, describe } = readTracedCluster(run, enLazy)
+  const { lists, describe } = readTracedCluster(run, en)
   expect(lists.wholeList(0).members).toEqual([1, 2, 10, 11])
   expect(describe(0)).toMatch(/4 believe it is alive/)
-  expect(textsIn(<OverlaySummary run={run} />, enLazy, /<\/th><td>(.+?)<\/td>/g).slice(0, 4)).toEqual([
+  expect(textsIn(<OverlaySummary run={run} />, en, /<\/th><td>(.+?)<\/td>/g).slice(0, 4)).toEqual([
     'yes',
     '0%',
     '0.0',
@@ -87,7 +87,7 @@ test('a comparison has the overlay’s measures, and none of failure detection',
       names={{ here: 'healer', there: 'blind' }}
     />
   )
-  expect(textsIn(table, enLazy, /<th scope="col">(.+?)<\/th>/g)).toEqual([
+  expect(textsIn(table, en, /<th scope="col">(.+?)<\/th>/g)).toEqual([
     'Links to dead nodes',
     'In-degree, std. dev.',
     'Clustering',
@@ -117,7 +117,7 @@ slowTest('a ring has a hole, which has filled up after some rounds of stepping',
   const options = { stage: createStage(), viewport: viewportOf() }
   const holeAt = async (tick: number) => {
     await drawAt(run, tick)
-    const { positions: points } = drawCluster(run, readTracedCluster(run, enLazy), options).input.layout
+    const { positions: points } = drawCluster(run, readTracedCluster(run, en), options).input.layout
     const centre = { x: mean(points, ({ x }) => x), y: mean(points, ({ y }) => y) }
     const radii = points.map((point) => distance(point, centre))
     return Math.min(...radii) / Math.max(...radii)
@@ -134,7 +134,7 @@ slowTest('parts that have forgotten each other stand apart, and the caption says
   let input = null
   for (let round = 1; round <= 30; round++) {
     await drawAt(run, round * ROUND)
-    input = drawCluster(run, readTracedCluster(run, enLazy), options).input
+    input = drawCluster(run, readTracedCluster(run, en), options).input
   }
   const xs = input.positions.map(({ x }) => x)
   expect(Math.max(...xs.slice(0, 16))).toBeLessThan(Math.min(...xs.slice(16)))
@@ -155,8 +155,8 @@ test('the caption, the dashed arrows and the panel count the same links to dead 
     const dashed = scene.shapes.find(({ shape, ink }) => shape === 'strokes' && ink === 'alarm')
     expect((dashed?.points.length ?? 0) / 4).toBe(dead)
     expect(input.cluster.caption()).toMatch(dead > 0 ? `${dead} of 96 links` : 'Each running node')
-    const cells = textsIn(<OverlaySummary run={run} />, enLazy, /<td>(.+?)<\/td>/g)
-    expect(cells).toContain(enLazy.format.percent(dead / 96))
+    const cells = textsIn(<OverlaySummary run={run} />, en, /<td>(.+?)<\/td>/g)
+    expect(cells).toContain(en.format.percent(dead / 96))
     counts.push(dead)
   }
   expect(counts[0]).toBeGreaterThan(counts[1])
@@ -213,9 +213,9 @@ test('nothing speaks of failure detection, rumours or followed updates', async (
   run.viewState.dispatch({ type: 'follow', update: { member: 0, stamp: 1 } })
   const { input, scene } = await drawGraph(run)
   const texts = [
-    ...legendItems(run, enLazy).map(({ text }) => text),
+    ...legendItems(run, en).map(({ text }) => text),
     ...scene.groups.flatMap(({ label, shapes }) => [label, ...textsOf(shapes)]),
-    ...textsIn(<OverlaySummary run={run} />, enLazy, />([^<]+)</g),
+    ...textsIn(<OverlaySummary run={run} />, en, />([^<]+)</g),
     input.cluster.caption(),
   ]
   expect(texts.filter((text) => /stale|suspect|detect|positive|rumour|told|news/i.test(text))).toEqual([])

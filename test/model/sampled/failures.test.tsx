@@ -1,7 +1,7 @@
 /** A large cluster's figures are those of the traced run, or true bounds that say so. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { enLazy as t } from '../../../src/locales/en-lazy.ts'
+import { en as t } from '../../../src/locales/en.ts'
 import { readSampledCluster } from '../../../src/model/sampled/cluster.ts'
 import { detectionIn } from '../../../src/model/sampled/status.ts'
 import { tradeOffOf } from '../../../src/model/trade-off.ts'

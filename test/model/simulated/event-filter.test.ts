@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import type { EventFilter } from '../../../src/model/events.ts'
 import { eventCategory, eventIcon, filterLines } from '../../../src/model/simulated/event-filter.ts'
 import { activeFaultsOf } from '../../../src/sim/core/active-fault.ts'
@@ -19,7 +19,7 @@ const events: readonly ClusterEvent[] = [
   { kind: 'recovered', tick: 24, node: 2, observer: 3, to: LIVE },
   { kind: 'all-noticed', tick: 30, node: 3, to: STALE, stages: 5, wrongly: false },
 ]
-const all: EventFilter = { categories: new Set(Object.keys(enLazy.eventLog.kinds)), node: null }
+const all: EventFilter = { categories: new Set(Object.keys(en.eventLog.kinds)), node: null }
 const ticks = (lines: readonly EventGroup[]) =>
   lines.flatMap((line) => line.map(({ tick }: LogEvent) => tick))
 

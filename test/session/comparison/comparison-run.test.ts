@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
 import { readStep } from '../../../src/model/traced/step.ts'
 import { withComparisonCommands } from '../../../src/session/comparison/commands.ts'
 import {
@@ -59,7 +58,7 @@ test('a comparison run with longer rounds does not stand at a message by coincid
         { interval: 1 },
       )
       .toBeCloseTo(tick / 2)
-    expect(readStep(second.run, { ...en, ...enLazy })).toBeNull()
+    expect(readStep(second.run, en)).toBeNull()
   }
   second.end()
 })

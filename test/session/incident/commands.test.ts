@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { createApi } from '../../../src/app/api/api.ts'
 import { openScenarioBranch, saveStudentRun } from '../../../src/app/lessons/student-run.ts'
 import { openHypothesis, returnToLogs } from '../../../src/app/notices/simulated-finding.ts'
-import { loadAllMessages } from '../../../src/locales/index.ts'
+import { en } from '../../../src/locales/en.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { OUTAGE } from '../../support/incidents.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
@@ -137,13 +137,13 @@ test('the API plays an incident in front of a run that has failed', async () => 
   await run.player.step(1)
   engines[0]?.listener.failed('boom')
   await run.openIncident(OUTAGE)
-  await createApi(run, () => loadAllMessages('en')).play()
+  await createApi(run, () => en).play()
   expect([run.replay?.store.get().playing, stateOf(run).status]).toEqual([true, 'failed'])
 })
 
 test('the API plays the incident, and refuses every call that would answer for the run behind it', async () => {
   const run = await startedRun()
-  const { load, undo, play, pause, ...others } = createApi(run, () => loadAllMessages('en'))
+  const { load, undo, play, pause, ...others } = createApi(run, () => en)
   await run.openIncident(OUTAGE)
   for (const [name, call] of Object.entries(others))
     await expect((call as () => Promise<unknown>)(), name).rejects.toThrow('Close the logs')

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { compile } from '../../../src/sim/script/program.ts'
 import { diagnosticsOf, HEAD, inChinese, messagesOf } from '../../support/diagnostics.ts'
@@ -199,13 +199,13 @@ describe('errors are reported with their line, in words that a beginner can act 
 
   test('for a function body without braces', () => {
     const [diagnostic] = diagnosticsOf(`${HEAD}function start()\n  memberList[0] = 3`)
-    expect(diagnostic && enLazy.code.diagnostic(diagnostic)).toBe(
+    expect(diagnostic && en.code.diagnostic(diagnostic)).toBe(
       'Line 4: Write `function start() { … }` here, not `function start()`.',
     )
   })
 
   test('for a missing member list', () => {
-    expect(diagnosticsOf('let x').map(enLazy.code.diagnostic).join()).toContain('`let memberList = {}`')
+    expect(diagnosticsOf('let x').map(en.code.diagnostic).join()).toContain('`let memberList = {}`')
   })
 
   test('in Chinese, too', () => {

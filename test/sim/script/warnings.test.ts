@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { customDeclarationOf } from '../../../src/sim/core/custom-protocol.ts'
 import { findProtocol } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
@@ -10,7 +10,7 @@ import { submission } from '../../experiments/grading/submissions.ts'
 
 const OWN = customDeclarationOf({ stamp: 'timestamp', settings: [], messages: ['push', 'ack'] })
 const HEAD = "let memberList = {}\nfunction onRound() { send(0, 'push', memberList) }\n"
-const warningsOf = (text: string) => findWarnings(text, OWN).map(enLazy.codeWarning)
+const warningsOf = (text: string) => findWarnings(text, OWN).map(en.codeWarning)
 const onMessage = (body: string) => `function onMessage(from, kind, body) { ${body} }`
 
 test.each([

@@ -1,4 +1,4 @@
-import { loadAllMessages } from '../../../src/locales/index.ts'
+import { loadMessages } from '../../../src/locales/index.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { absentNodes } from '../../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
@@ -19,7 +19,7 @@ const FOLLOWED_ROUND = 3
 /** Steps through a run round by round, as the page draws it. */
 export async function* momentsOf({ scenario, rounds }: Case): AsyncGenerator<Moment> {
   // Otherwise some components would wait for their messages to load.
-  await loadAllMessages('en')
+  await loadMessages('en')
   const run = openLocalRun(scenario)
   const witness = new Witness(scenario.nodes, absentNodes(scenario.actions, LOCAL_REGISTRY.faults))
   for (let round = 1; round <= rounds; round++) {

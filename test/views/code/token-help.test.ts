@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { enBuiltins, enKeywords } from '../../../src/locales/en/code-reference.ts'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { BELIEFS } from '../../../src/sim/core/belief.ts'
 import { findProtocol } from '../../../src/sim/core/protocol.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
@@ -32,13 +32,13 @@ test.each(PROTOCOL_LISTINGS.map((listing) => [listing.protocol, listing] as cons
     const given = predefinedNames(findProtocol({ protocol }, LOCAL_REGISTRY))
     for (const name of given.keys())
       if (new RegExp(`\\b${name}\\b`).test(text))
-        expect(helpFor(name, read.value.params, enLazy)?.means, name).toBeTruthy()
+        expect(helpFor(name, read.value.params, en)?.means, name).toBeTruthy()
   },
 )
 
 test('a line lists each of its names once, and parameters with their values', () => {
   const line = "  if (age > tFailMs && age > tFailMs) memberList[id] = 'self' // now"
-  expect(helpForLine(line, { tFailMs: 2000 }, enLazy).map(({ written }) => written)).toEqual([
+  expect(helpForLine(line, { tFailMs: 2000 }, en).map(({ written }) => written)).toEqual([
     'tFailMs = 2,000',
     'a && b',
     'memberList',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { nameRuns, nameRunsBriefly, withConditions } from '../../../src/views/compare/describe-change.ts'
 import { openLocalRun } from '../../support/open-run.ts'
@@ -14,7 +14,7 @@ test.each([
   [{ without: scenario.actions.slice(1) }, 'With “Kill n4”', 'Without “Kill n4”'],
   [{ without: scenario.actions }, 'With scheduled faults', 'Without scheduled faults'],
 ])('runs that differ by %j are named “%s” and “%s”', (difference, here, there) => {
-  expect(nameRuns({ ...NO_DIFFERENCE, ...difference }, openLocalRun(scenario), enLazy)).toEqual({
+  expect(nameRuns({ ...NO_DIFFERENCE, ...difference }, openLocalRun(scenario), en)).toEqual({
     here,
     there,
   })
@@ -26,13 +26,13 @@ test('a parameter that only the other run’s protocol has keeps its unit', () =
     { name: 'tFailMs', value: 4000 },
   ]
   const run = openLocalRun(scenarioOf({ protocol: 'swim' }))
-  expect(nameRuns({ ...NO_DIFFERENCE, changes }, run, enLazy).there).toMatch(/\(T_fail\): 4\ss/)
+  expect(nameRuns({ ...NO_DIFFERENCE, changes }, run, en).there).toMatch(/\(T_fail\): 4\ss/)
 })
 
 test('brief names are those of the protocols or presets, if they differ', () => {
   const memberlist = (params) =>
     openLocalRun(scenarioOf({ protocol: 'swim', params: { dialect: 'memberlist', ...params } }))
-  const nameOf = (other) => nameRunsBriefly(memberlist({}), other, enLazy)
+  const nameOf = (other) => nameRunsBriefly(memberlist({}), other, en)
   expect(nameOf(openLocalRun(scenario)).here).toBe('Protocol: SWIM')
   expect(nameOf(memberlist({ awareness: false, dynamicSuspicion: false, buddy: false }))).toEqual({
     here: 'memberlist, LAN',
@@ -57,7 +57,7 @@ test.each([
     { here: 'A', there: 'B' },
     { ...NO_DIFFERENCE, changes },
     openLocalRun(scenario),
-    enLazy,
+    en,
   )
   expect([names.here, names.there].map((name) => name.replace(/\s/g, ' '))).toEqual([
     'A · Timeout: 5 s',

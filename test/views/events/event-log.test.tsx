@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import type { Messages } from '../../../src/locales/index.ts'
-import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { eventIcon, matchesFilter } from '../../../src/model/simulated/event-filter.ts'
 import { timelineMarks } from '../../../src/model/timeline-marks.ts'
 import type { Run } from '../../../src/session/session.ts'
@@ -24,11 +24,11 @@ const sentences = (run: Run, t: Messages) =>
 
 test('the log says that it is empty until the cursor has passed an event', async () => {
   const run = await runWithKill(0)
-  expect(markupOf(<EventLog run={run} />, enLazy)).toContain(enLazy.eventLog.none)
+  expect(markupOf(<EventLog run={run} />, en)).toContain(en.eventLog.none)
   await drawAt(run, 201)
-  expect(markupOf(<EventLog run={run} />, enLazy)).toContain('event-line')
+  expect(markupOf(<EventLog run={run} />, en)).toContain('event-line')
   await drawAt(run, 0)
-  expect(markupOf(<EventLog run={run} />, enLazy)).toContain(enLazy.eventLog.none)
+  expect(markupOf(<EventLog run={run} />, en)).toContain(en.eventLog.none)
 })
 
 test.each([
@@ -38,16 +38,16 @@ test.each([
   const { events } = await runWithKill(450, protocol)
   const byAll = events.filter(({ kind }) => kind === 'all-noticed' || kind === 'all-declared')
   expect(byAll.map(eventIcon)).toEqual(icons)
-  expect(timelineMarks(byAll, enLazy).map(({ icon }) => icon)).toEqual(icons)
+  expect(timelineMarks(byAll, en).map(({ icon }) => icon)).toEqual(icons)
 })
 
 test('only a long log has filters', async () => {
   const actions = [1, 2, 3, 4, 5, 6].map((node) => ({ at: 10 * node, kind: 'kill', node }))
   const run = openLocalRun(scenarioOf({ nodes: 12, actions }))
   await drawAt(run, 11)
-  expect(markupOf(<EventLog run={run} />, enLazy)).not.toContain('Filter events')
+  expect(markupOf(<EventLog run={run} />, en)).not.toContain('Filter events')
   await drawAt(run, 61)
-  expect(markupOf(<EventLog run={run} />, enLazy)).toContain('Filter events')
+  expect(markupOf(<EventLog run={run} />, en)).toContain('Filter events')
 })
 
 test('the newest lines come first, and the earlier and later ones are counted', async () => {
@@ -58,12 +58,12 @@ test('the newest lines come first, and the earlier and later ones are counted', 
   }))
   const run = openLocalRun(scenarioOf({ nodes: 3, actions }))
   await drawAt(run, 51)
-  expect(sentences(run, enLazy)[0]).toBe('n1 restarted')
+  expect(sentences(run, en)[0]).toBe('n1 restarted')
   await drawAt(run, 46)
   const count = (isCounted) => run.events.filter(({ tick }) => isCounted(tick)).length
-  expect(sentences(run, enLazy)).toHaveLength(40)
-  expect(sentences(run, enLazy).slice(0, 2)).toEqual(['n1 was killed', 'n1 restarted'])
-  expect(textsOf(<EventLog run={run} />, enLazy, /<button[^>]*"quiet.*?>(.*?)<\/button>/g)).toEqual([
+  expect(sentences(run, en)).toHaveLength(40)
+  expect(sentences(run, en).slice(0, 2)).toEqual(['n1 was killed', 'n1 restarted'])
+  expect(textsOf(<EventLog run={run} />, en, /<button[^>]*"quiet.*?>(.*?)<\/button>/g)).toEqual([
     `${count((tick) => tick >= 46 && tick < 51)} later`,
     `${count((tick) => tick < 46) - 40} earlier`,
   ])
@@ -76,7 +76,7 @@ test('a node joins once, and restarts after that', async () => {
   ]
   const run = openLocalRun(scenarioOf({ nodes: 4, actions }))
   await drawAt(run, 50)
-  const starts = sentences(run, enLazy).filter((text) => /joined|restarted/.test(text))
+  const starts = sentences(run, en).filter((text) => /joined|restarted/.test(text))
   expect(starts).toEqual(['n3 restarted', 'n3 joined'])
 })
 
@@ -86,7 +86,7 @@ test('after a heal the log counts the entries that recovered, and does not call 
   let line: RegExpExecArray | null = null
   for (let tick = 410; line === null && tick < 1500; tick += 10) {
     await drawAt(run, tick)
-    line = /(\d+) entries for \d+ nodes went back to alive/.exec(sentences(run, enLazy).join('\n'))
+    line = /(\d+) entries for \d+ nodes went back to alive/.exec(sentences(run, en).join('\n'))
   }
   const recovered = run.events.filter(({ kind, tick }) => kind === 'recovered' && tick < run.frame.tick)
   expect(Number(line?.[1])).toBe(recovered.length)
@@ -95,19 +95,19 @@ test('after a heal the log counts the entries that recovered, and does not call 
 describe('when all survivors time out in one tick', () => {
   test('the list names no first node', async () => {
     const run = await runWithKill(700)
-    expect(sentences(run, enLazy)).toEqual(
+    expect(sentences(run, en)).toEqual(
       expect.arrayContaining([
         '11 nodes mark n3 stale at the same moment',
         '11 nodes remove n3 at the same moment',
       ]),
     )
-    expect(sentences(run, enLazy).join()).not.toContain('first')
-    expect(sentences(run, zhLazy)).toContain('11 个节点同时将 n3 标记为过期')
+    expect(sentences(run, en).join()).not.toContain('first')
+    expect(sentences(run, zh)).toContain('11 个节点同时将 n3 标记为过期')
   })
 
   test('nor does the timeline', async () => {
     const { trace, events } = await runWithKill(450)
-    const texts = timelineMarks(withTies(trace, events), enLazy).map(({ text }) => text)
+    const texts = timelineMarks(withTies(trace, events), en).map(({ text }) => text)
     expect(texts).toContain('11 nodes mark n3 stale')
     expect(texts.join()).not.toContain('notices')
   })
@@ -131,13 +131,13 @@ describe('when all survivors time out in one tick', () => {
     const run = await runWithKill(450)
     await drawAt(run, 0)
     await drawAt(run, 450)
-    expect(sentences(run, enLazy)).toContain('11 nodes mark n3 stale at the same moment')
+    expect(sentences(run, en)).toContain('11 nodes mark n3 stale at the same moment')
   })
 })
 
 test('a node that is alone in being first is named', async () => {
   const run = await runWithKill(800, 'heartbeats')
-  expect(sentences(run, enLazy).join()).toMatch(/n\d+ is the first to mark n3 stale/)
+  expect(sentences(run, en).join()).toMatch(/n\d+ is the first to mark n3 stale/)
 })
 
 describe('the log of an incident', () => {
@@ -159,27 +159,27 @@ describe('the log of an incident', () => {
         ],
       ),
     )
-    expect(sentences(run, enLazy)).toEqual(['a suspects c', 'b suspects c', 'a suspects c', 'a suspects b'])
+    expect(sentences(run, en)).toEqual(['a suspects c', 'b suspects c', 'a suspects c', 'a suspects b'])
   })
 
   test('shows the source of the current event only, and dims the later ones', async () => {
     const run = await open(OUTAGE)
     const log = <EventLog run={run} />
-    expect(textsOf(log, enLazy, /<samp.*?>(.*?)<\/samp>/g)).toEqual(['line 2'])
-    expect(markupOf(log, enLazy).match(/event-line later/g)).toHaveLength(3)
+    expect(textsOf(log, en, /<samp.*?>(.*?)<\/samp>/g)).toEqual(['line 2'])
+    expect(markupOf(log, en).match(/event-line later/g)).toHaveLength(3)
   })
 
   test('lists only the events of the selected member', async () => {
     const run = await open(OUTAGE)
     run.replay?.select(1)
-    expect(sentences(run, enLazy)).toEqual(['b marks c dead'])
+    expect(sentences(run, en)).toEqual(['b marks c dead'])
   })
 
   test('turns to the page of the cursor', async () => {
     const rows = Array.from({ length: 120 }, (_, second) => [second, 0, 'suspect', 1] as const)
     const run = await open(incidentOf(['a', 'b'], rows))
     run.replay?.showEvent(100)
-    expect(sentences(run, enLazy)).toHaveLength(20)
-    expect(markupOf(<EventLog run={run} />, enLazy)).toContain('101–120 of 120')
+    expect(sentences(run, en)).toHaveLength(20)
+    expect(markupOf(<EventLog run={run} />, en)).toContain('101–120 of 120')
   })
 })

@@ -3,8 +3,8 @@ import { FaultField } from '../../../src/app/playground/faults/fault-field.tsx'
 import { errorInRounds } from '../../../src/app/playground/settings/parameter-field.tsx'
 import { settingsDraftOf } from '../../../src/app/playground/settings/settings-draft.ts'
 import { SettingsFields } from '../../../src/app/playground/settings/settings-fields.tsx'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { formatRounds, nearestTick } from '../../../src/views/fields/rounds-input.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
@@ -31,7 +31,7 @@ test('a range error is restated in rounds', () => {
   })
 })
 
-test.each([enLazy, zhLazy])('no field of a fault mentions ticks ($language)', (t) => {
+test.each([en, zh])('no field of a fault mentions ticks ($language)', (t) => {
   const timeBase = { roundMs: 250, ticksPerRound: 10 }
   const props = { value: '20', nodes: 24, newcomer: false, timeBase, error: null, change() {} }
   const texts = FAULTS.flatMap(({ fields }) => fields)
@@ -42,7 +42,7 @@ test.each([enLazy, zhLazy])('no field of a fault mentions ticks ($language)', (t
 
 test('the settings show latency in rounds and seconds, and ticks only under "More"', () => {
   const form = <SettingsFields draft={settingsDraftOf(scenarioOf({}))} maximumNodes={256} change={() => {}} />
-  const [basic = '', advanced = ''] = markupOf(form, enLazy).split('<summary>More: rounds')
+  const [basic = '', advanced = ''] = markupOf(form, en).split('<summary>More: rounds')
   expect(basic).toMatch(/value="0.3"[^>]*><span[^>]*><\/span><\/span><span>rounds<\/span><small>0.075\ss/)
   expect(plain(basic)).not.toMatch(/\bticks?\b/i)
   expect(plain(advanced)).toContain('Ticks per round')

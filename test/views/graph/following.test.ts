@@ -1,6 +1,6 @@
 /** A followed update: labels, arrows, caption, chart and steps, against the frames of the trace. */
 import { describe, expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { readFollowedUpdate } from '../../../src/model/followed-update.ts'
 import { nextUpdateOf } from '../../../src/model/simulated/followed.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
@@ -75,7 +75,7 @@ describe.each([
           ? `${counts.at(-1)} of ${nodes} ha\\w+ it after`
           : `All ${nodes} have it. It took`
       expect(caption()).toMatch(new RegExp(` ${reach} ${rounds} round`))
-      expect(readFollowedUpdate(run, enLazy).curve()).toMatchObject({ counts, nodes })
+      expect(readFollowedUpdate(run, en).curve()).toMatchObject({ counts, nodes })
       earlier.push(...latest)
     }
   })
@@ -105,7 +105,7 @@ test('a step explains a node that gets the update and passes it on in one round'
 
 test('an update that never comes leaves the ordinary steps', async () => {
   const run = await following({ protocol: 'swim', nodes: 4 })
-  expect(readTracedCluster(run, enLazy).caption()).toBe(
+  expect(readTracedCluster(run, en).caption()).toBe(
     'Following n2’s next incarnation number. No node has it yet.',
   )
   await pressStep(run)
@@ -150,8 +150,8 @@ test.each([
   [25, 'tree'],
 ])('%i nodes are arranged by %s, and each other layout is one click away', async (nodes, usual) => {
   const run = await following({ protocol: 'rumour', nodes }, 10)
-  const cluster = readTracedCluster(run, enLazy)
-  const choices = arrangeChoices(cluster, run.viewState.get().arrange, enLazy)
+  const cluster = readTracedCluster(run, en)
+  const choices = arrangeChoices(cluster, run.viewState.get().arrange, en)
   expect(choices.filter(({ isPressed }) => isPressed)).toMatchObject([{ name: usual }])
   expect(choices.map(({ arrange }) => layoutFor(cluster, arrange))).toEqual(['links', 'tree', 'age'])
 })
@@ -163,5 +163,5 @@ test.each([
 ])('the caption stays true if %s', async (_, actions, caption) => {
   const run = await following({ nodes: 8, actions })
   await drawAt(run, 900)
-  expect(readTracedCluster(run, enLazy).caption()).toMatch(caption)
+  expect(readTracedCluster(run, en).caption()).toMatch(caption)
 })

@@ -1,6 +1,6 @@
 /** The graph of a large cluster, which is always arranged by age. */
 import { describe, expect, test, vi } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { MUTED_DOWN } from '../../../src/model/muted.ts'
 import { LIMIT } from '../../../src/model/presenters/presenter.ts'
 import { callsToShow, readSampledCluster } from '../../../src/model/sampled/cluster.ts'
@@ -35,7 +35,7 @@ function graphOf(raw, rounds) {
       trace: { ticksPerRound: 10 },
       viewState: createViewState(viewState),
     }
-    const { input, scene } = drawCluster(run, readSampledCluster(run, enLazy), { t: enLazy, ...options })
+    const { input, scene } = drawCluster(run, readSampledCluster(run, en), { t: en, ...options })
     const radiusOf = (node) =>
       distance(input.positions[node], input.projection.offset) / input.projection.scale.x
     return { run, input, scene, radiusOf, sample: source.now }

@@ -1,7 +1,7 @@
 /** The graph of anti-entropy and push-sum shows each node's table, and nothing about members. */
 
 import { expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { capabilitiesOf } from '../../../src/model/capabilities.ts'
 import { graphCaption } from '../../../src/model/traced/caption.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
@@ -50,9 +50,9 @@ test('a push-sum node shows its sum, weight and estimate, and a message the half
     'share n0 → n1|sum|5.00|weight|0.50',
     'share n1 → n0|sum|1.00|weight|0.50',
   ])
-  expect(graphCaption(run, enLazy).text).toBe('Estimates range from 2.00 to 10.00. The true mean is 6.00.')
+  expect(graphCaption(run, en).text).toBe('Estimates range from 2.00 to 10.00. The true mean is 6.00.')
   await drawAt(run, 3)
-  expect(graphCaption(run, enLazy).text).toBe('Every estimate is 6.00. The true mean is 6.00.')
+  expect(graphCaption(run, en).text).toBe('Every estimate is 6.00. The true mean is 6.00.')
 })
 
 test('a replica shows each key’s value and version, and what has just changed', async () => {
@@ -66,8 +66,8 @@ test('a replica shows each key’s value and version, and what has just changed'
     strip: 'a|b|c|†|7|–',
     number: '† 7 –',
   })
-  expect(graphCaption(run, enLazy).text).toBe('Stored: a’s tombstone at 1 of 2 nodes; b = 7 at 1 of 2 nodes.')
-  expect(readTracedCluster(run, enLazy).describe(1)).toMatch(
+  expect(graphCaption(run, en).text).toBe('Stored: a’s tombstone at 1 of 2 nodes; b = 7 at 1 of 2 nodes.')
+  expect(readTracedCluster(run, en).describe(1)).toMatch(
     /; a: tombstone \(deleted at n1, 0.53.s\); b: 7 .*; c: no entry$/,
   )
 })
@@ -81,7 +81,7 @@ test('a digest shows versions only, and its reply the keys that it asks for', as
 
 test('a node is more purple the nearer it is to the goal', async () => {
   const shadesAt = async (protocol, tick) =>
-    [0, 1].map(readTracedCluster(await open(protocol, tick), enLazy).metric.shade)
+    [0, 1].map(readTracedCluster(await open(protocol, tick), en).metric.shade)
   expect(await shadesAt('anti-entropy', 1)).toEqual([1, 0])
   expect(await shadesAt('anti-entropy', 9)).toEqual([1, 1])
   // Both estimates are two thirds off, and then exact.
@@ -95,17 +95,17 @@ test.each(['anti-entropy', 'push-sum'])(
     const run = await open(name, 31, { nodes: 4, actions: [{ at: 15, kind: 'kill', node: 2 }] })
     const { input, scene } = await drawGraph(run)
     const said = [
-      ...legendItems(run, enLazy).map(({ text }) => text),
+      ...legendItems(run, en).map(({ text }) => text),
       ...scene.groups.flatMap(({ label, shapes }) => [label, ...textsOf(shapes)]),
       ...[0, 2].map(input.cluster.describe),
-      graphCaption(run, enLazy).text,
+      graphCaption(run, en).text,
     ]
     expect(said.filter((text) => /member|alive|stale|believe|unknown|know|rumour/.test(text))).toEqual([])
     expect(scene.shapes.filter(({ shape, ink }) => shape === 'arc' || ink === 'live')).toEqual([])
     const has = capabilitiesOf(run)
     expect(viewsFor(has).map((view) => view.name)).toEqual(['graph', 'space-time', 'spread', 'code', 'table'])
     expect(isUnsupported('compare', has)).toBe(false)
-    expect(whyUnsupported('matrix', has, enLazy.views)).toBe(
+    expect(whyUnsupported('matrix', has, en.views)).toBe(
       'Matrix needs member lists, and this protocol keeps none.',
     )
   },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { liveShare } from '../../../src/model/pairs.ts'
 import { LIVE, STALE } from '../../../src/sim/core/belief.ts'
 import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../src/sim/core/round-sample.ts'
@@ -27,7 +27,7 @@ test('a pair in the close-up has its own cell', () => {
   const checkVerdict = (observer, member) => (observer === 0 && member === 3 ? 'running' : null)
   const blocks = { nodes: 4, side: 2, initial: place, sample, checkVerdict, select: () => undefined }
   const surface = { width: 800, height: 400, scale: 1, palette: lightPalette() }
-  const [, closeUp] = blockPicture(blocks, new Set(), surface, enLazy.largeCluster.blocks).cells
+  const [, closeUp] = blockPicture(blocks, new Set(), surface, en.largeCluster.blocks).cells
   const styles = [0, 1].flatMap((row) => [0, 1].map((column) => closeUp?.styleAt(row, column)))
   expect(styles).toEqual([live, cellStyle(STALE, 0, true), EMPTY_CELL, live])
 })

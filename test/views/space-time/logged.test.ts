@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { loggedHistory } from '../../../src/model/logged/history.ts'
 import { wallClock } from '../../../src/model/logged/text.ts'
 import { createReplay } from '../../../src/session/incident/replay.ts'
@@ -9,7 +9,7 @@ import { anyIncident } from '../../support/incidents.ts'
 test("a logged member's spans cover the time axis without a hole", () => {
   fc.assert(
     fc.property(anyIncident, (incident) => {
-      const history = loggedHistory(createReplay(incident), enLazy)
+      const history = loggedHistory(createReplay(incident), en)
       const range = history.following(800)
       const { lanes } = history.window(range)
       expect(lanes).toHaveLength(incident.members.length)
@@ -28,7 +28,7 @@ test('each label of a zoomed axis gives the time at its place', () => {
     fc.property(anyIncident, fc.constantFrom(1, 2), (incident, textScale) => {
       const replay = createReplay(incident)
       const range = { fromTick: replay.axis.length / 4, spanTicks: replay.axis.length / 2 }
-      for (const { x, text } of loggedHistory(replay, enLazy).axis(range, 800, textScale).labels) {
+      for (const { x, text } of loggedHistory(replay, en).axis(range, 800, textScale).labels) {
         labelled++
         expect(text).toContain(
           wallClock(replay.axis.timeAt(range.fromTick + (x / 800) * range.spanTicks)).time,

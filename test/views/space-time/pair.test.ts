@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { readViewState, type StoryOptions } from '../../../src/session/view-state.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
@@ -10,12 +10,7 @@ import { some } from '../../support/some.ts'
 import { drawSpaceTime, LAPTOP, openStory } from '../../support/space-time.ts'
 
 const SMALL = { width: 366, height: 200 }
-const SCREENS = [
-  { size: LAPTOP },
-  { size: SMALL },
-  { size: SMALL, t: zhLazy },
-  { size: LAPTOP, textScale: 1.5 },
-]
+const SCREENS = [{ size: LAPTOP }, { size: SMALL }, { size: SMALL, t: zh }, { size: LAPTOP, textScale: 1.5 }]
 
 describe('a race', () => {
   const openSlow = (params: object) => {

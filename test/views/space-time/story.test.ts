@@ -1,6 +1,6 @@
 import { least } from 'd3'
 import { describe, expect, test } from 'vitest'
-import { zhLazy } from '../../../src/locales/zh-lazy.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { lastToHear } from '../../../src/model/traced/story/notes.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
@@ -84,7 +84,7 @@ describe.each(DECLARATIONS.map(({ name }) => name))('under %s', (protocol) => {
       const screens = [
         { size: LAPTOP },
         { size: PHONE },
-        { size: PHONE, t: zhLazy },
+        { size: PHONE, t: zh },
         { size: LAPTOP, textScale: 1.5 },
       ]
       for (let step = 0; step < 3; step++) {

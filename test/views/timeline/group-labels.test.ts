@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { enLazy } from '../../../src/locales/en-lazy.ts'
+import { en } from '../../../src/locales/en.ts'
 import { groupLabels } from '../../../src/views/timeline/group-labels.ts'
 
 const labelsOf = (...actions) =>
   groupLabels(
     actions.map((action) => ({ action })),
     { roundMs: 250, ticksPerRound: 10 },
-    enLazy,
+    en,
   )
 const kill = (node) => ({ kind: 'kill', node })
 

@@ -1,7 +1,7 @@
 /** The settings beside the picture: protocol, cluster size, main parameter and message loss. */
 import './control-bar.css'
 import { useRef, useState } from 'react'
-import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../../locales/label.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
@@ -12,7 +12,7 @@ import { scheduleOf } from '../../../sim/core/schedule.ts'
 import { LOSS } from '../../../sim/core/steady-loss.ts'
 import { DECLARATIONS, systemOf } from '../../../sim/protocols/registry.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { SizePresets } from '../../header/size-presets.tsx'
@@ -33,7 +33,7 @@ interface Props extends RunProps {
 }
 
 export function ControlBar({ run, folds, openSettings }: Props) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const progress = useRun(run, (state) => state.rerunProgress)
   const { slider } = useStore(taskSlider)
@@ -84,7 +84,7 @@ export function ControlBar({ run, folds, openSettings }: Props) {
 }
 
 function ProtocolSelect({ run }: RunProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const system = systemOf(scenario)
   const labelOf = (protocol: string): string => {
@@ -114,7 +114,7 @@ function ProtocolSelect({ run }: RunProps) {
 }
 
 function MainSlider({ run }: RunProps) {
-  const { format } = useOpeningMessages()
+  const { format } = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const { params, nodes, code } = scenario
   const { mainParameter, parameters } = scenarioDeclaration(scenario, run.registry)
@@ -140,7 +140,7 @@ function MainSlider({ run }: RunProps) {
 
 /** Loss is a fault, so the slider shows and changes it at the cursor. */
 function LossSlider({ run }: RunProps) {
-  const { format } = useOpeningMessages()
+  const { format } = useMessages()
   const { faults } = run.registry
   const value = useStore(run.changes, () => lossAtCursor(run))
   return (
@@ -156,7 +156,7 @@ function LossSlider({ run }: RunProps) {
 }
 
 /** Summarises a scenario in one line: node count, and real system or protocol and gossip mode. */
-function describeScenario(scenario: Scenario, t: OpeningMessages): string {
+function describeScenario(scenario: Scenario, t: Messages): string {
   const protocol = DECLARATIONS.find(({ name }) => name === scenario.protocol)
   const choices = (protocol ? parametersOf(protocol) : []).filter(({ kind }) => kind === 'choice')
   // The last choice apart from the topology is the gossip mode. The others are shown only if they differ from

@@ -1,7 +1,7 @@
 /** Says what the figures' "before" stands for: the setting that was changed, and any that had to change with it. */
 
 import { describeTimeout } from '../../../locales/describe-timeout.ts'
-import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 import { choiceLabel, lookUpLabel, parameterLabel, protocolName } from '../../../locales/label.ts'
 import { LATENCY, settingsOf } from '../../../session/rerun/other-protocol.ts'
 import { parametersOf } from '../../../sim/core/cluster-parameters.ts'
@@ -21,7 +21,7 @@ export function describeBaseline(
   before: Scenario,
   now: Scenario,
   registry: Registry,
-  t: OpeningMessages,
+  t: Messages,
 ): string | null {
   const { baseline } = t.controls
   const earlier = describeSettings(before, registry, t)
@@ -47,7 +47,7 @@ export function describeBaseline(
 }
 
 /** Lists a scenario's settings, starting with the one that has a slider. Loss is a fault, which a rerun keeps. */
-function describeSettings(scenario: Scenario, registry: Registry, t: OpeningMessages): Setting[] {
+function describeSettings(scenario: Scenario, registry: Registry, t: Messages): Setting[] {
   const { format, controls } = t
   const protocol = scenarioDeclaration(scenario, registry)
   const params = settingsOf(scenario, registry)

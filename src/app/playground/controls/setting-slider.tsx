@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
 import type { MainParameter } from '../../../sim/core/main-parameter.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 
 interface Props {
   readonly range: MainParameter
@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function SettingSlider({ range, value, describe, canFollow, change }: Props) {
-  const { sliders } = useOpeningMessages().controls
+  const { sliders } = useMessages().controls
   const { name, minimum, step } = range
   const id = useId()
   const input = useRef<HTMLInputElement>(null)

@@ -5,7 +5,7 @@ import { falsePositivesAboutHealthy } from '../../../model/healthy-nodes.ts'
 import { type Detection, overallTradeOffOf, tradeOffOf } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { StandingFigure } from '../../../views/panel/standing-figure.tsx'
 import { baselineOf } from './baseline.ts'
 import { describeBaseline } from './describe-baseline.ts'
@@ -19,7 +19,7 @@ interface Props extends RunProps {
 
 export function TradeOffFigures({ run, isInLesson }: Props) {
   useChanges(run)
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { figures } = t.controls
   const now = isInLesson ? overallTradeOffOf(run) : tradeOffOf(run)
   if (now === null) return null
@@ -93,7 +93,7 @@ export function TradeOffFigures({ run, isInLesson }: Props) {
 }
 
 function DetectionFigure({ run, detection }: RunProps & { readonly detection: Detection }) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { figures } = t.controls
   const { node, ms, last, isSampled } = detection
   const { detected } = isSampled ? t.largeCluster.figures : figures

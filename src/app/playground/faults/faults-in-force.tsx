@@ -9,7 +9,7 @@ import { firstHalf } from '../../../sim/core/member-set.ts'
 import { labelWidth } from '../../../ui/draw/text-width.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { MAX_WIDTH_MD } from '../../../ui/layouts.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { ignoreSecondClick } from '../../../ui/slips.ts'
 import { useMedia } from '../../../ui/use-media.ts'
@@ -29,7 +29,7 @@ function widthOf(labels: readonly string[]): number {
  */
 export function FaultsInForce({ run }: RunProps) {
   useChanges(run)
-  const t = useOpeningMessages()
+  const t = useMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()
   const isNarrow = useMedia(MAX_WIDTH_MD)

@@ -1,6 +1,6 @@
 /** Lists the faults in force at the cursor, each with the way to end it and no other. */
 
-import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 import { actionLabel, lookUpLabel } from '../../../locales/label.ts'
 import { exitReasonKey, runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { actionTarget } from '../../../session/action-target.ts'
@@ -23,12 +23,12 @@ export interface FaultInForce {
   end(): Promise<unknown>
 }
 
-export function faultsInForce(run: Run, t: OpeningMessages): readonly FaultInForce[] {
+export function faultsInForce(run: Run, t: Messages): readonly FaultInForce[] {
   return [...stoppedNodes(run, t), ...lastingFaults(run, t)]
 }
 
 /** The frame says who is down, since a process can also crash or quit by itself. */
-function stoppedNodes(run: Run, { transport, ends, acting }: OpeningMessages): FaultInForce[] {
+function stoppedNodes(run: Run, { transport, ends, acting }: Messages): FaultInForce[] {
   const { frame } = run
   const { restart, resume } = acting.inForce
   const faults: FaultInForce[] = []
@@ -60,7 +60,7 @@ async function endNow(run: Run, action: Action): Promise<void> {
 }
 
 /** Faults of the network, of a clock or of a node's speed. */
-function lastingFaults(run: Run, t: OpeningMessages): FaultInForce[] {
+function lastingFaults(run: Run, t: Messages): FaultInForce[] {
   const { tick } = run.frame
   const words = t.acting.inForce
   const active = run.schedule.activeFaults.filter(({ from, until }) => from < tick && tick < until)

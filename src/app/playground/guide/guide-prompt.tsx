@@ -1,4 +1,4 @@
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
 import { GuideButton } from './guide-button.tsx'
@@ -18,7 +18,7 @@ interface Props {
 
 /** Shows one of the guide's prompts with its action, and has both read aloud. */
 export function GuidePrompt({ text, action: { label, description, press }, isNarration }: Props) {
-  const { guide } = useOpeningMessages()
+  const { guide } = useMessages()
   useSpokenPrompt(text, press ? guide.press(label) : label, isNarration)
   return (
     <p>

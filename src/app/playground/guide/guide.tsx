@@ -1,7 +1,7 @@
 /** The first-visit guide, which says what the picture shows and what to click next. */
 import './guide.css'
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { latestDetection } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
@@ -11,7 +11,7 @@ import { subjectStateOf } from '../../../session/subject-reducer.ts'
 import type { Verdict } from '../../../sim/trace/queries/verdicts.ts'
 import { isFocusUnclaimed } from '../../../ui/focus.ts'
 import { PHONE } from '../../../ui/layouts.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
@@ -52,7 +52,7 @@ const NARRATED: readonly GuideStep[] = ['start', 'noticed', 'accused', 'recovere
 /** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
 export function Guide({ run, children }: RunProps & { readonly children: ReactNode }) {
   useChanges(run)
-  const { guide, dismiss, format } = useOpeningMessages()
+  const { guide, dismiss, format } = useMessages()
   const isCompact = useMedia(PHONE)
   const { playing, lastMove, cursorTick } = run.player.store.get()
   // A stepped round takes some seconds, and a second press would skip it.
@@ -178,7 +178,7 @@ function useGuideStep(run: Run, tooShortMs: number | null): ReturnType<typeof gu
 }
 
 /** Leads on to the measured detection time if the run has not reached it, and then out of the guide. */
-function lastAction(run: Run, guide: OpeningMessages['guide']): GuideAction {
+function lastAction(run: Run, guide: Messages['guide']): GuideAction {
   const pending = pendingDetectionOf(run)
   if (pending === null) return { label: guide.healthy, press: () => finishGuide(run) }
   const showDetection = (): void => {

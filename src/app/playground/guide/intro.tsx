@@ -7,7 +7,7 @@ import { satisfiesParameters } from '../../../sim/core/parameter.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
 import { SWIM_PARAMETERS } from '../../../sim/protocols/swim/settings.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { lazy } from '../../../views/lazy.tsx'
 import { completedLessons } from '../../lessons/progress.ts'
 import { openLesson } from '../../route.ts'
@@ -26,7 +26,7 @@ function timeoutMsOf({ nodes, params }: Scenario): number {
 
 /** Says what the protocol does each round and how it detects a failure. A custom script may do anything. */
 export function Intro({ run }: RunProps) {
-  const { intro, format } = useOpeningMessages()
+  const { intro, format } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const account = intro.accounts[scenario.protocol]
   if (!account || scenario.code) return null
@@ -39,7 +39,7 @@ export function Intro({ run }: RunProps) {
 
 /** Offers the first lesson, or the next one to a user who has begun the course. */
 export function LessonOffer() {
-  const { intro } = useOpeningMessages()
+  const { intro } = useMessages()
   if (completedLessons().size > 0) return <NextSteps learn={openLesson} />
   return (
     <button type="button" className="first-lesson" onClick={() => openLesson(FIRST_LESSON)}>

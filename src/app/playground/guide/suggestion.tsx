@@ -1,7 +1,7 @@
 /** Off the guide's path: one thing to try with the run's protocol or size, and the lesson about it. */
 import './suggestion.css'
 import { useEffect, useRef } from 'react'
-import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 import { readFollowedUpdate } from '../../../model/followed-update.ts'
 import { isEpidemic } from '../../../model/presenters/registry.ts'
 import { stampName } from '../../../model/presenters/stamps.ts'
@@ -15,7 +15,7 @@ import type { Run, RunProps } from '../../../session/session.ts'
 import { safeTimeoutRounds } from '../../../sim/core/main-parameter.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useStore } from '../../../ui/use-store.ts'
@@ -45,7 +45,7 @@ function isAboutSize({ protocol, nodes, params: { topology, spread = 'gossip' } 
 
 export function Suggestion({ run }: RunProps) {
   useChanges(run)
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { guide, suggestions, lessonTitles, dismiss } = t
   const canReturn = useStore(guideState, ({ isOpen }) => isOpen)
   const { scenario } = run.store.get()
@@ -105,7 +105,7 @@ export function Suggestion({ run }: RunProps) {
 }
 
 /** Says why a large cluster has a longer timeout, if it has. */
-function explainTimeout(run: Run, t: OpeningMessages): string | undefined {
+function explainTimeout(run: Run, t: Messages): string | undefined {
   const { scenario } = run.store.get()
   const isScaledUp =
     scenario.nodes > run.registry.maximumNodes && timeoutRoundsOf(scenario) === safeTimeoutRounds(scenario)
@@ -115,7 +115,7 @@ function explainTimeout(run: Run, t: OpeningMessages): string | undefined {
 }
 
 function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: string }) {
-  const { guide, suggestions } = useOpeningMessages()
+  const { guide, suggestions } = useMessages()
   const { question } = suggestions.protocols[protocol] ?? suggestions
   const { does = 'kill', node = targetOf(run) } = SUGGESTIONS[protocol] ?? {}
   const isImpossible = does !== 'replay' && run.frame.tick > 0 && !isRunning(run.frame, node)
@@ -135,7 +135,7 @@ function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: strin
 }
 
 function SizePrompt({ run }: RunProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { size, buttons } = t.suggestions
   const { scenario } = run.store.get()
   const stamp = stampName(run.protocol, t)

@@ -6,7 +6,7 @@ import type { RunProps } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
 import { allowsOnlyCalls, checkCallable } from '../../../sim/core/chosen-calls.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 
 export function CallButton({ run, node }: NodeProps) {
   useChanges(run)
@@ -16,7 +16,7 @@ export function CallButton({ run, node }: NodeProps) {
 }
 
 function OfferedCall({ run, node }: NodeProps) {
-  const t = useOpeningMessages().steps.calls
+  const t = useMessages().steps.calls
   const { player, viewState } = run
   const isPicking = usePlayer(run, ({ caller }) => caller === node)
   const pending = pendingCalls(run).find((call) => call.node === node)
@@ -79,7 +79,7 @@ function OfferedCall({ run, node }: NodeProps) {
 /** Offered while a partner is being picked or has been. It stays set for later calls, so that a path takes no more clicks. */
 export function OnlyMyCalls({ run }: RunProps) {
   useChanges(run)
-  const { only: text } = useOpeningMessages().faultFields
+  const { only: text } = useMessages().faultFields
   const isPicking = usePlayer(run, ({ caller }) => caller !== null)
   const isWanted = usePlayer(run, ({ onlyMyCalls }) => onlyMyCalls)
   const pending = pendingCalls(run).map(({ action }) => action)

@@ -6,7 +6,7 @@ import type { RunProps } from '../../../session/session.ts'
 import { subjectOf } from '../../../session/subject.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
 import { falsePositivesAt } from '../../../sim/trace/queries/verdicts.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { marksOf } from '../../../views/graph/marks.ts'
 import { AgeChart } from '../../../views/panel/age-chart.tsx'
@@ -15,7 +15,7 @@ import { legendOf, supportedViews } from '../../../views/registry.ts'
 
 export function FocusEvidence({ run }: RunProps) {
   useChanges(run)
-  const t = useOpeningMessages()
+  const t = useMessages()
   const viewState = useStore(run.viewState)
   const hasRows = useStore(marksOf(run), (marks) => marks.hasRows)
   const { frame, trace, schedule } = run

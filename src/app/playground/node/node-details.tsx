@@ -6,11 +6,11 @@ import { startingSeeds } from '../../../model/traced/seed-retries.ts'
 import type { NodeProps } from '../../../model/use-run.ts'
 import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { shardName, shardOf, workersFor } from '../../../sim/core/shards.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 
 export function NodeDetails({ run, node }: NodeProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { frame, protocol } = run
   const { shape, meaning } = presenterFor(protocol).topology({ run, frame, t })
   // Elsewhere a node knows its neighbours, or all addresses, in advance.
@@ -34,7 +34,7 @@ export function NodeDetails({ run, node }: NodeProps) {
 
 /** Names the worker as the browser's developer tools do. */
 function WorkerNote({ run, node }: NodeProps) {
-  const { worker } = useOpeningMessages().node
+  const { worker } = useMessages().node
   if (!capabilitiesOf(run).hasTrace) return <p className="note">{worker.large}</p>
   const { scenario } = run.schedule
   const workers = workersFor(scenario)

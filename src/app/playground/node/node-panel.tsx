@@ -16,7 +16,7 @@ import { targetNode } from '../../../session/subject.ts'
 import { tableOf } from '../../../sim/core/holding.ts'
 import type { Truth } from '../../../sim/core/truth.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { ignoreSecondClick } from '../../../ui/slips.ts'
@@ -36,7 +36,7 @@ import '../../../views/panel/panel-head.css'
 /** Shows a node's state, actions and member list. The children follow the actions. */
 export function NodePanel({ run, node, children }: NodeProps & { readonly children?: ReactNode }) {
   useChanges(run)
-  const t = useOpeningMessages()
+  const t = useMessages()
   const { pair, observer, followed } = useStore(run.viewState)
   const { frame } = run
   const { hasTrace, hasMemberLists, hasStamps } = capabilitiesOf(run)
@@ -97,7 +97,7 @@ interface NodeListProps extends NodeProps {
 
 /** What a node holds, under a heading: its member list, or its table. A node that is down holds nothing. */
 export function NodeList({ run, node, level = 2, isUnseen = false }: NodeListProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   if (run.frame.up[node] !== 1) return null
   if (tableOf(run.protocol)) return <TablePanel run={run} node={node} level={level} />
   return (
@@ -119,7 +119,7 @@ const OFFERED: Readonly<Record<Truth, readonly string[]>> = {
 
 /** The fault buttons for a node. */
 function NodeActions({ run, node, children }: NodeProps & { readonly children?: ReactNode }) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const point = useOpenMenu()
   const moment = faultContextOf(run)
   const truth = moment.truths[node] ?? 'down'
@@ -171,7 +171,7 @@ function NodeActions({ run, node, children }: NodeProps & { readonly children?: 
 
 /** Follows the node's next update from the moment it is created. */
 function FollowNext({ run, node, isBrief }: NodeProps & { readonly isBrief?: boolean }) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member === node)
   // A rumour is always followed.
   if (spreadsRumour(run.protocol)) return null
@@ -191,7 +191,7 @@ function FollowNext({ run, node, isBrief }: NodeProps & { readonly isBrief?: boo
 
 /** Shows the whole cluster as this node believes it to be. */
 function ObserverButton({ run, node }: NodeProps) {
-  const t = useOpeningMessages().observer
+  const t = useMessages().observer
   const sees = useViewState(run, (viewState) => viewState.observer === node)
   return (
     <button

@@ -1,6 +1,6 @@
 /** The legend of an incident, whose signs differ from those of a simulated run. */
 
-import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 import type { Accusation, ActualState } from '../../../model/cluster.ts'
 import { reportOf } from '../../../model/logged/cluster.ts'
 import { useCluster } from '../../../model/read.ts'
@@ -8,7 +8,7 @@ import type { Replay } from '../../../session/incident/replay.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { accusationArrow } from '../../../views/graph/layers/accusations.ts'
 import { addIdleBody } from '../../../views/graph/layers/body.ts'
 import type { LegendItem } from '../../../views/legend/item.ts'
@@ -21,12 +21,12 @@ import type { ReplayProps } from './use-replay.ts'
 export function ReplayLegend({ run, replay }: SessionProps & ReplayProps) {
   useCluster(run)
   const viewState = supportedViews(run)
-  const entries = loggedLegend(replay, [shownView(viewState).name, viewState.beside], useOpeningMessages())
+  const entries = loggedLegend(replay, [shownView(viewState).name, viewState.beside], useMessages())
   return <LegendRow run={run} entries={entries} />
 }
 
 /** Returns the items for the named views, the main one first. */
-function loggedLegend(replay: Replay, views: readonly (string | null)[], t: OpeningMessages): LegendItem[] {
+function loggedLegend(replay: Replay, views: readonly (string | null)[], t: Messages): LegendItem[] {
   const { beliefs, states, legend } = t.replay
   const belief = views[0] === 'matrix' ? cellSymbol : strokeSymbol
   const kinds = kindsIn(replay)

@@ -3,7 +3,7 @@ import './file-drop.css'
 import { useEffect, useState } from 'react'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import type { SessionProps } from '../../../session/session.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { isLogText, pastedFile } from '../logs/log-request.ts'
 
 declare global {
@@ -15,7 +15,7 @@ declare global {
 
 /** Accepts files that are dropped anywhere on the page, and JSON or logs that are pasted outside a field. */
 export function FileDrop({ run }: SessionProps) {
-  const { dropHere } = useOpeningMessages()
+  const { dropHere } = useMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<readonly File[] | null>(null)
   useEffect(() => {

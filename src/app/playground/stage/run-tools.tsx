@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { FaultsInForce } from '../faults/faults-in-force.tsx'
 import { BranchesButton } from '../transport/branches-button.tsx'
 import { UndoButtons } from '../transport/undo-button.tsx'
@@ -12,7 +12,7 @@ import './run-tools.css'
 
 /** Causes faults, and undoes those that are in force. */
 export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): void }) {
-  const { breaking } = useOpeningMessages()
+  const { breaking } = useMessages()
   return (
     <div className="run-tools" data-over-stage>
       <FaultsInForce run={run} />

@@ -9,7 +9,7 @@ import type { Session } from '../../../session/session.ts'
 import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD, MIN_WIDTH_XL, PHONE } from '../../../ui/layouts.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
@@ -45,7 +45,7 @@ function publishInset(head: HTMLDivElement): () => void {
 }
 
 export function StageHead({ run, openBreaking }: Props) {
-  const { views, dismiss } = useOpeningMessages()
+  const { views, dismiss } = useMessages()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const comparing = useComparing(run)
   const beside = useSupportedViews(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)

@@ -7,7 +7,7 @@ import { useRun, useViewState } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { COMPARE, showView } from '../../../session/view-state.ts'
 import { MIN_WIDTH_XL } from '../../../ui/layouts.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
 import { useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
@@ -93,7 +93,7 @@ interface PaneProps extends SessionProps {
 
 /** Holds one view. A hidden view is unmounted or idle. */
 function Pane({ run, view, place, selected, visible }: PaneProps) {
-  const { views } = useOpeningMessages()
+  const { views } = useMessages()
   const { name, Component, scrolls, keepMounted } = view
   const toolSlot = useContext(ToolSlotContext)
   // Another kind of recording has other members, so a view starts afresh with it.

@@ -5,7 +5,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 're
 import { flushSync } from 'react-dom'
 import type { Capabilities } from '../../../model/capabilities.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { COMPARED_VIEWS, isUnsupported, VIEWS, whyUnsupported } from '../../../views/registry.ts'
 
 interface Props {
@@ -41,7 +41,7 @@ function tabId(place: 'first' | 'second', view: string): string {
 export function ViewTabs({ place, view, comparing, isFolded, has, choose, children }: Props) {
   const names = (comparing ? COMPARED_VIEWS : VIEWS).map(({ name }) => name)
   const tabbed = isFolded ? [] : MAIN_VIEWS
-  const { views } = useOpeningMessages()
+  const { views } = useMessages()
   const id = useId()
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {

@@ -4,12 +4,12 @@ import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { Dialog } from '../../../ui/dialog.tsx'
 import { Icon } from '../../../ui/icon.tsx'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { BranchTree } from '../../../views/panel/branch-tree.tsx'
 
 /** Opens the branch tree. The count means nothing to a newcomer, so it is only in the button's name. */
 export function BranchesButton({ run }: RunProps) {
-  const { branches } = useOpeningMessages().recording
+  const { branches } = useMessages().recording
   const branch = useRun(run, (state) => state.branch)
   const count = useRun(run, (state) => state.branches.length)
   const [open, setOpen] = useState(false)

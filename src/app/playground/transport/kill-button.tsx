@@ -3,7 +3,7 @@
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { targetNode } from '../../../session/subject.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { ignoreSecondClick } from '../../../ui/slips.ts'
 import { killOrRestart } from '../commands.ts'
 import { faultContextOf } from '../faults/fault-choices.ts'
@@ -11,7 +11,7 @@ import { faultContextOf } from '../faults/fault-choices.ts'
 /** Kills or restarts the selected node, or else the focus member. */
 export function KillButton({ run }: RunProps) {
   useChanges(run)
-  const { transport } = useOpeningMessages()
+  const { transport } = useMessages()
   const node = targetNode(run)
   return (
     <button

@@ -11,7 +11,7 @@ import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import { Icon } from '../../../ui/icon.tsx'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 import { useStore } from '../../../ui/use-store.ts'
 import { lazy } from '../../../views/lazy.tsx'
@@ -50,7 +50,7 @@ export function TransportBar({
   stepOption,
   children,
 }: BarProps) {
-  const { transport } = useOpeningMessages()
+  const { transport } = useMessages()
   const { controls } = run
   const playing = useStore(controls.store, (state) => state.playing)
   const speed = useStore(controls.store, () => controls.speed)
@@ -117,7 +117,7 @@ export function TransportBar({
 
 /** A simulated run's controls, which step by round or by message. */
 export function Transport({ run }: RunProps) {
-  const { transport } = useOpeningMessages()
+  const { transport } = useMessages()
   const reached = usePlayer(run, (state) => state.reachedPerSecond)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
   const byMessage = usePlayer(run, () => isSteppingMessages(run))
@@ -176,7 +176,7 @@ export function Transport({ run }: RunProps) {
 
 /** Keeps the steps to the member that is in trouble or, without a member, to the followed update. */
 function FollowSwitch({ run, member }: RunProps & { readonly member: number | null }) {
-  const { steps, picture } = useOpeningMessages()
+  const { steps, picture } = useMessages()
   const followsFocus = usePlayer(run, (state) => state.followsFocus)
   return (
     <label
@@ -196,7 +196,7 @@ function FollowSwitch({ run, member }: RunProps & { readonly member: number | nu
 /** Shows the round and the virtual time. They change many times in a step, so `LiveRegion` announces them. */
 function Position({ run }: RunProps) {
   useChanges(run)
-  const { transport } = useOpeningMessages()
+  const { transport } = useMessages()
   // Show the destination only during a long seek. A short one ends before it could be read.
   const destination = usePlayer(run, (state) => (state.computing ? state.destinationTick : null))
   const starting = useRun(run, (state) => state.status === 'starting')
@@ -226,7 +226,7 @@ const MoreMenuItems = lazy(async () => (await import('./more-menu-items.tsx')).M
 
 /** The menu of less common playback controls. */
 function MoreMenu({ run }: RunProps) {
-  const { ways, recording: recordingWords } = useOpeningMessages().transport
+  const { ways, recording: recordingWords } = useMessages().transport
   const id = useId()
   // The content stays mounted once opened, because recording continues while the menu is closed.
   const [opened, setOpened] = useState(false)
@@ -249,7 +249,7 @@ function MoreMenu({ run }: RunProps) {
 
 /** A thin progress bar, shown when computing or replaying rounds takes a while. */
 export function ProgressBar({ run }: RunProps) {
-  const { computing: label } = useOpeningMessages().transport
+  const { computing: label } = useMessages().transport
   const computing = usePlayer(run, (state) => state.computing)
   return computing ? <progress className="computing" aria-label={label} /> : null
 }

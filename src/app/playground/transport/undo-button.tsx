@@ -1,18 +1,18 @@
 /** The undo and redo buttons, each labelled with its step. */
 
-import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 
 /** Redo appears after an undo. Undo then stays in its place, even if there is nothing more to undo. */
 export function UndoButtons({ run }: RunProps) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const last = useRun(run, (state) => state.history.at(-1))
   const next = useRun(run, (state) => state.undone.at(-1))
   const timeBase = runTimeBase(run)
@@ -34,7 +34,7 @@ export function UndoButtons({ run }: RunProps) {
 function undoLabel(
   step: UndoStep | undefined,
   timeBase: TimeBase,
-  { acting, faultMessages }: OpeningMessages,
+  { acting, faultMessages }: Messages,
 ): string {
   if (step === undefined) return acting.nothingToUndo
   const { change } = step

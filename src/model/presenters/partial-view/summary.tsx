@@ -10,13 +10,13 @@ import { hasNotJoined } from '../../../sim/trace/queries/detection.ts'
 import { measureOverlay, type Overlay, type OverlayShape } from '../../../sim/trace/queries/overlay.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
 import { Explained } from '../../../ui/explained.tsx'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { useWidth } from '../../../ui/use-width.ts'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { startedFrame } from '../started-frame.ts'
 
 export function OverlaySummary({ run }: RunProps) {
-  const { overlay: t, views, format } = useOpeningMessages()
+  const { overlay: t, views, format } = useMessages()
   const frame = startedFrame(run)
   // No node has a view before the first tick.
   if (frame.tick === 0) return null
@@ -69,7 +69,7 @@ export function OverlaySummary({ run }: RunProps) {
 const CHART_HEIGHT = 130
 
 function InDegreeChart({ overlay, viewSize }: { readonly overlay: Overlay; readonly viewSize: number }) {
-  const { overlay: t } = useOpeningMessages()
+  const { overlay: t } = useMessages()
   const [ref, width] = useWidth<HTMLDivElement>()
   const { inDegreeCounts: counts, random } = overlay
   // The x axis grows in multiples of the view size, so that it is seldom rescaled while the bars move.

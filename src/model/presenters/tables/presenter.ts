@@ -2,7 +2,7 @@
  * The interface that formats a protocol's node tables for display. The graph, the panels and the Table and
  * Spread views all use it, so a new kind of table needs only a new presenter and no new view.
  */
-import type { OpeningMessages } from '../../../locales/index.ts'
+import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Frame } from '../../../sim/trace/frame.ts'
 import type { Merge, MessageRow, TableText } from '../../lists/member-lists.ts'
@@ -11,7 +11,7 @@ import type { ProtocolChart, SampleRounds } from '../chart.ts'
 export interface TableSource {
   readonly run: Run
   readonly frame: Frame
-  readonly t: OpeningMessages
+  readonly t: Messages
 }
 
 export interface TablePresenter extends TableText {

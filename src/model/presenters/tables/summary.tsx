@@ -1,7 +1,7 @@
 /** The side panel's cluster summary for a protocol with node tables. */
 import type { RunProps } from '../../../session/session.ts'
 import { countUp } from '../../../sim/trace/frame.ts'
-import { useOpeningMessages } from '../../../ui/messages.ts'
+import { useMessages } from '../../../ui/messages.ts'
 import { Figure } from '../figure.tsx'
 import type { TablePresenter, TableSource } from './presenter.ts'
 
@@ -10,7 +10,7 @@ interface Props extends RunProps {
 }
 
 export function TableSummary({ run, present }: Props) {
-  const t = useOpeningMessages()
+  const t = useMessages()
   const truth = t.clusterStatus
   const { frame } = run
   const presenter = present({ run, frame, t })

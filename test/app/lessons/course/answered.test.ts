@@ -14,7 +14,7 @@ import {
 import type { LessonState } from '../../../../src/app/lessons/lesson-state.ts'
 import type { Answer, AnswerForm, Lesson } from '../../../../src/lessons/lesson.ts'
 import { LESSONS } from '../../../../src/lessons/registry.ts'
-import { enLazy } from '../../../../src/locales/en-lazy.ts'
+import { en as t } from '../../../../src/locales/en.ts'
 import { writeLink } from '../../../../src/session/share/link.ts'
 import { retryPending, unsavedWork } from '../../../../src/session/storage.ts'
 
@@ -168,9 +168,9 @@ test.each([
       if (result !== '') recordPractice(sheet, result)
       recordAnswer(sheet, state)
       expect(storedPractice(name)).toBe(result)
-      expect(
-        formatAnswers(lesson, en, state, enLazy, [], result, 'current', [], earlierPractice(name)),
-      ).toMatch(quoted)
+      expect(formatAnswers(lesson, en, state, t, [], result, 'current', [], earlierPractice(name))).toMatch(
+        quoted,
+      )
     }
   },
 )

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { type LessonJson, readCustomLesson } from '../../../../src/app/lessons/custom/custom-lesson.ts'
-import { loadAllMessages } from '../../../../src/locales/index.ts'
+import { loadMessages } from '../../../../src/locales/index.ts'
 import { createRng, type Rng } from '../../../../src/sim/core/rng.ts'
 import { PAGE_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { share, TIMEOUT_MS } from '../../../support/cases.ts'
@@ -70,7 +70,7 @@ describe('a custom lesson', () => {
   })
 
   test('is rejected with a message however it is corrupted', { timeout: TIMEOUT_MS }, async () => {
-    const { errors } = await loadAllMessages('en')
+    const { errors } = await loadMessages('en')
     const rng = createRng(1, 0, 0, 'lesson')
     let refused = 0
     for (let i = share(10_000); i > 0; i--) {

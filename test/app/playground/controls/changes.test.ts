@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { withProtocol, withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { describeBaseline } from '../../../../src/app/playground/controls/describe-baseline.ts'
-import { enLazy } from '../../../../src/locales/en-lazy.ts'
+import { en } from '../../../../src/locales/en.ts'
 import { tradeOffOf } from '../../../../src/model/trade-off.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
 import { detectsFailures } from '../../../../src/sim/core/protocol.ts'
@@ -95,7 +95,7 @@ test.each([
 ])('a switch to %s names what had to change with it', (protocol, expected) => {
   const base = defaultScenario(WORKER_REGISTRY, 5)
   const next = scenarioOf(withProtocol(base, protocol, openLocalRun(base)))
-  const text = describeBaseline(base, next, WORKER_REGISTRY, enLazy).replace(/\s/g, ' ')
+  const text = describeBaseline(base, next, WORKER_REGISTRY, en).replace(/\s/g, ' ')
   expect(text).toEqual(typeof expected === 'string' ? expected : expect.stringMatching(expected))
 })
 
@@ -120,6 +120,6 @@ test('a switch of protocol keeps the loss, and does not name it as a change', ()
     const next = scenarioOf(withProtocol(base, name, run))
     const writes = name === 'anti-entropy' ? [{ kind: 'write' }, { kind: 'write' }] : []
     expect(next.actions).toMatchObject([...writes, { kind: 'loss', percent: 40 }])
-    expect(describeBaseline(base, next, WORKER_REGISTRY, enLazy)).not.toMatch(/Loss|→ Latency/)
+    expect(describeBaseline(base, next, WORKER_REGISTRY, en)).not.toMatch(/Loss|→ Latency/)
   }
 })

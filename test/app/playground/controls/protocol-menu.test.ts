@@ -4,7 +4,7 @@ import { withProtocol } from '../../../../src/app/playground/controls/changes.ts
 import { describeBaseline } from '../../../../src/app/playground/controls/describe-baseline.ts'
 import { runUntilDetected } from '../../../../src/experiments/detection-trial.ts'
 import { watchCluster } from '../../../../src/experiments/watched-cluster.ts'
-import { enLazy as t } from '../../../../src/locales/en-lazy.ts'
+import { en as t } from '../../../../src/locales/en.ts'
 import { LOCAL_REGISTRY as registry } from '../../../../src/sim/engine/registry.ts'
 import { suggestionsFor } from '../../../../src/views/compare/suggestions.ts'
 import { EVERY_PROTOCOL } from '../../../support/every-protocol.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { faultsInForce } from '../../../../src/app/playground/faults/in-force.ts'
-import { enLazy } from '../../../../src/locales/en-lazy.ts'
+import { en } from '../../../../src/locales/en.ts'
 import { drawAt, openLocalRun } from '../../../support/open-run.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
@@ -15,7 +15,7 @@ const actions = [
 
 test('each fault is listed once it has begun, and its button ends it and no other, leaving the past as it was', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 6, actions }))
-  const listed = () => faultsInForce(run, enLazy)
+  const listed = () => faultsInForce(run, en)
   await drawAt(run, 20)
   expect(listed()).toEqual([])
   await drawAt(run, 40)
@@ -41,7 +41,7 @@ test('each fault is listed once it has begun, and its button ends it and no othe
 test('a node that has yet to join is no fault', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 4, actions: [{ at: 90, kind: 'join', node: 3, through: 0 }] }))
   await drawAt(run, 20)
-  expect(faultsInForce(run, enLazy)).toEqual([])
+  expect(faultsInForce(run, en)).toEqual([])
 })
 
 test('loss throughout the run is not listed, and healing a partition leaves it in force', async () => {
@@ -50,7 +50,7 @@ test('loss throughout the run is not listed, and healing a partition leaves it i
     scenarioOf({ nodes: 6, actions: [loss, { at: 20, kind: 'partition', members: '0-2' }] }),
   )
   await drawAt(run, 40)
-  const listed = faultsInForce(run, enLazy)
+  const listed = faultsInForce(run, en)
   expect(listed).toMatchObject([{ isPartition: true }])
   await listed[0]?.end()
   expect(run.store.get().scenario.actions).toMatchObject([{ ...loss, forTicks: 0 }, { forTicks: 20 }])
@@ -62,10 +62,10 @@ test.each(['header', 'settings'])(
     const run = openLocalRun(scenarioOf({ nodes: 6, actions: [{ at: 0, kind: 'loss', percent: 20 }] }))
     run.viewState.set({ hide: [part] })
     await drawAt(run, 40)
-    const listed = faultsInForce(run, enLazy)
+    const listed = faultsInForce(run, en)
     expect(listed).toMatchObject([{ remedy: 'Heal' }])
     await listed[0]?.end()
     await drawAt(run, 60)
-    expect(faultsInForce(run, enLazy)).toEqual([])
+    expect(faultsInForce(run, en)).toEqual([])
   },
 )

@@ -4,8 +4,8 @@ import { OPENING } from '../../../../src/app/opening.ts'
 import { withProtocol, withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { SUGGESTIONS, targetOf, trySuggestion } from '../../../../src/app/playground/guide/suggestions.ts'
 import { LESSONS } from '../../../../src/lessons/registry.ts'
-import { enLazy } from '../../../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../../../src/locales/zh-lazy.ts'
+import { en } from '../../../../src/locales/en.ts'
+import { zh } from '../../../../src/locales/zh.ts'
 import { readStep } from '../../../../src/model/traced/step.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
@@ -31,8 +31,8 @@ describe.each(someOf(DECLARATIONS, 1))('$name', ({ name }) => {
     await run.act({ at: 26 * ticksPerRound, kind: 'restart', node: 3 })
     const position = () => run.player.store.get().cursorTick
     for (const [followsFocus, t] of [
-      [false, enLazy],
-      [true, zhLazy],
+      [false, en],
+      [true, zh],
     ]) {
       await drawAt(run, 0)
       run.player.setFollowsFocus(followsFocus)
@@ -51,7 +51,7 @@ describe.each(someOf(DECLARATIONS, 1))('$name', ({ name }) => {
     const run = await pick(name)
     const { lesson, does, node = targetOf(run) } = SUGGESTIONS[name]
     expect(LESSONS.map((each) => each.name)).toContain(lesson)
-    for (const t of [enLazy, zhLazy]) expect(t.suggestions.protocols).toHaveProperty([name])
+    for (const t of [en, zh]) expect(t.suggestions.protocols).toHaveProperty([name])
     await trySuggestion(run, does, node)
     expect(run.player.store.get().playing).toBe(true)
     expect(stateOf(run).error).toBeNull()
@@ -74,7 +74,7 @@ test.each(['redis', 'swim'])(
     const run = await pick(protocol)
     await pressStep(run)
     await pressStep(run)
-    const { rows, changed } = readStep(run, enLazy).merge
+    const { rows, changed } = readStep(run, en).merge
     expect(new Set(rows.map(({ isAgreed }) => isAgreed))).toEqual(new Set([true]))
     expect(changed).toEqual([])
   },

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { Intro } from '../../../../src/app/playground/guide/intro.tsx'
-import { enLazy } from '../../../../src/locales/en-lazy.ts'
-import { zhLazy } from '../../../../src/locales/zh-lazy.ts'
+import { en } from '../../../../src/locales/en.ts'
+import { zh } from '../../../../src/locales/zh.ts'
 import { isDeadOrRemoved, isSuspectedOrFailed, SUSPECT } from '../../../../src/sim/core/belief.ts'
 import { clockAt } from '../../../../src/sim/core/clock.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
@@ -9,14 +9,14 @@ import { drawAt, openLocalRun } from '../../../support/open-run.ts'
 import { textsOf } from '../../../support/page-text/render.tsx'
 import { scenarioOf } from '../../../support/play.ts'
 
-function accountOf(scenario: object, t = enLazy): string {
+function accountOf(scenario: object, t = en): string {
   return textsOf(<Intro run={openLocalRun(scenarioOf(scenario))} />, t, /<p>(.*?)<\/p>/g).join()
 }
 
 describe.each(DECLARATIONS)('the account of $name', ({ name: protocol, presets = [] }) => {
   test('has three or four complete sentences, with every preset and in both languages', () => {
     for (const params of [{}, ...presets.map((preset) => preset.params)])
-      for (const t of [enLazy, zhLazy]) {
+      for (const t of [en, zh]) {
         const account = accountOf({ protocol, params }, t)
         expect(account).not.toMatch(/undefined|NaN|\b0 (ms|毫秒)/)
         expect([3, 4], account).toContain(account.match(/\.( |$)|。/g)?.length)

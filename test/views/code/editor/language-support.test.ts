@@ -3,7 +3,7 @@ import { javascriptLanguage } from '@codemirror/lang-javascript'
 import { ensureSyntaxTree } from '@codemirror/language'
 import { EditorState, Text } from '@codemirror/state'
 import { describe, expect, test } from 'vitest'
-import { enLazy } from '../../../../src/locales/en-lazy.ts'
+import { en } from '../../../../src/locales/en.ts'
 import { MAX_SCRIPT_LENGTH } from '../../../../src/sim/core/custom-protocol.ts'
 import { findProtocol } from '../../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
@@ -18,7 +18,7 @@ const protocol = findProtocol({ protocol: 'timestamps' }, LOCAL_REGISTRY)
 function namesAfter(doc: string): readonly string[] {
   const unparsed = EditorState.create({ doc, extensions: javascriptLanguage })
   ensureSyntaxTree(unparsed, doc.length, Number.POSITIVE_INFINITY)
-  const complete = completeNames({ protocol, params: {}, messages: enLazy })
+  const complete = completeNames({ protocol, params: {}, messages: en })
   const result = complete(new CompletionContext(unparsed.update().state, doc.length, false))
   return (result as CompletionResult | null)?.options.map(({ label }) => label) ?? []
 }
