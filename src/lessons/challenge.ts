@@ -10,8 +10,6 @@ export interface Challenge extends LessonSetup {
   readonly name: string
   /** The tick at which it opens, if it needs nodes that all know each other. */
   readonly startTick?: number
-  /** The number of actions that suffices; 0 if changing the settings is enough. */
-  readonly par: number
   /** Whether the student may change the settings. The protocol, the number of nodes and the seed are always fixed. */
   readonly isTunable?: boolean
   /** Whether a second fault fails the attempt. Ending the first one does not. */
@@ -31,6 +29,8 @@ export interface Control {
   /** How many rounds it goes on after the student's run has reached the goal. */
   readonly furtherRounds: number
   withstands(played: ScenarioTrace): boolean
+  /** For the placeholders in the text about a run that withstands them. */
+  figures(played: ScenarioTrace): Figures
 }
 
 /** The student's run, as far as it is judged. */

@@ -35,6 +35,8 @@ export interface Practice extends LessonSetup {
 /** A duration in ms that the student has to find. */
 export interface PracticeSlider {
   readonly range: MainParameter
+  /** The lowest value with which the run shows the effect. A test checks it against the runs. */
+  readonly threshold: number
   /** Returns NaN if the student has changed the run so that it has no such value. */
   valueIn(scenario: Scenario): number
   /** Returns the closing exercise's unvalidated scenario with this value. */

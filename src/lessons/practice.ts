@@ -34,3 +34,8 @@ export function countsFor({ slider }: Practice, scenario: Scenario, registry: Re
   const expected = readScenario(slider.scenarioWith(slider.valueIn(scenario)), registry)
   return expected.ok && JSON.stringify(expected.value) === JSON.stringify(scenario)
 }
+
+/** Whether the slider is more than one step above the value that the student has to find. */
+export function overshoots({ slider }: Practice, scenario: Scenario): boolean {
+  return slider !== undefined && slider.valueIn(scenario) > slider.threshold + slider.range.step
+}

@@ -110,6 +110,8 @@ export interface ChallengeText {
   readonly soFar?: string
   /** Shown when the fault also defeats the protocol that should withstand it. */
   readonly tooMuch?: string
+  /** Shown when that protocol does withstand it, with the figures of its run. */
+  readonly withstood?: string
 }
 
 /** The sentence for each input error. */

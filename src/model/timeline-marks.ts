@@ -16,7 +16,7 @@ export interface TimelineMark {
   readonly tick: number
   /** The event that a click shows. */
   readonly event?: LogEvent
-  readonly look: 'alarm' | 'stale' | 'ok' | 'plain'
+  readonly look: 'alarm' | 'stale' | 'ok' | 'plain' | 'target'
   readonly icon: IconName
   readonly text: string
   /** Extra text for the tooltip. */

@@ -406,7 +406,8 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   const standing = page.locator('.lesson-place > [role=status]')
   await expect(standing).toHaveText(/^Reached in round \d+, with 1 action\.$/, { timeout: 30_000 })
   const [, round] = /round (\d+)/.exec((await standing.textContent()) ?? '') ?? []
-  await expect(page.getByRole('img', { name: `Goal: round ${round}` })).toBeVisible()
+  await expect(page.getByRole('button', { name: `Goal: ${round}` })).toBeVisible()
+  await expect(page.getByText(/5 without Lifeguard\. With it, [0-4],/)).toBeVisible()
   await expect(page.locator('.page'), 'the evidence compares it with Lifeguard').toHaveAttribute(
     'data-comparing',
   )

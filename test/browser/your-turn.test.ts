@@ -168,6 +168,9 @@ test('the slider finds the pause, and the answer to the task before it is kept',
   await page.evaluate((text) => localStorage.setItem('gossip-playground-answered-pause', text), record)
   await openExercise(page, 'pause', 2)
   await expect(button(page, 'Finish')).toBeDisabled()
+  await page.getByRole('slider', { name: 'Pause' }).fill('6000')
+  await expect(page.getByText('Move the slider back')).toBeVisible()
+  await expect(button(page, 'Finish')).toBeDisabled()
   await page.getByRole('slider', { name: 'Pause' }).fill('3000')
   await button(page, 'Finish').click()
   expect(await copyAnswers(page)).toMatch(/You have done the task\.\n.*only 2 seconds.*\nYour answer: No$/)
@@ -186,4 +189,22 @@ test('a lesson leads on to its challenge, which the first move solves', async ({
   expect(await page.evaluate(() => localStorage.getItem('gossip-playground-lessons'))).toBe(
     '["zombies","challenge-undead"]',
   )
+})
+
+test('fault options do not carry over to the next challenge', async ({ page }) => {
+  const clock = page.locator('.fault-list li', { hasText: /clock/i }).first()
+  await openPage(page, '/?lesson=challenge-buried')
+  await expect(page.locator('.position b')).toHaveText('round 20')
+  await page.getByRole('button', { name: 'Break something' }).click()
+  const original = await clock.locator('.name').innerText()
+  await clock.getByRole('button').last().click()
+  const field = page.getByRole('dialog').locator('input').first()
+  await field.fill('-6')
+  await field.press('Enter')
+  await expect(page.locator('.lesson')).toContainText('Play on')
+  await page.getByRole('link', { name: 'Lessons' }).click()
+  await page.getByRole('link', { name: 'Disagreement' }).click()
+  await expect(page.locator('.position b')).toHaveText('round 20')
+  await page.getByRole('button', { name: 'Break something' }).click()
+  await expect(clock.locator('.name')).toHaveText(original)
 })

@@ -163,6 +163,7 @@ test.each([
   ['liar', 'won', act('cut', { from: 0, to: 5 })],
   ['liar', 'won', both(act('cut', { from: 1, to: 5 }), act('cut', { from: 0, to: 5, at: 200 }))],
   ['liar', 'believed', act('cut', { from: 1, to: 5 })],
+  ['liar', 'believed', act('one-way', { from: 0, to: 5 })],
   ['liar', 'others', act('cut', { from: 0, to: 4 })],
   ['liar', 'forbidden', act('freeze', { node: 5, forTicks: 100 })],
   ['liar', 'premature', act('cut', { from: 0, to: 5, at: -50 })],

@@ -1,6 +1,6 @@
 /** The closing exercise of each lesson is checked against the run, or asks a question. */
 import { expect, test } from 'vitest'
-import { countsFor, markAnswer } from '../../src/lessons/practice.ts'
+import { countsFor, markAnswer, overshoots } from '../../src/lessons/practice.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { someOf } from '../support/cases.ts'
@@ -34,16 +34,19 @@ const ATTEMPTS: Record<string, { right: Attempt; wrong: readonly Attempt[] }> = 
   },
 }
 
-const THRESHOLDS_MS = { pause: 3000, learning: 1600, replicas: 15_000 }
-
 for (const { name, load } of LESSONS) {
   const [{ practice }, { en, zh }] = await load()
   const attempts = ATTEMPTS[name]
 
   if (practice.slider) {
-    const { range, scenarioWith, valueIn } = practice.slider
-    const threshold = THRESHOLDS_MS[name]
-    test(`${name} is done from the value of its model answer on, and by no other change`, () => {
+    const { range, threshold, scenarioWith, valueIn } = practice.slider
+    test(`${name} accepts one step above its threshold, and no more`, () => {
+      const values = [threshold, threshold + range.step, threshold + 2 * range.step, range.maximum]
+      const verdicts = values.map((value) => overshoots(practice, scenarioOf(scenarioWith(value))))
+      expect(verdicts).toEqual([false, false, true, true])
+    })
+
+    test(`${name} shows its effect from the value of its model answer on, and by no other change`, () => {
       const values = [threshold - range.step, threshold]
       for (let value = range.minimum; value <= range.maximum; value += range.step) values.push(value)
       for (const value of someOf([...new Set(values)], 2)) {

@@ -43,11 +43,12 @@ function OpenChallenge({ run, challenge, learn }: OpenProps) {
   const isLoaded = useChallengeRun(run, challenge, { title, home: lessons.home })
   useShellPreparing(!isLoaded)
   useSubject(run, challenge, isLoaded)
-  const { goal, figures, actions, withstands } = useGoal(run, challenge, isLoaded)
+  const { goal, figures, actions, withstands, controlFigures } = useGoal(run, challenge, isLoaded)
   const reachedTick = goal?.isReached ? goal.tick : null
   const isWon = reachedTick !== null && withstands === true
   // Before the first action there is no attempt to comment on, and the panel says how to begin.
-  const miss = goal?.miss?.isFinal || challenge.par === 0 || actions > 0 ? goal?.miss : undefined
+  const isUnderWay = actions > 0 || typeof goal?.tick === 'number'
+  const miss = goal?.miss?.isFinal || isUnderWay ? goal?.miss : undefined
   const isLost = miss?.isFinal === true || (reachedTick !== null && withstands === false)
   const onWin = useEffectEvent(() => {
     markCompleted(CHALLENGE_PREFIX + challenge.name)
@@ -71,7 +72,7 @@ function OpenChallenge({ run, challenge, learn }: OpenProps) {
       const reason = fillFigures(text?.misses[miss.condition] ?? '', miss.figures, messages)
       return `${miss.isFinal ? t.failed : t.unmet} ${reason}`
     }
-    if (reachedTick === null) return challenge.par === 0 ? t.notYetSet : t.notYet(challenge.par)
+    if (reachedTick === null) return challenge.isTunable ? t.notYetSet : t.notYet
     if (withstands === null) return t.comparing
     if (!withstands) return `${t.failed} ${text?.tooMuch}`
     return t.won(roundOf(reachedTick, runTimeBase(run)), actions)
@@ -87,6 +88,7 @@ function OpenChallenge({ run, challenge, learn }: OpenProps) {
           {keepUnits(statusText())}
         </p>
         {miss && <GoToMiss run={run} miss={miss} />}
+        {isWon && controlFigures && <p>{fillFigures(text?.withstood ?? '', controlFigures, messages)}</p>}
         {isWon && (
           <p className="lesson-why">
             <strong>{t.why}</strong>

@@ -3,7 +3,7 @@ import './guess/guess.css'
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { Practice } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
-import { countsFor, isAccepted, isYesOrNo } from '../../lessons/practice.ts'
+import { countsFor, isAccepted, isYesOrNo, overshoots } from '../../lessons/practice.ts'
 import { useChanges, useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -37,8 +37,10 @@ export function PracticeCard(props: Props) {
     () => countsFor(practice, played.scenario, run.registry),
     [practice, played.scenario, run],
   )
-  const isJustDone =
+  const showsEffect =
     result !== true && !isPreparing && counts && practice.isDone?.(played, Math.floor(run.frame.tick))
+  const isOvershot = showsEffect && overshoots(practice, played.scenario)
+  const isJustDone = showsEffect && !isOvershot
   useEffect(() => {
     if (isPreparing) return
     taskSlider.set({ slider: practice.slider })
@@ -53,6 +55,11 @@ export function PracticeCard(props: Props) {
       <p>{texts.practice || lessons.tryAnything}</p>
       {!counts && !isPreparing && result !== true && (
         <p className="lesson-away">{lessons.practice.onlySlider}</p>
+      )}
+      {isOvershot && (
+        <p role="alert" className="lesson-away">
+          {lessons.practice.overshot}
+        </p>
       )}
       {isPresented || texts.practice === '' ? <OpenTask {...props} /> : <Task {...props} />}
     </>

@@ -9,14 +9,18 @@ import type { Run } from '../../session/session.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { parseScenario } from './lesson-state.ts'
 
-interface Progress {
+interface ControlResult {
+  /** Whether the control run withstands the student's actions: true if there is none, and null while it is pending. */
+  readonly withstands: boolean | null
+  readonly controlFigures?: Figures
+}
+
+interface Progress extends ControlResult {
   /** How the run stands at the cursor. */
   readonly goal: Goal | null
   readonly figures: Figures | undefined
   /** The number of the student's actions, up to the goal if that has been reached. */
   readonly actions: number
-  /** Whether the control run withstands them: true if there is none, and null while it is pending. */
-  readonly withstands: boolean | null
 }
 
 /** Also marks the goal on the timeline, and stops playback there or where the attempt fails for good. */
@@ -49,9 +53,9 @@ export function useGoal(run: Run, challenge: Challenge, isLoaded: boolean): Prog
   // Release the hold once the cursor is there.
   useEffect(() => run.player.hold(isAtStop ? null : stopTick), [run, stopTick, isAtStop])
   const reachedTick = goal?.isReached ? goal.tick : null
-  const withstands = useControlRun(run, challenge.control, scenario, reachedTick)
+  const control = useControlRun(run, challenge.control, scenario, reachedTick)
   const counted = scenario.actions.filter(({ at }) => reachedTick === null || at < reachedTick)
-  return { goal, figures, withstands, actions: counted.length - start.actions.length }
+  return { goal, figures, ...control, actions: counted.length - start.actions.length }
 }
 
 /** A browser may terminate a worker, but hardly this many times in a row. */
@@ -63,13 +67,17 @@ function useControlRun(
   control: Control | undefined,
   scenario: Scenario,
   tick: number | null,
-): boolean | null {
-  const [result, setResult] = useState<{ readonly of: Scenario; readonly withstands: boolean } | null>(null)
+): ControlResult {
+  const [result, setResult] = useState<(ControlResult & { readonly of: Scenario }) | null>(null)
   useEffect(() => {
     if (!control || tick === null) return
     const other = controlRunOf(control, scenario, tick)
     const onResult = (played: ScenarioTrace): void =>
-      setResult({ of: scenario, withstands: control.withstands(played) })
+      setResult({
+        of: scenario,
+        withstands: control.withstands(played),
+        controlFigures: control.figures(played),
+      })
     let cancel = (): void => undefined
     const attempt = (remaining: number): void => {
       if (remaining > 0)
@@ -80,6 +88,6 @@ function useControlRun(
     attempt(MAX_ATTEMPTS)
     return () => cancel()
   }, [run, control, scenario, tick])
-  if (!control) return true
-  return result?.of === scenario ? result.withstands : null
+  if (!control) return { withstands: true }
+  return result?.of === scenario ? result : { withstands: null }
 }

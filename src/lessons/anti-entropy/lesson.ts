@@ -119,6 +119,7 @@ export const lesson: Lesson = {
     startTick: PRACTICE_TICK,
     slider: {
       range: { name: 'tombstoneMs', minimum: 5000, maximum: 25_000, step: 1000 },
+      threshold: 15_000,
       valueIn: ({ params }) => Number(params.tombstoneMs),
       scenarioWith: (ms) => keptFor(ms).scenario,
     },

@@ -23,7 +23,6 @@ export const last: Challenge = {
   // On a phone, only a selected node has room for its name.
   viewState: { view: 'graph', followed: RUMOUR, selected: LAST },
   roundsPerSecond: 2,
-  par: 1,
   goal(attempt) {
     const { trace, faults, now } = attempt
     const { nodes, ticksPerRound } = trace

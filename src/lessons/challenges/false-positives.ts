@@ -68,7 +68,6 @@ export const liar: Challenge = {
   viewState: { view: 'graph', focus: VICTIM },
   startTick: 50,
   roundsPerSecond: 2,
-  par: 1,
   allows: ({ category }) => category !== 'process',
   goal: (attempt) => singledOut(attempt, VICTIM, 3000, { omit: ['values'] }),
 }
@@ -78,7 +77,6 @@ const WRONG_CLOCKS = {
   scenario: { nodes: NODES, seed: 7 },
   viewState: { view: 'graph' },
   startTick: 200,
-  par: 1,
   allows: ({ category }: Fault): boolean => category === 'clock',
 }
 /** T_fail, and the time that a timestamp takes to spread. */
@@ -173,7 +171,6 @@ export const lifeguard: Challenge = {
   // The last join is known to all only after an exchange of whole lists.
   startTick: 1000,
   roundsPerSecond: 2,
-  par: 1,
   takesOneFault: true,
   allows: ({ category }) => category === 'delay' || category === 'slowdown',
   control: {
@@ -181,6 +178,7 @@ export const lifeguard: Challenge = {
     // Lifeguard delays every verdict. A node that hears nothing at all takes about 40 rounds longer with it.
     furtherRounds: 60,
     withstands: (played) => firstDeaths(played, Number.POSITIVE_INFINITY).length < MIN_DECLARED_DEAD,
+    figures: (played) => ({ count: countFigure(firstDeaths(played, Number.POSITIVE_INFINITY).length) }),
   },
   goal(attempt) {
     const { scenario, faults, now } = attempt

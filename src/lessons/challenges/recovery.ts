@@ -32,7 +32,6 @@ const OBSERVE_MS = 60_000
 const ONE_PARTITION = {
   viewState: { view: 'graph' },
   startTick: 100,
-  par: 1,
   takesOneFault: true,
   allows: ({ kind }: Fault): boolean => kind === 'partition',
 }
@@ -138,7 +137,6 @@ export const undead: Challenge = {
   viewState: { view: 'graph' },
   startTick: 40,
   roundsPerSecond: 4,
-  par: 1,
   goal(attempt) {
     const { trace, now } = attempt
     for (const { tick, member, from, belief } of changesBetween(attempt, 0, now)) {

@@ -38,7 +38,6 @@ export const lossy: Challenge = {
   viewState: { view: 'graph' },
   startTick: 200,
   roundsPerSecond: 8,
-  par: 1,
   isTunable: true,
   allows: ({ kind }) => kind === 'loss',
   goal(attempt) {
@@ -112,7 +111,6 @@ export const thrifty: Challenge = {
   },
   viewState: { view: 'graph', focus: DEAD },
   roundsPerSecond: 16,
-  par: 0,
   isTunable: true,
   goal(attempt) {
     const { scenario, trace, now } = attempt

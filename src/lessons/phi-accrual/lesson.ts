@@ -78,6 +78,7 @@ export const lesson: Lesson = {
     startTick: LAST_TICK,
     slider: {
       range: { name: 'tFailMs', minimum: 500, maximum: 2000, step: 100 },
+      threshold: 1600,
       valueIn: ({ params }) => Number(params.tFailMs),
       scenarioWith: (tFailMs) => detector('all-to-all', { tFailMs }).scenario,
     },

@@ -74,6 +74,7 @@ export const lesson: Lesson = {
     startTick: 14_000 / MS_PER_TICK,
     slider: {
       range: { name: 'pause', minimum: 250, maximum: 6000, step: 250 },
+      threshold: 3000,
       valueIn: ({ actions }) => Number(actions.find(({ kind }) => kind === 'freeze')?.forTicks) * MS_PER_TICK,
       scenarioWith: pausedFor,
     },

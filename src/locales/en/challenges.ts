@@ -36,7 +36,7 @@ export const enChallenges: ByName<ChallengeText> = {
       waiting: '{node} is still alive in {count} of 11 lists. Play on.',
       others: '{observer} has given up on {node}. Only n5 may be taken for dead.',
       believed:
-        'Well after the timeout, n5 is still alive in {count} of 11 lists. The monitor must miss its heartbeats for over a second, and still reach the others.',
+        'Well after the timeout, n5 is still alive in {count} of 11 lists. Its heartbeats go from n5 to n0: that direction must fail for over a second, while n0 still reaches the others.',
     },
   },
   buried: {
@@ -64,7 +64,7 @@ export const enChallenges: ByName<ChallengeText> = {
     misses: {
       ...RULES,
       early:
-        'n7 heard the rumour too early. Of the other nodes, {count} had not heard it earlier. Start again, and keep it from n7 until they have.',
+        'n7 heard the rumour while {count} of the others still lacked it. Start again, and keep it from n7 until they all have it.',
       waiting:
         'Other nodes that have yet to hear it: {count}. Play on, and make sure that messages can reach them.',
       stopped: '{node} is not running, so it can neither hear the rumour nor pass it on.',
@@ -78,7 +78,7 @@ export const enChallenges: ByName<ChallengeText> = {
     title: 'Disagreement',
     goal: 'Make two nodes disagree about a third for 50 rounds: one believes it is alive, the other does not. Leave the processes and the network alone.',
     hint: 'Two nodes with the same list may compare it with different clocks. Skew one, so that every timestamp looks over 5 seconds old to it.',
-    why: 'There is no vote: each node applies its own clock to its own list. To a node whose clock is far ahead, every timestamp looks expired. Its row differs from the others for as long as its clock does.',
+    why: 'There is no vote: each node applies its own clock to its own list. To a node whose clock is far ahead, every timestamp looks expired. In the matrix, each row is one node’s list, and that node’s row stands out.',
     misses: {
       ...RULES,
       forbidden:
@@ -106,7 +106,7 @@ export const enChallenges: ByName<ChallengeText> = {
   parted: {
     title: 'Permanent partition',
     goal: 'Partition the network for a while. A minute after it heals, the halves must still not know each other.',
-    hint: 'No node contacts a member that it has removed, but removal takes about a minute. Split the network, play on, and then heal it.',
+    hint: 'No node probes a member that it has declared dead. Split the network until the halves have given each other up, then heal it. If leftover gossip reunites them, wait longer next time.',
     why: 'The partition lasted until each side had given the other up. These nodes do not probe dead members, and soon remove them. So nobody finds out that the network has healed.',
     misses: {
       ...RULES,
@@ -137,6 +137,7 @@ export const enChallenges: ByName<ChallengeText> = {
     title: 'One slow link',
     goal: 'With one action that only delays messages, get 5 running members declared dead within 30 seconds. Nodes with Lifeguard must withstand the same action.',
     hint: 'A node that receives every ack too late declares the others dead. Under “Break something”, choose Cluster and open the latency’s options. Make all messages to one node take 5 to 15 rounds.',
+    withstood: 'Members declared dead: 5 without Lifeguard. With it, {count}, even a minute later.',
     tooMuch:
       'With Lifeguard, 5 members are declared dead too, at most a minute later. Start again and do less: one target node, and a delay under 20 rounds.',
     why: 'The slow node gets its acks too late and suspects healthy members, and their refutations reach it too late as well. With Lifeguard it takes that as a sign of its own trouble, and waits longer.',
@@ -150,7 +151,7 @@ export const enChallenges: ByName<ChallengeText> = {
   thrifty: {
     title: 'On a budget',
     goal: 'n5 fails in round 40. All others must detect it within 12 seconds, without a false positive until a minute later. A node may send at most 1,500 bytes a second.',
-    hint: 'Open the settings at the top. Longer rounds save the most: try 1 second. Then raise the fanout, and set the timeout just under the deadline.',
+    hint: 'Open the settings at the top. Longer rounds save the most: under “More: rounds, clocks”, set Round to 1 second. Then raise the fanout, and set the timeout just under the deadline.',
     soFar: 'So far: {bytes} a second from each node, {alarms}.',
     why: 'Bytes a second grow with fanout divided by round length. Longer rounds pay for a higher fanout, which spreads a heartbeat in few rounds, so a timeout just under the deadline is safe.',
     misses: {

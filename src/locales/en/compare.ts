@@ -21,6 +21,7 @@ export const enCompare = {
     custom: 'Change something else',
     what: 'What if this were different:',
     value: 'Value',
+    withLifeguard: 'memberlist with Lifeguard',
     allFaults: 'With scheduled faults',
     noFaults: 'Without scheduled faults',
     start: 'Compare',

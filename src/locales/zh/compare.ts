@@ -21,6 +21,7 @@ export const zhCompare: typeof enCompare = {
     custom: '更改其他条件',
     what: '如果改变这一项：',
     value: '取值',
+    withLifeguard: 'memberlist 启用 Lifeguard',
     allFaults: '保留计划的故障',
     noFaults: '去掉计划的故障',
     start: '对比',

@@ -136,6 +136,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
     unchecked: '无法检查你的回答。请对照参考答案。',
     needsNumber: '请用阿拉伯数字写出一个数。',
     otherRun: '你改动了这次运行，而问题针对的是原来的运行。',
+    overshot: '这个时长够了，但更短的也可以。请把滑块往回调，找出最短的时长。',
     onlySlider: '你还改动了运行的其他部分。移动本任务的滑块即可恢复。',
     earlier: (task) => `原先的任务是：“${task}”`,
     doneEarlier: '你完成了那项任务。',
@@ -192,13 +193,11 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   },
   tryAnything: '随意改动，看看会怎样。',
   goal: (round) => `目标：${number(round)}`,
-  goalAt: (round) => `目标：第 ${number(round)} 轮`,
   challenges: {
     one: '挑战',
     next: '轮到你了：挑战',
     leave: '退出挑战',
-    notYet: (par) =>
-      `尚未达成。只需 ${number(par)} 个操作就能做到。请点选节点或“制造故障”（闪电图标），再按播放。`,
+    notYet: '尚未达成。请点选节点或“制造故障”（闪电图标），再按播放。',
     notYetSet: '尚未达成。请在上方修改设置，再按播放。',
     failed: '这次尝试失败了。',
     unmet: '尚未达成。',

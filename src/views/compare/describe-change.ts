@@ -93,18 +93,27 @@ export function nameRuns(difference: Difference, run: Run, messages: Messages): 
   }
 }
 
+/** Returns the name of the preset whose settings the run has. */
+function presetOf({ store, protocol, registry }: Run): string | undefined {
+  const { scenario } = store.get()
+  return protocol.presets?.find(({ name }) => {
+    const changes = [{ name: PRESET, value: name }]
+    const applied = comparisonScenario(scenario, { ...NO_DIFFERENCE, changes }, registry)
+    return applied.ok && sameScenario(applied.value, scenario)
+  })?.name
+}
+
 /** Names two runs by their protocols or presets, if these tell them apart, without the settings that come with them. */
 export function nameRunsBriefly(run: Run, otherRun: Run, messages: Messages): RunNames | null {
   const nameOf = (one: Run): string | undefined => {
     const { scenario } = one.store.get()
     if (run.protocol.name !== otherRun.protocol.name)
       return describeChange({ name: PROTOCOL, value: scenario.protocol }, one, messages)
-    const preset = one.protocol.presets?.find(({ name }) => {
-      const changes = [{ name: PRESET, value: name }]
-      const applied = comparisonScenario(scenario, { ...NO_DIFFERENCE, changes }, one.registry)
-      return applied.ok && sameScenario(applied.value, scenario)
-    })
-    return preset && formatSettingValue(PRESET, preset.name, scenario.protocol, messages)
+    const preset = presetOf(one)
+    // The preset's own name does not say that it has what the other run lacks.
+    if (preset === 'lan' && [run, otherRun].map(presetOf).includes('no-lifeguard'))
+      return messages.compare.withLifeguard
+    return preset && formatSettingValue(PRESET, preset, scenario.protocol, messages)
   }
   const [here, there] = [nameOf(run), nameOf(otherRun)]
   return here && there && here !== there ? { here, there } : null

@@ -1,10 +1,11 @@
-/** The event marks above the timeline, and the goal line of a challenge. */
+/** The event marks above the timeline, and the goal of a challenge. */
 import { memo, useMemo } from 'react'
 import type { Events, StrokeKind } from '../../model/events.ts'
 import { useEvents } from '../../model/read-events.ts'
+import type { TimelineMark } from '../../model/timeline-marks.ts'
 import type { TrackProps } from '../../model/track.ts'
 import { useViewState } from '../../model/use-run.ts'
-import type { RunProps, SessionProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD, PHONE_SMALL } from '../../ui/layouts.ts'
@@ -19,21 +20,28 @@ import './timeline-marks.css'
 const REACH_PX = 9
 const THUMB_REACH_PX = 20
 
+/** A challenge's goal is placed before any event. */
+const GOAL = { key: 'goal', look: 'target', icon: 'target', rank: -1 } as const
+
 /** Clicking a mark shows the step in which its event happened. */
 export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) {
-  const { eventLog } = useMessages()
+  const { eventLog, lessons } = useMessages()
   const events = useEvents(run)
   const others = useStore(extraMarks, ({ marks }) => marks)
   const isPresented = useViewState(run, ({ present }) => present)
   // Where there are lanes, they show the scheduled actions.
   const withScheduled = useMedia(PHONE_SMALL) || isPresented
   const halfWidth = useMedia(MAX_WIDTH_MD) ? THUMB_REACH_PX : REACH_PX
-  const { span } = track
+  const { span, goal } = track
+  const ticksPerRound = run.simulation?.trace.ticksPerRound
   const marks = useMemo(() => {
     if (width === 0 || !events.marks) return []
     const room = { width, spanTicks: span, halfWidth, measure: labelWidth }
-    return layoutMarks([...others, ...events.marks(withScheduled)], room)
-  }, [events, others, withScheduled, span, width, halfWidth])
+    const all: TimelineMark[] = [...others, ...events.marks(withScheduled)]
+    if (goal !== null && goal <= span && ticksPerRound)
+      all.push({ ...GOAL, tick: goal, text: lessons.goal(Math.floor(goal / ticksPerRound)) })
+    return layoutMarks(all, room)
+  }, [events, others, withScheduled, span, width, halfWidth, goal, ticksPerRound, lessons])
   return (
     <>
       <div className="marks">
@@ -50,7 +58,7 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
               onClick={() =>
                 void (event && run.simulation
                   ? run.simulation.player.revisit(event)
-                  : run.controls.seek(tick + 1))
+                  : run.controls.seek(key === GOAL.key ? tick : tick + 1))
               }
             >
               <Icon name={icon} />
@@ -64,7 +72,6 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
         })}
       </div>
       {width > 0 && <Strokes events={events} width={width} />}
-      {run.simulation && <GoalLine run={run.simulation} track={track} width={width} />}
     </>
   )
 }
@@ -100,19 +107,3 @@ const Strokes = memo(function Strokes({
     </svg>
   )
 })
-
-function GoalLine({ run, track: { goal, span }, width }: RunProps & TrackProps) {
-  const { lessons } = useMessages()
-  if (goal === null || goal > span) return null
-  const round = Math.floor(goal / run.trace.ticksPerRound)
-  return (
-    <span
-      className="goal-line"
-      role="img"
-      aria-label={lessons.goalAt(round)}
-      style={{ transform: `translateX(${(goal / span) * width}px)` }}
-    >
-      <span>{lessons.goal(round)}</span>
-    </span>
-  )
-}

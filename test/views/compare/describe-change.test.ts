@@ -35,7 +35,7 @@ test('brief names are those of the protocols or presets, if they differ', () => 
   const nameOf = (other) => nameRunsBriefly(memberlist({}), other, en)
   expect(nameOf(openLocalRun(scenario)).here).toBe('Protocol: SWIM')
   expect(nameOf(memberlist({ awareness: false, dynamicSuspicion: false, buddy: false }))).toEqual({
-    here: 'memberlist, LAN',
+    here: 'memberlist with Lifeguard',
     there: 'memberlist without Lifeguard',
   })
   expect(nameOf(memberlist({ buddy: false }))).toBeNull()

@@ -12,8 +12,12 @@ import type { FaultChoice, FaultContext } from './fault-choices.ts'
 /** Values by field name. Numbers are kept as typed. */
 export type FaultDraft = Readonly<Record<string, DraftValue>>
 
-/** The last values used for each kind of fault, until the page closes. */
+/** The last values used for each kind of fault, until the page closes or a challenge opens. */
 const lastUsed = new Map<string, FaultDraft>()
+
+export function forgetFaultDrafts(): void {
+  lastUsed.clear()
+}
 
 /** Builds a complete draft. Each field comes from the target, else the last use, else the default. */
 export function defaultFaultDraft({ fault, given }: FaultChoice, context: FaultContext): FaultDraft {
