@@ -231,11 +231,10 @@ const labels: TextCheck = {
   should: (witness, run, t) =>
     witness.nodes.map((node) => {
       const opinions = witness.opinionsOf(node)
-      const sentences = beliefsShown(run.protocol).map((belief) => {
+      const held = beliefsShown(run.protocol).filter((belief) => opinions[belief])
+      const sentences = held.map((belief) => {
         const sentence = t.graph.opinions[beliefName(belief)](opinions[belief] as number)
-        return opinions[belief] && isWrongVerdict(witness, run, node, belief)
-          ? t.verdicts.wrongly(sentence)
-          : sentence
+        return isWrongVerdict(witness, run, node, belief) ? t.verdicts.wrongly(sentence) : sentence
       })
       return t.graph.node('', '', sentences).split('; ')[1] ?? ''
     }),

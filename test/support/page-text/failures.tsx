@@ -37,8 +37,10 @@ function headStartNotes({ node, tick, lost, noticed, learned }, run, notes): str
 
 function detectionOf(witness: Witness, run, { controls, format }): string[] {
   const { notes } = controls.figures
-  const { member } = subjectOf(run)
-  const crash = crashesOf(witness).findLast(({ node }) => node === member)
+  const { kind, member } = subjectOf(run)
+  const crashes = crashesOf(witness)
+  const latest = crashes.findLast(({ endTick }) => endTick === null) ?? crashes.at(-1)
+  const crash = crashes.findLast(({ node }) => node === member) ?? (kind === 'run' && latest)
   if (!crash) {
     if (crashesOf(witness).length + mistakesOf(witness).length === 0) return []
     const outOfDate = witness.nodes.filter(
