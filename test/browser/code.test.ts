@@ -171,7 +171,7 @@ test('the script is edited by keyboard, shows diagnostics, and runs on all nodes
   await expect(errorButton).toHaveCount(0)
   await page.keyboard.press('Escape')
   await page.keyboard.press('Tab')
-  await expect(page.getByRole('combobox', { name: 'Run it in' }), 'Escape, then Tab leaves').toBeFocused()
+  await expect(page.getByRole('button', { name: 'Open…' }), 'Escape, then Tab leaves').toBeFocused()
   await run.click()
   await call(page, 'pause')
   await call(page, 'seek', 120)
