@@ -1,7 +1,7 @@
 /**
  * Stops a user's code whose messages multiply. A round is a storm only if it breaks two limits: the cluster's on
  * estimated bytes, from release 1.4.0, and a node's on messages in flight, from 1.3.0. So whatever either release
- * admitted still runs if it fits in memory. Running out of memory counts as breaking the second limit.
+ * admitted still runs, unless it nearly exhausts the memory. That counts as breaking the second limit.
  */
 import type { MessageStorm } from '../core/message-storm.ts'
 import type { Scenario } from '../core/scenario.ts'
