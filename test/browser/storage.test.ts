@@ -116,6 +116,8 @@ test('following another tab moves neither the focus nor the cursor', async ({ pa
   await expect(editorOf(page)).toContainText('// zero')
   await expect(find).toBeFocused()
   await editorOf(page).focus()
+  // CodeMirror puts the browser's cursor back from a timer, when it notices the focus.
+  await expect(page.locator('.cm-editor')).toHaveClass(/cm-focused/)
   await page.keyboard.insertText(' and a half')
   await expect(editorOf(page)).toContainText('// two and a half')
 })
