@@ -1,22 +1,33 @@
 /** The demonstration of the original's rule, whose messages multiply. It ends while its rounds are still quick. */
+
+import { digestOfText } from '../sim/core/digest.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { ALWAYS_RELAY } from '../sim/script/listings/always-relay.ts'
 import { roundStatsBefore } from '../sim/trace/queries/round-stats.ts'
 import type { Trace } from '../sim/trace/trace.ts'
 
-/** With few nodes and slow messages, the storm takes several rounds to build up and can be watched. */
-export const STORM_DEMONSTRATION = {
-  nodes: 5,
-  params: { latencyMinTicks: 6, latencyMaxTicks: 9 },
-  code: { text: ALWAYS_RELAY },
-}
+/**
+ * The fingerprint of each released version of the demonstration. A link holds only the script, so when the timestamps
+ * listing changes, add the new fingerprint and keep the old ones.
+ */
+const FINGERPRINTS = ['981b318b1fed5607']
 
 /** A round with more messages keeps the viewer waiting. */
 const MAX_QUICK_MESSAGES = 10_000
 
 /** With only two nodes, or with the rule on only some, the messages need not multiply. */
 export function runsOriginalRule({ code, nodes }: Scenario): boolean {
-  return code?.text === ALWAYS_RELAY && code.members === '' && nodes > 2
+  return code?.members === '' && nodes > 2 && FINGERPRINTS.includes(fingerprintOf(code.text))
+}
+
+/** Identifies a script's statements, whatever its line comments, indentation and blank lines. */
+function fingerprintOf(script: string): string {
+  const lines = script.replace(/\/\/.*/g, '').split('\n')
+  return digestOfText(
+    lines
+      .map((line) => line.trim())
+      .filter(Boolean)
+      .join('\n'),
+  )
 }
 
 /**

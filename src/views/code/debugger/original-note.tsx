@@ -1,8 +1,8 @@
 /** Compares a function of the timestamps listing with the system that the playground implements. */
 
-import { STORM_DEMONSTRATION } from '../../../session/original-rule.ts'
 import type { Run } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
+import { STORM_DEMONSTRATION } from '../../../sim/script/listings/always-relay.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../inline-code.tsx'
 import './original-note.css'
