@@ -2,6 +2,7 @@
 
 import type * as Reader from '../../formats/reader.ts'
 import type { Messages } from '../../locales/index.ts'
+import { capabilitiesOf } from '../../model/capabilities.ts'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { NO_ACTION } from '../../session/schedule-commands.ts'
@@ -114,7 +115,7 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
     async pause() {
       run.player.pause()
       // Wait for a large cluster to finish its round.
-      if (run.samples) await run.player.step(0)
+      if (!capabilitiesOf(run).hasTrace) await run.player.step(0)
     },
     seek: (tick) =>
       withValid(readInteger('tick', tick, 0, FURTHEST_TICK), (to) => requireArrival(run.player.seek(to), to)),

@@ -1,4 +1,5 @@
 /** Reports a run's state and events to the host page. */
+import { capabilitiesOf } from '../../model/capabilities.ts'
 import type { Run } from '../../session/session.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { publicEventsOf } from '../../sim/trace/queries/run-events.ts'
@@ -21,7 +22,9 @@ export function watchRun(run: Run, api: Playground, emit: (event: object) => voi
     // An incident has no state of the kind that a host knows.
     if (run.replay) return
     const { cursorTick } = run.player.store.get()
-    const events = run.samples ? run.events : publicEventsOf(run.trace, run.schedule, run.protocol)
+    const events = capabilitiesOf(run).hasTrace
+      ? publicEventsOf(run.trace, run.schedule, run.protocol)
+      : run.events
     const news = events.filter(({ tick }) => reportedTick < tick && tick <= cursorTick)
     reportedTick = cursorTick
     const state = await api.state().catch(() => null)

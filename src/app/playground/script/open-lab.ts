@@ -1,5 +1,7 @@
 /** Opens the lab, which is the playground with the user's own protocol and the editor. */
+
 import { useEffect } from 'react'
+import { capabilitiesOf } from '../../../model/capabilities.ts'
 import type { Session } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import { useStore } from '../../../ui/use-store.ts'
@@ -23,7 +25,7 @@ export function useLabRoute(run: Session): void {
 
 /** Puts a file's text into the editor of the script that is shown, or else into the lab's. It does not run yet. */
 export async function openInEditor(run: Session, text: string): Promise<void> {
-  const isShown = route.get().page === 'playground' && run.simulation?.kind === 'trace'
+  const isShown = route.get().page === 'playground' && capabilitiesOf(run).hasTrace
   if (isShown && (scriptEditor.get().request || run.store.get().scenario.code)) openScriptEditor(run, 1)
   else {
     navigate({})
