@@ -37,12 +37,12 @@ interface Props {
 /** Renders the dialogs, the notices and the toast. */
 export function Overlays({ run, open, cut, close }: Props) {
   const { dialogs, recording, logs } = useMessages()
+  const { simulation } = useShown(run)
   const subject = useStore(shareRequest, (state) => state.subject)
   const isLesson = useStore(route, ({ lesson }) => lesson !== null)
   // A lesson's logs come with the page, so its link will do.
-  const shared = subject === 'run' && run.incident && isLesson ? 'page' : subject
-  const isIncident = shared === 'run' && run.incident !== null
-  const runHeading = isIncident ? logs.share.heading : dialogs.share
+  const shared = subject === 'run' && !simulation && isLesson ? 'page' : subject
+  const runHeading = simulation ? dialogs.share : logs.share.heading
   const shareHeading =
     shared === 'run' ? runHeading : recording.share.headings[shared === 'page' ? 'page' : 'lesson']
   const hasLogs = useStore(logRequest, ({ files }) => files !== null)
@@ -53,7 +53,6 @@ export function Overlays({ run, open, cut, close }: Props) {
   }, [navigations])
   useEffect(() => experimentRequest.watch(() => void openRequestedExperiment(run)), [run])
   useLabRoute(run)
-  const { simulation } = useShown(run)
   useEffect(() => {
     // Logs that are dropped on these dialogs would leave them acting on a run that is out of sight.
     if (!simulation && open !== null && open !== 'help') close()
@@ -70,7 +69,8 @@ export function Overlays({ run, open, cut, close }: Props) {
       <Dialog
         heading={shareHeading}
         open={shared !== null}
-        className={isIncident ? undefined : 'tall'}
+        // Only a simulated run has enough to fill a tall dialog.
+        className={shared === 'run' && simulation ? 'tall' : undefined}
         close={closeShare}
       >
         <DownloadNotice />

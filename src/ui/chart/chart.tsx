@@ -67,7 +67,7 @@ export function Chart(props: Props) {
     </Surface>
   )
   return (
-    <div className={`chart-figure ${className}`.trim()}>
+    <div className={`chart-figure ${className}`.trim()} data-fills={fills || undefined}>
       {fills ? (
         <div className="chart-room" style={{ width }} ref={room}>
           {surface}

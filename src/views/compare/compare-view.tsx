@@ -48,7 +48,11 @@ export function CompareView({ run }: RunProps) {
   if (showsBoth && comparison.brief)
     return <BriefPair run={run} otherRun={otherRun} view={view} names={names} isLesson />
   return (
-    <div className="compare" ref={ref}>
+    <div
+      className={hasPreview ? 'compare' : 'compare compact'}
+      data-paired={showsBoth || undefined}
+      ref={ref}
+    >
       <div className="compare-bar">
         {error && (
           <p className="refused" role="alert">

@@ -56,11 +56,21 @@ interface CellsProps {
   readonly remark?: string
 }
 
-export function EntryCells(props: CellsProps) {
-  const { headings, row } = props
+interface RowProps extends CellsProps {
+  readonly className?: string
+  /** The row's heading. */
+  readonly children: ReactNode
+}
+
+export function EntryRow({ className, children, ...props }: RowProps) {
+  const { headings, row, wrong } = props
   const { value, detail } = row
+  const showsWrong = Boolean(headings.state && wrong)
   return (
-    <>
+    <tr className={className} data-wrong={showsWrong || undefined}>
+      <th scope="row" translate="no">
+        {children}
+      </th>
       <td className="figure" translate="no">
         {value}
       </td>
@@ -70,7 +80,7 @@ export function EntryCells(props: CellsProps) {
         </td>
       )}
       {headings.state && <StateCell {...props} />}
-    </>
+    </tr>
   )
 }
 

@@ -14,7 +14,7 @@ import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
+import { EntryHeadings, EntryRow, useFirstRows } from './entry-cells.tsx'
 import { FoldContent } from './fold-content.tsx'
 
 interface Props {
@@ -68,18 +68,16 @@ export function MemberEntries({ run, member, isOpenByDefault }: Props) {
             <EntryHeadings first={t.tableView.node} headings={lists.headings} />
             <tbody>
               {rows.map(({ node, row }) => (
-                <tr key={node}>
-                  <th scope="row" translate="no">
-                    {nodeName(node)}
-                  </th>
-                  <EntryCells
-                    row={row}
-                    wrong={lists.checkVerdict(node, member, row.belief)}
-                    headings={lists.headings}
-                    isSelf={false}
-                    isFocus
-                  />
-                </tr>
+                <EntryRow
+                  key={node}
+                  row={row}
+                  wrong={lists.checkVerdict(node, member, row.belief)}
+                  headings={lists.headings}
+                  isSelf={false}
+                  isFocus
+                >
+                  {nodeName(node)}
+                </EntryRow>
               ))}
             </tbody>
           </table>

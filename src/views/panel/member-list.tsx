@@ -11,7 +11,7 @@ import { subjectOf } from '../../session/subject.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { EntryCells, EntryHeadings, useFirstRows } from './entry-cells.tsx'
+import { EntryHeadings, EntryRow, useFirstRows } from './entry-cells.tsx'
 
 interface Props {
   readonly run: Run
@@ -44,37 +44,36 @@ export function MemberList({ run, observer, isUnseen }: Props) {
           {members.map((member) => {
             const stamp = lists.stamp(observer, member)
             return (
-              <tr key={member} className={member === focus ? 'focus' : undefined}>
-                <th scope="row" translate="no">
-                  {stamp === ABSENT || isUnseen ? (
-                    nodeName(member)
-                  ) : (
-                    <button
-                      type="button"
-                      className="member"
-                      aria-pressed={followed === member}
-                      aria-label={t.members.follow(member, describeStamp(protocol, stamp, t))}
-                      title={t.members.followTitle}
-                      onClick={() =>
-                        run.viewState.dispatch({
-                          type: 'follow',
-                          update: followed === member ? null : { member, stamp },
-                        })
-                      }
-                    >
-                      {nodeName(member)}
-                    </button>
-                  )}
-                </th>
-                <EntryCells
-                  row={lists.row(observer, member)}
-                  wrong={lists.checkVerdict(observer, member, lists.belief(observer, member))}
-                  headings={lists.headings}
-                  isSelf={member === observer}
-                  isFocus={member === focus}
-                  remark={lists.remark(observer, member)}
-                />
-              </tr>
+              <EntryRow
+                key={member}
+                className={member === focus ? 'focus' : undefined}
+                row={lists.row(observer, member)}
+                wrong={lists.checkVerdict(observer, member, lists.belief(observer, member))}
+                headings={lists.headings}
+                isSelf={member === observer}
+                isFocus={member === focus}
+                remark={lists.remark(observer, member)}
+              >
+                {stamp === ABSENT || isUnseen ? (
+                  nodeName(member)
+                ) : (
+                  <button
+                    type="button"
+                    className="member"
+                    aria-pressed={followed === member}
+                    aria-label={t.members.follow(member, describeStamp(protocol, stamp, t))}
+                    title={t.members.followTitle}
+                    onClick={() =>
+                      run.viewState.dispatch({
+                        type: 'follow',
+                        update: followed === member ? null : { member, stamp },
+                      })
+                    }
+                  >
+                    {nodeName(member)}
+                  </button>
+                )}
+              </EntryRow>
             )
           })}
         </tbody>

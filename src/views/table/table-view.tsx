@@ -126,7 +126,11 @@ function TableRow({ run, cluster, lists: { table, ageMs }, node }: TableRowProps
         </button>
       </td>
       {cluster.beliefs.map((belief) => (
-        <td key={belief} className={`figure ${counts[belief] === 0 ? 'zero' : beliefName(belief)}`}>
+        <td
+          key={belief}
+          className={`figure ${counts[belief] === 0 ? 'zero' : beliefName(belief)}`}
+          data-wrong={isWrong(belief) || undefined}
+        >
           {isWrong(belief) && (
             <span
               className="wrong-verdict"

@@ -27,7 +27,7 @@ export function NodesGuess({
     if (change && selected !== null && selected !== guessed && !except.includes(selected)) change([selected])
   }, [change, selected, guessed, except])
   return (
-    <fieldset className="nodes-guess" aria-label={texts.question}>
+    <fieldset className={change ? 'nodes-guess' : 'nodes-guess read-only'} aria-label={texts.question}>
       {Array.from({ length: nodes }, (_, node) => {
         const marks = [
           guessed === node ? lessons.you : '',

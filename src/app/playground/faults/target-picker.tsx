@@ -49,7 +49,7 @@ export function TargetPicker({ run, context, target, choose }: Props) {
     context.nodes > MAX_LISTED ? (
       <NodeNumber label={label} nodes={context.nodes} value={value} except={except} change={change} />
     ) : (
-      <label>
+      <label className="select-label">
         {label}
         <select value={value} onChange={(event) => change(Number(event.target.value))}>
           {context.truths.map((truth, node) =>
@@ -85,7 +85,7 @@ export function TargetPicker({ run, context, target, choose }: Props) {
         (messages.length === 0 ? (
           <p className="hint">{hasMessages ? pick.noMessage : t.errors['needs-trace']({})}</p>
         ) : (
-          <label>
+          <label className="select-label">
             {pick.message}
             <select
               value={`${target.from} ${target.seq}`}

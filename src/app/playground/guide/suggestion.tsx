@@ -77,7 +77,10 @@ export function Suggestion({ run }: RunProps) {
   const namesLesson = title !== undefined && !isAsking && !isPassedOver
   const hasBackground = background !== undefined && !isBrief && !isPassedOver
   return (
-    <div className={isBrief ? 'guide suggestion brief' : 'guide suggestion'}>
+    <div
+      className={isBrief ? 'guide suggestion brief' : 'guide suggestion'}
+      data-links-only={!hasBackground && !isAsking}
+    >
       <div>
         {hasBackground && (
           <p className="background">

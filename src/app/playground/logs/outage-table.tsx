@@ -99,7 +99,7 @@ function OutageRow({ row, isPart, isAlone, ...props }: RowProps) {
   }
   return (
     <>
-      <tbody className={isPart ? 'outage part' : 'outage'}>
+      <tbody className={isPart ? 'outage part' : 'outage'} data-current={isCurrent}>
         <tr>
           <th scope="rowgroup">
             <button

@@ -71,7 +71,7 @@ function Violations({ run, verdict: { runs, broken, isOver }, example }: Props) 
   return (
     <ul className="script-violations">
       {(smallest ? [smallest, ...broken.filter((one) => one !== smallest)] : broken).map((one) => (
-        <li key={one.invariant}>
+        <li key={one.invariant} className={one === detailed ? 'detailed' : undefined}>
           {one.invariant === 'same' ? (
             <p>{ownText.differsIn(one.runs, runs)}</p>
           ) : (

@@ -32,7 +32,7 @@ interface Props {
 
 export function SharePanel({ run, subject, close }: Props) {
   return (
-    <div className={subject === 'run' ? 'share-dialog' : 'share-dialog short'}>
+    <div className="share-dialog">
       {subject === 'run' && run.simulation && <UnrunEditsNote run={run.simulation} />}
       {subject === 'run' &&
         (run.replay ? (

@@ -86,9 +86,16 @@ export function StageHead({ run, openBreaking }: Props) {
   const isInRow = comparing && !narrow
   const compareButton = <CompareButton run={run} explain={() => setPressed(COMPARE)} />
   const runTools = simulation && !present && <RunTools run={simulation} openBreaking={openBreaking} />
+  const hasCaption = simulation !== null && caption !== null
+  const hasObserver = simulation !== null && observer !== null
+  const hasOnlyTools = !hasCaption && !hasObserver && !unsupported
   return (
-    <div className={two ? 'stage-head two' : 'stage-head'} ref={publishInset}>
-      {simulation && caption !== null && (
+    <div
+      className={two ? 'stage-head two' : 'stage-head'}
+      data-tools-only={hasOnlyTools || undefined}
+      ref={publishInset}
+    >
+      {hasCaption && (
         <p className="caption" data-over-stage>
           {caption}
         </p>
@@ -146,7 +153,7 @@ export function StageHead({ run, openBreaking }: Props) {
           <RoundButton icon="close" label={dismiss} onClick={dismissReason} />
         </div>
       )}
-      {simulation && observer !== null && <ObserverBanner run={simulation} observer={observer} />}
+      {hasObserver && <ObserverBanner run={simulation} observer={observer} />}
     </div>
   )
 }

@@ -105,6 +105,7 @@ function Pane({ run, view, place, selected, visible }: PaneProps) {
   return (
     <div
       className={['view', place, visible ? '' : 'hidden', scrolls ? 'scrolls' : ''].filter(Boolean).join(' ')}
+      data-storm={hasStorm || undefined}
       role="tabpanel"
       id={`view-${name}`}
       aria-label={views.names[name]}
