@@ -28,7 +28,10 @@ test('a presenter splits, heals and ends any fault, with no menu left open', asy
 
   for (const node of [1, 2, 3]) await call(page, 'act', { kind: 'freeze', node, forTicks: 0 })
   await call(page, 'step', 1)
-  await button(page, '3 faults').click()
+  await expect(button(page, '3 faults')).toBeVisible()
+  await button(page, 'Split').click()
+  await button(page, '4 faults').click()
+  await expect(page.locator(':popover-open li')).toHaveCount(4)
   await button(page, 'Resume').first().click()
   await expect(page.locator(':popover-open')).toHaveCount(0)
   await expect.poll(async () => (await actionsOf(page)).at(-1)).toMatchObject({ kind: 'thaw', node: 1 })

@@ -43,7 +43,8 @@ export function FaultsInForce({ run }: RunProps) {
   const inRow = [faults, shortened].find(
     (chips) => widthOf(chips.map(({ text, remedy }) => text + remedy)) <= room,
   )
-  const listed = inRow ?? faults.filter((fault) => fault !== partition)
+  const listed = inRow ?? faults
+  const hasMenu = !inRow && faults.some((fault) => fault !== partition)
   const perform =
     (command: () => Promise<unknown>) =>
     ({ currentTarget }: MouseEvent): void => {
@@ -63,7 +64,7 @@ export function FaultsInForce({ run }: RunProps) {
   return (
     <div className="faults-in-force" ref={ref} onClickCapture={ignoreSecondClick}>
       {inRow && listed.length > 0 && <ul aria-label={label}>{chips}</ul>}
-      {!inRow && listed.length > 0 && (
+      {hasMenu && (
         <>
           <button type="button" className="active" aria-label={count(listed.length)} popoverTarget={id}>
             {isNarrow ? (
