@@ -81,7 +81,7 @@ export function App({ run }: RunProps) {
   const canEdit = !isUnsupported('code', useCapabilities(run))
   const editing = useStore(scriptEditor, ({ request }) => (canEdit ? request : null))
   // biome-ignore lint/correctness/useExhaustiveDependencies: a lesson brings its own run and view.
-  useEffect(closeScriptEditor, [lesson])
+  useEffect(() => closeScriptEditor, [lesson])
   const isBreaking = open !== null && typeof open === 'object' && 'breaking' in open
   const Page = page === 'playground' ? null : PAGE_COMPONENTS[page]
   const main = useRef<HTMLElement>(null)

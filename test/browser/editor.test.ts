@@ -144,16 +144,20 @@ test('a scenario or a link that is pasted into the editor is only text', async (
   expect((await call(page, 'state')).nodes).toHaveLength(nodes.length)
 })
 
-test('a draft survives a reload, and discarding it can be undone', async ({ page }) => {
+test('the editor and its draft survive a reload, and discarding the draft can be undone', async ({
+  page,
+}) => {
   const editor = await startTyping(page)
   await page.keyboard.type('// mine')
   await page.reload()
-  await openEditor(page)
   await expect(editor).toHaveText('// mine')
   await page.getByRole('button', { name: 'Discard all changes' }).click()
   await expect(editor).toContainText('memberList')
   await page.keyboard.press('ControlOrMeta+z')
   await expect(editor).toHaveText('// mine')
+  await page.getByRole('button', { name: 'Back to reading' }).click()
   await page.reload()
+  await expect(page.locator('.code')).toBeVisible()
+  await expect(page.locator('.edit-pane')).toHaveCount(0)
   await expect(await openEditor(page)).toHaveText('// mine')
 })

@@ -3,6 +3,7 @@
 import type { Run } from '../../session/session.ts'
 import { serializeRunFile } from '../../session/share/file.ts'
 import { openFile } from '../../session/share/saving.ts'
+import { scriptEditor } from '../../views/requests/script-editor.ts'
 import { isUnclaimed } from '../opening.ts'
 import { guideState } from '../playground/guide/guide-state.ts'
 import { route, storeRunFragment } from '../route.ts'
@@ -20,10 +21,11 @@ export interface SessionRestore {
   recordFormerUrl(address: string): void
 }
 
-/** Restores the saved branches, and saves the session whenever the page is left. */
+/** Restores the saved branches and the editor, and saves the session whenever the page is left. */
 export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): SessionRestore {
   let isBack = false
   let former: readonly string[] = []
+  if (snapshot?.isEditing) scriptEditor.set({ request: { line: 1 } })
   // The file also contains the run that the URL has already opened.
   void (snapshot?.file ? openFile(run, snapshot.file, true) : run.opened).finally(() => {
     isBack = true
@@ -72,5 +74,6 @@ function saveSession(run: Run, former: readonly string[]): void {
     fragment: fragment.ok ? fragment.value : location.hash,
     file: written?.ok ? written.value : null,
     guide: guideState.get(),
+    isEditing: route.get().lesson === null && scriptEditor.get().request !== null,
   })
 }

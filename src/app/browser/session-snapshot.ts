@@ -24,6 +24,8 @@ export interface TabSnapshot {
   readonly file: string | null
   /** Missing from the snapshots of earlier releases. */
   readonly guide?: GuideState
+  /** Whether the editor was open, outside a lesson. */
+  readonly isEditing?: boolean
 }
 
 const KEY = 'gossip-playground-left'

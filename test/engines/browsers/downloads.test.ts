@@ -187,13 +187,6 @@ for (const { name, program, start } of ENGINES)
         isDown = false
         const isInDialog = (await visibleTexts('dialog')).length > 0
         await browser.click(isInDialog ? 'dialog .notice button' : '#start button, .notice button')
-        if (chunk === 'edit-pane') {
-          // Firefox reloads the page, and the address does not say that the editor was open.
-          const hasReloaded = () =>
-            browser.run(() => performance.getEntriesByType('navigation')[0].type === 'reload')
-          await soon(async () => expect(hasArrived || (await hasReloaded())).toBe(true))
-          if (!hasArrived) await clickAll(['.more-views', '.views-menu [value=code]', ...use.clicks])
-        }
         await soon(() => expect(hasArrived).toBe(true))
         if (use.shows) await see(use.shows)
         if (isInDialog) await browser.press('Escape')
