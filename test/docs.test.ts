@@ -3,8 +3,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { parameterReference } from '../scripts/docs/parameter-reference.ts'
+import { MERGE_LINE, NAMES, pathOf } from '../scripts/docs/pictures/list.mjs'
 import { inProject } from '../scripts/project.mjs'
 import { RULES_EDITION } from '../src/sim/core/digest.ts'
+import { SKELETON_SCRIPT } from '../src/sim/script/templates.ts'
 
 const manual = readdirSync(inProject('docs')).filter((name) => name.endsWith('.md'))
 const pages = ['README.md', 'README.zh.md', 'CONTRIBUTING.md', ...manual.map((name) => `docs/${name}`)]
@@ -69,6 +71,32 @@ describe.each(pages)('%s', (page) => {
   test('has no command that fetches the package by its name', () => {
     expect(read(page).split('\n').filter(fetchesPackage)).toEqual([])
   })
+})
+
+describe('the pictures that `npm run pictures` takes', () => {
+  const listed = new Set(NAMES.map((name) => join(pathOf(name))))
+  const shown = pages.flatMap((page) =>
+    [...read(page).matchAll(/!\[([^\]]*)\]\(([^)]+)\)/g)].map(([, alt, path = '']) => ({
+      alt,
+      path: join(dirname(page), path),
+    })),
+  )
+
+  test('are those on disk', () => {
+    const files = readdirSync(inProject('docs'), { recursive: true, encoding: 'utf8' })
+    const images = files.filter((file) => /\.(png|gif|jpe?g|webp|svg)$/.test(file))
+    expect(new Set(images.map((file) => join('docs', file)))).toEqual(listed)
+  })
+
+  test('are those that the pages show, each with alt text', () => {
+    expect(new Set(shown.map(({ path }) => path))).toEqual(listed)
+    expect(shown.filter(({ alt }) => !alt)).toEqual([])
+  })
+})
+
+test("docs/code.md has the lab's skeleton, and the answer whose results it pictures", () => {
+  expect(read('docs/code.md')).toContain(SKELETON_SCRIPT)
+  expect(read('docs/code.md')).toContain(MERGE_LINE)
 })
 
 test('docs/parameters.md is current (`npm run parameters` rewrites it)', () => {

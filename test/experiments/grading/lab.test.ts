@@ -1,5 +1,7 @@
 /** The lab's verdicts on model-written scripts, and the path that its hints describe. */
+
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { MERGE_LINE } from '../../../scripts/docs/pictures/list.mjs'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { ONE_CRASH } from '../../../src/experiments/grading/membership-tests.ts'
 import { BASIC_TESTS, LAB_TESTS, type LabTest } from '../../../src/experiments/grading/test-names.ts'
@@ -47,6 +49,11 @@ describe.each([1, ...atNight([2, 2718])])('with seed %i', (seed) => {
     const tests = LAB_TESTS.filter((one) => fails.includes(one) || passes.includes(one))
     expect(failures(name === 'example' ? STARTER_SCRIPT : submission(name), tests, seed)).toEqual(fails)
   })
+})
+
+slowTest("the manual's answer to the TODO fails only the five tests in which a node stays dead", () => {
+  const text = SKELETON_SCRIPT.replace(/\/\/ TODO.*/, MERGE_LINE)
+  expect(failures(text)).toEqual(['crash', 'crashes', 'loss', 'clocks', 'scale'])
 })
 
 slowTest('each hint leads from the skeleton to a later failure, and the last to none', () => {
