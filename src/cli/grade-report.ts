@@ -90,10 +90,10 @@ const HEADINGS = [
   'File',
   'Result',
   'Tests',
-  'Failed',
   'Detection',
   'Messages/node/s',
   'False positives (10% loss)',
+  'Failed',
   'Note',
   'Reason',
 ]
@@ -104,10 +104,10 @@ export function tableOf(rows: readonly Row[]): string[] {
     showControls(file),
     passed ? 'pass' : 'FAIL',
     tests.length > 0 ? `${tests.filter(({ status }) => status === 'passed').length}/${tests.length}` : '',
-    tests.flatMap(({ name, status }) => (status === 'failed' ? name : [])).join(','),
     typeof figures?.detectionMs === 'number' ? `${(figures.detectionMs / 1000).toFixed(2)} s` : '',
     figures?.messagesPerNodePerSecond.toFixed(1) ?? '',
     String(figures?.falsePositivesWithLoss ?? ''),
+    tests.flatMap(({ name, status }) => (status === 'failed' ? name : [])).join(','),
     unchanged ? `unchanged ${unchanged}` : '',
     showControls(reason ?? ''),
   ])

@@ -83,11 +83,9 @@ export function gradeCommand(context: Context): Command {
 }
 
 function printTable(rows: readonly Row[], context: Context): void {
-  const warnings = rows.flatMap((row) =>
-    row.warnings.map(({ message }) => showControls(`${row.file}: ${message}`)),
-  )
   context.stdout(`${tableOf(rows).join('\n')}\n`)
-  if (warnings.length > 0) context.stdout(`\n${warnings.join('\n')}\n`)
+  for (const { file, warnings } of rows)
+    for (const { message } of warnings) context.stderr(`${showControls(`${file}: ${message}`)}\n`)
 }
 
 async function gradeFiles(
@@ -157,7 +155,9 @@ function parseTests(text: string, earlier: readonly LabTest[] = []): LabTest[] {
 
 /** Returns seconds. */
 function parseTimeout(text: string): number {
-  const ms = parseDecimal(text, { unit: 'ms', bareUnit: 's', minimum: 1000, maximum: MAX_TIMEOUT_MS })
+  // Without a unit it is a count of seconds, so a comma groups thousands.
+  const ungrouped = text.replace(/^(\d+),(\d{3})$/, '$1$2')
+  const ms = parseDecimal(ungrouped, { unit: 'ms', bareUnit: 's', minimum: 1000, maximum: MAX_TIMEOUT_MS })
   if (ms === null)
     throw new CliError(`--timeout must be a time from 1 s to 24 h, such as 30s, not "${text}".`)
   return ms / 1000

@@ -36,7 +36,7 @@ test('each file gets a row, and a bad one fails alone', async () => {
   const files = save(STORM, 'function onRound( {', '', `//${'x'.repeat(20_000)}`, '{"nodes":3}', WORKS)
   const { stdout, stderr, code } = await cli(['grade', 'missing.js', ...files])
   const rows = [
-    /^File +Result/,
+    /^File +Result +Tests +Detection +Messages\/node\/s +False positives \(10% loss\) +Failed +Reason$/,
     /FAIL +Cannot read missing\.js/,
     /0\.js +FAIL +0\/5 .*message storm/,
     /FAIL +The script does not compile\. Line 1: /,
@@ -157,14 +157,21 @@ test('a failure comes with a link and a file that open it at its moment', async 
   expect(readScenarioFile(file, LOCAL_REGISTRY).value).toMatchObject({ run: moment, warnings: [] })
 })
 
-test('the table marks an unchanged template, and warnings follow it', async () => {
-  const { stdout } = await cli([
+test('the table marks an unchanged template, and warnings add no lines to it', async () => {
+  const { stdout, stderr } = await cli([
     'grade',
     ...save(BLANK_SCRIPT, BLANK_SCRIPT.replace('onMessage', 'onMesage')),
   ])
-  expect(stdout).toMatch(
-    /0\.js .* unchanged blank .*\n.*\n\n.*1\.js: Warning, line 7: `onMesage` is never called/,
-  )
+  expect(stdout).toMatch(/^File .*\n.*0\.js .* unchanged blank .*\n.*1\.js +FAIL .*$/)
+  expect(stderr).toMatch(/1\.js: Warning, line 7: `onMesage` is never called/)
+})
+
+test.each([
+  ['1,000', 1],
+  ['86,400', 1],
+  ['86,401', 2],
+])('--timeout %s has a thousands separator', async (seconds, code) => {
+  expect(await cli(`grade --timeout ${seconds} missing.js`)).toMatchObject({ code })
 })
 
 test.each([
