@@ -275,6 +275,17 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['REDIS_SENTINEL_ENABLED=false\nREDIS_CLUSTER_NODE_TIMEOUT=5000', 'redis cluster-node-timeout=5000@2'],
   ['cluster-enabled no\ninclude cluster.conf', 'redis; (include@2)'],
   ['include base.conf\ncluster-enabled no', 'sentinel'],
+  ['redis-server --cluster-node-timeout 5000\nredis-server b.conf --sentinel', 'sentinel'],
+  ['include base.conf\nsentinel monitor shop 192.0.2.1 6379 2', 'sentinel'],
+  [
+    'redis-server a.conf --cluster-node-timeout 5000\nredis-server b.conf --sentinel',
+    'redis cluster-node-timeout=5000@1',
+  ],
+  [
+    'include a.conf\ncluster-node-timeout 5000\nsentinel myid 1',
+    'redis cluster-node-timeout=5000@2; (include@1)',
+  ],
+  [`redis-server --cluster-enabled \${ON:-yes}\nredis-server b.conf --sentinel`, 'redis'],
   // Blocks that a chart ignores, and similar ones that count.
   [
     'spec:\n  values:\n    loki:\n      auth_enabled: false\n    memberlist:\n      gossip_nodes: 5',

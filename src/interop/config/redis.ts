@@ -1,10 +1,15 @@
 /** Tells Redis Cluster from Valkey, and from deployments that are no cluster. */
+import { PLACEHOLDER } from './clean.ts'
 
 const CLUSTER =
   /cluster[_-]enabled\W{1,20}(yes|true)\b|\bkind: (Redis|Valkey)Cluster\b|\b(REDIS|VALKEY)_NODES\b|-cli --cluster\b|^(redis|valkey)-cluster:$/im
-/** The ways in which files, charts and operators choose another mode. */
+/** The ways in which charts and operators choose another mode. */
 const OTHER_MODE =
-  /\bsentinel (monitor|myid)\b|--sentinel\b|\bsentinel:\s+enabled: true|\bkind: Redis(Sentinel|Failover|Replication)\b|^architecture: "?(replication|standalone)\b/im
+  /\bsentinel:\s+enabled: true|\bkind: Redis(Sentinel|Failover|Replication)\b|^architecture: "?(replication|standalone)\b/im
+const SENTINEL_PROCESS = /\bsentinel (monitor|myid)\b|--sentinel\b/i
+/** The server with the timeout also reads a file that is not in the text. */
+const OTHER_FILE = /^[ \t]*include |\.conf\b.{0,200}--cluster-node-timeout/m
+const VARIABLE_MODE = new RegExp(`cluster[_-]enabled\\W{1,20}${PLACEHOLDER}`, 'i')
 /** A file that is included later may switch it on again. */
 const SWITCHED_OFF = /cluster[_-]enabled\W{1,20}no\b/i
 /** These may also belong to a Sentinel that is disabled, or to another chart. */
@@ -15,6 +20,9 @@ export function lacksClusterMode(code: string, hasTimeout: boolean): boolean {
   if (CLUSTER.test(code)) return false
   const off = code.search(SWITCHED_OFF)
   if (off >= 0 && !/^[ \t]*include /m.test(code.slice(off))) return true
+  // A variable or another file may switch cluster mode on, while Sentinel watches other servers.
+  const mayBeCluster = VARIABLE_MODE.test(code) || (hasTimeout && OTHER_FILE.test(code))
+  if (SENTINEL_PROCESS.test(code) && !mayBeCluster) return true
   return OTHER_MODE.test(code) || (!hasTimeout && HINT.test(code))
 }
 
