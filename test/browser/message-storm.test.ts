@@ -34,6 +34,20 @@ test('a storm in the first round leaves the page usable', async ({ page }) => {
   await expect(page.locator('.code')).toBeVisible()
 })
 
+test('a storm of long strings in the language of 1.3.0 ends before the memory does', async ({ page }) => {
+  const text = `let memberList = perMember(ABSENT)
+    let beliefs = perMember(UNKNOWN)
+    function onRound() {
+      const list = []
+      for (const i of range(400)) list.push(i + '${'x'.repeat(990)}')
+      send((self + 1) % nodes, 'm', list, 8)
+    }
+    function onMessage(from, kind, body) { for (const to of neighbours()) send(to, 'm', body, 8) }`
+  await openPage(page)
+  await call(page, 'load', { protocol: 'own', nodes: 5, code: { text, declares: { messages: ['m'] } } })
+  await expect(call(page, 'step', 20)).rejects.toThrow('Messages are multiplying')
+})
+
 const FINITE = [
   { ...FLOODS[2], rounds: 10 },
   { name: 'a fan-out of 64 member lists', scenario: fanOut, rounds: 2, digest: '84a942a04aa5b0bb' },

@@ -99,7 +99,10 @@ export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMe
       load.isRunaway ||= replies > 1 && flights.total > flightLimit(scenario, flights.longestTicks)
       if (load.bytes <= nextCheckBytes) return
       nextCheckBytes = load.bytes + MB
-      const flightBytes = weighsBodies ? before.flightBytes + load.bytes : before.inFlight * MESSAGE_BYTES
+      // Fractions, wide characters and uncollected garbage can take twice the estimate.
+      const flightBytes = weighsBodies
+        ? 2 * (before.flightBytes + load.bytes)
+        : before.inFlight * MESSAGE_BYTES
       load.isRunaway ||= budget.isExhausted(flightBytes)
     },
     overflows: () => ((before.multiplies && before.isRunaway) || load.isRunaway) && load.bytes > roomBytes,

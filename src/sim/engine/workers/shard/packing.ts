@@ -5,8 +5,11 @@
 import { UNDECLARED } from '../../../core/event.ts'
 import type { Message, NodeState } from '../../../core/protocol.ts'
 import type { NodeOpening, StartOrder, TickWindow, WindowReport } from '../../tick-window.ts'
+import { boxStrings, unboxStrings } from './shared-strings.ts'
 
-export type MessageBlock = Float64Array | { readonly row: Float64Array; readonly bodies: readonly unknown[] }
+export type MessageBlock =
+  | Float64Array
+  | { readonly row: Float64Array; readonly bodies: readonly unknown[]; readonly hasBoxes: boolean }
 
 const MESSAGE_HEAD = 9
 const NO_LIST = -1
@@ -14,6 +17,7 @@ const NO_LIST = -1
 /**
  * Packs the messages that one shard sends to another in a window. A numeric list, which most protocols send,
  * is stored in the row; any other body goes into `bodies`. So does an undeclared kind, after its message's body.
+ * `sharesStrings` changes the bodies until `restoreBodies` is called.
  *
  * | numbers       | content                                                                     |
  * | ------------- | --------------------------------------------------------------------------- |
@@ -25,6 +29,7 @@ export function packBlock(
   window: number,
   messages: readonly Message[],
   allocate: BufferPool<Float64Array>,
+  sharesStrings = false,
 ): MessageBlock {
   let length = 1 + MESSAGE_HEAD * messages.length
   for (let i = 0; i < messages.length; i++) {
@@ -56,7 +61,11 @@ export function packBlock(
     } else bodies.push(body)
     if (kind === UNDECLARED) bodies.push(undeclaredKind)
   }
-  return bodies.length === 0 ? row : { row, bodies }
+  return bodies.length === 0 ? row : { row, bodies, hasBoxes: sharesStrings && boxStrings(bodies) }
+}
+
+export function restoreBodies(block: MessageBlock): void {
+  if ('row' in block && block.hasBoxes) unboxStrings(block.bodies)
 }
 
 /** Returns the window in which a block was sent. */
@@ -68,6 +77,7 @@ export function blockWindow(block: MessageBlock): number {
 export function unpackBlock(block: MessageBlock): Message[] {
   const row = blockRow(block)
   const bodies = 'row' in block ? block.bodies : []
+  restoreBodies(block)
   const messages: Message[] = []
   // Read as doubles, the fields would each be boxed on the heap.
   const integerAt = (at: number): number => Math.trunc(row[at] as number)
@@ -144,7 +154,7 @@ const REPORT_STEP = 256
  * | 1           | the number of shards that were sent a block                          |
  * | 1 per shard | twice its index, plus one if the channel is new                      |
  * | 6 per node  | node; wake, send and quit tick; length of postings; length of events |
- * | 2 more      | its load in bytes; 1 if that is a runaway                            |
+ * | 2 more      | its load in bytes; 1 if they multiply, or 2 for a runaway            |
  * | its data    | two words per posting (receiver and fate, due tick), then the events |
  */
 export function packReports(

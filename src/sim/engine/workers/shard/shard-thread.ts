@@ -5,6 +5,7 @@
 import type { Message } from '../../../core/protocol.ts'
 import type { Scenario } from '../../../core/scenario.ts'
 import { shardOf } from '../../../core/shards.ts'
+import { isHeavy } from '../../message-load.ts'
 import type { HostReport } from '../../node/host.ts'
 import { type NodeOpening, remainingAfter } from '../../tick-window.ts'
 import { createShard, type Shard, type ShardRegistry } from '../../traced/shard.ts'
@@ -17,6 +18,7 @@ import {
   type MessageBlock,
   packBlock,
   packReports,
+  restoreBodies,
   type ShardWork,
   unpackBlock,
   unpackWork,
@@ -145,9 +147,13 @@ function runShardWindow(options: ShardWorkOptions, work: ShardWork): void {
   }
 
   const calls: BlockRecipient[] = []
+  const sharesStrings = isHeavy(remainingAfter(work, reports))
   const ends: MessagePort[] = []
   sortMessages(reports, shard, homeOf).forEach((messages, peer) => {
-    const end = peers.post(peer, packBlock(work.window, messages, blockPool))
+    const block = packBlock(work.window, messages, blockPool, sharesStrings)
+    const end = peers.post(peer, block)
+    // A built-in node's body may be part of its state.
+    restoreBodies(block)
     if (end) ends.push(end)
     calls.push({ shard: peer, isFirst: end !== null })
   })

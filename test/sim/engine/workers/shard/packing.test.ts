@@ -1,3 +1,4 @@
+import { serialize } from 'node:v8'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { NEVER } from '../../../../../src/sim/core/clock.ts'
@@ -13,6 +14,7 @@ import {
   packBlock,
   packReports,
   packWork,
+  restoreBodies,
   unpackBlock,
   unpackReports,
   unpackWork,
@@ -161,4 +163,20 @@ test('a work order stays an object if any opening has extra fields', () => {
     opens: [{ node: 0 }, { node: 1, thawed: true }],
   }
   expect(packWork(work)).toEqual({ type: 'open', ...work })
+})
+
+test('a heavy block holds each long string once, and leaves the bodies as they were on both sides', () => {
+  const text = '好'.repeat(1000)
+  const head = { from: 0, to: 1, kind: 0, bytes: 8, transport: 'datagram', sentTick: 0, dueTick: 1 }
+  const bodyOf = (seq) => [text, { text, seq, short: 'a', none: null, table: new Float64Array(1) }]
+  const messages = Array.from({ length: 50 }, (_, seq) => ({ ...head, seq, body: seq ? bodyOf(seq) : text }))
+  const expected = structuredClone(messages)
+  const pack = (sharesStrings) => packBlock(0, messages, createBufferPool(Float64Array), sharesStrings)
+  expect(serialize(pack(false)).length).toBeGreaterThan(190_000)
+
+  const block = pack(true)
+  expect(serialize(block).length).toBeLessThan(10_000)
+  const received = unpackBlock(structuredClone(block))
+  restoreBodies(block)
+  expect([received, messages]).toStrictEqual([expected, expected])
 })
