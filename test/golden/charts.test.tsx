@@ -183,3 +183,16 @@ test('the band is drawn only where the theory applies', () => {
   expect(drawn('killed and restarted'), 'a node died in the meantime').toBe(false)
   expect(drawn('false alarms'), 'responses take longer than a round').toBe(false)
 })
+
+test('a curve that has stalled says where its count of missed calls ends', () => {
+  const draw = (counts) => {
+    const curve = { counts, now: { rounds: counts.length - 1, count: counts.at(-1) } }
+    const missed = { kind: 'push', counts: [0, 1] }
+    return inEnglish(
+      <CurveChart curve={curve} missed={missed} nodes={4} theory={null} roundMs={250} label="" width={600} />,
+    )
+  }
+  expect(draw([1, 2, 3, 3, 3])).toContain('counted up to round 2')
+  expect(draw([1, 2, 3])).not.toContain('counted up to')
+  expect(draw([1, 2, 4, 4, 4])).not.toContain('counted up to')
+})

@@ -59,7 +59,7 @@ export const enPicture = (format: Format) => ({
   timers: 'A bar shows how much longer that node will wait.',
   seeds: 'At first a link is only the address of a seed node.',
   links: 'A link holds until a node gives the other up. Then it snaps.',
-  beyond: 'Beyond the dashed circle it is stale.',
+  beyond: 'Beyond the dashed circle: stale or unknown.',
   dots: 'Each dot is a node.',
   tags: (node: number): string => `Under each node: what it knows of ${nodeName(node)}.`,
   ownCalls: (node: number): string => `Arrows: only the calls to and from ${nodeName(node)}.`,

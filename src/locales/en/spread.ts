@@ -46,6 +46,7 @@ export const enSpread = ({ number, plural }: Format) => {
         push: 'calls to nodes that already had it',
         pull: 'nodes that asked and still lack it',
       },
+      countedUntil: (what: string, round: number): string => `${what}, counted up to round ${number(round)}`,
       expected: 'expected mean',
       band: '5 % to 95 % of runs',
       ends: (from: number, to: number, share: string): string =>

@@ -47,7 +47,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   timers: '长条表示该节点还会等待多久。',
   seeds: '起初，连线只是种子节点的地址。',
   links: '节点放弃对方时，连线才会断开。',
-  beyond: '越过虚线圆圈即为过期。',
+  beyond: '虚线圆圈外为过期或未知。',
   dots: '每个点是一个节点。',
   tags: (node) => `节点下方是它所知的 ${nodeName(node)} 的情况。`,
   ownCalls: (node) => `箭头只画出 ${nodeName(node)} 发起或收到的联系。`,

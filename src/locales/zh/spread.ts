@@ -44,6 +44,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       holders: '已收到的节点',
       secondHalf: (count) => `从一半到全部：${number(count)} 轮`,
       missed: { push: '发给已知情节点的消息', pull: '尚不知情且没问到的节点' },
+      countedUntil: (what, round) => `${what}（只统计到第 ${number(round)} 轮）`,
       expected: '理论均值',
       band: '5% 到 95% 的运行',
       ends: (from, to, share) => `${share}的运行在 ${number(from)} 到 ${number(to)} 轮后完成`,

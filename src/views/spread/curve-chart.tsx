@@ -90,7 +90,9 @@ export function CurveChart({
       }
       series={[
         ...(theory ? theorySeries(theory, last, messages) : []),
-        ...(missed ? [missedSeries(missed, messages)] : []),
+        ...(missed
+          ? [missedSeries(missed, full === null && missed.counts.length < counts.length - 1, messages)]
+          : []),
         {
           name: isCompact ? undefined : spread[theory ? 'thisRun' : 'holders'],
           mark: 'line',
@@ -125,9 +127,11 @@ function SecondHalf({ from, to, layout: { x, left, right, top, bottom, linePx } 
   )
 }
 
-function missedSeries({ kind, counts }: MissedCalls, { spread }: Messages): Series {
-  const name = spread.missed[kind]
-  const points = counts.map((y, x) => ({ x, y, label: `${name} · ${spread.rateAt(x + 1, y)}` }))
+/** `endsEarly` is whether the curve has stalled. The later rounds are not counted, and must not look like zero. */
+function missedSeries({ kind, counts }: MissedCalls, endsEarly: boolean, { spread }: Messages): Series {
+  const what = spread.missed[kind]
+  const name = endsEarly ? spread.countedUntil(what, counts.length) : what
+  const points = counts.map((y, x) => ({ x, y, label: `${what} · ${spread.rateAt(x + 1, y)}` }))
   if (kind === 'push') return { name, mark: 'bars', color: 'past', points }
   // These are nodes and not calls, so they must not look like the bars of a run beside them.
   const atRoundEnds = points.map((point) => ({ ...point, x: point.x + 1 }))
