@@ -1,5 +1,6 @@
 /** The demonstration of the original's rule, whose messages multiply. It ends while its rounds are still quick. */
 
+import type { Code } from '../sim/core/custom-protocol.ts'
 import { digestOfText } from '../sim/core/digest.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { roundStatsBefore } from '../sim/trace/queries/round-stats.ts'
@@ -16,18 +17,21 @@ const MAX_QUICK_MESSAGES = 10_000
 
 /** With only two nodes, or with the rule on only some, the messages need not multiply. */
 export function runsOriginalRule({ code, nodes }: Scenario): boolean {
-  return code?.members === '' && nodes > 2 && FINGERPRINTS.includes(fingerprintOf(code.text))
+  return code?.members === '' && nodes > 2 && FINGERPRINTS.includes(fingerprintOf(code))
 }
 
+/** Views ask in every frame. */
+const knownFingerprints = new WeakMap<Code, string>()
+
 /** Identifies a script's statements, whatever its line comments, indentation and blank lines. */
-function fingerprintOf(script: string): string {
-  const lines = script.replace(/\/\/.*/g, '').split('\n')
-  return digestOfText(
-    lines
-      .map((line) => line.trim())
-      .filter(Boolean)
-      .join('\n'),
-  )
+function fingerprintOf(code: Code): string {
+  const known = knownFingerprints.get(code)
+  if (known) return known
+  const lines = code.text.replace(/\/\/.*/g, '').split('\n')
+  const statements = lines.map((line) => line.trim()).filter(Boolean)
+  const fingerprint = digestOfText(statements.join('\n'))
+  knownFingerprints.set(code, fingerprint)
+  return fingerprint
 }
 
 /**
