@@ -276,6 +276,10 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['cluster-enabled no\ninclude cluster.conf', 'redis; (include@2)'],
   ['include base.conf\ncluster-enabled no', 'sentinel'],
   ['redis-server --cluster-node-timeout 5000\nredis-server b.conf --sentinel', 'sentinel'],
+  [
+    'args:\n  - a.conf\n  - --cluster-node-timeout 5000\nother: redis-server --sentinel',
+    'redis cluster-node-timeout=5000@3',
+  ],
   ['include base.conf\nsentinel monitor shop 192.0.2.1 6379 2', 'sentinel'],
   [
     'redis-server a.conf --cluster-node-timeout 5000\nredis-server b.conf --sentinel',

@@ -8,7 +8,7 @@ const OTHER_MODE =
   /\bsentinel:\s+enabled: true|\bkind: Redis(Sentinel|Failover|Replication)\b|^architecture: "?(replication|standalone)\b/im
 const SENTINEL_PROCESS = /\bsentinel (monitor|myid)\b|--sentinel\b/i
 /** The server with the timeout also reads a file that is not in the text. */
-const OTHER_FILE = /^[ \t]*include |\.conf\b.{0,200}--cluster-node-timeout/m
+const OTHER_FILE = /^[ \t]*include |\.conf\b(.|\n(?=[ \t]*-)){0,200}--cluster-node-timeout/m
 const VARIABLE_MODE = new RegExp(`cluster[_-]enabled\\W{1,20}${PLACEHOLDER}`, 'i')
 /** A file that is included later may switch it on again. */
 const SWITCHED_OFF = /cluster[_-]enabled\W{1,20}no\b/i
