@@ -22,7 +22,7 @@ export function unboxStrings(bodies: readonly unknown[]): void {
   replaceStrings(bodies, (text) => text)
 }
 
-/** Visits lists and records. The strings in a map or a set are left alone. */
+/** Visits the values of lists and records, but not keys, maps or sets. A body that `send` has copied has no cycles. */
 function replaceStrings(container: object, replace: (text: string) => unknown): void {
   if (ArrayBuffer.isView(container)) return
   const entries = container as Record<string | number, unknown>
