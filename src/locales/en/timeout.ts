@@ -172,7 +172,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       intervals:
         'A flap is a healthy member being declared failed. It counts once for the whole cluster, while the playground counts a false positive for each node that does so. Parentheses give 90% confidence intervals, and the runs tell two settings apart only where these do not overlap. A rate too low to show in the simulated minutes can still be many a day; more runs lower that bound.',
       belowDefault: (change: string): string =>
-        `${change} was faster, but minutes of simulated time cannot justify a timeout below the default.`,
+        `${change} was faster, but its timeout setting or its interval is below the default. Minutes of simulated time cannot justify that.`,
       noIndirectProbes:
         'Warning: your probe timeout equals the probe interval. That leaves no time for indirect probes or the TCP fallback, so one lost packet raises a suspicion. Set the timeout to about half the interval.',
       notReproduced:

@@ -126,7 +126,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       missed: '检测时间不包括结束时仍有节点未检测到故障的运行。',
       intervals:
         '抖动指健康成员被判失效，整个集群只计一次；演练场则为每个这样判定的节点各计一次误报。括号内为 90% 置信区间，只有区间不重叠时才能区分两个设置。在模拟时段内未出现的误报，一天内仍可能多次出现；增加运行次数可以降低这一上界。',
-      belowDefault: (change) => `${change} 更快，但短时间的模拟不足以支持低于默认值的超时。`,
+      belowDefault: (change) => `${change} 更快，但其超时设置或间隔低于默认值，短时间的模拟不足以支持这样的改动。`,
       noIndirectProbes:
         '警告：你的探测超时等于探测间隔，间接探测和 TCP 备用探测都来不及进行，丢一个包就会引起怀疑。请把超时设为间隔的一半左右。',
       notReproduced: '如果你的集群仍在抖动，请填入更长的暂停或更高的丢包率，或检查端口是否被阻断。',
