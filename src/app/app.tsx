@@ -72,7 +72,7 @@ export function App({ run }: RunProps) {
   const page = useStore(route, (state) => state.page)
   const lesson = useStore(route, (state) => state.lesson)
   const navigations = useStore(route, (state) => state.navigations)
-  const { mode, step, phase, isPreparing, isAnswering, isFinished } = useShellMode()
+  const { mode, step, phase, isPreparing } = useShellMode()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const { replay, simulation } = useShown(run)
   const protocol = useRun(run, () => run.simulation?.protocol)
@@ -121,8 +121,6 @@ export function App({ run }: RunProps) {
         data-editing={(editing !== null && !Page) || undefined}
         data-breaking={isBreaking || undefined}
         data-preparing={isPreparing || undefined}
-        data-answering={isAnswering || undefined}
-        data-finished={isFinished || undefined}
       >
         <button type="button" className="skip" onClick={() => (content.current ?? main.current)?.focus()}>
           {Page ? t.skipToContent : t.skip}

@@ -17,16 +17,11 @@ type Mode = Route['page'] | 'lesson' | 'exercise'
  */
 type Step = 'question' | 'stop' | 'practice' | 'form' | 'table' | 'worked'
 
-interface Flags {
-  /** Keeps the views covered while they would show something other than what a lesson's text describes. */
+const current = createStore<{
+  readonly step?: Step
+  readonly phase?: QuestionPhase
   readonly isPreparing?: boolean
-  /** The closing practice asks for an answer. */
-  readonly isAnswering?: boolean
-  /** The lesson shows its summary. */
-  readonly isFinished?: boolean
-}
-
-const current = createStore<Flags & { readonly step?: Step; readonly phase?: QuestionPhase }>({})
+}>({})
 
 function modeOf({ page, lesson }: Route): Mode {
   if (lesson === null) return page
@@ -45,13 +40,13 @@ export function useShellStep(step: Step, phase?: QuestionPhase): void {
   }, [step, phase])
 }
 
-/** Sets a flag of the shell, for as long as the caller is mounted and `isOn` holds. */
-export function useShellFlag(flag: keyof Flags, isOn = true): void {
+/** Keeps the views covered while they would show something other than what a lesson's text describes. */
+export function useShellPreparing(isPreparing: boolean): void {
   useLayoutEffect(() => {
-    if (!isOn) return
-    current.set({ [flag]: true })
-    return () => current.set({ [flag]: false })
-  }, [flag, isOn])
+    if (!isPreparing) return
+    current.set({ isPreparing: true })
+    return () => current.set({ isPreparing: false })
+  }, [isPreparing])
 }
 
 /** Presenting and embedding combine with any mode. They go on the root, because presenting scales the rem. */

@@ -10,7 +10,7 @@ import { roundOf } from '../../sim/core/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { navigate } from '../route.ts'
-import { useShellFlag } from '../shell-mode.ts'
+import { useShellPreparing } from '../shell-mode.ts'
 import { bringIntoView } from './in-sight.tsx'
 import { applyEvidence } from './lesson-evidence.ts'
 import { NextSteps } from './next-steps.tsx'
@@ -41,7 +41,7 @@ function OpenChallenge({ run, challenge, learn }: OpenProps) {
   const text = challengeMessages[challenge.name]
   const title = text?.title ?? ''
   const isLoaded = useChallengeRun(run, challenge, { title, home: lessons.home })
-  useShellFlag('isPreparing', !isLoaded)
+  useShellPreparing(!isLoaded)
   useSubject(run, challenge, isLoaded)
   const { goal, figures, actions, withstands, controlFigures } = useGoal(run, challenge, isLoaded)
   const reachedTick = goal?.isReached ? goal.tick : null

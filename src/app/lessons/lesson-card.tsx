@@ -13,7 +13,7 @@ import { useStore } from '../../ui/use-store.ts'
 import { DetectorProperties } from '../../views/panel/detector-properties.tsx'
 import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { lessonStepOf } from '../keyboard/key-listener.ts'
-import { useShellFlag, useShellStep } from '../shell-mode.ts'
+import { useShellPreparing, useShellStep } from '../shell-mode.ts'
 import { describeEarlierPractice } from './answers.ts'
 import {
   type AnswerSheet,
@@ -55,8 +55,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
   const isPractice = !asked || (asked.offersSliders && phase === 'why')
   // A caption has no answer to keep back.
   useShellStep(isPractice ? 'practice' : step, asked && text?.question ? phase : undefined)
-  useShellFlag('isPreparing', state.isPreparing)
-  useShellFlag('isFinished', isFinished)
+  useShellPreparing(state.isPreparing)
   useRequestedPrint(!state.isPreparing)
   const container = useRef<HTMLDivElement>(null)
   useEffect(() => listenToClicker(session), [session])

@@ -18,7 +18,7 @@ import { lazy } from '../../views/lazy.tsx'
 import { useDocumentTitle } from '../content-page.tsx'
 import { ErrorNotice } from '../notices/error-notice.tsx'
 import { navigate, route } from '../route.ts'
-import { useShellFlag } from '../shell-mode.ts'
+import { useShellPreparing } from '../shell-mode.ts'
 import { formatAnswers } from './answers.ts'
 import {
   type AnswerSheet,
@@ -118,7 +118,7 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
   const [open, setOpen] = useState<OpenLesson | null>(null)
   const [failed, setFailed] = useState(false)
   const [dismissed, setDismissed] = useState(0)
-  useShellFlag('isPreparing', open === null && !failed)
+  useShellPreparing(open === null && !failed)
   const close = (): void => learn(null)
   const texts = open && inLanguage(open.texts, language)
   const written = open?.written

@@ -8,7 +8,6 @@ import { useChanges, useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { taskSlider } from '../playground/controls/task-slider.tsx'
-import { useShellFlag } from '../shell-mode.ts'
 import { hasPractised, type PracticeResult } from './course/answered.ts'
 import type { AnsweredVersion } from './course/practice-versions.ts'
 import { readFrom } from './in-sight.tsx'
@@ -112,7 +111,6 @@ function RunTask(props: Props) {
 function AnswerTask(props: Props) {
   const { run, practice, texts, result, record, finish } = props
   const { lessons } = useMessages()
-  useShellFlag('isAnswering')
   const answer = typeof result === 'string' ? result : ''
   // Earlier releases took text for a yes or no. A choice would overwrite it, so it remains a free answer.
   const [isText, setIsText] = useState(false)
