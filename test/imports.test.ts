@@ -34,7 +34,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack'],
   // The page reads configuration files too, so this part may not use Node.
-  'interop/config': ['sim/core', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
+  'interop/config': ['sim/core', 'sim/engine', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
   // And logs.
   'interop/logs': ['sim/core', 'sim/trace', 'sim/engine', 'locales'],
   cli: [

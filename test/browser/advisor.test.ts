@@ -5,6 +5,26 @@ import { violations } from './axe.ts'
 import { showPage } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
+test('a long configuration is read in a worker, and cannot be measured until then', async ({ page }) => {
+  await openPage(page)
+  await showPage(page, 'experiments')
+  await page.getByRole('link', { name: 'Which timeout' }).click()
+  const text = page.getByLabel('Your configuration')
+  const measure = page.getByRole('button', { name: 'Measure', exact: true })
+  const comment = `# ${'x'.repeat(50_000)}\n`
+  const download = new Promise((resolve) => page.route('**/config.worker*', resolve))
+  await text.fill(`${comment}memberlist:\n  gossip_nodes: 7`)
+  const route = await download
+  await expect(text).toHaveAccessibleDescription(/^Reading the configuration/)
+  await expect(measure).toBeDisabled()
+  await page.getByLabel('Nodes', { exact: true }).fill('5')
+  await route.continue()
+  await expect(page.getByRole('row', { name: 'gossip_nodes 7 line 3' })).toBeVisible()
+  await expect(page.getByRole('combobox', { name: 'System' })).toHaveValue('loki')
+  await expect(page.getByLabel('Nodes', { exact: true })).toHaveValue('5')
+  await expect(measure).toBeEnabled()
+})
+
 test('a pasted Consul block leads to a copied recommendation and a comparison', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openPage(page)
@@ -19,8 +39,7 @@ test('a pasted Consul block leads to a copied recommendation and a comparison', 
   await text.fill(`${comment}suspicion_mult = 7`)
   await expect(page.getByRole('row', { name: 'suspicion_mult 7 line 2' })).toBeVisible()
   await text.fill(`${comment}suspicion_mult = 8`)
-  await text.blur()
-  expect(await page.locator('.timeout-current .is-set').innerText()).toContain('8')
+  await expect(page.getByRole('row', { name: 'suspicion_mult 8 line 2' })).toBeVisible()
   await text.fill('encrypt = "hunter2"\ngossip_lan {\n  suspicion_mult = 2\n}')
   await expect(page.getByRole('row', { name: 'suspicion_mult 2 line 3' })).toBeVisible()
   await page.getByLabel('Nodes', { exact: true }).fill('5')

@@ -16,7 +16,14 @@ interface FormState {
   readonly draft: PlanDraft | null
   readonly question: TimeoutQuestion | null
   /** The advisor's configuration text. It may hold secrets, so it must stay in memory. */
-  readonly pasted: { readonly text: string; readonly config: Config } | null
+  readonly pasted: PastedConfig | null
+}
+
+interface PastedConfig {
+  readonly text: string
+  readonly config: Config
+  /** Whether `config` is still that of the previous text. */
+  readonly isReading: boolean
 }
 
 export type FormName = 'custom' | 'timeout'

@@ -15,7 +15,7 @@ import { wrapperIn, wrapperOf } from './wrappers.ts'
 
 /** The stock values of Loki's Helm chart have about 300,000 characters. */
 export const MAX_CONFIG_LENGTH = 2_000_000
-/** Most of that is comments. The rest is slow to parse, and the page parses it as you type. */
+/** Most of that is comments. The rest is slow to parse. */
 const MAX_CODE_LENGTH = 300_000
 
 export interface FoundSetting {

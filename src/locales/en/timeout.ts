@@ -61,6 +61,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     paste: 'Your configuration (optional)',
     pasteHint:
       'Consul HCL or JSON, Loki or Mimir YAML, Alertmanager flags, cassandra.yaml, redis.conf, Pekko or Akka HOCON. The text stays on this page; links hold only the settings listed here.',
+    reading: 'Reading the configuration …',
     system: 'System',
     settings: 'Current settings',
     recognised: (system: string, count: number): string =>

@@ -32,6 +32,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     paste: '你的配置（可选）',
     pasteHint:
       '支持 Consul 的 HCL 或 JSON、Loki 或 Mimir 的 YAML、Alertmanager 的命令行参数、cassandra.yaml、redis.conf，以及 Pekko 或 Akka 的 HOCON。文本不会离开本页，链接中只含这里列出的设置。',
+    reading: '正在读取配置…',
     system: '系统',
     settings: '当前设置',
     recognised: (system, count) =>

@@ -1,5 +1,5 @@
 /** The advisor's form: the operator's configuration and cluster. */
-import { useId, useRef, useState } from 'react'
+import { useId, useState } from 'react'
 import {
   CONDITION_RANGES,
   type Conditions,
@@ -11,7 +11,7 @@ import {
 import { defaultSettings, SYSTEMS, type System } from '../../../experiments/advisor/systems.ts'
 import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
-import { type Config, NO_CONFIG, productName, readConfig, settingsOf } from '../../../interop/config/read.ts'
+import { type Config, NO_CONFIG, productName, settingsOf } from '../../../interop/config/read.ts'
 import { formatValue } from '../../../interop/config/write.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -19,6 +19,7 @@ import { useStore } from '../../../ui/use-store.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { formState } from '../form-state.ts'
 import type { PageCluster } from '../plan-draft.ts'
+import { pasteConfig } from './paste-config.ts'
 import './timeout.css'
 
 interface Props {
@@ -28,9 +29,6 @@ interface Props {
 
 const FIELDS = Object.keys(CONDITION_RANGES) as (keyof Conditions)[]
 const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
-/** A longer text is too slow to read at every key, so it is read when typing pauses. */
-const LONG_TEXT = 50_000
-const TYPING_PAUSE_MS = 700
 
 /** Reads a pasted configuration, and asks for the cluster's size, loss, latency and pauses. */
 export function TimeoutForm({ cluster: { registry }, start }: Props) {
@@ -41,24 +39,14 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
   const pasted = useStore(formState, (typed) => typed.pasted)
   const config = pasted?.config ?? NO_CONFIG
   const [rejection, setRejection] = useState<string | null>(null)
+  const isReading = pasted?.isReading ?? false
   const change = (part: Partial<TimeoutQuestion>): void => {
     setRejection(null)
     formState.set({ question: { ...question, ...part } })
   }
-  const timer = useRef<number | undefined>(undefined)
   const paste = (text: string): void => {
-    clearTimeout(timer.current)
-    timer.current = undefined
-    const read = text.trim() === '' ? NO_CONFIG : readConfig(text)
-    const { system } =
-      read.systems.find((one) => one.system === question.system) ?? read.systems[0] ?? question
-    formState.set({ pasted: { text, config: read } })
-    change({ system, settings: settingsOf(read, system) })
-  }
-  const pasteLater = (text: string): void => {
-    clearTimeout(timer.current)
-    timer.current = window.setTimeout(() => paste(text), TYPING_PAUSE_MS)
-    formState.set({ pasted: { text, config } })
+    setRejection(null)
+    pasteConfig(text)
   }
   const errors = config.errors.map((error) => describeConfigError(error, messages))
   const warnings = new Set(config.warnings.map((warning) => describeConfigWarning(warning, messages)))
@@ -95,12 +83,10 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
             aria-invalid={errors.length > 0}
             aria-describedby={`${id}-errors ${id}-hint`}
             value={pasted?.text ?? ''}
-            onChange={({ target: { value } }) =>
-              value.length > LONG_TEXT ? pasteLater(value) : paste(value)
-            }
-            onBlur={({ target }) => timer.current !== undefined && paste(target.value)}
+            onChange={({ target }) => paste(target.value)}
           />
           <div id={`${id}-errors`} aria-live="polite">
+            {isReading && <p className="note">{timeout.reading}</p>}
             {errors.map((error) => (
               <p key={error} className="refused">
                 {error}
@@ -146,7 +132,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
           />
         </div>
       ))}
-      <button type="submit" className="prime">
+      <button type="submit" className="prime" disabled={isReading}>
         {measure.start}
       </button>
       {rejection && (

@@ -1,0 +1,34 @@
+/** Fills in the advisor's form from the text of a configuration. */
+import { DEFAULT_QUESTION } from '../../../experiments/advisor/plan.ts'
+import { readConfigInWorker } from '../../../interop/config/page/read-in-worker.ts'
+import { type Config, NO_CONFIG, readConfig, settingsOf } from '../../../interop/config/read.ts'
+import { formState } from '../form-state.ts'
+
+/** A longer text is too slow to read at every key, so a worker reads it when typing pauses. */
+const LONG_TEXT = 20_000
+const TYPING_PAUSE_MS = 300
+
+export function pasteConfig(text: string): void {
+  if (text.length <= LONG_TEXT) {
+    applyConfig(text, text.trim() === '' ? NO_CONFIG : readConfig(text))
+    return
+  }
+  const pasted = { text, config: formState.get().pasted?.config ?? NO_CONFIG, isReading: true }
+  formState.set({ pasted })
+  const isLatest = (): boolean => formState.get().pasted === pasted
+  setTimeout(async () => {
+    if (!isLatest()) return
+    const config = await readConfigInWorker(text)
+    if (isLatest()) applyConfig(text, config)
+  }, TYPING_PAUSE_MS)
+}
+
+function applyConfig(text: string, config: Config): void {
+  const question = formState.get().question ?? DEFAULT_QUESTION
+  const { system } =
+    config.systems.find((one) => one.system === question.system) ?? config.systems[0] ?? question
+  formState.set({
+    pasted: { text, config, isReading: false },
+    question: { ...question, system, settings: settingsOf(config, system) },
+  })
+}

@@ -1,0 +1,14 @@
+/** Reads a long configuration without blocking the page. A chart's stock values take a second or more. */
+import { connectWorker } from '../../../sim/engine/workers/rpc.ts'
+import { startWorker } from '../../../sim/engine/workers/start-worker.ts'
+import { type Config, readConfig } from '../read.ts'
+import { type ReaderCalls, unpackConfig } from './calls.ts'
+import configScript from './config.worker.ts?worker&url'
+
+/** Falls back on this thread if the worker fails. */
+export async function readConfigInWorker(text: string): Promise<Config> {
+  const { call, dispose } = connectWorker<ReaderCalls>(() => startWorker(configScript, 'configuration'))
+  const packed = await call('read', text)
+  dispose()
+  return packed === null ? readConfig(text) : unpackConfig(packed)
+}
