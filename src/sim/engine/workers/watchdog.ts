@@ -9,6 +9,9 @@ export interface Watchdog {
   stop(): void
 }
 
+/** A script may send a million messages in one window, and a slow device must not pass for a crash. */
+export const SCRIPT_TIMEOUT_MS = 120_000
+
 /** After the machine sleeps, timers are overdue. The grace period lets queued messages arrive first. */
 const GRACE_MS = 1000
 

@@ -10,6 +10,7 @@ import { connectWorker, type WorkerClient } from './rpc.ts'
 import { shardScriptOf } from './shard/shard-scripts.ts'
 import { absoluteScript, startWorker } from './start-worker.ts'
 import type { CoordinatorCalls } from './thread-messages.ts'
+import { SCRIPT_TIMEOUT_MS } from './watchdog.ts'
 
 /** A coordinator that sends no heartbeat for this long has failed to start or is lost. */
 const HEARTBEAT_TIMEOUT_MS = 30_000
@@ -25,12 +26,13 @@ interface Host {
 const hosts = new Set<Host>()
 let nextPreviewId = 0
 
-function startHost(onCrash: (crash: Crash) => void): Host {
+function startHost(scenario: Scenario, onCrash: (crash: Crash) => void): Host {
   const engines = new Set<EngineListener>()
   const { call, dispose } = connectWorker<CoordinatorCalls, Crash>(
     () => startWorker(coordinatorScript, 'coordinator'),
     {
-      timeoutMs: HEARTBEAT_TIMEOUT_MS,
+      // It sends none while it records or replays a round.
+      timeoutMs: scenario.code ? SCRIPT_TIMEOUT_MS : HEARTBEAT_TIMEOUT_MS,
       downloadKind: 'cluster',
       // The nodes' workers start with the first round.
       provesLoaded: (method) => method === 'advance',
@@ -67,7 +69,7 @@ function startHost(onCrash: (crash: Crash) => void): Host {
  * overrides their default number and does not affect the result.
  */
 export function createWorkerEngine(scenario: Scenario, listener: EngineListener, shards?: number): Engine {
-  const host = startHost((crash) => listener.crashed(crash))
+  const host = startHost(scenario, (crash) => listener.crashed(crash))
   const { call } = host
   const leave = host.join(listener)
   void call('begin', scenario, absoluteScript(shardScriptOf(scenario)), shards)
@@ -90,7 +92,7 @@ export function createWorkerEngine(scenario: Scenario, listener: EngineListener,
  * It gives the same trace as a mesh.
  */
 export function createPreviewEngine(scenario: Scenario, listener: EngineListener): Engine {
-  const [host = startHost((crash) => listener.crashed(crash))] = hosts
+  const [host = startHost(scenario, (crash) => listener.crashed(crash))] = hosts
   const { call } = host
   const leave = host.join(listener)
   const id = nextPreviewId++

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Crash } from '../../../../src/sim/engine/engine.ts'
 import type { RpcMessage, RpcRequest } from '../../../../src/sim/engine/workers/rpc.ts'
 import { createWorkerEngine } from '../../../../src/sim/engine/workers/worker-engine.ts'
+import { FLOODS } from '../../../support/floods.ts'
 import { openLocalRun, stateOf } from '../../../support/open-run.ts'
 import { play, scenarioOf } from '../../../support/play.ts'
 import { stubPage } from '../../../support/threads.ts'
@@ -66,9 +67,9 @@ test.each([
 })
 
 describe('a coordinator', () => {
-  const open = () => {
+  const open = (first = scenario) => {
     const failures: string[] = []
-    const engine = createWorkerEngine(scenario, {
+    const engine = createWorkerEngine(first, {
       crashed: () => undefined,
       failed: (message) => failures.push(message),
     })
@@ -82,6 +83,16 @@ describe('a coordinator', () => {
     await vi.advanceTimersByTimeAsync(61_000)
     expect(await rounds).toEqual([])
     expect({ failures, isEnded: coordinator.isEnded }).toEqual({ failures: ['no answer'], isEnded: true })
+    vi.useRealTimers()
+  })
+
+  test('may be silent for two minutes while it replays a script’s flood, but not for ever', async () => {
+    vi.useFakeTimers()
+    const { failures } = open(scenarioOf(FLOODS[0].scenario))
+    await vi.advanceTimersByTimeAsync(120_000)
+    expect(failures).toEqual([])
+    await vi.advanceTimersByTimeAsync(121_000)
+    expect(failures).toEqual(['no answer'])
     vi.useRealTimers()
   })
 

@@ -10,6 +10,7 @@ import type { ProcessEnd, WindowReport } from '../../tick-window.ts'
 import { NOT_DOWNLOADED } from '../downloads.ts'
 import { type BlockRecipient, unpackReports } from '../shard/packing.ts'
 import type { FromShard } from '../thread-messages.ts'
+import { SCRIPT_TIMEOUT_MS } from '../watchdog.ts'
 import { createPendingRequests, type PendingRequests } from './pending-requests.ts'
 import { createShardWorkers, type ShardWorker, type ShardWorkers } from './shard-workers.ts'
 
@@ -39,8 +40,6 @@ export interface SupervisorOptions {
 }
 
 const RESPONSE_TIMEOUT_MS = 15_000
-/** A script may send a million messages in one window, and a slow device must not pass for a crash. */
-const SCRIPT_TIMEOUT_MS = 120_000
 
 export function createSupervisor({
   scenario,
