@@ -48,6 +48,13 @@ export const PICTURES = {
     crop: 'dialog[open]',
     margin: -5,
   },
+  present: {
+    shows: 'n3 detected by all after',
+    run: { scenario: KILLED, tick: 140, hide: [] },
+    steps: [{ key: 'p' }],
+    size: [1280, 720],
+    crop: 'body',
+  },
   'view-as': {
     shows: 'Viewing as n0',
     run: { scenario: KILLED, tick: 90, observer: 0 },
@@ -141,6 +148,13 @@ export const PICTURES = {
     crop: '.blank-table',
     margin: 4,
   },
+  worksheet: {
+    shows: 'Seed week-3. Name:',
+    address: '?page=worksheet&at=week-3',
+    size: [900, 900],
+    crop: '.worksheet-choice, .worksheet:not(.worksheet-key) > section:first-of-type',
+    margin: 10,
+  },
   playlist: {
     shows: 'rounds 11–13',
     run: { scenario: KILLED, tick: 110, hide: ['header', 'tools'] },
@@ -175,6 +189,21 @@ export const PICTURES = {
     run: { scenario: FIVE_NODES, tick: 60, view: 'code' },
     steps: [NEXT_STEP],
     crop: 'body',
+  },
+  editor: {
+    shows: 'Line 20',
+    run: { scenario: FIVE_NODES, tick: 60, view: 'code' },
+    steps: [
+      { press: 'Edit the code' },
+      // Closes the panel that is open at first.
+      { press: 'Drafts' },
+      { click: '.cm-line:has-text("id === self ||")', key: 'End' },
+      { key: 'Shift+Home', type: 'if (memberList[id] = ABSENT) continue' },
+      // Closes the suggestions.
+      { click: '.code-editor-heading' },
+    ],
+    size: [1600, 533],
+    crop: '.edit-pane',
   },
 
   // protocols.md
@@ -215,6 +244,22 @@ export const PICTURES = {
       story: { observer: 0, rangeMs: [0, 20_000] },
     },
   },
+  redis: {
+    shows: '2 of 2 nodes have detected it',
+    run: {
+      scenario: {
+        protocol: 'redis',
+        nodes: 3,
+        params: { nodeTimeoutMs: 2000 },
+        actions: [{ at: 100, kind: 'kill', node: 2 }],
+      },
+      tick: 150,
+      view: 'space-time',
+      focus: 2,
+      story: { rangeMs: [9700, 14_000] },
+    },
+    size: [900, 440],
+  },
   rumour: {
     shows: '99 of 100 have it',
     run: {
@@ -227,6 +272,22 @@ export const PICTURES = {
     size: [900, 420],
     crop: 'body',
   },
+  'anti-entropy': {
+    shows: 'updates b and c',
+    run: {
+      scenario: {
+        protocol: 'anti-entropy',
+        nodes: 4,
+        actions: [
+          { at: 50, kind: 'write', node: 1, key: 'b', value: 7 },
+          { at: 50, kind: 'write', node: 2, key: 'c', value: 9 },
+          { at: 60, kind: 'write', node: 3, key: 'a', value: 5 },
+        ],
+      },
+      tick: 60,
+    },
+    steps: [NEXT_STEP],
+  },
   'push-sum': {
     shows: 'Estimates of the mean',
     run: {
@@ -237,6 +298,19 @@ export const PICTURES = {
       hide: ALL_BUT_VIEW,
     },
     size: [900, 380],
+    crop: 'body',
+  },
+  'peer-sampling': {
+    shows: 'it adds n9, and drops n4',
+    run: { scenario: { protocol: 'peer-sampling', nodes: 10, params: { viewSize: 4 } }, tick: 300 },
+    steps: [NEXT_STEP],
+    size: [900, 600],
+  },
+  call: {
+    shows: 'Whom should n0 call',
+    run: { scenario: FIVE_NODES, tick: 60, selected: 0, hide: ['header', 'tools', 'playback'] },
+    steps: [{ press: 'Call…' }],
+    size: [1000, 508],
     crop: 'body',
   },
   grid: {
