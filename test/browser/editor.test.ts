@@ -51,6 +51,23 @@ test('the editor indents, keeps its keys from the page, and lets the focus leave
   await expect(editor).toBeFocused()
 })
 
+for (const viewport of [
+  { width: 1366, height: 650 },
+  { width: 390, height: 664 },
+])
+  test(`a completion’s help leaves the last line visible at ${viewport.width} px`, async ({ page }) => {
+    await page.setViewportSize(viewport)
+    await startTyping(page)
+    await page.keyboard.insertText('\n'.repeat(60))
+    await page.keyboard.type('let memberList = perM')
+    const help = page.locator('.cm-tooltip-above > .cm-completionInfo')
+    await expect(help).toBeInViewport({ ratio: 1 })
+    await expect(async () => {
+      const [box, line] = [await help.boundingBox(), await page.locator('.cm-activeLine').boundingBox()]
+      expect(box.y + box.height).toBeLessThanOrEqual(line.y + 3)
+    }).toPass()
+  })
+
 test('the editor completes and explains built-in names, and marks errors in place', async ({ page }) => {
   await startTyping(page)
   await page.keyboard.type('let memberList = perM')

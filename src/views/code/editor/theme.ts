@@ -102,6 +102,11 @@ const TOOLTIPS = {
     top: '100% !important',
     bottom: 'auto !important',
   },
+  // Beside or below a list that opens upwards, the help would cover the line that is being typed.
+  '.cm-tooltip-above > .cm-completionInfo': { top: 'auto !important', bottom: '0 !important' },
+  '.cm-tooltip-above > .cm-completionInfo-left-narrow, .cm-tooltip-above > .cm-completionInfo-right-narrow': {
+    bottom: '100% !important',
+  },
   '.cm-tooltip.cm-tooltip-autocomplete > ul': { ...CODE_FONT, minWidth: '10rem' },
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: 'var(--space-2) var(--space-4)' },
   '.cm-tooltip-autocomplete ul li[aria-selected]': {
