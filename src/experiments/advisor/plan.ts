@@ -108,11 +108,19 @@ function candidatesOf(question: TimeoutQuestion, current: Settings, defaults: Se
   const base = probeFillsInterval(current)
     ? { ...current, probeTimeoutMs: Math.floor(Number(current.roundMs) / 2) }
     : current
-  const measured = system.settings.filter(({ isUnmeasured }) => !isUnmeasured)
-  const reset = settingsIn({ ...system, settings: measured }, defaults)
-  return [{}, ...timeouts, ...(system.variants?.(base) ?? []), reset]
+  return [{}, ...timeouts, ...(system.variants?.(base) ?? []), ...resetsOf(system, defaults)]
     .map((change) => ({ ...base, ...change }))
     .filter((settings) => isAllowed(system, settings))
+}
+
+const DISSEMINATION_PARAMS = ['retransmitMult', 'gossipIntervalMs', 'gossipNodes']
+
+/** Detection and dissemination return to their defaults separately, so that a gain from one leaves the other alone. */
+function resetsOf(system: System, defaults: Settings): readonly Settings[] {
+  const measured = system.settings.filter(({ isUnmeasured }) => !isUnmeasured)
+  const detection = measured.filter(({ param }) => !DISSEMINATION_PARAMS.includes(param))
+  const dissemination = measured.filter(({ param }) => DISSEMINATION_PARAMS.includes(param))
+  return [detection, dissemination].map((settings) => settingsIn({ ...system, settings }, defaults))
 }
 
 function isAllowed(system: System, settings: Settings): boolean {

@@ -78,6 +78,20 @@ test.each([
   expect(all.at(-1).settings[measured]).toBe(defaultSettings(system, registry)[measured])
 })
 
+test('no candidate changes both how Consul detects and how it gossips', () => {
+  const gossip = { retransmitMult: 8, gossipIntervalMs: 100, gossipNodes: 6 }
+  const all = candidatesIn(planOf({ settings: { roundMs: 3000, ...gossip } }), registry)
+  const [detection, dissemination] = all.slice(-2).map(({ settings }) => settings)
+  for (const { settings } of all.slice(0, -1)) expect(settings).toMatchObject(gossip)
+  expect(detection.roundMs).toBe(1000)
+  expect(dissemination).toMatchObject({
+    roundMs: 3000,
+    retransmitMult: 4,
+    gossipIntervalMs: 200,
+    gossipNodes: 3,
+  })
+})
+
 test.each([
   [90_000, true],
   [0, false],
