@@ -156,7 +156,7 @@ function parseTests(text: string, earlier: readonly LabTest[] = []): LabTest[] {
 /** Returns seconds. */
 function parseTimeout(text: string): number {
   // Without a unit it is a count of seconds, so a comma groups thousands.
-  const ungrouped = text.replace(/^(\d+),(\d{3})$/, '$1$2')
+  const ungrouped = text.replace(/^([1-9]\d*),(\d{3})$/, '$1$2')
   const ms = parseDecimal(ungrouped, { unit: 'ms', bareUnit: 's', minimum: 1000, maximum: MAX_TIMEOUT_MS })
   if (ms === null)
     throw new CliError(`--timeout must be a time from 1 s to 24 h, such as 30s, not "${text}".`)

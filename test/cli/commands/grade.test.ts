@@ -170,6 +170,7 @@ test.each([
   ['1,000', 1],
   ['86,400', 1],
   ['86,401', 2],
+  ['0,500', 2],
 ])('--timeout %s has a thousands separator', async (seconds, code) => {
   expect(await cli(`grade --timeout ${seconds} missing.js`)).toMatchObject({ code })
 })
