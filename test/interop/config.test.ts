@@ -311,7 +311,7 @@ const CASES: readonly (readonly [text: string, expected: string])[] = [
   ['loki:\n  memberlistConfig: {}\n  extraMemberlistConfig:\n    gossip_nodes: 5', 'loki gossip_nodes=5@4'],
   ['loki:\n  auth_enabled: false\n---\nmemberlist:\n  gossip_nodes: 5', 'loki gossip_nodes=5@5'],
   ['memberlist: &m\n  gossip_nodes: 5\nloki:\n  extraMemberlistConfig: *m', 'loki gossip_nodes=5@2'],
-  ['tempo:\n  structuredConfig: {}\nmemberlist:\n  gossip_nodes: 5', 'loki gossip_nodes=5@4'],
+  ['tempo:\n  structuredConfig: {}\nmemberlist:\n  gossip_nodes: 5', 'loki gossip_nodes=5@4; (tempo@1)'],
   // Look-alikes.
   ['akka {\n  cluster.gossip-interval = 2s\n}', 'akka'],
   ['ingress:\n  path: /*\nconfig: |\n  cluster-node-timeout 5000', 'redis cluster-node-timeout=5000@4'],

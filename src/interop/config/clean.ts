@@ -20,7 +20,7 @@ export function tidy(input: string): string {
 const STATEMENT =
   /\{\{-? ?\/\*[\s\S]*?(?:\*\/ ?-?\}\}|$)|\{%.{0,200}?%\}|%\{.{0,200}?\}|<%(?!=).{0,200}?%>|\{\{-? *(?:if|else|end|range|with)\b.{0,200}?\}\}/g
 const EXPRESSION = /\{\{.{0,200}?\}\}|<%=.{0,200}?%>|\$\{[^{}\n]{0,200}\}/g
-const DEFAULT = /(?:^\$\{\w+:-?|\bdefault[ ("']+)(\d[\w.]*)[ )"'-]*\}+$/
+const DEFAULT = /(?:^\$\{\w+:-?|\bdefault[ ("']+)(\d[\w.]*|no)[ )"'-]*\}+$/
 const ALONE = new RegExp(`^[ \\t]*${PLACEHOLDER}[ \\t]*$`, 'gm')
 
 /** Drops a template's statements, so that all of its branches count, and marks the values that it fills in. */

@@ -8,13 +8,13 @@ import {
   roundRate,
 } from '../../experiments/advisor/advice.ts'
 import { probeFillsInterval, simulatedTimes } from '../../experiments/advisor/plan.ts'
-import { changedSettings, defaultSettings } from '../../experiments/advisor/systems.ts'
+import { changedSettings, defaultSettings, type Setting } from '../../experiments/advisor/systems.ts'
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { enTimeout } from '../../locales/en/timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
-import { type Config, type ConfigError, type ConfigWarning, productName } from './read.ts'
-import { formatValue, writeConfig } from './write.ts'
+import { type Config, type ConfigError, type ConfigWarning, type FoundSetting, productName } from './read.ts'
+import { type Block, formatValue, writeConfig } from './write.ts'
 
 type AdviceMessages = ReturnType<typeof enTimeout> & Pick<Messages, 'controls' | 'format'>
 
@@ -201,7 +201,6 @@ export function describeAdvice(
   const blocks = writeConfig(current.system, recommended.settings, current.settings, defaults, config)
   const found = config?.systems.find(({ system }) => system === current.system)?.found
   const changed = changedSettings(current.system, current.settings, recommended.settings)
-  const repeated = found?.filter(({ setting, lines }) => lines.length > 1 && changed.includes(setting)) ?? []
   const isAssumed = found?.length === 0 && Object.keys(question.settings).length === 0
   return {
     sentence: isAssumed ? timeout.assumingDefaults(conclusion) : conclusion,
@@ -209,11 +208,28 @@ export function describeAdvice(
     columns,
     notes,
     configuration: blocks.map(({ text }) => text).join('\n\n'),
-    placement: [
-      ...blocks.flatMap(({ keys, within }) =>
-        within && changed.length > 0 ? timeout.within(format.list(keys), within) : [],
-      ),
-      ...repeated.map(({ setting, lines }) => timeout.repeated(setting.key, format.list(lines.map(String)))),
-    ],
+    placement: describePlacement(blocks, changed, found ?? [], messages),
   }
+}
+
+/** Names the lists and strings to edit, and the changes that are needed in several places. */
+export function describePlacement(
+  blocks: readonly Block[],
+  changed: readonly Setting[],
+  found: readonly FoundSetting[],
+  { timeout, format }: AdviceMessages,
+): readonly string[] {
+  const inside = blocks.flatMap(({ keys, within }) =>
+    within && keys.length > 0 ? timeout.within(format.list(keys), within) : [],
+  )
+  const repeated = changed.flatMap((setting) => {
+    // A new setting is written beside only one occurrence of another.
+    const model = found.find((one) => one.setting === setting) ?? found.find(({ lines }) => lines.length > 1)
+    if (!model || model.lines.length < 2) return []
+    const lines = format.list(model.lines.map(String))
+    return model.setting === setting
+      ? timeout.repeated(setting.key, lines)
+      : timeout.besideRepeated(setting.key, model.setting.key, lines)
+  })
+  return [...inside, ...repeated]
 }

@@ -3,6 +3,7 @@ import type { System } from '../../experiments/advisor/systems.ts'
 import { chartPathOf } from './charts.ts'
 import { PLACEHOLDER } from './clean.ts'
 import type { Entry, Spelling } from './entries.ts'
+import { namesValkey } from './redis.ts'
 import { findByName, findEnding, flagKeyOf, isAkkaOrPekko, isEntryOf, neighboursOf } from './syntaxes.ts'
 
 /** A key in nested mappings. */
@@ -63,8 +64,14 @@ export function formsOf(
   const formFor = (key: string): Form =>
     known.get(key) ??
     [...known].map(([other, form]) => renamed(system, form, other, key)).find(Boolean) ??
-    (chartPath ? formInChart(system, key, chartPath, source.entries) : { kind: 'native' })
+    (chartPath ? formInChart(system, key, chartPath, source.entries) : nativeForm(system, source))
   return Object.fromEntries(system.settings.map(({ key }) => [key, formFor(key)]))
+}
+
+/** Nothing in the text shows the place. Redis's syntax does not either, so its file is named. */
+function nativeForm({ id }: System, { code, original }: Source): Form {
+  if (id !== 'redis') return { kind: 'native' }
+  return { kind: 'native', within: namesValkey(code, original) ? 'valkey.conf' : 'redis.conf' }
 }
 
 function formOf(system: System, key: string, entry: Entry, { code, entries }: Source): Form {

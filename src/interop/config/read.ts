@@ -53,7 +53,7 @@ export type ConfigError =
 /** A reason why the running system's values may differ from those that were read. */
 export type ConfigWarning =
   | { readonly code: 'include' | 'syntax' | 'tabs'; readonly line: number }
-  | { readonly code: 'detector' | 'operator'; readonly line: number }
+  | { readonly code: 'detector' | 'operator' | 'tempo'; readonly line: number }
   | AtSetting<'overridden' | 'default' | 'ignored' | 'chart'>
   | { readonly code: 'outside'; readonly line: number; readonly wrapper: string }
 
@@ -84,6 +84,8 @@ const ALERTMANAGER_FILE = /^route:/m
 const JSON_KEY = /"gossip_[lw]an\\?"\s*:|^\s*\{\s*"/
 /** Valkey's own operator writes its timeout after the user's settings. */
 const VALKEY_OPERATOR = /^apiVersion: ["']?valkey\.io\//
+/** Tempo's chart, image and keys. It has Loki's settings, with other defaults for the measured ones. */
+const TEMPO = /^(tempo|metrics_generator|metricsGenerator):|\bgrafana\/tempo\b|^storage:\s+trace:/m
 /** As in redis.conf and HOCON. */
 const INCLUDE = /^[ \t]*include[ \t]+[^\s=:]/
 /** A time that is not a key's value, a level, a JSON record's message, or a message of memberlist or Serf. */
@@ -149,6 +151,7 @@ export function readConfig(input: string): Config {
   if (include >= 0) warnings.push({ code: 'include', line: include + 1 })
   const operator = lines.findIndex((line) => VALKEY_OPERATOR.test(line))
   if (operator >= 0) warnings.push({ code: 'operator', line: operator + 1 })
+  warnings.push(...findTempo(systems, code))
   return {
     systems,
     errors,
@@ -284,6 +287,17 @@ function findIgnored(
       return line > 0 ? [{ code: 'ignored' as const, line, system, setting }] : []
     }),
   )
+}
+
+/** Warns unless the text gives every value in which Tempo's default differs. */
+function findTempo(systems: readonly FoundSystem[], code: string): readonly ConfigWarning[] {
+  const loki = systems.find(({ system }) => system.id === 'loki')
+  const at = code.search(TEMPO)
+  if (!loki || at < 0) return []
+  const isComplete = loki.system.settings.every(
+    (setting) => setting.isUnmeasured || loki.found.some((one) => one.setting === setting),
+  )
+  return isComplete ? [] : [{ code: 'tempo', line: code.slice(0, at).split('\n').length }]
 }
 
 const DETECTOR_CLASS = { key: 'implementation-class' }

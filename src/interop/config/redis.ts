@@ -6,10 +6,11 @@ const CLUSTER =
 /** The ways in which charts and operators choose another mode. */
 const OTHER_MODE =
   /\bsentinel:\s+enabled: true|\bkind: Redis(Sentinel|Failover|Replication)\b|^architecture: "?(replication|standalone)\b/im
-const SENTINEL_PROCESS = /\bsentinel (monitor|myid)\b|--sentinel\b/i
+/** A Sentinel, or a server with `replicaof`, which cluster mode forbids. */
+const OTHER_PROCESS = /\bsentinel (monitor|myid)\b|--sentinel\b|(^[ \t]*|--)(replicaof|slaveof)["', ]/im
 /** The server with the timeout also reads a file that is not in the text. */
 const OTHER_FILE = /^[ \t]*include |\.conf\b(.|\n(?=[ \t]*-)){0,200}--cluster-node-timeout/m
-const VARIABLE_MODE = new RegExp(`cluster[_-]enabled\\W{1,20}${PLACEHOLDER}`, 'i')
+const VARIABLE_MODE = new RegExp(`cluster[_-]enabled\\W{1,20}${PLACEHOLDER}(?!~no)`, 'i')
 /** A file that is included later may switch it on again. */
 const SWITCHED_OFF = /cluster[_-]enabled\W{1,20}no\b/i
 /** These may also belong to a Sentinel that is disabled, or to another chart. */
@@ -20,9 +21,9 @@ export function lacksClusterMode(code: string, hasTimeout: boolean): boolean {
   if (CLUSTER.test(code)) return false
   const off = code.search(SWITCHED_OFF)
   if (off >= 0 && !/^[ \t]*include /m.test(code.slice(off))) return true
-  // A variable or another file may switch cluster mode on, while Sentinel watches other servers.
+  // A variable or another file may switch cluster mode on, and those processes may be other servers.
   const mayBeCluster = VARIABLE_MODE.test(code) || (hasTimeout && OTHER_FILE.test(code))
-  if (SENTINEL_PROCESS.test(code) && !mayBeCluster) return true
+  if (OTHER_PROCESS.test(code) && !mayBeCluster) return true
   return OTHER_MODE.test(code) || (!hasTimeout && HINT.test(code))
 }
 

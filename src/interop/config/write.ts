@@ -20,12 +20,16 @@ export function formatValue({ id }: System, { unit }: Setting, value: number): s
 /** Settings that belong in one place. */
 export interface Block {
   readonly text: string
+  /** The settings in it that change. */
   readonly keys: readonly string[]
   /** The list or string to edit. It is not part of `text`, because merging that would replace all of its contents. */
   readonly within?: string
 }
 
-/** Writes every setting that differs from the current or the default value, and the timeout in any case. */
+/**
+ * Writes every setting that differs from the current or the default value, and the timeout in any case. If anything
+ * changes, the blocks in which nothing does are left out.
+ */
 export function writeConfig(
   system: System,
   settings: Settings,
@@ -34,9 +38,10 @@ export function writeConfig(
   config: Config = NO_CONFIG,
 ): readonly Block[] {
   const { found = [], forms = {} } = config.systems.find((one) => one.system === system) ?? {}
-  const changed = [current, defaults].flatMap((other) => changedSettings(system, other, settings))
+  const changed = changedSettings(system, current, settings)
+  const notable = [...changed, ...changedSettings(system, defaults, settings)]
   const main = system.timeoutParam ?? system.settings[0]?.param
-  const relevant = system.settings.filter((one) => changed.includes(one) || one.param === main)
+  const relevant = system.settings.filter((one) => notable.includes(one) || one.param === main)
   // A setting that stays must not be rounded, nor lose its variable.
   const unchanged = found.filter(({ setting, value }) => settings[setting.param] === value)
   const values = { ...settings }
@@ -48,15 +53,16 @@ export function writeConfig(
   const formOf = ({ key }: Setting): Form => forms[key] ?? { kind: 'native' }
   const written = literal.length > 0 ? literal : relevant
   const ids = written.map((one) => blockIdOf(formOf(one)))
-  return [...new Set(ids)].map((id) => {
+  const blocks = [...new Set(ids)].map((id) => {
     const group = written.filter((_, index) => ids[index] === id)
     const { kind, within } = formOf(group[0] as Setting)
     const pairs = group.map(
       (one) => [formOf(one), formatValue(system, one, Number(values[one.param]))] as const,
     )
     const text = kind === 'native' ? writeNative(system, group, values, config) : writeForms(pairs)
-    return { text, keys: group.map(({ key }) => key), within }
+    return { text, keys: group.filter((one) => changed.includes(one)).map(({ key }) => key), within }
   })
+  return changed.length > 0 ? blocks.filter(({ keys }) => keys.length > 0) : blocks
 }
 
 function blockIdOf(form: Form): string {

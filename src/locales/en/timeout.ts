@@ -114,6 +114,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `Line ${line}: this setting is outside ${wrapper}. The advice is for ${wrapper}, with the top level as its fallback. If your application loads another block, give only that one.`,
       operator: (line: number, _key: string): string =>
         `Line ${line}: this operator may force cluster-node-timeout to 2000, whatever spec.config says. Check it with CONFIG GET cluster-node-timeout.`,
+      tempo: (line: number, _key: string): string =>
+        `Line ${line}: this looks like Tempo, but the defaults here are Loki’s. Add those of Tempo’s that you have not set: retransmit_factor 2, gossip_interval 1s and gossip_nodes 2.`,
       chart: (line: number, key: string): string =>
         `Line ${line}: this ${key} is ignored, because the Helm chart does not pass its block on.`,
       ignored: (line: number, key: string): string =>
@@ -190,6 +192,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       `Set ${keys} inside ${path}, and keep the rest of its contents. Every node needs the change.`,
     repeated: (key: string, lines: string): string =>
       `${key} is set on lines ${lines}. Change each one that applies to this cluster.`,
+    besideRepeated: (key: string, other: string, lines: string): string =>
+      `${other} is set on lines ${lines}. Add ${key} beside each one that applies to this cluster.`,
     unchanged: 'Configuration (unchanged)',
     preliminary: 'Preliminary configuration: the remaining runs may change it',
     copy: 'Copy',

@@ -76,6 +76,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         `第 ${line} 行：此设置不在 ${wrapper} 内。建议针对 ${wrapper}，其中未设置的值取自顶层。如果应用加载的是另一个配置块，请只提供那一块。`,
       operator: (line) =>
         `第 ${line} 行：无论 spec.config 如何设置，此 Operator 都可能把 cluster-node-timeout 固定为 2000。请用 CONFIG GET cluster-node-timeout 核对。`,
+      tempo: (line) =>
+        `第 ${line} 行：这像是 Tempo 的配置，但这里用的是 Loki 的默认值。请为未设置的项补上 Tempo 的默认值：retransmit_factor 为 2，gossip_interval 为 1s，gossip_nodes 为 2。`,
       chart: (line, key) => `第 ${line} 行：Helm chart 不会传递这个配置块，因此此处的 ${key} 被忽略。`,
       ignored: (line, key) => `第 ${line} 行：此处的 ${key} 未被识别为 Gossip 设置，因此使用默认值。`,
     },
@@ -142,6 +144,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     configuration: '配置',
     within: (keys, path) => `请在 ${path} 内设置 ${keys}，并保留其余内容。每个节点都需要此修改。`,
     repeated: (key, lines) => `第 ${lines} 行都设置了 ${key}。凡用于此集群的都要修改。`,
+    besideRepeated: (key, other, lines) =>
+      `第 ${lines} 行都设置了 ${other}。凡用于此集群的，都要在旁边加上 ${key}。`,
     unchanged: '配置（未改动）',
     preliminary: '初步配置：其余运行完成后可能改变',
     copy: '复制',

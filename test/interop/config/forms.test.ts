@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest'
-import { defaultSettings } from '../../../src/experiments/advisor/systems.ts'
+import { changedSettings, defaultSettings } from '../../../src/experiments/advisor/systems.ts'
+import { describePlacement } from '../../../src/interop/config/describe.ts'
 import { readConfig, settingsOf } from '../../../src/interop/config/read.ts'
 import { writeConfig } from '../../../src/interop/config/write.ts'
+import { en } from '../../../src/locales/en.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 const CHANGES = {
@@ -13,15 +15,21 @@ const CHANGES = {
   akka: { pauseMs: 9000 },
 }
 
-/** The blocks that apply the system's change, each followed by its list or string. */
-function adviceFor(input: string): string {
+/** Applies the system's change. */
+function applyChange(input: string) {
   const config = readConfig(input)
-  const [{ system }] = config.systems
+  const [{ system, found }] = config.systems
   const defaults = defaultSettings(system, LOCAL_REGISTRY)
   const current = { ...defaults, ...settingsOf(config, system) }
-  return writeConfig(system, { ...current, ...CHANGES[system.id] }, current, defaults, config)
-    .map(({ text, within }) => (within ? `${text} @${within}` : text))
-    .join(' + ')
+  const next = { ...current, ...CHANGES[system.id] }
+  const blocks = writeConfig(system, next, current, defaults, config)
+  return { blocks, placement: describePlacement(blocks, changedSettings(system, current, next), found, en) }
+}
+
+/** The blocks, each followed by its list or string. */
+function adviceFor(input: string): string {
+  const { blocks } = applyChange(input)
+  return blocks.map(({ text, within }) => (within ? `${text} @${within}` : text)).join(' + ')
 }
 
 test.each([
@@ -67,13 +75,16 @@ test.each([
   ],
   [
     'kind: Alertmanager\nspec:\n  clusterGossipInterval: 1s',
-    '- name: cluster.probe-interval\n  value: "9s" @spec.additionalArgs + spec:\n  clusterGossipInterval: 1s',
+    '- name: cluster.probe-interval\n  value: "9s" @spec.additionalArgs',
   ],
   // A flag overrides the file.
   [
     'memberlist:\n  retransmit_factor: 2\n  gossip_nodes: 5\nargs:\n  - -memberlist.retransmit-factor=3',
-    '- -memberlist.retransmit-factor=9 @args + memberlist:\n  gossip_nodes: 5',
+    '- -memberlist.retransmit-factor=9 @args',
   ],
+  // Without a place in the text, Redis's file is named.
+  ['REDIS_NODES=r0 r1 r2', 'cluster-node-timeout 9000 @redis.conf'],
+  ['VALKEY_NODES=v0 v1 v2', 'cluster-node-timeout 9000 @valkey.conf'],
   // A place that would have no effect is avoided.
   ['-Dcassandra.num_tokens=4', 'phi_convict_threshold: 9'],
   ['{{ .name }}:\n  memberlist:\n    retransmit_factor: 2', 'memberlist:\n  retransmit_factor: 9'],
@@ -110,4 +121,16 @@ test.each([
 ])('%j is answered with %j', (input, expected) => {
   expect(adviceFor(input)).toBe(expected)
   expect(JSON.stringify(readConfig(input))).not.toContain('hunter2')
+})
+
+const inComponents = (flag) =>
+  `ingester:\n  extraArgs:\n    ${flag}: 5\nquerier:\n  extraArgs:\n    ${flag}: 5`
+
+test.each([
+  [inComponents('memberlist.retransmit-factor'), [/^retransmit_factor is set on lines 3 and 6. Change each/]],
+  [inComponents('memberlist.gossip-nodes'), [/^gossip_nodes is set on lines 3 and 6. Add retransmit_factor/]],
+  [`config: '{"gossip_lan":{"probe_interval":"2s"}}'`, [/^Set suspicion_mult inside config,/]],
+  ['memberlist:\n  gossip_nodes: 5', []],
+])('the places to change in %j are %j', (input, sentences) => {
+  expect(applyChange(input).placement).toEqual(sentences.map((one) => expect.stringMatching(one)))
 })
