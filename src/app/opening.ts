@@ -2,6 +2,7 @@
  * The run for an address that names none. A person gets five nodes, whose tables all fit the screen. Programs were
  * written against twelve nodes at tick 0, so one gets that run instead unless the person has used the five.
  */
+import { allowAllMemory } from '../session/memory-guard.ts'
 import { defaultScenario, type Run } from '../session/session.ts'
 import { route } from './route.ts'
 
@@ -27,6 +28,8 @@ export function isUnclaimed(run: Run): boolean {
 
 /** Gives a program the twelve-node run if the opening is unclaimed. Returns what its calls have to wait for. */
 export function claimForProgram(run: Run): Promise<unknown> | null {
+  // A program cannot be asked whether to continue, and release 1.3.0 let it use all the memory.
+  allowAllMemory()
   if (isUnclaimed(run)) handover = run.inWorkers(run.load(defaultScenario(run.registry), { instead: true }))
   offered = null
   return handover

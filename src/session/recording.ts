@@ -9,6 +9,7 @@ import type { MessageStorm } from '../sim/core/message-storm.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import { scheduleOf } from '../sim/core/schedule.ts'
 import type { Engine, EngineListener } from '../sim/engine/engine.ts'
+import { memoryGuard } from '../sim/engine/memory-guard.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import { createRunEventReader } from '../sim/trace/queries/run-events.ts'
 import { createTrace, type RoundSpan, type Trace, type TraceChunk } from '../sim/trace/trace.ts'
@@ -120,6 +121,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
   })
 
   let storm: MessageStorm | null = null
+  const stormInForce = (): MessageStorm | null => (storm?.isPrecaution && !memoryGuard.isOn ? null : storm)
   const append = (chunks: readonly TraceChunk[]): void => {
     for (const chunk of chunks) trace.append(chunk)
     onChange()
@@ -129,7 +131,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
     wanted: () => boolean = () => true,
     inBackground = false,
   ): Promise<void> => {
-    while (!signal.aborted && !storm && trace.rounds < round && wanted()) {
+    while (!signal.aborted && !stormInForce() && trace.rounds < round && wanted()) {
       const until = Math.min(round, trace.rounds + BATCH_ROUNDS)
       const chunks = await unlessAborted(engine.advance(until, inBackground), signal)
       if (chunks === null) return
@@ -162,7 +164,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
       return readRunEvents(schedule)
     },
     get storm() {
-      return storm
+      return stormInForce()
     },
     start: () => settle(1),
     handOver: async () => engine.handOver && unlessAborted(engine.handOver(), signal),

@@ -48,6 +48,25 @@ test('a storm of long strings in the language of 1.3.0 ends before the memory do
   await expect(call(page, 'step', 20)).rejects.toThrow('Messages are multiplying')
 })
 
+test('a person is asked before a legacy script may fill the memory, and can continue', async ({ page }) => {
+  // These 6,000 messages are estimated at 2.4 GB, but share their strings.
+  const text = `let memberList = perMember(ABSENT)
+    let beliefs = perMember(UNKNOWN)
+    const list = []
+    function start() { for (const i of range(400)) list.push(i + '${'x'.repeat(990)}') }
+    function onRound() { if (round() === 2) for (const to of neighbours()) send(to, 'ask', list, 8) }
+    function onMessage(from, kind) { if (kind === 'ask') for (const i of range(300)) send(from, 'm', list, 8) }`
+  const params = { latencyMinTicks: 4, latencyMaxTicks: 4 }
+  const scenario = { protocol: 'own', nodes: 5, params, code: { text, declares: { messages: ['ask', 'm'] } } }
+  await openPage(page, `/#run=${Buffer.from(JSON.stringify({ scenario, tick: 50 })).toString('base64url')}`)
+  await expect(noticeOf(page)).toContainText('the tab may run out of memory', { timeout: 60_000 })
+  await expect(page.locator('.position b:visible')).toHaveText('round 1')
+  await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click()
+  await expect(page.locator('.position b:visible')).toHaveText('round 5', { timeout: 60_000 })
+  await expect(noticeOf(page)).toBeHidden()
+  expect(await call(page, 'digest')).toBe(simulate(scenario, { rounds: 5 }).digest)
+})
+
 const FINITE = [
   { ...FLOODS[2], rounds: 10 },
   { name: 'a fan-out of 64 member lists', scenario: fanOut, rounds: 2, digest: '84a942a04aa5b0bb' },

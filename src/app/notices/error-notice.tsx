@@ -1,4 +1,5 @@
 /** The notices for an input error, a message storm, a large cluster that has stopped, and one that needs much memory. */
+import { allowAllMemory } from '../../session/memory-guard.ts'
 import { runsOriginalRule } from '../../session/original-rule.ts'
 import type { Run, SessionProps } from '../../session/session.ts'
 import type { MemoryQuestion } from '../../session/state.ts'
@@ -29,8 +30,27 @@ export function StormNotice({ run, storm }: SessionProps & { readonly storm: Inp
     run.dismiss()
     showView(run.viewState, 'code')
   }
+  const player = run.simulation?.player
+  const goOn = (): void => {
+    allowAllMemory()
+    run.dismiss()
+    // Only a move has a target. Without one, the storm ended playback.
+    const { wantedTick } = storm.values
+    if (typeof wantedTick === 'number') void player?.seek(wantedTick)
+    else player?.play()
+  }
+  const canGoOn = 'isPrecaution' in storm
   return (
-    <Notice text={text} label={t.codeView.showScript} act={showScript}>
+    <Notice
+      text={canGoOn ? `${text} ${t.spread.storm.risk}` : text}
+      label={t.codeView.showScript}
+      act={showScript}
+    >
+      {canGoOn && (
+        <button type="button" className="quiet" onClick={goOn}>
+          {t.spread.storm.goOn}
+        </button>
+      )}
       <button type="button" className="quiet" onClick={() => run.dismiss()}>
         {t.dismiss}
       </button>

@@ -120,6 +120,8 @@ export const enSpread = ({ number, plural }: Format) => {
         sent: (messages: number, gossip: number): string =>
           `The nodes sent ${number(messages)} ${plural(messages, 'message', 'messages')} in the last round. Push gossip sends ${number(gossip)}.`,
         limit: 'The run ends here, because the next round’s messages would take too much memory.',
+        risk: 'If you continue, save your work first: the tab may run out of memory.',
+        goOn: 'Continue anyway',
       },
       ages: {
         heading: 'How old the timestamps are',

@@ -101,6 +101,8 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         sent: (messages, gossip) =>
           `上一轮共发出 ${number(messages)} 条消息，push gossip 每轮发 ${number(gossip)} 条。`,
         limit: '下一轮的消息会占用过多内存，运行到此结束。',
+        risk: '如要继续，请先保存：此标签页可能会耗尽内存。',
+        goOn: '仍要继续',
       },
       ages: {
         heading: '时间戳有多旧',

@@ -104,7 +104,8 @@ export function createCursor(
     store.set({ destinationTick: tick === store.get().cursorTick ? null : tick })
     await settle(Math.ceil(tick / trace.ticksPerRound), isWanted)
     const { storm } = recording
-    if (storm && tick > trace.rounds * trace.ticksPerRound && isWanted()) onError(storm)
+    if (storm && tick > trace.rounds * trace.ticksPerRound && isWanted())
+      onError({ ...storm, values: { ...storm.values, wantedTick: tick } })
     const reached = Math.min(tick, trace.rounds * trace.ticksPerRound, store.get().lastTick)
     if (!(await ensureInMemory(roundAt(reached), isWanted))) {
       onError({ code: 'other-digest', values: {} })

@@ -5,6 +5,8 @@ export interface MessageStorm extends InputError {
   readonly code: 'message-storm'
   /** The first tick of the round that did not fit, the messages in flight at that tick, and the limit in megabytes. */
   readonly values: Readonly<Record<'tick' | 'before' | 'limitMb', number>>
+  /** Whether only the page's memory guard stopped the run, which can then go on without it. */
+  readonly isPrecaution?: boolean
 }
 
 /** Returns the error that an engine throws. Its `cause`, unlike its class, survives a copy to another thread. */

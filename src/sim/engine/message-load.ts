@@ -39,6 +39,7 @@ export function createRoundLoad(
     inFlight: before,
     multiplies: false,
     isRunaway: false,
+    isPrecaution: false,
     limitBytes,
   }
   let messages = before
@@ -53,7 +54,8 @@ export function createRoundLoad(
       for (const { posted } of reports) messages += posted.length / 2
       total = addLoads(total, reports)
       if (!total.multiplies || !total.isRunaway || total.bytes <= limitBytes) return null
-      return { code: 'message-storm', values: { tick, before, limitMb: Math.floor(limitBytes / MB) } }
+      const values = { tick, before, limitMb: Math.floor(limitBytes / MB) }
+      return { code: 'message-storm', values, ...(total.isPrecaution && { isPrecaution: true }) }
     },
     nextRound: (next, inFlight) => createRoundLoad(limitBytes, next, inFlight, shareOf(inFlight)),
   }
@@ -69,7 +71,7 @@ export interface NodeLimits {
   readonly scenario: Scenario
   readonly budget: MemoryBudget
   readonly flights: FlightCount
-  /** Whether the bodies count towards running out of memory. Their estimate can be too high for code that 1.3.0 ran. */
+  /** Whether the bodies count even without the memory guard. Their estimate can be too high for code that 1.3.0 ran. */
   readonly weighsBodies: boolean
 }
 
@@ -85,7 +87,7 @@ export interface LoadMeter {
 
 export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMeter {
   const { scenario, budget, flights, weighsBodies } = limits
-  const load = { bytes: 0, multiplies: false, isRunaway: false }
+  const load = { bytes: 0, multiplies: false, isRunaway: false, isPrecaution: false }
   const roomBytes = before.limitBytes - before.bytes
   /** Measuring the memory is slow, so it happens once per megabyte beyond the limit. */
   let nextCheckBytes = roomBytes
@@ -97,13 +99,16 @@ export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMe
     multiplied(replies) {
       load.multiplies = true
       load.isRunaway ||= replies > 1 && flights.total > flightLimit(scenario, flights.longestTicks)
-      if (load.bytes <= nextCheckBytes) return
+      if (load.isRunaway || load.bytes <= nextCheckBytes) return
       nextCheckBytes = load.bytes + MB
       // Fractions, wide characters and uncollected garbage can take twice the estimate.
-      const flightBytes = weighsBodies
-        ? 2 * (before.flightBytes + load.bytes)
-        : before.inFlight * MESSAGE_BYTES
-      load.isRunaway ||= budget.isExhausted(flightBytes)
+      const withBodies = 2 * (before.flightBytes + load.bytes)
+      if (budget.isExhausted(weighsBodies ? withBodies : before.inFlight * MESSAGE_BYTES))
+        load.isRunaway = true
+      else if (before.isGuarded && budget.isExhausted(withBodies)) {
+        load.isRunaway = true
+        load.isPrecaution = true
+      }
     },
     overflows: () => ((before.multiplies && before.isRunaway) || load.isRunaway) && load.bytes > roomBytes,
   }

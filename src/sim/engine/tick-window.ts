@@ -30,6 +30,7 @@ export function addLoads(before: ClusterLoad, reports: readonly WindowReport[]):
     total.flightBytes += load.bytes
     total.multiplies ||= load.multiplies
     total.isRunaway ||= load.isRunaway
+    total.isPrecaution ||= load.isPrecaution
   }
   return total
 }
@@ -98,6 +99,8 @@ export interface MessageLoad {
   multiplies: boolean
   /** Whether that happened while a node had too many in flight, or memory was running out. */
   isRunaway: boolean
+  /** Whether it is a runaway only because of the memory guard. */
+  isPrecaution: boolean
 }
 
 export interface ClusterLoad extends MessageLoad {
@@ -106,6 +109,8 @@ export interface ClusterLoad extends MessageLoad {
   /** The number of messages in flight when the window began. */
   readonly inFlight: number
   readonly limitBytes: number
+  /** Whether the page's memory guard is on. */
+  readonly isGuarded?: boolean
 }
 
 /**

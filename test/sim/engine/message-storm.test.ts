@@ -3,14 +3,17 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { claimForProgram } from '../../../src/app/opening.ts'
 import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-script.ts'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
+import { allowAllMemory } from '../../../src/session/memory-guard.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { workersFor } from '../../../src/sim/core/shards.ts'
 import { budgetOf, MB } from '../../../src/sim/engine/memory-budget.ts'
+import { memoryGuard } from '../../../src/sim/engine/memory-guard.ts'
 import { createRoundLoad, estimateBytes } from '../../../src/sim/engine/message-load.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { followRun } from '../../../src/sim/engine/traced/call-replay.ts'
@@ -235,6 +238,81 @@ test.each([
   stub.workers.at(-1)?.onerror?.({ message, preventDefault() {} })
   await engine.advance(3)
   expect((await engine.storm?.())?.code).toBe(code)
+})
+
+describe('the page’s memory guard', () => {
+  // n0 crashes, which must be reported only once.
+  const finite = `let memberList = perMember(ABSENT)
+    let beliefs = perMember(UNKNOWN)
+    function onRound() {
+      if (self === 0) send(0, 'm', 0)
+      if (round() === 3) for (const id of neighbours()) send(id, 'm', 0)
+    }
+    function onMessage(from, kind, hops) { if (hops === 0) for (const id of neighbours()) send(id, 'm', range(2000)) }`
+  const scenarioWith = (text) =>
+    scenarioOf({ protocol: 'own', nodes: 5, code: { text, declares: { messages: ['m'] } } })
+
+  function openGuarded(text, startEngine = createWorkerEngine) {
+    stubLimit(0.001, (flightBytes) => flightBytes > 0.1 * MB)
+    const stub = stubWorkers()
+    onTestFinished(() => {
+      stub.end()
+      memoryGuard.isOn = true
+    })
+    memoryGuard.isOn = true
+    return openLocalRun(scenarioWith(text), { startEngine })
+  }
+
+  test('stops a legacy script, which then continues to the digest that it has on one thread', async () => {
+    const run = openGuarded(finite)
+    await run.player.seek(80)
+    expect(stateOf(run).error).toMatchObject({ isPrecaution: true, values: { wantedTick: 80 } })
+    expect(stateOf(run).cursorTick).toBeGreaterThan(10)
+    expect(stateOf(run).cursorTick).toBeLessThan(80)
+    allowAllMemory()
+    await run.player.seek(80)
+    expect(run.player.storm).toBeNull()
+    expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
+    expect(stateOf(run).crashes).toHaveLength(1)
+  })
+
+  test('does not stop a program', async () => {
+    const run = openGuarded(finite)
+    claimForProgram(run)
+    await run.player.seek(80)
+    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+  })
+
+  test('does not stop a program whose first call comes while a link is being computed', async () => {
+    const run = openGuarded(finite, (...options) => {
+      const engine = createWorkerEngine(...options)
+      const advance = (round) => {
+        const chunks = engine.advance(round)
+        if (round > 1) claimForProgram(run)
+        return chunks
+      }
+      return { ...engine, advance }
+    })
+    await run.player.seek(80)
+    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+  })
+
+  test.each([
+    ['a script that 1.3.0 refused', `${finite}\nconst pi = Math.PI`],
+    [
+      'one that breaks the count',
+      finite.replace(
+        /for \(const id of neighbours\(\)\) send\(id, 'm', range\(2000\)\)/,
+        "for (const i of range(5000)) send(from, 'm', 1)",
+      ),
+    ],
+  ])('offers no way on for %s', async (_, text) => {
+    const run = openGuarded(text)
+    await run.player.seek(80)
+    expect(run.player.storm).toEqual({ code: 'message-storm', values: expect.any(Object) })
+    allowAllMemory()
+    expect(run.player.storm).not.toBeNull()
+  })
 })
 
 test('a session stops after the last whole round, says why, and can step back', async () => {

@@ -14,10 +14,17 @@ import type { NodeLoss } from './supervisor.ts'
 export interface CoordinatedRunOptions extends Omit<MeshOptions, 'crashed'> {
   readonly registry: EngineRegistry
   crashed(crash: Crash): void
+  /** Whether the page's memory guard is on. It is off by default. */
+  isGuarded?(): boolean
 }
 
 /** Creates a run at tick 0; workers start on demand. Only one call may be pending at a time. */
-export function createCoordinatedRun({ registry, crashed, ...options }: CoordinatedRunOptions): Engine {
+export function createCoordinatedRun({
+  registry,
+  crashed,
+  isGuarded,
+  ...options
+}: CoordinatedRunOptions): Engine {
   let { scenario } = options
   const { ticksPerRound } = scenario.params
   const coordinate = (next: Scenario, from?: CoordinatorSnapshot): Coordinator => {
@@ -36,6 +43,8 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
   let coordinator = coordinate(scenario)
   /** The end of the last window sent to the nodes. */
   let windowEnd = 0
+  /** Whether rounds that were already returned are being computed again. */
+  let isRepeating = false
   const checkpoints = createCheckpoints(scenario.nodes)
   const inspect = createInspector(registry, checkpoints)
   const mesh = createMesh({ ...options, crashed: recordCrashes })
@@ -54,7 +63,7 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
     // Messages share their strings until they cross threads, so the sender cannot see that they will not fit.
     if (crashes.some(({ message, recurs }) => !recurs && message.includes('out of memory')))
       coordinator.markExhausted()
-    crashes.forEach(crashed)
+    for (const crash of crashes) if (!isRepeating || !crash.recurs) crashed(crash)
   }
 
   async function checkpoint(): Promise<Checkpoint> {
@@ -68,15 +77,26 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
   async function settle(tick: number, inBackground: boolean): Promise<void> {
     for (let window = coordinator.plan(tick); window !== null; window = coordinator.plan(tick)) {
       windowEnd = window.until
-      const running = mesh.settle(window, inBackground)
+      const load = window.load && { ...window.load, isGuarded: isGuarded?.() }
+      const running = mesh.settle(load ? { ...window, load } : window, inBackground)
       // Write the previous window while the nodes run this one.
       coordinator.write()
       coordinator.settle(window, await running)
     }
   }
 
-  return {
+  /** Repeats the rounds before a storm in the mesh. Restoring them from one thread would take twice the memory. */
+  async function resume(): Promise<void> {
+    const rounds = Math.floor(coordinator.now / ticksPerRound)
+    await engine.fork(scenario, 0)
+    isRepeating = true
+    await engine.advance(rounds)
+    isRepeating = false
+  }
+
+  const engine: Engine = {
     async advance(round, inBackground = false) {
+      if (coordinator.storm?.isPrecaution && !isGuarded?.()) await resume()
       const chunks: Chunk[] = []
       while (coordinator.now < round * ticksPerRound && !coordinator.storm) {
         const settled = coordinator.now / ticksPerRound
@@ -118,6 +138,7 @@ export function createCoordinatedRun({ registry, crashed, ...options }: Coordina
 
     dispose: mesh.terminate,
   }
+  return engine
 }
 
 /** A crash caused by a script recurs on every run and needs no scheduled action. */

@@ -138,9 +138,10 @@ export interface BlockRecipient {
 }
 
 const REPORT_HEAD = 8
-/** How a report's messages grow. A runaway also multiplies. */
+/** The flags of a report's load. */
 const MULTIPLIES = 1
 const RUNAWAY = 2
+const PRECAUTION = 4
 const MAX_WORD = 0xffffffff
 /** Report lengths are rounded up to this many words, so that the buffer can usually be reused. */
 const REPORT_STEP = 256
@@ -154,7 +155,7 @@ const REPORT_STEP = 256
  * | 1           | the number of shards that were sent a block                          |
  * | 1 per shard | twice its index, plus one if the channel is new                      |
  * | 6 per node  | node; wake, send and quit tick; length of postings; length of events |
- * | 2 more      | its load in bytes; 1 if they multiply, or 2 for a runaway            |
+ * | 2 more      | its load in bytes; the flags of its load                             |
  * | its data    | two words per posting (receiver and fate, due tick), then the events |
  */
 export function packReports(
@@ -184,7 +185,10 @@ export function packReports(
     packed[at++] = posted.length
     packed[at++] = words.length
     packed[at++] = Math.min(load?.bytes ?? 0, MAX_WORD)
-    packed[at++] = load?.isRunaway ? RUNAWAY : load?.multiplies ? MULTIPLIES : 0
+    packed[at++] =
+      (load?.multiplies ? MULTIPLIES : 0) |
+      (load?.isRunaway ? RUNAWAY : 0) |
+      (load?.isPrecaution ? PRECAUTION : 0)
     for (let j = 0; j < posted.length; j++) packed[at++] = posted[j] as number
     packed.set(words, at)
     at += words.length
@@ -213,8 +217,9 @@ export function unpackReports(packed: Uint32Array): { reports: WindowReport[]; c
         read(at + 6) > 0
           ? {
               bytes: read(at + 6),
-              multiplies: read(at + 7) >= MULTIPLIES,
-              isRunaway: read(at + 7) === RUNAWAY,
+              multiplies: (read(at + 7) & MULTIPLIES) !== 0,
+              isRunaway: (read(at + 7) & RUNAWAY) !== 0,
+              isPrecaution: (read(at + 7) & PRECAUTION) !== 0,
             }
           : undefined,
     })
