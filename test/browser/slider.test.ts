@@ -82,6 +82,12 @@ for (const isPlaying of [false, true])
     await expect.poll(() => page.workers().length).toBe(WORKERS)
   })
 
+test('beside an unfinished detection, the earlier time says what it is', async ({ page }) => {
+  await openRun(page)
+  await timeoutOf(page).press('End')
+  await expect(page.locator('.trade-off > dl').first()).toHaveText(/0\sof\s\d+before: all after \d\.\d\ss$/)
+})
+
 test('a series of key presses is one undo step, and the figures compare it with its start', async ({
   page,
 }) => {

@@ -57,6 +57,7 @@ export const enControls = {
     falsePositivesTitle: 'How often a node gave up another that had not crashed',
     suspicions: (count: string): string => `wrongly suspected: ${count}`,
     notYet: 'not yet',
+    allAfter: (time: string): string => `all after ${time}`,
     before: (value: string): string => `before: ${value}`,
     at: (value: string, time: string): string => `${value} at ${time}`,
   },

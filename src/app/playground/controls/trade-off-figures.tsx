@@ -44,8 +44,11 @@ export function TradeOffFigures({ run, isInLesson }: Props) {
         : figures.at(value, t.format.roughly(before.atMs)),
     )
   /** An unfinished detection is a count of nodes, which would not compare with a time. */
-  const describeEarlier = (earlier: Detection): string =>
-    detection?.ms && earlier.ms === null ? figures.notYet : describeDetection(earlier, t)
+  const describeEarlier = (earlier: Detection): string => {
+    if (detection?.ms && earlier.ms === null) return figures.notYet
+    const value = describeDetection(earlier, t)
+    return !detection?.ms && earlier.ms ? figures.allAfter(value) : value
+  }
   return (
     <div
       className="trade-off"
