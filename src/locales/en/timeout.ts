@@ -136,7 +136,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     waiting: 'The first estimate appears after one run.',
     provisional: 'This is an early estimate. It may change until the runs finish.',
     assumingDefaults: (verdict: string): string =>
-      `No timeout was found, so the defaults are assumed. An operator, a chart or a flag may set another, so check the running system. ${verdict}`,
+      `No timeout or gossip setting was found, so the defaults are assumed. An operator, a chart or a flag may set others, so check the running system. ${verdict}`,
     verdicts: {
       fewer: ({ change, runs, rateBefore, rateAfter, timeBefore, timeAfter }: Comparison): string =>
         `Set ${change}: flaps fall from about ${rateBefore} a day to ${rateAfter ? `about ${rateAfter}` : `none in ${number(runs)} runs`}, and detecting a real failure takes ${timeAfter} instead of ${timeBefore}.`,

@@ -56,7 +56,9 @@ test('Tempo gets a note until its own defaults are written out', async () => {
 test('the default is only assumed for an operator’s resource', async () => {
   expect(await advise(input('valkey-operator.yaml'))).toMatchObject({
     system: 'redis',
-    sentence: expect.stringMatching(/^No timeout was found, so the defaults are assumed. An operator/),
+    sentence: expect.stringMatching(
+      /^No timeout or gossip setting was found, so the defaults are assumed. An operator/,
+    ),
     stderr: expect.stringContaining('may force cluster-node-timeout to 2000'),
   })
 })
