@@ -29,7 +29,7 @@ export function isUnclaimed(run: Run): boolean {
 /** Gives a program the twelve-node run if the opening is unclaimed. Returns what its calls have to wait for. */
 export function claimForProgram(run: Run): Promise<unknown> | null {
   // A program cannot be asked whether to continue, and release 1.3.0 let it use all the memory.
-  allowAllMemory()
+  handover = allowAllMemory(run) ?? handover
   if (isUnclaimed(run)) handover = run.inWorkers(run.load(defaultScenario(run.registry), { instead: true }))
   offered = null
   return handover

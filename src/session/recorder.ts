@@ -85,6 +85,9 @@ export function createRecorder({
   const onError = (error: InputError): void => store.set({ error })
   const recordCrash = (crash: Crash): void => {
     let { scenario, wantedScenario, crashes } = store.get()
+    // A script's crash is reported again if the engine repeats its round after a storm.
+    const isSame = ({ tick, nodes }: Crash): boolean => tick === crash.tick && nodes[0] === crash.nodes[0]
+    if (crash.recurs && crashes.some(isSame)) return
     const isWanted = scenario === wantedScenario
     if (!crash.recurs)
       for (const node of crash.nodes) scenario = withAction(scenario, { at: crash.tick, kind: 'crash', node })

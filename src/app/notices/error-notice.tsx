@@ -30,14 +30,9 @@ export function StormNotice({ run, storm }: SessionProps & { readonly storm: Inp
     run.dismiss()
     showView(run.viewState, 'code')
   }
-  const player = run.simulation?.player
   const goOn = (): void => {
-    allowAllMemory()
-    run.dismiss()
-    // Only a move has a target. Without one, the storm ended playback.
-    const { wantedTick } = storm.values
-    if (typeof wantedTick === 'number') void player?.seek(wantedTick)
-    else player?.play()
+    const { simulation } = run
+    if (simulation) void (allowAllMemory(simulation) ?? simulation.player.step(1))
   }
   const canGoOn = 'isPrecaution' in storm
   return (

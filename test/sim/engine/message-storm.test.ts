@@ -269,8 +269,7 @@ describe('the page’s memory guard', () => {
     expect(stateOf(run).error).toMatchObject({ isPrecaution: true, values: { wantedTick: 80 } })
     expect(stateOf(run).cursorTick).toBeGreaterThan(10)
     expect(stateOf(run).cursorTick).toBeLessThan(80)
-    allowAllMemory()
-    await run.player.seek(80)
+    await allowAllMemory(run)
     expect(run.player.storm).toBeNull()
     expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
     expect(stateOf(run).crashes).toHaveLength(1)
@@ -280,6 +279,14 @@ describe('the page’s memory guard', () => {
     const run = openGuarded(finite)
     claimForProgram(run)
     await run.player.seek(80)
+    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+  })
+
+  test('takes a program to the position of a link that it had stopped', async () => {
+    const run = openGuarded(finite)
+    await run.player.seek(80)
+    expect(stateOf(run).cursorTick).toBeLessThan(80)
+    await claimForProgram(run)
     expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
   })
 
@@ -310,7 +317,7 @@ describe('the page’s memory guard', () => {
     const run = openGuarded(text)
     await run.player.seek(80)
     expect(run.player.storm).toEqual({ code: 'message-storm', values: expect.any(Object) })
-    allowAllMemory()
+    expect(allowAllMemory(run)).toBeNull()
     expect(run.player.storm).not.toBeNull()
   })
 })

@@ -43,8 +43,6 @@ export function createCoordinatedRun({
   let coordinator = coordinate(scenario)
   /** The end of the last window sent to the nodes. */
   let windowEnd = 0
-  /** Whether rounds that were already returned are being computed again. */
-  let isRepeating = false
   const checkpoints = createCheckpoints(scenario.nodes)
   const inspect = createInspector(registry, checkpoints)
   const mesh = createMesh({ ...options, crashed: recordCrashes })
@@ -63,7 +61,7 @@ export function createCoordinatedRun({
     // Messages share their strings until they cross threads, so the sender cannot see that they will not fit.
     if (crashes.some(({ message, recurs }) => !recurs && message.includes('out of memory')))
       coordinator.markExhausted()
-    for (const crash of crashes) if (!isRepeating || !crash.recurs) crashed(crash)
+    crashes.forEach(crashed)
   }
 
   async function checkpoint(): Promise<Checkpoint> {
@@ -89,9 +87,7 @@ export function createCoordinatedRun({
   async function resume(): Promise<void> {
     const rounds = Math.floor(coordinator.now / ticksPerRound)
     await engine.fork(scenario, 0)
-    isRepeating = true
     await engine.advance(rounds)
-    isRepeating = false
   }
 
   const engine: Engine = {
