@@ -8,18 +8,19 @@ import { formState } from '../form-state.ts'
 const LONG_TEXT = 20_000
 const TYPING_PAUSE_MS = 300
 
+let reading = new AbortController()
+
 export function pasteConfig(text: string): void {
+  reading.abort()
   if (text.length <= LONG_TEXT) {
     applyConfig(text, text.trim() === '' ? NO_CONFIG : readConfig(text))
     return
   }
-  const pasted = { text, config: formState.get().pasted?.config ?? NO_CONFIG, isReading: true }
-  formState.set({ pasted })
-  const isLatest = (): boolean => formState.get().pasted === pasted
+  formState.set({ pasted: { text, config: formState.get().pasted?.config ?? NO_CONFIG, isReading: true } })
+  reading = new AbortController()
+  const { signal } = reading
   setTimeout(async () => {
-    if (!isLatest()) return
-    const config = await readConfigInWorker(text)
-    if (isLatest()) applyConfig(text, config)
+    if (!signal.aborted) applyConfig(text, await readConfigInWorker(text, signal))
   }, TYPING_PAUSE_MS)
 }
 

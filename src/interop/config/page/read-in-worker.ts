@@ -5,9 +5,10 @@ import { type Config, readConfig } from '../read.ts'
 import { type ReaderCalls, unpackConfig } from './calls.ts'
 import configScript from './config.worker.ts?worker&url'
 
-/** Falls back on this thread if the worker fails. */
-export async function readConfigInWorker(text: string): Promise<Config> {
+/** Falls back on this thread if the worker throws. Never resolves once `signal` is aborted. */
+export async function readConfigInWorker(text: string, signal: AbortSignal): Promise<Config> {
   const { call, dispose } = connectWorker<ReaderCalls>(() => startWorker(configScript, 'configuration'))
+  signal.addEventListener('abort', dispose)
   const packed = await call('read', text)
   dispose()
   return packed === null ? readConfig(text) : unpackConfig(packed)
