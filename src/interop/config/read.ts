@@ -86,6 +86,7 @@ const JSON_KEY = /"gossip_[lw]an\\?"\s*:|^\s*\{\s*"/
 const VALKEY_OPERATOR = /^apiVersion: ["']?valkey\.io\//
 /** Tempo's chart, image and keys. It has Loki's settings, with other defaults for the measured ones. */
 const TEMPO = /^(tempo|metrics_generator|metricsGenerator):|\bgrafana\/tempo\b|^storage:\s+trace:/m
+const LOKI_OR_MIMIR = /^(loki|mimir):|\bgrafana\/(loki|mimir)\b/m
 /** As in redis.conf and HOCON. */
 const INCLUDE = /^[ \t]*include[ \t]+[^\s=:]/
 /** A time that is not a key's value, a level, a JSON record's message, or a message of memberlist or Serf. */
@@ -289,11 +290,11 @@ function findIgnored(
   )
 }
 
-/** Warns unless the text gives every value in which Tempo's default differs. */
+/** Warns unless the text gives every value in which Tempo's default differs, or its settings may be Loki's. */
 function findTempo(systems: readonly FoundSystem[], code: string): readonly ConfigWarning[] {
   const loki = systems.find(({ system }) => system.id === 'loki')
   const at = code.search(TEMPO)
-  if (!loki || at < 0) return []
+  if (!loki || at < 0 || LOKI_OR_MIMIR.test(code)) return []
   const isComplete = loki.system.settings.every(
     (setting) => setting.isUnmeasured || loki.found.some((one) => one.setting === setting),
   )

@@ -7,7 +7,8 @@ const CLUSTER =
 const OTHER_MODE =
   /\bsentinel:\s+enabled: true|\bkind: Redis(Sentinel|Failover|Replication)\b|^architecture: "?(replication|standalone)\b/im
 /** A Sentinel, or a server with `replicaof`, which cluster mode forbids. */
-const OTHER_PROCESS = /\bsentinel (monitor|myid)\b|--sentinel\b|(^[ \t]*|--)(replicaof|slaveof)["', ]/im
+const OTHER_PROCESS =
+  /\bsentinel (monitor|myid)\b|--sentinel\b|(^[ \t]*|--)(replicaof|slaveof)(?!\W+no\W+one\b)["', ]/im
 /** The server with the timeout also reads a file that is not in the text. */
 const OTHER_FILE = /^[ \t]*include |\.conf\b(.|\n(?=[ \t]*-)){0,200}--cluster-node-timeout/m
 const VARIABLE_MODE = new RegExp(`cluster[_-]enabled\\W{1,20}${PLACEHOLDER}(?!~no)`, 'i')

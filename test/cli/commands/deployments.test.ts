@@ -41,6 +41,7 @@ test.each([
   [`redis-server --cluster-enabled \${CLUSTER:-no}\nredis-server s.conf --sentinel`, 2],
   [`redis-server --cluster-enabled \${CLUSTER:-yes}\nredis-server s.conf --sentinel`, 0],
   ['redis-server --cluster-enabled yes\nredis-server --replicaof cache 6379', 0],
+  ['cluster-node-timeout 3000\nreplicaof no one', 0],
   ['cluster-node-timeout 3000\n# replicaof 10.0.0.1 6379', 0],
 ])('%j exits with %i', async (text, code) => {
   expect(await advise(text)).toMatchObject({ code })
@@ -50,6 +51,8 @@ test('Tempo gets a note until its own defaults are written out', async () => {
   const tempo = 'storage:\n  trace:\n    backend: s3\nmemberlist:\n  gossip_nodes: 2\n'
   expect((await advise(tempo)).stderr).toContain('Line 1: this looks like Tempo')
   expect((await advise(`${tempo}  retransmit_factor: 2\n  gossip_interval: 1s`)).stderr).toBe('')
+  const umbrella = 'loki:\n  extraMemberlistConfig:\n    gossip_nodes: 2\ntempo:\n  enabled: false'
+  expect((await advise(umbrella)).stderr).toBe('')
   expect((await advise('tracing:\n  endpoint: tempo:4317\nmemberlist:\n  gossip_nodes: 2')).stderr).toBe('')
 })
 
