@@ -21,6 +21,8 @@ interface Use {
   readonly clicks?: readonly string[]
   readonly goesTo?: string
   readonly pastes?: string
+  /** Goes into the page's text area. */
+  readonly types?: string
   readonly shows?: string
   readonly back?: readonly string[]
 }
@@ -75,6 +77,12 @@ const USES: Record<string, Use> = {
   'trial.worker': { ...LESSON, clicks: [], goesTo: '?lesson=rumour&at=1-reveal' },
   experiments: { clicks: [EXPERIMENTS], shows: '.cards', back: [PLAYGROUND] },
   'sweep.worker': { clicks: [EXPERIMENTS, '.cards a'], shows: '[role=application]', back: [PLAYGROUND] },
+  'config.worker': {
+    clicks: [EXPERIMENTS, 'a[href*="timeout"]', '.timeout-config textarea'],
+    types: `# ${'x'.repeat(50_000)}\nsuspicion_mult = 7`,
+    shows: '.timeout-current .is-set',
+    back: [PLAYGROUND],
+  },
   'edit-pane': { view: 'code', clicks: ['.code-bar > .quiet:not(.round)'], shows: '.code-editor-heading' },
   'follow.worker': { view: 'code', shows: '.code[aria-busy=false]' },
   'shard.worker': { scenario: SCRIPT },
@@ -180,6 +188,11 @@ for (const { name, program, start } of ENGINES)
             const clipboardData = { getData: () => text, files: [] }
             dispatchEvent(Object.assign(new Event('paste'), { clipboardData }))
           }, use.pastes)
+        if (use.types)
+          await browser.run((text) => {
+            document.querySelector('textarea').focus()
+            document.execCommand('insertText', false, text)
+          }, use.types)
 
         await soon(async () =>
           expect(await failureNotices()).toEqual([expect.stringMatching(/could not be (down)?loaded/)]),
