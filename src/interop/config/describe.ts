@@ -223,13 +223,13 @@ export function describePlacement(
     within && keys.length > 0 ? timeout.within(format.list(keys), within) : [],
   )
   const repeated = changed.flatMap((setting) => {
-    // A new setting is written beside only one occurrence of another.
+    // A new setting is written once, but another that is repeated suggests several groups of nodes.
     const model = found.find((one) => one.setting === setting) ?? found.find(({ lines }) => lines.length > 1)
     if (!model || model.lines.length < 2) return []
     const lines = format.list(model.lines.map(String))
     return model.setting === setting
       ? timeout.repeated(setting.key, lines)
-      : timeout.besideRepeated(setting.key, model.setting.key, lines)
+      : timeout.otherRepeated(setting.key, model.setting.key, lines)
   })
   return [...inside, ...repeated]
 }

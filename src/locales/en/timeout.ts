@@ -192,8 +192,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       `Set ${keys} inside ${path}, and keep the rest of its contents. Every node needs the change.`,
     repeated: (key: string, lines: string): string =>
       `${key} is set on lines ${lines}. Change each one that applies to this cluster.`,
-    besideRepeated: (key: string, other: string, lines: string): string =>
-      `${other} is set on lines ${lines}. Add ${key} beside each one that applies to this cluster.`,
+    otherRepeated: (key: string, other: string, lines: string): string =>
+      `${other} is set on lines ${lines}. If these configure different nodes of this cluster, each needs the new ${key}.`,
     unchanged: 'Configuration (unchanged)',
     preliminary: 'Preliminary configuration: the remaining runs may change it',
     copy: 'Copy',

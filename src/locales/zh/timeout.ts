@@ -144,8 +144,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     configuration: '配置',
     within: (keys, path) => `请在 ${path} 内设置 ${keys}，并保留其余内容。每个节点都需要此修改。`,
     repeated: (key, lines) => `第 ${lines} 行都设置了 ${key}。凡用于此集群的都要修改。`,
-    besideRepeated: (key, other, lines) =>
-      `第 ${lines} 行都设置了 ${other}。凡用于此集群的，都要在旁边加上 ${key}。`,
+    otherRepeated: (key, other, lines) =>
+      `第 ${lines} 行都设置了 ${other}。如果它们配置的是此集群中的不同节点，每个节点都需要新的 ${key}。`,
     unchanged: '配置（未改动）',
     preliminary: '初步配置：其余运行完成后可能改变',
     copy: '复制',

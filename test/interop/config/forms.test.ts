@@ -128,7 +128,17 @@ const inComponents = (flag) =>
 
 test.each([
   [inComponents('memberlist.retransmit-factor'), [/^retransmit_factor is set on lines 3 and 6. Change each/]],
-  [inComponents('memberlist.gossip-nodes'), [/^gossip_nodes is set on lines 3 and 6. Add retransmit_factor/]],
+  [
+    inComponents('memberlist.gossip-nodes'),
+    [/^gossip_nodes is set on lines 3 and 6. If .* each needs the new retransmit_factor/],
+  ],
+  [
+    Array(2).fill('kind: Alertmanager\nspec:\n  clusterGossipInterval: 1s').join('\n---\n'),
+    [
+      /^Set probe-interval inside spec.additionalArgs,/,
+      /lines 3 and 7. If .* each needs the new probe-interval/,
+    ],
+  ],
   [`config: '{"gossip_lan":{"probe_interval":"2s"}}'`, [/^Set suspicion_mult inside config,/]],
   ['memberlist:\n  gossip_nodes: 5', []],
 ])('the places to change in %j are %j', (input, sentences) => {
