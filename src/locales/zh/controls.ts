@@ -53,7 +53,7 @@ export const zhControls: typeof enControls = {
     falsePositivesTitle: '节点放弃了并未宕机的成员的次数',
     suspicions: (count) => `错误的怀疑：${count}`,
     notYet: '尚未全部发现',
-    allAfter: (time) => `${time}后全部发现`,
+    allAfter: (time) => `${time}后全部检测到`,
     before: (value) => `调整前：${value}`,
     at: (value, time) => `${value}（${time}时）`,
   },
