@@ -69,6 +69,11 @@ export async function waitForTypeface(page: Page): Promise<void> {
   await expect.poll(() => page.evaluate(() => document.fonts.size), { intervals: [30] }).toBe(1)
 }
 
+/** Withholds `pagehide`, so that a reload finds what a crash would have left. Playwright cannot reload a crashed tab. */
+export async function crashOnReload(page: Page): Promise<void> {
+  await page.addInitScript(() => addEventListener('pagehide', (event) => event.stopImmediatePropagation()))
+}
+
 /** Calls a command of the page's API. */
 export function call<Name extends keyof Playground>(
   page: Page,

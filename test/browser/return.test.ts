@@ -1,7 +1,9 @@
 import { type Route, test as unwatched } from '@playwright/test'
 import { URL_DEBOUNCE_MS } from '../../src/app/browser/url-sync.ts'
+import { readFragment } from '../../src/session/share/link.ts'
+import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { showPage } from './controls.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, crashOnReload, expect, openPage, type Page, test } from './fixture.ts'
 
 const branches = (page: Page) =>
   page.evaluate(() => JSON.parse(sessionStorage.getItem('gossip-playground-left') ?? '{}').file ?? '')
@@ -49,6 +51,48 @@ test('a reload restores everything, including other branches', async ({ page }) 
     await expect.poll(() => call(page, 'digest')).toBe(before.digest)
   }
   expect(JSON.parse(await branches(page)).takes).toHaveLength(2)
+})
+
+test('a crash keeps the branches, and a fault from the middle of playback', async ({ page }) => {
+  await crashOnReload(page)
+  await openPage(page)
+  await branchOff(page)
+  await call(page, 'play')
+  await call(page, 'act', { kind: 'kill', node: 7 })
+  await expect.poll(() => branches(page)).toContain('"node":7')
+  expect(await call(page, 'state')).toMatchObject({ playing: true })
+  await loadAgain(page)
+  await expect(page.locator('.branches-button')).toContainText('2 of 2')
+  const link = readFragment(new URL(await call(page, 'link')).hash, LOCAL_REGISTRY)
+  expect(link.value.scenario.actions.map(({ node }) => node).sort()).toEqual([3, 5, 7])
+})
+
+test('a crash on the way to a round leads back to the last one that was shown', async ({ page }) => {
+  await crashOnReload(page)
+  await openPage(page)
+  await branchOff(page)
+  const [link, digest] = [await call(page, 'link'), await call(page, 'digest')]
+  await expect.poll(() => page.url()).toBe(link)
+  await page.evaluate(() => {
+    // The coordinator hears nothing more, so the round is never reached.
+    Worker.prototype.postMessage = () => undefined
+    void window.playground.step(100)
+  })
+  await expect.poll(() => page.url()).not.toBe(link)
+  await loadAgain(page)
+  await expect(page.locator('.branches-button')).toContainText('2 of 2')
+  await expect.poll(() => call(page, 'digest')).toBe(digest)
+})
+
+test('a reload restores a single branch that is too long for a link', async ({ page }) => {
+  const actions = Array.from({ length: 3300 }, (_, at) => ({ at, kind: 'freeze', node: 1, forTicks: 3 }))
+  await openPage(page)
+  await call(page, 'load', { nodes: 4, actions })
+  await call(page, 'step', 3)
+  await expect(call(page, 'link')).rejects.toThrow('too long')
+  const digest = await call(page, 'digest')
+  await loadAgain(page)
+  await expect.poll(() => call(page, 'digest')).toBe(digest)
 })
 
 test('nothing is lost when the URL changes during a slow reload', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** Saves the run when the user leaves the page, and restores it when they return. */
+/** Saves the run for a reload or a return to the page, and restores it then. */
 
 import type { Run } from '../../session/session.ts'
 import { serializeRunFile } from '../../session/share/file.ts'
@@ -19,6 +19,8 @@ export interface SessionRestore {
   isRestored(): boolean
   /** Records a URL that is about to be replaced. */
   recordFormerUrl(address: string): void
+  /** Saves the session now. A tab that crashes or is discarded gets no `pagehide` event. */
+  saveForCrash(): void
 }
 
 /** Restores the saved branches and the editor, and saves the session whenever the page is left. */
@@ -60,14 +62,19 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
     recordFormerUrl(address) {
       former = [...former, address].slice(-MAX_FORMER_URLS)
     },
+    saveForCrash() {
+      // A round that has not been reached yet may be the one that crashes the tab.
+      const tick = Math.min(run.wantedTick, run.player.store.get().cursorTick)
+      saveSession(run, former, { tick })
+    },
   }
 }
 
-/** Saves the current moment with all branches. */
-function saveSession(run: Run, former: readonly string[]): void {
-  const fragment = run.fragment()
-  const saved = run.saved()
-  const written = saved.branches.length > 1 ? serializeRunFile(saved) : null
+/** Saves all branches, at the current position unless another is given. */
+function saveSession(run: Run, former: readonly string[], position?: { readonly tick: number }): void {
+  const fragment = run.fragment(position)
+  const saved = { ...run.saved(), ...position }
+  const written = saved.branches.length > 1 || !fragment.ok ? serializeRunFile(saved) : null
   writeTabSnapshot({
     address: location.hash,
     former,

@@ -3,7 +3,7 @@ import { readTabValue, writeTabValue } from '../../session/storage.ts'
 import type { GuideState } from '../playground/guide/guide-state.ts'
 
 /**
- * What a tab showed when it was left, for a return or a reload. The URL lags during playback and holds only
+ * What a tab showed last, for a return or a reload. The URL lags during playback and holds only
  * one branch, so it is just the fallback for browsers without storage.
  */
 export interface TabSnapshot {
@@ -18,9 +18,9 @@ export interface TabSnapshot {
    * change it.
    */
   readonly former?: readonly string[]
-  /** The fragment for the exact moment of leaving. */
+  /** The fragment for the moment of saving. */
   readonly fragment: string
-  /** The run as a file, if it has several branches. */
+  /** The run as a file, if it has several branches or is too long for a link. */
   readonly file: string | null
   /** Missing from the snapshots of earlier releases. */
   readonly guide?: GuideState

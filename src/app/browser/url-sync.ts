@@ -9,17 +9,13 @@ import type { SessionRestore } from './session-restore.ts'
 /** The URL is updated after this much quiet, because browsers reject more than a few changes a second. */
 export const URL_DEBOUNCE_MS = 400
 
-/** Keeps the URL in step with the run, without adding history entries. Returns a function that stops. */
-export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestore): () => void {
+/**
+ * Keeps the URL and the tab's snapshot in step with the run, without adding history entries. Returns a function that
+ * stops.
+ */
+export function syncUrl(run: Run, { isRestored, recordFormerUrl, saveForCrash }: SessionRestore): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  const write = (): void => {
-    // The history entry keeps the run to return to after a lesson.
-    if (route.get().lesson !== null || isUnclaimed(run)) return
-    // Until the run is restored, only the URL knows its destination.
-    if (!isRestored()) {
-      schedule()
-      return
-    }
+  const writeUrl = (): void => {
     const fragment = run.fragment()
     // If the run is too long for a link, keep the last URL that a reload can read.
     const stored = fragment.ok ? fragment.value : runFragment()
@@ -30,12 +26,25 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl }: SessionRestor
     recordFormerUrl(location.hash)
     storeRunFragment(stored, shown || location.pathname + location.search)
   }
+  const write = (): void => {
+    if (isUnclaimed(run)) return
+    // Until the run is restored, only the URL knows its destination.
+    if (!isRestored()) {
+      schedule()
+      return
+    }
+    // The history entry keeps the run to return to after a lesson.
+    if (route.get().lesson === null) writeUrl()
+    // The snapshot comes second, because it is only valid for the URL that it was saved with.
+    saveForCrash()
+  }
   const schedule = (): void => {
     clearTimeout(timer)
-    // During playback the URL would always be out of date.
-    if (!run.player.store.get().playing) timer = setTimeout(write, URL_DEBOUNCE_MS)
+    timer = setTimeout(write, URL_DEBOUNCE_MS)
   }
-  const stops = [run.store, run.player.store, run.viewState].map(({ watch }) => watch(schedule))
+  const stops = [run.store, run.viewState].map(({ watch }) => watch(schedule))
+  // Playback moves the cursor all the time, which would keep a fault from ever being written.
+  stops.push(run.player.store.watch(() => run.player.store.get().playing || schedule()))
   // A pasted link must stay in the address until it has been opened.
   stops.push(route.watch(() => isSessionEntry() && schedule()))
   return () => {

@@ -35,7 +35,7 @@ describe('the URL', () => {
 
   test('stays readable after a reload, even when the run is too long for a link', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 4 }))
-    const stop = syncUrl(run, { isRestored: () => true, recordFormerUrl: () => undefined })
+    const stop = syncUrl(run, { isRestored: () => true, recordFormerUrl: vi.fn(), saveForCrash: vi.fn() })
     await run.player.seek(30)
     vi.advanceTimersByTime(REST_MS)
     const before = page.hash
