@@ -8,7 +8,7 @@ import { RULES_EDITION } from '../../src/sim/core/digest.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { violations } from './axe.ts'
 import { openExperimentForm, showPage } from './controls.ts'
-import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { call, crashOnReload, expect, openPage, type Page, test } from './fixture.ts'
 
 /** Returns the text of the file that a button of the Share dialog downloads. */
 const saved = async (page: Page, name: string): Promise<string> => {
@@ -83,6 +83,20 @@ test('results survive a reload, and an unfinished measurement resumes', async ({
   await page.reload()
   await expect(page.getByText('200 runs, done.')).toBeVisible()
   expect(await saved(page, 'Save as CSV')).toBe(table)
+})
+
+test('a crash keeps the runs that an experiment has made', async ({ page }) => {
+  await crashOnReload(page)
+  await page.clock.install()
+  const across = { name: 'nodes', values: [64] }
+  const plan = { scenario: {}, measure: 'noticing', across, trials: 10_000 }
+  await page.goto(`/#plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`)
+  const progress = page.locator('.measure-count progress')
+  await expect(progress).not.toHaveAttribute('value', '0')
+  await page.clock.fastForward(10_000)
+  await page.reload()
+  await expect(page.getByRole('button', { name: 'Continue' })).toBeEnabled()
+  expect(Number(await progress.getAttribute('value'))).toBeGreaterThan(0)
 })
 
 test('cancelling keeps the results, leaving keeps the input, and clearing is a separate action', async ({

@@ -48,16 +48,24 @@ test('a storm of long strings in the language of 1.3.0 ends before the memory do
   await expect(call(page, 'step', 20)).rejects.toThrow('Messages are multiplying')
 })
 
+/** Its 6,000 messages are estimated at 2.4 GB, but share their strings. */
+const SHARED_STRINGS = {
+  protocol: 'own',
+  nodes: 5,
+  params: { latencyMinTicks: 4, latencyMaxTicks: 4 },
+  code: {
+    declares: { messages: ['ask', 'm'] },
+    text: `let memberList = perMember(ABSENT)
+      let beliefs = perMember(UNKNOWN)
+      const list = []
+      function start() { for (const i of range(400)) list.push(i + '${'x'.repeat(990)}') }
+      function onRound() { if (round() === 2) for (const to of neighbours()) send(to, 'ask', list, 8) }
+      function onMessage(from, kind) { if (kind === 'ask') for (const i of range(300)) send(from, 'm', list, 8) }`,
+  },
+}
+
 test('a person is asked before a legacy script may fill the memory, and can continue', async ({ page }) => {
-  // These 6,000 messages are estimated at 2.4 GB, but share their strings.
-  const text = `let memberList = perMember(ABSENT)
-    let beliefs = perMember(UNKNOWN)
-    const list = []
-    function start() { for (const i of range(400)) list.push(i + '${'x'.repeat(990)}') }
-    function onRound() { if (round() === 2) for (const to of neighbours()) send(to, 'ask', list, 8) }
-    function onMessage(from, kind) { if (kind === 'ask') for (const i of range(300)) send(from, 'm', list, 8) }`
-  const params = { latencyMinTicks: 4, latencyMaxTicks: 4 }
-  const scenario = { protocol: 'own', nodes: 5, params, code: { text, declares: { messages: ['ask', 'm'] } } }
+  const scenario = SHARED_STRINGS
   await openPage(page, `/#run=${Buffer.from(JSON.stringify({ scenario, tick: 50 })).toString('base64url')}`)
   await expect(noticeOf(page)).toContainText('the tab may run out of memory', { timeout: 60_000 })
   await expect(page.locator('.position b:visible')).toHaveText('round 1')
@@ -117,4 +125,17 @@ test('an experiment says that its messages multiply', async ({ page }) => {
   }
   await page.goto(`/#plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`)
   await expect(noticeOf(page)).toBeVisible()
+})
+
+test('an experiment asks before a legacy script may fill the memory, and can continue', async ({ page }) => {
+  const plan = {
+    scenario: SHARED_STRINGS,
+    measure: 'noticing',
+    across: { name: 'nodes', values: [5] },
+    trials: 1,
+  }
+  await page.goto(`/#plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`)
+  await expect(noticeOf(page)).toContainText('the tab may run out of memory', { timeout: 60_000 })
+  await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click()
+  await expect(page.getByText('1 run, done.')).toBeVisible({ timeout: 60_000 })
 })

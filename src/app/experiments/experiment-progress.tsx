@@ -16,7 +16,7 @@ interface Props {
 /** Shows the progress and the time left. Every button keeps its place from the first run to the last. */
 export function ExperimentProgress({ progress }: Props) {
   const { plan, text, done, state, storm, leftMs } = progress
-  const { measure, errors } = useMessages()
+  const { measure, errors, spread } = useMessages()
   const all = runsOf(plan)
   const isRunning = state === 'running'
   const count = state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)
@@ -56,6 +56,14 @@ export function ExperimentProgress({ progress }: Props) {
       {state === 'failed' && (
         <p className="refused" role="alert">
           {storm ? errors[storm.code](storm.values) : measure.failed}
+          {storm?.isPrecaution && (
+            <>
+              {` ${spread.storm.risk} `}
+              <button type="button" onClick={measurement.resumeUnguarded}>
+                {spread.storm.goOn}
+              </button>
+            </>
+          )}
         </p>
       )}
     </div>

@@ -48,6 +48,8 @@ export interface Measurement extends Watched<{ readonly progress: MeasurementPro
   pause(): void
   /** Runs the missing trials, and adds the newer outcomes to older ones. */
   resume(): void
+  /** Like `resume`, but lets the plan's script use all of the tab's memory. */
+  resumeUnguarded(): void
   /** Discards the results, and measures the plan under the current rules. */
   restart(): void
   /** Stops and keeps the results. */
@@ -59,6 +61,8 @@ export interface Measurement extends Watched<{ readonly progress: MeasurementPro
 /** Results are published a few times a second, since each update aggregates all of them. */
 const THROTTLE_MS = 250
 const MAX_CACHED = 16
+/** Results are also saved while they come in, because a tab that crashes gets no `pagehide` event. */
+const SAVE_INTERVAL_MS = 10_000
 
 /** An untrusted plan may be too large for the page. The command can still run it. */
 export const MAX_PAGE_BLOCKS = 20_000
@@ -79,6 +83,8 @@ function createMeasurement(): Measurement {
   let gathered: TrialCollector | null = null
   let timeLeft: TimeLeft = createTimeLeft()
   let isScheduled = false
+  let isGuarded = true
+  let saving: ReturnType<typeof setInterval> | undefined
   /** The rules edition of the results, which is an earlier one if they were stored by an earlier version. */
   let rules = RULES_EDITION
   let cached: readonly Pick<MeasurementProgress, 'text' | 'found'>[] = []
@@ -90,8 +96,11 @@ function createMeasurement(): Measurement {
     if (progress) store.set({ progress: { ...progress, ...part } })
   }
   const end = (): void => {
-    measuring?.end()
+    if (measuring === null) return
+    measuring.end()
     measuring = null
+    clearInterval(saving)
+    persist()
   }
   const publish = (): void => {
     isScheduled = false
@@ -113,7 +122,8 @@ function createMeasurement(): Measurement {
   }
   /** Runs the plan's missing trials. */
   const measure = ({ text, plan }: MeasurementProgress, { has }: TrialCollector): void => {
-    measuring = startSweepPool(text, pendingBatches(plan, has), {
+    saving = setInterval(persist, SAVE_INTERVAL_MS)
+    measuring = startSweepPool(text, pendingBatches(plan, has), isGuarded, {
       tried: onTrial,
       failed(storm) {
         end()
@@ -131,6 +141,7 @@ function createMeasurement(): Measurement {
     if (progress && gathered)
       cached = [{ text: progress.text, found: foundIn(gathered) }, ...cached].slice(0, MAX_CACHED)
     rules = editionOf(found)
+    isGuarded = true
     gathered = createTrialCollector(plan, found)
     timeLeft = createTimeLeft()
     addEventListener('pagehide', persist)
@@ -175,6 +186,10 @@ function createMeasurement(): Measurement {
       change({ state: 'paused', leftMs: null })
     },
     resume,
+    resumeUnguarded() {
+      isGuarded = false
+      resume()
+    },
     restart() {
       const { progress } = store.get()
       if (progress) open(progress.text, progress.plan, [])

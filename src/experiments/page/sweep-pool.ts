@@ -20,10 +20,14 @@ export interface SweepListener {
 
 const MAX_THREADS = 16
 
-/** Runs batches of trials of a plan, given as JSON, and reports each trial as it finishes. */
+/**
+ * Runs batches of trials of a plan, given as JSON, and reports each trial as it finishes. With `isGuarded`, a script
+ * stops before it may fill the tab's memory.
+ */
 export function startSweepPool(
   text: string,
   batches: readonly TrialBatch[],
+  isGuarded: boolean,
   { tried, failed }: SweepListener,
 ): SweepPool {
   const threads = Math.max(1, Math.min(MAX_THREADS, navigator.hardwareConcurrency - 1, batches.length))
@@ -40,10 +44,11 @@ export function startSweepPool(
       onLost: () => fail(null),
     }),
   )
+  const guardedThreads = isGuarded ? threads : undefined
   const queue = batches.values()
   const drain = async ({ call }: WorkerClient<SweepCalls>): Promise<void> => {
     for (const batch of queue) {
-      const result = await call('run', { text, ...batch })
+      const result = await call('run', { text, guardedThreads, ...batch })
       if (result === null) return
       if (result.storm) return fail(result.storm)
     }

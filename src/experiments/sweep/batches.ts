@@ -88,6 +88,8 @@ export interface TrialBatch {
 /** A task for a worker: the plan's JSON, which it parses once, and a batch to run. */
 interface BatchTask extends TrialBatch {
   readonly text: string
+  /** The size of the pool, if the memory guard is on. */
+  readonly guardedThreads: number | undefined
 }
 
 /** What a worker posts after each trial. */

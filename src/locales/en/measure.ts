@@ -95,7 +95,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       ms > 120_000
         ? `about ${number(Math.ceil(ms / 60_000))} minutes left`
         : `about ${duration(Math.max(1, Math.ceil(ms / 1000)) * 1000)} left`,
-    finished: (all: number): string => `${number(all)} runs, done.`,
+    finished: (all: number): string => `${number(all)} ${plural(all, 'run', 'runs')}, done.`,
     failed:
       'The measurement stopped, because a worker could not run. The results so far are kept: continue, or measure fewer nodes.',
     point: (place: string, value: string): string => `${place}: ${value}. Opens a typical run.`,

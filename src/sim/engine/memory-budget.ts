@@ -5,6 +5,8 @@ export interface MemoryBudget {
   readonly limitBytes: number
   /** Whether memory is about to run out. `flightBytes` is the estimate for the messages in flight. */
   isExhausted(flightBytes: number): boolean
+  /** Set under the page's memory guard: how many threads may be filling the memory at once. */
+  guardedThreads?: number
 }
 
 export const MB = 1_000_000

@@ -88,6 +88,7 @@ export interface LoadMeter {
 export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMeter {
   const { scenario, budget, flights, weighsBodies } = limits
   const load = { bytes: 0, multiplies: false, isRunaway: false, isPrecaution: false }
+  const guardedThreads = before.guardedThreads ?? budget.guardedThreads
   const roomBytes = before.limitBytes - before.bytes
   /** Measuring the memory is slow, so it happens once per megabyte beyond the limit. */
   let nextCheckBytes = roomBytes
@@ -105,7 +106,7 @@ export function createLoadMeter(limits: NodeLimits, before: ClusterLoad): LoadMe
       const withBodies = 2 * (before.flightBytes + load.bytes)
       if (budget.isExhausted(weighsBodies ? withBodies : before.inFlight * MESSAGE_BYTES))
         load.isRunaway = true
-      else if (before.isGuarded && budget.isExhausted(withBodies)) {
+      else if (guardedThreads && budget.isExhausted(guardedThreads * withBodies)) {
         load.isRunaway = true
         load.isPrecaution = true
       }

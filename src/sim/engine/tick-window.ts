@@ -109,8 +109,8 @@ export interface ClusterLoad extends MessageLoad {
   /** The number of messages in flight when the window began. */
   readonly inFlight: number
   readonly limitBytes: number
-  /** Whether the page's memory guard is on. */
-  readonly isGuarded?: boolean
+  /** Overrides the budget's `guardedThreads` for this window. */
+  readonly guardedThreads?: number
 }
 
 /**

@@ -12,7 +12,7 @@ import { allowAllMemory } from '../../../src/session/memory-guard.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { workersFor } from '../../../src/sim/core/shards.ts'
-import { budgetOf, MB } from '../../../src/sim/engine/memory-budget.ts'
+import { budgetOf, MB, THREAD_BUDGET } from '../../../src/sim/engine/memory-budget.ts'
 import { memoryGuard } from '../../../src/sim/engine/memory-guard.ts'
 import { createRoundLoad, estimateBytes } from '../../../src/sim/engine/message-load.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
@@ -273,6 +273,23 @@ describe('the page’s memory guard', () => {
     expect(run.player.storm).toBeNull()
     expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
     expect(stateOf(run).crashes).toHaveLength(1)
+  })
+
+  test.each([
+    [10, true],
+    [30, undefined],
+  ])('counts all shards that send in the same window, with room for %i MB', async (roomMb, isPrecaution) => {
+    // Each of the five nodes sends 2.4 MB at once, which counts twice.
+    const text = `let memberList = perMember(ABSENT)
+      let beliefs = perMember(UNKNOWN)
+      function onRound() { if (round() === 3) for (const id of neighbours()) send(id, 'm', 0) }
+      function onMessage(from, kind, body) { if (body === 0) for (const i of range(25)) send(from, 'm', range(2000)) }`
+    const run = openGuarded(finite)
+    Object.assign(THREAD_BUDGET, { limitBytes: 2 * MB, isExhausted: (bytes) => bytes > roomMb * MB })
+    await run.load({ ...scenarioWith(text), params: { latencyMinTicks: 4, latencyMaxTicks: 4 } })
+    await run.player.seek(80)
+    expect(run.player.storm?.isPrecaution).toBe(isPrecaution)
+    expect(stateOf(run).cursorTick === 80).toBe(!isPrecaution)
   })
 
   test('does not stop a program', async () => {

@@ -2,8 +2,10 @@
 import { unpackDiagnostic } from '../../../core/diagnostic.ts'
 import { type Scenario, withAction } from '../../../core/scenario.ts'
 import type { Crash, Engine } from '../../engine.ts'
+import { isHeavy } from '../../message-load.ts'
 import { budgetFor, canReplyIn, declaredKindsIn } from '../../node/select-protocol.ts'
 import type { EngineRegistry } from '../../registry.ts'
+import type { TickWindow } from '../../tick-window.ts'
 import { CHECKPOINT_ROUNDS, type Checkpoint, createCheckpoints } from '../../traced/checkpoint.ts'
 import { type Coordinator, type CoordinatorSnapshot, createCoordinator } from '../../traced/coordinator.ts'
 import { createInspector, replayFinalStates, replayRounds, replayToCheckpoint } from '../../traced/replay.ts'
@@ -71,12 +73,18 @@ export function createCoordinatedRun({
     return { coordinator: snapshot, hosts, memories: [...mesh.memories] }
   }
 
+  function withGuard(window: TickWindow): TickWindow {
+    if (!window.load || !isGuarded?.()) return window
+    // Shards that run in parallel cannot see what the others send.
+    const guardedThreads = isHeavy(window) ? 1 : options.shards
+    return { ...window, load: { ...window.load, guardedThreads } }
+  }
+
   /** Settles all ticks before `tick`, window by window. */
   async function settle(tick: number, inBackground: boolean): Promise<void> {
     for (let window = coordinator.plan(tick); window !== null; window = coordinator.plan(tick)) {
       windowEnd = window.until
-      const load = window.load && { ...window.load, isGuarded: isGuarded?.() }
-      const running = mesh.settle(load ? { ...window, load } : window, inBackground)
+      const running = mesh.settle(withGuard(window), inBackground)
       // Write the previous window while the nodes run this one.
       coordinator.write()
       coordinator.settle(window, await running)
