@@ -38,6 +38,8 @@ export interface CandidateResult extends Candidate {
   readonly watchedMs: number
   /** Sent per node and second. */
   readonly bytes: Estimate
+  /** Whether the timeout leaves no margin for the pause. Runs without a flap may then have been lucky. */
+  readonly lacksMargin: boolean
 }
 
 /**
@@ -95,7 +97,10 @@ function decide(
 ): Pick<Advice, 'verdict' | 'alternative'> {
   const timeOf = ({ detectionMs }: CandidateResult): number => detectionMs?.mean ?? Number.MAX_VALUE
   const ranked = [...alternatives].sort(
-    (a, b) => a.falsePositives.mean - b.falsePositives.mean || timeOf(a) - timeOf(b),
+    (a, b) =>
+      a.falsePositives.mean - b.falsePositives.mean ||
+      Number(a.lacksMargin) - Number(b.lacksMargin) ||
+      timeOf(a) - timeOf(b),
   )
   // An alternative that misses more failures than the current settings is never recommended.
   const usable = ranked
@@ -123,13 +128,13 @@ function decide(
 /** A smaller gain is not worth a change, however certain it is. */
 const MIN_SPEED_UP = 1.1
 
-/** Whether a candidate had no false positive, and clearly detects a failure sooner than the other. */
+/** Whether a candidate had no false positive, outlasts the pause, and clearly detects a failure sooner than the other. */
 export function isQuietAndFaster(
   candidate: CandidateResult,
   { detectionMs: other }: CandidateResult,
 ): boolean {
-  const { detectionMs: one, falsePositives } = candidate
-  if (falsePositives.mean > 0 || candidate.missedRuns > 0 || !one?.interval) return false
+  const { detectionMs: one, falsePositives, lacksMargin, missedRuns } = candidate
+  if (falsePositives.mean > 0 || lacksMargin || missedRuns > 0 || !one?.interval) return false
   if (other === null) return true
   return one.interval.high < (other.interval?.low ?? 0) && one.mean * MIN_SPEED_UP < other.mean
 }
@@ -193,7 +198,16 @@ function summarise(
     },
     watchedMs: steady.length * steadyMs,
     bytes: estimate(bytes.map((sum) => (Number(sum) * 1000) / steadyMs / nodes)),
+    lacksMargin: pauses > 0 && !outlasts(candidate, pauseMs),
   }
+}
+
+/** A suspicion's shortest length is known exactly. The other detectors have only the system's estimate. */
+function outlasts({ system, settings, protocol, scenario }: Candidate, pauseMs: number): boolean {
+  const { params, nodes } = scenario
+  const suspicionMs = protocol.mainParameter?.(params, nodes).suspicionMs
+  if (suspicionMs) return suspicionMs[0] >= pauseMs
+  return (settings[system.timeoutParam ?? ''] ?? 0) >= (system.outlast?.(pauseMs, settings, nodes) ?? 0)
 }
 
 /** The results of earlier versions say only whether a pause caused any flap. */

@@ -161,7 +161,7 @@ export function describeAdvice(
   const other = alternative ?? current
   const time = ({ detectionMs }: CandidateResult): string =>
     detectionMs ? format.roughly(detectionMs.mean) : timeout.notDetected
-  const conclusion = timeout.verdicts[verdict]({
+  const measured = timeout.verdicts[verdict]({
     change: alternative && describeChange(alternative, advice, messages),
     runs: Math.min(current.dailyByRun.length, other.dailyByRun.length),
     rateBefore: format.number(roundRate(current.falsePositives.mean)),
@@ -171,6 +171,8 @@ export function describeAdvice(
     pauseMs: question.pausesPerDay > 0 ? question.pauseMs : 0,
     loss: question.loss,
   })
+  const mayBeLuck = recommended.lacksMargin && recommended.paused.mean === 0
+  const conclusion = mayBeLuck ? timeout.withoutMargin(measured, question.pauseMs) : measured
   const shown = alternative ? [current, alternative] : [current]
   const columns = shown.map((one) => ({
     heading:

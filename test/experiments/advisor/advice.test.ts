@@ -210,6 +210,49 @@ test('the fastest setting with the fewest false positives is recommended', () =>
   ])
 })
 
+/** Only the current settings flap, and a shorter timeout detects sooner. The third cell is the halfway timeout. */
+const LUCKY_RUNS = [
+  [7, 10],
+  [20, 0],
+  [15, 0],
+] as const
+
+test.each([
+  // 7 and 9 times log10(200) seconds are 16.1 s and 20.7 s.
+  ['consul', 18_000, { suspicionMult: 9 }],
+  ['consul', 16_000, { suspicionMult: 8 }],
+  // The halfway timeout is 11.5 s, which is enough.
+  ['consul', 11_000, { suspicionMult: 5 }],
+  ['alertmanager', 24_000, { roundMs: 3000 }],
+  ['redis', 20_000, { nodeTimeoutMs: 21_000 }],
+  ['pekko', 6000, { pauseMs: 7000 }],
+  ['cassandra', 20_000, { threshold: 11 }],
+])('lucky runs do not give %s a timeout below a pause of %i ms', (id, pauseMs, settings) => {
+  const answer = answerFor({ system: SYSTEMS.find((one) => one.id === id), pauseMs }, 10, LUCKY_RUNS)
+  expect(answer).toMatchObject({ verdict: 'fewer', recommended: { settings } })
+  expect(answer.sentence).not.toContain('margin')
+})
+
+test('faster detection is no reason for a timeout below the pause', () => {
+  const cells = [30, 45, 60, 22].map((seconds) => [seconds, 0] as const)
+  // A multiplier of 9 gives 20.7 s.
+  const answerAt = (pauseMs: number) => answerFor({ pauseMs, settings: { suspicionMult: 12 } }, 10, cells)
+  expect(answerAt(20_000).recommended.settings.suspicionMult).toBe(9)
+  expect(answerAt(21_000)).toMatchObject({ verdict: 'no-false-positives', recommended: { cell: 0 } })
+  expect(answerAt(21_000).notes.join()).not.toContain('below the default')
+})
+
+test('a timeout below the pause is kept or recommended only with a warning', () => {
+  // Loki's suspicion lasts at least 20 s among six nodes.
+  const loki = { system: SYSTEMS.find(({ id }) => id === 'loki'), nodes: 6, pauseMs: 25_000 }
+  expect(answerFor(loki, 10, [[29, 0]]).sentence).toBe(
+    'Keep your current settings: they had no false positive in 10 runs. However, the timeout leaves no margin for a pause of 25 s, so such a pause may still cause a flap.',
+  )
+  for (const safe of [{ pauseMs: 20_000 }, { pausesPerDay: 0 }])
+    expect(answerFor({ ...loki, ...safe }, 10, [[29, 0]]).sentence).not.toContain('margin')
+  expect(answerFor(loki, 10, LUCKY_RUNS).sentence).toMatch(/^Set gossip_nodes = 6: .* no margin/)
+})
+
 test('a run that misses the failure is counted, and the others give the detection time', () => {
   const plan = planOf({ nodes: 200 })
   const found = [1, 2].map((missed, cell) => {
