@@ -157,7 +157,8 @@ function textOf(
     ['', ...columns.map(({ change }) => change)],
     ...labels.map((label, row) => [label, ...columns.map(({ figures }) => figures[row]?.join(' ') ?? '')]),
   ]
-  const table = alignColumns(rows)
+  // Without an alternative, the row of changes is empty.
+  const table = alignColumns(rows).filter(Boolean)
   const more = verdict === 'unclear' && moreTrials ? [`For more runs, add --trials ${moreTrials}.`] : []
   const heading = found.length > 0 ? timeout.recognised(name, found.length) : `${name}: default settings.`
   const label = recommended === current ? timeout.unchanged : timeout.configuration

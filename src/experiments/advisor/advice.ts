@@ -55,7 +55,7 @@ export interface Advice {
   readonly question: TimeoutQuestion
   readonly verdict: Verdict
   readonly current: CandidateResult
-  /** The best of the other candidates; null until one has a run. */
+  /** The best of the other candidates; null until one has a run, or if it does the same as `current`. */
   readonly alternative: CandidateResult | null
   /** `alternative` or `current`. */
   readonly recommended: CandidateResult
@@ -82,20 +82,22 @@ export function advise(plan: SweepPlan, found: readonly BlockResult[], registry:
       system === current.system &&
       !changedSettings(system, current.settings, settings).some(({ isUnmeasured }) => isUnmeasured),
   )
-  const { verdict, alternative } = decide(current, alternatives, defaultSettings(current.system, registry))
-  const recommended = alternative && (verdict === 'fewer' || verdict === 'faster') ? alternative : current
+  const { verdict, best } = decide(current, alternatives, defaultSettings(current.system, registry))
+  const recommended = best && (verdict === 'fewer' || verdict === 'faster') ? best : current
+  const alternative = best && (best === recommended || !doesTheSame(best, current)) ? best : null
   const more = Math.min(CONDITION_RANGES.trials.maximum, Math.max(2 * MIN_RUNS, 3 * plan.trials))
   const moreTrials = more > plan.trials ? more : null
   return { question, verdict, current, alternative, recommended, results: [current, ...results], moreTrials }
 }
+
+const timeOf = ({ detectionMs }: CandidateResult): number => detectionMs?.mean ?? Number.MAX_VALUE
 
 /** Picks the best alternative, and says whether the runs show it to be better. */
 function decide(
   current: CandidateResult,
   alternatives: readonly CandidateResult[],
   defaults: Settings,
-): Pick<Advice, 'verdict' | 'alternative'> {
-  const timeOf = ({ detectionMs }: CandidateResult): number => detectionMs?.mean ?? Number.MAX_VALUE
+): { readonly verdict: Verdict; readonly best: CandidateResult | null } {
   const ranked = [...alternatives].sort(
     (a, b) =>
       a.falsePositives.mean - b.falsePositives.mean ||
@@ -108,12 +110,12 @@ function decide(
     .filter(({ detectionMs }) => detectionMs !== null)
   const best = usable[0] ?? ranked[0] ?? null
   const better = usable.find((one) => hasFewerFalsePositives(one, current))
-  if (better) return { verdict: 'fewer', alternative: better }
+  if (better) return { verdict: 'fewer', best: better }
   const hasFewRuns = [current, ...ranked].some(({ dailyByRun }) => dailyByRun.length < MIN_RUNS)
   const isPromising = best !== null && best.falsePositives.mean < current.falsePositives.mean
   if ((hasFewRuns || isPromising) && !(best && isToldApart(best, current)))
-    return { verdict: 'unclear', alternative: best }
-  if (current.falsePositives.mean > 0) return { verdict: 'no-better', alternative: best }
+    return { verdict: 'unclear', best }
+  if (current.falsePositives.mean > 0) return { verdict: 'no-better', best }
   // Minutes of simulated time cannot justify a timeout below the one that the system's authors chose.
   const isConservative = ({ settings }: CandidateResult): boolean =>
     [current.system.timeoutParam ?? '', 'roundMs'].every(
@@ -121,12 +123,23 @@ function decide(
     )
   const quiet = usable.filter((one) => isQuietAndFaster(one, current))
   const faster = quiet.find(isConservative)
-  if (faster) return { verdict: 'faster', alternative: faster }
-  return { verdict: 'no-false-positives', alternative: quiet[0] ?? best }
+  if (faster) return { verdict: 'faster', best: faster }
+  return { verdict: 'no-false-positives', best: quiet[0] ?? best }
 }
 
 /** A smaller gain is not worth a change, however certain it is. */
 const MIN_SPEED_UP = 1.1
+
+/** Whether two candidates are level in everything that the advice weighs. */
+function doesTheSame(one: CandidateResult, other: CandidateResult): boolean {
+  const times = [one, other].map(timeOf)
+  return (
+    roundRate(one.falsePositives.mean) === roundRate(other.falsePositives.mean) &&
+    one.missedRuns === other.missedRuns &&
+    one.lacksMargin === other.lacksMargin &&
+    Math.max(...times) <= Math.min(...times) * MIN_SPEED_UP
+  )
+}
 
 /** Whether a candidate had no false positive, outlasts the pause, and clearly detects a failure sooner than the other. */
 export function isQuietAndFaster(

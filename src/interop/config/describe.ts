@@ -133,7 +133,7 @@ export interface Answer {
   readonly sentence: string
   /** The names of each column's figures. */
   readonly labels: readonly string[]
-  /** The current settings and, once it has a run, the recommended or best other candidate. */
+  /** The current settings and, if there is one, the recommended or best other candidate. */
   readonly columns: readonly {
     readonly heading: string
     readonly change: string

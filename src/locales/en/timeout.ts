@@ -15,7 +15,7 @@ interface Comparison {
   /** The longest pause and the loss that the runs assumed. */
   readonly pauseMs: number
   readonly loss: number
-  /** Null until an alternative has a run. */
+  /** Null if there is no alternative to name. */
   readonly change: string | null
   readonly runs: number
   readonly rateBefore: string
@@ -146,7 +146,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `If ${pauseMs > 0 ? `no process pauses for longer than ${duration(pauseMs)}` : 'no process ever pauses'} and loss stays at ${number(loss)}% or less, set ${change}: detecting a failure takes ${timeAfter} instead of ${timeBefore}, still with no false positive in ${number(runs)} runs.`,
       unclear: ({ change, runs }: Comparison): string =>
         change === null
-          ? 'Keep your current settings for now: no alternative has been measured yet.'
+          ? 'Keep your current settings for now: no alternative has done better so far.'
           : `Keep your current settings for now: ${number(runs)} ${plural(runs, 'run', 'runs')} cannot tell their flap rate from that of ${change}.`,
       'no-false-positives': ({ runs }: Comparison): string =>
         `Keep your current settings: they had no false positive in ${number(runs)} runs.`,

@@ -105,7 +105,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
         `如果${pauseMs > 0 ? `进程暂停不超过 ${duration(pauseMs)}` : '进程从不暂停'}，且丢包率不超过 ${number(loss)}%，建议设置 ${change}：故障检测时间从 ${timeBefore}缩短到 ${timeAfter}，且 ${number(runs)} 次运行中仍无误报。`,
       unclear: ({ change, runs }) =>
         change === null
-          ? '暂时保留当前设置：备选设置尚未测量。'
+          ? '暂时保留当前设置：目前还没有表现更好的备选设置。'
           : `暂时保留当前设置：${number(runs)} 次运行还无法区分它与 ${change} 的抖动频率。`,
       'no-false-positives': ({ runs }) => `保留当前设置：${number(runs)} 次运行中没有误报。`,
       'no-better': ({ rateBefore }) =>

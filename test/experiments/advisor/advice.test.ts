@@ -253,6 +253,25 @@ test('a timeout below the pause is kept or recommended only with a warning', () 
   expect(answerFor(loki, 10, LUCKY_RUNS).sentence).toMatch(/^Set gossip_nodes = 6: .* no margin/)
 })
 
+test.each([
+  [10, 0, 'no-false-positives', 'Keep your current settings: they had no false positive in 10 runs.'],
+  [10, 10, 'no-better', 'but no alternative did better.'],
+  [5, 0, 'unclear', 'Keep your current settings for now: no alternative has done better so far.'],
+])('an alternative that also has, in %i runs, %i flaps is not named', (runs, fatal, verdict, sentence) => {
+  const answerAt = (seconds: number) =>
+    answerFor({ system: SYSTEMS.find(({ id }) => id === 'loki') }, runs, [
+      [50, fatal],
+      [seconds, fatal],
+    ])
+  for (const seconds of [50, 49.8, 51]) {
+    const answer = answerAt(seconds)
+    expect(answer).toMatchObject({ verdict, alternative: null, columns: [{ heading: 'Current' }] })
+    expect(answer.sentence).toContain(sentence)
+    expect(answer.results).toHaveLength(2)
+  }
+  expect(answerAt(60).columns.map(({ heading }) => heading)).toEqual(['Current', 'Best alternative'])
+})
+
 test('a run that misses the failure is counted, and the others give the detection time', () => {
   const plan = planOf({ nodes: 200 })
   const found = [1, 2].map((missed, cell) => {
@@ -290,7 +309,7 @@ test('a change is recommended exactly if the printed intervals do not overlap', 
     for (let before = 0; before <= runs; before++)
       for (let after = 0; after <= runs; after++) {
         const found = [before, after].map((bad, cell) => {
-          const quiet = { noticed: 10_000, falseDeaths: 0, pausedDeaths: 0, bytes: 1 }
+          const quiet = { noticed: 10_000 * (cell + 1), falseDeaths: 0, pausedDeaths: 0, bytes: 1 }
           const outcomes = Array.from({ length: runs }, (_, run) => ({
             ...quiet,
             [cause]: Number(run < bad),
