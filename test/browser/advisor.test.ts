@@ -25,6 +25,24 @@ test('a long configuration is read in a worker, and cannot be measured until the
   await expect(measure).toBeEnabled()
 })
 
+test('values without a known key are read as those of the system that is then chosen', async ({ page }) => {
+  await openPage(page)
+  await showPage(page, 'experiments')
+  await page.getByRole('link', { name: 'Which timeout' }).click()
+  const text = page.getByLabel('Your configuration')
+  const system = page.getByRole('combobox', { name: 'System' })
+  for (const comment of ['', `# ${'x'.repeat(50_000)}\n`]) {
+    await text.fill(`${comment}server:\n  replicas: 3`)
+    await expect(text).toHaveAccessibleDescription(/^This does not look like .* name the system/)
+    await expect(system).toHaveValue('')
+    for (const label of ['Consul LAN', 'Loki / Mimir']) {
+      await system.selectOption({ label })
+      await expect(page.getByText(`${label}: the text sets none of these`)).toBeVisible()
+      await expect(text).toHaveAccessibleDescription(/^The text has no known key/)
+    }
+  }
+})
+
 test('a pasted Consul block leads to a copied recommendation and a comparison', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write'])
   await openPage(page)

@@ -95,7 +95,7 @@ function parsePauses(text: string): number {
 
 async function run(path: string | undefined, options: Options, context: Context): Promise<void> {
   const { system: id, jobs, json, ...conditions } = options
-  const config = path === undefined ? NO_CONFIG : await loadConfig(path, context)
+  const config = path === undefined ? NO_CONFIG : await loadConfig(path, id, context)
   const system = SYSTEMS.find((one) => one.id === id) ?? config.systems[0]?.system
   if (system === undefined)
     throw new CliError('Give a configuration file, or --system to start from its defaults.')
@@ -132,9 +132,9 @@ async function run(path: string | undefined, options: Options, context: Context)
   else context.stdout(`${textOf(advice, answer, found, productName(system, config))}\n`)
 }
 
-async function loadConfig(path: string, context: Context): Promise<Config> {
+async function loadConfig(path: string, systemId: string | undefined, context: Context): Promise<Config> {
   const bytes = unwrap(await readBytes(path, context, false), nameOf(path))
-  const config = readConfig(unwrap(decodeText(bytes), nameOf(path)))
+  const config = readConfig(unwrap(decodeText(bytes), nameOf(path)), systemId)
   if (config.errors.length === 0) return config
   throw new CliError(
     `${nameOf(path)}: ${config.errors.map((one) => describeConfigError(one, messages)).join(' ')}`,

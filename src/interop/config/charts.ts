@@ -4,6 +4,9 @@ import type { Entry } from './entries.ts'
 
 const GRAFANA_VALUE =
   /^((?:[\w-]+\.)*?)(loki|mimir)\.(?:(?:extraMemberlist|memberlist|structured|schema|common)Config|auth_enabled|limits_config|storage)(?:\.|$)/
+/** Minimal values of Loki's chart may set only this key. Other charts have it too, with other values. */
+const DEPLOYMENT_MODE = /(^|\.)deploymentMode$/
+const LOKI_MODE = /^(SingleBinary|SimpleScalable|Distributed)\b/
 /** The user's own template may pass the top-level block on. */
 const PASSES_MEMBERLIST = /\.Values\.memberlist\b(?!\.service)/
 
@@ -39,7 +42,10 @@ export function chartPathOf({ id }: System, entries: readonly Entry[], original:
   switch (id) {
     case 'loki': {
       const chart = grafanaChartIn(entries)
-      if (chart === null) return undefined
+      if (chart === null) {
+        const mode = entries.find(({ path, text }) => DEPLOYMENT_MODE.test(path) && LOKI_MODE.test(text))
+        return mode?.path.replace(DEPLOYMENT_MODE, '$1loki.structuredConfig.memberlist')
+      }
       const structured = `${chart.block}.structuredConfig.memberlist`
       // The other two places work only if the template reads them.
       const hasTemplate = entries.some(({ path }) => path === `${chart.block}.config`)
@@ -57,7 +63,10 @@ export function chartPathOf({ id }: System, entries: readonly Entry[], original:
       return isKind('ValkeyCluster') ? 'spec.config' : undefined
     case 'consul':
     case 'consul-wan':
-      return find(/^(server\.bootstrapExpect|global\.gossipEncryption)$/) && 'server.extraConfig'
+      return (
+        find(/^(server\.(bootstrapExpect|replicas)|global\.(gossipEncryption|datacenter|name))$/) &&
+        'server.extraConfig'
+      )
     default:
       return undefined
   }

@@ -53,7 +53,7 @@ export type ConfigError =
 /** A reason why the running system's values may differ from those that were read. */
 export type ConfigWarning =
   | { readonly code: 'include' | 'syntax' | 'tabs'; readonly line: number }
-  | { readonly code: 'detector' | 'operator' | 'tempo'; readonly line: number }
+  | { readonly code: 'detector' | 'operator' | 'tempo' | 'assumed'; readonly line: number }
   | AtSetting<'overridden' | 'default' | 'ignored' | 'chart'>
   | { readonly code: 'outside'; readonly line: number; readonly wrapper: string }
 
@@ -102,8 +102,8 @@ function isLog(input: string): boolean {
   return lines.filter((line) => LOG_LINE.test(line)).length > unindented.length / 4
 }
 
-/** Detects the system and reads its settings. Never throws. */
-export function readConfig(input: string): Config {
+/** Detects the system and reads its settings. A text that identifies none is read as `chosenId`'s. Never throws. */
+export function readConfig(input: string, chosenId?: string): Config {
   const fail = (error: ConfigError): Config => ({ ...NO_CONFIG, errors: [error] })
   const tooLong = (maximum: number): Config =>
     fail(isLog(input) ? { code: 'log' } : { code: 'too-long', maximum })
@@ -126,13 +126,17 @@ export function readConfig(input: string): Config {
   if (detected.length === 0) detected.push(...SYSTEMS.filter(({ id }) => isMarked(id, code)).slice(0, 1))
   if (detected.every(({ id }) => id === 'cassandra') && (SCYLLA.test(code) || SCYLLA_HEADING.test(input)))
     return fail({ code: 'scylla' })
-  const isRedis = detected.length > 0 ? detected.every(({ id }) => id === 'redis') : REDIS_NAME.test(code)
+  const isUnknown = detected.length === 0
+  const isRedis = isUnknown
+    ? chosenId === 'redis' || REDIS_NAME.test(code)
+    : detected.every(({ id }) => id === 'redis')
   if (isRedis && lacksClusterMode(code, written.length > 0)) return fail({ code: 'sentinel' })
-  if (detected.length === 0)
-    return fail({ code: ALERTMANAGER_FILE.test(code) ? 'alertmanager-file' : 'unknown-system' })
+  if (isUnknown && ALERTMANAGER_FILE.test(code)) return fail({ code: 'alertmanager-file' })
+  if (isUnknown) detected.push(...SYSTEMS.filter(({ id }) => id === chosenId))
+  if (detected.length === 0) return fail({ code: 'unknown-system' })
 
   const errors: ConfigError[] = []
-  const warnings: ConfigWarning[] = []
+  const warnings: ConfigWarning[] = isUnknown ? [{ code: 'assumed', line: 1 }] : []
   const inForce = written.flatMap((one) => withinWrapper(one, wrapper, warnings))
   const source = { code, original, entries: all.length > 0 ? entries : parseOutline(code) }
   const systems = detected.map((system) => {

@@ -75,7 +75,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     errors: {
       tooLong: (maximum: number): string =>
         `The configuration is longer than ${number(maximum)} characters. Give only the part about gossip.`,
-      unknownSystem: 'This does not look like the configuration of a supported system.',
+      unknownSystem:
+        'This does not look like the configuration of a supported system. If it is one, name the system with --system, or under “System” on the page.',
       log: 'This looks like a log, not a configuration. Read it with the command “gossip-playground logs”, or with “Replay a cluster’s logs” in the page’s menu.',
       nomad:
         'This looks like Nomad, whose gossip timing cannot be configured. Its clients do not gossip: their timeout is heartbeat_grace.',
@@ -98,6 +99,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
       foreignPlan: 'This plan names no system, so there is no advice. You can still save its results.',
     },
     warnings: {
+      assumed: (_line: number, _key: string): string =>
+        'The text has no known key, so it is read as the system that you chose. If it holds Helm values, check that the advice goes where your chart takes it, such as structuredConfig, extraConfig or extraArgs.',
       detector: (line: number, _key: string): string =>
         `Line ${line}: this selects a failure detector that is not modelled. The advice is for the default, φ accrual, and may not hold for yours.`,
       include: (line: number, _key: string): string =>

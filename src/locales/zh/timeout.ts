@@ -45,7 +45,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     isDefault: '默认',
     errors: {
       tooLong: (maximum) => `配置超过 ${number(maximum)} 个字符。请只提供与 Gossip 有关的部分。`,
-      unknownSystem: '这不像是受支持系统的配置。',
+      unknownSystem: '这不像是受支持系统的配置。如果确实是，请用 --system 或页面上的“系统”指明是哪个系统。',
       log: '这像是日志，而不是配置。请用 gossip-playground logs 命令，或页面菜单中的“回放集群日志”来读取。',
       nomad:
         '这像是 Nomad 的配置，它的 Gossip 时间参数不可配置。它的客户端不参与 Gossip，其超时由 heartbeat_grace 决定。',
@@ -65,6 +65,8 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       foreignPlan: '该计划没有指明系统，因此无法给出建议。你仍可保存其结果。',
     },
     warnings: {
+      assumed: () =>
+        '文本中没有已知的配置项，因此按你选择的系统读取。如果这是 Helm values，请确认建议的设置写在 chart 会读取的位置，例如 structuredConfig、extraConfig 或 extraArgs。',
       detector: (line) =>
         `第 ${line} 行：此处选用的故障检测器不在模拟范围内。建议针对默认的 φ 累积检测器，未必适用于你的检测器。`,
       include: (line) => `第 ${line} 行：未读取被包含的文件。如果其中有这些设置，请写在此处。`,

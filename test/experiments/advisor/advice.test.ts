@@ -457,3 +457,13 @@ test("the command answers Consul's JSON with JSON", async () => {
   const { stdout } = await cli('advise - --nodes 3 --trials 1 --pause-ms 0 --json', { stdin })
   expect(JSON.parse(JSON.parse(stdout).configuration)).toHaveProperty('gossip_lan.suspicion_mult')
 })
+
+test('the command reads values without a known key as those of --system', async () => {
+  const [line, stdin] = ['advise - --nodes 3 --trials 1 --json', 'server:\n  replicas: 3']
+  expect(await cli(line, { stdin })).toMatchObject({ code: 2, stderr: expect.stringContaining('--system') })
+  const { stdout, stderr } = await cli(`${line} --system consul`, { stdin })
+  const { sentence, configuration } = JSON.parse(stdout)
+  expect(stderr).toMatch(/^note: The text has no known key/)
+  expect(sentence).toContain('the defaults are assumed')
+  expect(JSON.parse(configuration)).toEqual({ gossip_lan: { suspicion_mult: 4 } })
+})

@@ -16,8 +16,8 @@ const CHANGES = {
 }
 
 /** Applies the system's change. */
-function applyChange(input: string) {
-  const config = readConfig(input)
+function applyChange(input: string, chosenId?: string) {
+  const config = readConfig(input, chosenId)
   const [{ system, found }] = config.systems
   const defaults = defaultSettings(system, LOCAL_REGISTRY)
   const current = { ...defaults, ...settingsOf(config, system) }
@@ -27,8 +27,8 @@ function applyChange(input: string) {
 }
 
 /** The blocks, each followed by its list or string. */
-function adviceFor(input: string): string {
-  const { blocks } = applyChange(input)
+function adviceFor(input: string, chosenId?: string): string {
+  const { blocks } = applyChange(input, chosenId)
   return blocks.map(({ text, within }) => (within ? `${text} @${within}` : text)).join(' + ')
 }
 
@@ -121,6 +121,42 @@ test.each([
 ])('%j is answered with %j', (input, expected) => {
   expect(adviceFor(input)).toBe(expected)
   expect(JSON.stringify(readConfig(input))).not.toContain('hunter2')
+})
+
+test.each([
+  [
+    'consul',
+    'global:\n  name: consul\nserver:\n  replicas: 3',
+    '{\n  "gossip_lan": {\n    "suspicion_mult": 9\n  }\n} @server.extraConfig',
+  ],
+  [
+    'loki',
+    'deploymentMode: SingleBinary',
+    'loki:\n  structuredConfig:\n    memberlist:\n      retransmit_factor: 9',
+  ],
+  [
+    'loki',
+    'logs:\n  deploymentMode: SingleBinary',
+    'logs:\n  loki:\n    structuredConfig:\n      memberlist:\n        retransmit_factor: 9',
+  ],
+  // These show no chart.
+  ['loki', 'other:\n  deploymentMode: Serverless', 'memberlist:\n  retransmit_factor: 9'],
+  ['alertmanager', 'replicaCount: 3', '--cluster.probe-interval=9s'],
+  ['cassandra', '', 'phi_convict_threshold: 9'],
+])('if %s is chosen, %j is answered with %j', (id, input, expected) => {
+  expect(readConfig(input).errors).toEqual([{ code: 'unknown-system' }])
+  expect(readConfig(input, id)).toMatchObject({ errors: [], warnings: [{ code: 'assumed' }] })
+  expect(adviceFor(input, id)).toBe(expected)
+})
+
+test.each([
+  ['redis', 'architecture: replication', 'sentinel'],
+  ['alertmanager', 'route:\n  receiver: team', 'alertmanager-file'],
+  ['cassandra', 'developer_mode: true', 'scylla'],
+  ['consul', 'client {\n  enabled = true\n}', 'nomad'],
+  ['consul', '2025-06-03T10:00:00.000Z [INFO] agent: started', 'log'],
+])('choosing %s does not let %j pass', (id, input, code) => {
+  expect(readConfig(input, id).errors).toEqual([{ code }])
 })
 
 const inComponents = (flag) =>

@@ -10,17 +10,17 @@ const TYPING_PAUSE_MS = 300
 
 let reading = new AbortController()
 
-export function pasteConfig(text: string): void {
+export function pasteConfig(text: string, chosenId?: string): void {
   reading.abort()
   if (text.length <= LONG_TEXT) {
-    applyConfig(text, text.trim() === '' ? NO_CONFIG : readConfig(text))
+    applyConfig(text, text.trim() === '' ? NO_CONFIG : readConfig(text, chosenId))
     return
   }
   formState.set({ pasted: { text, config: formState.get().pasted?.config ?? NO_CONFIG, isReading: true } })
   reading = new AbortController()
   const { signal } = reading
   setTimeout(async () => {
-    if (!signal.aborted) applyConfig(text, await readConfigInWorker(text, signal))
+    if (!signal.aborted) applyConfig(text, await readConfigInWorker(text, signal, chosenId))
   }, TYPING_PAUSE_MS)
 }
 

@@ -48,6 +48,8 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
     setRejection(null)
     pasteConfig(text)
   }
+  const needsSystem = config.errors.some(({ code }) => code === 'unknown-system')
+  const isAssumed = config.warnings.some(({ code }) => code === 'assumed')
   const errors = config.errors.map((error) => describeConfigError(error, messages))
   const warnings = new Set(config.warnings.map((warning) => describeConfigWarning(warning, messages)))
   if (probeOutlastsInterval({ ...defaultSettings(question.system, registry), ...question.settings }))
@@ -106,12 +108,15 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
           <label htmlFor={`${id}-system`}>{timeout.system}</label>
           <select
             id={`${id}-system`}
-            value={question.system.id}
+            value={needsSystem ? '' : question.system.id}
             onChange={({ target }) => {
-              const system = SYSTEMS[target.selectedIndex] as System
+              const system = SYSTEMS.find((one) => one.id === target.value) as System
               change({ system, settings: settingsOf(config, system) })
+              if (pasted && (needsSystem || isAssumed)) pasteConfig(pasted.text, system.id)
             }}
           >
+            {/* Without a blank option, the system that is already selected could not be chosen. */}
+            {needsSystem && <option value="" disabled />}
             {SYSTEMS.map((system) => (
               <option key={system.id} value={system.id}>
                 {system.name}

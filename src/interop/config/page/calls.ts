@@ -2,7 +2,7 @@
 import { SYSTEMS } from '../../../experiments/advisor/systems.ts'
 import type { Config } from '../read.ts'
 
-export type ReaderCalls = { read(text: string): string }
+export type ReaderCalls = { read(text: string, chosenId?: string): string }
 
 /** Systems and settings are compared by identity, which a copy would lose. So their index here stands for them. */
 const SHARED: readonly object[] = SYSTEMS.flatMap((system) => [system, ...system.settings])

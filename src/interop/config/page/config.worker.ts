@@ -6,4 +6,4 @@ import { packConfig, type ReaderCalls } from './calls.ts'
 
 declare const self: DedicatedWorkerGlobalScope
 
-serveCalls<ReaderCalls>(self, { read: (text) => packConfig(readConfig(text)) })
+serveCalls<ReaderCalls>(self, { read: (text, chosenId) => packConfig(readConfig(text, chosenId)) })

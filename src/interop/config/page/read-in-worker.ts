@@ -6,10 +6,14 @@ import { type ReaderCalls, unpackConfig } from './calls.ts'
 import configScript from './config.worker.ts?worker&url'
 
 /** Falls back on this thread if the worker throws. Never resolves once `signal` is aborted. */
-export async function readConfigInWorker(text: string, signal: AbortSignal): Promise<Config> {
+export async function readConfigInWorker(
+  text: string,
+  signal: AbortSignal,
+  chosenId?: string,
+): Promise<Config> {
   const { call, dispose } = connectWorker<ReaderCalls>(() => startWorker(configScript, 'configuration'))
   signal.addEventListener('abort', dispose)
-  const packed = await call('read', text)
+  const packed = await call('read', text, chosenId)
   dispose()
-  return packed === null ? readConfig(text) : unpackConfig(packed)
+  return packed === null ? readConfig(text, chosenId) : unpackConfig(packed)
 }
