@@ -1,5 +1,6 @@
 /** The side panel of a simulated run. What is happening now comes first, and the background folds. */
 
+import type { ReactNode } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { useCluster } from '../../model/read.ts'
 import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
@@ -52,6 +53,7 @@ export function RunPanel({ run }: RunProps) {
   const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
   const hasTwoParts = useStore(run.changes, () => differsFromSubject(run))
   const isFollowing = useStore(run.changes, () => subjectOf(run).kind === 'update')
+  const { hasAllPairs } = useCapabilities(run)
   const figures = <Figures run={run} />
   const headedFigures = (
     <>
@@ -71,12 +73,16 @@ export function RunPanel({ run }: RunProps) {
   // A followed update has its own heading, and stays on top. Any other subject joins its chart, under the node's buttons.
   const isUnderNode = hasTwoParts && !isFollowing
   const top = !isUnderNode && figures
-  const now = <Evidence run={run} />
+  const isAboveNode = hasTwoParts && isFollowing
+  // Where the pairs cannot be shown, sentences say what they would.
+  const status = !hasAllPairs && <SampleStatus run={run} />
+  const now = <Evidence run={run}>{!isAboveNode && status}</Evidence>
   return (
     <>
       {hasPrompt && !guided && <Suggestion run={run} />}
       {hasPrompt && guided ? <Guide run={run}>{top}</Guide> : top}
-      {hasTwoParts && isFollowing && <hr />}
+      {isAboveNode && status}
+      {isAboveNode && <hr />}
       <div className="run-panel">
         {isEditing && <PlaylistEditor run={run} />}
         {hasScript && <ScriptPanel key={run.protocol.name} run={run} />}
@@ -131,16 +137,15 @@ function PresentedEvidence({ run }: RunProps) {
 }
 
 /** The step's table and the focus member's chart. The chart comes first while it explains a false positive. */
-function Evidence({ run }: RunProps) {
+function Evidence({ run, children }: RunProps & { readonly children: ReactNode }) {
   useChanges(run)
-  const { hasAllPairs, hasTrace } = useCapabilities(run)
+  const { hasTrace } = useCapabilities(run)
   const isFollowing = followsChosenUpdate(run)
   const isChartFirst = hasTrace && falsePositiveShown(run) !== null
   return (
     <>
       {!isChartFirst && <MergeTable run={run} />}
-      {/* Where the pairs cannot be shown, sentences say what they would. */}
-      {!hasAllPairs && <SampleStatus run={run} />}
+      {children}
       {!isFollowing && <FocusEvidence run={run} />}
       {isChartFirst && <MergeTable run={run} />}
     </>

@@ -20,6 +20,7 @@ import { defaultScenario, type Run } from '../../../src/session/session.ts'
 import { subjectOf } from '../../../src/session/subject.ts'
 import { checkCallable } from '../../../src/sim/core/chosen-calls.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { ReturnButton } from '../../../src/views/caption/return-button.tsx'
 import { RunFigures } from '../../../src/views/compare/run-figures.tsx'
 import { SMALL_REGISTRY } from '../../session/samples/stub-cluster.ts'
@@ -27,6 +28,7 @@ import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { openLocalCluster } from '../../support/local-cluster.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
+import { scenarioOf } from '../../support/play.ts'
 
 const NODES = 5
 /** The line between the panel's two parts. */
@@ -300,6 +302,28 @@ test('after a kill, another selection and Undo, the buttons and the subject each
   expect(panel).not.toContain('n3')
 })
 
+test.each(DECLARATIONS)(
+  'under $name, the selected node’s part has no heading about another',
+  async ({ name }) => {
+    const run = openLocalRun(scenarioOf({ protocol: name, nodes: NODES }))
+    await run.player.step(4)
+    run.viewState.dispatch({ type: 'select', node: 2 })
+    const expectParts = async () => {
+      const parts = (await pageOf(run)).headings.join(' ').split(RULE)
+      const own = parts.find((part) => part.trim().startsWith('n2'))
+      expect(own.match(/\bn[^2\D]/g), parts.join(RULE)).toBeNull()
+    }
+    await expectParts()
+    await run.inject({ kind: 'kill', node: 3 })
+    await run.player.step(1)
+    expect(run.viewState.get().selected).toBe(2)
+    await expectParts()
+    toggleFollow(run, 1)
+    await run.player.step(2)
+    await expectParts()
+  },
+)
+
 test('a node that was selected and deselected while following leaves no heading behind', async () => {
   const run = await open()
   run.viewState.dispatch({ type: 'select', node: 2 })
@@ -449,6 +473,10 @@ test('in a large cluster too, each fault takes over and Undo brings the followed
   await expectTexts('The network is no longer split', 'Wrong about n0 now')
   for (let left = 3; left > 0; left--) await run.undo()
   await expectTexts('n1’s timestamp', 'Nodes that have n1’s')
+  // The sentences about the subject stay in its part, above the selected node's.
+  run.viewState.dispatch({ type: 'select', node: 4 })
+  const parts = markupOf(<RunPanel run={run} />, t).split('<hr')
+  expect(parts.map((part) => part.includes('sample-status'))).toEqual([true, false])
 })
 
 test('the link of a large cluster opens on the member that its author saw', async () => {

@@ -4,6 +4,7 @@ import { useChanges } from '../../../model/use-run.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { subjectOf } from '../../../session/subject.ts'
+import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
 import { falsePositivesAt } from '../../../sim/trace/queries/verdicts.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -23,6 +24,8 @@ export function FocusEvidence({ run }: RunProps) {
   const { kind, member } = subjectOf(run)
   const canChart = kind !== 'update' && ageMeasureOf({ run, frame, t }) !== null
   if (present) return canChart && <AgeChart run={run} node={member} />
+  // The table would seem to be the selected node's: only a failure detector has a part for the subject in its panel.
+  if (selected !== null && selected !== member && !detectsFailures(run.protocol)) return null
 
   // The first screen stays plain: the chart waits until there is something to explain.
   const hasChart =
