@@ -1,7 +1,7 @@
 /** What the controls beside the picture do to a scenario. The results are not validated. */
 
-import { recordKey } from '../../../session/equality.ts'
 import {
+  LATENCY,
   NETWORK,
   paramsForProtocol,
   pickParams,
@@ -10,7 +10,6 @@ import {
 import { scaleUp } from '../../../session/samples/scale-up.ts'
 import type { Run } from '../../../session/session.ts'
 import { carryOverActions } from '../../../sim/core/carry-over.ts'
-import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import type { Params } from '../../../sim/core/parameter.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { type RawScenario, withValue } from '../../../sim/core/scenario-variation.ts'
@@ -49,31 +48,41 @@ export function withProtocol(base: Scenario, protocol: string, run: Run): unknow
   return { ...next, actions: carryOverActions({ ...base, actions }, next, registry).retained }
 }
 
+/** The parameters of each group only make sense together. */
+const GROUPS: readonly (readonly string[])[] = [LATENCY, ['tFailMs', 'tCleanupMs']]
+
 /**
- * Switching back to a protocol returns to the settings that this cluster last ran it with, except for the network and
- * the parameters that the present protocol has too.
+ * Switching back to a protocol returns to the settings that this cluster last ran it with, except for those that the
+ * user has set since. What another protocol brought along, such as its default timeout or SWIM's latency, does not stay.
  */
-function paramsAfterSwitch(base: Scenario, protocol: string, { store, registry }: Run): Params {
+function paramsAfterSwitch(base: Scenario, protocol: string, run: Run): Params {
+  const { store, registry } = run
   const fresh = paramsForProtocol(base, protocol, registry)
-  const earlier = store
-    .get()
-    .branches.map(({ scenario }) => scenario)
-    .findLast(
-      ({ nodes, params, ...other }) =>
-        other.protocol === protocol && nodes === base.nodes && params.roundMs === base.params.roundMs,
-    )
+  const past = [...store.get().branches.map(({ scenario }) => scenario), base].filter(
+    ({ nodes, params }) => nodes === base.nodes && params.roundMs === base.params.roundMs,
+  )
+  const last = past.findLastIndex((scenario) => scenario.protocol === protocol)
+  const earlier = past[last]?.params
   if (earlier === undefined) return fresh
-  const networkOf = (params: Params): string => recordKey(pickParams(params, NETWORK))
-  // What the present protocol forced on the network, such as SWIM's latency, does not come along.
-  const isUnchanged =
-    base.protocol !== CUSTOM_PROTOCOL &&
-    networkOf(paramsForProtocol(earlier, base.protocol, registry)) ===
-      networkOf(paramsForProtocol(base, base.protocol, registry))
-  const shared = sharedParams(base.params, protocol, registry)
-  // The earlier T_cleanup belongs to the earlier T_fail.
-  const hasNewTimeout = 'tFailMs' in shared && shared.tFailMs !== earlier.params.tFailMs
-  const restored = Object.keys(earlier.params)
-    .filter((name) => isUnchanged || !NETWORK.includes(name))
-    .filter((name) => !(hasNewTimeout && name === 'tCleanupMs'))
-  return { ...fresh, ...pickParams(earlier.params, restored), ...shared }
+  const edits = past.flatMap((scenario, at) => (at > last ? editsIn(scenario, past.slice(0, at), run) : []))
+  const carried = [...NETWORK, ...Object.keys(sharedParams(base.params, protocol, registry))]
+  const chosen = edits
+    .filter(
+      ([name, value]) => carried.includes(name) && value === base.params[name] && value !== earlier[name],
+    )
+    .flatMap(([name]) => GROUPS.find((group) => group.includes(name)) ?? name)
+  const restored = Object.keys(earlier).filter((name) => !chosen.includes(name))
+  return { ...fresh, ...pickParams(earlier, restored) }
+}
+
+/** Returns the settings that differ from the protocol's last run or, in its first run, from what a switch gives it. */
+function editsIn({ protocol, nodes, params }: Scenario, past: readonly Scenario[], run: Run) {
+  const afterSwitch = (from: Scenario): Params => {
+    const raw = { protocol, nodes, params: paramsForProtocol(from, protocol, run.registry) }
+    const read = readScenario(raw, run.loadRegistry)
+    return (read.ok ? read.value : from).params
+  }
+  const before =
+    past.findLast((one) => one.protocol === protocol)?.params ?? afterSwitch(past.at(-1) as Scenario)
+  return Object.entries(params).filter(([name, value]) => value !== before[name])
 }

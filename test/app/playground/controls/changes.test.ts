@@ -66,6 +66,39 @@ test('switching back to a protocol returns to its settings', async () => {
   expect(stateOf(run).scenario).toEqual(stateOf(run).branches[0].scenario)
 })
 
+/** Takes the opening run through protocols, and through settings, and returns the parameters that it ends with. */
+async function paramsAfter(...steps) {
+  const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
+  for (const step of steps)
+    await run.rerun((base) =>
+      typeof step === 'string'
+        ? withProtocol(base, step, run)
+        : { ...base, params: { ...base.params, ...step } },
+    )
+  return stateOf(run).scenario.params
+}
+
+test.each(DECLARATIONS.filter(({ name }) => name !== 'timestamps'))(
+  'no way back through $name and another protocol changes a setting',
+  async ({ name }) => {
+    const { params } = defaultScenario(WORKER_REGISTRY, 5)
+    for (const { name: other } of DECLARATIONS)
+      expect(await paramsAfter(name, other, 'timestamps'), other).toEqual(params)
+  },
+)
+
+test('a setting that the user chose on the way comes back with them, and no other', async () => {
+  const { params } = defaultScenario(WORKER_REGISTRY, 5)
+  expect(await paramsAfter('phi', 'ring', { tFailMs: 750 }, 'central', 'timestamps')).toEqual({
+    ...params,
+    tFailMs: 750,
+    tCleanupMs: 1500,
+  })
+  expect(await paramsAfter('swim', 'ring', { seeds: 1 }, 'timestamps')).toEqual({ ...params, seeds: 1 })
+  // The ring starts from its own default, because φ accrual has no timeout to pass on.
+  expect(await paramsAfter('heartbeats', { tFailMs: 3000 }, 'phi', 'ring', 'timestamps')).toEqual(params)
+})
+
 test('switching back keeps the timeout, but not a network that has been changed since', async () => {
   const run = await switchedTo('heartbeats')
   const network = { topology: 'ring', latencyMaxTicks: 6, seeds: 1 }
