@@ -73,6 +73,8 @@ export interface Presenter {
   compared?(frame: Source['frame']): Readonly<Record<string, number>>
   /** Set if a node that leaves tells nobody, so that the others detect it as they would a crash. */
   readonly leavesSilently?: true
+  /** Set if a node's note about a member counts failure reports, which are news even if they change no belief. */
+  readonly countsReports?: true
   /** The protocol to suggest for a comparison. */
   readonly rival: string
   /**

@@ -3,6 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { zh } from '../../../src/locales/zh.ts'
 import { lastToHear } from '../../../src/model/traced/story/notes.ts'
 import type { Run } from '../../../src/session/session.ts'
+import { DEAD } from '../../../src/sim/core/belief.ts'
+import { quorumOf } from '../../../src/sim/protocols/redis/failure-detection.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { entryChangesOf } from '../../../src/sim/trace/queries/entry-changes.ts'
@@ -157,6 +159,27 @@ describe('a bracket', () => {
     expect(bracketsOf(run)).toEqual([])
   })
 })
+
+test.each([5, 7, 12])(
+  'among %i Redis masters, the first FAIL has an arrow for each report',
+  async (nodes) => {
+    const run = openLocalRun(
+      scenarioOf({ protocol: 'redis', nodes, params: { nodeTimeoutMs: 4000 }, actions: [KILL] }),
+    )
+    await drawAt(run, 200)
+    const fail = entryChangesOf(run.trace, 3, { from: 0, to: 20 }).find(({ belief }) => belief === DEAD)
+    await run.player.showStep({ tick: fail.tick, position: fail.position })
+    for (const story of [null, { observer: fail.node }]) {
+      run.viewState.set({ story })
+      const reporters = eventsInView(drawSpaceTime(run))
+        .filter(({ node, arrow }) => node === fail.node && arrow?.topic === 'news' && arrow.from !== 3)
+        .map(({ from }) => from)
+      // The node's own vote completes the majority.
+      expect(reporters.length + 1).toBe(quorumOf(nodes))
+      expect(new Set(reporters).size).toBe(reporters.length)
+    }
+  },
+)
 
 test('a verdict across a partition is marked wrong, as in the other views', async () => {
   const run = await openAt('false-alarm', {

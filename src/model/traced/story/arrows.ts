@@ -1,12 +1,15 @@
 /** Finds the messages that concern one member: those with news of it, its probes, and those lost to or from it. */
 import { type Happening, happeningsOf, type StepSource } from '../../../session/steps/happenings.ts'
+import { stepListener } from '../../../sim/trace/position.ts'
+import { readEvents } from '../../../sim/trace/reader.ts'
 import type { RoundSpan } from '../../../sim/trace/trace.ts'
 import type { Arrow } from '../../history.ts'
+import { presenterFor } from '../../presenters/registry.ts'
 
 /** Keyed by a round's words, which are replaced when the round is computed again. */
 const cache = new WeakMap<Uint32Array, { readonly member: number; readonly arrows: readonly Arrow[] }>()
 
-export function arrowKey({ from, seq }: Arrow): string {
+export function arrowKey({ from, seq }: Pick<Arrow, 'from' | 'seq'>): string {
   return `${from} ${seq}`
 }
 
@@ -26,14 +29,35 @@ function arrowsInRound(source: StepSource, member: number, round: number): reado
   const words = trace.wordsOf(round)
   const known = cache.get(words)
   if (known?.member === member) return known.arrows
+  const reports = presenterFor(source.protocol).countsReports ? reportsAbout(words, member) : null
   const arrows = happeningsOf(source, round).happenings.flatMap((happening) => {
-    const topic = topicOf(source, happening, member)
+    const isReport = happening.kind === 'deliver' && reports?.has(arrowKey(happening))
+    const topic = isReport ? 'news' : topicOf(source, happening, member)
     const arrow = topic && arrowOf(source, happening)
     const probe = happening.part?.probe.target === member ? happening.part.probe : undefined
     return arrow ? { ...arrow, topic, probe } : []
   })
   cache.set(words, { member, arrows })
   return arrows
+}
+
+/** Returns the keys of the messages that changed their receiver's count of failure reports about the member. */
+function reportsAbout(words: Uint32Array, member: number): Set<string> {
+  const keys = new Set<string>()
+  let delivered: string | null = null
+  readEvents(words, {
+    ...stepListener(() => {
+      delivered = null
+    }),
+    about: member,
+    deliver(_tick, from, seq) {
+      delivered = arrowKey({ from, seq })
+    },
+    note() {
+      if (delivered !== null) keys.add(delivered)
+    },
+  })
+  return keys
 }
 
 function topicOf({ protocol }: StepSource, happening: Happening, member: number): Arrow['topic'] {
