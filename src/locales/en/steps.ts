@@ -62,7 +62,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
       nobodyElse: 'Nobody else calls.',
       about: (node: number) => `Choose ${nodeName(node)}’s partner for its next round`,
       pick: (node: number) =>
-        `Whom should ${nodeName(node)} call in its next round? Pick a dashed ring, or use the arrow keys and Enter.`,
+        `Whom should ${nodeName(node)} call in its next round? Pick a dashed square, or use the arrow keys and Enter.`,
       nobody: (node: number) => `${nodeName(node)} has nobody to call, or nothing to pass on.`,
       pending: (
         calls: readonly { readonly node: number; readonly to: number }[],

@@ -26,7 +26,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       button: '联系…',
       cancel: '取消联系',
       about: (node) => `指定 ${nodeName(node)} 下一轮的通信对象`,
-      pick: (node) => `${nodeName(node)} 下一轮联系谁？请选择带虚线圈的节点，也可用方向键和 Enter。`,
+      pick: (node) => `${nodeName(node)} 下一轮联系谁？请选择虚线方框中的节点，也可用方向键和 Enter。`,
       nobody: (node) => `${nodeName(node)} 没有可联系的节点，或没有可传播的内容。`,
       pending: (calls, round, startsNow) =>
         `${startsNow ? '即将开始的' : ''}第 ${number(round)} 轮已指定：${calls.map(({ node, to }) => `${nodeName(node)} 联系 ${nodeName(to)}`).join('，')}。`,

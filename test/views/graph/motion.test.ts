@@ -7,8 +7,9 @@ import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { LIVE, STALE } from '../../../src/sim/core/belief.ts'
 import { readEvents } from '../../../src/sim/trace/reader.ts'
 import { pointOn } from '../../../src/ui/draw/curve.ts'
-import { centreOf, distance, overlaps } from '../../../src/ui/draw/geometry.ts'
+import { centreOf, contains, distance, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { flyingCopies } from '../../../src/views/graph/layers/cards.ts'
+import { choiceShapes } from '../../../src/views/graph/layers/choices.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { messageShapes } from '../../../src/views/graph/layers/messages.ts'
 import { ringsShown } from '../../../src/views/graph/layers/ring.ts'
@@ -376,6 +377,19 @@ test('a message bends round a third node, and is straight where there is none', 
   const middleOf = (a, b) => pointOn(wayBetween(input, a, b), 0.5)
   expect(distance(middleOf(11, 1), input.positions[0])).toBeGreaterThan(2.5 * input.radius)
   expect(middleOf(0, 6).x).toBeCloseTo(input.positions[0].x)
+})
+
+test('a square marks each possible partner, and not the dead node whose ring is dashed too', async () => {
+  const run = await openAt({ nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }, 290)
+  run.player.setCaller(0)
+  const { input } = await drawGraph(run)
+  expect([...ringsShown(input).keys()]).toEqual([5])
+  const squares = choiceShapes(input).filter(
+    (shape) => shape.shape === 'rect' && shape.width === shape.height,
+  )
+  const marked = input.positions.flatMap((at, node) => (squares.some((box) => contains(box, at)) ? node : []))
+  expect(marked).toEqual([1, 2, 3, 4, 6, 7, 8, 9, 10, 11])
+  expect(input.cluster.caption()).toContain('Pick a dashed square')
 })
 
 test('only a node that someone doubts has a ring, and each row names the member', async () => {

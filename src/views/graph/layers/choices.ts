@@ -7,19 +7,20 @@ import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
 
 const DASH = [7, 5]
 const HEAD_PX = 14
-const GAP_PX = 3
 
 export function choiceShapes(input: SceneInput): Shape[] {
   const { pending = [], offered = [] } = input.cluster.choices ?? {}
-  const rings = offered.map((node): Shape => {
+  // Every dashed circle is taken: by the ring of a stale or dead member, and by the outlines.
+  const boxes = offered.map((node): Shape => {
     const { x, y } = positionOf(input, node)
-    const r = RING_REACH * radiusOf(input, node) + GAP_PX
-    return { shape: 'circle', x, y, r, fill: null, ink: 'ink', width: 2, dash: DASH }
+    const reach = RING_REACH * radiusOf(input, node)
+    const box = { x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach }
+    return { shape: 'rect', ...box, fill: null, opacity: 1, ink: 'ink', line: 2, dash: DASH }
   })
-  if (pending.length === 0) return rings
+  if (pending.length === 0) return boxes
   const routes = pending.map(([from, to]) => routeBetween(input, from, to))
   return [
-    ...rings,
+    ...boxes,
     { shape: 'curves', points: coordinatesOf(routes), ink: 'ink', width: 2.5, opacity: 1, dash: DASH },
     arrowheads(routes, HEAD_PX, 'ink'),
   ]
