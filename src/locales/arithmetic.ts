@@ -12,7 +12,7 @@ export function pullSteps([start, first, second]: Shares): string {
 }
 
 export function pushSteps([start, first, second]: Shares): string {
-  const step = (from: number, to: number): string => `${share(from)}·e^−${share(1 - from)} ≈ ${share(to)}`
+  const step = (from: number, to: number): string => `${share(from)}·exp(−${share(1 - from)}) ≈ ${share(to)}`
   return `${step(start, first)}; ${step(first, second)}`
 }
 

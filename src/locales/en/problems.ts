@@ -86,12 +86,12 @@ export const enProblems = {
   },
   endgame: {
     statement: (nodes: number, left: number): string =>
-      `Of ${number(nodes)} nodes, ${number(left)} have not heard an update. Each node contacts one random node a round. If a share p has not heard, a round of pull leaves p², and a round of push leaves p·e^−(1−p). How many nodes do you expect not to have heard, to the nearest node?`,
+      `Of ${number(nodes)} nodes, ${number(left)} have not heard an update. Each node contacts one random node a round. If a share p has not heard, a round of pull leaves p², and a round of push leaves p·exp(−(1−p)), where exp(x) is e to the power x. How many nodes do you expect not to have heard, to the nearest node?`,
     label: (exchange: 'push' | 'pull', rounds: number): string =>
       `With ${exchange}, after ${count(rounds, 'round')}`,
     rules: {
       pull: 'Let p be the share that has not heard. A node stays uninformed if it asks another such node, so p becomes p².',
-      push: 'Let p be the share that has not heard. A node stays uninformed if every push misses it, so p becomes p·e^−(1−p).',
+      push: 'Let p be the share that has not heard. A node stays uninformed if every push misses it, so p becomes p·exp(−(1−p)).',
     },
     swapped: {
       pull: 'That is the result for push. With pull, each uninformed node asks, and most of the nodes that it could ask know.',

@@ -68,11 +68,11 @@ export const zhProblems: ExerciseText = {
   },
   endgame: {
     statement: (nodes, left) =>
-      `${number(nodes)} 个节点中，还有 ${number(left)} 个没有收到某条更新。每个节点每轮随机联系一个节点。若未收到的比例为 p，拉模式一轮后变为 p²，推模式一轮后变为 p·e^−(1−p)。预计还剩多少个节点没有收到？结果取整。`,
+      `${number(nodes)} 个节点中，还有 ${number(left)} 个没有收到某条更新。每个节点每轮随机联系一个节点。若未收到的比例为 p，拉模式一轮后变为 p²，推模式一轮后变为 p·exp(−(1−p))，其中 exp(x) 即 e 的 x 次方。预计还剩多少个节点没有收到？结果取整。`,
     label: (exchange, rounds) => `${exchange === 'push' ? '推' : '拉'}模式，${rounds} 轮之后`,
     rules: {
       pull: '设未收到的比例为 p。只有问到的节点也没收到时，节点才仍未收到，所以 p 变为 p²。',
-      push: '设未收到的比例为 p。只有所有推送都没选中它时，节点才仍未收到，所以 p 变为 p·e^−(1−p)。',
+      push: '设未收到的比例为 p。只有所有推送都没选中它时，节点才仍未收到，所以 p 变为 p·exp(−(1−p))。',
     },
     swapped: {
       pull: '这是推模式的结果。拉模式下，未收到的节点会主动询问，而多数节点已经知道。',

@@ -31,6 +31,11 @@ async function watch(name: ExerciseName, seed: string) {
   return { ...played, demo, end, problem, key: problem.blanks.map(({ answer }) => answer) }
 }
 
+test('no exercise writes a power with a caret', async () => {
+  for (const { toProblem } of await drawWorksheet('1', simulate))
+    expect(JSON.stringify([toProblem('en'), toProblem('zh')])).not.toContain('^')
+})
+
 describe.each(someOf(SEEDS, 1))('seed %s', (seed) => {
   test('the key of the merge is the receiver’s table after the next message', async () => {
     const { trace, demo, key } = await watch('merge', seed)

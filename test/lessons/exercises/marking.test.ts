@@ -158,7 +158,7 @@ test('answers are read as people write them', () => {
 
 test('the solutions show their arithmetic', () => {
   const { why } = endgame.toProblem({ nodes: 10_000, left: 2000 }, en)
-  for (const step of ['0.2² = 0.04', '400 and then 16', '0.2·e^−0.8 ≈ 0.0898658', '899 and then 362'])
+  for (const step of ['0.2² = 0.04', '400 and then 16', '0.2·exp(−0.8) ≈ 0.0898658', '899 and then 362'])
     expect(why).toContain(step)
   expect(probes.toProblem({ lossPercent: 10, helpers: 2 }, en).why).toContain(
     '0.19 × 0.3439 × 0.3439 ≈ 2.25%',
