@@ -5,16 +5,17 @@ import type { Entry } from './entries.ts'
 const GRAFANA_VALUE =
   /^((?:[\w-]+\.)*?)(loki|mimir)\.(?:(?:extraMemberlist|memberlist|structured|schema|common)Config|auth_enabled|limits_config|storage)(?:\.|$)/
 /** Minimal values of Loki's chart may set only this key. Other charts have it too, with other values. */
-const DEPLOYMENT_MODE = /(^|\.)deploymentMode$/
+const DEPLOYMENT_MODE = /^((?:[\w-]+\.)*)deploymentMode$/
 const LOKI_MODE = /^(SingleBinary|SimpleScalable|Distributed)\b/
 /** The user's own template may pass the top-level block on. */
 const PASSES_MEMBERLIST = /\.Values\.memberlist\b(?!\.service)/
 
 /** Recognises the values of Loki's or Mimir's chart. `root` is the prefix that a parent chart or a release adds. */
 function grafanaChartIn(entries: readonly Entry[]) {
-  for (const { path, document, within } of entries) {
-    const [, root = '', name] = GRAFANA_VALUE.exec(path) ?? []
-    if (name === undefined) continue
+  for (const { path, text, document, within } of entries) {
+    const match = GRAFANA_VALUE.exec(path) ?? (LOKI_MODE.test(text) ? DEPLOYMENT_MODE.exec(path) : null)
+    if (match === null) continue
+    const [, root = '', name = 'loki'] = match
     const block = root + name
     const hasReplacement = entries.some((one) => one.path.startsWith(`${block}.memberlistConfig.`))
     return { root, block, hasReplacement, document, within }
@@ -42,10 +43,7 @@ export function chartPathOf({ id }: System, entries: readonly Entry[], original:
   switch (id) {
     case 'loki': {
       const chart = grafanaChartIn(entries)
-      if (chart === null) {
-        const mode = entries.find(({ path, text }) => DEPLOYMENT_MODE.test(path) && LOKI_MODE.test(text))
-        return mode?.path.replace(DEPLOYMENT_MODE, '$1loki.structuredConfig.memberlist')
-      }
+      if (chart === null) return undefined
       const structured = `${chart.block}.structuredConfig.memberlist`
       // The other two places work only if the template reads them.
       const hasTemplate = entries.some(({ path }) => path === `${chart.block}.config`)

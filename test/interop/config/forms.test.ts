@@ -180,3 +180,11 @@ test.each([
 ])('the places to change in %j are %j', (input, sentences) => {
   expect(applyChange(input).placement).toEqual(sentences.map((one) => expect.stringMatching(one)))
 })
+
+test('Loki’s chart ignores a top-level block, also if only its deployment mode shows the chart', () => {
+  const input = 'deploymentMode: SingleBinary\nmemberlist:\n  retransmit_factor: 7'
+  const { systems, warnings } = readConfig(input)
+  expect(warnings).toMatchObject([{ code: 'chart', line: 3 }])
+  expect(systems[0].found).toEqual([])
+  expect(adviceFor(input)).toMatch(/^loki:\n {2}structuredConfig:\n {4}memberlist:/)
+})
