@@ -58,7 +58,7 @@ export function ExperimentProgress({ progress }: Props) {
           {storm ? errors[storm.code](storm.values) : measure.failed}
           {storm?.isPrecaution && (
             <>
-              {` ${spread.storm.risk} `}
+              {` ${spread.storm.risk}`}
               <button type="button" onClick={measurement.resumeUnguarded}>
                 {spread.storm.goOn}
               </button>

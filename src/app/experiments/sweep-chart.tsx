@@ -81,7 +81,9 @@ function outcomeAxis(values: readonly number[], isTime: boolean, { format, measu
       : { domain: [Math.min(...values), Math.max(...values)], log: true, nice: true, format: label }
     return { ...axis, title: measure.logarithmic }
   }
-  return { domain: [0, Math.max(0, ...positive) || 1], nice: true, unit: isTime ? 'ms' : undefined }
+  // Until a run is in, the axis shows one second. The ticks of one millisecond would all read the same.
+  const empty = isTime ? 1000 : 1
+  return { domain: [0, Math.max(0, ...positive) || empty], nice: true, unit: isTime ? 'ms' : undefined }
 }
 
 /** Plots each series' central value and the band that holds 90 % of the runs. Every point opens a run. */
