@@ -1,10 +1,10 @@
-/** Switches the engine's memory guard off, for the shell, which does not import the engine. */
+/** Switches the engine's memory guard, for the shell, which does not import the engine. */
 import { memoryGuard } from '../sim/engine/memory-guard.ts'
 import type { Run } from './session.ts'
 
 /**
- * Lets legacy scripts use all of the tab's memory, until the page is reloaded. If the guard has stopped a move, such
- * as that to a link's position, this returns the rest of it.
+ * Lets legacy scripts use all of the tab's memory. If the guard has stopped a move, such as that to a link's position,
+ * this returns the rest of it.
  */
 export function allowAllMemory(run: Run): Promise<void> | null {
   memoryGuard.isOn = false
@@ -13,4 +13,17 @@ export function allowAllMemory(run: Run): Promise<void> | null {
   run.dismiss()
   const { wantedTick } = error.values
   return typeof wantedTick === 'number' ? run.player.seek(wantedTick) : null
+}
+
+/**
+ * Switches the guard on again when a person changes the scenario. Neither their earlier consent nor an embedding page's
+ * call was about the new one.
+ */
+export function guardChangesByHand(run: Run, isProgramCalling: () => boolean): void {
+  let last = run.store.get().wantedScenario
+  run.store.watch(() => {
+    const { wantedScenario } = run.store.get()
+    if (wantedScenario !== last && !isProgramCalling()) memoryGuard.isOn = true
+    last = wantedScenario
+  })
 }

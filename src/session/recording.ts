@@ -136,7 +136,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
       const chunks = await unlessAborted(engine.advance(until, inBackground), signal)
       if (chunks === null) return
       append(chunks)
-      if (trace.rounds < until && engine.storm) storm = await unlessAborted(engine.storm(), signal)
+      storm = trace.rounds < until && engine.storm ? await unlessAborted(engine.storm(), signal) : null
     }
   }
 

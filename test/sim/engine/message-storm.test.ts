@@ -4,10 +4,12 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { createApi } from '../../../src/app/api/api.ts'
 import { claimForProgram } from '../../../src/app/opening.ts'
 import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-script.ts'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
+import { en } from '../../../src/locales/en.ts'
 import { allowAllMemory } from '../../../src/session/memory-guard.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
@@ -273,6 +275,8 @@ describe('the page’s memory guard', () => {
     expect(run.player.storm).toBeNull()
     expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
     expect(stateOf(run).crashes).toHaveLength(1)
+    memoryGuard.isOn = true
+    expect(run.player.storm, 'the stop that was passed').toBeNull()
   })
 
   test.each([
@@ -296,6 +300,19 @@ describe('the page’s memory guard', () => {
     const run = openGuarded(finite)
     claimForProgram(run)
     await run.player.seek(80)
+    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+  })
+
+  test('returns when a person changes the run of a program, but not when the program does', async () => {
+    const run = openGuarded(finite)
+    const api = createApi(run, () => en)
+    await api.act({ kind: 'kill', node: 4, at: 70 })
+    await run.player.seek(80)
+    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+    await run.load({ ...scenarioWith(finite), seed: 8 })
+    await run.player.seek(80)
+    expect(stateOf(run).error).toMatchObject({ isPrecaution: true })
+    await api.seek(80)
     expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
   })
 
