@@ -31,6 +31,12 @@ const branchOff = async (page: Page) => {
   await call(page, 'step', 3)
 }
 
+/** Keeps the workers from hearing anything more, so that no further round is reached. */
+const muteWorkers = (page: Page) =>
+  page.evaluate(() => {
+    Worker.prototype.postMessage = () => undefined
+  })
+
 /** Reloads the page and waits for its workers. */
 const loadAgain = async (page: Page) => {
   await page.reload()
@@ -73,15 +79,67 @@ test('a crash on the way to a round leads back to the last one that was shown', 
   await branchOff(page)
   const [link, digest] = [await call(page, 'link'), await call(page, 'digest')]
   await expect.poll(() => page.url()).toBe(link)
-  await page.evaluate(() => {
-    // The coordinator hears nothing more, so the round is never reached.
-    Worker.prototype.postMessage = () => undefined
-    void window.playground.step(100)
-  })
+  await muteWorkers(page)
+  await page.evaluate(() => void window.playground.step(100))
   await expect.poll(() => page.url()).not.toBe(link)
   await loadAgain(page)
   await expect(page.locator('.branches-button')).toContainText('2 of 2')
   await expect.poll(() => call(page, 'digest')).toBe(digest)
+})
+
+test('a crash during a rerun leads to the start of the new run', async ({ page }) => {
+  await crashOnReload(page)
+  await openPage(page)
+  await call(page, 'step', 6)
+  await muteWorkers(page)
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('ring')
+  await expect.poll(() => branches(page)).toContain('"ring"')
+  await loadAgain(page)
+  await expect(page.locator('.branches-button')).toContainText('2 of 2')
+  await expect(page.getByRole('combobox', { name: 'Protocol' })).toHaveValue('ring')
+  expect(await call(page, 'state')).toMatchObject({ tick: 0 })
+})
+
+test.describe('after a crash in a cluster that needs much memory', () => {
+  const loadLarge = async (page: Page) => {
+    const link = await call(page, 'link')
+    await expect.poll(() => page.url()).toBe(link)
+    await muteWorkers(page)
+    await page.evaluate(() => void window.playground.load({ nodes: 10_000 }))
+    await expect.poll(() => page.url()).not.toBe(link)
+  }
+
+  test('its link asks before it starts again', async ({ page }) => {
+    await crashOnReload(page)
+    await openPage(page)
+    await loadLarge(page)
+    await page.reload()
+    await expect(page.getByRole('button', { name: 'Open it' })).toBeVisible()
+  })
+
+  test('a small one opens, and the others are its branches', async ({ page }) => {
+    await crashOnReload(page)
+    await openPage(page)
+    await branchOff(page)
+    await loadLarge(page)
+    await loadAgain(page)
+    await expect(page.locator('.branches-button')).toContainText('4 of 4')
+    await expect(page.locator('.graph-node')).toHaveCount(12)
+    expect(JSON.parse(await branches(page)).takes[2]).toMatchObject({ scenario: { nodes: 10_000 } })
+  })
+})
+
+test('a frame leaves the snapshot alone until it is left, because other frames share it', async ({
+  page,
+}) => {
+  const body = '<iframe src="/?embed=1"></iframe>'
+  await page.route('/host', (route) => route.fulfill({ contentType: 'text/html', body }))
+  await page.goto('/host')
+  const [, frame] = page.frames()
+  await call(frame, 'step', 3)
+  const link = await call(frame, 'link')
+  await expect.poll(() => new URL(frame.url()).hash).toBe(new URL(link).hash)
+  expect(await page.evaluate(() => sessionStorage.getItem('gossip-playground-left'))).toBeNull()
 })
 
 test('a reload restores a single branch that is too long for a link', async ({ page }) => {

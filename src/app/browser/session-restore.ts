@@ -1,7 +1,9 @@
 /** Saves the run for a reload or a return to the page, and restores it then. */
 
-import type { Run } from '../../session/session.ts'
-import { serializeRunFile } from '../../session/share/file.ts'
+import { rootBranch } from '../../session/branches.ts'
+import { megabytesToConfirm } from '../../session/samples/limits.ts'
+import { defaultScenario, type Run } from '../../session/session.ts'
+import { type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { openFile } from '../../session/share/saving.ts'
 import { scriptEditor } from '../../views/requests/script-editor.ts'
 import { isUnclaimed } from '../opening.ts'
@@ -63,17 +65,41 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
       former = [...former, address].slice(-MAX_FORMER_URLS)
     },
     saveForCrash() {
-      // A round that has not been reached yet may be the one that crashes the tab.
-      const tick = Math.min(run.wantedTick, run.player.store.get().cursorTick)
-      saveSession(run, former, { tick })
+      // The frames of a tab share one snapshot, which another frame may not have read yet.
+      if (parent !== window) return
+      const place = placeAfterCrash(run)
+      if (place) saveSession(run, former, place)
+      else clearTabSnapshot()
     },
   }
 }
 
-/** Saves all branches, at the current position unless another is given. */
-function saveSession(run: Run, former: readonly string[], position?: { readonly tick: number }): void {
-  const fragment = run.fragment(position)
-  const saved = { ...run.saved(), ...position }
+/** Returns where to reopen after a crash, away from what may have caused it. Null leaves that to the URL. */
+function placeAfterCrash(run: Run): Partial<SavedRun> | null {
+  const { scenario, wantedScenario } = run.store.get()
+  if (megabytesToConfirm(wantedScenario, run.registry, run.device) === null) {
+    const reachedTick = scenario === wantedScenario ? run.player.store.get().cursorTick : 0
+    return { tick: Math.min(run.wantedTick, reachedTick) }
+  }
+  // A link asks before it starts so large a cluster. A snapshot does not, so it opens on a small one.
+  const { branches } = run.saved()
+  if (branches.length === 1 && run.fragment().ok) return null
+  const small = rootBranch(branches.length, defaultScenario(run.registry))
+  const { hide, language, present } = run.viewState.get()
+  return {
+    branches: [...branches, small],
+    branch: small.id,
+    scenario: small.scenario,
+    tick: 0,
+    digest: null,
+    viewState: { hide, language, present },
+  }
+}
+
+/** Saves all branches, at the current place unless another is given. */
+function saveSession(run: Run, former: readonly string[], place: Partial<SavedRun> = {}): void {
+  const fragment = run.fragment(place)
+  const saved = { ...run.saved(), ...place }
   const written = saved.branches.length > 1 || !fragment.ok ? serializeRunFile(saved) : null
   writeTabSnapshot({
     address: location.hash,
