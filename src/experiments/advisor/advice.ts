@@ -38,7 +38,7 @@ export interface CandidateResult extends Candidate {
   readonly watchedMs: number
   /** Sent per node and second. */
   readonly bytes: Estimate
-  /** Whether the timeout leaves no margin for the pause. Runs without a flap may then have been lucky. */
+  /** Whether the timeout is known to be shorter than the pause. Runs without a flap may then have been lucky. */
   readonly lacksMargin: boolean
 }
 
@@ -141,7 +141,7 @@ function doesTheSame(one: CandidateResult, other: CandidateResult): boolean {
   )
 }
 
-/** Whether a candidate had no false positive, outlasts the pause, and clearly detects a failure sooner than the other. */
+/** Whether a candidate had no false positive, lacks no margin, and clearly detects a failure sooner than the other. */
 export function isQuietAndFaster(
   candidate: CandidateResult,
   { detectionMs: other }: CandidateResult,
@@ -211,16 +211,14 @@ function summarise(
     },
     watchedMs: steady.length * steadyMs,
     bytes: estimate(bytes.map((sum) => (Number(sum) * 1000) / steadyMs / nodes)),
-    lacksMargin: pauses > 0 && !outlasts(candidate, pauseMs),
+    lacksMargin: pauses > 0 && fixedTimeoutMs(candidate) < pauseMs,
   }
 }
 
-/** A suspicion's shortest length is known exactly. The other detectors have only the system's estimate. */
-function outlasts({ system, settings, protocol, scenario }: Candidate, pauseMs: number): boolean {
-  const { params, nodes } = scenario
+/** Returns a suspicion's shortest length, or Redis's node timeout. φ accrual has no fixed one, so only its runs can tell. */
+function fixedTimeoutMs({ protocol, scenario: { params, nodes } }: Candidate): number {
   const suspicionMs = protocol.mainParameter?.(params, nodes).suspicionMs
-  if (suspicionMs) return suspicionMs[0] >= pauseMs
-  return (settings[system.timeoutParam ?? ''] ?? 0) >= (system.outlast?.(pauseMs, settings, nodes) ?? 0)
+  return suspicionMs?.[0] ?? Number(params.nodeTimeoutMs ?? Number.POSITIVE_INFINITY)
 }
 
 /** The results of earlier versions say only whether a pause caused any flap. */

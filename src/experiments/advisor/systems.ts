@@ -31,7 +31,7 @@ export interface System {
   readonly settings: readonly Setting[]
   /** The parameter that sets the timeout; null if the system exposes none. */
   readonly timeoutParam: string | null
-  /** Estimates the value of `timeoutParam` that outlasts a pause. */
+  /** A first guess at the value of `timeoutParam` that outlasts a pause. */
   outlast?(pauseMs: number, current: Settings, nodes: number): number
   /** Changes to other settings that are worth a try. */
   variants?(current: Settings): readonly Settings[]

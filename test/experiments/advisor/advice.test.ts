@@ -225,12 +225,20 @@ test.each([
   ['consul', 11_000, { suspicionMult: 5 }],
   ['alertmanager', 24_000, { roundMs: 3000 }],
   ['redis', 20_000, { nodeTimeoutMs: 21_000 }],
-  ['pekko', 6000, { pauseMs: 7000 }],
-  ['cassandra', 20_000, { threshold: 11 }],
 ])('lucky runs do not give %s a timeout below a pause of %i ms', (id, pauseMs, settings) => {
   const answer = answerFor({ system: SYSTEMS.find((one) => one.id === id), pauseMs }, 10, LUCKY_RUNS)
   expect(answer).toMatchObject({ verdict: 'fewer', recommended: { settings } })
   expect(answer.sentence).not.toContain('margin')
+})
+
+test.each([
+  ['akka', 2500, {}],
+  ['akka', 3000, { threshold: 12, minSdMs: 2000 }],
+  ['cassandra', 14_000, {}],
+  ['redis', 15_000, {}],
+])('%s is not said to lack a margin for a pause of %i ms', (id, pauseMs, settings) => {
+  const question = { system: SYSTEMS.find((one) => one.id === id), pauseMs, settings }
+  expect(answerFor(question, 10, [[20, 0]]).sentence).not.toContain('margin')
 })
 
 test('faster detection is no reason for a timeout below the pause', () => {
