@@ -32,6 +32,7 @@ test('values without a known key are read as those of the system that is then ch
   const text = page.getByLabel('Your configuration')
   const system = page.getByRole('combobox', { name: 'System' })
   for (const comment of ['', `# ${'x'.repeat(50_000)}\n`]) {
+    await text.clear()
     await text.fill(`${comment}server:\n  replicas: 3`)
     await expect(text).toHaveAccessibleDescription(/^This does not look like .* name the system/)
     await expect(system).toHaveValue('')
@@ -41,6 +42,12 @@ test('values without a known key are read as those of the system that is then ch
       await expect(text).toHaveAccessibleDescription(/^The text has no known key/)
     }
   }
+  await text.fill('architecture: replication')
+  await expect(system).toHaveValue('loki')
+  await system.selectOption('redis')
+  await expect(text).toHaveAccessibleDescription(/without cluster mode/)
+  await system.selectOption('loki')
+  await expect(text).toHaveAccessibleDescription(/^The text has no known key/)
 })
 
 test('a pasted Consul block leads to a copied recommendation and a comparison', async ({ page, context }) => {

@@ -22,6 +22,8 @@ interface FormState {
 interface PastedConfig {
   readonly text: string
   readonly config: Config
+  /** The system that the user chose for a text that identified none. */
+  readonly chosenId?: string
   /** Whether `config` is still that of the previous text. */
   readonly isReading: boolean
 }

@@ -10,26 +10,32 @@ const TYPING_PAUSE_MS = 300
 
 let reading = new AbortController()
 
-export function pasteConfig(text: string, chosenId?: string): void {
+/** A text that identifies no system is read as `chosenId`'s. That choice stays while the text is edited. */
+export function pasteConfig(text: string, chosenId = formState.get().pasted?.chosenId): void {
   reading.abort()
-  if (text.length <= LONG_TEXT) {
-    applyConfig(text, text.trim() === '' ? NO_CONFIG : readConfig(text, chosenId))
+  if (text.trim() === '') {
+    applyConfig(text, NO_CONFIG)
     return
   }
-  formState.set({ pasted: { text, config: formState.get().pasted?.config ?? NO_CONFIG, isReading: true } })
+  if (text.length <= LONG_TEXT) {
+    applyConfig(text, readConfig(text, chosenId), chosenId)
+    return
+  }
+  const config = formState.get().pasted?.config ?? NO_CONFIG
+  formState.set({ pasted: { text, config, chosenId, isReading: true } })
   reading = new AbortController()
   const { signal } = reading
   setTimeout(async () => {
-    if (!signal.aborted) applyConfig(text, await readConfigInWorker(text, signal, chosenId))
+    if (!signal.aborted) applyConfig(text, await readConfigInWorker(text, signal, chosenId), chosenId)
   }, TYPING_PAUSE_MS)
 }
 
-function applyConfig(text: string, config: Config): void {
+function applyConfig(text: string, config: Config, chosenId?: string): void {
   const question = formState.get().question ?? DEFAULT_QUESTION
   const { system } =
     config.systems.find((one) => one.system === question.system) ?? config.systems[0] ?? question
   formState.set({
-    pasted: { text, config, isReading: false },
+    pasted: { text, config, chosenId, isReading: false },
     question: { ...question, system, settings: settingsOf(config, system) },
   })
 }

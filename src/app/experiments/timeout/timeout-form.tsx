@@ -49,7 +49,6 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
     pasteConfig(text)
   }
   const needsSystem = config.errors.some(({ code }) => code === 'unknown-system')
-  const isAssumed = config.warnings.some(({ code }) => code === 'assumed')
   const errors = config.errors.map((error) => describeConfigError(error, messages))
   const warnings = new Set(config.warnings.map((warning) => describeConfigWarning(warning, messages)))
   if (probeOutlastsInterval({ ...defaultSettings(question.system, registry), ...question.settings }))
@@ -112,7 +111,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
             onChange={({ target }) => {
               const system = SYSTEMS.find((one) => one.id === target.value) as System
               change({ system, settings: settingsOf(config, system) })
-              if (pasted && (needsSystem || isAssumed)) pasteConfig(pasted.text, system.id)
+              if (pasted && (needsSystem || pasted.chosenId)) pasteConfig(pasted.text, system.id)
             }}
           >
             {/* Without a blank option, the system that is already selected could not be chosen. */}
