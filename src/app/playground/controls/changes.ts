@@ -53,12 +53,13 @@ const GROUPS: readonly (readonly string[])[] = [LATENCY, ['tFailMs', 'tCleanupMs
 
 /**
  * Switching back to a protocol returns to the settings that this cluster last ran it with, except for those that the
- * user has set since. What another protocol brought along, such as its default timeout or SWIM's latency, does not stay.
+ * user has set since and the present protocol still has. What another protocol brought along, such as its default
+ * timeout or SWIM's latency, does not stay.
  */
 function paramsAfterSwitch(base: Scenario, protocol: string, run: Run): Params {
-  const { store, registry } = run
+  const { registry } = run
   const fresh = paramsForProtocol(base, protocol, registry)
-  const past = [...store.get().branches.map(({ scenario }) => scenario), base].filter(
+  const past = [...scenariosSoFar(run), base].filter(
     ({ nodes, params }) => nodes === base.nodes && params.roundMs === base.params.roundMs,
   )
   const last = past.findLastIndex((scenario) => scenario.protocol === protocol)
@@ -73,6 +74,15 @@ function paramsAfterSwitch(base: Scenario, protocol: string, run: Run): Params {
     .flatMap(([name]) => GROUPS.find((group) => group.includes(name)) ?? name)
   const restored = Object.keys(earlier).filter((name) => !chosen.includes(name))
   return { ...fresh, ...pickParams(earlier, restored) }
+}
+
+/** Returns the branches' scenarios, without those that the user has undone. */
+function scenariosSoFar({ store }: Run): Scenario[] {
+  const { branches, branch, history } = store.get()
+  const visited = [...history.map((step) => step.branch), branch]
+  // The undo history begins at a reload, so earlier branches are not in it.
+  const first = Math.min(...visited)
+  return branches.filter(({ id }) => id < first || visited.includes(id)).map(({ scenario }) => scenario)
 }
 
 /** Returns the settings that differ from the protocol's last run or, in its first run, from what a switch gives it. */

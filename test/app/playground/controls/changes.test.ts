@@ -99,6 +99,16 @@ test('a setting that the user chose on the way comes back with them, and no othe
   expect(await paramsAfter('heartbeats', { tFailMs: 3000 }, 'phi', 'ring', 'timestamps')).toEqual(params)
 })
 
+test('a setting that was undone does not return with its protocol', async () => {
+  const run = await switchedTo('heartbeats')
+  const { params } = stateOf(run).scenario
+  await run.rerun((base) => ({ ...base, params: { ...base.params, topology: 'line', tFailMs: 750 } }))
+  await run.undo()
+  await run.undo()
+  await run.rerun((base) => withProtocol(base, 'heartbeats', run))
+  expect(stateOf(run).scenario.params).toEqual(params)
+})
+
 test('switching back keeps the timeout, but not a network that has been changed since', async () => {
   const run = await switchedTo('heartbeats')
   const network = { topology: 'ring', latencyMaxTicks: 6, seeds: 1 }
