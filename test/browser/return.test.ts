@@ -59,6 +59,16 @@ test('a reload restores everything, including other branches', async ({ page }) 
   expect(JSON.parse(await branches(page)).takes).toHaveLength(2)
 })
 
+test('the buttons of a branch are on one line', async ({ page }) => {
+  await openPage(page)
+  await branchOff(page)
+  await page.locator('.branches-button').click()
+  const buttons = page.locator('.branch:not(.current) button')
+  await expect(buttons).toHaveCount(2)
+  const [compare, open] = await buttons.evaluateAll((all) => all.map((one) => one.offsetTop))
+  expect(open).toBe(compare)
+})
+
 test('a crash keeps the branches, and a fault from the middle of playback', async ({ page }) => {
   await crashOnReload(page)
   await openPage(page)
