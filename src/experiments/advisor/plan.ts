@@ -104,6 +104,11 @@ function candidatesOf(question: TimeoutQuestion, current: Settings, defaults: Se
     const shorter = needed > now ? [] : [Math.floor((0.75 * now) / step) * step]
     for (const value of [...longer, ...shorter])
       timeouts.push({ [param]: Math.min(maximum, Math.max(minimum, step, Math.ceil(value / step) * step)) })
+    // A suspicion is counted in probe intervals, so longer ones make up for what the multiplier cannot.
+    if (param === 'suspicionMult' && needed > maximum) {
+      const roundMs = Math.ceil((Number(current.roundMs) * needed) / maximum / STEP_MS) * STEP_MS
+      timeouts.push({ roundMs, [param]: Math.ceil((Number(current.roundMs) * needed) / roundMs) })
+    }
   }
   const base = probeFillsInterval(current)
     ? { ...current, probeTimeoutMs: Math.floor(Number(current.roundMs) / 2) }
