@@ -204,13 +204,16 @@ export function describeAdvice(
   const found = config?.systems.find(({ system }) => system === current.system)?.found
   const changed = changedSettings(current.system, current.settings, recommended.settings)
   const isAssumed = found?.length === 0 && Object.keys(question.settings).length === 0
+  const placement = describePlacement(blocks, changed, found ?? [], messages)
+  // Without a text, as after a reload, the block is in Loki's own syntax.
+  const mayMissChart = current.system.id === 'loki' && found === undefined && changed.length > 0
   return {
     sentence: isAssumed ? timeout.assumingDefaults(conclusion) : conclusion,
     labels: figureLabels(advice, messages),
     columns,
     notes,
     configuration: blocks.map(({ text }) => text).join('\n\n'),
-    placement: describePlacement(blocks, changed, found ?? [], messages),
+    placement: mayMissChart ? [...placement, timeout.inLokiChart] : placement,
   }
 }
 
@@ -233,5 +236,7 @@ export function describePlacement(
       ? timeout.repeated(setting.key, lines)
       : timeout.otherRepeated(setting.key, model.setting.key, lines)
   })
-  return [...inside, ...repeated]
+  const isConsulChart =
+    inside.length > 0 && blocks.some(({ within }) => within?.endsWith('server.extraConfig'))
+  return [...inside, ...(isConsulChart ? [timeout.consulClients] : []), ...repeated]
 }

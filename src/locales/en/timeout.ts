@@ -187,7 +187,7 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         'If your cluster flaps all the same, enter longer pauses or more loss, or look for a blocked port.',
       moreTraffic: 'The recommended settings send more traffic, because they probe or gossip more often.',
       fixedTimeout: (system: string): string =>
-        `${system} has a fixed probe interval and suspicion timeout. Its ring’s heartbeat_timeout is not simulated.`,
+        `${system} has a fixed probe interval and suspicion timeout. Its ring is not simulated, so heartbeat_timeout plays no part, and the bytes leave out the ring’s updates.`,
       rounded: (column: string, name: keyof typeof TIMES, entered: number, simulated: number): string =>
         `${column ? `${column}: the` : 'The'} ${TIMES[name]} of ${number(entered)} ms is simulated as ${number(simulated)} ms, the nearest step at this interval.`,
     },
@@ -195,6 +195,9 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
     configuration: 'Configuration',
     within: (keys: string, path: string): string =>
       `Set ${keys} inside ${path}, and keep the rest of its contents. Every node needs the change.`,
+    consulClients: 'Client agents take it in client.extraConfig.',
+    inLokiChart:
+      'The Helm charts ignore a top-level memberlist block. With a chart, put it in structuredConfig.',
     repeated: (key: string, lines: string): string =>
       `${key} is set on lines ${lines}. Change each one that applies to this cluster.`,
     otherRepeated: (key: string, other: string, lines: string): string =>

@@ -140,13 +140,15 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       notReproduced: '如果你的集群仍在抖动，请填入更长的暂停或更高的丢包率，或检查端口是否被阻断。',
       moreTraffic: '推荐设置的探测或 Gossip 更频繁，因此流量更大。',
       fixedTimeout: (system) =>
-        `${system} 的探测间隔和怀疑超时是固定的。其哈希环的 heartbeat_timeout 不在模拟范围内。`,
+        `${system} 的探测间隔和怀疑超时是固定的。其哈希环不在模拟范围内，因此不涉及 heartbeat_timeout，字节数也不含哈希环的更新。`,
       rounded: (column, name, entered, simulated) =>
         `${column && `${column}：`}${number(entered)} 毫秒的${TIMES[name]}按 ${number(simulated)} 毫秒模拟，这是该间隔下最接近的步长。`,
     },
     moreRuns: (runs) => `每个设置再运行 ${number(runs)} 次`,
     configuration: '配置',
     within: (keys, path) => `请在 ${path} 内设置 ${keys}，并保留其余内容。每个节点都需要此修改。`,
+    consulClients: '客户端 agent 的设置写在 client.extraConfig 中。',
+    inLokiChart: 'Helm chart 会忽略顶层的 memberlist 块。如果使用 chart，请把它写在 structuredConfig 中。',
     repeated: (key, lines) => `第 ${lines} 行都设置了 ${key}。凡用于此集群的都要修改。`,
     otherRepeated: (key, other, lines) =>
       `第 ${lines} 行都设置了 ${other}。如果它们配置的是此集群中的不同节点，每个节点都需要新的 ${key}。`,

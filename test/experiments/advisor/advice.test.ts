@@ -241,6 +241,23 @@ test.each([
   expect(answerFor(question, 10, [[20, 0]]).sentence).not.toContain('margin')
 })
 
+test.each([55_000, 60_000, 130_000])(
+  'a pause of %i ms gets a candidate beyond the largest multiplier',
+  (pauseMs) => {
+    const settings = { roundMs: 500, probeTimeoutMs: 200, suspicionMult: 2 }
+    const suspicions = planOf({ nodes: 5, pauseMs, settings }).cells.map(
+      ({ scenario: { params } }) => params.roundMs * params.suspicionMult,
+    )
+    expect(Math.max(...suspicions)).toBeGreaterThanOrEqual(pauseMs)
+  },
+)
+
+test('advice for Loki without its text says where a chart takes the change', () => {
+  const loki = { system: SYSTEMS.find(({ id }) => id === 'loki'), nodes: 6 }
+  expect(answerFor(loki, 10, LUCKY_RUNS).placement).toEqual([en.timeout.inLokiChart])
+  expect(answerFor(loki, 10, [[29, 0]]).placement).toEqual([])
+})
+
 test('faster detection is no reason for a timeout below the pause', () => {
   const cells = [30, 45, 60, 22].map((seconds) => [seconds, 0] as const)
   // A multiplier of 9 gives 20.7 s.

@@ -176,6 +176,7 @@ test.each([
     ],
   ],
   [`config: '{"gossip_lan":{"probe_interval":"2s"}}'`, [/^Set suspicion_mult inside config,/]],
+  ['server:\n  bootstrapExpect: 3', [/inside server.extraConfig,/, /in client.extraConfig/]],
   ['memberlist:\n  gossip_nodes: 5', []],
 ])('the places to change in %j are %j', (input, sentences) => {
   expect(applyChange(input).placement).toEqual(sentences.map((one) => expect.stringMatching(one)))

@@ -122,7 +122,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
               </option>
             ))}
           </select>
-          <CurrentSettings question={question} config={config} registry={registry} />
+          {!needsSystem && <CurrentSettings question={question} config={config} registry={registry} />}
         </div>
       </section>
       {FIELDS.map((name) => (
