@@ -75,6 +75,28 @@ test('a person is asked before a legacy script may fill the memory, and can cont
   expect(await call(page, 'digest')).toBe(simulate(scenario, { rounds: 5 }).digest)
 })
 
+test('in a frame with a host, a person who changes the run is asked too', async ({ page }) => {
+  const link = Buffer.from(JSON.stringify({ scenario: SHARED_STRINGS })).toString('base64url')
+  const body = `<iframe src="/#run=${link}" width="1300" height="700"></iframe>`
+  await page.route('/host', (route) => route.fulfill({ contentType: 'text/html', body }))
+  await page.goto('/host')
+  const frame = page.frameLocator('iframe')
+  await expect(frame.locator('.position b:visible')).toBeVisible()
+  await page.evaluate(() => {
+    addEventListener('message', ({ ports: [port] }) => {
+      port.onmessage = ({ data }) => {
+        if (data.event === 'state') document.title = `${data.state.nodes.length} nodes`
+      }
+    })
+    frames[0].postMessage('PING', '*')
+  })
+  await frame.getByRole('button', { name: 'Split' }).click()
+  await expect(page).toHaveTitle('5 nodes')
+  await frame.getByRole('button', { name: 'Heal' }).click()
+  await frame.getByRole('button', { name: /^Play/ }).click()
+  await expect(frame.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
+})
+
 const FINITE = [
   { ...FLOODS[2], rounds: 10 },
   { name: 'a fan-out of 64 member lists', scenario: fanOut, rounds: 2, digest: '84a942a04aa5b0bb' },

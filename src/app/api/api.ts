@@ -5,7 +5,6 @@ import type { Messages } from '../../locales/index.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import { guardChangesByHand } from '../../session/memory-guard.ts'
 import { NO_ACTION } from '../../session/schedule-commands.ts'
 import type { Run } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
@@ -161,12 +160,6 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
     const method = run.replay ? forIncident(run.replay)[name] : forRun
     return method ? Reflect.apply(method, undefined, args) : unwrap(err('incident-open'))
   }
-  let pendingCalls = 0
-  guardChangesByHand(run, () => pendingCalls > 0)
-  const counted = (call: () => Promise<unknown>): Promise<unknown> => {
-    pendingCalls++
-    return call().finally(() => pendingCalls--)
-  }
   const names = Object.keys(api) as (keyof Playground)[]
   const inOrder = createCallOrder()
   const methodOf =
@@ -174,7 +167,7 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
     (...given: unknown[]) => {
       const args = given.map(snapshot)
       const method = api[name]
-      const send = () => inOrder(name, () => counted(() => dispatch(name, method, args)))
+      const send = () => inOrder(name, () => dispatch(name, method, args))
       if (name === 'load') retryDownloads({ isByUser: false })
       return NEEDS_WORKERS.includes(name) && !run.replay ? requireWorkers(send) : send()
     }

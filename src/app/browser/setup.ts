@@ -1,5 +1,6 @@
 /** Connects the running page to the browser: URL, session restore, printing and embedding. */
 import type { Messages } from '../../locales/index.ts'
+import { guardChangesByHand } from '../../session/memory-guard.ts'
 import type { Run } from '../../session/session.ts'
 import { keepFocusInPage } from '../../ui/focus.ts'
 import { ignoreSwipesOverSliders } from '../../ui/slider-swipes.ts'
@@ -16,12 +17,13 @@ interface BrowserSetup {
   readonly snapshot: TabSnapshot | null
 }
 
-/** Starts focus, touch and print handling, URL sync, session restore and embedding. */
+/** Starts focus, touch and print handling, URL sync, session restore, the memory guard and embedding. */
 export function setUpBrowser(run: Run, { getMessages, snapshot }: BrowserSetup): void {
   keepFocusInPage()
   ignoreSwipesOverSliders()
   setUpPrinting()
   syncUrl(run, setUpSessionRestore(run, snapshot))
   openLinkedRuns(run)
+  guardChangesByHand(run, window)
   listenToHost(run, window.playground, getMessages)
 }

@@ -5,6 +5,7 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Playground } from '../api/api.ts'
+import { playgroundStateOf } from '../api/state.ts'
 import { lastCompleted } from '../lessons/progress.ts'
 import { claimForProgram } from '../opening.ts'
 import { embedHeightFor, requestEmbedHeight } from './height.ts'
@@ -57,9 +58,14 @@ export function listenToHost(run: Run, api: Playground, getMessages: () => Messa
     const isHost = source !== null && source !== window && (source === parent || source === opener)
     if (!isHost || data !== 'PING') return
     // A host may only listen, and never make a call.
-    void claimForProgram(run)
+    const claimed = claimForProgram(run)
+    // A report is no call by the host, so it must not claim the run again.
+    const state = async () => {
+      await claimed
+      return playgroundStateOf(run)
+    }
     // Reading the state copies the whole frame, so a page without a host never does.
-    if (listeners.length === 0) watchRun(run, api, emit)
+    if (listeners.length === 0) watchRun(run, { state }, emit)
     const { port1, port2 } = new MessageChannel()
     const isRetry = timeStamp - lastPingMs < RETRY_WINDOW_MS
     if (isRetry && unusedRetry) spare.add(unusedRetry)

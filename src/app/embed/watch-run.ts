@@ -14,7 +14,7 @@ function toPublicEvent(event: ClusterEvent): object {
 }
 
 /** Emits the run's state after each change, and the events that the cursor has passed. */
-export function watchRun(run: Run, api: Playground, emit: (event: object) => void): void {
+export function watchRun(run: Run, api: Pick<Playground, 'state'>, emit: (event: object) => void): void {
   let isScheduled = false
   let reportedTick = run.player.store.get().cursorTick
   const report = async (): Promise<void> => {

@@ -10,7 +10,7 @@ import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-scrip
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
-import { allowAllMemory } from '../../../src/session/memory-guard.ts'
+import { allowAllMemory, guardChangesByHand } from '../../../src/session/memory-guard.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { workersFor } from '../../../src/sim/core/shards.ts'
@@ -306,9 +306,15 @@ describe('the page’s memory guard', () => {
   test('returns when a person changes the run of a program, but not when the program does', async () => {
     const run = openGuarded(finite)
     const api = createApi(run, () => en)
+    const page = new EventTarget()
+    guardChangesByHand(run, page)
+    page.dispatchEvent(new Event('click'))
     await api.act({ kind: 'kill', node: 4, at: 70 })
+    // A lesson that opens, or a worker that is lost, changes the run without a call.
+    await run.act({ kind: 'kill', node: 3, at: 70 })
     await run.player.seek(80)
     expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+    page.dispatchEvent(new Event('keydown'))
     await run.load({ ...scenarioWith(finite), seed: 8 })
     await run.player.seek(80)
     expect(stateOf(run).error).toMatchObject({ isPrecaution: true })
