@@ -127,6 +127,21 @@ test.describe('after a crash in a cluster that needs much memory', () => {
     await expect(page.getByRole('button', { name: 'Open it' })).toBeVisible()
   })
 
+  test('its link also asks if the crash came during a reload', async ({ page }) => {
+    await openPage(page)
+    await loadLarge(page)
+    await crashOnReload(page)
+    await page.addInitScript(() => {
+      Worker.prototype.postMessage = () => undefined
+    })
+    await page.reload()
+    await page.waitForFunction(
+      () => 'playground' in window && sessionStorage.getItem('gossip-playground-left') === null,
+    )
+    await page.reload()
+    await expect(page.getByRole('button', { name: 'Open it' })).toBeVisible()
+  })
+
   test('a small one opens, and the others are its branches', async ({ page }) => {
     await crashOnReload(page)
     await openPage(page)

@@ -1,6 +1,6 @@
 /** Saves the run for a reload or a return to the page, and restores it then. */
 
-import { rootBranch } from '../../session/branches.ts'
+import { checkBranchLimit, rootBranch } from '../../session/branches.ts'
 import { megabytesToConfirm } from '../../session/samples/limits.ts'
 import { defaultScenario, type Run } from '../../session/session.ts'
 import { type SavedRun, serializeRunFile } from '../../session/share/file.ts'
@@ -67,41 +67,46 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
     saveForCrash() {
       // The frames of a tab share one snapshot, which another frame may not have read yet.
       if (parent !== window) return
-      const place = placeAfterCrash(run)
-      if (place) saveSession(run, former, place)
-      else clearTabSnapshot()
+      const { wantedScenario } = run.store.get()
+      if (megabytesToConfirm(wantedScenario, run.registry, run.device) !== null) saveLargeCluster(run, former)
+      else if (isBack) saveSession(run, former, { tick: reachedTick(run) })
     },
   }
 }
 
-/** Returns where to reopen after a crash, away from what may have caused it. Null leaves that to the URL. */
-function placeAfterCrash(run: Run): Partial<SavedRun> | null {
+/** A round that has not been reached yet may be the one that crashes the tab. */
+function reachedTick(run: Run): number {
   const { scenario, wantedScenario } = run.store.get()
-  if (megabytesToConfirm(wantedScenario, run.registry, run.device) === null) {
-    const reachedTick = scenario === wantedScenario ? run.player.store.get().cursorTick : 0
-    return { tick: Math.min(run.wantedTick, reachedTick) }
-  }
-  // A link asks before it starts so large a cluster. A snapshot does not, so it opens on a small one.
+  return scenario === wantedScenario ? Math.min(run.wantedTick, run.player.store.get().cursorTick) : 0
+}
+
+/**
+ * A link asks before it starts a cluster that needs much memory, but a snapshot does not. So this leaves the run to the
+ * URL, or else saves its branches behind a small cluster.
+ */
+function saveLargeCluster(run: Run, former: readonly string[]): void {
   const { branches } = run.saved()
-  if (branches.length === 1 && run.fragment().ok) return null
+  const needsFile = branches.length > 1 || !run.fragment().ok
   const small = rootBranch(branches.length, defaultScenario(run.registry))
-  const { hide, language, present } = run.viewState.get()
-  return {
+  const { caption, hide, language, present } = run.viewState.get()
+  const place = {
     branches: [...branches, small],
     branch: small.id,
     scenario: small.scenario,
     tick: 0,
     digest: null,
-    viewState: { hide, language, present },
+    viewState: { caption, hide, language, present },
   }
+  const isSaved = needsFile && checkBranchLimit(branches).ok && saveSession(run, former, place)
+  if (!isSaved) clearTabSnapshot()
 }
 
-/** Saves all branches, at the current place unless another is given. */
-function saveSession(run: Run, former: readonly string[], place: Partial<SavedRun> = {}): void {
+/** Saves all branches, at the current place unless another is given. Returns whether their file was stored. */
+function saveSession(run: Run, former: readonly string[], place: Partial<SavedRun> = {}): boolean {
   const fragment = run.fragment(place)
   const saved = { ...run.saved(), ...place }
   const written = saved.branches.length > 1 || !fragment.ok ? serializeRunFile(saved) : null
-  writeTabSnapshot({
+  return writeTabSnapshot({
     address: location.hash,
     former,
     fragment: fragment.ok ? fragment.value : location.hash,

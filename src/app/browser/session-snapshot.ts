@@ -53,9 +53,10 @@ export function clearTabSnapshot(): void {
   writeTabValue(KEY, null)
 }
 
-/** Stores the snapshot, if the browser allows it. */
-export function writeTabSnapshot(snapshot: Omit<TabSnapshot, 'place'>): void {
+/** Stores the snapshot, if the browser allows it. Returns whether that included a file. */
+export function writeTabSnapshot(snapshot: Omit<TabSnapshot, 'place'>): boolean {
   const isStored = writeTabValue(KEY, JSON.stringify({ ...snapshot, place: currentPath() }))
   // If it is too large, retry without the other branches. The URL remains as the fallback.
   if (!isStored && snapshot.file !== null) writeTabSnapshot({ ...snapshot, file: null })
+  return isStored && snapshot.file !== null
 }

@@ -29,12 +29,9 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl, saveForCrash }:
   const write = (): void => {
     if (isUnclaimed(run)) return
     // Until the run is restored, only the URL knows its destination.
-    if (!isRestored()) {
-      schedule()
-      return
-    }
+    if (!isRestored()) schedule()
     // The history entry keeps the run to return to after a lesson.
-    if (route.get().lesson === null) writeUrl()
+    else if (route.get().lesson === null) writeUrl()
     // The snapshot comes second, because it is only valid for the URL that it was saved with.
     saveForCrash()
   }
@@ -47,6 +44,8 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl, saveForCrash }:
   stops.push(run.player.store.watch(() => run.player.store.get().playing || schedule()))
   // A pasted link must stay in the address until it has been opened.
   stops.push(route.watch(() => isSessionEntry() && schedule()))
+  // A large cluster that is being restored may crash the tab before it changes anything.
+  schedule()
   return () => {
     clearTimeout(timer)
     for (const stop of stops) stop()
