@@ -48,6 +48,9 @@ test('values without a known key are read as those of the system that is then ch
   await expect(text).toHaveAccessibleDescription(/without cluster mode/)
   await system.selectOption('loki')
   await expect(text).toHaveAccessibleDescription(/^The text has no known key/)
+  await text.fill('{"gossip_lan":{"probe_interval":"2s"}}')
+  await system.selectOption('redis')
+  await expect(system).toHaveValue('redis')
 })
 
 test('a pasted Consul block leads to a copied recommendation and a comparison', async ({ page, context }) => {

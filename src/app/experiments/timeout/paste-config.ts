@@ -34,8 +34,10 @@ function applyConfig(text: string, config: Config, chosenId?: string): void {
   const question = formState.get().question ?? DEFAULT_QUESTION
   const { system } =
     config.systems.find((one) => one.system === question.system) ?? config.systems[0] ?? question
+  const identifiesSystem =
+    config.systems.length > 0 && !config.warnings.some(({ code }) => code === 'assumed')
   formState.set({
-    pasted: { text, config, chosenId, isReading: false },
+    pasted: { text, config, chosenId: identifiesSystem ? undefined : chosenId, isReading: false },
     question: { ...question, system, settings: settingsOf(config, system) },
   })
 }
