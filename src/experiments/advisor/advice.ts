@@ -38,7 +38,7 @@ export interface CandidateResult extends Candidate {
   readonly watchedMs: number
   /** Sent per node and second. */
   readonly bytes: Estimate
-  /** Whether the timeout is known to be shorter than the pause. Runs without a flap may then have been lucky. */
+  /** Whether the timeout may be shorter than the pause. Runs without a flap may then have been lucky. */
   readonly lacksMargin: boolean
 }
 
@@ -211,14 +211,24 @@ function summarise(
     },
     watchedMs: steady.length * steadyMs,
     bytes: estimate(bytes.map((sum) => (Number(sum) * 1000) / steadyMs / nodes)),
-    lacksMargin: pauses > 0 && fixedTimeoutMs(candidate) < pauseMs,
+    lacksMargin: pauses > 0 && !outlasts(candidate, pauseMs),
   }
 }
 
-/** Returns a suspicion's shortest length, or Redis's node timeout. φ accrual has no fixed one, so only its runs can tell. */
-function fixedTimeoutMs({ protocol, scenario: { params, nodes } }: Candidate): number {
-  const suspicionMs = protocol.mainParameter?.(params, nodes).suspicionMs
-  return suspicionMs?.[0] ?? Number(params.nodeTimeoutMs ?? Number.POSITIVE_INFINITY)
+/** Returns a suspicion's shortest length, or Redis's node timeout. φ accrual has no fixed timeout. */
+export function fixedTimeoutMs({ protocol, scenario: { params, nodes } }: Candidate): number | null {
+  const timeoutMs = protocol.mainParameter?.(params, nodes).suspicionMs?.[0] ?? params.nodeTimeoutMs
+  return timeoutMs === undefined ? null : Number(timeoutMs)
+}
+
+/** Without a fixed timeout this is a cautious guess, which may choose between candidates but must not be stated. */
+function outlasts(candidate: Candidate, pauseMs: number): boolean {
+  const timeoutMs = fixedTimeoutMs(candidate)
+  if (timeoutMs !== null) return timeoutMs >= pauseMs
+  const { system, settings, scenario } = candidate
+  return (
+    (settings[system.timeoutParam ?? ''] ?? 0) >= (system.outlast?.(pauseMs, settings, scenario.nodes) ?? 0)
+  )
 }
 
 /** The results of earlier versions say only whether a pause caused any flap. */

@@ -4,6 +4,7 @@ import {
   type Advice,
   type CandidateResult,
   type Estimate,
+  fixedTimeoutMs,
   isQuietAndFaster,
   roundRate,
 } from '../../experiments/advisor/advice.ts'
@@ -171,7 +172,8 @@ export function describeAdvice(
     pauseMs: question.pausesPerDay > 0 ? question.pauseMs : 0,
     loss: question.loss,
   })
-  const mayBeLuck = recommended.lacksMargin && recommended.paused.mean === 0
+  const mayBeLuck =
+    recommended.lacksMargin && fixedTimeoutMs(recommended) !== null && recommended.paused.mean === 0
   const conclusion = mayBeLuck ? timeout.withoutMargin(measured, question.pauseMs) : measured
   const shown = alternative ? [current, alternative] : [current]
   const columns = shown.map((one) => ({

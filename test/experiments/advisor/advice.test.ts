@@ -225,6 +225,8 @@ test.each([
   ['consul', 11_000, { suspicionMult: 5 }],
   ['alertmanager', 24_000, { roundMs: 3000 }],
   ['redis', 20_000, { nodeTimeoutMs: 21_000 }],
+  ['pekko', 6000, { pauseMs: 7000 }],
+  ['cassandra', 20_000, { threshold: 11 }],
 ])('lucky runs do not give %s a timeout below a pause of %i ms', (id, pauseMs, settings) => {
   const answer = answerFor({ system: SYSTEMS.find((one) => one.id === id), pauseMs }, 10, LUCKY_RUNS)
   expect(answer).toMatchObject({ verdict: 'fewer', recommended: { settings } })
