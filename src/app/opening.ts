@@ -2,7 +2,7 @@
  * The run for an address that names none. A person gets five nodes, whose tables all fit the screen. Programs were
  * written against twelve nodes at tick 0, so one gets that run instead unless the person has used the five.
  */
-import { allowAllMemory } from '../session/memory-guard.ts'
+import { allowForProgram } from '../session/memory-guard.ts'
 import { defaultScenario, type Run } from '../session/session.ts'
 import { route } from './route.ts'
 
@@ -26,10 +26,12 @@ export function isUnclaimed(run: Run): boolean {
   return offered === run && route.get().lesson === null && !run.replay
 }
 
-/** Gives a program the twelve-node run if the opening is unclaimed. Returns what its calls have to wait for. */
-export function claimForProgram(run: Run): Promise<unknown> | null {
-  // A program cannot be asked whether to continue, and release 1.3.0 let it use all the memory.
-  handover = allowAllMemory(run) ?? handover
+/**
+ * Gives a program the twelve-node run if the opening is unclaimed, and the memory that it may need. Returns what its
+ * calls have to wait for.
+ */
+export function claimForProgram(run: Run, { isWatching = false } = {}): Promise<unknown> | null {
+  handover = allowForProgram(run, isWatching) ?? handover
   if (isUnclaimed(run)) handover = run.inWorkers(run.load(defaultScenario(run.registry), { instead: true }))
   offered = null
   return handover

@@ -1,22 +1,48 @@
-/** Switches the engine's memory guard, for the shell, which does not import the engine. */
+/** Decides when the engine's memory guard is on. A person is asked before the tab may crash, but a program is not. */
 import { memoryGuard } from '../sim/engine/memory-guard.ts'
 import type { Run } from './session.ts'
 
-/** Whether a person has used the page since the guard was last switched off. */
-let isInUse = false
+/** What a person has done since they chose to continue, or since a program last moved or changed the run. */
+let personHas: 'done-nothing' | 'used-page' | 'changed-run' = 'done-nothing'
+/** How many callers of `keepGuardOn` still hold it. */
+let holds = 0
 
 /**
  * Lets legacy scripts use all of the tab's memory. If the guard has stopped a move, such as that to a link's position,
  * this returns the rest of it.
  */
 export function allowAllMemory(run: Run): Promise<void> | null {
-  memoryGuard.isOn = false
-  isInUse = false
-  const { error } = run.store.get()
-  if (error === null || !('isPrecaution' in error)) return null
-  run.dismiss()
-  const { wantedTick } = error.values
-  return typeof wantedTick === 'number' ? run.player.seek(wantedTick) : null
+  personHas = 'done-nothing'
+  return switchOff(run)
+}
+
+/**
+ * Does the same for a program, as release 1.3.0 did. One that only watches does not decide for a run that a person has
+ * changed.
+ */
+export function allowForProgram(run: Run, isWatching: boolean): Promise<void> | null {
+  if (holds > 0) return null
+  if (!isWatching) return allowAllMemory(run)
+  return personHas === 'changed-run' ? null : switchOff(run)
+}
+
+/** Keeps programs from switching the guard off while the page has work that it cannot store. Returns the release. */
+export function keepGuardOn(): () => void {
+  memoryGuard.isOn = true
+  holds++
+  return () => holds--
+}
+
+/** Waits for as long as the guard's question is open. Resolves to whether the person chose to continue. */
+export async function waitForConsent(run: Run): Promise<boolean> {
+  if (!isAsking(run)) return false
+  return new Promise((resolve) => {
+    const unwatch = run.store.watch(() => {
+      if (isAsking(run)) return
+      unwatch()
+      resolve(!memoryGuard.isOn)
+    })
+  })
 }
 
 /**
@@ -25,14 +51,29 @@ export function allowAllMemory(run: Run): Promise<void> | null {
  */
 export function guardChangesByHand(run: Run, page: EventTarget): void {
   const noteUse = (): void => {
-    isInUse = true
+    if (personHas === 'done-nothing') personHas = 'used-page'
   }
   for (const type of ['pointerdown', 'click', 'keydown', 'input', 'drop'])
     page.addEventListener(type, noteUse, { capture: true })
   let last = run.store.get().wantedScenario
   run.store.watch(() => {
     const { wantedScenario } = run.store.get()
-    if (wantedScenario !== last && isInUse) memoryGuard.isOn = true
+    if (wantedScenario === last) return
     last = wantedScenario
+    if (personHas === 'used-page') personHas = 'changed-run'
+    if (personHas === 'changed-run' || holds > 0) memoryGuard.isOn = true
   })
+}
+
+function isAsking(run: Run): boolean {
+  const { error } = run.store.get()
+  return error !== null && 'isPrecaution' in error
+}
+
+function switchOff(run: Run): Promise<void> | null {
+  memoryGuard.isOn = false
+  if (!isAsking(run)) return null
+  const wantedTick = run.store.get().error?.values.wantedTick
+  run.dismiss()
+  return typeof wantedTick === 'number' ? run.player.seek(wantedTick) : null
 }

@@ -1,3 +1,4 @@
+import { simulate } from '../../src/index.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const divergence = (page: Page) => page.locator('.compare-divergence')
@@ -23,6 +24,16 @@ test('a script shows two clusters side by side, and each runs as it would alone'
   expect(other).toMatchObject({ tick: 240, digest: digests[1] })
   expect(await call(page, 'twin', null)).toBe(null)
   await expect.poll(() => page.workers().length).toBe(alone)
+})
+
+test('a comparison whose actions change answers with the new run', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'step', 60)
+  for (const node of [3, 4, 5]) {
+    const scenario = { actions: [{ at: 10, kind: 'kill', node }] }
+    const { digest } = simulate(scenario, { rounds: 60 })
+    expect(await call(page, 'twin', scenario)).toMatchObject({ digest, partedAt: 10 })
+  }
 })
 
 test("a run with and without a fault is set up from the fault's form and undone in one step", async ({

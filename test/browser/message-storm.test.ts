@@ -1,4 +1,5 @@
 /** A script whose messages multiply stops the run, and leaves the page usable. */
+import { inProject } from '../../scripts/project.mjs'
 import { simulate } from '../../src/index.ts'
 import { ALWAYS_RELAY } from '../../src/sim/script/listings/always-relay.ts'
 import fanOut from '../published/upgrade/finite-fanout-64.json' with { type: 'json' }
@@ -75,7 +76,7 @@ test('a person is asked before a legacy script may fill the memory, and can cont
   expect(await call(page, 'digest')).toBe(simulate(scenario, { rounds: 5 }).digest)
 })
 
-test('in a frame with a host, a person who changes the run is asked too', async ({ page }) => {
+test('in a frame whose host polls it, a person who changes the run is asked too', async ({ page }) => {
   const link = Buffer.from(JSON.stringify({ scenario: SHARED_STRINGS })).toString('base64url')
   const body = `<iframe src="/#run=${link}" width="1300" height="700"></iframe>`
   await page.route('/host', (route) => route.fulfill({ contentType: 'text/html', body }))
@@ -84,6 +85,8 @@ test('in a frame with a host, a person who changes the run is asked too', async 
   await expect(frame.locator('.position b:visible')).toBeVisible()
   await page.evaluate(() => {
     addEventListener('message', ({ ports: [port] }) => {
+      for (const command of ['state', 'link', 'twin'])
+        setInterval(() => port.postMessage({ id: 1, command }), 200)
       port.onmessage = ({ data }) => {
         if (data.event === 'state') document.title = `${data.state.nodes.length} nodes`
       }
@@ -95,6 +98,31 @@ test('in a frame with a host, a person who changes the run is asked too', async 
   await frame.getByRole('button', { name: 'Heal' }).click()
   await frame.getByRole('button', { name: /^Play/ }).click()
   await expect(frame.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
+})
+
+test('while the page has imported logs, a program’s move waits for the person’s answer', async ({ page }) => {
+  await openPage(page, '/?at=logs')
+  await page
+    .locator('.logs-form input[type=file]')
+    .setInputFiles(inProject('test/interop/captures/serf-outage/web-1.log'))
+  await expect(page.getByRole('region', { name: 'Import summary' })).toBeVisible()
+  await call(page, 'load', SHARED_STRINGS)
+  const step = call(page, 'step', 5)
+  await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click({ timeout: 60_000 })
+  await step
+  expect(await call(page, 'digest')).toBe(simulate(SHARED_STRINGS, { rounds: 5 }).digest)
+})
+
+test('a comparison that a storm keeps from catching up is rejected, until it is replaced', async ({
+  page,
+}) => {
+  const actions = Array.from({ length: 11 }, (_, node) => ({ at: 0, kind: 'kill', node }))
+  const scenario = { nodes: 12, seed: 7, code, actions }
+  await openPage(page)
+  await call(page, 'load', scenario)
+  await call(page, 'step', 20)
+  await expect(call(page, 'twin', { ...scenario, actions: [] })).rejects.toThrow('Messages are multiplying')
+  expect(await call(page, 'twin', scenario)).toMatchObject({ tick: 200, partedAt: null })
 })
 
 const FINITE = [

@@ -5,6 +5,7 @@ import type { Messages } from '../../locales/index.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
 import type { Replay } from '../../session/incident/replay.ts'
+import { waitForConsent } from '../../session/memory-guard.ts'
 import { NO_ACTION } from '../../session/schedule-commands.ts'
 import type { Run } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
@@ -38,6 +39,12 @@ function snapshot(argument: unknown): unknown {
 }
 
 const NEEDS_WORKERS: readonly (keyof Playground)[] = ['load', 'step', 'play', 'seek', 'act', 'edit']
+
+/** Whether a call may have the nodes compute rounds. The others only read, pause or select. */
+function drivesRun(name: keyof Playground, [argument]: readonly unknown[]): boolean {
+  if (name === 'twin') return argument !== undefined && argument !== null
+  return NEEDS_WORKERS.includes(name) || name === 'undo' || name === 'redo'
+}
 
 const lacksWorkers = (): boolean => failedDownloads.get().some(({ kind }) => kind === 'cluster')
 
@@ -77,7 +84,9 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
   const requireArrival = async (move: Promise<void>, tick: number): Promise<void> => {
     await requireCluster(run.inWorkers(move))
     const { storm, end } = run.player
-    if (storm && tick > end) await unwrap({ ok: false, error: storm })
+    if (!storm || tick <= end) return
+    if (await waitForConsent(run)) await requireArrival(run.player.seek(tick), tick)
+    else await unwrap({ ok: false, error: storm })
   }
   /** Uses a valid argument at once, so that calls keep their order even if the caller does not await them. */
   const withValid = async <T, Answer>(
@@ -155,7 +164,7 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
   ): Promise<unknown> => {
     if (READING.includes(name)) readerLoad ??= loadReader()
     // Every later call waits for the same promises, so the calls keep their order.
-    const pending = [claimForProgram(run), readerLoad]
+    const pending = [claimForProgram(run, { isWatching: !drivesRun(name, args) }), readerLoad]
     for (const promise of pending) if (promise) await promise
     const method = run.replay ? forIncident(run.replay)[name] : forRun
     return method ? Reflect.apply(method, undefined, args) : unwrap(err('incident-open'))

@@ -2,10 +2,13 @@
 
 import { readScenarioFile } from '../../formats/reader.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
+import { msPerTick } from '../../session/comparison/comparison.ts'
+import { waitForConsent } from '../../session/memory-guard.ts'
 import type { Run } from '../../session/session.ts'
+import type { MessageStorm } from '../../sim/core/message-storm.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { compareWithScenario } from '../../views/compare/commands.ts'
-import { type ComparisonState, comparisonManagerOf } from '../../views/compare/comparison-manager.ts'
+import { type ComparisonManager, comparisonManagerOf } from '../../views/compare/comparison-manager.ts'
 import { areInSync, currentDivergence } from '../../views/compare/divergence.ts'
 import { plainFrameOf } from './state.ts'
 import type { PlaygroundTwin } from './types.ts'
@@ -24,7 +27,7 @@ export async function setComparison(run: Run, scenario: unknown): Promise<Result
   const manager = comparisonManagerOf(run)
   const release = manager.retain()
   try {
-    return await awaitComparisonRun(run, manager.store.get)
+    return await awaitComparisonRun(run, manager)
   } finally {
     release()
   }
@@ -33,14 +36,20 @@ export async function setComparison(run: Run, scenario: unknown): Promise<Result
 /** Resolves with the comparison run's state once it has caught up with the main run. */
 async function awaitComparisonRun(
   run: Run,
-  now: () => ComparisonState,
+  manager: ComparisonManager,
 ): Promise<Result<PlaygroundTwin | null>> {
   for (;;) {
     await new Promise(requestAnimationFrame)
-    const { comparison, otherRun, error } = now()
+    const { comparison, otherRun, error } = manager.store.get()
     if (comparison === null) return ok(null)
     if (error) return { ok: false, error }
-    if (otherRun === null || !isCaughtUp(run, otherRun)) continue
+    if (otherRun === null || manager.isUpdating) continue
+    const storm = stormBeforeCursor(run, otherRun)
+    if (storm) {
+      const stopped = run.reportError<never>({ ok: false, error: storm })
+      if (!(await waitForConsent(run))) return stopped
+    }
+    if (!isCaughtUp(run, otherRun)) continue
     const partedAt = currentDivergence(run, otherRun)?.tick ?? null
     return ok({
       scenario: otherRun.store.get().scenario,
@@ -49,6 +58,14 @@ async function awaitComparisonRun(
       ...plainFrameOf(otherRun),
     })
   }
+}
+
+/** Returns the message storm that keeps the comparison run from catching up, if there is one. */
+function stormBeforeCursor(run: Run, otherRun: Run): MessageStorm | null {
+  const { storm, end } = otherRun.player
+  const endMs = end * msPerTick(otherRun.store.get().scenario)
+  const previousTickMs = (run.frame.tick - 1) * msPerTick(run.store.get().scenario)
+  return endMs <= previousTickMs ? storm : null
 }
 
 /** Whether both runs are at the same tick, paused or playing. */

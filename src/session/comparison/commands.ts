@@ -100,6 +100,13 @@ export function withComparisonCommands(first: Run, second: Run): Run {
   const showStep = ({ tick }: { readonly tick: number }): Promise<void> => seek(tick + 1)
   const revisit: Run['player']['revisit'] = (target) =>
     first.player.revisit(Math.ceil((typeof target === 'number' ? target : target.tick + 1) * scaleNow()))
-  const player = { ...second.player, showStep, revisit, runToEvent, backToEvent, seek }
+  // A copy would freeze the player's getters.
+  const player = Object.assign(Object.create(second.player), {
+    showStep,
+    revisit,
+    runToEvent,
+    backToEvent,
+    seek,
+  })
   return Object.assign(Object.create(second), { ...commands, undo, redo, player })
 }

@@ -13,7 +13,7 @@ import type { InputError } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { addPainter, requestPaint } from '../../ui/painters.ts'
 
-export interface ComparisonState {
+interface ComparisonState {
   /** Null if nothing is being compared. */
   readonly comparison: Comparison | null
   /** Null if there is no comparison or the comparison run cannot be created. */
@@ -21,8 +21,10 @@ export interface ComparisonState {
   readonly error: InputError | null
 }
 
-interface ComparisonManager {
+export interface ComparisonManager {
   readonly store: Watched<ComparisonState>
+  /** Whether the comparison run is being recomputed for other actions. Until then, it has the old trace. */
+  readonly isUpdating: boolean
   /**
    * Starts managing the comparison run and returns a release function. The comparison run closes with the
    * last release.
@@ -99,6 +101,9 @@ function createManager(run: Run): ComparisonManager {
 
   return {
     store,
+    get isUpdating() {
+      return isUpdating
+    },
     retain() {
       if (refCount++ === 0) {
         removePainter = addPainter(poll)

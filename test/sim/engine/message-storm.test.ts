@@ -10,7 +10,7 @@ import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-scrip
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
-import { allowAllMemory, guardChangesByHand } from '../../../src/session/memory-guard.ts'
+import { allowAllMemory, guardChangesByHand, keepGuardOn } from '../../../src/session/memory-guard.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { workersFor } from '../../../src/sim/core/shards.ts'
@@ -261,8 +261,11 @@ describe('the page’s memory guard', () => {
       stub.end()
       memoryGuard.isOn = true
     })
+    const run = openLocalRun(scenarioWith(text), { startEngine })
+    // This forgets what a person did in the test before.
+    allowAllMemory(run)
     memoryGuard.isOn = true
-    return openLocalRun(scenarioWith(text), { startEngine })
+    return run
   }
 
   test('stops a legacy script, which then continues to the digest that it has on one thread', async () => {
@@ -322,11 +325,79 @@ describe('the page’s memory guard', () => {
     expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
   })
 
+  const WATCHING = [['state'], ['frame'], ['digest'], ['pause'], ['select', 1], ['follow', null]]
+  test.each(WATCHING)('stays on for a person’s run when a program calls %s', async (name, ...args) => {
+    const run = openGuarded(finite)
+    const api = createApi(run, () => en)
+    const page = new EventTarget()
+    guardChangesByHand(run, page)
+    await run.player.seek(10)
+    page.dispatchEvent(new Event('keydown'))
+    await api[name](...args)
+    expect(memoryGuard.isOn, 'before the change').toBe(false)
+    await run.load({ ...scenarioWith(finite), seed: 8 })
+    await api[name](...args)
+    await run.player.seek(80)
+    await api[name](...args)
+    expect(stateOf(run).error).toMatchObject({ isPrecaution: true })
+  })
+
+  const KILL = { kind: 'kill', node: 4, at: 70 }
+  const DRIVING = [
+    ['step'],
+    ['seek', 10],
+    ['play'],
+    ['act', KILL],
+    ['edit', 0, null],
+    ['undo'],
+    ['redo'],
+    ['load', {}],
+  ]
+  test.each(DRIVING)('goes off when a program takes over a person’s run with %s', async (name, ...args) => {
+    const run = openGuarded(finite)
+    const page = new EventTarget()
+    guardChangesByHand(run, page)
+    page.dispatchEvent(new Event('click'))
+    await run.act(KILL)
+    await createApi(run, () => en)[name](...args)
+    expect(memoryGuard.isOn).toBe(false)
+  })
+
+  describe('while the page has work that it cannot store', () => {
+    async function seekUntilAsked() {
+      const run = openGuarded(finite)
+      const api = createApi(run, () => en)
+      guardChangesByHand(run, new EventTarget())
+      await api.step()
+      onTestFinished(keepGuardOn())
+      const seek = api.seek(80)
+      await expect.poll(() => stateOf(run).error, { timeout: 20_000 }).toMatchObject({ isPrecaution: true })
+      return { run, api, seek }
+    }
+
+    test('a program’s move arrives once the person agrees, but only for that scenario', async () => {
+      const { run, api, seek } = await seekUntilAsked()
+      await api.state()
+      expect(stateOf(run).cursorTick).toBeLessThan(80)
+      void allowAllMemory(run)
+      await seek
+      expect(await api.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
+      await api.load({})
+      expect(memoryGuard.isOn).toBe(true)
+    })
+
+    test('it fails with the storm if they decline', async () => {
+      const { run, seek } = await seekUntilAsked()
+      run.dismiss()
+      await expect(seek).rejects.toThrow('Messages are multiplying')
+    })
+  })
+
   test('takes a program to the position of a link that it had stopped', async () => {
     const run = openGuarded(finite)
     await run.player.seek(80)
     expect(stateOf(run).cursorTick).toBeLessThan(80)
-    await claimForProgram(run)
+    await claimForProgram(run, { isWatching: true })
     expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
   })
 
@@ -335,7 +406,7 @@ describe('the page’s memory guard', () => {
       const engine = createWorkerEngine(...options)
       const advance = (round) => {
         const chunks = engine.advance(round)
-        if (round > 1) claimForProgram(run)
+        if (round > 1) claimForProgram(run, { isWatching: true })
         return chunks
       }
       return { ...engine, advance }
