@@ -59,7 +59,7 @@ export function Overlays({ run, open, cut, close }: Props) {
   })
   return (
     <>
-      <StorageNotices />
+      <StorageNotices run={run} />
       <Notices run={run} />
       <Toast run={run} />
       <Dialog heading={dialogs.settings} open={open === 'settings'} className="tall" close={close}>

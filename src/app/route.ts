@@ -4,6 +4,7 @@
  */
 import { isRunFragment, linkKindOf } from '../session/share/link.ts'
 import { createStore, type Watched } from '../session/store.ts'
+import { digestOfText } from '../sim/core/digest.ts'
 
 export const PAGES = ['playground', 'lessons', 'experiments'] as const
 
@@ -32,6 +33,8 @@ interface Entry {
   readonly session: number
   /** The run's fragment, for addresses that do not contain it. */
   readonly run: string
+  /** Missing from the entries of earlier releases. */
+  readonly firstLink?: string
 }
 
 const PLAYGROUND: Route = { page: 'playground', lesson: null, at: null, fragment: '' }
@@ -42,13 +45,22 @@ const store = createStore({ ...PLAYGROUND, navigations: 0 })
 export const route: Watched<Route & { readonly navigations: number }> = store
 
 let session = 0
+let firstLink = ''
 
 /** Reads the route from the address, and follows Back and Forward. */
 export function startRouting(): void {
   session = currentEntry()?.session ?? performance.timeOrigin
-  store.set(readRoute(location))
+  const first = readRoute(location)
+  firstLink =
+    currentEntry()?.firstLink ?? digestOfText(JSON.stringify([location.pathname, first, location.hash]))
+  store.set(first)
   writeEntry(location.href, runFragment())
   addEventListener('popstate', () => arrive(readRoute(location)))
+}
+
+/** Identifies the link with which the page was opened, also after its address has changed and it has reloaded. */
+export function firstLinkDigest(): string {
+  return firstLink
 }
 
 /** Parses an address. An unknown page is the playground. */
@@ -143,7 +155,7 @@ function writeRoute(next: Route, method: HistoryMethod): void {
 
 function writeEntry(url: string, run: string, method: HistoryMethod = 'replaceState'): void {
   try {
-    history[method]({ session, run } satisfies Entry, '', url)
+    history[method]({ session, run, firstLink } satisfies Entry, '', url)
   } catch {
     // Some frames may not change their address, and Safari limits how often. The pages work without it.
   }

@@ -89,6 +89,11 @@ export function readTabValue(key: string): string | null {
   return attempt(() => sessionStorage.getItem(key)) ?? null
 }
 
+/** Lists the keys in sessionStorage that start with `prefix`. */
+export function listTabKeys(prefix: string): string[] {
+  return attempt(() => Object.keys(sessionStorage).filter((key) => key.startsWith(prefix))) ?? []
+}
+
 /** Writes to sessionStorage, or removes the key with null. Returns false if the browser refuses. */
 export function writeTabValue(key: string, value: string | null): boolean {
   return succeeds(() =>

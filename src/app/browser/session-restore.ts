@@ -9,6 +9,7 @@ import { scriptEditor } from '../../views/requests/script-editor.ts'
 import { isUnclaimed } from '../opening.ts'
 import { guideState } from '../playground/guide/guide-state.ts'
 import { route, storeRunFragment } from '../route.ts'
+import { setUpFrameBackup } from './frame-backup.ts'
 import { openPastedLinks } from './pasted-link.ts'
 import { clearTabSnapshot, type TabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
 
@@ -34,6 +35,8 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
   void (snapshot?.file ? openFile(run, snapshot.file, true) : run.opened).finally(() => {
     isBack = true
   })
+  // This comes first, so that the backup makes room for the snapshot when the frame is left.
+  const saveBackup = parent === window ? null : setUpFrameBackup(run)
   let isOpeningAnotherLink = false
   let attemptsToLeave = 0
   openPastedLinks(run, () => {
@@ -65,10 +68,12 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
       former = [...former, address].slice(-MAX_FORMER_URLS)
     },
     saveForCrash() {
-      // The frames of a tab share one snapshot, which another frame may not have read yet.
-      if (parent !== window) return
-      const { wantedScenario } = run.store.get()
-      if (megabytesToConfirm(wantedScenario, run.registry, run.device) !== null) saveLargeCluster(run, former)
+      const { wantedScenario, branches } = run.store.get()
+      const isLarge = megabytesToConfirm(wantedScenario, run.registry, run.device) !== null
+      if (saveBackup) {
+        const place = isLarge && branches.length > 1 ? smallCluster(run) : null
+        saveBackup({ ...run.saved(), tick: reachedTick(run), ...place })
+      } else if (isLarge) saveLargeCluster(run, former)
       else if (isBack) saveSession(run, former, { tick: reachedTick(run) })
     },
   }
@@ -80,16 +85,13 @@ function reachedTick(run: Run): number {
   return scenario === wantedScenario ? Math.min(run.wantedTick, run.player.store.get().cursorTick) : 0
 }
 
-/**
- * A link asks before it starts a cluster that needs much memory, but a snapshot does not. So this leaves the run to the
- * URL, or else saves its branches behind a small cluster.
- */
-function saveLargeCluster(run: Run, former: readonly string[]): void {
+/** An added branch to reopen on, because a large cluster may crash the tab again. Null if there is no room for it. */
+function smallCluster(run: Run): Partial<SavedRun> | null {
   const { branches } = run.saved()
-  const needsFile = branches.length > 1 || !run.fragment().ok
+  if (!checkBranchLimit(branches).ok) return null
   const small = rootBranch(branches.length, defaultScenario(run.registry))
   const { caption, hide, language, present } = run.viewState.get()
-  const place = {
+  return {
     branches: [...branches, small],
     branch: small.id,
     scenario: small.scenario,
@@ -97,8 +99,16 @@ function saveLargeCluster(run: Run, former: readonly string[]): void {
     digest: null,
     viewState: { caption, hide, language, present },
   }
-  const isSaved = needsFile && checkBranchLimit(branches).ok && saveSession(run, former, place)
-  if (!isSaved) clearTabSnapshot()
+}
+
+/**
+ * A link asks before it starts a cluster that needs much memory, but a snapshot does not. So this leaves the run to the
+ * URL, or else saves its branches behind a small cluster.
+ */
+function saveLargeCluster(run: Run, former: readonly string[]): void {
+  const needsFile = run.store.get().branches.length > 1 || !run.fragment().ok
+  const place = needsFile ? smallCluster(run) : null
+  if (!place || !saveSession(run, former, place)) clearTabSnapshot()
 }
 
 /** Saves all branches, at the current place unless another is given. Returns whether their file was stored. */

@@ -1,7 +1,8 @@
-/** The notices about stored work: what the browser refused to save, and what an edit replaced. */
+/** The notices about stored work: what the browser refused to save, what an edit replaced, and what a crash left. */
 import { useEffect, useState } from 'react'
 import { fileOfText } from '../../session/drafts.ts'
 import { discardReplaced, openEditors, replacedTexts } from '../../session/replaced-texts.ts'
+import type { SessionProps } from '../../session/session.ts'
 import {
   readTabValue,
   retryPending,
@@ -14,6 +15,7 @@ import { digestOfText } from '../../sim/core/digest.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useStore } from '../../ui/use-store.ts'
+import { discardBackup, offeredBackups, restoreBackup } from '../browser/frame-backup.ts'
 import { download } from '../playground/share/download.ts'
 import './notices.css'
 
@@ -23,11 +25,12 @@ const DISMISSED_KEY = 'gossip-playground-dismissed-replacement'
 const downloaded = new Set<string>()
 
 /** These notices can last for the whole visit, so they get a row of the page and cover nothing. */
-export function StorageNotices() {
+export function StorageNotices({ run }: SessionProps) {
   return (
     <div className="storage-notices">
       <UnsavedNotice />
       <ReplacedNotice />
+      <BackupNotice run={run} />
     </div>
   )
 }
@@ -74,6 +77,20 @@ function ReplacedNotice() {
       </button>
       <button type="button" className="quiet" onClick={hide}>
         {dismiss}
+      </button>
+    </Notice>
+  )
+}
+
+/** Offers the run that an embedded page had before it crashed. */
+function BackupNotice({ run }: SessionProps) {
+  const { storage } = useMessages().codeView
+  const backup = useStore(offeredBackups, ({ backups }) => backups[0])
+  if (!backup) return null
+  return (
+    <Notice text={storage.backup} label={storage.restoreBackup} act={() => void restoreBackup(run, backup)}>
+      <button type="button" className="quiet" onClick={() => discardBackup(backup.key)}>
+        {storage.discard}
       </button>
     </Notice>
   )

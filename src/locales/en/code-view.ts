@@ -62,6 +62,8 @@ export const enCodeView = ({ number }: Format) => ({
     download: 'Download it',
     discard: 'Discard it',
     restore: 'Restore the replaced version',
+    backup: 'Your earlier run is still saved.',
+    restoreBackup: 'Restore it',
   },
   find: 'Find',
   /** CodeMirror's labels and announcements, by its own phrase. `$` stands for a number. */

@@ -58,6 +58,8 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
     download: '下载',
     discard: '丢弃',
     restore: '恢复被覆盖的版本',
+    backup: '你之前的运行已保留。',
+    restoreBackup: '恢复',
   },
   find: '查找',
   editorPhrases: {
