@@ -13,7 +13,7 @@ import { ignoreSecondClick } from '../../ui/slips.ts'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { lazy } from '../../views/lazy.tsx'
-import { waitForRestore } from '../lessons/student-run.ts'
+import { waitForLessonToClose } from '../lessons/student-run.ts'
 import { ControlBar } from '../playground/controls/control-bar.tsx'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { startOver } from '../playground/start-over.ts'
@@ -82,11 +82,8 @@ function StartOver({ run }: SessionProps) {
     const wasInLesson = route.get().lesson !== null
     // This also closes the playlist editor, which takes the guide's place.
     navigate({})
-    if (wasInLesson) {
-      // A lesson restores the user's run as it closes, which is the run that Undo should return to.
-      await new Promise((resolve) => setTimeout(resolve))
-      await waitForRestore(run)
-    }
+    // Undo should return to the user's run, not to the lesson's.
+    if (wasInLesson) await waitForLessonToClose(run)
     startOver(run)
   }
   return (

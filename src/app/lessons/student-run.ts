@@ -45,6 +45,12 @@ export async function waitForRestore(run: Session): Promise<void> {
   await pendingRestores.get(run)?.catch(() => undefined)
 }
 
+/** Await this after navigating away from a lesson, which restores the student's run once React has removed its panel. */
+export async function waitForLessonToClose(run: Session): Promise<void> {
+  await new Promise((resolve) => setTimeout(resolve))
+  await waitForRestore(run)
+}
+
 /**
  * Saves the current run under a temporary branch name, and returns a function that restores it once `after`
  * has resolved. That function discards the lesson's branches, which can be recreated, unless the student has added branches too.

@@ -1,7 +1,7 @@
 /** Brings an incident on screen, from whichever page is showing. */
 import type { Session } from '../../../session/session.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { waitForRestore } from '../../lessons/student-run.ts'
+import { waitForLessonToClose } from '../../lessons/student-run.ts'
 import { leaveHypothesis } from '../../notices/simulated-finding.ts'
 import { navigate, route } from '../../route.ts'
 
@@ -9,9 +9,8 @@ export async function showIncident(run: Session, incident: Incident): Promise<vo
   const { page, lesson } = route.get()
   if (page !== 'playground' || lesson !== null) {
     navigate({})
-    // A lesson restores the user's run once React has removed its panel, and that would close the incident.
-    await new Promise((resolve) => setTimeout(resolve))
-    await waitForRestore(run)
+    // Restoring the user's run would close the incident.
+    await waitForLessonToClose(run)
   }
   await leaveHypothesis(run)
   await run.openIncident(incident)

@@ -7,7 +7,7 @@ import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { savedOrStarterScript } from '../../../views/code/editor/custom-script.ts'
 import { openedScript, openScriptEditor, scriptEditor } from '../../../views/requests/script-editor.ts'
-import { waitForRestore } from '../../lessons/student-run.ts'
+import { waitForLessonToClose } from '../../lessons/student-run.ts'
 import { LAB, navigate, route, showsOwnRun, updateRoute } from '../../route.ts'
 import { closeGuide } from '../guide/guide-state.ts'
 
@@ -36,9 +36,7 @@ export async function openInEditor(run: Session, text: string): Promise<void> {
 
 /** Returns whether the lab has opened. Undo returns to the run before it. */
 async function openLab(run: Session): Promise<boolean> {
-  // A lesson restores the user's run as it closes.
-  await new Promise((resolve) => setTimeout(resolve))
-  await waitForRestore(run)
+  await waitForLessonToClose(run)
   if (run.simulation?.protocol.name !== CUSTOM_PROTOCOL) {
     const scenario = { protocol: CUSTOM_PROTOCOL, nodes: NODES, code: savedOrStarterScript() }
     if (!(await run.load(scenario, { isUndoable: true, viewState: { twin: null } })).ok) return false
