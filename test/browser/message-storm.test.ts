@@ -110,7 +110,15 @@ test('while the page has imported logs, a programâ€™s move waits for the personâ
   const step = call(page, 'step', 5)
   await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click({ timeout: 60_000 })
   await step
-  expect(await call(page, 'digest')).toBe(simulate(SHARED_STRINGS, { rounds: 5 }).digest)
+  const { digest } = simulate(SHARED_STRINGS, { rounds: 5 })
+  expect(await call(page, 'digest')).toBe(digest)
+
+  const actions = [0, 1, 2, 3].map((node) => ({ at: 0, kind: 'kill', node }))
+  await call(page, 'load', { ...SHARED_STRINGS, actions })
+  await call(page, 'step', 5)
+  const twin = call(page, 'twin', SHARED_STRINGS)
+  await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click({ timeout: 60_000 })
+  expect(await twin).toMatchObject({ tick: 50, digest })
 })
 
 test('a comparison that a storm keeps from catching up is rejected, until it is replaced', async ({
@@ -123,6 +131,7 @@ test('a comparison that a storm keeps from catching up is rejected, until it is 
   await call(page, 'step', 20)
   await expect(call(page, 'twin', { ...scenario, actions: [] })).rejects.toThrow('Messages are multiplying')
   expect(await call(page, 'twin', scenario)).toMatchObject({ tick: 200, partedAt: null })
+  await expect(noticeOf(page), 'the main run never stopped').toBeHidden()
 })
 
 const FINITE = [

@@ -45,10 +45,7 @@ async function awaitComparisonRun(
     if (error) return { ok: false, error }
     if (otherRun === null || manager.isUpdating) continue
     const storm = stormBeforeCursor(run, otherRun)
-    if (storm) {
-      const stopped = run.reportError<never>({ ok: false, error: storm })
-      if (!(await waitForConsent(run))) return stopped
-    }
+    if (storm && !(await askToContinue(run, storm))) return { ok: false, error: storm }
     if (!isCaughtUp(run, otherRun)) continue
     const partedAt = currentDivergence(run, otherRun)?.tick ?? null
     return ok({
@@ -66,6 +63,15 @@ function stormBeforeCursor(run: Run, otherRun: Run): MessageStorm | null {
   const endMs = end * msPerTick(otherRun.store.get().scenario)
   const previousTickMs = (run.frame.tick - 1) * msPerTick(run.store.get().scenario)
   return endMs <= previousTickMs ? storm : null
+}
+
+/** Shows the memory guard's question, if the storm is only a precaution. Resolves to whether the person agreed. */
+async function askToContinue(run: Run, storm: MessageStorm): Promise<boolean> {
+  if (!storm.isPrecaution) return false
+  // Continuing must leave the main run where it is.
+  const values = { ...storm.values, wantedTick: run.wantedTick }
+  run.reportError({ ok: false, error: { ...storm, values } })
+  return waitForConsent(run)
 }
 
 /** Whether both runs are at the same tick, paused or playing. */
