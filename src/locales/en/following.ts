@@ -22,6 +22,8 @@ export const enFollowing = ({ number, plural, list }: Format) => {
     originDown: (update: string, origin: number): string =>
       `No node has ${update}, and ${nodeName(origin)} is down.`,
     awaited: (update: string): string => `Following ${update}. No node has it yet.`,
+    awaitedRefutation: (update: string, origin: number): string =>
+      `Following ${update}. It comes when ${nodeName(origin)} refutes a suspicion.`,
     nobody: (update: string): string => `No node has ${update}.`,
     got: (nodes: readonly number[], update: string): string => `${list(nodes.map(nodeName))} got ${update}.`,
     manyGot: (count: number, update: string): string => `${number(count)} more nodes got ${update}.`,
@@ -43,7 +45,7 @@ export const enFollowing = ({ number, plural, list }: Format) => {
     labels: {
       after: (count: number): readonly string[] => ['after', rounds(count)],
       wrote: (stamp: string): readonly string[] => ['wrote', stamp],
-      willWrite: ['will', 'write it'] as readonly string[],
+      writes: ['writes', 'it'] as readonly string[],
       started: 'started it',
       source: (node: number): string => `source ${nodeName(node)}`,
       reply: 'reply',

@@ -21,6 +21,8 @@ export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> 
 
   originDown: (update, origin) => `没有节点持有${spaced(update)}，且 ${nodeName(origin)} 已宕机。`,
   awaited: (update) => `正在跟踪${spaced(update)}，还没有节点收到。`,
+  awaitedRefutation: (update, origin) =>
+    `正在跟踪${spaced(update)}。${nodeName(origin)} 反驳怀疑时会增大它。`,
   nobody: (update) => `没有节点持有${spaced(update)}。`,
   got: (nodes, update) => `${nodes.map(nodeName).join('、')} 收到了${spaced(update)}。`,
   manyGot: (count, update) => `又有 ${number(count)} 个节点收到了${spaced(update)}。`,
@@ -39,7 +41,7 @@ export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> 
   labels: {
     after: (count) => [`${number(count)} 轮后`],
     wrote: (stamp) => ['写下', stamp],
-    willWrite: ['即将写下'],
+    writes: ['由它写下'],
     started: '源头',
     source: (node) => `源头 ${nodeName(node)}`,
     reply: '应答',

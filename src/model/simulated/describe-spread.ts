@@ -27,7 +27,10 @@ export function describeSpread(run: Run, spread: Spread, t: Messages): string {
   const holders = idsUpTo(frame.nodes).filter(spread.has)
   if (holders.length === 0) {
     if (spread.stamp !== null && frame.tick > 0) return following.nobody(name)
-    return frame.up[spread.origin] === 1 ? following.awaited(name) : following.originDown(name, spread.origin)
+    if (frame.up[spread.origin] !== 1) return following.originDown(name, spread.origin)
+    // In a healthy cluster, the next incarnation number never comes.
+    const needsSuspicion = run.protocol.name === 'swim' && spread.stamp === null
+    return needsSuspicion ? following.awaitedRefutation(name, spread.origin) : following.awaited(name)
   }
 
   const update = spread.isRumour ? name : following.orNewer(name)

@@ -106,7 +106,7 @@ test('a step explains a node that gets the update and passes it on in one round'
 test('an update that never comes leaves the ordinary steps', async () => {
   const run = await following({ protocol: 'swim', nodes: 4 })
   expect(readTracedCluster(run, en).caption()).toBe(
-    'Following n2’s next incarnation number. No node has it yet.',
+    'Following n2’s next incarnation number. It comes when n2 refutes a suspicion.',
   )
   await pressStep(run)
   expect(Math.ceil(run.frame.tick / 10)).toBe(13)

@@ -167,7 +167,7 @@ export function pathTo(node: number | null, infectionEdges: readonly NodePair[])
 function labelParts({ cluster, t }: SceneInput, spread: Spread, node: number): readonly string[] {
   const { labels } = t.picture.following
   const { origin, stamp, isRumour } = spread
-  if (!spread.has(node)) return node === origin && stamp === null ? labels.willWrite : []
+  if (!spread.has(node)) return node === origin && stamp === null ? labels.writes : []
   if (node === origin)
     return isRumour || stamp === null || !cluster.lists
       ? [labels.started]
