@@ -53,6 +53,7 @@ export function RunPanel({ run }: RunProps) {
   const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
   const hasTwoParts = useStore(run.changes, () => differsFromSubject(run))
   const isFollowing = useStore(run.changes, () => subjectOf(run).kind === 'update')
+  const isAboutNetwork = useStore(run.changes, () => subjectOf(run).kind === 'network')
   const { hasAllPairs } = useCapabilities(run)
   const figures = <Figures run={run} />
   const headedFigures = (
@@ -74,6 +75,9 @@ export function RunPanel({ run }: RunProps) {
   const isUnderNode = hasTwoParts && !isFollowing
   const top = !isUnderNode && figures
   const isAboveNode = hasTwoParts && isFollowing
+  // The network's figures would otherwise seem to be the selected node's.
+  const hasRuleAboveNode =
+    isAboveNode || (isAboutNetwork && selected !== null && !hasTwoParts && detectsFailures(run.protocol))
   // Where the pairs cannot be shown, sentences say what they would.
   const status = !hasAllPairs && <SampleStatus run={run} />
   const now = <Evidence run={run}>{!isAboveNode && status}</Evidence>
@@ -82,7 +86,7 @@ export function RunPanel({ run }: RunProps) {
       {hasPrompt && !guided && <Suggestion run={run} />}
       {hasPrompt && guided ? <Guide run={run}>{top}</Guide> : top}
       {isAboveNode && status}
-      {isAboveNode && <hr />}
+      {hasRuleAboveNode && <hr />}
       <div className="run-panel">
         {isEditing && <PlaylistEditor run={run} />}
         {hasScript && <ScriptPanel key={run.protocol.name} run={run} />}
