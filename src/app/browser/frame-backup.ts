@@ -1,86 +1,129 @@
 /**
- * Keeps an embedded page's run through a crash. The tab's snapshot cannot: all frames share it, and a host opens each
- * frame at its first link again. So every frame has a backup of its own, which it removes when it is left. A backup
- * that outlives its frame is offered to the user. It is not opened unasked, because the host expects its own run.
+ * Keeps what a person has done in an embedded page through a crash or a reload of its host. The tab's snapshot cannot:
+ * all frames share it, and a host opens each frame at its first link again. So every frame has a backup of its own.
+ * The next frame with that link offers it, and does not open it unasked, because the host expects its own run.
  */
 import type { Session } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
-import { writeFragment } from '../../session/share/link.ts'
 import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage.ts'
 import { createStore } from '../../session/store.ts'
-import { firstLinkDigest, navigate, route } from '../route.ts'
+import { waitForLessonToClose } from '../lessons/student-run.ts'
+import { firstLinkDigest, navigate, type Route, route, routeUrl } from '../route.ts'
 
-export interface Backup {
+interface FrameBackup {
   readonly key: string
-  readonly saved: SavedRun
+  /** Stores the run, once a person has changed it. */
+  save(saved: SavedRun): void
 }
 
-/** The backups that crashed frames with this link have left. */
-export const offeredBackups = createStore<{ readonly backups: readonly Backup[] }>({ backups: [] })
+interface StoredBackup {
+  readonly place: Route
+  readonly file: string
+}
+
+/** The keys of the backups that earlier frames with this link have left, oldest first. */
+export const offeredBackups = createStore<{ readonly keys: readonly string[] }>({ keys: [] })
 
 const ROLL_CALL = 'roll-call'
 /** A frame that answers later still withdraws the offer of its backup. */
 const ROLL_CALL_MS = 500
 
-/** Looks for the backups of crashed frames. Returns a function that saves this frame's. */
-export function setUpFrameBackup(run: Session): (saved: SavedRun) => void {
+/** Starts this frame's backup, and offers the others. `restoredKey` is that of a run which the snapshot has restored. */
+export function setUpFrameBackup(run: Session, restoredKey: string | undefined): FrameBackup {
   const prefix = `gossip-playground-backup-${firstLinkDigest()}-`
-  const ownKey = prefix + crypto.getRandomValues(new Uint32Array(2)).join('-')
-  const unclaimed = new Set(listTabKeys(prefix))
+  const key = `${prefix}${Date.now()}-${crypto.getRandomValues(new Uint32Array(1))}`
+  const restored = restoredKey?.startsWith(prefix) ? readTabValue(restoredKey) : null
+  if (restoredKey && restored !== null) writeTabValue(restoredKey, null)
+  offerAbandonedBackups(prefix, key)
+  writeTabValue(key, restored)
 
-  // A host may show the same link twice, so running frames answer with their keys. Web Locks would need no
-  // waiting, but they are missing over plain HTTP.
-  const channel = new BroadcastChannel(prefix)
+  const isChanged = watchForChanges(run)
+  return {
+    key,
+    save(saved) {
+      if (restored === null && !isChanged()) return
+      const file = serializeRunFile(saved)
+      if (!file.ok) return
+      const backup: StoredBackup = { place: route.get(), file: file.value }
+      writeTabValue(key, JSON.stringify(backup))
+    },
+  }
+}
+
+/** Opens the offered backups beside the current run. Any that fails, or that the user declines, is offered again. */
+export async function restoreBackups(run: Session): Promise<void> {
+  const { keys } = offeredBackups.get()
+  offeredBackups.set({ keys: [] })
+  const left: string[] = []
+  for (const key of keys) {
+    if (await restoreBackup(run, key)) writeTabValue(key, null)
+    else left.push(key)
+  }
+  offeredBackups.set({ keys: left })
+}
+
+export function discardBackups(): void {
+  for (const key of offeredBackups.get().keys) writeTabValue(key, null)
+  offeredBackups.set({ keys: [] })
+}
+
+/** Returns a test for whether the run has changed since a person first touched the page. Moving the cursor is no change. */
+function watchForChanges(run: Session): () => boolean {
+  const work = (): readonly unknown[] => {
+    const { wantedScenario, branches } = run.store.get()
+    const { caption, twin } = run.viewState.get()
+    return [wantedScenario, branches, caption, twin]
+  }
+  let untouched: readonly unknown[] | null = null
+  const noteUse = (): void => {
+    untouched ??= work()
+  }
+  for (const type of ['pointerdown', 'click', 'keydown', 'input', 'drop'])
+    addEventListener(type, noteUse, { capture: true })
+  return () => untouched !== null && work().some((part, at) => part !== untouched?.[at])
+}
+
+/** A host may show the same link twice, so the frames that still run answer a roll call with their keys. */
+function offerAbandonedBackups(prefix: string, ownKey: string): void {
+  const abandoned = new Set(listTabKeys(prefix).sort())
+  let channel: BroadcastChannel
+  try {
+    channel = new BroadcastChannel(prefix)
+  } catch {
+    // A browser that denies the frame its storage may deny this too.
+    return
+  }
   channel.onmessage = ({ data }: MessageEvent<string>) => {
     if (data === ROLL_CALL) return channel.postMessage(ownKey)
-    unclaimed.delete(data)
-    withdrawOffer(data)
+    abandoned.delete(data)
+    offeredBackups.set({ keys: offeredBackups.get().keys.filter((key) => key !== data) })
   }
-  if (unclaimed.size > 0) {
-    channel.postMessage(ROLL_CALL)
-    setTimeout(() => {
-      for (const key of unclaimed) offerBackup(run, key)
-    }, ROLL_CALL_MS)
+  addEventListener('pagehide', () => channel.close())
+  if (abandoned.size === 0) return
+  channel.postMessage(ROLL_CALL)
+  // A frame that has reloaded itself takes its backup back in the meantime.
+  const offer = (): void =>
+    offeredBackups.set({ keys: [...abandoned].filter((key) => readTabValue(key) !== null) })
+  setTimeout(offer, ROLL_CALL_MS)
+}
+
+/** Resolves to whether nothing is left to restore. */
+async function restoreBackup(run: Session, key: string): Promise<boolean> {
+  const stored = readTabValue(key)
+  // Another frame with this link has taken it.
+  if (stored === null) return true
+  const { place, file } = JSON.parse(stored) as StoredBackup
+  const saved = run.reportError(parseRunFile(file, run.loadRegistry))
+  if (!saved.ok) return false
+  // As after a reload, the branches come first, and a lesson then finds its own among them.
+  if (routeUrl(place).href !== routeUrl(route.get()).href) {
+    navigate({})
+    await waitForLessonToClose(run)
   }
-  addEventListener('pagehide', () => {
-    channel.close()
-    writeTabValue(ownKey, null)
-  })
-  return (saved) => {
-    const file = serializeRunFile(saved)
-    if (file.ok) writeTabValue(ownKey, file.value)
-  }
-}
-
-/** Opens a backup's branches beside the current run. If that fails or the user declines, the offer returns. */
-export async function restoreBackup(run: Session, { key, saved }: Backup): Promise<void> {
-  withdrawOffer(key)
-  const opened = await run.openSaved(saved)
-  if (!opened.ok) return offerBackup(run, key)
-  discardBackup(key)
-  if (route.get().page !== 'playground') navigate({})
-}
-
-export function discardBackup(key: string): void {
-  withdrawOffer(key)
-  writeTabValue(key, null)
-}
-
-function offerBackup(run: Session, key: string): void {
-  const read = parseRunFile(readTabValue(key) ?? '', run.loadRegistry)
-  if (!read.ok) return
-  if (isShown(run, read.value)) discardBackup(key)
-  else offeredBackups.set({ backups: [...offeredBackups.get().backups, { key, saved: read.value }] })
-}
-
-/** Whether the page shows all that a backup holds, as it does if nobody had touched the frame. */
-function isShown(run: Session, saved: SavedRun): boolean {
-  const [kept, shown] = [saved, run.saved()].map((one) =>
-    writeFragment({ ...one, digest: null }, run.registry),
-  )
-  return saved.branches.length === 1 && kept === shown
-}
-
-function withdrawOffer(key: string): void {
-  offeredBackups.set({ backups: offeredBackups.get().backups.filter((backup) => backup.key !== key) })
+  // The backup may come from a frame with other controls or another language.
+  const { hide, language, present } = run.viewState.get()
+  const viewState = { ...saved.value.viewState, hide, language, present }
+  const opened = await run.openSaved({ ...saved.value, viewState })
+  if (opened.ok) navigate(place)
+  return opened.ok
 }

@@ -35,8 +35,7 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
   void (snapshot?.file ? openFile(run, snapshot.file, true) : run.opened).finally(() => {
     isBack = true
   })
-  // This comes first, so that the backup makes room for the snapshot when the frame is left.
-  const saveBackup = parent === window ? null : setUpFrameBackup(run)
+  const backup = parent === window ? null : setUpFrameBackup(run, snapshot?.backupKey)
   let isOpeningAnotherLink = false
   let attemptsToLeave = 0
   openPastedLinks(run, () => {
@@ -49,11 +48,13 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
     if (++attemptsToLeave > 1) isOpeningAnotherLink = false
   })
   addEventListener('pagehide', () => {
+    const backupKey = backup?.key
     if (isOpeningAnotherLink || isUnclaimed(run)) clearTabSnapshot()
-    else if (isBack) saveSession(run, former)
+    else if (isBack) saveSession(run, { former, backupKey })
     // Left again before the restore finished: keep the earlier snapshot, or else just the link.
-    else if (snapshot !== null) writeTabSnapshot({ ...snapshot, address: location.hash })
+    else if (snapshot !== null) writeTabSnapshot({ ...snapshot, address: location.hash, backupKey })
     else clearTabSnapshot()
+    backup?.save({ ...run.saved(), tick: reachedTick(run) })
   })
   addEventListener('pageshow', ({ persisted }) => {
     if (!persisted) return
@@ -70,11 +71,11 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
     saveForCrash() {
       const { wantedScenario, branches } = run.store.get()
       const isLarge = megabytesToConfirm(wantedScenario, run.registry, run.device) !== null
-      if (saveBackup) {
+      if (backup) {
         const place = isLarge && branches.length > 1 ? smallCluster(run) : null
-        saveBackup({ ...run.saved(), tick: reachedTick(run), ...place })
+        backup.save({ ...run.saved(), tick: reachedTick(run), ...place })
       } else if (isLarge) saveLargeCluster(run, former)
-      else if (isBack) saveSession(run, former, { tick: reachedTick(run) })
+      else if (isBack) saveSession(run, { former }, { tick: reachedTick(run) })
     },
   }
 }
@@ -108,17 +109,21 @@ function smallCluster(run: Run): Partial<SavedRun> | null {
 function saveLargeCluster(run: Run, former: readonly string[]): void {
   const needsFile = run.store.get().branches.length > 1 || !run.fragment().ok
   const place = needsFile ? smallCluster(run) : null
-  if (!place || !saveSession(run, former, place)) clearTabSnapshot()
+  if (!place || !saveSession(run, { former }, place)) clearTabSnapshot()
 }
 
 /** Saves all branches, at the current place unless another is given. Returns whether their file was stored. */
-function saveSession(run: Run, former: readonly string[], place: Partial<SavedRun> = {}): boolean {
+function saveSession(
+  run: Run,
+  extras: Pick<TabSnapshot, 'former' | 'backupKey'>,
+  place: Partial<SavedRun> = {},
+): boolean {
   const fragment = run.fragment(place)
   const saved = { ...run.saved(), ...place }
   const written = saved.branches.length > 1 || !fragment.ok ? serializeRunFile(saved) : null
   return writeTabSnapshot({
+    ...extras,
     address: location.hash,
-    former,
     fragment: fragment.ok ? fragment.value : location.hash,
     file: written?.ok ? written.value : null,
     guide: guideState.get(),

@@ -26,6 +26,8 @@ export interface TabSnapshot {
   readonly guide?: GuideState
   /** Whether the editor was open, outside a lesson. */
   readonly isEditing?: boolean
+  /** Where a frame has backed up the same run. */
+  readonly backupKey?: string | undefined
 }
 
 const KEY = 'gossip-playground-left'
@@ -57,6 +59,6 @@ export function clearTabSnapshot(): void {
 export function writeTabSnapshot(snapshot: Omit<TabSnapshot, 'place'>): boolean {
   const isStored = writeTabValue(KEY, JSON.stringify({ ...snapshot, place: currentPath() }))
   // If it is too large, retry without the other branches. The URL remains as the fallback.
-  if (!isStored && snapshot.file !== null) writeTabSnapshot({ ...snapshot, file: null })
+  if (!isStored && snapshot.file !== null) writeTabSnapshot({ ...snapshot, file: null, backupKey: undefined })
   return isStored && snapshot.file !== null
 }

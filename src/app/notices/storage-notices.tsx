@@ -1,4 +1,4 @@
-/** The notices about stored work: what the browser refused to save, what an edit replaced, and what a crash left. */
+/** The notices about stored work: what the browser refused to save, what an edit replaced, and a frame's earlier runs. */
 import { useEffect, useState } from 'react'
 import { fileOfText } from '../../session/drafts.ts'
 import { discardReplaced, openEditors, replacedTexts } from '../../session/replaced-texts.ts'
@@ -15,7 +15,7 @@ import { digestOfText } from '../../sim/core/digest.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useStore } from '../../ui/use-store.ts'
-import { discardBackup, offeredBackups, restoreBackup } from '../browser/frame-backup.ts'
+import { discardBackups, offeredBackups, restoreBackups } from '../browser/frame-backup.ts'
 import { download } from '../playground/share/download.ts'
 import './notices.css'
 
@@ -82,15 +82,15 @@ function ReplacedNotice() {
   )
 }
 
-/** Offers the run that an embedded page had before it crashed. */
+/** Offers what the user had done in an embedded page before it crashed or its host reloaded it. */
 function BackupNotice({ run }: SessionProps) {
-  const { storage } = useMessages().codeView
-  const backup = useStore(offeredBackups, ({ backups }) => backups[0])
-  if (!backup) return null
+  const { backups } = useMessages().codeView.storage
+  const count = useStore(offeredBackups, ({ keys }) => keys.length)
+  if (count === 0) return null
   return (
-    <Notice text={storage.backup} label={storage.restoreBackup} act={() => void restoreBackup(run, backup)}>
-      <button type="button" className="quiet" onClick={() => discardBackup(backup.key)}>
-        {storage.discard}
+    <Notice text={backups.saved(count)} label={backups.restore} act={() => void restoreBackups(run)}>
+      <button type="button" className="quiet" onClick={discardBackups}>
+        {backups.discard}
       </button>
     </Notice>
   )

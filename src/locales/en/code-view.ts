@@ -62,8 +62,12 @@ export const enCodeView = ({ number }: Format) => ({
     download: 'Download it',
     discard: 'Discard it',
     restore: 'Restore the replaced version',
-    backup: 'Your earlier run is still saved.',
-    restoreBackup: 'Restore it',
+    backups: {
+      saved: (count: number): string =>
+        count === 1 ? 'Your last run is saved.' : `Your last ${count} runs are saved.`,
+      restore: 'Restore',
+      discard: 'Discard',
+    },
   },
   find: 'Find',
   /** CodeMirror's labels and announcements, by its own phrase. `$` stands for a number. */

@@ -58,8 +58,11 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
     download: '下载',
     discard: '丢弃',
     restore: '恢复被覆盖的版本',
-    backup: '你之前的运行已保留。',
-    restoreBackup: '恢复',
+    backups: {
+      saved: (count) => (count === 1 ? '上次的运行已保留。' : `之前的 ${count} 次运行已保留。`),
+      restore: '恢复',
+      discard: '丢弃',
+    },
   },
   find: '查找',
   editorPhrases: {
