@@ -47,9 +47,10 @@ export async function waitForConsent(run: Run): Promise<boolean> {
 
 /**
  * Switches the guard on again when a person changes the scenario. Neither their earlier consent nor an embedding page's
- * call was about the new one.
+ * call was about the new one. `wasChanged` says that they had changed it before a reload.
  */
-export function guardChangesByHand(run: Run, page: EventTarget): void {
+export function guardChangesByHand(run: Run, page: EventTarget, wasChanged = false): void {
+  if (wasChanged) personHas = 'changed-run'
   const noteUse = (): void => {
     if (personHas === 'done-nothing') personHas = 'used-page'
   }
@@ -63,6 +64,10 @@ export function guardChangesByHand(run: Run, page: EventTarget): void {
     if (personHas === 'used-page') personHas = 'changed-run'
     if (personHas === 'changed-run' || holds > 0) memoryGuard.isOn = true
   })
+}
+
+export function isChangedByHand(): boolean {
+  return personHas === 'changed-run'
 }
 
 function isAsking(run: Run): boolean {

@@ -100,6 +100,18 @@ test('in a frame whose host polls it, a person who changes the run is asked too'
   await expect(frame.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
 })
 
+test('a reload does not let a reading program decide for a person’s run', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', SHARED_STRINGS)
+  await page.getByRole('button', { name: 'Split' }).click()
+  await page.getByRole('button', { name: 'Heal' }).click()
+  await page.reload()
+  await expect(page.locator('.position b:visible')).toBeVisible()
+  await call(page, 'state')
+  await page.getByRole('button', { name: /^Play/ }).click()
+  await expect(page.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
+})
+
 test('while the page has imported logs, a program’s move waits for the person’s answer', async ({ page }) => {
   await openPage(page, '/?at=logs')
   await page
@@ -119,6 +131,13 @@ test('while the page has imported logs, a program’s move waits for the person�
   const twin = call(page, 'twin', SHARED_STRINGS)
   await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click({ timeout: 60_000 })
   expect(await twin).toMatchObject({ tick: 50, digest })
+
+  await call(page, 'twin', null)
+  await call(page, 'act', { kind: 'kill', node: 4 })
+  const declined = expect(call(page, 'twin', SHARED_STRINGS)).rejects.toThrow('Messages are multiplying')
+  await noticeOf(page).getByRole('button', { name: 'Dismiss' }).click({ timeout: 60_000 })
+  await declined
+  await expect(call(page, 'twin'), 'without asking again').rejects.toThrow('Messages are multiplying')
 })
 
 test('a comparison that a storm keeps from catching up is rejected, until it is replaced', async ({

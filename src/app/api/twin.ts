@@ -65,13 +65,18 @@ function stormBeforeCursor(run: Run, otherRun: Run): MessageStorm | null {
   return endMs <= previousTickMs ? storm : null
 }
 
+/** A program that polls must not keep raising a question that the person has dismissed. */
+const declined = new WeakSet<MessageStorm>()
+
 /** Shows the memory guard's question, if the storm is only a precaution. Resolves to whether the person agreed. */
 async function askToContinue(run: Run, storm: MessageStorm): Promise<boolean> {
-  if (!storm.isPrecaution) return false
+  if (!storm.isPrecaution || declined.has(storm)) return false
   // Continuing must leave the main run where it is.
   const values = { ...storm.values, wantedTick: run.wantedTick }
   run.reportError({ ok: false, error: { ...storm, values } })
-  return waitForConsent(run)
+  const isAgreed = await waitForConsent(run)
+  if (!isAgreed) declined.add(storm)
+  return isAgreed
 }
 
 /** Whether both runs are at the same tick, paused or playing. */

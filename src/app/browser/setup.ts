@@ -24,6 +24,6 @@ export function setUpBrowser(run: Run, { getMessages, snapshot }: BrowserSetup):
   setUpPrinting()
   syncUrl(run, setUpSessionRestore(run, snapshot))
   openLinkedRuns(run)
-  guardChangesByHand(run, window)
+  guardChangesByHand(run, window, snapshot?.isChangedByHand)
   listenToHost(run, window.playground, getMessages)
 }
