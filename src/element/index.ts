@@ -96,6 +96,8 @@ class PlaygroundElement extends BaseElement {
   /** Settles once the `scenario` attribute has been loaded or rejected. Calls wait for it. */
   #loaded: Promise<unknown> = Promise.resolve()
   #isOpen = false
+  /** The `scenario` attribute when the page first opened. */
+  #firstScenario: string | undefined
 
   constructor() {
     super()
@@ -151,8 +153,11 @@ class PlaygroundElement extends BaseElement {
     // With the scenario in the URL, the page never shows its default one first.
     if (scenario !== null) url.hash = writeLink('run', `{"scenario":${scenario}}`)
 
+    this.#firstScenario ??= scenario ?? ''
     const frame = document.createElement('iframe')
     Object.assign(frame, {
+      // The page backs up a reader's changes under this name, which outlasts a change of theme or scenario.
+      name: [TAG, location.pathname, src, this.#firstScenario].join(' '),
       src: url.href,
       title: this.title || 'Gossip Playground',
       allow: 'clipboard-write; fullscreen',

@@ -129,6 +129,30 @@ test('a reload of the host keeps a change that was made just before it', async (
   await expectRestored(await frameAt(page), digest)
 })
 
+test('a restored backup stays until the frame has been able to write its own', async ({ page }) => {
+  await openHost(page, FRAME)
+  const digest = await branchOff(await frameAt(page), 3)
+  await page.reload()
+  const frame = await frameAt(page)
+  await frame.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('The quota has been exceeded.', 'QuotaExceededError')
+    }
+  })
+  await expectRestored(frame, digest)
+  await page.reload()
+  await expectRestored(await frameAt(page), digest)
+})
+
+test('an element keeps the changes to its second scenario through a change of theme', async ({ page }) => {
+  await openHost(page, `<script src="/element.js"></script>${element(5)}`)
+  const playground = page.locator('gossip-playground')
+  await playground.evaluate((one) => Object.assign(one, { scenario: { nodes: 6 } }).state())
+  const digest = await branchOff(await frameAt(page), 3)
+  await playground.evaluate((one) => one.setAttribute('theme', 'dark'))
+  await expectRestored(await frameAt(page), digest)
+})
+
 test('nothing is offered to someone who only watched what a program did', async ({ page }) => {
   await openHost(page, FRAME)
   const frame = await frameAt(page)
@@ -167,9 +191,11 @@ test('a restore keeps the frame’s own controls and language', async ({ page })
   await openHost(page, FRAME + FRAME.replace('embed=1', 'embed=1&hide=playback&locale=zh'))
   const digest = await branchOff(await frameAt(page, 1), 3)
   await page.reload()
+  await expect((await frameAt(page, 1)).getByRole('alert')).toBeVisible()
   const frame = await frameAt(page)
   await expectRestored(frame, digest)
   await expect(frame.getByRole('button', { name: /^Play/ })).toBeVisible()
+  await expect((await frameAt(page, 1)).getByRole('alert'), 'the other frame’s offer').toHaveCount(0)
 })
 
 test.describe('in a lesson', () => {

@@ -7,6 +7,7 @@ import type { Session } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage.ts'
 import { createStore } from '../../session/store.ts'
+import { digestOfText } from '../../sim/core/digest.ts'
 import { waitForLessonToClose } from '../lessons/student-run.ts'
 import { firstLinkDigest, navigate, type Route, route, routeUrl } from '../route.ts'
 
@@ -24,28 +25,34 @@ interface StoredBackup {
 /** The keys of the backups that earlier frames with this link have left, oldest first. */
 export const offeredBackups = createStore<{ readonly keys: readonly string[] }>({ keys: [] })
 
+/** The backups that this frame's run includes. They stay stored until its own has been written. */
+const restoredKeys: string[] = []
+/** Tells the other frames with this link which backups they should not offer. */
+let channel: BroadcastChannel | null = null
+
 const ROLL_CALL = 'roll-call'
 /** A frame that answers later still withdraws the offer of its backup. */
 const ROLL_CALL_MS = 500
 
 /** Starts this frame's backup, and offers the others. `restoredKey` is that of a run which the snapshot has restored. */
 export function setUpFrameBackup(run: Session, restoredKey: string | undefined): FrameBackup {
-  const prefix = `gossip-playground-backup-${firstLinkDigest()}-`
+  // The element names its frame, whose link follows its attributes.
+  const link = window.name.startsWith('gossip-playground') ? digestOfText(window.name) : firstLinkDigest()
+  const prefix = `gossip-playground-backup-${link}-`
   const key = `${prefix}${Date.now()}-${crypto.getRandomValues(new Uint32Array(1))}`
-  const restored = restoredKey?.startsWith(prefix) ? readTabValue(restoredKey) : null
-  if (restoredKey && restored !== null) writeTabValue(restoredKey, null)
+  if (restoredKey && listTabKeys(prefix).includes(restoredKey)) restoredKeys.push(restoredKey)
   offerAbandonedBackups(prefix, key)
-  writeTabValue(key, restored)
 
   const isChanged = watchForChanges(run)
   return {
     key,
     save(saved) {
-      if (restored === null && !isChanged()) return
+      if (restoredKeys.length === 0 && !isChanged()) return
       const file = serializeRunFile(saved)
       if (!file.ok) return
       const backup: StoredBackup = { place: route.get(), file: file.value }
-      writeTabValue(key, JSON.stringify(backup))
+      if (!writeTabValue(key, JSON.stringify(backup))) return
+      for (const old of restoredKeys) writeTabValue(old, null)
     },
   }
 }
@@ -54,16 +61,15 @@ export function setUpFrameBackup(run: Session, restoredKey: string | undefined):
 export async function restoreBackups(run: Session): Promise<void> {
   const { keys } = offeredBackups.get()
   offeredBackups.set({ keys: [] })
-  const left: string[] = []
-  for (const key of keys) {
-    if (await restoreBackup(run, key)) writeTabValue(key, null)
-    else left.push(key)
-  }
-  offeredBackups.set({ keys: left })
+  for (const key of keys) if (await restoreBackup(run, key)) restoredKeys.push(key)
+  channel?.postMessage(restoredKeys)
+  offeredBackups.set({ keys: keys.filter((key) => !restoredKeys.includes(key)) })
 }
 
 export function discardBackups(): void {
-  for (const key of offeredBackups.get().keys) writeTabValue(key, null)
+  const { keys } = offeredBackups.get()
+  for (const key of keys) writeTabValue(key, null)
+  channel?.postMessage(keys)
   offeredBackups.set({ keys: [] })
 }
 
@@ -85,26 +91,27 @@ function watchForChanges(run: Session): () => boolean {
 
 /** A host may show the same link twice, so the frames that still run answer a roll call with their keys. */
 function offerAbandonedBackups(prefix: string, ownKey: string): void {
-  const abandoned = new Set(listTabKeys(prefix).sort())
-  let channel: BroadcastChannel
   try {
     channel = new BroadcastChannel(prefix)
   } catch {
     // A browser that denies the frame its storage may deny this too.
     return
   }
-  channel.onmessage = ({ data }: MessageEvent<string>) => {
-    if (data === ROLL_CALL) return channel.postMessage(ownKey)
-    abandoned.delete(data)
-    offeredBackups.set({ keys: offeredBackups.get().keys.filter((key) => key !== data) })
+  let abandoned = listTabKeys(prefix).filter((key) => !restoredKeys.includes(key))
+  channel.onmessage = ({ data }: MessageEvent<typeof ROLL_CALL | readonly string[]>) => {
+    if (data === ROLL_CALL) return channel?.postMessage([ownKey, ...restoredKeys])
+    const isLeft = (key: string): boolean => !data.includes(key)
+    abandoned = abandoned.filter(isLeft)
+    offeredBackups.set({ keys: offeredBackups.get().keys.filter(isLeft) })
   }
-  addEventListener('pagehide', () => channel.close())
-  if (abandoned.size === 0) return
+  addEventListener('pagehide', () => {
+    channel?.close()
+    channel = null
+  })
+  if (restoredKeys.length > 0) channel.postMessage(restoredKeys)
+  if (abandoned.length === 0) return
   channel.postMessage(ROLL_CALL)
-  // A frame that has reloaded itself takes its backup back in the meantime.
-  const offer = (): void =>
-    offeredBackups.set({ keys: [...abandoned].filter((key) => readTabValue(key) !== null) })
-  setTimeout(offer, ROLL_CALL_MS)
+  setTimeout(() => offeredBackups.set({ keys: abandoned.toSorted() }), ROLL_CALL_MS)
 }
 
 /** Resolves to whether nothing is left to restore. */
