@@ -36,8 +36,8 @@ const ROLL_CALL_MS = 500
 
 /** Starts this frame's backup, and offers the others. `restoredKey` is that of a run which the snapshot has restored. */
 export function setUpFrameBackup(run: Session, restoredKey: string | undefined): FrameBackup {
-  // The element names its frame, whose link follows its attributes.
-  const link = window.name.startsWith('gossip-playground') ? digestOfText(window.name) : firstLinkDigest()
+  // The element names its frame, because the frame's link changes with the element's attributes.
+  const link = window.name.startsWith('gossip-playground ') ? digestOfText(window.name) : firstLinkDigest()
   const prefix = `gossip-playground-backup-${link}-`
   const key = `${prefix}${Date.now()}-${crypto.getRandomValues(new Uint32Array(1))}`
   if (restoredKey && listTabKeys(prefix).includes(restoredKey)) restoredKeys.push(restoredKey)
