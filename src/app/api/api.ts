@@ -3,6 +3,7 @@
 import type * as Reader from '../../formats/reader.ts'
 import type { Messages } from '../../locales/index.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
+import { unlessAborted } from '../../session/command-queue.ts'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { waitForConsent } from '../../session/memory-guard.ts'
@@ -80,12 +81,16 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
       send().then(resolve, reject).finally(unwatch)
     })
   }
+  /** `pause` gives up a move, also one that waits for a person's consent. */
+  let untilPause = new AbortController()
   /** Also rejects a move to a tick that a message storm keeps the run from reaching. */
   const requireArrival = async (move: Promise<void>, tick: number): Promise<void> => {
     await requireCluster(run.inWorkers(move))
     const { storm, end } = run.player
     if (!storm || tick <= end) return
-    if (await waitForConsent(run)) await requireArrival(run.player.seek(tick), tick)
+    const isAgreed = await unlessAborted(waitForConsent(run), untilPause.signal)
+    if (isAgreed === null) return
+    if (isAgreed) await requireArrival(run.player.seek(tick), tick)
     else await unwrap({ ok: false, error: storm })
   }
   /** Uses a valid argument at once, so that calls keep their order even if the caller does not await them. */
@@ -122,6 +127,8 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
     },
     play: async () => requireCluster(Promise.resolve(run.player.playThrough())),
     async pause() {
+      untilPause.abort()
+      untilPause = new AbortController()
       run.player.pause()
       // Wait for a large cluster to finish its round.
       if (!capabilitiesOf(run).hasTrace) await run.player.step(0)

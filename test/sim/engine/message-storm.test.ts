@@ -386,7 +386,14 @@ describe('the page’s memory guard', () => {
       expect(memoryGuard.isOn).toBe(true)
     })
 
-    test('it fails with the storm if they decline', async () => {
+    test('a pause gives the move up', async () => {
+      const { run, api, seek } = await seekUntilAsked()
+      await api.pause()
+      await seek
+      expect(stateOf(run).cursorTick).toBeLessThan(80)
+    })
+
+    test('the move fails with the storm if the person declines', async () => {
       const { run, seek } = await seekUntilAsked()
       run.dismiss()
       await expect(seek).rejects.toThrow('Messages are multiplying')
