@@ -121,10 +121,16 @@ test('a frame that reloads itself restores its run unasked, and keeps its backup
 test('a reload of the host keeps a change that was made just before it', async ({ page }) => {
   await openHost(page, FRAME)
   const frame = await frameAt(page)
-  await frame.locator('.graph-node').first().click()
-  await frame.getByRole('button', { name: 'Kill n0' }).click()
-  await expect.poll(async () => (await call(frame, 'state')).nodes[0].truth).not.toBe('up')
+  // Once the frame has written its URL and has no more timers, only leaving it can save a change.
+  await expect.poll(() => frame.url()).toContain('#run=')
+  await frame.evaluate(() => {
+    window.setTimeout = () => 0
+  })
+  await touch(frame)
+  await call(frame, 'act', { kind: 'kill', node: 3 })
+  await call(frame, 'step', 2)
   const digest = await call(frame, 'digest')
+  expect(await backups(page)).toEqual([])
   await page.reload()
   await expectRestored(await frameAt(page), digest)
 })
