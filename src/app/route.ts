@@ -33,7 +33,7 @@ interface Entry {
   readonly session: number
   /** The run's fragment, for addresses that do not contain it. */
   readonly run: string
-  /** Missing from the entries of earlier releases. */
+  /** See `firstLinkDigest`. Missing from the entries of earlier releases. */
   readonly firstLink?: string
 }
 

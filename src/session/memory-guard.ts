@@ -1,6 +1,7 @@
-/** Decides when the engine's memory guard is on. A person is asked before the tab may crash, but a program is not. */
+/** Decides when the engine's memory guard is on. It asks a person before the tab may crash, but never a program alone. */
 import { memoryGuard } from '../sim/engine/memory-guard.ts'
 import type { Run } from './session.ts'
+import { onUserInput } from './user-input.ts'
 
 /** What a person has done since they chose to continue, or since a program last moved or changed the run. */
 let personHas: 'done-nothing' | 'used-page' | 'changed-run' = 'done-nothing'
@@ -17,8 +18,8 @@ export function allowAllMemory(run: Run): Promise<void> | null {
 }
 
 /**
- * Does the same for a program, as release 1.3.0 did. One that only watches does not decide for a run that a person has
- * changed.
+ * Gives a program all the memory, as release 1.3.0 did. A call that only watches leaves the guard on for a run that a
+ * person has changed.
  */
 export function allowForProgram(run: Run, isWatching: boolean): Promise<void> | null {
   if (holds > 0) return null
@@ -51,11 +52,9 @@ export async function waitForConsent(run: Run): Promise<boolean> {
  */
 export function guardChangesByHand(run: Run, page: EventTarget, wasChanged = false): void {
   if (wasChanged) personHas = 'changed-run'
-  const noteUse = (): void => {
+  onUserInput(page, () => {
     if (personHas === 'done-nothing') personHas = 'used-page'
-  }
-  for (const type of ['pointerdown', 'click', 'keydown', 'input', 'drop'])
-    page.addEventListener(type, noteUse, { capture: true })
+  })
   let last = run.store.get().wantedScenario
   run.store.watch(() => {
     const { wantedScenario } = run.store.get()

@@ -7,13 +7,14 @@ import type { Session } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage.ts'
 import { createStore } from '../../session/store.ts'
+import { onUserInput } from '../../session/user-input.ts'
 import { digestOfText } from '../../sim/core/digest.ts'
 import { waitForLessonToClose } from '../lessons/student-run.ts'
 import { firstLinkDigest, navigate, type Route, route, routeUrl } from '../route.ts'
 
 interface FrameBackup {
   readonly key: string
-  /** Stores the run, once a person has changed it. */
+  /** Stores the run, if it was restored or has changed since a person first used the frame. */
   save(saved: SavedRun): void
 }
 
@@ -81,11 +82,9 @@ function watchForChanges(run: Session): () => boolean {
     return [wantedScenario, branches, caption, twin]
   }
   let untouched: readonly unknown[] | null = null
-  const noteUse = (): void => {
+  onUserInput(window, () => {
     untouched ??= work()
-  }
-  for (const type of ['pointerdown', 'click', 'keydown', 'input', 'drop'])
-    addEventListener(type, noteUse, { capture: true })
+  })
   return () => untouched !== null && work().some((part, at) => part !== untouched?.[at])
 }
 

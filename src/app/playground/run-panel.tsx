@@ -52,8 +52,8 @@ export function RunPanel({ run }: RunProps) {
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
   const hasTwoParts = useStore(run.changes, () => differsFromSubject(run))
-  const isFollowing = useStore(run.changes, () => subjectOf(run).kind === 'update')
-  const isAboutNetwork = useStore(run.changes, () => subjectOf(run).kind === 'network')
+  const subjectKind = useStore(run.changes, () => subjectOf(run).kind)
+  const isFollowing = subjectKind === 'update'
   const { hasAllPairs } = useCapabilities(run)
   const figures = <Figures run={run} />
   const headedFigures = (
@@ -76,8 +76,8 @@ export function RunPanel({ run }: RunProps) {
   const top = !isUnderNode && figures
   const isAboveNode = hasTwoParts && isFollowing
   // The network's figures would otherwise seem to be the selected node's.
-  const hasRuleAboveNode =
-    isAboveNode || (isAboutNetwork && selected !== null && !hasTwoParts && detectsFailures(run.protocol))
+  const hasNetworkOnTop = subjectKind === 'network' && !isUnderNode && detectsFailures(run.protocol)
+  const hasRuleAboveNode = isAboveNode || (hasNetworkOnTop && selected !== null)
   // Where the pairs cannot be shown, sentences say what they would.
   const status = !hasAllPairs && <SampleStatus run={run} />
   const now = <Evidence run={run}>{!isAboveNode && status}</Evidence>

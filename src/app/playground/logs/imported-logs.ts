@@ -52,7 +52,7 @@ export async function showImport(run: Session, source: LogSource, incident: Inci
     if (!isInFile) event.preventDefault()
   }
   addEventListener('beforeunload', warn)
-  // So does a crash, which the guard's question warns of.
+  // A crash would drop the logs too, so the user must be asked before a script may fill the memory.
   const releaseGuard = keepGuardOn()
   const unwatch = run.store.watch(() => {
     const { replay, closedReplay } = run.store.get()
