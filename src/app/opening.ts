@@ -2,7 +2,6 @@
  * The run for an address that names none. A person gets five nodes, whose tables all fit the screen. Programs were
  * written against twelve nodes at tick 0, so one gets that run instead unless the person has used the five.
  */
-import { allowForProgram } from '../session/memory-guard.ts'
 import { defaultScenario, type Run } from '../session/session.ts'
 import { route } from './route.ts'
 
@@ -26,12 +25,9 @@ export function isUnclaimed(run: Run): boolean {
   return offered === run && route.get().lesson === null && !run.replay
 }
 
-/**
- * Gives a program the twelve-node run if the opening is unclaimed, and the memory that it may need. Returns what its
- * calls have to wait for.
- */
-export function claimForProgram(run: Run, { isWatching = false } = {}): Promise<unknown> | null {
-  handover = allowForProgram(run, isWatching) ?? handover
+/** Makes the page's opening a program's, be it the five-node run or a link. Returns what its calls have to wait for. */
+export function claimForProgram(run: Run): Promise<unknown> | null {
+  handover = run.memoryGuard.claimLink() ?? handover
   if (isUnclaimed(run)) handover = run.inWorkers(run.load(defaultScenario(run.registry), { instead: true }))
   offered = null
   return handover

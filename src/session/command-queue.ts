@@ -33,6 +33,8 @@ export interface Commands {
   readonly hold: Enqueue
   /** Like `hold`, but resolves to null if it is cancelled. */
   search<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T | null>
+  /** Announces a command that does not wait for its turn, such as Play. */
+  begin(): void
   cancelSearches(): void
   readonly isHeld: boolean
 }
@@ -40,7 +42,8 @@ export interface Commands {
 /** A search is cancelled once it has kept another kind of command waiting this long. */
 export const MAX_WAIT_MS = 1000
 
-export function createCommands(): Commands {
+/** `onCommand` is called as each command is given, which may be before its turn. */
+export function createCommands(onCommand: () => void = () => undefined): Commands {
   const waiting: (() => void)[] = []
   let holds = 0
   let searches = new AbortController()
@@ -55,6 +58,7 @@ export function createCommands(): Commands {
   }
   const inTurn: Enqueue = (work) =>
     new Promise((resolve, reject) => {
+      onCommand()
       const start = async () => work()
       waiting.push(() => void start().then(resolve, reject))
       runWaiting()
@@ -89,6 +93,7 @@ export function createCommands(): Commands {
         signal.aborted ? null : holdDuring(() => unlessAborted(work(signal), signal)),
       )
     },
+    begin: onCommand,
     cancelSearches,
     get isHeld() {
       return holds > 0

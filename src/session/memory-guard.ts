@@ -1,83 +1,69 @@
-/** Decides when the engine's memory guard is on. It asks a person before the tab may crash, but never a program alone. */
-import { memoryGuard } from '../sim/engine/memory-guard.ts'
-import type { Run } from './session.ts'
-import { onUserInput } from './user-input.ts'
-
-/** What a person has done since they chose to continue, or since a program last moved or changed the run. */
-let personHas: 'done-nothing' | 'used-page' | 'changed-run' = 'done-nothing'
-/** How many callers of `keepGuardOn` still hold it. */
-let holds = 0
-
 /**
- * Lets legacy scripts use all of the tab's memory. If the guard has stopped a move, such as that to a link's position,
- * this returns the rest of it.
+ * A tab that runs out of memory loses the user's work, and a worker cannot measure its memory. So a person's move stops
+ * on an estimate, and asks. A program's move does not, because the estimate may stop a run that release 1.3.0 finished.
  */
-export function allowAllMemory(run: Run): Promise<void> | null {
-  personHas = 'done-nothing'
-  return switchOff(run)
+import type { RunState } from './state.ts'
+import type { Store } from './store.ts'
+
+export interface MemoryGuard {
+  /** Whether the current move stops before it may exhaust the memory. */
+  isOn(): boolean
+  /** Begins a move. It is a person's, unless a program is waiting for it. */
+  beginMove(): void
+  /** Makes a program's call, and counts the moves that it begins as the program's. */
+  byProgram<T>(call: () => Promise<T>): Promise<T>
+  /** Counts opening the link as a program's move, unless another move has followed. Returns the rest of it, if it had stopped. */
+  claimLink(): Promise<void> | null
+  /** Lifts the guard until the scenario changes. Returns the rest of the move that it had stopped, if any. */
+  continueAnyway(): Promise<void> | null
 }
 
-/**
- * Gives a program all the memory, as release 1.3.0 did. A call that only watches leaves the guard on for a run that a
- * person has changed.
- */
-export function allowForProgram(run: Run, isWatching: boolean): Promise<void> | null {
-  if (holds > 0) return null
-  if (!isWatching) return allowAllMemory(run)
-  return personHas === 'changed-run' ? null : switchOff(run)
-}
-
-/** Keeps programs from switching the guard off while the page has work that it cannot store. Returns the release. */
-export function keepGuardOn(): () => void {
-  memoryGuard.isOn = true
-  holds++
-  return () => holds--
-}
-
-/** Waits for as long as the guard's question is open. Resolves to whether the person chose to continue. */
-export async function waitForConsent(run: Run): Promise<boolean> {
-  if (!isAsking(run)) return false
-  return new Promise((resolve) => {
-    const unwatch = run.store.watch(() => {
-      if (isAsking(run)) return
-      unwatch()
-      resolve(!memoryGuard.isOn)
-    })
+export function createMemoryGuard(
+  store: Store<RunState>,
+  seek: (tick: number) => Promise<void>,
+): MemoryGuard {
+  let mover: 'link' | 'person' | 'program' = 'link'
+  let programCalls = 0
+  let agreedScenario: RunState['wantedScenario'] | null = null
+  store.watch(() => {
+    if (store.get().wantedScenario !== agreedScenario) agreedScenario = null
   })
-}
 
-/**
- * Switches the guard on again when a person changes the scenario. Neither their earlier consent nor an embedding page's
- * call was about the new one. `wasChanged` says that they had changed it before a reload.
- */
-export function guardChangesByHand(run: Run, page: EventTarget, wasChanged = false): void {
-  if (wasChanged) personHas = 'changed-run'
-  onUserInput(page, () => {
-    if (personHas === 'done-nothing') personHas = 'used-page'
-  })
-  let last = run.store.get().wantedScenario
-  run.store.watch(() => {
-    const { wantedScenario } = run.store.get()
-    if (wantedScenario === last) return
-    last = wantedScenario
-    if (personHas === 'used-page') personHas = 'changed-run'
-    if (personHas === 'changed-run' || holds > 0) memoryGuard.isOn = true
-  })
-}
+  /** Returns the position that the stopped move was heading for, if it had one. */
+  const withdrawQuestion = (): number | null => {
+    const { error } = store.get()
+    if (error === null || !('isPrecaution' in error)) return null
+    store.set({ error: null })
+    const { wantedTick } = error.values
+    return typeof wantedTick === 'number' ? wantedTick : null
+  }
 
-export function isChangedByHand(): boolean {
-  return personHas === 'changed-run'
-}
-
-function isAsking(run: Run): boolean {
-  const { error } = run.store.get()
-  return error !== null && 'isPrecaution' in error
-}
-
-function switchOff(run: Run): Promise<void> | null {
-  memoryGuard.isOn = false
-  if (!isAsking(run)) return null
-  const wantedTick = run.store.get().error?.values.wantedTick
-  run.dismiss()
-  return typeof wantedTick === 'number' ? run.player.seek(wantedTick) : null
+  const guard: MemoryGuard = {
+    isOn: () => mover !== 'program' && agreedScenario === null,
+    beginMove() {
+      if (programCalls === 0) mover = 'person'
+    },
+    async byProgram(call) {
+      mover = 'program'
+      withdrawQuestion()
+      programCalls++
+      try {
+        return await call()
+      } finally {
+        programCalls--
+      }
+    },
+    claimLink() {
+      if (mover !== 'link') return null
+      mover = 'program'
+      const tick = withdrawQuestion()
+      return tick === null ? null : guard.byProgram(() => seek(tick))
+    },
+    continueAnyway() {
+      agreedScenario = store.get().wantedScenario
+      const tick = withdrawQuestion()
+      return tick === null ? null : seek(tick)
+    },
+  }
+  return guard
 }

@@ -6,7 +6,13 @@ import type { Crash } from '../sim/engine/engine.ts'
 import { divergence } from './divergence.ts'
 import { type Cursor, createCursor } from './player/cursor.ts'
 import type { PlayerState } from './player/player-state.ts'
-import { createTraceRecording, type Recording, recordingKindOf, type StartEngine } from './recording.ts'
+import {
+  createTraceRecording,
+  type MemoryLimits,
+  type Recording,
+  recordingKindOf,
+  type StartEngine,
+} from './recording.ts'
 import { atScaleOf, type Device, workersOn } from './samples/limits.ts'
 import type { StartWorkers } from './samples/runner.ts'
 import { createSampleRecording } from './samples/sample-recording.ts'
@@ -16,7 +22,7 @@ import type { Store } from './store.ts'
 import { sampledMember } from './subject.ts'
 import type { ViewState, ViewStateStore } from './view-state.ts'
 
-interface RecorderOptions {
+interface RecorderOptions extends MemoryLimits {
   readonly store: Store<RunState>
   readonly viewState: ViewStateStore
   readonly registry: Registry
@@ -26,8 +32,6 @@ interface RecorderOptions {
   readonly startPreview?: StartEngine | undefined
   readonly startWorkers: StartWorkers | undefined
   readonly device: Device
-  /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
-  readonly budgetBytes: number | undefined
   /** Called when the frame or the recording has changed. Both are mutated in place, so no store says so. */
   announce(): void
 }

@@ -9,7 +9,6 @@ import type { MessageStorm } from '../sim/core/message-storm.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
 import { scheduleOf } from '../sim/core/schedule.ts'
 import type { Engine, EngineListener } from '../sim/engine/engine.ts'
-import { memoryGuard } from '../sim/engine/memory-guard.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import { createRunEventReader } from '../sim/trace/queries/run-events.ts'
 import { createTrace, type RoundSpan, type Trace, type TraceChunk } from '../sim/trace/trace.ts'
@@ -77,7 +76,14 @@ export function prefetchRounds(roundsPerSecond: number): number {
   return Math.min(2 + Math.ceil(roundsPerSecond / 4), 16)
 }
 
-interface RecordingOptions {
+export interface MemoryLimits {
+  /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
+  readonly budgetBytes: number | undefined
+  /** Whether the memory guard is on for the current move. */
+  isGuarded(): boolean
+}
+
+interface RecordingOptions extends MemoryLimits {
   readonly scenario: Scenario
   readonly registry: Registry
   readonly startEngine: StartEngine
@@ -86,13 +92,11 @@ interface RecordingOptions {
   onChange(): void
   /** Called when message contents and timers have arrived. */
   onDetails(): void
-  /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
-  readonly budgetBytes: number | undefined
 }
 
 /** Starts an engine with an empty trace. */
 export function createTraceRecording(options: RecordingOptions): Recording {
-  const { scenario, registry, listener, onChange } = options
+  const { scenario, registry, listener, onChange, isGuarded } = options
   const protocol = scenarioDeclaration(scenario, registry)
   let schedule = scheduleOf(scenario, registry.faults)
   const trace = createTrace({
@@ -121,7 +125,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
   })
 
   let storm: MessageStorm | null = null
-  const stormInForce = (): MessageStorm | null => (storm?.isPrecaution && !memoryGuard.isOn ? null : storm)
+  const stormInForce = (): MessageStorm | null => (storm?.isPrecaution && !isGuarded() ? null : storm)
   const append = (chunks: readonly TraceChunk[]): void => {
     for (const chunk of chunks) trace.append(chunk)
     onChange()
@@ -133,7 +137,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
   ): Promise<void> => {
     while (!signal.aborted && !stormInForce() && trace.rounds < round && wanted()) {
       const until = Math.min(round, trace.rounds + BATCH_ROUNDS)
-      const chunks = await unlessAborted(engine.advance(until, inBackground), signal)
+      const chunks = await unlessAborted(engine.advance(until, inBackground, isGuarded()), signal)
       if (chunks === null) return
       append(chunks)
       storm = trace.rounds < until && engine.storm ? await unlessAborted(engine.storm(), signal) : null
@@ -179,7 +183,7 @@ export function createTraceRecording(options: RecordingOptions): Recording {
       if (from === null) return
       await replay({ from, to: from })
       // Recompute the shown rounds before cutting the trace, so that there is always something to draw.
-      const chunks = await unlessAborted(engine.advance(Math.max(round, from)), signal)
+      const chunks = await unlessAborted(engine.advance(Math.max(round, from), false, isGuarded()), signal)
       if (chunks === null) return
       storm = null
       trace.cut(from)

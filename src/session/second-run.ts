@@ -21,6 +21,7 @@ export function openSecondRun(
   const run = createRun({
     registry: first.registry,
     scenario,
+    leader: first,
     viewState: { ...first.viewState.get(), twin: null },
     startEngine(started, listener) {
       engine = startEngine(started, listener)

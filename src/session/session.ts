@@ -20,6 +20,7 @@ import { createRunHistory, type History } from './history.ts'
 import { createIncidentCommands, type IncidentCommands } from './incident/commands.ts'
 import { withIncidents } from './incident/history.ts'
 import type { Replay } from './incident/replay.ts'
+import { createMemoryGuard, type MemoryGuard } from './memory-guard.ts'
 import { runsOriginalRule, stormPauseAfter } from './original-rule.ts'
 import type { Controls } from './player/controls.ts'
 import { createPlayer, type Player } from './player/player.ts'
@@ -117,6 +118,9 @@ interface Simulation {
   digest(): string | null
   /** Returns a copy of the frame at the cursor. */
   frameAtCursor(): Frame
+  readonly memoryGuard: MemoryGuard
+  /** Makes a program's call. Its moves never stop to ask a person. */
+  byProgram<T>(call: () => Promise<T>): Promise<T>
   /** Has the nodes' own workers carry out a command that was just given, instead of a new run's preview. */
   inWorkers<T>(command: Promise<T>): Promise<T>
 }
@@ -152,6 +156,8 @@ export interface RunOptions {
   readonly error?: InputError | null
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
   readonly budgetBytes?: number | undefined
+  /** The run that this one follows, whose memory guard it shares. */
+  readonly leader?: Run
   /** The nodes start only after this promise resolves. */
   readonly after?: Promise<unknown>
 }
@@ -166,7 +172,8 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const viewState = createViewState(options.viewState)
   const changes = createCounter()
   const announce = changes.increment
-  const commands = createCommands()
+  const memoryGuard = createMemoryGuard(store, (tick) => player.seek(tick))
+  const commands = createCommands(memoryGuard.beginMove)
   const reportError = <T>(result: Result<T>): Result<T> => {
     if (!result.ok) store.set({ error: result.error })
     return result
@@ -184,6 +191,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     startWorkers,
     device,
     budgetBytes,
+    isGuarded: (options.leader?.memoryGuard ?? memoryGuard).isOn,
     announce,
   })
   const { cursor } = recorder
@@ -206,7 +214,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   }
   const positionAfter = ({ at }: Action): number =>
     run.samples ? wanted.tick : positionAfterAction(run, at, shown().member)
-  const player = createPlayer(parts, shown, () => {
+  const player: Player = createPlayer(parts, shown, () => {
     const { scenario, crashes } = store.get()
     if (runsOriginalRule(scenario))
       return {
@@ -289,6 +297,8 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     get schedule() {
       return scheduleOf(store.get().scenario, registry.faults)
     },
+    memoryGuard,
+    byProgram: memoryGuard.byProgram,
     async inWorkers(command) {
       const [result] = await Promise.all([command, recorder.handOver()])
       // A command that had to wait for its turn may have opened another run since.

@@ -76,7 +76,7 @@ test('a person is asked before a legacy script may fill the memory, and can cont
   expect(await call(page, 'digest')).toBe(simulate(scenario, { rounds: 5 }).digest)
 })
 
-test('in a frame whose host polls it, a person who changes the run is asked too', async ({ page }) => {
+test('in a frame whose host polls it, a person who presses Play is asked too', async ({ page }) => {
   const link = Buffer.from(JSON.stringify({ scenario: SHARED_STRINGS })).toString('base64url')
   const body = `<iframe src="/#run=${link}" width="1300" height="700"></iframe>`
   await page.route('/host', (route) => route.fulfill({ contentType: 'text/html', body }))
@@ -100,44 +100,27 @@ test('in a frame whose host polls it, a person who changes the run is asked too'
   await expect(frame.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
 })
 
-test('a reload does not let a reading program decide for a person’s run', async ({ page }) => {
-  await openPage(page)
-  await call(page, 'load', SHARED_STRINGS)
-  await page.getByRole('button', { name: 'Split' }).click()
-  await page.getByRole('button', { name: 'Heal' }).click()
-  await page.reload()
-  await expect(page.locator('.position b:visible')).toBeVisible()
-  await call(page, 'state')
-  await page.getByRole('button', { name: /^Play/ }).click()
-  await expect(page.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
-})
-
-test('while the page has imported logs, a program’s move waits for the person’s answer', async ({ page }) => {
+test('a program is never asked, even while the page has imported logs, but the person after it is', async ({
+  page,
+}) => {
   await openPage(page, '/?at=logs')
   await page
     .locator('.logs-form input[type=file]')
     .setInputFiles(inProject('test/interop/captures/serf-outage/web-1.log'))
   await expect(page.getByRole('region', { name: 'Import summary' })).toBeVisible()
-  await call(page, 'load', SHARED_STRINGS)
-  const step = call(page, 'step', 5)
-  await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click({ timeout: 60_000 })
-  await step
-  const { digest } = simulate(SHARED_STRINGS, { rounds: 5 })
-  expect(await call(page, 'digest')).toBe(digest)
-
   const actions = [0, 1, 2, 3].map((node) => ({ at: 0, kind: 'kill', node }))
   await call(page, 'load', { ...SHARED_STRINGS, actions })
   await call(page, 'step', 5)
-  const twin = call(page, 'twin', SHARED_STRINGS)
-  await noticeOf(page).getByRole('button', { name: 'Continue anyway' }).click({ timeout: 60_000 })
-  expect(await twin).toMatchObject({ tick: 50, digest })
+  const { digest } = simulate(SHARED_STRINGS, { rounds: 5 })
+  expect(await call(page, 'twin', SHARED_STRINGS)).toMatchObject({ tick: 50, digest })
 
   await call(page, 'twin', null)
-  await call(page, 'act', { kind: 'kill', node: 4 })
-  const declined = expect(call(page, 'twin', SHARED_STRINGS)).rejects.toThrow('Messages are multiplying')
-  await noticeOf(page).getByRole('button', { name: 'Dismiss' }).click({ timeout: 60_000 })
-  await declined
-  await expect(call(page, 'twin'), 'without asking again').rejects.toThrow('Messages are multiplying')
+  await call(page, 'load', SHARED_STRINGS)
+  await page.getByRole('button', { name: /^Play/ }).click()
+  await expect(page.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
+  await call(page, 'seek', 50)
+  expect(await call(page, 'digest')).toBe(digest)
+  await expect(noticeOf(page)).toBeHidden()
 })
 
 test('a comparison that a storm keeps from catching up is rejected, until it is replaced', async ({

@@ -3,10 +3,8 @@
 import type * as Reader from '../../formats/reader.ts'
 import type { Messages } from '../../locales/index.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
-import { unlessAborted } from '../../session/command-queue.ts'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import { waitForConsent } from '../../session/memory-guard.ts'
 import { NO_ACTION } from '../../session/schedule-commands.ts'
 import type { Run } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
@@ -81,17 +79,11 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
       send().then(resolve, reject).finally(unwatch)
     })
   }
-  /** `pause` gives up a move, also one that waits for a person's consent. */
-  let untilPause = new AbortController()
   /** Also rejects a move to a tick that a message storm keeps the run from reaching. */
   const requireArrival = async (move: Promise<void>, tick: number): Promise<void> => {
     await requireCluster(run.inWorkers(move))
     const { storm, end } = run.player
-    if (!storm || tick <= end) return
-    const isAgreed = await unlessAborted(waitForConsent(run), untilPause.signal)
-    if (isAgreed === null) return
-    if (isAgreed) await requireArrival(run.player.seek(tick), tick)
-    else await unwrap({ ok: false, error: storm })
+    if (storm && tick > end) await unwrap({ ok: false, error: storm })
   }
   /** Uses a valid argument at once, so that calls keep their order even if the caller does not await them. */
   const withValid = async <T, Answer>(
@@ -127,8 +119,6 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
     },
     play: async () => requireCluster(Promise.resolve(run.player.playThrough())),
     async pause() {
-      untilPause.abort()
-      untilPause = new AbortController()
       run.player.pause()
       // Wait for a large cluster to finish its round.
       if (!capabilitiesOf(run).hasTrace) await run.player.step(0)
@@ -171,10 +161,12 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
   ): Promise<unknown> => {
     if (READING.includes(name)) readerLoad ??= loadReader()
     // Every later call waits for the same promises, so the calls keep their order.
-    const pending = [claimForProgram(run, { isWatching: !drivesRun(name, args) }), readerLoad]
+    const pending = [claimForProgram(run), readerLoad]
     for (const promise of pending) if (promise) await promise
     const method = run.replay ? forIncident(run.replay)[name] : forRun
-    return method ? Reflect.apply(method, undefined, args) : unwrap(err('incident-open'))
+    if (!method) return unwrap(err('incident-open'))
+    const call = () => Reflect.apply(method, undefined, args)
+    return drivesRun(name, args) ? run.byProgram(call) : call()
   }
   const names = Object.keys(api) as (keyof Playground)[]
   const inOrder = createCallOrder()

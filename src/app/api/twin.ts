@@ -3,7 +3,6 @@
 import { readScenarioFile } from '../../formats/reader.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
-import { waitForConsent } from '../../session/memory-guard.ts'
 import type { Run } from '../../session/session.ts'
 import type { MessageStorm } from '../../sim/core/message-storm.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
@@ -45,7 +44,7 @@ async function awaitComparisonRun(
     if (error) return { ok: false, error }
     if (otherRun === null || manager.isUpdating) continue
     const storm = stormBeforeCursor(run, otherRun)
-    if (storm && !(await askToContinue(run, storm))) return { ok: false, error: storm }
+    if (storm) return { ok: false, error: storm }
     if (!isCaughtUp(run, otherRun)) continue
     const partedAt = currentDivergence(run, otherRun)?.tick ?? null
     return ok({
@@ -63,20 +62,6 @@ function stormBeforeCursor(run: Run, otherRun: Run): MessageStorm | null {
   const endMs = end * msPerTick(otherRun.store.get().scenario)
   const previousTickMs = (run.frame.tick - 1) * msPerTick(run.store.get().scenario)
   return endMs <= previousTickMs ? storm : null
-}
-
-/** A program that polls must not keep raising a question that the person has dismissed. */
-const declined = new WeakSet<MessageStorm>()
-
-/** Shows the memory guard's question, if the storm is only a precaution. Resolves to whether the person agreed. */
-async function askToContinue(run: Run, storm: MessageStorm): Promise<boolean> {
-  if (!storm.isPrecaution || declined.has(storm)) return false
-  // Continuing must leave the main run where it is.
-  const values = { ...storm.values, wantedTick: run.wantedTick }
-  run.reportError({ ok: false, error: { ...storm, values } })
-  const isAgreed = await waitForConsent(run)
-  if (!isAgreed) declined.add(storm)
-  return isAgreed
 }
 
 /** Whether both runs are at the same tick, paused or playing. */

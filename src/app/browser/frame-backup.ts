@@ -7,7 +7,6 @@ import type { Session } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage.ts'
 import { createStore } from '../../session/store.ts'
-import { onUserInput } from '../../session/user-input.ts'
 import { digestOfText } from '../../sim/core/digest.ts'
 import { waitForLessonToClose } from '../lessons/student-run.ts'
 import { firstLinkDigest, navigate, type Route, route, routeUrl } from '../route.ts'
@@ -82,9 +81,11 @@ function watchForChanges(run: Session): () => boolean {
     return [wantedScenario, branches, caption, twin]
   }
   let untouched: readonly unknown[] | null = null
-  onUserInput(window, () => {
+  const onInput = (): void => {
     untouched ??= work()
-  })
+  }
+  for (const type of ['pointerdown', 'click', 'keydown', 'input', 'drop'])
+    addEventListener(type, onInput, { capture: true })
   return () => untouched !== null && work().some((part, at) => part !== untouched?.[at])
 }
 

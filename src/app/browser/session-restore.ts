@@ -1,7 +1,6 @@
 /** Saves the run for a reload or a return to the page, and restores it then. */
 
 import { checkBranchLimit, rootBranch } from '../../session/branches.ts'
-import { isChangedByHand } from '../../session/memory-guard.ts'
 import { megabytesToConfirm } from '../../session/samples/limits.ts'
 import { defaultScenario, type Run } from '../../session/session.ts'
 import { type SavedRun, serializeRunFile } from '../../session/share/file.ts'
@@ -128,7 +127,6 @@ function saveSession(
     fragment: fragment.ok ? fragment.value : location.hash,
     file: written?.ok ? written.value : null,
     guide: guideState.get(),
-    isChangedByHand: isChangedByHand(),
     isEditing: route.get().lesson === null && scriptEditor.get().request !== null,
   })
 }

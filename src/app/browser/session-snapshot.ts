@@ -26,8 +26,6 @@ export interface TabSnapshot {
   readonly guide?: GuideState
   /** Whether the editor was open, outside a lesson. */
   readonly isEditing?: boolean
-  /** Whether the memory guard protects the run from programs that only read it. */
-  readonly isChangedByHand?: boolean
   /** Where a frame has backed up the same run. */
   readonly backupKey?: string | undefined
 }

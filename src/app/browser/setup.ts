@@ -1,6 +1,5 @@
 /** Connects the running page to the browser: URL, session restore, printing and embedding. */
 import type { Messages } from '../../locales/index.ts'
-import { guardChangesByHand } from '../../session/memory-guard.ts'
 import type { Run } from '../../session/session.ts'
 import { keepFocusInPage } from '../../ui/focus.ts'
 import { ignoreSwipesOverSliders } from '../../ui/slider-swipes.ts'
@@ -17,13 +16,12 @@ interface BrowserSetup {
   readonly snapshot: TabSnapshot | null
 }
 
-/** Starts focus, touch and print handling, URL sync, session restore, the memory guard and embedding. */
+/** Starts focus, touch and print handling, URL sync, session restore and embedding. */
 export function setUpBrowser(run: Run, { getMessages, snapshot }: BrowserSetup): void {
   keepFocusInPage()
   ignoreSwipesOverSliders()
   setUpPrinting()
   syncUrl(run, setUpSessionRestore(run, snapshot))
   openLinkedRuns(run)
-  guardChangesByHand(run, window, snapshot?.isChangedByHand)
   listenToHost(run, window.playground, getMessages)
 }

@@ -58,7 +58,7 @@ export function listenToHost(run: Run, api: Playground, getMessages: () => Messa
     const isHost = source !== null && source !== window && (source === parent || source === opener)
     if (!isHost || data !== 'PING') return
     // A host may only listen, and never make a call.
-    const claimed = claimForProgram(run, { isWatching: true })
+    const claimed = claimForProgram(run)
     // A report is no call by the host, so it must not claim the run again.
     const state = async () => {
       await claimed

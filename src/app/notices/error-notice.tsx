@@ -1,5 +1,4 @@
 /** The notices for an input error, a message storm, a large cluster that has stopped, and one that needs much memory. */
-import { allowAllMemory } from '../../session/memory-guard.ts'
 import { runsOriginalRule } from '../../session/original-rule.ts'
 import type { Run, SessionProps } from '../../session/session.ts'
 import type { MemoryQuestion } from '../../session/state.ts'
@@ -32,7 +31,7 @@ export function StormNotice({ run, storm }: SessionProps & { readonly storm: Inp
   }
   const goOn = (): void => {
     const { simulation } = run
-    if (simulation) void (allowAllMemory(simulation) ?? simulation.player.step(1))
+    if (simulation) void (simulation.memoryGuard.continueAnyway() ?? simulation.player.step(1))
   }
   const canGoOn = 'isPrecaution' in storm
   return (

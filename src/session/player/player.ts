@@ -193,6 +193,7 @@ export function createPlayer(
       }),
     play(backward = false) {
       awaited = null
+      commands.begin()
       runStore.set({ isUsed: true })
       pausesAtCrash = true
       play(backward)

@@ -9,9 +9,10 @@ import type { Chunk } from './traced/trace-writer.ts'
 export interface Engine {
   /**
    * Settles the remaining rounds before `round` and returns them. `inBackground` runs slower and leaves the page's
-   * thread time to draw, for rounds that nobody is waiting for.
+   * thread time to draw, for rounds that nobody is waiting for. `isGuarded` stops a script whose messages may exhaust a
+   * tab's memory; a later call without it goes on.
    */
-  advance(round: number, inBackground?: boolean): Promise<readonly Chunk[]>
+  advance(round: number, inBackground?: boolean, isGuarded?: boolean): Promise<readonly Chunk[]>
   /** Returns the storm that ended the run, if `advance` has returned fewer rounds than it was asked for. */
   storm?(): Promise<MessageStorm | null>
   /**

@@ -10,12 +10,11 @@ import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-scrip
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
-import { allowAllMemory, guardChangesByHand, keepGuardOn } from '../../../src/session/memory-guard.ts'
+import { openSecondRun } from '../../../src/session/second-run.ts'
 import { catchStorm, readStorm, stormError } from '../../../src/sim/core/message-storm.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { workersFor } from '../../../src/sim/core/shards.ts'
 import { budgetOf, MB, THREAD_BUDGET } from '../../../src/sim/engine/memory-budget.ts'
-import { memoryGuard } from '../../../src/sim/engine/memory-guard.ts'
 import { createRoundLoad, estimateBytes } from '../../../src/sim/engine/message-load.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
 import { followRun } from '../../../src/sim/engine/traced/call-replay.ts'
@@ -254,19 +253,30 @@ describe('the page’s memory guard', () => {
   const scenarioWith = (text) =>
     scenarioOf({ protocol: 'own', nodes: 5, code: { text, declares: { messages: ['m'] } } })
 
-  function openGuarded(text, startEngine = createWorkerEngine) {
+  function openGuarded(text, options = {}) {
     stubLimit(0.001, (flightBytes) => flightBytes > 0.1 * MB)
-    const stub = stubWorkers()
-    onTestFinished(() => {
-      stub.end()
-      memoryGuard.isOn = true
-    })
-    const run = openLocalRun(scenarioWith(text), { startEngine })
-    // This forgets what a person did in the test before.
-    allowAllMemory(run)
-    memoryGuard.isOn = true
-    return run
+    onTestFinished(stubWorkers().end)
+    return openLocalRun(scenarioWith(text), { startEngine: createWorkerEngine, ...options })
   }
+
+  function openLink(options = {}) {
+    const scenario = scenarioWith(finite)
+    const shared = { scenario, tick: 80, viewState: {}, digest: null }
+    return openGuarded(finite, { scenario, shared, ...options })
+  }
+
+  /** Draws frames until playback stops, or has passed tick 80. */
+  async function playOn({ player }) {
+    const isOver = () => {
+      player.draw(100, true)
+      return !player.store.get().playing || player.position > 80
+    }
+    player.setSpeed(16)
+    await expect.poll(isOver, { timeout: 20_000, interval: 5 }).toBe(true)
+  }
+
+  const ASKED = { error: { isPrecaution: true } }
+  const ARRIVED = { cursorTick: 80, error: null }
 
   test('stops a legacy script, which then continues to the digest that it has on one thread', async () => {
     const run = openGuarded(finite)
@@ -274,11 +284,11 @@ describe('the page’s memory guard', () => {
     expect(stateOf(run).error).toMatchObject({ isPrecaution: true, values: { wantedTick: 80 } })
     expect(stateOf(run).cursorTick).toBeGreaterThan(10)
     expect(stateOf(run).cursorTick).toBeLessThan(80)
-    await allowAllMemory(run)
+    await run.memoryGuard.continueAnyway()
     expect(run.player.storm).toBeNull()
     expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
     expect(stateOf(run).crashes).toHaveLength(1)
-    memoryGuard.isOn = true
+    await run.act({ kind: 'kill', node: 4, at: 200 })
     expect(run.player.storm, 'the stop that was passed').toBeNull()
   })
 
@@ -299,47 +309,59 @@ describe('the page’s memory guard', () => {
     expect(stateOf(run).cursorTick === 80).toBe(!isPrecaution)
   })
 
-  test('does not stop a program', async () => {
+  test('asks again once the scenario has changed, also back to the one that was agreed to', async () => {
     const run = openGuarded(finite)
-    claimForProgram(run)
+    run.memoryGuard.continueAnyway()
+    await run.player.seek(10)
+    expect(run.memoryGuard.isOn(), 'after another move').toBe(false)
+    await run.act({ kind: 'kill', node: 4, at: 70 })
+    expect(run.memoryGuard.isOn()).toBe(true)
+    await run.undo()
     await run.player.seek(80)
-    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+    expect(stateOf(run)).toMatchObject(ASKED)
   })
 
-  test('returns when a person changes the run of a program, but not when the program does', async () => {
+  test('never asks a program, even where it has just asked a person', async () => {
     const run = openGuarded(finite)
-    const api = createApi(run, () => en)
-    const page = new EventTarget()
-    guardChangesByHand(run, page)
-    page.dispatchEvent(new Event('click'))
-    await api.act({ kind: 'kill', node: 4, at: 70 })
-    // A lesson that opens, or a worker that is lost, changes the run without a call.
-    await run.act({ kind: 'kill', node: 3, at: 70 })
     await run.player.seek(80)
-    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
-    page.dispatchEvent(new Event('keydown'))
-    await run.load({ ...scenarioWith(finite), seed: 8 })
-    await run.player.seek(80)
-    expect(stateOf(run).error).toMatchObject({ isPrecaution: true })
-    await api.seek(80)
-    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+    expect(stateOf(run)).toMatchObject(ASKED)
+    await createApi(run, () => en).seek(80)
+    expect(stateOf(run)).toMatchObject(ARRIVED)
+    expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
+  })
+
+  test('lets a program’s playback go on after its call has returned', async () => {
+    const run = openGuarded(finite)
+    await createApi(run, () => en).play()
+    await playOn(run)
+    expect(run.player.position).toBeGreaterThan(80)
+    expect(stateOf(run).error).toBeNull()
+  })
+
+  test.each([
+    ['seek', ({ player }) => player.seek(80)],
+    ['search', ({ player }) => player.stepMessage(1000)],
+    [
+      'playback',
+      (run) => {
+        run.player.play()
+        return playOn(run)
+      },
+    ],
+  ])('stops a person’s %s in a run that a program has moved', async (_, move) => {
+    const run = openGuarded(finite)
+    await createApi(run, () => en).seek(10)
+    await move(run)
+    expect(stateOf(run)).toMatchObject(ASKED)
   })
 
   const WATCHING = [['state'], ['frame'], ['digest'], ['pause'], ['select', 1], ['follow', null]]
-  test.each(WATCHING)('stays on for a person’s run when a program calls %s', async (name, ...args) => {
+  test.each(WATCHING)('leaves the question to the person when a program calls %s', async (name, ...args) => {
     const run = openGuarded(finite)
-    const api = createApi(run, () => en)
-    const page = new EventTarget()
-    guardChangesByHand(run, page)
-    await run.player.seek(10)
-    page.dispatchEvent(new Event('keydown'))
-    await api[name](...args)
-    expect(memoryGuard.isOn, 'before the change').toBe(false)
-    await run.load({ ...scenarioWith(finite), seed: 8 })
-    await api[name](...args)
     await run.player.seek(80)
-    await api[name](...args)
-    expect(stateOf(run).error).toMatchObject({ isPrecaution: true })
+    await createApi(run, () => en)[name](...args)
+    expect(stateOf(run)).toMatchObject(ASKED)
+    expect(run.memoryGuard.isOn()).toBe(true)
   })
 
   const KILL = { kind: 'kill', node: 4, at: 70 }
@@ -353,73 +375,47 @@ describe('the page’s memory guard', () => {
     ['redo'],
     ['load', {}],
   ]
-  test.each(DRIVING)('goes off when a program takes over a person’s run with %s', async (name, ...args) => {
+  test.each(DRIVING)('is off for a program’s %s, in that session only', async (name, ...args) => {
     const run = openGuarded(finite)
-    const page = new EventTarget()
-    guardChangesByHand(run, page)
-    page.dispatchEvent(new Event('click'))
+    const other = openLocalRun(scenarioWith(finite))
     await run.act(KILL)
     await createApi(run, () => en)[name](...args)
-    expect(memoryGuard.isOn).toBe(false)
+    expect([run.memoryGuard.isOn(), other.memoryGuard.isOn()]).toEqual([false, true])
   })
 
-  describe('while the page has work that it cannot store', () => {
-    async function seekUntilAsked() {
-      const run = openGuarded(finite)
-      const api = createApi(run, () => en)
-      guardChangesByHand(run, new EventTarget())
-      await api.step()
-      onTestFinished(keepGuardOn())
-      const seek = api.seek(80)
-      await expect.poll(() => stateOf(run).error, { timeout: 20_000 }).toMatchObject({ isPrecaution: true })
-      return { run, api, seek }
-    }
-
-    test('a program’s move arrives once the person agrees, but only for that scenario', async () => {
-      const { run, api, seek } = await seekUntilAsked()
-      await api.state()
-      expect(stateOf(run).cursorTick).toBeLessThan(80)
-      void allowAllMemory(run)
-      await seek
-      expect(await api.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
-      await api.load({})
-      expect(memoryGuard.isOn).toBe(true)
-    })
-
-    test('a pause gives the move up', async () => {
-      const { run, api, seek } = await seekUntilAsked()
-      await api.pause()
-      await seek
-      expect(stateOf(run).cursorTick).toBeLessThan(80)
-    })
-
-    test('the move fails with the storm if the person declines', async () => {
-      const { run, seek } = await seekUntilAsked()
-      run.dismiss()
-      await expect(seek).rejects.toThrow('Messages are multiplying')
-    })
+  test('treats a second run as part of the first run’s move', async () => {
+    const first = openGuarded(finite)
+    const { run, dispose } = openSecondRun(first, scenarioWith(finite))
+    onTestFinished(dispose)
+    await run.player.seek(80)
+    expect(stateOf(run).cursorTick).toBeLessThan(80)
+    await createApi(first, () => en).step()
+    await run.player.seek(80)
+    expect(stateOf(run).cursorTick).toBe(80)
   })
 
   test('takes a program to the position of a link that it had stopped', async () => {
-    const run = openGuarded(finite)
-    await run.player.seek(80)
-    expect(stateOf(run).cursorTick).toBeLessThan(80)
-    await claimForProgram(run, { isWatching: true })
-    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+    const run = openLink()
+    await run.opened
+    expect(stateOf(run)).toMatchObject(ASKED)
+    await claimForProgram(run)
+    expect(stateOf(run)).toMatchObject(ARRIVED)
   })
 
   test('does not stop a program whose first call comes while a link is being computed', async () => {
-    const run = openGuarded(finite, (...options) => {
-      const engine = createWorkerEngine(...options)
-      const advance = (round) => {
-        const chunks = engine.advance(round)
-        if (round > 1) claimForProgram(run, { isWatching: true })
-        return chunks
-      }
-      return { ...engine, advance }
+    const run = openLink({
+      startEngine(...options) {
+        const engine = createWorkerEngine(...options)
+        const advance = (round, ...rest) => {
+          const chunks = engine.advance(round, ...rest)
+          if (round > 1) claimForProgram(run)
+          return chunks
+        }
+        return { ...engine, advance }
+      },
     })
-    await run.player.seek(80)
-    expect(stateOf(run)).toMatchObject({ cursorTick: 80, error: null })
+    await run.opened
+    expect(stateOf(run)).toMatchObject(ARRIVED)
   })
 
   test.each([
@@ -435,7 +431,7 @@ describe('the page’s memory guard', () => {
     const run = openGuarded(text)
     await run.player.seek(80)
     expect(run.player.storm).toEqual({ code: 'message-storm', values: expect.any(Object) })
-    expect(allowAllMemory(run)).toBeNull()
+    expect(run.memoryGuard.continueAnyway()).toBeNull()
     expect(run.player.storm).not.toBeNull()
   })
 })

@@ -3,7 +3,6 @@ import type { Corrections } from '../../../interop/logs/incident.ts'
 import type { Analysis } from '../../../interop/logs/page/calls.ts'
 import { type LogReader, startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
-import { keepGuardOn } from '../../../session/memory-guard.ts'
 import type { Session } from '../../../session/session.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { logRequest } from './log-request.ts'
@@ -52,14 +51,11 @@ export async function showImport(run: Session, source: LogSource, incident: Inci
     if (!isInFile) event.preventDefault()
   }
   addEventListener('beforeunload', warn)
-  // A crash would drop the logs too, so the user must be asked before a script may fill the memory.
-  const releaseGuard = keepGuardOn()
   const unwatch = run.store.watch(() => {
     const { replay, closedReplay } = run.store.get()
     if (isFrom(source, replay) || isFrom(source, closedReplay)) return
     unwatch()
     removeEventListener('beforeunload', warn)
-    releaseGuard()
     source.reader.dispose()
   })
 }

@@ -54,11 +54,10 @@ export type FromShard =
 export type FromPeer = MessageBlock | (typeof DRAIN_MESSAGES)[keyof typeof DRAIN_MESSAGES]
 
 /** What the page can call in the coordinator's worker. */
-export type CoordinatorCalls = Required<Omit<Engine, 'advance' | 'dispose' | 'handOver'>> &
+export type CoordinatorCalls = Required<Omit<Engine, 'dispose' | 'handOver'>> &
   PreviewCalls & {
     /** `script` starts a shard. The number of `shards` defaults to `workersFor(scenario)`. */
     begin(scenario: Scenario, script: WorkerScript, shards: number | undefined): Promise<void>
-    advance(round: number, inBackground: boolean, isGuarded: boolean): Promise<readonly Chunk[]>
     /** Terminates the shards. */
     end(): void
   }

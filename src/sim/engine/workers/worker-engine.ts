@@ -5,7 +5,6 @@
 import { NO_DETAILS } from '../../core/round-details.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Crash, Engine, EngineListener } from '../engine.ts'
-import { memoryGuard } from '../memory-guard.ts'
 import coordinatorScript from './coordinator/coordinator.worker.ts?worker&url'
 import { connectWorker, type WorkerClient } from './rpc.ts'
 import { shardScriptOf } from './shard/shard-scripts.ts'
@@ -75,8 +74,7 @@ export function createWorkerEngine(scenario: Scenario, listener: EngineListener,
   const leave = host.join(listener)
   void call('begin', scenario, absoluteScript(shardScriptOf(scenario)), shards)
   return {
-    advance: async (round, inBackground = false) =>
-      (await call('advance', round, inBackground, memoryGuard.isOn)) ?? [],
+    advance: async (...args) => (await call('advance', ...args)) ?? [],
     storm: () => call('storm'),
     replay: async (from, to) => (await call('replay', from, to)) ?? [],
     inspect: async (round) => (await call('inspect', round)) ?? NO_DETAILS,

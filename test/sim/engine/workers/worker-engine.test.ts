@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Crash } from '../../../../src/sim/engine/engine.ts'
-import { memoryGuard } from '../../../../src/sim/engine/memory-guard.ts'
 import type { RpcMessage, RpcRequest } from '../../../../src/sim/engine/workers/rpc.ts'
 import { createWorkerEngine } from '../../../../src/sim/engine/workers/worker-engine.ts'
 import { FLOODS } from '../../../support/floods.ts'
@@ -134,9 +133,9 @@ describe('the worker engine', () => {
 
   test('matches each response to its call, and forwards crashes', async () => {
     const { engine, coordinator, say, crashed } = open()
-    const answers = Promise.all([engine.advance(1), engine.fork(scenario, 50)])
+    const answers = Promise.all([engine.advance(1, false, true), engine.fork(scenario, 50)])
     expect(coordinator.told.slice(1)).toMatchObject([
-      { id: 1, method: 'advance', args: [1, false, memoryGuard.isOn] },
+      { id: 1, method: 'advance', args: [1, false, true] },
       { id: 2, method: 'fork', args: [scenario, 50] },
     ])
     const crash = { nodes: [1], tick: 3, message: 'why' }

@@ -16,17 +16,10 @@ import type { NodeLoss } from './supervisor.ts'
 export interface CoordinatedRunOptions extends Omit<MeshOptions, 'crashed'> {
   readonly registry: EngineRegistry
   crashed(crash: Crash): void
-  /** Whether the page's memory guard is on. It is off by default. */
-  isGuarded?(): boolean
 }
 
 /** Creates a run at tick 0; workers start on demand. Only one call may be pending at a time. */
-export function createCoordinatedRun({
-  registry,
-  crashed,
-  isGuarded,
-  ...options
-}: CoordinatedRunOptions): Engine {
+export function createCoordinatedRun({ registry, crashed, ...options }: CoordinatedRunOptions): Engine {
   let { scenario } = options
   const { ticksPerRound } = scenario.params
   const coordinate = (next: Scenario, from?: CoordinatorSnapshot): Coordinator => {
@@ -74,17 +67,17 @@ export function createCoordinatedRun({
   }
 
   function withGuard(window: TickWindow): TickWindow {
-    if (!window.load || !isGuarded?.()) return window
+    if (!window.load) return window
     // Shards that run in parallel cannot see what the others send.
     const guardedThreads = isHeavy(window) ? 1 : options.shards
     return { ...window, load: { ...window.load, guardedThreads } }
   }
 
   /** Settles all ticks before `tick`, window by window. */
-  async function settle(tick: number, inBackground: boolean): Promise<void> {
+  async function settle(tick: number, inBackground: boolean, isGuarded: boolean): Promise<void> {
     for (let window = coordinator.plan(tick); window !== null; window = coordinator.plan(tick)) {
       windowEnd = window.until
-      const running = mesh.settle(withGuard(window), inBackground)
+      const running = mesh.settle(isGuarded ? withGuard(window) : window, inBackground)
       // Write the previous window while the nodes run this one.
       coordinator.write()
       coordinator.settle(window, await running)
@@ -99,14 +92,14 @@ export function createCoordinatedRun({
   }
 
   const engine: Engine = {
-    async advance(round, inBackground = false) {
-      if (coordinator.storm?.isPrecaution && !isGuarded?.()) await resume()
+    async advance(round, inBackground = false, isGuarded = false) {
+      if (coordinator.storm?.isPrecaution && !isGuarded) await resume()
       const chunks: Chunk[] = []
       while (coordinator.now < round * ticksPerRound && !coordinator.storm) {
         const settled = coordinator.now / ticksPerRound
         if (settled > 0 && settled % CHECKPOINT_ROUNDS === 0) checkpoints.add(await checkpoint())
         const nextCheckpoint = (Math.floor(settled / CHECKPOINT_ROUNDS) + 1) * CHECKPOINT_ROUNDS
-        await settle(Math.min(round, nextCheckpoint) * ticksPerRound, inBackground)
+        await settle(Math.min(round, nextCheckpoint) * ticksPerRound, inBackground, isGuarded)
         chunks.push(...coordinator.takeChunks())
       }
       // This frees the storm's messages. A fork starts new workers.

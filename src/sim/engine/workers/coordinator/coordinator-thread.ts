@@ -13,19 +13,15 @@ import type { ShardWorker } from './shard-workers.ts'
 /** Starts handling requests from the page. */
 export function runCoordinator(thread: Thread<RpcRequest, RpcMessage<Crash>>): void {
   let run: Engine
-  let isGuarded = false
   const previews = new Map<number, Engine>()
   const calls: CoordinatorCalls = {
     async begin(scenario, script, shards = workersFor(scenario)) {
       const registry = await withScriptCompiler(scenario, WORKER_REGISTRY)
       const crashed = (crash: Crash): void => emitEvent(thread, crash)
       const launch = shardLauncher(script)
-      run = createCoordinatedRun({ scenario, registry, shards, launch, crashed, isGuarded: () => isGuarded })
+      run = createCoordinatedRun({ scenario, registry, shards, launch, crashed })
     },
-    advance(round, inBackground, guard) {
-      isGuarded = guard
-      return run.advance(round, inBackground)
-    },
+    advance: (...args) => run.advance(...args),
     storm: async () => run.storm?.() ?? null,
     replay: (from, to) => run.replay(from, to),
     inspect: (round) => run.inspect(round),
