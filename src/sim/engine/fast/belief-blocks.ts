@@ -6,7 +6,7 @@ import {
   blockSide,
   OBSERVER_DOWN,
 } from '../../core/round-sample.ts'
-import type { FastEngine } from './fast-engine.ts'
+import type { SampledNodes } from './round-sample.ts'
 
 /** Reading all pairs of 10,000 nodes would take seconds. */
 const MAX_SAMPLED_PAIRS = 250_000
@@ -14,7 +14,7 @@ const MAX_SAMPLED_PAIRS = 250_000
 const MAX_SAMPLES_PER_SIDE = 15
 
 /** Samples evenly spaced pairs from every block, and reads the selected block in full. */
-export function sampleBeliefBlocks({ hosts }: Pick<FastEngine, 'hosts'>, place: BlockPosition): BeliefBlocks {
+export function sampleBeliefBlocks({ hosts }: SampledNodes, place: BlockPosition): BeliefBlocks {
   const nodes = hosts.length
   const side = blockSide(nodes)
   const across = Math.ceil(nodes / side)

@@ -3,7 +3,7 @@ import { ABSENT, UNKNOWN } from '../../core/belief.ts'
 import type { RoundSample } from '../../core/round-sample.ts'
 import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../core/round-sample.ts'
 import { shardRange } from '../../core/shards.ts'
-import type { FastEngine } from './fast-engine.ts'
+import type { FastNodeReader } from './fast-roster.ts'
 
 /** The messages sent in a round: (sender, receiver) pairs, and whether each was dropped. */
 export interface RoundSends {
@@ -13,9 +13,27 @@ export interface RoundSends {
 
 const NO_SENDS: RoundSends = { calls: [], lost: [] }
 
+export interface SampledNodes {
+  /** By node; null where it is down. */
+  readonly hosts: readonly (Pick<FastNodeReader, 'members' | 'summarize'> | null)[]
+}
+
+/** The nodes before they start, as in a trace's first frame: up, apart from late joiners, and with empty lists. */
+export function unstartedNodes(nodes: number, absent: Iterable<number>): SampledNodes {
+  const hosts: SampledNodes['hosts'][number][] = Array(nodes).fill({
+    members: () => ({
+      stamps: new Float64Array(nodes).fill(ABSENT),
+      beliefs: new Uint8Array(nodes).fill(UNKNOWN),
+    }),
+    summarize: () => ({ belief: UNKNOWN, stamp: ABSENT, live: 0 }),
+  })
+  for (const node of absent) hosts[node] = null
+  return { hosts }
+}
+
 /** Reads a round sample from the nodes. */
 export function readRoundSample(
-  { hosts }: Pick<FastEngine, 'hosts'>,
+  { hosts }: SampledNodes,
   member: number,
   round: number,
   close: number | null = null,
@@ -77,7 +95,7 @@ function bySender(sends: RoundSends, nodes: number): Pick<RoundSample, 'calls' |
   return { calls, lost }
 }
 
-function listOf(host: FastEngine['hosts'][number] | undefined): Pick<RoundSample, 'list' | 'listStamps'> {
+function listOf(host: SampledNodes['hosts'][number] | undefined): Pick<RoundSample, 'list' | 'listStamps'> {
   if (!host) return { list: null }
   const { beliefs, stamps } = host.members()
   return { list: Uint8Array.from(beliefs), listStamps: Float64Array.from(stamps) }

@@ -19,7 +19,7 @@ import {
   type LargeClusterShard,
   type Neighbours,
 } from '../../fast/large-cluster-shard.ts'
-import { type RoundSends, readRoundSample } from '../../fast/round-sample.ts'
+import { type RoundSends, readRoundSample, unstartedNodes } from '../../fast/round-sample.ts'
 import type { Thread } from '../thread-messages.ts'
 import { neighboursFromPorts, type ShardPorts } from './channels.ts'
 
@@ -104,11 +104,16 @@ export function runLargeCluster(thread: Thread<ToCluster, ClusterResponse>): voi
       await engine.run(end)
       reached = rounds
     }
+    // The traced engine, which stands in for some faults, has no nodes until its first tick.
+    const isUnstarted = reached === 0 && engine.hosts.every((host) => !host)
+    const nodes = isUnstarted
+      ? unstartedNodes(scenario.nodes, scheduleOf(scenario, WORKER_REGISTRY.faults).absent)
+      : engine
     const sample = {
-      ...readRoundSample(engine, member, rounds, close, sends),
+      ...readRoundSample(nodes, member, rounds, close, sends),
       ...(atKill?.member === member && { beliefsAtKill: atKill.beliefs }),
     }
-    return block ? { ...sample, blocks: sampleBeliefBlocks(engine, block) } : sample
+    return block ? { ...sample, blocks: sampleBeliefBlocks(nodes, block) } : sample
   }
   const respond = async (request: SampleRequest): Promise<void> => {
     try {
