@@ -6,7 +6,7 @@ import type { ByName } from '../types.ts'
 export const enSharing = (format: Format) => ({
   branches: {
     heading: 'Branches',
-    lead: 'A change in the past starts a new branch. The earlier run stays here, and you can return to it.',
+    lead: 'Another setting, or a change in the past, starts a new branch. The earlier run stays here, and you can return to it.',
     open: (branch: number, count: number): string =>
       `Branch ${format.number(branch)} of ${format.number(count)}`,
     name: (branch: number): string => `Branch ${format.number(branch)}`,
@@ -16,6 +16,8 @@ export const enSharing = (format: Format) => ({
       edit: (what: string, when: string): string => `Changed: ${what}, ${when}`,
       removal: (what: string, when: string): string => `Removed: ${what}, ${when}`,
     },
+    /** Numbers the different scripts among the branches. */
+    script: (script: number): string => `script ${format.number(script)}`,
     seen: (duration: string): string => `${duration} seen`,
     current: 'current',
     go: 'Open',

@@ -7,7 +7,7 @@ import type { ByName } from '../types.ts'
 export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
   branches: {
     heading: '分支',
-    lead: '在过去的时刻进行操作会产生新分支。之前的运行保留在这里，可随时返回。',
+    lead: '更改设置或在过去的时刻进行操作，都会产生新分支。之前的运行保留在这里，可随时返回。',
     open: (branch, count) => `分支 ${format.number(branch)} / ${format.number(count)}`,
     name: (branch) => `分支 ${format.number(branch)}`,
     cause: {
@@ -15,6 +15,7 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
       edit: (what, when) => `修改：${when}${what}`,
       removal: (what, when) => `删除：${when}${what}`,
     },
+    script: (script) => `脚本 ${format.number(script)}`,
     seen: (duration) => `已运行 ${duration}`,
     current: '当前分支',
     go: '打开',

@@ -4,7 +4,6 @@ import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel, choiceLabel, lookUpLabel, parameterLabel } from '../../locales/label.ts'
 import { describeActions } from '../../model/describe-actions.ts'
-import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import {
   comparisonScenario,
   type Difference,
@@ -15,8 +14,9 @@ import {
 import { sameScenario, subtractActions } from '../../session/equality.ts'
 import type { Run } from '../../session/session.ts'
 import { parametersOf } from '../../sim/core/cluster-parameters.ts'
+import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
 import type { Parameter, ParameterValue, Params } from '../../sim/core/parameter.ts'
-import type { Action, Scenario } from '../../sim/core/scenario.ts'
+import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { LOSS, steadyLoss } from '../../sim/core/steady-loss.ts'
 import { isTickDuration } from '../fields/rounds-input.ts'
@@ -25,13 +25,22 @@ import { latencyMs, ownLatencyOf, visibleChanges } from './protocol-change.ts'
 /** Further differences are only counted. */
 const MAX_NAMED = 2
 
-/** Describes one change, with its unit. */
-function describeChange({ name, value }: Variation, run: Run, messages: Messages): string {
+function describeChange(change: Variation, { store, registry }: Run, messages: Messages): string {
+  return describeSetting(change, store.get().scenario, registry, messages)
+}
+
+/** Describes a value of one of a scenario's settings, with its unit. */
+export function describeSetting(
+  { name, value }: Variation,
+  scenario: Scenario,
+  registry: Registry,
+  messages: Messages,
+): string {
   // The parameter may belong to the other run's protocol only.
-  const protocols = [run.protocol, ...run.registry.protocols]
+  const protocols = [scenarioDeclaration(scenario, registry), ...registry.protocols]
   const parameter = [LOSS, ...protocols.flatMap((one) => parametersOf(one))].find((one) => one.name === name)
   if (isTickDuration(parameter) && typeof value === 'number') {
-    const { ticksPerRound, roundMs } = runTimeBase(run)
+    const { ticksPerRound, roundMs } = scenario.params
     return messages.compare.is(
       settingLabel(name, messages),
       messages.time.duration(value / ticksPerRound, roundMs),
@@ -42,9 +51,7 @@ function describeChange({ name, value }: Variation, run: Run, messages: Messages
   const unit = unitOf(parameter, messages)
   // A seed is an identifier, so it has no thousands separators.
   const formatted =
-    name === 'seed'
-      ? String(value)
-      : formatSettingValue(name, value, run.store.get().scenario.protocol, messages)
+    name === 'seed' ? String(value) : formatSettingValue(name, value, scenario.protocol, messages)
   return messages.compare.is(settingLabel(name, messages), `${formatted}\u00a0${unit}`.trim())
 }
 

@@ -1,13 +1,15 @@
 /** The tree of a session's branches. */
 import './branch-tree.css'
+import { useMemo } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import { usePlayer, useRun } from '../../model/use-run.ts'
-import type { Branch } from '../../session/branches.ts'
+import { type Branch, updateBranch } from '../../session/branches.ts'
 import type { RunProps } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { compareWithScenario } from '../compare/commands.ts'
+import { describeBranches } from './describe-branches.ts'
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
 function branchName(branch: Branch, t: Messages): string {
@@ -21,15 +23,23 @@ function branchName(branch: Branch, t: Messages): string {
 
 /** Lists all branches as a tree. Each can be renamed, compared or switched to. */
 export function BranchTree({ run }: RunProps) {
-  const branches = useRun(run, (state) => state.branches)
-  return <Branches run={run} branches={branches} parent={null} />
+  const t = useMessages()
+  const stored = useRun(run, (state) => state.branches)
+  const current = useRun(run, (state) => state.branch)
+  const scenario = useRun(run, (state) => state.wantedScenario)
+  // The current branch's scenario is only stored on leaving it.
+  const branches = useMemo(() => updateBranch(stored, current, { scenario }), [stored, current, scenario])
+  const descriptions = useMemo(() => describeBranches(branches, run.registry, t), [branches, run, t])
+  return <Branches run={run} branches={branches} descriptions={descriptions} parent={null} />
 }
 
-function Branches({
-  run,
-  branches,
-  parent,
-}: RunProps & { readonly branches: readonly Branch[]; readonly parent: number | null }) {
+interface BranchesProps extends RunProps {
+  readonly branches: readonly Branch[]
+  readonly descriptions: ReadonlyMap<number, string>
+  readonly parent: number | null
+}
+
+function Branches({ run, branches, descriptions, parent }: BranchesProps) {
   const children = branches.filter((branch) => branch.parent === parent)
   if (children.length === 0) return null
   return (
@@ -37,7 +47,8 @@ function Branches({
       {children.map((branch) => (
         <li key={branch.id}>
           <BranchRow run={run} branch={branch} />
-          <Branches run={run} branches={branches} parent={branch.id} />
+          {descriptions.has(branch.id) && <p className="branch-settings">{descriptions.get(branch.id)}</p>}
+          <Branches run={run} branches={branches} descriptions={descriptions} parent={branch.id} />
         </li>
       ))}
     </ul>
