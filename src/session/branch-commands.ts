@@ -1,7 +1,8 @@
 /** The commands that load a scenario or switch between branches. */
+import { carryOverActions } from '../sim/core/carry-over.ts'
 import { NEVER } from '../sim/core/clock.ts'
-import { ok, type Result } from '../sim/core/result.ts'
-import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+import { err, ok, type Result } from '../sim/core/result.ts'
+import { checkSupported, readScenario, type Scenario } from '../sim/core/scenario.ts'
 import {
   type Branch,
   checkBranchLimit,
@@ -10,7 +11,15 @@ import {
   rootBranch,
   updateBranch,
 } from './branches.ts'
+import { NO_DIFFERENCE, readComparison } from './comparison/comparison.ts'
 import { divergence } from './divergence.ts'
+import {
+  FIRST_WRITES,
+  openingTickOf,
+  type ProtocolSettings,
+  rememberSettings,
+  withSettings,
+} from './new-cluster.ts'
 import type { Change, CommandContext } from './reconciler.ts'
 import { closingIncident } from './state.ts'
 import type { ViewState } from './view-state.ts'
@@ -20,6 +29,10 @@ export interface BranchCommands {
   load(raw: unknown, opening?: Opening): Promise<Result<Scenario>>
   /** Like `load`, but if the scenario shares its past with the current one, the cursor stays within that past. */
   continueWith(scenario: Scenario): Promise<Result<Scenario>>
+  /** Opens a cluster without faults that runs the protocol of `initial`, with its settings unless the user has their own. */
+  switchProtocol(initial: Scenario): Promise<void>
+  /** Replaces the settings that the protocols remember. */
+  setProtocolSettings(protocolSettings: ProtocolSettings): void
   /** Switches to a branch, at the position where it was left. */
   switchBranch(branch: number): Promise<void>
   /**
@@ -37,6 +50,8 @@ interface Opening {
   readonly instead?: boolean
   /** Whether to keep the current run even if it was never played. */
   readonly isUndoable?: boolean
+  /** Whether the user has chosen another protocol or size. The current run's settings are then remembered. */
+  readonly isSwitch?: boolean
   /** What to show of the new run. */
   readonly viewState?: Partial<ViewState>
 }
@@ -65,6 +80,12 @@ export function createBranchCommands(parts: CommandContext): BranchCommands {
         await switchTo(branch, [...branches, branch])
         return ok(scenario)
       }),
+    switchProtocol: (initial) =>
+      commands.run(async () => {
+        const { protocol, nodes, seed } = wanted.scenario
+        if (initial.protocol !== protocol) await openCluster(parts, { ...initial, nodes, seed }, initial)
+      }),
+    setProtocolSettings: (protocolSettings) => store.set({ protocolSettings }),
     switchBranch: (id) =>
       commands.run(async () => {
         const { branch, branches } = store.get()
@@ -89,10 +110,10 @@ export function toBranch({ registry, wanted }: CommandContext, branch: Branch): 
 
 /** Adds branches and opens the one numbered `shown`. Returns its scenario. */
 export function openBranches(
-  { store, wanted, reportError }: CommandContext,
+  { registry, store, wanted, reportError }: CommandContext,
   added: readonly Branch[],
   shown: number,
-  { tick = 0, instead = false, isUndoable = false }: Opening = {},
+  { tick = 0, instead = false, isUndoable = false, isSwitch = false }: Opening = {},
 ): Result<Scenario> {
   const discards =
     !isUndoable && store.get().history.length === 0 && (instead || isUntouched(wanted.branches))
@@ -102,9 +123,45 @@ export function openBranches(
   const branches = [...kept, ...renumberBranches(added, kept.length)]
   const { id, scenario, seenTick } = branches[kept.length + shown] as Branch
   const change: Change = { branches, branch: id, scenario, tick, seenTick, transition: 'open' }
+  if (isSwitch)
+    store.set({ protocolSettings: rememberSettings(store.get().protocolSettings, wanted.scenario, registry) })
   if (discards) void wanted.set({ ...change, undone: [] })
-  else void wanted.push(change)
+  else void wanted.push(change, { isSwitch })
   return ok(scenario)
+}
+
+/**
+ * Opens a cluster without faults, where it is worth watching, and goes on playing if the current run was. `initial` has
+ * the settings for a protocol that remembers none.
+ */
+export async function openCluster(
+  parts: CommandContext,
+  cluster: Scenario,
+  initial = cluster,
+): Promise<void> {
+  const { registry, loadRegistry, store, viewState, cursor, wanted, reportError } = parts
+  const left = wanted.scenario
+  const settings = rememberSettings(store.get().protocolSettings, left, registry)[cluster.protocol] ?? initial
+  const healthy = withSettings(cluster, settings, registry)
+  // Like any action, the writes are dropped if the protocol takes none.
+  const actions = carryOverActions({ ...healthy, actions: FIRST_WRITES }, healthy, registry).retained
+  const read = reportError(readScenario({ ...healthy, actions }, loadRegistry))
+  if (!read.ok) return
+  const scenario = read.value
+  const { playing } = cursor.store.get()
+  const comparison = readComparison(viewState.get().twin, left, registry)
+  const opening = { tick: openingTickOf(scenario, registry), isUndoable: true, isSwitch: true }
+  if (!openBranches(parts, [rootBranch(0, scenario)], 0, opening).ok) return
+  // The comparison run loses its faults too, and its settings belong to the protocol.
+  const keepsComparison = scenario.protocol === left.protocol && comparison?.changes.length
+  viewState.set({
+    twin: keepsComparison ? { ...comparison, ...NO_DIFFERENCE, changes: comparison.changes } : null,
+  })
+  if (playing) cursor.store.set({ playing })
+  await wanted.caughtUp()
+  const size = checkSupported({ ...healthy, params: settings.params }, registry)
+  if (!size.ok && size.error.code === 'too-large-for-relay')
+    reportError(err('relay-replaced', size.error.values))
 }
 
 /** Opens a validated scenario as a new branch. */

@@ -83,8 +83,8 @@ export interface UndoStep {
   readonly change: ScheduleChange | null
   /** Whether the step changed a setting in place, so that undoing it keeps the view too. */
   readonly isRerun?: true
-  /** The scenario that a resize started, and its settings before they were adapted to that size. */
-  readonly resize?: { readonly started: Scenario; readonly params: Scenario['params'] }
+  /** Whether the step opened another protocol or size, and left the faults behind. */
+  readonly isSwitch?: boolean
   /** Marks the start of a gesture. `undone` is the redo stack, which returns if the gesture comes to nothing. */
   readonly gesture?: { readonly key: object; readonly undone: readonly UndoStep[] }
 }

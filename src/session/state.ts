@@ -4,6 +4,7 @@ import type { Scenario } from '../sim/core/scenario.ts'
 import type { Crash } from '../sim/engine/engine.ts'
 import { type Branch, rootBranch, type UndoStep } from './branches.ts'
 import type { Replay } from './incident/replay.ts'
+import type { ProtocolSettings } from './new-cluster.ts'
 import type { RecordingKind } from './recording.ts'
 
 /** A link or file that waits for the user's consent, because its cluster needs much memory. */
@@ -38,6 +39,7 @@ export interface RunState {
   readonly history: readonly UndoStep[]
   /** The redo stack, latest last. Any other change clears it. */
   readonly undone: readonly UndoStep[]
+  readonly protocolSettings: ProtocolSettings
   /** How much of a slow rerun has been computed, from 0 to 1; null if none is under way. */
   readonly rerunProgress: number | null
   readonly question: MemoryQuestion | null
@@ -66,6 +68,7 @@ export function initialRunState(scenario: Scenario): RunState {
     branch: 0,
     history: [],
     undone: [],
+    protocolSettings: {},
     rerunProgress: null,
     question: null,
     crashes: [],

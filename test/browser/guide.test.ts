@@ -99,7 +99,7 @@ for (const [width, height] of [
         const control = page.locator(selector)
         await expect(root).toHaveAttribute('data-guide', step, { timeout: 30_000 })
         // The prompt appears while the twelve nodes are still starting.
-        if (step === 'pick') await expect(page.locator('.position b')).toHaveText('round 13')
+        if (step === 'pick') await expect(page.locator('.position b')).toHaveText('round 6')
         if (step !== 'start') prompts.push(await expectAnnounced(page))
         if (step === 'recovered') await expect(control).toBeFocused()
         do {
@@ -121,9 +121,10 @@ for (const [width, height] of [
             await expect.soft(page.locator('.trade-off .reading .value')).toBeInViewport({ ratio: 0.99 })
           if (step === 'price') {
             await expect(control).toHaveAccessibleDescription(/The price/)
+            await page.getByRole('button', { name: 'Kill n4 to measure it' }).click()
             for (const part of ['.trade-off', '.age-chart h2', '.stage-caption'])
               await expect(page.locator(part)).toContainText('n4')
-            await page.getByRole('button', { name: 'Measure it' }).click()
+            await expect(page.locator('.first-lesson'), 'there is one way on').toHaveCount(0)
             await expect(page.locator('.guide')).toContainText('took 2.8 s')
             await expect(page.locator('.trade-off')).toContainText(/n4 detected by all after2\.8\ss/)
           }
@@ -140,6 +141,31 @@ for (const [width, height] of [
     expect(speech).toContain('Playing.')
     expect(speech.join()).not.toContain('not been killed')
     await expect(page.locator('.guide')).toHaveCount(0)
+    await expect(page.locator('.first-lesson')).toContainText('Learn more')
+    await expect(page.locator('.toast')).toHaveCount(0)
     await expect(page.locator('.position b')).toHaveText('round 8')
     expect(await beliefsOf(page, 4), 'the last step gives a healthy cluster').toEqual(Array(11).fill('live'))
+  })
+
+for (const hasBegun of [false, true])
+  test(`Play, select and Kill reach the detection without another press${hasBegun ? ', also after a first step' : ''}`, async ({
+    page,
+  }) => {
+    const button = (name: string) => page.getByRole('button', { name, exact: true })
+    await openPage(page, '/')
+    if (hasBegun) {
+      await page.locator('.next-message').click()
+      await expect(page.locator('html')).toHaveAttribute('data-guide', 'merge')
+    }
+    await button('Play').click()
+    await page.locator('.graph-node[data-node="2"]').click()
+    await button('Kill n2').click()
+    await expect(page.locator('.trade-off')).toContainText('n2 detected by all', { timeout: 40_000 })
+    await expect(page.locator('.round.big')).toHaveAccessibleName(/^Pause/)
+
+    await button('12 nodes').click()
+    await expect(page.locator('.graph-node')).toHaveCount(12)
+    await expect(button('Repeat my faults')).toBeVisible()
+    await expect(page.locator('.position b'), 'it goes on playing').toHaveText(/round ([7-9]|\d\d)/)
+    expect(await beliefsOf(page, 2)).toEqual(Array(11).fill('live'))
   })

@@ -65,8 +65,8 @@ for (const viewport of [
     expect(await beliefsOf(page, 4)).toEqual(Array(4).fill('stale'))
 
     await followPrompt(page, 'Now try 12 nodes.')
-    await expect(page.locator('.position b')).toHaveText('round 13')
-    expect(await beliefsOf(page, 4), 'n4 is still dead').toEqual(Array(11).fill('stale'))
+    await expect(page.locator('.position b')).toHaveText('round 6')
+    expect(await beliefsOf(page, 4), 'the cluster is healthy').toEqual(Array(11).fill('live'))
     for (const prompt of ['Select n0.', 'Press Follow its next timestamp.']) await followPrompt(page, prompt)
     await expect(guide).toContainText('Press Next round.')
     await call(page, 'step', 3)
@@ -84,9 +84,9 @@ for (const viewport of [
     await expect(guide).toContainText(`${observer} takes ${member} back`)
     await expect(caption).toContainText(`${observer} gets a new timestamp for ${member}`)
     await page.getByRole('slider', { name: 'Timeout' }).fill('2000')
+    await guide.getByRole('button', { name: 'Kill n4 to measure it' }).click()
     await expect(guide).toContainText('at a price: detecting the real failure took 1.8 s')
-    await expect(page.locator('.position b')).toHaveText('round 16')
-    await expect(page.locator('.first-lesson')).toBeVisible()
+    await expect(page.locator('.first-lesson')).toHaveCount(0)
     if (viewport.width > 390) await expect(arrange).toBeVisible()
   })
 

@@ -17,3 +17,18 @@ test('the header’s menu leads from every protocol, with and without a script, 
   await call(page, 'undo')
   await expect(menu.locator('option:checked')).toHaveText('My own protocol')
 })
+
+test('a phone offers to repeat the faults under another protocol', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await openPage(page)
+  await call(page, 'step', 20)
+  await call(page, 'act', { kind: 'kill', node: 2 })
+  await page.locator('.settings-toggle').click()
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
+  const offer = page.getByRole('button', { name: 'Repeat my faults' })
+  await expect(offer).toBeInViewport({ ratio: 1 })
+  await offer.click()
+  await expect(page.locator('.stage-caption')).toContainText('n2 is down')
+  await expect(page.locator('.position b')).toHaveText('round 20')
+  await expect(offer).toHaveCount(0)
+})

@@ -6,18 +6,23 @@ async function openSettings(page: Page): Promise<void> {
   await expect(page.getByRole('dialog').getByLabel('Nodes', { exact: true })).toBeVisible()
 }
 
-test('faults survive a settings change, and any that would be dropped are listed first', async ({ page }) => {
+test('faults survive a settings change, and another size offers to repeat them', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 4)
   await call(page, 'act', { kind: 'kill', node: 2 })
   await call(page, 'act', { kind: 'freeze', node: 9 })
   await openSettings(page)
   const dialog = page.getByRole('dialog')
-  await expect(dialog.getByText('Scheduled actions stay, except')).toHaveCount(0)
+  const start = dialog.getByRole('button', { name: 'Start new run' })
+  await dialog.getByRole('radio', { name: 'pull', exact: true }).check()
+  await start.click()
+  await expect(dialog).toHaveCount(0)
+  await openSettings(page)
   await dialog.getByLabel('Nodes', { exact: true }).fill('6')
-  await expect(dialog.getByText('Scheduled actions stay, except: Pause process n9.')).toBeVisible()
-  await dialog.getByRole('button', { name: 'Start new run' }).click()
+  await start.click()
   await expect(page.locator('.graph-node')).toHaveCount(6)
+  await expect(page.locator('.toast')).toContainText('cannot repeat “Pause process n9”')
+  await page.getByRole('button', { name: 'Repeat my faults' }).click()
   await call(page, 'step', 6)
   const { nodes } = await call(page, 'state')
   expect(nodes.map(({ truth }) => truth)).toEqual(['up', 'up', 'down', 'up', 'up', 'up'])

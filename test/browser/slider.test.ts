@@ -115,6 +115,8 @@ test('a presenter changes the protocol and the loss without a dialog', async ({ 
   await openRun(page)
   await page.keyboard.press('p')
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
+  await page.getByRole('button', { name: 'Repeat my faults' }).click()
+  await call(page, 'seek', 480)
   await expect(page.locator('.trade-off')).toContainText(/n3 detected by all after\d/)
   await page.getByRole('slider', { name: 'Loss' }).fill('30')
   await call(page, 'step', 24)

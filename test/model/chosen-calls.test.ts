@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { toggleFollow } from '../../src/app/playground/commands.ts'
-import { withProtocol } from '../../src/app/playground/controls/changes.ts'
 import { en } from '../../src/locales/en.ts'
 import { readCluster } from '../../src/model/read.ts'
 import { possiblePartners } from '../../src/model/traced/chosen-calls.ts'
 import { LIVE, STALE } from '../../src/sim/core/belief.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
+import { pickProtocol } from '../support/pick-protocol.ts'
 import { hear, play, scenarioOf } from '../support/play.ts'
 import { pressStep } from '../support/steps.ts'
 
@@ -125,7 +125,7 @@ test.each(['rumour', 'push-sum', 'anti-entropy', 'peer-sampling'])(
   '%s opens at its start, and Undo returns',
   async (protocol) => {
     const run = await openAt({ params }, 12)
-    await run.rerun((base) => withProtocol(base, protocol, run))
+    await pickProtocol(run, protocol)
     expect(run.player.store.get().cursorTick).toBe(0)
     await run.undo()
     expect(run.player.store.get().cursorTick).toBe(120)

@@ -1,10 +1,11 @@
 /** The model of a session with a slow engine is the same session, given each command after the last has finished. */
 import fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
-import { withProtocol, withSetting } from '../../src/app/playground/controls/changes.ts'
+import { withSetting } from '../../src/app/playground/controls/changes.ts'
 import { share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { openLocalCluster } from '../support/local-cluster.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
+import { pickProtocol } from '../support/pick-protocol.ts'
 import { scenarioOf } from '../support/play.ts'
 import { openSlowRun } from '../support/slow-run.ts'
 
@@ -28,7 +29,7 @@ const COMMANDS = {
   remove: (run) => run.reviseBy(({ actions }) => actions.slice(0, 1).map((old) => ({ old, next: null }))),
   timeout: (run, n) => slide(run, 'tFailMs', 1000 + n * 500),
   loss: (run, n) => slide(run, 'loss', n * 10),
-  protocol: (run, n) => run.rerun((base) => withProtocol(base, n % 2 ? 'swim' : 'heartbeats', run)),
+  protocol: (run, n) => pickProtocol(run, n % 2 ? 'swim' : 'heartbeats'),
   // A compared run is never previewed, so this also makes reruns slow.
   compare: (run, n) => run.compare(n === 0 ? null : { changes: [{ name: 'seed', value: 9 }] }),
   load: (run, n) => run.load({ nodes: 3 + n }),

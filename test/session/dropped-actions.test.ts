@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { baselineOf, rerunWithBaseline } from '../../src/app/playground/controls/baseline.ts'
-import { withProtocol, withSetting } from '../../src/app/playground/controls/changes.ts'
+import { withSetting } from '../../src/app/playground/controls/changes.ts'
 import { adaptActions, settingsDraftOf } from '../../src/app/playground/settings/settings-draft.ts'
 import { en } from '../../src/locales/en.ts'
 import { describeActions } from '../../src/model/describe-actions.ts'
@@ -13,17 +13,17 @@ const { rules: _, ...raw } = file
 const scenario = scenarioOf(raw)
 const droppedIn = (run) => describeActions(droppedActions(run.store.get(), run.registry), scenario.params, en)
 
-test('SWIM drops the chosen calls, shows no earlier figures, and Undo restores the calls', async () => {
+test('a slider drops a fault on one message, shows no earlier figures, and Undo restores it', async () => {
   const run = openLocalRun(scenario)
+  await run.act({ at: 10, kind: 'drop', from: 0, seq: 1 })
+  const { actions } = stateOf(run).scenario
   await drawAt(run, 200)
-  await rerunWithBaseline(run, (base) => withProtocol(base, 'swim', run))
-  expect(droppedIn(run)).toBe('3 chosen calls')
+  await rerunWithBaseline(run, (base) => withSetting(base, 'tFailMs', 3000, run.registry))
+  expect(droppedActions(run.store.get(), run.registry)).toMatchObject([{ kind: 'drop' }])
   expect(baselineOf(run)).toMatchObject({ detection: null, falsePositives: null })
   await run.undo()
-  expect(stateOf(run).scenario.actions).toEqual(scenario.actions)
+  expect(stateOf(run).scenario.actions).toEqual(actions)
   expect(droppedIn(run)).toBe('')
-  await run.redo()
-  expect(droppedIn(run)).toBe('3 chosen calls')
 })
 
 test('another timeout keeps the calls and the earlier figures', async () => {
@@ -32,12 +32,6 @@ test('another timeout keeps the calls and the earlier figures', async () => {
   await rerunWithBaseline(run, (base) => withSetting(base, 'tFailMs', 3000, run.registry))
   expect(droppedIn(run)).toBe('')
   expect(baselineOf(run).detection).toMatchObject({ node: 3 })
-})
-
-test('a smaller cluster drops the actions of the nodes that it lacks', async () => {
-  const run = openLocalRun(scenario)
-  await run.resize(3)
-  expect(droppedIn(run)).toMatch(/^2 chosen calls.* “Kill n3”$/)
 })
 
 test('the settings warn that a new loss replaces the one that the slider has started', () => {

@@ -1,7 +1,6 @@
 /** Commands that are given while the engine is busy. `any-pace.test.ts` tries random ones. */
 import { afterEach, expect, test, vi } from 'vitest'
 import { claimForProgram, OPENING, offerOpening } from '../../src/app/opening.ts'
-import { withProtocol } from '../../src/app/playground/controls/changes.ts'
 import { faultContextOf } from '../../src/app/playground/faults/fault-choices.ts'
 import { MAX_WAIT_MS } from '../../src/session/command-queue.ts'
 import { divergence } from '../../src/session/divergence.ts'
@@ -16,6 +15,7 @@ import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
 import { BLANK_SCRIPT } from '../../src/sim/script/templates.ts'
 import { turn } from '../support/dummy-worker.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
+import { pickProtocol } from '../support/pick-protocol.ts'
 import { savedText } from '../support/saved.ts'
 import { openSlowRun } from '../support/slow-run.ts'
 import { digestFromStart, openSmallRun, scenario } from '../support/small-run.ts'
@@ -56,7 +56,7 @@ test('Undo during a slow rerun undoes the fault that came after it, at once', as
 
 test('a size keeps the protocol that was chosen just before', async () => {
   const run = await openAt(400)
-  void run.rerun((base) => withProtocol(base, 'swim', run))
+  void pickProtocol(run, 'swim')
   await run.resize(12)
   expect(stateOf(run).scenario).toMatchObject({ protocol: 'swim', nodes: 12 })
 })

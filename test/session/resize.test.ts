@@ -1,11 +1,13 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { addNode } from '../../src/app/playground/commands.ts'
-import { withProtocol, withSetting } from '../../src/app/playground/controls/changes.ts'
+import { withSetting } from '../../src/app/playground/controls/changes.ts'
 import { defaultScenario } from '../../src/session/session.ts'
 import { UNKNOWN } from '../../src/sim/core/belief.ts'
+import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { slowTest } from '../support/cases.ts'
 import { openLocalCluster } from '../support/local-cluster.ts'
 import { openLocalRun } from '../support/open-run.ts'
+import { pickProtocol } from '../support/pick-protocol.ts'
 import { scenarioOf } from '../support/play.ts'
 
 function open(raw: object) {
@@ -40,16 +42,6 @@ test('a timeout that the user set for a large cluster stays at a small size', as
   expect(scenario()).toMatchObject({ nodes: 12, params: { tFailMs: 7000 } })
 })
 
-test('another size keeps the faults that still apply, also in a large cluster', async () => {
-  const kill = { at: 20, kind: 'kill', node: 3 }
-  const { run, scenario } = open({ nodes: 12, actions: [kill, { at: 30, kind: 'kill', node: 9 }] })
-  const { params } = scenario()
-  await run.resize(300)
-  expect(scenario().actions).toHaveLength(2)
-  await run.resize(5)
-  expect(scenario()).toMatchObject({ nodes: 5, params, actions: [kill] })
-})
-
 async function skipped(raw: object, round = 0) {
   const { run } = open({ nodes: 5, ...raw })
   await run.player.step(round)
@@ -70,15 +62,9 @@ test.each(['rumour', 'push-sum', 'anti-entropy'])('%s stays at its start', async
   expect((await skipped({ protocol })).round).toBe(0)
 })
 
-test('it goes on to the round at which faults were watched, but not without limit', async () => {
+test('it opens at the same round, however far the old run’s faults were watched', async () => {
   const actions = [{ at: 100, kind: 'kill', node: 3 }]
-  expect((await skipped({ actions }, 15)).round).toBe(15)
-  expect((await skipped({ actions }, 50)).round).toBe(32)
-})
-
-test('it does not wait for a cluster that cannot join', async () => {
-  const actions = [{ at: 0, kind: 'partition', members: '0-1' }]
-  expect((await skipped({ nodes: 4, actions })).round).toBe(12)
+  expect((await skipped({ actions }, 50)).round).toBe(12)
 })
 
 test('it gives way to the user', async () => {
@@ -133,8 +119,8 @@ test('the earlier settings also return after Undo and Redo', async () => {
 
 for (const protocol of ['timestamps', 'heartbeats', 'swim', 'redis', 'phi', 'all-to-all'])
   slowTest(`from the opening page, ${protocol} has joined at 5, 12 and 64 nodes`, async () => {
-    const { run } = open({})
-    await run.load(withProtocol(defaultScenario(run.registry), protocol, run))
+    const run = openLocalRun(defaultScenario(WORKER_REGISTRY))
+    await pickProtocol(run, protocol)
     for (const nodes of [5, 12, 64]) {
       await run.resize(nodes)
       expect(run.frameAtCursor().beliefs).not.toContain(UNKNOWN)

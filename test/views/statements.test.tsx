@@ -1,6 +1,5 @@
 /** What the stage says about the opening run is true, and names its cause. */
 import { expect, test } from 'vitest'
-import { withProtocol } from '../../src/app/playground/controls/changes.ts'
 import { Figures } from '../../src/app/playground/controls/figures.tsx'
 import { NodeDetails } from '../../src/app/playground/node/node-details.tsx'
 import { NodeList } from '../../src/app/playground/node/node-panel.tsx'
@@ -18,14 +17,15 @@ import { drawnLinks } from '../../src/views/graph/styles.ts'
 import { drawGraph, textsOf } from '../support/graph.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { markupOf, plain } from '../support/page-text/render.tsx'
+import { pickProtocol } from '../support/pick-protocol.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const textOf = (part) => plain(markupOf(part, t).replaceAll('<', ' <'))
 
 async function open(protocol = 'timestamps', ...faults) {
   const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
-  await run.player.step(4)
-  await run.rerun((base) => withProtocol(base, protocol, run))
+  await pickProtocol(run, protocol)
+  await run.player.seek(4 * run.trace.ticksPerRound)
   for (const fault of faults) await run.inject(fault)
   await after(run, null)
   return run

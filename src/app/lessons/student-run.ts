@@ -61,7 +61,7 @@ export function saveStudentRun(
   lessons: readonly Scenario[],
 ): (after?: Promise<unknown>) => Promise<void> {
   const isLesson = (scenario: Scenario): boolean => lessons.some((one) => isSameScenario(one, scenario))
-  const { branch, branches, history, replay } = run.store.get()
+  const { branch, branches, history, replay, protocolSettings } = run.store.get()
   if (replay) void run.closeIncident()
   const viewState = run.viewState.get()
   const { roundsPerSecond } = run.player.store.get()
@@ -73,6 +73,7 @@ export function saveStudentRun(
     const own = run.store.get().branches
     const saved = own.findLast((one) => one.name === name) ?? own.find((one) => one.id === branch)
     run.player.setSpeed(roundsPerSecond)
+    run.setProtocolSettings(protocolSettings)
     if (saved === undefined) {
       await run.load({})
       applyLessonView(run, {})

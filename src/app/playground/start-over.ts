@@ -12,6 +12,7 @@ const JOINED_TICK = 80
 /** Returns to the opening run, and offers the guide from its start. */
 export function startOver(run: Session): void {
   openInGraph(run, defaultScenario(run.registry, OPENING.nodes), OPENING.tick)
+  run.setProtocolSettings({})
   restartGuide()
 }
 

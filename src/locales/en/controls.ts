@@ -23,13 +23,11 @@ export const enControls = {
   sliders,
   all: 'All settings',
   rerunning: 'Running again',
-  baseline: {
-    was: (what: string, others: readonly string[]): string =>
-      `Before: ${what}.${others.length > 0 ? ` Also changed: ${others.join('; ')}.` : ''}`,
-    rerun: (setting: string): string => `The past was run again. Before: ${setting}.`,
-    setting: (label: string, value: string): string => `${label} ${value}`,
-    change: (from: string, to: string): string => `${from} → ${to}`,
-    latency: 'Latency',
+  baseline: (label: string, value: string): string => `The past was run again. Before: ${label} ${value}.`,
+  earlierFaults: {
+    notice: 'This is a new cluster.',
+    repeat: 'Repeat my faults',
+    except: (faults: string): string => `This new cluster cannot repeat ${faults}.`,
   },
   figures: {
     label: 'Detection time and false positives',

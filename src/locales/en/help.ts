@@ -65,6 +65,7 @@ export const enGuide = {
   /** How a prompt's own button is read aloud. */
   press: (button: string): string => `Press ${button}.`,
   measure: 'Measure it',
+  killAndMeasure: (node: number): string => `Kill ${nodeName(node)} to measure it`,
   healthy: 'Play with a healthy cluster',
   /** What the picture shows at each step. With what it asks, each must fit three lines on a phone. */
   explains: {

@@ -222,7 +222,7 @@ export const enIntro = ({ number, duration }: Format) => {
   return {
     heading: 'How this protocol works',
     accounts,
-    newHere: 'New here? Start with this two-minute lesson:',
+    learnMore: 'Learn more in a two-minute lesson:',
     lesson: 'How fast gossip spreads',
   }
 }

@@ -5,7 +5,7 @@ import type { ByName, ParameterText } from '../types.ts'
 
 export const enSettings = ({ number, plural }: Format) => ({
   settings: {
-    lead: 'New settings start a new run, and scheduled faults stay. Undo returns to the current run.',
+    lead: 'New settings start a new run, with the same faults unless the protocol or size changes. Undo returns to the current run.',
     protocol: 'Protocol',
     watch: 'Try',
     source: 'Source',

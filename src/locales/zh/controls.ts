@@ -20,12 +20,11 @@ export const zhControls: typeof enControls = {
   },
   all: '全部设置',
   rerunning: '正在重新运行',
-  baseline: {
-    was: (what, others) => `调整前：${what}。${others.length > 0 ? `同时改变：${others.join('；')}。` : ''}`,
-    rerun: (setting) => `已从头重新运行。调整前：${setting}。`,
-    setting: (label, value) => `${label} ${value}`,
-    change: (from, to) => `${from} → ${to}`,
-    latency: '延迟',
+  baseline: (label, value) => `已从头重新运行。调整前：${label} ${value}。`,
+  earlierFaults: {
+    notice: '这是一个新集群。',
+    repeat: '重现我的故障',
+    except: (faults) => `这个新集群无法重现：${faults}。`,
   },
   figures: {
     label: '检测时间与误报',

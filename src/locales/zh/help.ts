@@ -55,6 +55,7 @@ export const zhGuide: typeof enGuide = {
   lists: '每个节点都记录着最后一次确知各成员存活的时间。',
   press: (button) => `点击“${button}”。`,
   measure: '测一测',
+  killAndMeasure: (node) => `终止 ${nodeName(node)} 测一测`,
   healthy: '用健康的集群自由尝试',
   explains: {
     start: () => '这些节点是服务器，没有谁负责指挥。其中一个宕机了，其他节点怎样发现？',

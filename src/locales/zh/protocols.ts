@@ -189,7 +189,7 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
       'peer-sampling': ({ viewSize, exchange, policy }) =>
         `各节点最多知道 ${number(Number(viewSize))} 个其他节点，即它的局部视图。每一轮，它向其中一个发出提议，内含关于自己的新条目${Number(viewSize) < 4 ? '' : '和视图的一部分'}${exchange === 'push' ? '' : '，并收到对方的提议'}。条目的年龄随每次交换增长，视图过长时会丢弃${dropped[String(policy)]}。${undetected}`,
     },
-    newHere: '初次使用？先看两分钟的课程：',
+    learnMore: '用两分钟的课程深入了解：',
     lesson: 'Gossip 的传播速度',
   }
 }

@@ -6,7 +6,7 @@ import type { ByName, ParameterText } from '../types.ts'
 
 export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> => ({
   settings: {
-    lead: '新的设置会开始新的运行，计划的故障保留。撤销即可回到当前运行。',
+    lead: '新的设置会开始新的运行。协议和节点数不变时，计划的故障保留。撤销即可回到当前运行。',
     protocol: '协议',
     cluster: '集群',
     watch: '试试',

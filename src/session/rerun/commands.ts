@@ -1,11 +1,8 @@
 /** Reruns the scenario with other settings, and shows the same instant of the new run. */
 
-import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { checkBranchLimit, rootBranch, updateBranch } from '../branches.ts'
-import { comparisonScenario, readComparison } from '../comparison/comparison.ts'
 import { sameScenario } from '../equality.ts'
 import type { CommandContext } from '../reconciler.ts'
 
@@ -15,7 +12,7 @@ export type GestureKey = object
 export interface RerunCommands {
   /**
    * Replaces the scenario with `change(base)`, which is validated, and keeps the round and the view state. The old
-   * run stays on screen until the new one has caught up. A switch to a protocol that detects no failures goes to its start.
+   * run stays on screen until the new one has caught up.
    *
    * Consecutive calls with the same `gesture`, such as one drag of a slider, are one undo step. `base` is the scenario
    * from before the first of them. A gesture that returns to `base` leaves no step.
@@ -24,17 +21,7 @@ export interface RerunCommands {
 }
 
 export function createRerunCommands(parts: CommandContext): RerunCommands {
-  const { registry, loadRegistry, store, viewState, commands, wanted, reportError } = parts
-
-  /** Whether another protocol makes the comparison invalid, or would compare a run with itself. */
-  const voidsComparison = (scenario: Scenario): boolean => {
-    const comparison = readComparison(viewState.get().twin, scenario, registry)
-    if (comparison === null || scenario.protocol === wanted.scenario.protocol) return false
-    const isSwitchedTo = comparison.changes.some(
-      ({ name, value }) => name === 'protocol' && value === scenario.protocol,
-    )
-    return isSwitchedTo || !comparisonScenario(scenario, comparison, registry).ok
-  }
+  const { loadRegistry, store, commands, wanted, reportError } = parts
 
   const rerun: RerunCommands['rerun'] = async (change, key = {}) => {
     const { replay, branch, history, undone } = store.get()
@@ -49,17 +36,7 @@ export function createRerunCommands(parts: CommandContext): RerunCommands {
     if (!capacity.ok) return capacity
 
     const scenario = read.value
-    // Such a protocol does its work in the first rounds, so at the same instant it may well be over.
-    const opensAtStart =
-      scenario.protocol !== wanted.scenario.protocol &&
-      !detectsFailures(scenarioDeclaration(scenario, registry))
-    const next = {
-      ...(opensAtStart && { tick: 0 }),
-      scenario,
-      seenTick: 0,
-      transition: 'rerun',
-      ...(voidsComparison(scenario) && { twin: null }),
-    } as const
+    const next = { scenario, seenTick: 0, transition: 'rerun' } as const
     if (!start?.gesture) {
       const added = rootBranch(branches.length, scenario)
       const step = { isRerun: true, gesture: { key, undone } } as const

@@ -1,6 +1,6 @@
 /**
- * The settings for trying another protocol on the same cluster. The control bar, comparisons and their experiments
- * all use them, so that each gives the same run, and so that a difference in the figures is the protocol's doing.
+ * The settings for comparing another protocol on the same cluster, so that a difference in the figures is the
+ * protocol's doing.
  */
 import {
   CLUSTER_PARAMETERS,
@@ -25,12 +25,12 @@ export const LATENCY: readonly string[] = [
 export const NETWORK: readonly string[] = [...CLUSTER_PARAMETERS, TOPOLOGY].map(({ name }) => name)
 
 /** Returns those of the named parameters that are present. */
-export function pickParams(params: Params, names: readonly string[]): Params {
+function pickParams(params: Params, names: readonly string[]): Params {
   return Object.fromEntries(Object.entries(params).filter(([name]) => names.includes(name)))
 }
 
 /** Returns a scenario's parameters, together with the values that its protocol fixes. */
-export function settingsOf(scenario: Scenario, registry: Registry): Params {
+function settingsOf(scenario: Scenario, registry: Registry): Params {
   return { ...scenarioDeclaration(scenario, registry).fixed, ...scenario.params }
 }
 
@@ -38,7 +38,7 @@ export function settingsOf(scenario: Scenario, registry: Registry): Params {
 const SHARED: readonly string[] = ['tFailMs', 'tCleanupMs', 'fanout', 'exchange', 'maxFutureMs']
 
 /** Returns those of the settings that `protocol` has too, and accepts. */
-export function sharedParams(settings: Params, protocol: string, registry: Registry): Params {
+function sharedParams(settings: Params, protocol: string, registry: Registry): Params {
   let shared: Params = {}
   for (const name of SHARED) {
     const params = { ...shared, ...pickParams(settings, [name]) }

@@ -2,10 +2,10 @@
 
 import fc from 'fast-check'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
-import { Toast } from '../../../src/app/notices/toast.tsx'
 import { killOrRestart, toggleFollow } from '../../../src/app/playground/commands.ts'
 import { rerunWithBaseline } from '../../../src/app/playground/controls/baseline.ts'
-import { withProtocol, withSetting } from '../../../src/app/playground/controls/changes.ts'
+import { withSetting } from '../../../src/app/playground/controls/changes.ts'
+import { repeatFaults } from '../../../src/app/playground/controls/earlier-faults.ts'
 import { Figures } from '../../../src/app/playground/controls/figures.tsx'
 import { showOne } from '../../../src/app/playground/controls/show-one.ts'
 import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
@@ -28,6 +28,7 @@ import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { openLocalCluster } from '../../support/local-cluster.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
+import { pickProtocol } from '../../support/pick-protocol.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const NODES = 5
@@ -99,10 +100,11 @@ function createLecturer(run: Run) {
   }
   const travel = async (from: Model[], to: Model[], command: () => Promise<void>) => {
     if (from.length === 0) return
+    const { name } = run.protocol
     await command()
     to.push(model)
-    // Undo does not take a selection back.
-    const { selected } = model
+    // Undo does not take a selection back, and another cluster opens without one.
+    const selected = run.protocol.name === name ? model.selected : null
     const { subject, ...earlier } = from.pop()
     model = { ...earlier, selected, subject: { ...subject, node: subject.node ?? selected } }
   }
@@ -183,12 +185,9 @@ function createLecturer(run: Run) {
     async protocol(index: number) {
       const protocol = ['timestamps', 'swim', 'heartbeats', 'phi', 'all-to-all'][index]
       if (protocol === run.protocol.name) return
-      await rerunWithBaseline(run, (base) => withProtocol(base, protocol, run))
-      const isAnnounced = /call/i.test(plain(markupOf(<Toast run={run} />, t)))
-      record(
-        unfollowed(model.subject),
-        model.actions.filter((kind) => !(kind === 'call' && isAnnounced)),
-      )
+      await pickProtocol(run, protocol)
+      record({ kind: 'run', node: null }, [])
+      model = { ...model, selected: null }
     },
   }
   return { commands, model: () => model }
@@ -266,9 +265,6 @@ test(
   },
   3 * TIMEOUT_MS,
 )
-
-test('a change to a protocol with coarser ticks stays after the latest action', () =>
-  giveLecture([['protocol', 1], ['splitOrHeal'], ['protocol', 0], ['splitOrHeal']]))
 
 test('Split ends the following', () => giveLecture([['follow', 2], ['play', 0], ['splitOrHeal'], ['undo']]))
 
@@ -402,17 +398,19 @@ test('Show one closes the panel of a node that it does not concern, until the wa
   expect(run.viewState.get().selected).toBe(3)
 })
 
-test('a split remains the subject at another size', async () => {
+test('a repeated split is the subject at another size', async () => {
   const run = await open()
   await run.inject(SPLIT)
-  await run.player.step(12)
   await run.resize(12)
+  await repeatFaults(run)
+  await run.player.step(12)
   expect((await pageOf(run)).figures).toMatch(/^False positives now [1-9]/)
 })
 
 test('at another size, the figures still follow the selection', async () => {
   const run = await presentTwoKills()
   await run.resize(12)
+  await repeatFaults(run)
   expect((await pageOf(run)).figures).toMatch(/n[03]/)
   run.viewState.dispatch({ type: 'select', node: 9 })
   expect((await pageOf(run)).figures).toMatch(/^Wrong about n9/)

@@ -259,22 +259,6 @@ test('a second Undo during a slow one undoes the step before', async () => {
   expect(stateOf(run).scenario).toEqual(scenario)
 })
 
-test.each([
-  ['tFailMs', 1000, false],
-  ['protocol', 'swim', false],
-  ['protocol', 'heartbeats', true],
-  ['seed', 2, true],
-])('after a switch to SWIM, a comparison with %s %s is kept: %s', async (name, value, isKept) => {
-  const { run } = openSmallRun()
-  const changes = [{ name, value }]
-  await run.compare({ changes })
-  run.viewState.dispatch({ type: 'follow', update: { member: 1, stamp: 250 } })
-  await run.rerun((base) => withValue(base, 'protocol', 'swim'))
-  expect(run.viewState.get()).toMatchObject({ twin: isKept ? { changes } : null, followed: null })
-  await run.undo()
-  expect(run.viewState.get().twin).toMatchObject({ changes })
-})
-
 test('a rerun clears the redo stack', async () => {
   const { run } = openSmallRun()
   await run.inject({ kind: 'kill', node: 1 })

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { comparisonPlan } from '../../../src/app/experiments/comparison-plan.ts'
-import { withProtocol } from '../../../src/app/playground/controls/changes.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { comparisonScenario, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { paramsForProtocol } from '../../../src/session/rerun/other-protocol.ts'
@@ -9,7 +8,6 @@ import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { changesFor, soleChange } from '../../../src/views/compare/protocol-change.ts'
-import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const opening = defaultScenario(WORKER_REGISTRY, 5)
@@ -22,10 +20,14 @@ describe.each([
   ['a ring with one seed', scenarioOf({ params: { topology: 'ring', seeds: 1, stagger: true } })],
 ])('from %s', (_, base) => {
   test.each(DECLARATIONS.filter(({ name }) => name !== base.protocol))(
-    'the control bar, a comparison and its experiment give $name the same settings',
+    'a comparison and its experiment give $name the same settings',
     (declaration) => {
       const change = { name: 'protocol', value: declaration.name }
-      const { params } = scenarioOf(withProtocol(base, declaration.name, openLocalRun(base)))
+      const { params } = scenarioOf({
+        protocol: declaration.name,
+        nodes: base.nodes,
+        params: paramsForProtocol(base, declaration.name, WORKER_REGISTRY),
+      })
       const changes = changesFor(change, base, WORKER_REGISTRY)
       expect(comparisonScenario(base, { ...NO_DIFFERENCE, changes }, WORKER_REGISTRY).value.params).toEqual(
         params,

@@ -19,7 +19,7 @@ import { SizePresets } from '../../header/size-presets.tsx'
 import { LAB, navigate, route } from '../../route.ts'
 import { offerSuggestion } from '../guide/guide-state.ts'
 import { rerunWithBaseline } from './baseline.ts'
-import { withProtocol, withSetting } from './changes.ts'
+import { initialScenarioOf, withSetting } from './changes.ts'
 import { lossAtCursor, lossEdits } from './loss.ts'
 import { SettingSlider } from './setting-slider.tsx'
 import { TaskSlider, taskSlider } from './task-slider.tsx'
@@ -98,9 +98,7 @@ function ProtocolSelect({ run }: RunProps) {
       return
     }
     offerSuggestion()
-    void rerunWithBaseline(run, (base) =>
-      base.protocol === protocol ? base : withProtocol(base, protocol, run),
-    )
+    void run.switchProtocol(initialScenarioOf(protocol, run.registry))
   }
   return (
     <Select

@@ -34,8 +34,6 @@ export function TradeOffFigures({ run, isInLesson }: Props) {
   const describeBound = (count: number): string =>
     count === 0 ? bounds.noneSeen : `${bounds.atLeast} ${t.format.number(count)}`
   const describeTotal = coverage ? describeBound : t.format.number
-  // After a switch of protocol in a healthy cluster, there is nothing to compare yet.
-  const isCompared = before?.scenario.protocol === now.scenario.protocol || before?.falsePositives?.givenUp
   /** A value that may still have changed says when it was taken, once the run has moved on. */
   const describeBefore = (value: string, isFinal: boolean): string =>
     figures.before(
@@ -53,7 +51,7 @@ export function TradeOffFigures({ run, isInLesson }: Props) {
     <div
       className="trade-off"
       data-compared={before !== null || undefined}
-      data-idle={(!isCompared && detection === null && givenUp + suspected === 0) || undefined}
+      data-idle={(before === null && detection === null && givenUp + suspected === 0) || undefined}
     >
       {showsStanding && (
         <dl>

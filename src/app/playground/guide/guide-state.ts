@@ -8,6 +8,8 @@ export const MANY_NODES = 25
 
 export interface GuideState {
   readonly isOpen: boolean
+  /** Whether the user is doing what the prompts ask. Only then may the guide pause playback. */
+  readonly isFollowed: boolean
   /** Whether the user has picked a protocol or a large size, which gets a suggestion even after the guide. */
   readonly isSuggesting: boolean
   /** The timeout under which the user has watched a false positive. */
@@ -26,6 +28,7 @@ export interface GuideState {
 
 const FRESH: GuideState = {
   isOpen: true,
+  isFollowed: false,
   isSuggesting: false,
   tooShortMs: null,
   countedTick: 0,

@@ -5,7 +5,7 @@ import type { Messages } from '../../../locales/index.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { latestDetection } from '../../../model/trade-off.ts'
 import { useChanges } from '../../../model/use-run.ts'
-import { hasSettings, isEmbedded } from '../../../session/page-parts.ts'
+import { hasSettings } from '../../../session/page-parts.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import { subjectStateOf } from '../../../session/subject-reducer.ts'
 import type { Verdict } from '../../../sim/trace/queries/verdicts.ts'
@@ -20,8 +20,7 @@ import { finishGuide } from '../start-over.ts'
 import { pickFalsePositive } from './false-positive.ts'
 import { type GuideAction, GuidePrompt } from './guide-prompt.tsx'
 import { closeGuide, guideState } from './guide-state.ts'
-import { LessonOffer } from './intro.tsx'
-import { type GuideStep, guideStepOf, pendingDetectionOf, timeoutTickOf } from './next-step.ts'
+import { type GuideStep, guideStepOf, NODE_TO_KILL, pendingDetectionOf, timeoutTickOf } from './next-step.ts'
 import { Suggestion } from './suggestion.tsx'
 
 /** What each step asks for. `example` and `recovery` are the guide's own button. */
@@ -49,6 +48,9 @@ const ASKS = {
 /** The steps whose prompt is read aloud instead of the caption. */
 const NARRATED: readonly GuideStep[] = ['start', 'noticed', 'accused', 'recovered']
 
+/** The steps before the kill, none of which asks for Play. */
+const STEPPED: readonly GuideStep[] = ['merge', 'join', 'choose', 'kill']
+
 /** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
 export function Guide({ run, children }: RunProps & { readonly children: ReactNode }) {
   useChanges(run)
@@ -72,8 +74,7 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   })
   const step = now && (hasConcluded ? 'price' : now.step)
   const node = now?.node ?? 0
-  const viewState = run.viewState.get()
-  const offersLarger = nodes <= OPENING.nodes && hasSettings(viewState)
+  const offersLarger = nodes <= OPENING.nodes && hasSettings(run.viewState.get())
   const isLast = step === 'price' || (step === 'noticed' && !offersLarger)
   let control = step && !isLast ? ASKS[step] : null
   // Under the shortest timeouts, a false positive may never end.
@@ -104,8 +105,9 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   useEffect(() => {
     if (step) box.current?.closest('.panel')?.scrollTo({ top: 0 })
   }, [step])
+  const isFollowed = useIsFollowed(step, playing)
   // A program's twelve-node run must play on when it is told to.
-  const awaitsTimeout = step === 'wait' && nodes === OPENING.nodes
+  const awaitsTimeout = isFollowed && step === 'wait' && nodes === OPENING.nodes
   useEffect(() => (awaitsTimeout ? pauseBeforeTimeout(run) : undefined), [run, awaitsTimeout])
   // The followed timestamp's tree would hide the false positives.
   const isShortened = step === 'mistaken'
@@ -163,9 +165,18 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
         {step !== 'start' && <RoundButton icon="close" label={dismiss} onClick={closeGuide} />}
       </div>
       {children}
-      {isLast && !isEmbedded(viewState) && <LessonOffer />}
     </>
   )
+}
+
+/** A user follows the guide from its first Next step until they play unasked, leave its path or close it. */
+function useIsFollowed(step: GuideStep | null, playing: boolean): boolean {
+  useEffect(() => {
+    if (step === null || (playing && STEPPED.includes(step))) guideState.set({ isFollowed: false })
+    else if (step === 'merge') guideState.set({ isFollowed: true })
+  }, [step, playing])
+  useEffect(() => () => guideState.set({ isFollowed: false }), [])
+  return useStore(guideState, (state) => state.isFollowed)
 }
 
 /** Keeps the step while a change is computed. The old run with the new subject would bring back an earlier prompt. */
@@ -177,15 +188,22 @@ function useGuideStep(run: Run, tooShortMs: number | null): ReturnType<typeof gu
   return held.current.step
 }
 
-/** Leads on to the measured detection time if the run has not reached it, and then out of the guide. */
+/** Leads on to a measured detection time, with a kill if the run has none, and then out of the guide. */
 function lastAction(run: Run, guide: Messages['guide']): GuideAction {
-  const pending = pendingDetectionOf(run)
-  if (pending === null) return { label: guide.healthy, press: () => finishGuide(run) }
-  const showDetection = (): void => {
+  const isHealthy = run.store.get().scenario.actions.length === 0
+  if (!isHealthy && pendingDetectionOf(run) === null)
+    return { label: guide.healthy, press: () => finishGuide(run) }
+  const showDetection = async (): Promise<void> => {
+    if (isHealthy) await run.inject({ kind: 'kill', node: NODE_TO_KILL })
+    const pending = pendingDetectionOf(run)
+    if (pending === null) return
     turnTo(run, pending.node)
-    void run.player.seek(pending.tick)
+    await run.player.seek(pending.tick)
   }
-  return { label: guide.measure, press: showDetection }
+  return {
+    label: isHealthy ? guide.killAndMeasure(NODE_TO_KILL) : guide.measure,
+    press: () => void showDetection(),
+  }
 }
 
 function turnTo({ viewState }: Run, member: number): void {

@@ -43,7 +43,7 @@ export function LessonOffer() {
   if (completedLessons().size > 0) return <NextSteps learn={openLesson} />
   return (
     <button type="button" className="first-lesson" onClick={() => openLesson(FIRST_LESSON)}>
-      <span>{intro.newHere}</span>
+      <span>{intro.learnMore}</span>
       <strong>{intro.lesson}</strong>
     </button>
   )

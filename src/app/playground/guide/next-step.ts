@@ -31,7 +31,7 @@ interface Suggestion {
 }
 
 /** The nodes that `guide.css` puts a ring on. */
-const NODE_TO_KILL = 4
+export const NODE_TO_KILL = 4
 const NODE_TO_FOLLOW = 0
 
 /**

@@ -71,8 +71,7 @@ export function Suggestion({ run }: RunProps) {
     : !isPassedOver && !hasTried(run, suggested)
   if (!isAsking && !lesson && !canReturn) return null
   // A selected node's actions, or the figures after a slider has moved, need the room.
-  const isBrief =
-    run.viewState.get().selected !== null || baselineOf(run)?.scenario.protocol === scenario.protocol
+  const isBrief = run.viewState.get().selected !== null || baselineOf(run) !== null
   const background = hasSizePrompt ? explainTimeout(run, t) : suggestions.protocols[protocol]?.holds
   const namesLesson = title !== undefined && !isAsking && !isPassedOver
   const hasBackground = background !== undefined && !isBrief && !isPassedOver

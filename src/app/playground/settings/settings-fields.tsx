@@ -38,6 +38,8 @@ interface Props {
   readonly draft: SettingsDraft
   readonly maximumNodes: number
   change(part: Partial<SettingsDraft>): void
+  /** The values that a built-in protocol starts with when it is chosen. */
+  valuesOf(protocol: string): SettingsDraft['own']
   /** Shown below the node count. */
   readonly children?: ReactNode
 }
@@ -47,7 +49,7 @@ const NETWORK: readonly string[] = [LATENCY_MIN_TICKS.name, LATENCY_MAX_TICKS.na
 const SHARED = new Set<string>(CLUSTER_PARAMETERS.map(({ name }) => name))
 
 /** The draft's fields. Advanced network and clock settings are collapsed. */
-export function SettingsFields({ draft, maximumNodes, change, children }: Props) {
+export function SettingsFields({ draft, maximumNodes, change, valuesOf, children }: Props) {
   const t = useMessages()
   const values = draftParams(draft)
   const nodes = nodeCountParameter(maximumNodes)
@@ -99,7 +101,7 @@ export function SettingsFields({ draft, maximumNodes, change, children }: Props)
           choose={(protocol) =>
             change({
               protocol,
-              own: {},
+              own: protocol === CUSTOM_PROTOCOL ? {} : valuesOf(protocol),
               code: protocol === CUSTOM_PROTOCOL ? savedOrStarterScript() : undefined,
             })
           }

@@ -5,6 +5,7 @@ import { actionLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { useRun } from '../../../model/use-run.ts'
 import { sameScenario } from '../../../session/equality.ts'
+import { rememberSettings, withSettings } from '../../../session/new-cluster.ts'
 import { scaleUp } from '../../../session/samples/scale-up.ts'
 import type { Run } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
@@ -14,6 +15,7 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { compareWithScenario } from '../../../views/compare/commands.ts'
 import { openScriptEditor } from '../../../views/requests/script-editor.ts'
+import { initialScenarioOf } from '../controls/changes.ts'
 import { type LargeClusterDraft, LargeClusterFields } from './large-cluster-fields.tsx'
 import {
   adaptActions,
@@ -40,14 +42,25 @@ export function SettingsForm({ run, close }: Props) {
     run,
     close,
   )
-  const { dropped } = adaptActions(draft, scenario)
+  const { dropped } = adaptActions(draft, continuedBy(draft, scenario))
+  const valuesOf = (protocol: string): SettingsDraft['own'] => {
+    const { registry, store } = run
+    const initial = initialScenarioOf(protocol, registry)
+    const settings = rememberSettings(store.get().protocolSettings, scenario, registry)[protocol] ?? initial
+    return settingsDraftOf(withSettings({ ...initial, nodes: scenario.nodes }, settings, registry)).own
+  }
   const submit = (event: FormEvent): void => {
     event.preventDefault()
     void apply()
   }
   return (
     <form className="settings" onSubmit={submit} noValidate>
-      <SettingsFields draft={draft} maximumNodes={run.loadRegistry.maximumNodes} change={change}>
+      <SettingsFields
+        draft={draft}
+        maximumNodes={run.loadRegistry.maximumNodes}
+        change={change}
+        valuesOf={valuesOf}
+      >
         {large && <LargeClusterFields {...large} device={run.device} />}
       </SettingsFields>
       {dropped.length > 0 && (
@@ -83,6 +96,15 @@ export function SettingsForm({ run, close }: Props) {
   )
 }
 
+function isOtherCluster({ protocol, nodes }: SettingsDraft, scenario: Scenario): boolean {
+  return protocol !== scenario.protocol || parseDraftNumber(nodes) !== scenario.nodes
+}
+
+/** The scenario whose actions a new run takes over. Another protocol or size starts without them. */
+function continuedBy(draft: SettingsDraft, scenario: Scenario): Scenario {
+  return isOtherCluster(draft, scenario) ? { ...scenario, actions: [] } : scenario
+}
+
 interface SettingsFormState {
   readonly draft: SettingsDraft
   /** The scenario on the page. */
@@ -108,7 +130,8 @@ function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
   const [refused, setRefused] = useState<InputError | null>(null)
   const [isStarting, setStarting] = useState(false)
   const wanted = readScenario(draftToScenario(draft, scenario), run.registry)
-  const loadable = readScenario(draftToScenario(draft, scenario), run.loadRegistry)
+  const continued = continuedBy(draft, scenario)
+  const loadable = readScenario(draftToScenario(draft, continued), run.loadRegistry)
   const nodes = parseDraftNumber(draft.nodes)
   const isLarge = nodes > run.registry.maximumNodes && nodes <= run.loadRegistry.maximumNodes
   const [choice, setScalesUp] = useState<boolean | null>(null)
@@ -129,8 +152,9 @@ function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
       if (isStarting) return
       setStarting(true)
       const isScaled = isLarge && scalesUp && loadable.ok
-      const result = await run.load(isScaled ? scaleUp(loadable.value) : draftToScenario(draft, scenario), {
-        isUndoable: adaptActions(draft, scenario).dropped.length > 0,
+      const result = await run.load(isScaled ? scaleUp(loadable.value) : draftToScenario(draft, continued), {
+        isUndoable: adaptActions(draft, continued).dropped.length > 0,
+        isSwitch: isOtherCluster(draft, scenario),
       })
       if (result.ok) {
         if (result.value.protocol === CUSTOM_PROTOCOL && scenario.protocol !== CUSTOM_PROTOCOL)

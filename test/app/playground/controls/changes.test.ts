@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { withProtocol, withSetting } from '../../../../src/app/playground/controls/changes.ts'
+import { initialScenarioOf, withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { describeBaseline } from '../../../../src/app/playground/controls/describe-baseline.ts'
+import { repeatFaults } from '../../../../src/app/playground/controls/earlier-faults.ts'
 import { en } from '../../../../src/locales/en.ts'
 import { tradeOffOf } from '../../../../src/model/trade-off.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
@@ -8,6 +9,7 @@ import { detectsFailures } from '../../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'
+import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
 const paramsWith = (raw, name, value) =>
@@ -34,17 +36,18 @@ test.each(DECLARATIONS.filter(({ mainParameter }) => mainParameter))(
   },
 )
 
-/** The opening scenario in round 60, with n3 killed in round 20, switched to a protocol. */
+/** The opening scenario in round 60, switched to a protocol that repeats the kill of n3 in round 20. */
 async function switchedTo(protocol, nodes = 5) {
   const run = openLocalRun(defaultScenario(WORKER_REGISTRY, nodes))
   await run.act({ at: 200, kind: 'kill', node: 3 })
-  await drawAt(run, 600)
-  await run.rerun((base) => withProtocol(base, protocol, run))
+  await pickProtocol(run, protocol)
+  await repeatFaults(run)
+  await drawAt(run, 60 * stateOf(run).scenario.params.ticksPerRound)
   return run
 }
 
 describe.each(DECLARATIONS.filter(detectsFailures))('$name', ({ name: protocol, mainParameter }) => {
-  test('shows the same instant, with the failure detected and no false positive', async () => {
+  test('detects the failure, without a false positive', async () => {
     const figures = tradeOffOf(await switchedTo(protocol))
     expect(figures).toMatchObject({ atMs: 15_000, detection: { node: 3 }, falsePositives: { givenUp: 0 } })
     expect(figures.detection.ms).toBeGreaterThan(0)
@@ -58,63 +61,6 @@ describe.each(DECLARATIONS.filter(detectsFailures))('$name', ({ name: protocol, 
     if (protocol === 'swim') await run.rerun((base) => withSetting(base, 'loss', 40, run.registry))
     expect(tradeOffOf(run).falsePositives.givenUp).toBeGreaterThan(0)
   })
-})
-
-test('switching back to a protocol returns to its settings', async () => {
-  const run = await switchedTo('swim')
-  await run.rerun((base) => withProtocol(base, 'timestamps', run))
-  expect(stateOf(run).scenario).toEqual(stateOf(run).branches[0].scenario)
-})
-
-/** Takes the opening run through protocols, and through settings, and returns the parameters that it ends with. */
-async function paramsAfter(...steps) {
-  const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
-  for (const step of steps)
-    await run.rerun((base) =>
-      typeof step === 'string'
-        ? withProtocol(base, step, run)
-        : { ...base, params: { ...base.params, ...step } },
-    )
-  return stateOf(run).scenario.params
-}
-
-test.each(DECLARATIONS.filter(({ name }) => name !== 'timestamps'))(
-  'no way back through $name and another protocol changes a setting',
-  async ({ name }) => {
-    const { params } = defaultScenario(WORKER_REGISTRY, 5)
-    for (const { name: other } of DECLARATIONS)
-      expect(await paramsAfter(name, other, 'timestamps'), other).toEqual(params)
-  },
-)
-
-test('a setting that the user chose on the way comes back with them, and no other', async () => {
-  const { params } = defaultScenario(WORKER_REGISTRY, 5)
-  expect(await paramsAfter('phi', 'ring', { tFailMs: 750 }, 'central', 'timestamps')).toEqual({
-    ...params,
-    tFailMs: 750,
-    tCleanupMs: 1500,
-  })
-  expect(await paramsAfter('swim', 'ring', { seeds: 1 }, 'timestamps')).toEqual({ ...params, seeds: 1 })
-  // The ring starts from its own default, because φ accrual has no timeout to pass on.
-  expect(await paramsAfter('heartbeats', { tFailMs: 3000 }, 'phi', 'ring', 'timestamps')).toEqual(params)
-})
-
-test('a setting that was undone does not return with its protocol', async () => {
-  const run = await switchedTo('heartbeats')
-  const { params } = stateOf(run).scenario
-  await run.rerun((base) => ({ ...base, params: { ...base.params, topology: 'line', tFailMs: 750 } }))
-  await run.undo()
-  await run.undo()
-  await run.rerun((base) => withProtocol(base, 'heartbeats', run))
-  expect(stateOf(run).scenario.params).toEqual(params)
-})
-
-test('switching back keeps the timeout, but not a network that has been changed since', async () => {
-  const run = await switchedTo('heartbeats')
-  const network = { topology: 'ring', latencyMaxTicks: 6, seeds: 1 }
-  await run.rerun((base) => ({ ...base, params: { ...base.params, ...network } }))
-  await run.rerun((base) => withProtocol(base, 'timestamps', run))
-  expect(stateOf(run).scenario.params).toMatchObject({ ...network, tFailMs: 2000 })
 })
 
 test('a slider drops the faults on single messages, unless it is back at its value', () => {
@@ -131,38 +77,13 @@ test('a slider drops the faults on single messages, unless it is back at its val
 })
 
 test.each([
-  ['heartbeats', 'Before: timestamps. Also changed: Exchange push-pull → push.'],
-  ['central', 'Before: timestamps.'],
-  ['redis', 'Before: timestamps. Also changed: Timeout 2 s → 3.75 s.'],
-  ['swim', /^Before: timestamps. Also changed: Timeout 2 s → Suspicion 1.5 s; Latency .* → .*ms.$/],
-])('a switch to %s names what had to change with it', (protocol, expected) => {
-  const base = defaultScenario(WORKER_REGISTRY, 5)
-  const next = scenarioOf(withProtocol(base, protocol, openLocalRun(base)))
-  const text = describeBaseline(base, next, WORKER_REGISTRY, en).replace(/\s/g, ' ')
-  expect(text).toEqual(typeof expected === 'string' ? expected : expect.stringMatching(expected))
-})
-
-test.each(['heartbeats', 'central'])(
-  'a timeout chosen under %s comes along when switching back',
-  async (protocol) => {
-    const run = await switchedTo(protocol)
-    await run.rerun((base) => withSetting(base, 'tFailMs', 4500, run.registry))
-    await run.rerun((base) => withProtocol(base, 'timestamps', run))
-    expect(stateOf(run).scenario.params).toMatchObject({
-      tFailMs: 4500,
-      tCleanupMs: 9000,
-      exchange: 'push-pull',
-    })
-  },
-)
-
-test('a switch of protocol keeps the loss, and does not name it as a change', () => {
-  const base = scenarioOf({ nodes: 5, actions: [{ at: 180, kind: 'loss', percent: 40 }] })
-  const run = openLocalRun(base)
-  for (const { name } of WORKER_REGISTRY.protocols.filter(({ name }) => name !== base.protocol)) {
-    const next = scenarioOf(withProtocol(base, name, run))
-    const writes = name === 'anti-entropy' ? [{ kind: 'write' }, { kind: 'write' }] : []
-    expect(next.actions).toMatchObject([...writes, { kind: 'loss', percent: 40 }])
-    expect(describeBaseline(base, next, WORKER_REGISTRY, en)).not.toMatch(/Loss|→ Latency/)
-  }
+  ['timestamps', 'tFailMs', 500, 'Timeout 2 s'],
+  ['swim', 'suspicionMult', 2, 'Suspicion 1.5 s'],
+  ['phi', 'threshold', 3, 'φ threshold 8'],
+])('the figures of %s name the slider’s earlier value', (protocol, name, value, expected) => {
+  const before = initialScenarioOf(protocol, WORKER_REGISTRY)
+  const describe = (now) => describeBaseline({ ...before, nodes: 5 }, now, WORKER_REGISTRY, en)
+  const text = describe(scenarioOf(withSetting(before, name, value, WORKER_REGISTRY)))
+  expect(text.replace(/\s/g, ' ')).toBe(`The past was run again. Before: ${expected}.`)
+  expect(describe(before)).toBeNull()
 })

@@ -1,28 +1,32 @@
 import { expect, test } from 'vitest'
 import { applicableMeasures } from '../../../../src/app/experiments/plan-draft.ts'
-import { withProtocol } from '../../../../src/app/playground/controls/changes.ts'
-import { describeBaseline } from '../../../../src/app/playground/controls/describe-baseline.ts'
 import { runUntilDetected } from '../../../../src/experiments/detection-trial.ts'
 import { watchCluster } from '../../../../src/experiments/watched-cluster.ts'
-import { en as t } from '../../../../src/locales/en.ts'
 import { LOCAL_REGISTRY as registry } from '../../../../src/sim/engine/registry.ts'
+import { createLocalRun } from '../../../../src/sim/engine/traced/local-run.ts'
 import { suggestionsFor } from '../../../../src/views/compare/suggestions.ts'
 import { EVERY_PROTOCOL } from '../../../support/every-protocol.ts'
 import { openLocalRun } from '../../../support/open-run.ts'
+import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
-test.each(EVERY_PROTOCOL)('%s leads to every other protocol, to comparisons and to experiments', (_, raw) => {
-  const scenario = scenarioOf({ ...raw, nodes: 5 })
-  const run = openLocalRun(scenarioOf({ nodes: 5 }))
-  for (const { name } of registry.protocols.filter(({ name }) => name !== scenario.protocol)) {
-    const next = scenarioOf(withProtocol(scenario, name, run))
-    expect(next).toMatchObject({ protocol: name, nodes: 5, params: { roundMs: scenario.params.roundMs } })
-    expect(next.code).toBeUndefined()
-    expect(describeBaseline(scenario, next, registry, t)).toMatch(/^before/i)
-  }
-  expect(suggestionsFor(scenario, registry).map(({ kind }) => kind)).toContain('seed')
-  expect(() => applicableMeasures({ scenario, registry })).not.toThrow()
-})
+test.each(EVERY_PROTOCOL)(
+  '%s leads to every other protocol, to comparisons and to experiments',
+  async (_, raw) => {
+    const scenario = scenarioOf({ ...raw, nodes: 5 })
+    const run = openLocalRun(scenario, { startEngine: (next) => createLocalRun(next, registry) })
+    for (const { name } of registry.protocols.filter(({ name }) => name !== scenario.protocol)) {
+      void pickProtocol(run, name)
+      const next = run.store.get().wantedScenario
+      expect(next).toMatchObject({ protocol: name, nodes: 5 })
+      expect(next.code).toBeUndefined()
+      void run.undo()
+    }
+    await run.revise([])
+    expect(suggestionsFor(scenario, registry).map(({ kind }) => kind)).toContain('seed')
+    expect(() => applicableMeasures({ scenario, registry })).not.toThrow()
+  },
+)
 
 test('an experiment measures the detection time of a user’s own protocol', () => {
   const [, own] = EVERY_PROTOCOL.at(-1)

@@ -1,7 +1,7 @@
 /** What a newcomer sees after picking a protocol on the opening page. */
 import { describe, expect, test } from 'vitest'
 import { OPENING } from '../../../../src/app/opening.ts'
-import { withProtocol, withSetting } from '../../../../src/app/playground/controls/changes.ts'
+import { withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { SUGGESTIONS, targetOf, trySuggestion } from '../../../../src/app/playground/guide/suggestions.ts'
 import { LESSONS } from '../../../../src/lessons/registry.ts'
 import { en } from '../../../../src/locales/en.ts'
@@ -12,12 +12,13 @@ import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
 import { someOf } from '../../../support/cases.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'
+import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { pressStep } from '../../../support/steps.ts'
 
 async function pick(protocol) {
   const run = openLocalRun(defaultScenario(WORKER_REGISTRY, OPENING.nodes))
   await drawAt(run, OPENING.tick)
-  await run.rerun((base) => withProtocol(base, protocol, run))
+  await pickProtocol(run, protocol)
   run.player.draw(0, false)
   return run
 }
@@ -72,6 +73,8 @@ test.each(['redis', 'swim'])(
   'in a healthy %s cluster, “alive” is neither struck out nor a change',
   async (protocol) => {
     const run = await pick(protocol)
+    // SWIM's messages carry entries only while the joins are news.
+    await drawAt(run, 4 * run.trace.ticksPerRound)
     await pressStep(run)
     await pressStep(run)
     const { rows, changed } = readStep(run, en).merge

@@ -87,7 +87,8 @@ test.each([2, 3, 4])(
     await run.resize(12)
     const setTimeoutRounds = async (count) => {
       await run.load(withTimeoutRounds(run.store.get().scenario, count))
-      await drawAt(run, 160)
+      // The earliest round in which the guide asks for a shorter timeout.
+      await drawAt(run, 90)
     }
     await setTimeoutRounds(rounds)
     expect(guideStepOf(run).step).toBe('mistaken')

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { withProtocol } from '../../../../src/app/playground/controls/changes.ts'
 import { Suggestion } from '../../../../src/app/playground/guide/suggestion.tsx'
 import { SUGGESTIONS, targetOf, trySuggestion } from '../../../../src/app/playground/guide/suggestions.ts'
 import { en as t } from '../../../../src/locales/en.ts'
 import { drawAt, openLocalRun } from '../../../support/open-run.ts'
 import { markupOf, plain } from '../../../support/page-text/render.tsx'
+import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
 // A link reads the page's address.
@@ -20,7 +20,7 @@ test.each(CARDS)(
   '%s, %i nodes: a suggestion that has been tried leaves the way to its lesson',
   async (protocol, nodes) => {
     const run = openLocalRun(scenarioOf({ nodes }))
-    await run.rerun((base) => withProtocol(base, protocol, run))
+    await pickProtocol(run, protocol)
     await drawAt(run, 20)
     const { does, node = targetOf(run) } = SUGGESTIONS[protocol]
     const card = () => plain(markupOf(<Suggestion run={run} />, t))
@@ -42,7 +42,7 @@ test.each(CARDS)(
   '%s, %i nodes: a suggestion that is passed over leaves only links',
   async (protocol, nodes) => {
     const run = openLocalRun(scenarioOf({ nodes }))
-    await run.rerun((base) => withProtocol(base, protocol, run))
+    await pickProtocol(run, protocol)
     await drawAt(run, 20)
     const card = () => plain(markupOf(<Suggestion run={run} />, t))
     const offered = card()
@@ -57,6 +57,6 @@ test('another protocol makes its suggestion, although the last one was passed ov
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
   await drawAt(run, 20)
   await run.inject({ kind: 'partition', members: '0-1' })
-  await run.rerun((base) => withProtocol(base, 'swim', run))
+  await pickProtocol(run, 'swim')
   expect(markupOf(<Suggestion run={run} />, t)).toContain(t.suggestions.buttons.kill)
 })

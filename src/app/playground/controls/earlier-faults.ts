@@ -1,0 +1,46 @@
+/** The faults that another protocol or size has left behind, and the command that repeats them. */
+import { actionTarget } from '../../../session/action-target.ts'
+import type { UndoStep } from '../../../session/branches.ts'
+import { subtractActions } from '../../../session/equality.ts'
+import { FIRST_WRITES } from '../../../session/new-cluster.ts'
+import type { Run } from '../../../session/session.ts'
+import { type CarriedActions, carryOverActions } from '../../../sim/core/carry-over.ts'
+import { isCall } from '../../../sim/core/chosen-calls.ts'
+import type { Action, Scenario } from '../../../sim/core/scenario.ts'
+
+interface EarlierFaults extends CarriedActions {
+  /** The step that left them behind. */
+  readonly step: UndoStep
+}
+
+function faultsOf({ actions }: Scenario): readonly Action[] {
+  return subtractActions(actions, FIRST_WRITES).filter((action) => action.kind !== 'join' && !isCall(action))
+}
+
+/** Returns null if none can be repeated. They stay on offer while only the protocol, size or a slider's setting changes. */
+export function earlierFaults({ store, registry }: Run): EarlierFaults | null {
+  const { history, wantedScenario } = store.get()
+  const lastEdit = history.findLastIndex(({ isSwitch, isRerun }) => !isSwitch && !isRerun)
+  const step = history
+    .slice(lastEdit + 1)
+    .findLast(({ isSwitch, scenario }) => isSwitch && faultsOf(scenario).length > 0)
+  if (!step) return null
+  const faulty = { ...step.scenario, actions: faultsOf(step.scenario) }
+  const { retained, dropped } = carryOverActions(faulty, wantedScenario, registry)
+  // The settings dialog keeps its loss from the start.
+  const missing = subtractActions(retained, wantedScenario.actions)
+  return missing.length > 0 ? { step, retained: missing, dropped } : null
+}
+
+/** Schedules the earlier faults in their rounds, as one undo step, and shows the first taking effect. */
+export async function repeatFaults(run: Run): Promise<void> {
+  const faults = earlierFaults(run)?.retained ?? []
+  const [first] = faults
+  if (!first) return
+  const { playing } = run.player.store.get()
+  const revised = run.revise(faults.map((next) => ({ old: null, next })))
+  const arrived = run.player.seek(first.at + 1)
+  run.viewState.dispatch({ type: 'act', target: actionTarget(run, first), by: 'person' })
+  if (playing) run.player.play()
+  await Promise.all([revised, arrived])
+}
