@@ -27,6 +27,8 @@ test('a phone offers to repeat the faults under another protocol', async ({ page
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
   const offer = page.getByRole('button', { name: 'Repeat my faults' })
   await expect(offer).toBeInViewport({ ratio: 1 })
+  const [offered, stage] = [await offer.boundingBox(), await page.locator('main').boundingBox()]
+  expect(offered.y + offered.height, 'it covers nothing').toBeLessThanOrEqual(stage.y)
   await offer.click()
   await expect(page.locator('.stage-caption')).toContainText('n2 is down')
   await expect(page.locator('.position b')).toHaveText('round 20')

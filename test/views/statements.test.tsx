@@ -10,6 +10,7 @@ import { useEvents } from '../../src/model/read-events.ts'
 import { readAges } from '../../src/model/simulated/ages.ts'
 import { defaultScenario } from '../../src/session/session.ts'
 import { LIVE } from '../../src/sim/core/belief.ts'
+import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { RunFigures } from '../../src/views/compare/run-figures.tsx'
 import { pictureKey } from '../../src/views/graph/picture-key.ts'
@@ -25,7 +26,7 @@ const textOf = (part) => plain(markupOf(part, t).replaceAll('<', ' <'))
 async function open(protocol = 'timestamps', ...faults) {
   const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
   await pickProtocol(run, protocol)
-  await run.player.seek(4 * run.trace.ticksPerRound)
+  if (detectsFailures(run.protocol)) await run.player.seek(4 * run.trace.ticksPerRound)
   for (const fault of faults) await run.inject(fault)
   await after(run, null)
   return run

@@ -15,6 +15,7 @@ import { useStore } from '../../ui/use-store.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { waitForLessonToClose } from '../lessons/student-run.ts'
 import { ControlBar } from '../playground/controls/control-bar.tsx'
+import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
 import { shareRequest } from '../playground/share/share-request.ts'
 import { startOver } from '../playground/start-over.ts'
 import { THEMES, usePreferences } from '../preferences.ts'
@@ -71,6 +72,8 @@ export function Header({ run, openSettings, openHelp }: Props) {
         <StartOver run={run} />
         {!hasLinks && <Navigation />}
       </PageMenu>
+      {/* On a phone, a toast would cover the panel. */}
+      {isPlayground && simulation && isCompact && <RepeatOffer run={simulation} />}
     </header>
   )
 }

@@ -2,15 +2,15 @@
 import { useState } from 'react'
 import { describeActions } from '../../model/describe-actions.ts'
 import { useRun, useShown, useViewState } from '../../model/use-run.ts'
-import type { UndoStep } from '../../session/branches.ts'
 import { droppedActions } from '../../session/dropped-actions.ts'
 import type { RunProps, Session, SessionProps } from '../../session/session.ts'
+import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
+import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { newVersion } from '../browser/offline.ts'
-import { earlierFaults, repeatFaults } from '../playground/controls/earlier-faults.ts'
-import { guideState } from '../playground/guide/guide-state.ts'
+import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
 import { navigate, route } from '../route.ts'
 import { returnToLogs, simulatedFinding } from './simulated-finding.ts'
 import '../../ui/notice.css'
@@ -20,38 +20,18 @@ import './notices.css'
 export function Toast({ run }: SessionProps) {
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   const { page, lesson } = useStore(route)
+  const isPhone = useMedia(PHONE)
   const { simulation } = useShown(run)
   return (
     <div className="toast-place" role="status">
       <div hidden={page !== 'playground'}>
-        {simulation && <RepeatOffer run={simulation} />}
+        {simulation && !isPhone && <RepeatOffer run={simulation} />}
         {simulation && <DroppedActions run={simulation} />}
       </div>
       <div hidden={isPresenting || lesson !== null}>
         <ClosedIncident run={run} />
         <NewVersion />
       </div>
-    </div>
-  )
-}
-
-/** Offers the faults from before another protocol or size, except to someone whom the guide is leading on. */
-function RepeatOffer({ run }: RunProps) {
-  const t = useMessages()
-  const { notice, except, repeat } = t.controls.earlierFaults
-  useStore(run.store)
-  const isGuided = useStore(guideState, ({ isFollowed }) => isFollowed)
-  const faults = earlierFaults(run)
-  const [dismissed, setDismissed] = useState<UndoStep>()
-  if (!faults || faults.step === dismissed || isGuided) return null
-  const { step, dropped } = faults
-  return (
-    <div className="toast">
-      <p>{dropped.length > 0 ? except(describeActions(dropped, step.scenario.params, t)) : notice}</p>
-      <button type="button" onClick={() => void repeatFaults(run)}>
-        {repeat}
-      </button>
-      <RoundButton icon="close" label={t.dismiss} onClick={() => setDismissed(step)} />
     </div>
   )
 }
