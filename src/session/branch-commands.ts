@@ -29,6 +29,8 @@ export interface BranchCommands {
   load(raw: unknown, opening?: Opening): Promise<Result<Scenario>>
   /** Like `load`, but if the scenario shares its past with the current one, the cursor stays within that past. */
   continueWith(scenario: Scenario): Promise<Result<Scenario>>
+  /** Opens a cluster without faults that has another number of nodes. */
+  resize(nodes: number): Promise<void>
   /** Opens a cluster without faults that runs the protocol of `initial`, with its settings unless the user has their own. */
   switchProtocol(initial: Scenario): Promise<void>
   /** Replaces the settings that the protocols remember. */
@@ -80,6 +82,7 @@ export function createBranchCommands(parts: CommandContext): BranchCommands {
         await switchTo(branch, [...branches, branch])
         return ok(scenario)
       }),
+    resize: (nodes) => commands.run(() => openCluster(parts, { ...wanted.scenario, nodes })),
     switchProtocol: (initial) =>
       commands.run(async () => {
         const { protocol, nodes, seed } = wanted.scenario
@@ -134,11 +137,7 @@ export function openBranches(
  * Opens a cluster without faults, where it is worth watching, and goes on playing if the current run was. `initial` has
  * the settings for a protocol that remembers none.
  */
-export async function openCluster(
-  parts: CommandContext,
-  cluster: Scenario,
-  initial = cluster,
-): Promise<void> {
+async function openCluster(parts: CommandContext, cluster: Scenario, initial = cluster): Promise<void> {
   const { registry, loadRegistry, store, viewState, cursor, wanted, reportError } = parts
   const left = wanted.scenario
   const settings = rememberSettings(store.get().protocolSettings, left, registry)[cluster.protocol] ?? initial

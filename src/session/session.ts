@@ -28,7 +28,6 @@ import { createReconciler } from './reconciler.ts'
 import { createRecorder } from './recorder.ts'
 import type { RecordingKind, StartEngine } from './recording.ts'
 import { createRerunCommands, type RerunCommands } from './rerun/commands.ts'
-import { createResize } from './resize.ts'
 import { type Device, megabytesToConfirm, withLargeClusters } from './samples/limits.ts'
 import type { RoundSamples } from './samples/round-samples.ts'
 import type { StartWorkers } from './samples/runner.ts'
@@ -83,8 +82,6 @@ interface Common
   readonly incident: Incident | null
   /** Whether a rerun is fast enough to follow a slider as it moves. */
   canPreview(): boolean
-  /** Opens the scenario with another node count and the faults that still apply, past the usual join. */
-  resize(nodes: number): Promise<void>
   /** Shows the result's error, if any, and returns the result. */
   reportError<T>(result: Result<T>): Result<T>
   /** Clears the error being shown. */
@@ -241,7 +238,6 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     undo: (by) => commands.run(() => history.undo(by)),
     redo: (by) => commands.run(() => history.redo(by)),
     reset: () => commands.run(history.reset),
-    resize: createResize(parts),
     canPreview: () => recorder.canPreview(wanted.scenario, wanted.tick),
     registry,
     loadRegistry,

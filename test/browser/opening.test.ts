@@ -69,7 +69,7 @@ for (const viewport of [
     expect(await beliefsOf(page, 4), 'the cluster is healthy').toEqual(Array(11).fill('live'))
     for (const prompt of ['Select n0.', 'Press Follow its next timestamp.']) await followPrompt(page, prompt)
     await expect(guide).toContainText('Press Next round.')
-    await call(page, 'step', 3)
+    await call(page, 'step', 4)
     await expect(guide).toContainText('Shorten the timeout')
     expect(await highlighted(page), 'the slider has the ring').not.toBeNull()
     await page.getByRole('slider', { name: 'Timeout' }).fill('1000')
