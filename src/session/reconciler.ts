@@ -275,10 +275,5 @@ export function createReconciler(
 /** Returns the same point of the same round in another scenario. */
 function rescale(tick: number, from: Scenario, to: Scenario): number {
   const [before, after] = [from.params.ticksPerRound, to.params.ticksPerRound]
-  if (before === after) return tick
-  // Coarser ticks must not put the cursor before an action that it has reached or passed.
-  const reached = from.actions
-    .filter(({ at }) => at <= Math.ceil(tick))
-    .map(({ at }) => Math.round(at * (after / before)) + (at < tick ? 1 : 0))
-  return Math.max(Math.floor((tick * after) / before), ...reached)
+  return before === after ? tick : Math.floor((tick * after) / before)
 }

@@ -40,8 +40,7 @@ export const enSettings = ({ number, plural }: Format) => ({
       `The run that you are opening has ${number(nodes)} nodes and needs about ${number(megabytes)} MB of memory.`,
     openAnyway: 'Open it',
     /** Lists the scheduled faults that the new settings would drop. */
-    goes: (actions: readonly string[], more: number): string =>
-      `Scheduled actions stay, except: ${actions.join(', ')}${more > 0 ? ` and ${number(more)} more` : ''}. Undo brings them back.`,
+    goes: (actions: string): string => `The new run drops ${actions}. Undo returns to this one.`,
     dropped: {
       notice: (actions: string): string => `Dropped ${actions}, which the new run cannot repeat.`,
       undo: 'Undo',

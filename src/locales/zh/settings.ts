@@ -36,8 +36,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     needsMemory: (nodes, megabytes) =>
       `要打开的运行有 ${number(nodes)} 个节点，约需 ${number(megabytes)} MB 内存。`,
     openAnyway: '打开',
-    goes: (actions, more) =>
-      `计划的操作会保留，以下除外：${actions.join('、')}${more > 0 ? `，另有 ${number(more)} 项` : ''}。撤销即可恢复。`,
+    goes: (actions) => `新的运行会去掉：${actions}。撤销即可恢复。`,
     dropped: {
       notice: (actions) => `已去掉新的运行无法重现的操作：${actions}。`,
       undo: '撤销',

@@ -8,6 +8,8 @@ import { stampName } from '../../../model/presenters/stamps.ts'
 import { nextUpdateOf } from '../../../model/simulated/followed.ts'
 import { roundsToReach } from '../../../model/simulated/spread-curve.ts'
 import { useChanges } from '../../../model/use-run.ts'
+import { subtractActions } from '../../../session/equality.ts'
+import { FIRST_WRITES } from '../../../session/new-cluster.ts'
 import { runsOriginalRule } from '../../../session/original-rule.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import { timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
@@ -27,14 +29,7 @@ import { whenOpen } from '../when-open.ts'
 import { GuideButton } from './guide-button.tsx'
 import { closeGuide, guideState, MANY_NODES } from './guide-state.ts'
 import { rememberSpreadTime, spreadTimeAtOtherSize } from './spread-times.ts'
-import {
-  actionsSincePicked,
-  carriesOut,
-  hasTried,
-  SUGGESTIONS,
-  targetOf,
-  trySuggestion,
-} from './suggestions.ts'
+import { carriesOut, hasTried, SUGGESTIONS, targetOf, trySuggestion } from './suggestions.ts'
 
 const SIZE_LESSON = 'growing'
 
@@ -64,7 +59,7 @@ export function Suggestion({ run }: RunProps) {
   const lesson = hasSizePrompt ? SIZE_LESSON : SUGGESTIONS[protocol]?.lesson
   const title = lesson && lessonTitles[lesson]?.title
   const suggested = SUGGESTIONS[protocol] ?? { does: 'kill' }
-  const actions = actionsSincePicked(run)
+  const actions = subtractActions(scenario.actions, FIRST_WRITES)
   const isPassedOver = actions.some((action) => !carriesOut(action, suggested))
   const isAsking = hasSizePrompt
     ? actions.length === 0 || run.viewState.get().followed !== null

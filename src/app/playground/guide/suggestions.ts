@@ -60,19 +60,6 @@ export function carriesOut(action: Action, { does, node }: Suggested): boolean {
   return action.kind === 'kill' && action.node === (node ?? action.node)
 }
 
-/** What the user has done to the cluster since picking its protocol and size. A slider only changes a setting. */
-export function actionsSincePicked({ store }: Run): Action[] {
-  const { history } = store.get()
-  const { protocol, nodes, actions } = store.get().scenario
-  const picked = history.findLastIndex(
-    ({ scenario }) => scenario.protocol !== protocol || scenario.nodes !== nodes,
-  )
-  return history
-    .slice(picked + 1)
-    .flatMap(({ change, gesture }) => (change?.kind === 'act' && !gesture ? [change.action] : []))
-    .filter((added) => actions.some(({ kind }) => kind === added.kind))
-}
-
 /** Does what is suggested, and plays so that its effect shows. */
 export async function trySuggestion(run: Run, does: ProtocolSuggestion['does'], node: number): Promise<void> {
   const { player, frame } = run

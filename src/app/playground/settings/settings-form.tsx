@@ -1,8 +1,8 @@
 /** The settings dialog, which edits a draft of the scenario and then applies or compares it. */
 
 import { type FormEvent, useState } from 'react'
-import { actionLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { describeActions } from '../../../model/describe-actions.ts'
 import { useRun } from '../../../model/use-run.ts'
 import { sameScenario } from '../../../session/equality.ts'
 import { rememberSettings, withSettings } from '../../../session/new-cluster.ts'
@@ -31,9 +31,6 @@ interface Props {
   readonly run: Run
   close(): void
 }
-
-/** Further actions are shown as a count. */
-const MAX_NAMED = 6
 
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
 export function SettingsForm({ run, close }: Props) {
@@ -65,13 +62,7 @@ export function SettingsForm({ run, close }: Props) {
       </SettingsFields>
       {dropped.length > 0 && (
         <p className="warning" role="status">
-          <Icon name="warning" />{' '}
-          {t.settings.goes(
-            dropped
-              .slice(0, MAX_NAMED)
-              .map((action) => actionLabel(t.faultMessages, action, scenario.params)),
-            Math.max(0, dropped.length - MAX_NAMED),
-          )}
+          <Icon name="warning" /> {t.settings.goes(describeActions(dropped, scenario.params, t))}
         </p>
       )}
       {refused && (
