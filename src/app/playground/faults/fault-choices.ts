@@ -2,6 +2,7 @@
 
 import { scheduledTruths } from '../../../session/action-target.ts'
 import type { Run } from '../../../session/session.ts'
+import { targetNode } from '../../../session/subject.ts'
 import type { ActiveFault } from '../../../sim/core/active-fault.ts'
 import type { TimeBase } from '../../../sim/core/clock.ts'
 import { type Fault, suitsProtocol } from '../../../sim/core/fault.ts'
@@ -46,6 +47,13 @@ export function faultChoicesFor(target: InjectionTarget, context: FaultContext):
     const hidden = HIDDEN[target.kind]
     return [{ fault, given, fields: fault.fields.filter(({ name }) => !hidden.includes(name)) }]
   })
+}
+
+/** The node that the menu of faults offers first: the selected or focus member or, if it is down, one that is not. */
+export function nodeToBreak(run: Run): number {
+  const { up } = run.frame
+  const node = targetNode(run)
+  return up[node] === 1 ? node : Math.max(0, up.indexOf(1))
 }
 
 /** Whether a fault's expected effect holds. For most faults it is about member lists with stamps. */

@@ -5,7 +5,6 @@ import { faultIcon } from '../../../model/simulated/fault-icon.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
 import { useRun, useSchedule, useViewState } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -19,6 +18,7 @@ import {
   faultChoicesFor,
   faultContextOf,
   type InjectionTarget,
+  nodeToBreak,
 } from './fault-choices.ts'
 import { defaultFaultDraft, injectFault } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
@@ -46,21 +46,14 @@ type Page =
 /** The fault that can be drawn as a line on the graph. */
 const DRAWABLE_FAULT = 'partition'
 
-/** The last target picked in this menu, until the page closes. */
-let lastTarget: InjectionTarget | null = null
-
 /** Lists the faults for a target and shows the selected fault's form. */
 export function FaultMenu({ run, pointed, cut, close }: Props) {
   const { acting } = useMessages()
   const [context] = useState(() => faultContextOf(run))
-  const [picked, setPicked] = useState(() => initialTarget(run))
+  const [picked, setPicked] = useState<InjectionTarget>(() => ({ kind: 'node', node: nodeToBreak(run) }))
   const [shown, setShown] = useState<Page>({ page: 'faults' })
   const target = pointed ?? picked
   const back = (): void => setShown({ page: 'faults' })
-  const pick = (next: InjectionTarget): void => {
-    lastTarget = next
-    setPicked(next)
-  }
   const inject = (choice: FaultChoice): void => {
     close()
     void injectFault(run, choice, defaultFaultDraft(choice, context))
@@ -124,7 +117,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
       })
     return (
       <>
-        {pointed === null && <TargetPicker run={run} context={context} target={target} choose={pick} />}
+        {pointed === null && <TargetPicker run={run} context={context} target={target} choose={setPicked} />}
         {target.kind === 'message' && known && (
           <MessageContent run={run} from={target.from} seq={target.seq} />
         )}
@@ -146,20 +139,6 @@ function isStream(run: Run, target: InjectionTarget): boolean {
   if (target.kind !== 'message') return false
   const { from, seq } = target
   return messagesInFlight(run).some((one) => one.isStream && one.from === from && one.seq === seq)
-}
-
-/** Returns the initial target: the selected node, else the last target if it still exists, else a node to kill. */
-function initialTarget(run: Run): InjectionTarget {
-  const { selected } = run.viewState.get()
-  const { scenario } = run.store.get()
-  if (selected !== null) return { kind: 'node', node: selected }
-  if (lastTarget?.kind === 'cluster') return lastTarget
-  if (lastTarget?.kind === 'node' && lastTarget.node < scenario.nodes) return lastTarget
-  if (lastTarget?.kind === 'link' && Math.max(lastTarget.from, lastTarget.to) < scenario.nodes)
-    return lastTarget
-  const { up } = run.frame
-  const focus = subjectOf(run).member
-  return { kind: 'node', node: up[focus] === 1 ? focus : Math.max(0, up.indexOf(1)) }
 }
 
 /** The elements worth focusing first. */

@@ -11,7 +11,7 @@ import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
 import { Choices } from '../../../ui/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
-import type { FaultContext, InjectionTarget } from './fault-choices.ts'
+import { type FaultContext, type InjectionTarget, nodeToBreak } from './fault-choices.ts'
 import { MAX_LISTED } from './fault-field.tsx'
 
 interface Props {
@@ -38,7 +38,7 @@ export function TargetPicker({ run, context, target, choose }: Props) {
     return ticks > 0 ? t.time.duration(ticks / ticksPerRound, roundMs) : null
   }
   const chooseKind = (next: InjectionTarget['kind']): void => {
-    const node = Math.min(run.viewState.get().selected ?? 0, context.nodes - 1)
+    const node = nodeToBreak(run)
     const [first] = hasMessages ? messagesInFlight(run) : []
     if (next === 'node') choose({ kind: 'node', node })
     else if (next === 'link') choose({ kind: 'link', from: node, to: node === 0 ? 1 : 0 })
