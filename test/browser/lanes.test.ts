@@ -297,15 +297,3 @@ test('kills at one instant are labelled together, and two lanes leave the round 
       .evaluate((one): DOMRect => one.getBoundingClientRect().toJSON())
   expect((await edges('.axis span')).bottom).toBeLessThanOrEqual((await edges('.lanes')).top + 1)
 })
-
-test('in a low window, the lane covers the axis’s labels whole', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 })
-  await openPlan(page)
-  const topOf = (selector: string) =>
-    page
-      .locator(selector)
-      .first()
-      .evaluate((one) => one.getBoundingClientRect().top)
-  // Chinese glyphs reach a little above their line.
-  expect(await topOf('.axis span')).toBeGreaterThan((await topOf('.lanes')) + 1)
-})

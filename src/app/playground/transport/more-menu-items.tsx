@@ -16,6 +16,7 @@ import { addMoment } from '../../lessons/custom/playlist.ts'
 import { route } from '../../route.ts'
 import { clearSchedule, togglePresenting } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
+import { FollowSwitch } from './follow-switch.tsx'
 
 interface Props {
   readonly run: Run
@@ -65,6 +66,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
         {transport.back}
         <kbd translate="no">←</kbd>
       </button>
+      <FollowSwitch run={run} />
       <div className="until">
         <label>
           {more.untilEvent}

@@ -4,11 +4,9 @@ import { type ReactNode, useId, useState } from 'react'
 import { capabilitiesOf, useCapabilities } from '../../../model/capabilities.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import { memberInTrouble } from '../../../model/traced/step.ts'
 import { useChanges, usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { SkipUnit } from '../../../session/player/controls.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
-import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
 import { clockAt, roundOf } from '../../../sim/core/clock.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -17,6 +15,7 @@ import { useStore } from '../../../ui/use-store.ts'
 import { lazy } from '../../../views/lazy.tsx'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { togglePlay } from '../commands.ts'
+import { FollowSwitch } from './follow-switch.tsx'
 import { KillButton } from './kill-button.tsx'
 import '../../../ui/menu.css'
 import './transport.css'
@@ -32,7 +31,7 @@ interface BarProps extends SessionProps {
   /** The rounds per second that the browser reaches, if it cannot keep up. */
   readonly reached?: number | null
   readonly position: ReactNode
-  /** Takes the place of the speed, which does not matter to a single step. */
+  /** Stands beside the speed. */
   readonly stepOption?: ReactNode
   /** The timeline. */
   readonly children: ReactNode
@@ -91,8 +90,7 @@ export function TransportBar({
         </div>
         <div className="readout">
           {position}
-          {stepOption}
-          <div className="pace" hidden={Boolean(stepOption)}>
+          <div className="pace">
             <select
               className="speed"
               aria-label={transport.speed}
@@ -108,6 +106,7 @@ export function TransportBar({
             </select>
             {reached !== null && Number.isFinite(speed) && <small>{transport.reached(reached)}</small>}
           </div>
+          {stepOption}
         </div>
         {children}
       </section>
@@ -121,8 +120,6 @@ export function Transport({ run }: RunProps) {
   const reached = usePlayer(run, (state) => state.reachedPerSecond)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
   const byMessage = usePlayer(run, () => isSteppingMessages(run))
-  const troubled = useStore(run.changes, () => (isSteppingMessages(run) ? memberInTrouble(run) : null))
-  const isSpreading = useStore(run.changes, () => isSteppingMessages(run) && spreadingUpdate(run) !== null)
   const hasMessages = useCapabilities(run).hasTrace
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   return (
@@ -137,11 +134,7 @@ export function Transport({ run }: RunProps) {
       speedLabel={(rounds) => (Number.isFinite(rounds) ? transport.speedOf(rounds) : transport.fastest)}
       reached={reached}
       position={<Position run={run} />}
-      stepOption={
-        (isSpreading || troubled !== null) && (
-          <FollowSwitch run={run} member={isSpreading ? null : troubled} />
-        )
-      }
+      stepOption={<FollowSwitch run={run} isBrief />}
       buttons={
         <>
           <button
@@ -171,25 +164,6 @@ export function Transport({ run }: RunProps) {
     >
       <Timeline run={run} />
     </TransportBar>
-  )
-}
-
-/** Keeps the steps to the member that is in trouble or, without a member, to the followed update. */
-function FollowSwitch({ run, member }: RunProps & { readonly member: number | null }) {
-  const { steps, picture } = useMessages()
-  const followsFocus = usePlayer(run, (state) => state.followsFocus)
-  return (
-    <label
-      className="follow-switch"
-      title={member === null ? picture.following.onlyTitle : steps.followsTitle(member)}
-    >
-      <input
-        type="checkbox"
-        checked={followsFocus}
-        onChange={({ target }) => run.player.setFollowsFocus(target.checked)}
-      />
-      {member === null ? picture.following.only : steps.follows(member)}
-    </label>
   )
 }
 

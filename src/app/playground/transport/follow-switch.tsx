@@ -1,0 +1,33 @@
+/** The checkbox that keeps Next step to the followed update, or else to the member that is in trouble. */
+
+import { isSteppingMessages } from '../../../model/lists/merge.ts'
+import { memberInTrouble } from '../../../model/traced/step.ts'
+import { usePlayer } from '../../../model/use-run.ts'
+import type { RunProps } from '../../../session/session.ts'
+import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { useStore } from '../../../ui/use-store.ts'
+
+export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: boolean }) {
+  const { steps, picture } = useMessages()
+  const followsFocus = usePlayer(run, (state) => state.followsFocus)
+  const subject = useStore(run.changes, () => {
+    if (!isSteppingMessages(run)) return null
+    return spreadingUpdate(run) ? 'update' : memberInTrouble(run)
+  })
+  if (subject === null) return null
+  const [brief, full] =
+    subject === 'update'
+      ? [picture.following.only, picture.following.onlyTitle]
+      : [steps.follows(subject), steps.followsTitle(subject)]
+  return (
+    <label className="follow-switch" title={isBrief ? full : undefined}>
+      <input
+        type="checkbox"
+        checked={followsFocus}
+        onChange={({ target }) => run.player.setFollowsFocus(target.checked)}
+      />
+      {isBrief ? brief : full}
+    </label>
+  )
+}
