@@ -147,7 +147,9 @@ test('Next step shows one merge, and Back reverses it @smoke', async ({ page }) 
   await expect(page.locator('.position b')).toHaveText('round 8')
   const before = await call(page, 'frame')
   await button(page, 'Next step').click()
-  await expect(caption(page)).toHaveText('n1 offers to swap lists with n0. n0 takes 2 newer entries.')
+  await expect(caption(page)).toHaveText(
+    'n1 offers to swap lists with n0. n0 takes 2 newer entries. The reply is on its way.',
+  )
   await expect(page.getByRole('group', { name: 'n1 sent' })).toContainText('n12.00self')
   await expect(page.getByRole('group', { name: 'message', exact: true })).toContainText('n12.00')
   await expect(page.getByRole('group', { name: 'n0 after the merge' })).toContainText('n11.50→2.00')
@@ -170,7 +172,8 @@ test('Next step follows a killed node to its timeout, until the keyboard lets ev
   await expect(page.locator('.graph-text')).toContainText('n3 is silent')
   expect(await violations(page)).toEqual([])
   const onlyN3 = page.getByRole('checkbox', { name: 'only n3' })
-  // Past the playback menu.
+  // Past the playback menu and the speed.
+  await page.keyboard.press('Tab')
   await page.keyboard.press('Tab')
   await page.keyboard.press('Tab')
   await expect(onlyN3).toBeFocused()

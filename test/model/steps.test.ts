@@ -22,6 +22,25 @@ async function afterFault(raw, fault) {
   return run
 }
 
+test('a request’s caption says that the reply is on its way, and a later step is that reply', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: 5, seed: 7, params: { exchange: 'push-pull' } }))
+  await drawAt(run, 40)
+  const request = (await stepUntil(run, /offers to swap/)).at(-1)
+  const [, caller, partner] = request.match(/^(n\d) offers to swap lists with (n\d)\./)
+  expect(request).toMatch(/ The reply is on its way\.$/)
+  const captions = await stepUntil(run, new RegExp(`^${partner} answers ${caller} `))
+  expect(captions.at(-1)).not.toContain('on its way')
+})
+
+test.each([
+  ['is a push', 'push', /^n\d sends its list to/],
+  ['finds its receiver down', 'push-pull', /with n3, but n3 is down/],
+])('no reply is announced to a message that %s', async (_, exchange, wanted) => {
+  const run = await afterFault({ seed: 7, params: { exchange } }, { at: 60 })
+  run.player.setFollowsFocus(false)
+  expect((await stepUntil(run, wanted)).at(-1)).not.toContain('reply')
+})
+
 test('a timeout is a step of its own, before which the entry is still alive', async () => {
   const run = await afterFault({ seed: 7, params: { exchange: 'push-pull', tFailMs: 750 } }, { at: 60 })
   run.player.setFollowsFocus(false)

@@ -117,6 +117,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
       `It has ${entries(newer)}, but ${nodeName(node)} ignores ${ignored === newer ? plural(newer, 'it', 'them') : number(ignored)}.`,
     updated: (node: number, member: number, column: string, old: string, now: string): string =>
       `${nodeName(node)} updates its ${column} for ${nodeName(member)}: ${old} → ${now}.`,
+    replyOnItsWay: 'The reply is on its way.',
     duplicate: 'This is a duplicate that the network made.',
     newerStamp: (from: Nodes, to: Nodes, member: number, stamp: string): string =>
       `${does(to, 'receives')} a newer ${stamp} for ${nodeName(member)} from ${names(from)}.`,

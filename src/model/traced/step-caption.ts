@@ -17,6 +17,8 @@ import { scriptForNode } from '../../sim/core/custom-protocol.ts'
 import { LEFT } from '../../sim/core/event.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Action } from '../../sim/core/scenario.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
+import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { believedSidesOf } from '../../sim/trace/queries/sides.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import type { Merge } from '../lists/member-lists.ts'
@@ -35,7 +37,7 @@ interface Context extends StepReading {
 export function stepCaption(run: Run, t: Messages, reading: StepReading): string {
   const context = { ...reading, run, t }
   const { step, merge } = reading
-  if (merge?.caption && !merge.isLost) return merge.caption
+  if (merge?.caption && !merge.isLost) return [merge.caption, ...announceReply(context)].join(t.steps.space)
   const [first] = step.happenings
   const sentences = isMessage(first)
     ? [
@@ -47,6 +49,7 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
         describeChanges,
         explainAck,
         explainRelay,
+        announceReply,
         describeReunion,
       ].flatMap((describe) => describe(context))
     : [...describeRetries(context, first), ...describeChanges(context)]
@@ -135,6 +138,18 @@ function explainAck({ t, step, after: { frame } }: Context): string[] {
     frame.beliefs[node * frame.nodes + part.probe.target] === SUSPECT
   const isUneventful = step.happenings.every(({ changes, learned }) => changes.length + learned.length === 0)
   return isUneventful && step.happenings.some(leavesSuspicion) ? [t.steps.ackIsNotEnough] : []
+}
+
+/** Other messages may arrive first, so the reply to a request is not always the next step. */
+function announceReply({ run: { trace, protocol }, t, step }: Context): string[] {
+  const [{ kind, node, from, tick, flight }, another] = step.happenings
+  const shapeOf = (message?: InFlightMessage) => protocol.messageKinds[message?.kind ?? -1]?.shape
+  if (another || kind !== 'deliver' || shapeOf(flight) !== 'ask') return []
+  const round = Math.floor(tick / trace.ticksPerRound)
+  const reply = messagesSentBetween(trace, round, round).find(
+    (sent) => sent.sentTick === tick && sent.from === node && sent.to === from && shapeOf(sent) === 'answer',
+  )
+  return reply && reply.loss?.tick !== tick ? [t.steps.replyOnItsWay] : []
 }
 
 /** Marks the message that joins two sides which had given each other up in a partition. */

@@ -97,7 +97,7 @@ describe('a step by message', () => {
       'timestamp time left n0 1.50 n1 2.00 self n2 1.75 n3 1.75 n4 1.50',
       'timestamp time left n0 2.00 self n1 1.50 → 2.00 n2 1.75 n3 1.50 → 1.75 n4 1.75',
       'request n0 1.50 n1 2.00 n2 1.75 n3 1.75 n4 1.50',
-      'n1 offers to swap lists with n0. n0 takes 2 newer entries.',
+      'n1 offers to swap lists with n0. n0 takes 2 newer entries. The reply is on its way.',
     ])
     const stamps = run.frame.stamps.slice()
     expect(await step(1)).not.toEqual(first)
@@ -177,7 +177,9 @@ test('a pull request with newer entries is not called a merge', async () => {
     captions.push(graphCaption(run, en).text)
   }
   expect(captions).toContainEqual(
-    expect.stringMatching(/for its list\. It has .* newer entr(y|ies), but n\d ignores (it|them)\.$/),
+    expect.stringMatching(
+      /for its list\. It has .* newer entr(y|ies), but n\d ignores (it|them)\. The reply/,
+    ),
   )
 })
 
