@@ -38,10 +38,9 @@ interface UpdateCurve extends Pick<SpreadCurve, 'counts' | 'now'> {
   missedCalls?(): MissedCalls
 }
 
-/** Returns the description of the followed update, or null if the user follows none. */
-export function readFollowedUpdate(run: Run, t: Messages): FollowedUpdate | null {
+/** Returns the description of an update, by default the followed one; null if there is none. */
+export function readFollowedUpdate(run: Run, t: Messages, followed = followedIn(run)): FollowedUpdate | null {
   const { samples, trace, frame } = run
-  const followed = followedIn(run)
   if (followed === null) return null
   const { member, stamp } = followed
   const spread = samples ? spreadInSamples(run, followed) : tracedSpread(run, followed)

@@ -81,8 +81,17 @@ test.each([null, 'outages', 'believed', 'focus'])(
   },
 )
 
+test('Spread opens on the curve of the newest timestamp that every running node has', async () => {
+  const run = await runTo(150, KILLED)
+  const held = [0, 1, 2, 4].map((node) => run.frame.stamps[node * 5])
+  const text = textOf(<SpreadView run={run} />)
+  expect(text).toContain(`Nodes that have n0’s timestamp ${(Math.min(...held) / 1000).toFixed(2)} s`)
+  expect(text).toMatch(/All 4 have .* nodes that have it .* Follow n0’s next timestamp .* Network load/)
+  expect(run.viewState.get().followed).toBeNull()
+})
+
 test('Spread promises no theory curve before it knows that it has one', async () => {
-  const offer = textOf(<SpreadView run={await runTo(50, KILLED)} />)
+  const offer = textOf(<SpreadView run={await runTo(0, KILLED)} />)
   expect(offer).toContain('Follow one timestamp')
   expect(offer).not.toContain('theory')
 })

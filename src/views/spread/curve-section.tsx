@@ -1,9 +1,10 @@
 /** The spread view's dissemination section: the followed stamp's chart, summary and tables. */
 
+import { min } from 'd3'
 import { nodeName } from '../../locales/node-name.ts'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { crashToShow } from '../../model/crash-story.ts'
-import { readFollowedUpdate } from '../../model/followed-update.ts'
+import { type FollowedUpdate, readFollowedUpdate } from '../../model/followed-update.ts'
 import { MUTED_SECOND_HALF } from '../../model/muted.ts'
 import { stampName } from '../../model/presenters/stamps.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
@@ -14,10 +15,13 @@ import {
   type SpreadCurve,
 } from '../../model/simulated/spread-curve.ts'
 import type { TheoryApplicability } from '../../model/simulated/spread-theory.ts'
-import { useViewState } from '../../model/use-run.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import { type NodeProps, useViewState } from '../../model/use-run.ts'
+import type { Run } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
+import type { Followed } from '../../session/subject-reducer.ts'
+import { ABSENT } from '../../sim/core/belief.ts'
 import { clockAt, roundOf, type TimeBase } from '../../sim/core/clock.ts'
+import type { Frame } from '../../sim/trace/frame.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
@@ -29,28 +33,59 @@ interface Props {
   readonly width: number
 }
 
-/** Shows how the followed stamp spreads, or offers to follow one. */
+/** Shows how the followed stamp spreads. Until one is followed, it shows one that has spread, and offers the next. */
 export function CurveSection({ run, width }: Props) {
   const t = useMessages()
-  const { spread } = t
-  const { muted } = useViewState(run, (viewState) => viewState)
-  const update = readFollowedUpdate(run, t)
-  if (update === null) return <FollowOffer run={run} />
-  const curve = update.curve()
-  if (curve === null)
-    return (
-      <section className="spread-part">
-        <h2>{spread.heading}</h2>
-        <p className="note">{update.reach}</p>
-      </section>
-    )
-  const { nodes, applicability, counts, infections } = curve
-  const sentence = applicability.theory ? describeAgainstTheory(curve, applicability.theory, t) : update.reach
-  const note = <p className="note">{describeApplicability(applicability, t)}</p>
+  const { hasTrace } = useCapabilities(run)
+  const followed = readFollowedUpdate(run, t)
+  const { selected } = useViewState(run, (viewState) => viewState)
+  // A node that is down creates no new stamps.
+  const isUp = (one: number | null): one is number => one !== null && run.frame.up[one] === 1
+  const node = hasTrace ? ([selected, ...run.frame.up.keys()].find(isUp) ?? 0) : subjectOf(run).member
+  const update = followed ?? (hasTrace ? readFollowedUpdate(run, t, latestSpread(run.frame, node)) : null)
+  const crash = !followed && crashToShow(run)
   return (
     <section className="spread-part">
-      <h2>{spread.heading}</h2>
-      <p>{sentence}</p>
+      {crash && <DetectionOffer run={run} crash={crash} />}
+      <h2>{t.spread.heading}</h2>
+      {update ? (
+        <Curve run={run} update={update} isFollowed={followed !== null} width={width} />
+      ) : (
+        <p className="note">{t.spread.nothing(stampName(run.protocol, t))}</p>
+      )}
+      {!followed && <FollowButton run={run} node={node} />}
+    </section>
+  )
+}
+
+/** Returns a member's newest stamp that has reached every running node that lists it. */
+function latestSpread({ up, stamps, nodes }: Frame, member: number): Followed | null {
+  const held = Array.from(up, (isUp, node) => (isUp ? (stamps[node * nodes + member] as number) : ABSENT))
+  const stamp = min(held.filter((each) => each !== ABSENT))
+  return stamp === undefined ? null : { member, stamp }
+}
+
+interface CurveProps extends Props {
+  readonly update: FollowedUpdate
+  readonly isFollowed: boolean
+}
+
+function Curve({ run, update, isFollowed, width }: CurveProps) {
+  const t = useMessages()
+  const { spread } = t
+  const muted = useViewState(run, (viewState) => viewState.muted)
+  const curve = update.curve()
+  if (curve === null) return <p className="note">{update.reach}</p>
+  const { nodes, applicability, counts, infections } = curve
+  const sentence = applicability.theory ? describeAgainstTheory(curve, applicability.theory, t) : update.reach
+  const isNoteShown = isFollowed && !applicability.theory
+  const note = <p className="note">{describeApplicability(applicability, t)}</p>
+  return (
+    <>
+      <p>
+        {!isFollowed && <b>{update.heading}</b>}
+        {sentence}
+      </p>
       {width > 0 && (
         <CurveChart
           curve={curve}
@@ -63,47 +98,30 @@ export function CurveSection({ run, width }: Props) {
           width={width}
         />
       )}
-      {!applicability.theory && note}
+      {isNoteShown && note}
       <details>
         <summary>{spread.numbers}</summary>
-        {applicability.theory && note}
+        {!isNoteShown && note}
         <div className="spread-tables">
           <RoundTable counts={counts} theory={applicability.theory} />
           {infections && <InfectionTable infections={infections} timeBase={runTimeBase(run)} />}
         </div>
       </details>
-    </section>
+    </>
   )
 }
 
-/** Offers to follow a node's next stamp, and to show the detection of a crash. */
-function FollowOffer({ run }: RunProps) {
+function FollowButton({ run, node }: NodeProps) {
   const t = useMessages()
-  const { up } = run.frame
-  // A node that is down creates no new stamps.
-  const isUp = (one: number | null): one is number => one !== null && up[one] === 1
-  const { hasTrace } = useCapabilities(run)
-  const node = hasTrace
-    ? ([run.viewState.get().selected, ...up.keys()].find(isUp) ?? 0)
-    : subjectOf(run).member
-  const { spread } = t
   const next = nextUpdateOf(run, run.frame, node)
-  const stamp = stampName(run.protocol, t)
-  const crash = crashToShow(run)
   return (
-    <section className="spread-part">
-      {crash && <DetectionOffer run={run} crash={crash} />}
-      <h2>{spread.heading}</h2>
-      <p className="note">{spread.nothing(stamp)}</p>
-      <button
-        type="button"
-        className={crash ? undefined : 'prime'}
-        disabled={next === null}
-        onClick={() => run.viewState.dispatch({ type: 'follow', update: next })}
-      >
-        {spread.follow(nodeName(node), stamp)}
-      </button>
-    </section>
+    <button
+      type="button"
+      disabled={next === null}
+      onClick={() => run.viewState.dispatch({ type: 'follow', update: next })}
+    >
+      {t.spread.follow(nodeName(node), stampName(run.protocol, t))}
+    </button>
   )
 }
 
