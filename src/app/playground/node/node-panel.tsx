@@ -133,6 +133,7 @@ function NodeActions({ run, node, children }: NodeProps & { readonly children?: 
     // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
     <div
       className="actions"
+      data-name={nodeName(node)}
       role="group"
       aria-label={t.node.actions(node)}
       onClickCapture={ignoreSecondClick}
