@@ -74,15 +74,16 @@ for (const { width, height, isRoomy } of [
     await expect(page.locator('.readout .follow-switch input')).not.toBeChecked()
   })
 
-for (const { name, width, height, query } of [
+for (const { name, width, height, query, presents } of [
   { name: 'in a narrow embedded page', width: 390, height: 664, query: 'embed=1' },
-  { name: 'in a presentation', width: 1280, height: 720, query: 'present=1' },
+  { name: 'in a presentation', width: 1280, height: 720, query: '', presents: true },
   { name: 'in Chinese', width: 1366, height: 650, query: 'locale=zh' },
 ])
   test(`the switch of Next step cuts nothing off ${name}`, async ({ page }) => {
     await page.setViewportSize({ width, height })
     await openPage(page, `/?${query}`)
     await call(page, 'step', 12)
+    if (presents) await page.keyboard.press('p')
     await kill(page, 0)
     await page.locator('.next-message').click()
     await expect(page.locator('.readout .follow-switch')).toBeInViewport({ ratio: 1 })
