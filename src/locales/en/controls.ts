@@ -21,6 +21,8 @@ export const enControls = {
   protocol: 'Protocol',
   lab: 'Write your own…',
   sliders,
+  /** What a slider affects. It follows the value. */
+  scopes: { wholeRun: 'for the whole run', fromNow: 'from now' },
   all: 'All settings',
   rerunning: 'Running again',
   baseline: (label: string, value: string): string => `The past was run again. Before: ${label} ${value}.`,

@@ -18,6 +18,7 @@ export const zhControls: typeof enControls = {
     tombstoneMs: '墓碑保留',
     loss: '丢包率',
   },
+  scopes: { wholeRun: '作用于整个运行', fromNow: '从现在起' },
   all: '全部设置',
   rerunning: '正在重新运行',
   baseline: (label, value) => `已从头重新运行。调整前：${label} ${value}。`,

@@ -3,7 +3,11 @@ import { useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
 import type { MainParameter } from '../../../sim/core/main-parameter.ts'
+import { LOSS } from '../../../sim/core/steady-loss.ts'
 import { useMessages } from '../../../ui/messages.ts'
+
+/** How long a slider says what it affects after its last use. */
+const SCOPE_MS = 4000
 
 interface Props {
   readonly range: MainParameter
@@ -16,9 +20,10 @@ interface Props {
 }
 
 export function SettingSlider({ range, value, describe, canFollow, change }: Props) {
-  const { sliders } = useMessages().controls
+  const { sliders, scopes } = useMessages().controls
   const { name, minimum, step } = range
   const id = useId()
+  const scopeId = useId()
   const input = useRef<HTMLInputElement>(null)
   // The thumb's value during a drag that the run does not follow.
   const [dragged, setDragged] = useState<number | null>(null)
@@ -27,6 +32,13 @@ export function SettingSlider({ range, value, describe, canFollow, change }: Pro
   if (value > maximum) setMaximum(value)
   // One drag, or one series of key presses, is one undo step.
   const gesture = useRef({ isDrag: false })
+  const [isUsed, setUsed] = useState(false)
+  const scopeTimer = useRef<ReturnType<typeof setTimeout>>(undefined)
+  const showScope = (): void => {
+    setUsed(true)
+    clearTimeout(scopeTimer.current)
+    scopeTimer.current = setTimeout(() => setUsed(false), SCOPE_MS)
+  }
 
   const apply = (next: number): void => {
     setDragged(null)
@@ -41,11 +53,20 @@ export function SettingSlider({ range, value, describe, canFollow, change }: Pro
     return () => element?.removeEventListener('change', listener)
   }, [])
 
+  // Loss is a fault. Every other slider is a setting, which reruns the scenario.
+  const scope = name === LOSS.name ? scopes.fromNow : scopes.wholeRun
+  const label = lookUpLabel(sliders, name)
   const shown = dragged ?? value
   return (
-    <div className="setting-slider" data-setting={name}>
-      <label htmlFor={id}>{lookUpLabel(sliders, name)}</label>
+    <div className="setting-slider" data-setting={name} data-used={isUsed || undefined}>
+      <label htmlFor={id}>{label}</label>
       <b aria-hidden="true">{describe(shown)}</b>
+      <span className="scope" aria-hidden="true">
+        <span className="effect">
+          <strong>{describe(shown)}</strong> <small id={scopeId}>{scope}</small>
+        </span>
+        <span className="name">{label}</span>
+      </span>
       <input
         ref={input}
         id={id}
@@ -56,7 +77,9 @@ export function SettingSlider({ range, value, describe, canFollow, change }: Pro
         step={step}
         value={shown}
         aria-valuetext={describe(shown)}
+        aria-describedby={scopeId}
         onChange={({ target }) => {
+          showScope()
           const next = target.valueAsNumber
           if (canFollow?.()) apply(next)
           // A drag that ends where it began fires no event on release, so nothing would clear its value.
