@@ -34,7 +34,9 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
   return {
     /** Verdicts that the member's actual state contradicts. */
     verdicts: {
-      /** What the member is, after the sign in a row of a table. */
+      /** The label of a wrong belief, such as "wrongly stale". */
+      label: (state: string): string => `wrongly ${state}`,
+      /** What the member really is. */
       truths: { running: 'up', paused: 'paused', cutOff: 'cut off', back: 'back' },
       inWords: (truth: string): string => `wrong: it is ${truth}`,
       wrongly: (belief: string): string => `${belief}, wrongly`,

@@ -17,6 +17,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
     nodes.length > 2 ? `${number(nodes.length)} ${unit}` : `${nodes.map(nodeName).join(' 和 ')} `
   return {
     verdicts: {
+      label: (state) => `误判为${state}`,
       truths: { running: '在运行', paused: '仅暂停', cutOff: '被隔离', back: '已恢复' },
       inWords: (truth) => `误判：实际${truth}`,
       wrongly: (belief) => `${belief}，属于误判`,
