@@ -94,6 +94,8 @@ export type SpanState = 'running' | 'focus' | 'paused' | 'informed' | number
 
 interface Span {
   readonly state: SpanState
+  /** Set if the state is a belief that is wrong throughout the span. */
+  readonly isWrong?: boolean
   readonly fromTick: number
   /** Infinity if the span has not ended yet. */
   readonly toTick: number
@@ -142,6 +144,8 @@ export interface Note extends LaneEvent {
   readonly kind: 'value' | 'evidence' | 'turn' | 'verdict' | 'stop' | 'process'
   /** For a verdict, an index into BELIEFS. */
   readonly belief?: number
+  /** Set if the verdict is wrong. Each of its texts but the last then says so. */
+  readonly isWrong?: boolean
   /** The stamp that the texts quote, if any. */
   readonly value?: string | null
   /** The notes of a race read from left to right, so they get shorter rather than leave their place. */
@@ -244,6 +248,8 @@ export interface Story {
   faults(): readonly FaultSpan[]
   /** The key's first sentence, if the view state has chosen a story. The plain diagram needs its whole key. */
   briefKey(): string | null
+  /** The key's sentences about one kind of arrow each. They are left out while no such arrow is in view. */
+  arrowKeys(): readonly (readonly [sentence: string, isOfKind: (arrow: Arrow) => boolean])[]
   hasVerdicts(): boolean
   spotlight(): Spotlight
   cone(range: TickRange): Cone | null

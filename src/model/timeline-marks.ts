@@ -16,7 +16,7 @@ export interface TimelineMark {
   readonly tick: number
   /** The event that a click shows. */
   readonly event?: LogEvent
-  readonly look: 'alarm' | 'stale' | 'ok' | 'plain' | 'target'
+  readonly look: 'alarm' | 'suspicion' | 'verdict' | 'ok' | 'plain' | 'target'
   readonly icon: IconName
   readonly text: string
   /** Extra text for the tooltip. */
@@ -74,7 +74,7 @@ function falsePositivesMark(
   const one = areSuspected ? transport.falseAlarm : happened.takenForDead
   const many = areSuspected ? transport.falseAlarms : happened.takenForDeadMany
   const text = nodes.size === 1 ? one(node) : many(nodes.size)
-  return { look: 'stale', icon: 'alarm', text, rank: FALSE_POSITIVE_RANK }
+  return { look: 'alarm', icon: 'alarm', text, rank: FALSE_POSITIVE_RANK }
 }
 
 function eventMark(item: LogEvent, t: Messages, together: number): MarkContent | null {
@@ -98,24 +98,26 @@ function eventMark(item: LogEvent, t: Messages, together: number): MarkContent |
       if (item.kind === 'all-declared' && item.to !== DEAD) return null
       const rank = item.to === SUSPECT ? 3 : 2
       if (item.isOnlyPaused && !isSuspicion(item))
-        return { look: 'stale', icon: 'alarm', text: happened.takenForDead(item.node), rank }
+        return { look: 'alarm', icon: 'alarm', text: happened.takenForDead(item.node), rank }
       const text = transport.allNoticed(item.node, item.to === null ? null : beliefName(item.to))
-      if (isSuspicion(item)) return { look: 'stale', icon: 'eye', text, rank }
+      if (isSuspicion(item)) return { look: 'suspicion', icon: 'eye', text, rank }
       return { look: 'ok', icon: 'check', text, rank }
     }
     case 'first-noticed':
     case 'declared': {
       if (item.kind === 'declared' && (item.to !== DEAD || item.wrongly)) return null
       const icon = item.isOnlyPaused ? 'alarm' : 'eye'
+      const tone = item.to === SUSPECT ? 'suspicion' : 'verdict'
+      const look = item.isOnlyPaused ? 'alarm' : tone
       if (item.tied) {
         const text = happened.tieMark(item.tied.length, item.node, beliefName(item.to))
-        return { look: 'stale', icon, text, rank: 3 }
+        return { look, icon, text, rank: 3 }
       }
       const text =
         item.to === STALE && !item.isOnlyPaused
           ? transport.firstNoticed(item.node, item.observer)
           : views.believes[beliefName(item.to)](item.observer, item.node)
-      return { look: 'stale', icon, text, rank: 3 }
+      return { look, icon, text, rank: 3 }
     }
     case 'false-alarm':
       return falsePositivesMark([item], t)

@@ -1,6 +1,7 @@
 /** The icon component and its icons. */
 import './icon.css'
 import { memo } from 'react'
+import { WrongSign } from './wrong-sign.tsx'
 
 /** SVG paths in a 24 × 24 view box, because symbol glyphs differ between systems. */
 const PATHS = {
@@ -21,7 +22,6 @@ const PATHS = {
   cross: 'M6 6l12 12M18 6 6 18',
   check: 'M5 12.8l4.6 4.6L19 7',
   eye: 'M3.5 12S6.6 6.5 12 6.5 20.5 12 20.5 12 17.4 17.5 12 17.5 3.5 12 3.5 12zM12 9.8a2.2 2.2 0 1 0 0 4.4 2.2 2.2 0 0 0 0-4.4z',
-  alarm: 'M12 5v8.5M12 17.6v.6',
   warning: 'M12 4.2 21 19.5H3zM12 10v4.6M12 17v.1',
   more: 'M5.4 12a.6.6 0 1 0 1.2 0 .6.6 0 1 0-1.2 0M11.4 12a.6.6 0 1 0 1.2 0 .6.6 0 1 0-1.2 0M17.4 12a.6.6 0 1 0 1.2 0 .6.6 0 1 0-1.2 0',
   bolt: 'M13.5 3.5 6 13.5h5l-1.5 7L17.5 10h-5.2z',
@@ -56,7 +56,7 @@ const PATHS = {
   bit: 'M5 7.5h5v9H5zM15 7.5l2-1v10M14.5 16.5h5',
 } as const
 
-export type IconName = keyof typeof PATHS
+export type IconName = keyof typeof PATHS | 'alarm'
 
 const FILLED: ReadonlySet<IconName> = new Set(['play', 'pause', 'letter'])
 
@@ -66,6 +66,7 @@ interface Props {
 
 /** A decorative icon. The caller provides the accessible name. */
 export const Icon = memo(function Icon({ name }: Props) {
+  if (name === 'alarm') return <WrongSign />
   return (
     <svg className={FILLED.has(name) ? 'icon filled' : 'icon'} viewBox="0 0 24 24" aria-hidden="true">
       <path d={PATHS[name]} />

@@ -11,7 +11,8 @@ export const enSpaceTime = ({ number }: Format) => ({
     incarnations: (member: number): string =>
       `Lines: what each node believes about ${nodeName(member)} (#: incarnation).`,
     beliefs: (member: number): string => `Lines: what each node believes about ${nodeName(member)}.`,
-    news: (member: number): string => `Purple arrows: news of ${nodeName(member)}. ×: lost.`,
+    news: (member: number): string => `Purple arrows: news of ${nodeName(member)}.`,
+    lost: '×: lost.',
     followed: (stamp: string): string => `Thick purple: the followed ${stamp}. Faint: others.`,
     pair: (observer: number, member: number): string =>
       `${nodeName(observer)}’s view of ${nodeName(member)}.`,
@@ -26,15 +27,13 @@ export const enSpaceTime = ({ number }: Format) => ({
     hidden: 'Other messages are hidden.',
     others: 'All messages are shown.',
     unmatched: 'Bold: only in this run.',
-    all: 'Each arrow is a message. Hollow head: a reply. ×: lost.',
+    all: 'Each arrow is a message. Hollow head: a reply.',
     cone: '● may have influenced this step, and it may influence ○. An unread message has neither.',
     noStep: 'Press Next step or click an arrowhead to see that step’s causal past and future.',
   },
   /** Here and in `brackets`, a list has the longest wording first. */
   notes: {
     belief: (member: number, state: string): string => `${nodeName(member)} ${state}`,
-    wrong: (member: number, state: string, truth: string): string =>
-      `${nodeName(member)} ${state}, but it is ${truth}`,
     aliveAgain: (stamp: string | null): string => (stamp === null ? 'alive again' : `${stamp}: alive again`),
     heardLast: (stamp: string) => [`${stamp}, heard last`, 'heard last', stamp],
     detected: (time: string) => [
@@ -93,8 +92,8 @@ export const enSpaceTime = ({ number }: Format) => ({
   },
   race: {
     suspects: (member: number): string => `suspects ${nodeName(member)}`,
+    wronglySuspects: (member: number): string => `wrongly suspects ${nodeName(member)}`,
     refutes: (stamp: string) => [`refutes it with incarnation ${stamp}`, `refutes with #${stamp}`, 'refutes'],
-    wrongly: (state: string): string => `wrongly ${state}`,
     asks: (count: number) => [
       `ping-req: asks ${number(count)} ${count === 1 ? 'other' : 'others'} to try`,
       'ping-req',
@@ -114,7 +113,7 @@ export const enSpaceTime = ({ number }: Format) => ({
   silence: {
     label: 'Chart of one member’s silence against the timeout; time runs to the right',
     tally: (observer: number, member: number, count: number): string =>
-      `False positives (≠) of ${nodeName(observer)} about ${nodeName(member)} here: ${number(count)}`,
+      `False positives (!) of ${nodeName(observer)} about ${nodeName(member)} here: ${number(count)}`,
     nothing: (observer: number, member: number): string =>
       `No entry of ${nodeName(observer)} for ${nodeName(member)} in view`,
     detected: (observer: number, time: string): string =>
@@ -128,7 +127,7 @@ export const enSpaceTime = ({ number }: Format) => ({
       'once a',
       'round',
     ],
-    countsBelow: 'Boxes: false positives (≠) in the whole cluster',
+    countsBelow: 'Boxes: false positives (!) in the whole cluster',
     counts: 'False positives in the whole cluster',
     future: ['Below 0: the timestamp is in the future', 'in the future'],
   },

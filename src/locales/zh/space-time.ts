@@ -11,7 +11,8 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     stamps: (member, stamp) => `横线：各节点持有的 ${nodeName(member)} 的${stamp}。`,
     incarnations: (member) => `横线：各节点对 ${nodeName(member)} 的判断（#：incarnation 编号）。`,
     beliefs: (member) => `横线：各节点对 ${nodeName(member)} 的判断。`,
-    news: (member) => `紫色箭头：${nodeName(member)} 的更新。×：丢失。`,
+    news: (member) => `紫色箭头：${nodeName(member)} 的更新。`,
+    lost: '×：丢失。',
     followed: (stamp) => `紫色粗线：正在跟踪的${stamp}。浅色：其余的。`,
     pair: (observer, member) => `${nodeName(observer)} 对 ${nodeName(member)} 的判断。`,
     silence: {
@@ -23,13 +24,12 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     hidden: '其他消息已隐藏。',
     others: '已显示全部消息。',
     unmatched: '加粗：仅见于本次运行。',
-    all: '每个箭头是一条消息。空心箭头：应答。×：丢失。',
+    all: '每个箭头是一条消息。空心箭头：应答。',
     cone: '● 可能影响了这一步，这一步可能影响 ○。未被读取的消息两者都没有。',
     noStep: '按“下一步”或点击箭头，查看该步的因果过去与未来。',
   },
   notes: {
     belief: (member, state) => `${nodeName(member)} ${state}`,
-    wrong: (member, state, truth) => `${nodeName(member)} ${state}，实际${truth}`,
     aliveAgain: (stamp) => (stamp === null ? '恢复存活' : `${stamp}：恢复存活`),
     heardLast: (stamp) => [`${stamp}，最晚收到`, '最晚收到', stamp],
     detected: (time) => [`${time}后全部检测到`, `${time}后`],
@@ -79,7 +79,7 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
   race: {
     suspects: (member) => `怀疑 ${nodeName(member)}`,
     refutes: (stamp) => [`以 incarnation 编号 ${stamp} 反驳`, `以 #${stamp} 反驳`, '反驳'],
-    wrongly: (state) => `误判${state}`,
+    wronglySuspects: (member) => `错误地怀疑 ${nodeName(member)}`,
     asks: (count) => [`ping-req：请 ${number(count)} 个节点代为探测`, 'ping-req'],
     alive: ['“我仍存活”', '“存活”'],
     lateAck: ['ack 来得太晚', 'ack 迟到'],
@@ -91,11 +91,11 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
   silence: {
     label: '一个成员的静默时长与超时的对比图，时间向右',
     tally: (observer, member, count) =>
-      `图中 ${nodeName(observer)} 对 ${nodeName(member)} 的误报（≠）：${number(count)} 次`,
+      `图中 ${nodeName(observer)} 对 ${nodeName(member)} 的误报（!）：${number(count)} 次`,
     nothing: (observer, member) => `图中没有 ${nodeName(observer)} 记录的 ${nodeName(member)} 条目`,
     detected: (observer, time) => `${nodeName(observer)} 在 ${time}后检测到故障`,
     learned: (time, threshold) => ['自适应', '超时', time, `φ = ${number(threshold)}`, '每轮检查'],
-    countsBelow: '方框：整个集群的误报（≠）次数',
+    countsBelow: '方框：整个集群的误报（!）次数',
     counts: '整个集群的误报次数',
     future: ['低于 0：时间戳在未来', '在未来'],
   },

@@ -6,7 +6,7 @@ import { Names } from '../../ui/names.tsx'
 interface FigureProps {
   readonly label: string
   /** The row's CSS class. The stylesheet hides a `calm` row, which has nothing to report. */
-  readonly tone?: 'calm' | 'warn' | 'alarm'
+  readonly tone?: 'calm' | 'alarm'
   readonly value: string
 }
 

@@ -1,10 +1,11 @@
 /** Categorises events, picks their icons, and filters them for the event log. */
 
 import type { Messages } from '../../locales/index.ts'
+import { beliefName, SUSPECT } from '../../sim/core/belief.ts'
 import { type EventGroup, groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { faultAffects } from '../../sim/trace/queries/fault-events.ts'
 import type { IconName } from '../../ui/icon.tsx'
-import type { EventFilter } from '../events.ts'
+import type { EventFilter, EventSign } from '../events.ts'
 import { isSuspicion } from '../timeline-marks.ts'
 import { faultIcon } from './fault-icon.ts'
 
@@ -30,6 +31,13 @@ export function eventIcon(item: LogEvent): IconName {
   if ('isOnlyPaused' in item || 'isDown' in item || ('wrongly' in item && item.wrongly)) return 'alarm'
   if ('isRecovery' in item) return ICONS.recovered
   return isSuspicion(item) ? 'eye' : ICONS[item.kind]
+}
+
+/** A line about a suspicion or a verdict that is right has the mark of that belief. */
+export function eventSign(item: LogEvent): EventSign {
+  const icon = eventIcon(item)
+  const isBelief = icon === 'eye' || item.kind === 'declared'
+  return isBelief && icon !== 'alarm' && 'to' in item ? { belief: beliefName(item.to ?? SUSPECT) } : { icon }
 }
 
 export function eventCategory(item: LogEvent): EventCategory {

@@ -12,7 +12,7 @@ import { isStorm } from '../storm.ts'
 import { type TimelineMark, timelineMarks } from '../timeline-marks.ts'
 import { runTimeBase } from './actual-state.ts'
 import type { EventFeed } from './event-feed.ts'
-import { eventCategory, eventIcon, filterLines } from './event-filter.ts'
+import { eventCategory, eventIcon, eventSign, filterLines } from './event-filter.ts'
 
 export function simulatedEvents(run: Run, feed: EventFeed, t: Messages): Events {
   const { events, items } = feed
@@ -24,7 +24,7 @@ export function simulatedEvents(run: Run, feed: EventFeed, t: Messages): Events 
     return {
       key: 'activeFault' in item ? `${item.kind} ${item.index}` : Object.values(item).join(' '),
       kind: item.kind,
-      sign: { icon: eventIcon(item) },
+      sign: eventSign(item),
       text: feed.describe(group),
       time: transport.round(roundOf(item.tick, timeBase)),
       seconds: format.roughly(clockAt(item.tick, timeBase)),

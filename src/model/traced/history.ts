@@ -143,6 +143,10 @@ export function tracedHistory(
         return [...lasting.filter(({ fromTick }) => fromTick < now), ...outages]
       },
       briefKey: () => run.viewState.get().story && (keyOf(run, t, scope, false)[0] ?? null),
+      arrowKeys: () => [
+        [t.spaceTime.key.news(storyMember(run) ?? 0), ({ topic, accuses }) => topic === 'news' && !accuses],
+        [t.spaceTime.key.lost, ({ end }) => end === 'lost'],
+      ],
       hasVerdicts: () => detectsFailures(run.protocol),
       spotlight,
       cone({ fromTick, spanTicks }) {
@@ -170,7 +174,7 @@ function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string
     return [key.silence[measure.kind === 'timestamp' ? 'timestamp' : 'counter'](pair.observer, pair.subject)]
   if (scope === 'cone') return [stepAtCursor(run) ? key.cone : key.noStep]
   const rest = scope === 'all' ? [key.others, ...(isCompared ? [key.unmatched] : [])] : [key.hidden]
-  if (member === null) return [key.all, ...rest.slice(1)]
+  if (member === null) return [key.all, key.lost, ...rest.slice(1)]
   if (pair) return [key.pair(pair.observer, member), ...rest]
   if (spreadsRumour(run.protocol)) return [key.rumour, ...rest]
   const stamp = stampName(run.protocol, t)
@@ -179,7 +183,7 @@ function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string
   const { omit = [] } = storyOptions(run)
   const lines = showsStamps(run, t) && !omit.includes('values') ? withStamps : key.beliefs(member)
   if (omit.includes('news')) return [lines]
-  return [lines, followedIn(run) ? key.followed(stamp) : key.news(member), ...rest]
+  return [lines, ...(followedIn(run) ? [key.followed(stamp)] : [key.news(member), key.lost]), ...rest]
 }
 
 async function stepTo(run: Run, { node, tick, from, seq }: LaneEvent): Promise<void> {

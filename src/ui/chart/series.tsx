@@ -2,6 +2,7 @@
 import { area, curveLinear, curveStepAfter, line } from 'd3'
 import type { CSSProperties } from 'react'
 import { oneDecimal } from '../round-off.ts'
+import { WRONG_SIGN_PATH } from '../wrong-sign.tsx'
 import type { ChartLayout } from './layout.ts'
 
 export interface Point {
@@ -30,7 +31,7 @@ const MARKERS = {
   wedge: 'M0 5 5-4H-5z',
   plus: 'M-5 0H5M0-5V5',
   cross: 'M-4-4 4 4M4-4-4 4',
-  wrong: 'M-5-2H5M-5 2H5M3-6-3 6',
+  wrong: WRONG_SIGN_PATH,
   right: 'M-5 0-1 4M-1.5 4.5 5-5',
   tick: 'M0-7V7',
 }
@@ -56,7 +57,7 @@ const COLORS = ['live', 'alarm', 'ok', 'follow', 'ink', 'stale-text', 'removed-t
 /** Returns the style of the nth of several like series. When the colours repeat, the markers shift. */
 export function seriesStyle(index: number): Required<SeriesStyle> {
   const dashes = Object.keys(DASHES) as (keyof typeof DASHES)[]
-  const markers = Object.keys(MARKERS) as (keyof typeof MARKERS)[]
+  const markers = Object.keys(MARKERS).filter((name) => name !== 'wrong') as (keyof typeof MARKERS)[]
   return {
     color: COLORS[index % COLORS.length] ?? 'ink',
     dash: dashes[index % dashes.length] ?? 'solid',
@@ -71,6 +72,10 @@ export function positionOf({ mark }: Series, point: Point, { x, y }: ChartLayout
 
 function colorOf({ color }: SeriesStyle): CSSProperties {
   return { '--series': `var(--${color})` } as CSSProperties
+}
+
+function markerClass({ marker }: SeriesStyle): string {
+  return marker === 'wrong' ? 'marker solid' : 'marker'
 }
 
 /** Draws one series. */
@@ -105,7 +110,7 @@ export function SeriesMarks({ series, layout }: { readonly series: Series; reado
           <g key={index} transform={`translate(${x(point)} ${y(point)})`}>
             {point.selected && <circle className="ring" r={13} />}
             <path
-              className="marker"
+              className={markerClass(series)}
               d={MARKERS[marker]}
               transform={point.size ? `scale(${point.size})` : undefined}
             />
@@ -146,7 +151,7 @@ export function Legend({ series, title }: LegendProps) {
               (one.mark === 'line' && one.marker === 'tick' ? [1, 31] : [16]).map((x) => (
                 <path
                   key={x}
-                  className="marker"
+                  className={markerClass(one)}
                   d={MARKERS[one.marker ?? 'tick']}
                   transform={`translate(${x} 8)`}
                 />

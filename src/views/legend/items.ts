@@ -13,6 +13,7 @@ import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
 import { marksOf } from '../graph/marks.ts'
 import { styleOf } from '../graph/styles.ts'
+import { matrixLegendItems } from '../matrix/legend-items.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import type { LegendItem, LegendItems } from './item.ts'
 import {
@@ -35,13 +36,7 @@ export function legendItems(run: Run, t: Messages, signs = legendOf(supportedVie
   }
   const wrong: LegendItem = { name: 'wrong', sign: LEGEND_SYMBOLS.wrong, text: t.verdicts.legend }
   const items = (all: LegendItems): LegendItem[] => all.filter((item) => item !== false && item !== undefined)
-  if (signs !== 'all')
-    return items([
-      ...beliefItems(run, t, false),
-      detectsFailures(run.protocol) && wrong,
-      killed,
-      ...stateItems(t, ['frozen', 'left', 'absent']),
-    ])
+  if (signs !== 'all') return items(matrixLegendItems(run, t))
   const all = items([
     { name: 'told now', sign: LEGEND_SYMBOLS.toldNow, text: t.picture.following.legend.toldNow },
     { name: 'told', sign: LEGEND_SYMBOLS.told, text: t.picture.following.legend.told },

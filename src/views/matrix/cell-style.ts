@@ -1,13 +1,15 @@
 /**
- * Encodes a heat map cell's belief and age as one number, its style, and draws it. Live is filled and fades
- * with age, stale is striped, suspect half filled, removed hollow, dead crossed and unknown a dot, so that
- * colour is never the only cue. A wrong verdict has its sign on top.
+ * Encodes a heat map cell's belief and age as one number, its style, and draws it. Live is filled and fades with age,
+ * suspect is half filled and unknown a dot. A verdict is solid, with stripes for stale, a cross for dead and a hole for
+ * removed, so that colour is never the only cue. A wrong belief has its sign on top.
  */
 
+import { type BeliefLook, DRAIN_OPACITY, lookOf } from '../../model/belief-look.ts'
 import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { createPen } from '../../ui/draw/pen.ts'
 import { filledRect, type Ink, line, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { drawWrongSign } from '../beliefs/label.ts'
 import { disc } from '../graph/layers/body.ts'
-import { addWrongSymbol } from '../graph/node-symbols.ts'
 
 /** The number of distinguishable age steps. */
 export const SHADES = 12
@@ -17,6 +19,8 @@ export const SELF_CELL = BELIEFS.length * SHADES
 export const EMPTY_CELL = SELF_CELL + 1
 /** Added to the style of a belief that is a wrong verdict. */
 const WRONG = SELF_CELL + SHADES
+/** The opacity of the oldest live cell. */
+const FAINTEST = 0.1
 
 /** Returns a belief's style. `age` is a fraction of the time until the next state change. */
 export function cellStyle(belief: number, age: number, isWrong = false): number {
@@ -34,33 +38,25 @@ export function isWrongStyle(style: number): boolean {
   return style >= WRONG
 }
 
-/** Returns a style's opacity, which falls with age. A live cell fades almost away, and a verdict stays visible. */
+/** Returns a style's opacity. A live cell fades almost away with age, and no other fades. */
 export function opacityOfStyle(style: number): number {
-  const faintest = beliefOfStyle(style) === LIVE ? 0.1 : 0.6
+  if (beliefOfStyle(style) !== LIVE) return 1
   const freshness = 1 - (style % SHADES) / (SHADES - 1)
   // The eye tells faint shades apart better than strong ones, so the first steps are larger.
-  return faintest + (1 - faintest) * freshness ** 1.5
+  return FAINTEST + (1 - FAINTEST) * freshness ** 1.5
 }
 
-const INKS: Readonly<Record<number, Ink>> = {
-  [LIVE]: 'live',
-  [STALE]: 'stale',
-  [SUSPECT]: 'suspect',
-  [REMOVED]: 'removed',
-  [DEAD]: 'dead',
-  [UNKNOWN]: 'line',
+function lookOfStyle(style: number): BeliefLook {
+  return lookOf(beliefOfStyle(style) ?? UNKNOWN, isWrongStyle(style))
 }
 
-/** The backgrounds of the cells that show numbers. */
-export const ENTRY_TINTS: Readonly<Record<number, Ink>> = {
-  [STALE]: 'stale',
-  [SUSPECT]: 'suspect',
-  [DEAD]: 'dead',
-}
+/** The backgrounds of the legend's symbols for cells that show numbers. */
+export const ENTRY_TINTS: Readonly<Record<number, Ink>> = {}
 
 /** The one ink of a cell that is too small for shapes. */
 export function inkOfStyle(style: number): Ink {
-  return isWrongStyle(style) ? 'alarm' : (INKS[beliefOfStyle(style) ?? UNKNOWN] as Ink)
+  const { outline, fill } = lookOfStyle(style)
+  return beliefOfStyle(style) === UNKNOWN ? 'line' : (outline ?? fill)
 }
 
 /** Whether a cell is too small for shapes. */
@@ -71,13 +67,17 @@ export function isTinyCell(cellPx: number): boolean {
 /** Returns the shapes of a cell with its top-left corner at (x, y). */
 export function styleShapes(style: number, x: number, y: number, size: number): Scene {
   const shapes = [...beliefShapes(style, x, y, size)]
-  const radius = Math.max(0.24 * size, Math.min(0.42 * size, 7))
-  if (isWrongStyle(style)) addWrongSymbol(shapes, x + size / 2, y + size / 2, radius)
+  if (!isWrongStyle(style)) return shapes
+  const look = lookOfStyle(style)
+  const pen = createPen(shapes, { x, y }, 1)
+  const radius = Math.max(0.22 * size, Math.min(0.3 * size, 7))
+  drawWrongSign(pen, { x: size / 2, y: size / 2 }, radius, look.isSolid ? look : undefined)
   return shapes
 }
 
 function beliefShapes(style: number, x: number, y: number, size: number): Scene {
   const belief = beliefOfStyle(style)
+  const { fill, outline, text } = lookOfStyle(style)
   const gap = size >= 8 ? 1 : 0
   const left = x + gap
   const top = y + gap
@@ -95,26 +95,21 @@ function beliefShapes(style: number, x: number, y: number, size: number): Scene 
     )
   switch (belief) {
     case LIVE:
-      return [filled('live', 1, opacityOfStyle(style))]
-    case STALE: {
-      const stripe = Math.max(1, size * 0.12)
-      return [
-        filled('stale', 1, opacityOfStyle(style)),
-        stroke(0, 0.5, 0.5, 0, 'paper', stripe),
-        stroke(0, 1, 1, 0, 'paper', stripe),
-        stroke(0.5, 1, 1, 0.5, 'paper', stripe),
-      ]
-    }
+      return [filled(fill, 1, opacityOfStyle(style))]
     case SUSPECT:
-      return [filled('suspect', 0.5, 1), framed('suspect', 1.5 * thin)]
-    case REMOVED:
-      return [framed('removed', 1.5 * thin)]
+      return [filled(fill, 1, DRAIN_OPACITY.track), filled(fill, 0.5, 1), framed(outline ?? fill, thin)]
+    case STALE:
+      return [filled(fill, 1, 1), stroke(0, 0.6, 0.6, 0, text, thin), stroke(0.4, 1, 1, 0.4, text, thin)]
     case DEAD:
       return [
-        framed('dead', 1.5 * thin),
-        stroke(0.2, 0.2, 0.8, 0.8, 'dead', 2 * thin),
-        stroke(0.2, 0.8, 0.8, 0.2, 'dead', 2 * thin),
+        filled(fill, 1, 1),
+        stroke(0.15, 0.15, 0.85, 0.85, text, 1.3 * thin),
+        stroke(0.15, 0.85, 0.85, 0.15, text, 1.3 * thin),
       ]
+    case REMOVED: {
+      const hole = { x: left + side / 3, y: top + side / 3, width: side / 3, height: side / 3 }
+      return [filled(fill, 1, 1), ...(isWrongStyle(style) ? [] : [filledRect(hole, text)])]
+    }
     case UNKNOWN:
       return [disc({ x: x + size / 2, y: y + size / 2 }, Math.max(0.5, size * 0.08), 'line', null, 0)]
     default:
@@ -131,13 +126,13 @@ export function isInked(belief: number, x: number, y: number, size: number): boo
     case LIVE:
       return true
     case STALE:
-      return size < 4 ? (x + y) % 2 === 0 : (x + y) % 4 < 2
+      return (x + y) % Math.min(size, 4) !== 1
     case SUSPECT:
       return 2 * x < size
     case REMOVED:
-      return size < 4 ? x + y === 0 : x * y === 0 || x === size - 1 || y === size - 1
+      return [x, y].some((at) => Math.abs(at - size / 2 + 0.25) > Math.max(0.25, size / 6))
     case DEAD:
-      return size < 4 ? x === 1 || y === 1 : x === y || x + y === size - 1
+      return size < 4 ? x === 1 || y === 1 : x !== y && x + y !== size - 1
     default:
       return size >= 4 && x === size >> 1 && y === size >> 1
   }

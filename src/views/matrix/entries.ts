@@ -2,13 +2,12 @@
 
 import { type Cluster, isDown } from '../../model/cluster.ts'
 import type { MemberListRow, MemberLists } from '../../model/lists/member-lists.ts'
-import { WRONG_SIGN } from '../../model/verdicts.ts'
-import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
 import { type Size, scaled } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen, textWidth } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
-import { drawTimeLeft, stateInk } from '../graph/tables/table.ts'
-import { ENTRY_TINTS } from './cell-style.ts'
+import { drawBeliefLabel } from '../beliefs/label.ts'
+import { drawTimeLeft } from '../graph/tables/table.ts'
 import { boxOf, type Grid, grown, rowBox } from './geometry.ts'
 import { focusOf, type MatrixInput } from './input.ts'
 
@@ -16,6 +15,7 @@ const VALUE_SIZE = 13
 const SMALL_SIZE = 11
 const BAR_HEIGHT = 4
 const MAX_BAR_WIDTH = 56
+const MAX_LABEL_HEIGHT = 15
 /** The width and the height from which a cell has room for more than its number and its bar or word. */
 const WIDE_CELL = 64
 const TALL_CELL = 40
@@ -28,7 +28,10 @@ interface Entry {
   readonly state: string
   readonly isSelf: boolean
   readonly isFocus: boolean
-  readonly isWrong: boolean
+  /** Whether it is a suspicion or a verdict, which is written on a label. A rumour's phases are neither. */
+  readonly hasLabel: boolean
+  /** The state in the words for a wrong belief; null if it is not wrong. */
+  readonly wrongState: string | null
   readonly hasFollowed: boolean
 }
 
@@ -44,7 +47,7 @@ export function listsAsSent(cluster: Cluster, node: number): MemberLists | null 
   return isDown(cluster, node) || lists.members.some(differs) ? sent : null
 }
 
-export function entryShapes({ cluster, pairs, axes }: MatrixInput, grid: Grid): Scene {
+export function entryShapes({ cluster, pairs, axes, t }: MatrixInput, grid: Grid): Scene {
   const { entryScale, first } = grid
   const { step, spread } = cluster
   if (entryScale === null || cluster.lists === null) return []
@@ -74,7 +77,8 @@ export function entryShapes({ cluster, pairs, axes }: MatrixInput, grid: Grid): 
         state: hasState ? row.state : '',
         isSelf,
         isFocus: member === focus || holdsFollowed,
-        isWrong: lists.checkVerdict(observer, member, row.belief) !== null,
+        hasLabel: cluster.detectsFailures && !isSelf && isSuspectedOrFailed(row.belief),
+        wrongState: lists.checkVerdict(observer, member, row.belief) && t.verdicts.label(row.state),
         hasFollowed: holdsFollowed && (!sent || sent.stamp(observer, member) >= (spread.stamp ?? 0)),
       })
     }
@@ -94,12 +98,9 @@ function drawNote(pen: Pen, { width, height }: Size, cluster: Cluster, node: num
   })
 }
 
-function backgroundOf({ row, old, isSelf, isWrong, hasFollowed }: Entry): Parameters<Pen['rect']>[1] | null {
-  if (isWrong) return { fill: 'alarm', opacity: 0.12, ink: 'alarm' }
+function backgroundOf({ old, isSelf, hasLabel, hasFollowed }: Entry): Parameters<Pen['rect']>[1] | null {
   if (hasFollowed) return { fill: 'follow', opacity: 0.2, ink: 'follow', line: 1.5 }
-  const tint = ENTRY_TINTS[row.belief]
-  if (tint) return { fill: tint, opacity: 0.2 }
-  if (old) return { fill: 'changed' }
+  if (old && !hasLabel) return { fill: 'changed' }
   return isSelf ? { fill: 'mute' } : null
 }
 
@@ -121,13 +122,16 @@ function drawEntry(pen: Pen, size: Size, entry: Entry): void {
   if (state === '') return
 
   const y = middle + offset + 1
+  if (entry.hasLabel) {
+    drawLabel(pen, size, y, entry)
+    return
+  }
+
   const barWidth = Math.min(MAX_BAR_WIDTH, size.width - 14)
   const bar = { x: (size.width - barWidth) / 2, y: y - BAR_HEIGHT / 2, width: barWidth, height: BAR_HEIGHT }
   const isNewState = old !== null && old.state !== row.state && old.belief !== UNKNOWN
   if (row.belief !== LIVE || row.left === null || isNewState) {
-    const ink = entry.isWrong ? 'alarmText' : stateInk(row.belief)
-    const text = entry.isWrong ? `${state} ${WRONG_SIGN}` : state
-    const word = { text, size: SMALL_SIZE, bold: ink !== 'soft' || isNewState, ink }
+    const word = { text: state, size: SMALL_SIZE, bold: isNewState, ink: 'soft' } as const
     drawLine(pen, size.width, y, word, isNewState ? old.state : null)
     if (row.left !== null) drawTimeLeft(pen, { ...bar, y: size.height - 4, height: 2 }, row, isFocus)
   } else if (isNewValue && !hasOld) {
@@ -137,6 +141,13 @@ function drawEntry(pen: Pen, size: Size, entry: Entry): void {
     drawLine(pen, size.width, y - 1, { text: row.brief, size: SMALL_SIZE, bold: false, ink: 'soft' }, null)
     drawTimeLeft(pen, { ...bar, y: y + 5, height: 2 }, row, isFocus)
   } else drawTimeLeft(pen, bar, row, isFocus)
+}
+
+function drawLabel(pen: Pen, cell: Size, y: number, { row, state, wrongState }: Entry): void {
+  const height = Math.min(MAX_LABEL_HEIGHT, cell.height / 2 - 1)
+  const box = { x: 2, y: y - height / 2, width: cell.width - 4, height }
+  const wrongTexts = wrongState === null ? undefined : [wrongState]
+  drawBeliefLabel(pen, box, { belief: row.belief, texts: [state], wrongTexts, left: row.left }, SMALL_SIZE)
 }
 
 interface Text {

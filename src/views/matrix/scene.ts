@@ -68,10 +68,9 @@ export function cellStyles({ cluster, pairs, axes }: Pick<MatrixInput, 'cluster'
     if (observer === member) return SELF_CELL
     const belief = cluster.belief(observer, member)
     if (isBlank[row] || pairs.hidden.has(belief)) return EMPTY_CELL
-    const age = pairs.entries?.age(observer, member) ?? 0
+    const age = belief === LIVE ? (pairs.entries?.age(observer, member) ?? 0) : 0
     const isWrong = cluster.checkVerdict(observer, member, belief) !== null
-    // An entry that is no longer live has used up one timeout already.
-    return cellStyle(belief, belief === LIVE ? age : age - 1, isWrong)
+    return cellStyle(belief, age, isWrong)
   }
 }
 
@@ -139,9 +138,11 @@ function leftSymbols({ cluster: { holdsLeft }, axes, layout: { grid } }: MatrixI
   const shapes: Shape[] = []
   for (const position of cellsIn(grid)) {
     const { observer, subject } = pairAt(axes, position)
-    const { x, y } = centreOf(boxOf(grid, position))
-    if (observer !== subject && holdsLeft(observer, subject))
-      addLeftSymbol(shapes, x, y, grid.cell.width * 0.6)
+    if (observer === subject || !holdsLeft(observer, subject)) continue
+    const box = boxOf(grid, position)
+    const { x, y } = centreOf(box)
+    shapes.push(filledRect(grown(box, -0.16 * box.width), 'paper'))
+    addLeftSymbol(shapes, x, y, grid.cell.width * 0.6)
   }
   return shapes
 }

@@ -19,7 +19,7 @@ const HEIGHT_PX = 164
 const PRESENTED_HEIGHT_PX = 132
 
 const VERDICT_STYLES = [
-  { kind: 'false-positive', color: 'alarm', marker: 'wrong' },
+  { kind: 'false-positive', color: 'alarm-text', marker: 'wrong' },
   { kind: 'out-of-date', color: 'removed-text', marker: 'diamond' },
   { kind: 'detection', color: 'ok', marker: 'right' },
 ] as const

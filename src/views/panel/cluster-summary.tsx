@@ -71,8 +71,8 @@ function TraceSummary({ run }: RunProps) {
   const nodes = [...frame.up.keys()].filter((node) => frame.up[node] === 1)
   const slow = nodes.filter((node) => slowdownOf(run, node) > 1 || inboundDelayMs(run, node) > 0).length
   const wrongClocks = nodes.filter((node) => clockSkewMs(run, node) !== 0).length
-  const count = (label: string, amount: number, tone: 'alarm' | 'warn') => (
-    <Figure label={label} tone={amount > 0 ? tone : 'calm'} value={format.number(amount)} />
+  const count = (label: string, amount: number) => (
+    <Figure label={label} tone={amount > 0 ? 'alarm' : 'calm'} value={format.number(amount)} />
   )
   return (
     <section className="belief-truth">
@@ -94,8 +94,8 @@ function TraceSummary({ run }: RunProps) {
           value={truth.upOf(metrics.up, countJoined(frame))}
         />
         {detects && <Figure label={truth.right} value={truth.rightOf(metrics.right, metrics.pairs)} />}
-        {hasCounts && count(truth.unnoticed, metrics.unnoticed, 'alarm')}
-        {hasCounts && count(truth.falseAlarms, metrics.falseAlarms, 'warn')}
+        {hasCounts && count(truth.unnoticed, metrics.unnoticed)}
+        {hasCounts && count(truth.falseAlarms, metrics.falseAlarms)}
         {hasMeaningfulAge(protocol) && <OldestLiveStamp run={run} />}
         {SummaryRow && <SummaryRow run={run} />}
       </dl>

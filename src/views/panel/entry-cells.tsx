@@ -2,11 +2,11 @@
 import { type ReactNode, useState } from 'react'
 import type { Headings, MemberListRow } from '../../model/lists/member-lists.ts'
 import { useViewState } from '../../model/use-run.ts'
-import { WRONG_SIGN, type WrongVerdict } from '../../model/verdicts.ts'
+import type { WrongVerdict } from '../../model/verdicts.ts'
 import type { Run } from '../../session/session.ts'
-import { beliefName, LIVE, STALE, UNKNOWN } from '../../sim/core/belief.ts'
+import { beliefName, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { BeliefMark } from '../legend/belief-mark.tsx'
+import { BeliefLabel } from '../beliefs/belief-label.tsx'
 
 /** Longer tables are cut short. One that nobody asked for would push the cluster's status out of sight. */
 const MAX_ROWS = { selected: 256, unasked: 24 }
@@ -50,6 +50,8 @@ interface CellsProps {
   readonly row: MemberListRow
   readonly headings: Headings
   readonly wrong: WrongVerdict | null
+  /** Whether the states are beliefs. A rumour's are its phases. */
+  readonly detectsFailures: boolean
   readonly isSelf: boolean
   readonly isFocus: boolean
   /** What else there is to say of the entry. */
@@ -63,11 +65,10 @@ interface RowProps extends CellsProps {
 }
 
 export function EntryRow({ className, children, ...props }: RowProps) {
-  const { headings, row, wrong } = props
+  const { headings, row } = props
   const { value, detail } = row
-  const showsWrong = Boolean(headings.state && wrong)
   return (
-    <tr className={className} data-wrong={showsWrong || undefined}>
+    <tr className={className}>
       <th scope="row" translate="no">
         {children}
       </th>
@@ -84,52 +85,52 @@ export function EntryRow({ className, children, ...props }: RowProps) {
   )
 }
 
-function WrongTag({ wrong }: { readonly wrong: WrongVerdict }) {
+interface LabelProps extends Pick<CellsProps, 'row' | 'wrong'> {
+  readonly text: string
+}
+
+/** The label of an entry that is a suspicion or a verdict. */
+export function EntryLabel({ row, wrong, text }: LabelProps) {
   const { verdicts } = useMessages()
-  const truth = verdicts.truths[wrong]
+  const title = wrong ? verdicts.inWords(verdicts.truths[wrong]) : undefined
   return (
-    <>
-      {' '}
-      <span
-        className="wrong-verdict"
-        role="img"
-        aria-label={verdicts.inWords(truth)}
-        title={verdicts.inWords(truth)}
-      >
-        {`${WRONG_SIGN} ${truth}`}
-      </span>
-    </>
+    <BeliefLabel belief={row.belief} isWrong={wrong !== null} left={row.left} title={title}>
+      {wrong ? verdicts.label(text) : text}
+    </BeliefLabel>
   )
 }
 
-function StateCell({ row, wrong, isSelf, isFocus, remark }: CellsProps) {
-  const { beliefs, format } = useMessages()
-  const { belief, state, left, leftMs } = row
-  const hasBar = belief === LIVE && left !== null
-  const hasRunOut = belief === STALE && !wrong
-  // As on the graph, the dash already says that a member is not listed.
-  const isUnlisted = belief === UNKNOWN && state === beliefs.unknown
+function StateCell(props: CellsProps) {
+  const { row, isSelf, remark } = props
   return (
-    <td className={`belief ${isSelf ? 'self' : beliefName(belief)}`}>
-      {hasBar || hasRunOut ? (
-        <span className="time-left">
-          <span className={isFocus ? 'bar focus' : 'bar'} aria-hidden="true">
-            <span style={{ transform: `scaleX(${hasBar ? left : 0})` }} />
-          </span>
-          <span className={hasBar ? 'unseen' : 'left'}>{state}</span>
-          {hasBar && leftMs !== null && (
-            <span className="left" translate="no">
-              {` ${format.seconds(leftMs)}`}
-            </span>
-          )}
-        </span>
-      ) : (
-        <span className={isUnlisted ? 'unseen' : undefined}>
-          {!isSelf && <BeliefMark belief={beliefName(belief)} />} {state}
-        </span>
-      )}
-      {wrong && <WrongTag wrong={wrong} />}
+    <td className={`belief ${isSelf ? 'self' : beliefName(row.belief)}`}>
+      <State {...props} />
       {remark && ` · ${remark}`}
     </td>
+  )
+}
+
+function State({ row, wrong, detectsFailures, isSelf, isFocus }: CellsProps) {
+  const { beliefs, format } = useMessages()
+  const { belief, state, left, leftMs } = row
+  if (detectsFailures && !isSelf && isSuspectedOrFailed(belief))
+    return <EntryLabel row={row} wrong={wrong} text={state} />
+  if (belief !== LIVE || left === null) {
+    // As on the graph, the dash already says that a member is not listed.
+    const isUnlisted = belief === UNKNOWN && state === beliefs.unknown
+    return <span className={isUnlisted ? 'unseen' : undefined}>{state}</span>
+  }
+  return (
+    <span className="time-left">
+      <span className={isFocus ? 'bar focus' : 'bar'} aria-hidden="true">
+        <span style={{ transform: `scaleX(${left})` }} />
+      </span>
+      <span className="unseen">{state}</span>
+      {leftMs !== null && (
+        <span className="left" translate="no">
+          {` ${format.seconds(leftMs)}`}
+        </span>
+      )}
+    </span>
   )
 }

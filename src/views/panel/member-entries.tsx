@@ -73,6 +73,7 @@ export function MemberEntries({ run, member, isOpenByDefault }: Props) {
                   row={row}
                   wrong={lists.checkVerdict(node, member, row.belief)}
                   headings={lists.headings}
+                  detectsFailures={detectsFailures(run.protocol)}
                   isSelf={false}
                   isFocus
                 >

@@ -9,6 +9,7 @@ import { useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
 import { ABSENT } from '../../sim/core/belief.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { EntryHeadings, EntryRow, useFirstRows } from './entry-cells.tsx'
@@ -50,6 +51,7 @@ export function MemberList({ run, observer, isUnseen }: Props) {
                 row={lists.row(observer, member)}
                 wrong={lists.checkVerdict(observer, member, lists.belief(observer, member))}
                 headings={lists.headings}
+                detectsFailures={detectsFailures(protocol)}
                 isSelf={member === observer}
                 isFocus={member === focus}
                 remark={lists.remark(observer, member)}

@@ -2,11 +2,14 @@
 import '../../ui/table.css'
 import './message-content.css'
 import { nodeName } from '../../locales/node-name.ts'
-import { NOT_LISTED } from '../../model/lists/member-lists.ts'
+import { type MemberLists, NOT_LISTED } from '../../model/lists/member-lists.ts'
 import { useCluster } from '../../model/read.ts'
 import type { RunProps } from '../../session/session.ts'
+import { isSuspectedOrFailed } from '../../sim/core/belief.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { EntryLabel } from './entry-cells.tsx'
 
 export function MergeTable({ run }: RunProps) {
   const t = useMessages()
@@ -37,19 +40,45 @@ export function MergeTable({ run }: RunProps) {
           {lines.map(({ member, row }) => {
             const isRefused =
               row && !row.isNew && !row.isRequest && !row.isAgreed && !changed.includes(member)
+            const hasLabel = detectsFailures(run.protocol) && isSuspectedOrFailed(merged.belief(to, member))
             return (
-              <tr key={member} className={changes(to, member) ? 'new' : undefined}>
+              <tr key={member} className={changes(to, member) && !hasLabel ? 'new' : undefined}>
                 <th scope="row" translate="no">
                   {merged.table?.rowNames[member] ?? nodeName(member)}
                 </th>
                 <td>{isRefused ? <s>{row.text}</s> : (row?.text ?? NOT_LISTED)}</td>
                 <td>{before.inWords(to, member)}</td>
-                <td>{merged.inWords(to, member)}</td>
+                <td>
+                  {hasLabel ? (
+                    <KeptBelief lists={merged} observer={to} member={member} />
+                  ) : (
+                    merged.inWords(to, member)
+                  )}
+                </td>
               </tr>
             )
           })}
         </tbody>
       </table>
     </section>
+  )
+}
+
+interface KeptProps {
+  readonly lists: MemberLists
+  readonly observer: number
+  readonly member: number
+}
+
+function KeptBelief({ lists, observer, member }: KeptProps) {
+  const row = lists.row(observer, member)
+  const wrong = lists.checkVerdict(observer, member, row.belief)
+  const words = lists.inWords(observer, member)
+  // Where entries time out, the words are only the stamp.
+  if (!lists.drains) return <EntryLabel row={row} wrong={wrong} text={words} />
+  return (
+    <>
+      {words} <EntryLabel row={row} wrong={wrong} text={row.state} />
+    </>
   )
 }

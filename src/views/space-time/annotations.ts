@@ -1,12 +1,13 @@
 /** Draws what has happened up to the cursor on top of the lanes: marks, brackets, the step and all their labels. */
 import type { Arrow, Bracket, LaneEvent, Note } from '../../model/history.ts'
-import { boxOfLabel, createPen } from '../../ui/draw/pen.ts'
+import { createPen } from '../../ui/draw/pen.ts'
 import { filledRect, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { drawWrongSign } from '../beliefs/label.ts'
 import { disc } from '../graph/layers/body.ts'
 import { arrowShapes } from './arrows.ts'
 import { type Diagram, isOtherProbe } from './diagram.ts'
 import { faultShapes } from './faults.ts'
-import { bracketLabels, laneLabels, type NamedArrow } from './labels.ts'
+import { bracketLabels, laneLabels, type NamedArrow, type Placed, placedShapes } from './labels.ts'
 import type { DiagramLayout } from './layout.ts'
 import { silenceShapes } from './silence.ts'
 import { spanShapes } from './spans.ts'
@@ -58,12 +59,13 @@ export function annotations(diagram: Diagram): Scene {
     ...brackets.flatMap((bracket) => bracketShapes(layout, bracket)),
     ...(cone ? [] : markShapes(layout, notes)),
     ...arrowShapes(stepped, layout, () => 'step'),
-    ...labels.map((label) => filledRect(boxOfLabel(label), 'paper', 0.8)),
+    ...labels.map(({ box }) => filledRect(box, 'paper', 0.8)),
     ...faultShapes(diagram),
     ...(step?.events ?? [])
       .filter(isInView)
       .map(({ node, tick }) => disc({ x: xOf(tick), y: yOf(node) }, ringRadius, null, 'ink', 2)),
-    ...labels,
+    ...wrongSigns(diagram, labels),
+    ...labels.flatMap(placedShapes),
     ...bracketLabels(layout, brackets),
   ]
 }
@@ -87,13 +89,37 @@ function markShapes({ xOf, yOf, laneHeight }: DiagramLayout, notes: readonly Not
   const r = Math.min(3.5, laneHeight / 6)
   const points: number[] = []
   const shapes: Shape[] = [{ shape: 'dots', points, r, fill: 'follow', tint: 1 }]
-  for (const { node, tick, kind, belief } of notes.filter(({ isChange }) => isChange)) {
+  for (const { node, tick, kind, belief, isWrong } of notes.filter(({ isChange }) => isChange)) {
     const [x, y] = [xOf(tick), yOf(node)]
     // A verdict that has just been reached has no length yet.
-    if (belief !== undefined) shapes.push(...spanShapes(belief, [x - r, y, x + r, y], r / 3.5))
+    if (belief !== undefined) shapes.push(...spanShapes(belief, [x - r, y, x + r, y], r / 3.5, isWrong))
     else if (kind === 'stop')
       shapes.push({ shape: 'cross', x, y, size: r + 2, ink: 'alarm', width: 3, opacity: 1 })
     else if (kind !== 'process') points.push(x, y)
+  }
+  return shapes
+}
+
+/** In thinner lanes, a sign could not be read. */
+const MIN_SIGN_PX = 3.5
+
+/** Puts the sign at the start of each wrong belief that no label calls wrong. */
+function wrongSigns({ layout, window, position }: Diagram, labels: readonly Placed[]): Scene {
+  const { shown, left, right, laneHeight, textScale, xOf, yOf } = layout
+  const r = Math.min(5.5 * textScale, laneHeight / 2)
+  if (r < MIN_SIGN_PX) return []
+  const shapes: Shape[] = []
+  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
+  for (const node of shown) {
+    const worded = labels.filter(({ wanted }) => wanted.isWrong && wanted.node === node)
+    let lastX = -Infinity
+    for (const { isWrong, fromTick, toTick } of window.lanes[node]?.spans ?? []) {
+      const x = Math.max(left, xOf(fromTick))
+      if (!isWrong || fromTick >= position || xOf(toTick) <= left || x >= right || x < lastX + 2 * r) continue
+      if (worded.some(({ box }) => x >= box.x - r && x <= box.x + box.width + r)) continue
+      drawWrongSign(pen, { x, y: yOf(node) }, r)
+      lastX = x
+    }
   }
   return shapes
 }
@@ -107,13 +133,11 @@ function bracketShapes(
   const [from, to, verdict] = [xOf(fromTick), xOf(toTick), xOf(lateTick ?? toTick)]
   const laneY = Math.max(top, Math.min(bottom, yOf(node)))
   const isInView = (x: number): boolean => x >= left && x <= right
-  const shapes: Shape[] = [line(Math.max(left, from), y, Math.min(right, to), y, 'staleText', 2)]
-  for (const x of [from, to].filter(isInView)) shapes.push(line(x, y - 1, x, y + 6, 'staleText', 2))
+  const shapes: Shape[] = [line(Math.max(left, from), y, Math.min(right, to), y, 'ink', 2)]
+  for (const x of [from, to].filter(isInView)) shapes.push(line(x, y - 1, x, y + 6, 'ink', 2))
   for (const x of (isPending ? [from] : [from, verdict]).filter(isInView))
-    shapes.push({ ...line(x, y, x, laneY, 'staleText', 1), dash: [2, 3] })
-  if (to > right)
-    createPen(shapes, { x: right, y }, 1).triangle({ x: 0, y: 0 }, { x: 1, y: 0 }, 8, 'staleText')
-  else if (verdict > to)
-    shapes.push({ ...line(to, y, Math.min(right, verdict), y, 'staleText', 2), dash: [2, 3] })
+    shapes.push({ ...line(x, y, x, laneY, 'ink', 1), dash: [2, 3] })
+  if (to > right) createPen(shapes, { x: right, y }, 1).triangle({ x: 0, y: 0 }, { x: 1, y: 0 }, 8, 'ink')
+  else if (verdict > to) shapes.push({ ...line(to, y, Math.min(right, verdict), y, 'ink', 2), dash: [2, 3] })
   return shapes
 }

@@ -1,11 +1,12 @@
 /** Places the diagram's words and numbers. The most telling go first, and one that finds no free place is left out. */
 import { group, range, sort } from 'd3'
 import type { Arrow, Bracket, Note } from '../../model/history.ts'
-import { DEAD, REMOVED } from '../../sim/core/belief.ts'
+import { REMOVED } from '../../sim/core/belief.ts'
 import { type Box, between, clamp, contains, type Point } from '../../ui/draw/geometry.ts'
-import { boxOfLabel, textWidth } from '../../ui/draw/pen.ts'
+import { boxOfLabel, createPen, textWidth } from '../../ui/draw/pen.ts'
 import { firstClear } from '../../ui/draw/placement.ts'
-import type { Ink, Label } from '../../ui/draw/shape.ts'
+import { filledRect, type Ink, type Label, type Scene, type Shape } from '../../ui/draw/shape.ts'
+import { drawBeliefLabel } from '../beliefs/label.ts'
 import { endsOf } from './arrows.ts'
 import type { DiagramLayout } from './layout.ts'
 
@@ -18,8 +19,21 @@ export interface Wanted {
   readonly texts: readonly string[]
   readonly ink: Ink
   readonly weight: number
+  /** Set for a suspicion or a verdict, which is written on a label in its own colours. */
+  readonly belief?: number | undefined
+  /** If set, each text but the last says that the belief is wrong, and the last gets the sign. */
+  readonly isWrong?: boolean | undefined
+  /** The lane of the node that holds the belief. */
+  readonly node?: number
   /** Where a text of this width may start, best first. */
   places(width: number, text: string): readonly Place[]
+}
+
+/** A text that has found its place. */
+export interface Placed {
+  readonly wanted: Wanted
+  readonly label: Label
+  readonly box: Box
 }
 
 interface Place extends Point {
@@ -32,6 +46,8 @@ const TEXT_LANE_PX = 17
 /** From this height on, text below a line cannot be taken for the next line's. */
 const TWO_ROWS_PX = 40
 const GAP_PX = 4
+/** What a belief's label adds to the width of its text. */
+const LABEL_PADDING_PX = 7
 const PRIORITY: readonly Note['kind'][] = ['stop', 'turn', 'process', 'verdict', 'evidence', 'value']
 
 export function fontSize({ laneHeight, textScale }: DiagramLayout): number {
@@ -48,7 +64,7 @@ export function laneLabels(
     readonly others: readonly NamedArrow[]
     readonly ofPair: readonly Arrow[]
   },
-): Label[] {
+): Placed[] {
   const { left, top, bottom, size, laneHeight, textScale } = layout
   if (laneHeight < TEXT_LANE_PX * textScale) return []
   const latest = new Map(
@@ -102,11 +118,9 @@ export function laneLabels(
   })
 }
 
-function noteInk({ kind, belief }: Note): Ink {
+function noteInk({ kind }: Note): Ink {
   if (kind === 'stop') return 'alarmText'
-  if (kind === 'process' || belief === DEAD) return 'ink'
-  if (belief === REMOVED) return 'soft'
-  return kind === 'verdict' ? 'staleText' : 'follow'
+  return kind === 'process' || kind === 'verdict' ? 'ink' : 'follow'
 }
 
 /** `dots` are the values that have a dot on the note's lane. */
@@ -134,6 +148,9 @@ function noteLabel(layout: DiagramLayout, note: Note, dots: readonly Note[], isM
   return {
     texts,
     ink: noteInk(note),
+    belief: note.belief,
+    isWrong: note.isWrong,
+    node,
     weight: isNumber ? 400 : 650,
     places(width, text) {
       const after = Math.min(x + GAP_PX, layout.size.width - width - 1)
@@ -239,13 +256,13 @@ export function bracketLabels(layout: DiagramLayout, brackets: readonly Bracket[
           }))
         return {
           texts: texts.slice(Math.min(wording, texts.length - 1)).slice(0, wording > 0 ? 2 : 1),
-          ink: 'staleText',
+          ink: 'ink',
           weight: 650,
           places,
         }
       },
     )
-    return place(wanted, 12 * textScale, { x: 0, y: 0, ...size })
+    return place(wanted, 12 * textScale, { x: 0, y: 0, ...size }).map(({ label }) => label)
   }
   return [0, 1, 2].map(inWording).find((labels) => labels.length === brackets.length) ?? inWording(3)
 }
@@ -255,21 +272,43 @@ export function place(
   size: number,
   area: Box,
   obstacles: readonly Box[] = [],
-): Label[] {
+): Placed[] {
   const taken = [...obstacles]
-  return all.flatMap(({ texts, ink, weight, places }) => {
+  return all.flatMap((wanted) => {
+    const { texts, ink, weight, places } = wanted
     for (const text of texts) {
-      const width = textWidth(text, size, weight > 400)
+      const padding = wanted.belief === undefined ? 0 : LABEL_PADDING_PX
+      const width = textWidth(text, size, weight > 400) + padding + (hasSign(wanted, text) ? size : 0)
       const candidates = places(width, text).map(({ x, y, isBefore }) => {
         const at = isBefore ? ({ x: x + width, anchor: 'end' } as const) : ({ x, anchor: 'start' } as const)
         const label: Label = { shape: 'label', ...at, y, text, size, weight, ink }
-        return { ...boxOfLabel(label), label }
+        return { ...boxOfLabel(label), x, width, label }
       })
-      const box = firstClear(candidates, taken, area)
-      if (!box) continue
+      const clear = firstClear(candidates, taken, area)
+      if (!clear) continue
+      const { label, ...box } = clear
       taken.push({ ...box, x: box.x - GAP_PX, width: box.width + 2 * GAP_PX })
-      return box.label
+      return { wanted, label, box }
     }
     return []
   })
+}
+
+function hasSign({ isWrong, texts }: Wanted, text: string): boolean {
+  return isWrong === true && text === texts.at(-1)
+}
+
+/** Draws a text as it is, or on its belief's label. */
+export function placedShapes({ wanted, label, box }: Placed): Scene {
+  const { belief, isWrong } = wanted
+  if (belief === undefined) return [label]
+  const { text, size } = label
+  const own = { ...box, y: box.y - 1.5, height: box.height + 1.5 }
+  // A rim of paper keeps the label apart from the strokes of the lanes.
+  const rim = { x: own.x - 1, y: own.y - 1, width: own.width + 2, height: own.height + 2 }
+  const shapes: Shape[] = [{ ...filledRect(rim, 'paper'), radius: 5 }]
+  const wrongTexts = hasSign(wanted, text) ? [] : [text]
+  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
+  drawBeliefLabel(pen, own, { belief, texts: [text], wrongTexts: isWrong ? wrongTexts : undefined }, size)
+  return shapes
 }

@@ -1,12 +1,13 @@
 /** Draws an incident's log lines on their hosts' lanes, with the silences and suspicions between them. */
 import { sort } from 'd3'
+import { lookOf } from '../../model/belief-look.ts'
 import type { LineNote, Period } from '../../model/logged-notes.ts'
-import { DEAD, LIVE, SUSPECT } from '../../sim/core/belief.ts'
+import { DEAD, isSuspectedOrFailed } from '../../sim/core/belief.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { filledRect, type Ink, line, type Scene } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import type { Diagram } from './diagram.ts'
-import { fontSize, place, type Wanted } from './labels.ts'
+import { fontSize, place, placedShapes, type Wanted } from './labels.ts'
 import type { DiagramLayout } from './layout.ts'
 
 /** A lane has room for a row of text above its line from this height on, and for one below it from twice that. */
@@ -17,7 +18,6 @@ const BRACKET_LANE_PX = 26
 /** In a narrower plot, one long label would take the room of its neighbours. */
 const NARROW_PX = 600
 const BRACKET_DROP_PX = 9
-const INKS: Readonly<Record<number, Ink>> = { [LIVE]: 'live', [SUSPECT]: 'staleText', [DEAD]: 'ink' }
 
 export function loggedShapes({ layout, window: { logged } }: Diagram): Scene {
   if (!logged) return []
@@ -41,11 +41,11 @@ export function loggedShapes({ layout, window: { logged } }: Diagram): Scene {
   return [
     ...periods.flatMap((period) => periodShapes(layout, period)),
     ...lines.map((note) => disc({ x: xOf(note.tick), y: yOf(note.node) }, 4, 'paper', inkOf(note), 2)),
-    ...place(wanted, fontSize(layout), area),
+    ...place(wanted, fontSize(layout), area).flatMap(placedShapes),
   ]
 }
 
-const inkOf = ({ belief }: LineNote): Ink => INKS[belief ?? -1] ?? 'soft'
+const inkOf = ({ belief }: LineNote): Ink => (belief === null ? 'soft' : lookOf(belief).fill)
 
 /** Returns the lines that get a dot, the most telling first. */
 function linesInView({ shown, left, right, xOf }: DiagramLayout, lines: readonly LineNote[]): LineNote[] {
@@ -101,7 +101,8 @@ function lineLabel(layout: DiagramLayout, note: LineNote, rows: number): Wanted 
   const offsets = rows > 1 ? [-size, size + BRACKET_DROP_PX] : [-7]
   return {
     texts: layout.right - layout.left < NARROW_PX * layout.textScale ? note.texts.slice(-1) : note.texts,
-    ink: inkOf(note),
+    ink: note.belief === null ? 'soft' : lookOf(note.belief).text,
+    belief: note.belief !== null && isSuspectedOrFailed(note.belief) ? note.belief : undefined,
     weight: note.belief === null ? 400 : 650,
     places(width) {
       // Beside the dot, because the cursor runs through it.

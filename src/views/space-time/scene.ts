@@ -6,11 +6,11 @@
 import type { Arrow, LaneEvent } from '../../model/history.ts'
 import { withoutOverlaps } from '../../model/time-scale.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
-import { textWidth } from '../../ui/draw/pen.ts'
+import { textWidth, wrapText } from '../../ui/draw/pen.ts'
 import { filledRect, type Label, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import { type ArrowStyle, arrowShapes } from './arrows.ts'
-import { type Diagram, isOtherProbe } from './diagram.ts'
+import { type Diagram, isOtherProbe, shownKey } from './diagram.ts'
 import { KEY_LINE_PX, KEY_PX, NAME_GAP_PX, NAME_PX } from './layout.ts'
 import { loggedShapes } from './logged.ts'
 import { laneShapes } from './spans.ts'
@@ -95,14 +95,18 @@ function coneShapes({ layout: { laneHeight, shown, fromTick, xOf, yOf }, cone }:
   ]
 }
 
-function keyLabels({ layout: { keyLines, textScale }, silence }: Diagram): Scene {
+function keyLabels(diagram: Diagram): Scene {
+  const {
+    layout: { size, textScale },
+    silence,
+  } = diagram
   const style = {
     size: KEY_PX * textScale,
     weight: 400,
     ink: silence ? 'live' : 'soft',
     anchor: 'start',
   } as const
-  return keyLines.map((text, row) => ({
+  return wrapText(shownKey(diagram), style.size, size.width).map((text, row) => ({
     shape: 'label',
     x: 0,
     y: (KEY_PX + row * KEY_LINE_PX) * textScale,

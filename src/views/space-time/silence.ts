@@ -1,26 +1,23 @@
 /** Draws a pair's silence against its timeout, in the age chart's marks. */
 import { pairs, type ScaleLinear, scaleLinear } from 'd3'
+import { BELIEF_LOOKS } from '../../model/belief-look.ts'
 import type { Silence } from '../../model/history.ts'
 import type { AgePoint } from '../../model/simulated/ages.ts'
 import { between, boxAround, clamp, type Point } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../ui/draw/pen.ts'
 import type { Scene, Shape } from '../../ui/draw/shape.ts'
+import { drawWrongSign } from '../beliefs/label.ts'
 import { disc } from '../graph/layers/body.ts'
 import type { Diagram } from './diagram.ts'
-import { place, type Wanted } from './labels.ts'
+import { place, placedShapes, type Wanted } from './labels.ts'
 import { type DiagramLayout, FOOT_ROW_PX, isLow, KEY_PX } from './layout.ts'
 
 type Scale = ScaleLinear<number, number>
 
 /** The strokes of each sign are in units of the mark's radius. */
 const MARKS = {
-  'false-positive': {
-    ink: 'alarm',
-    text: 'alarmText',
-    sign: [-0.55, -0.22, 0.55, -0.22, -0.55, 0.22, 0.55, 0.22, 0.3, -0.6, -0.3, 0.6],
-  },
-  'out-of-date': { ink: 'soft', text: 'soft', sign: [-0.5, 0, 0.5, 0] },
-  detection: { ink: 'ok', text: 'ink', sign: [-0.5, 0, -0.1, 0.45, -0.1, 0.45, 0.5, -0.4] },
+  'out-of-date': { ink: 'soft', sign: [-0.5, 0, 0.5, 0] },
+  detection: { ink: 'ok', sign: [-0.5, 0, -0.1, 0.45, -0.1, 0.45, 0.5, -0.4] },
 } as const
 const MARK_PX = 8
 
@@ -43,7 +40,7 @@ export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
     })
   }
   pen.strokes(segmentsOf(silence.points, layout, y), 'live', (right - left < 500 ? 1.2 : 1.8) * textScale)
-  pen.strokes(segmentsOf(limits, layout, y), 'stale', 2.5 * textScale)
+  pen.strokes(segmentsOf(limits, layout, y), BELIEF_LOOKS.verdict.fill, 2 * textScale)
   const linePx = 1.2 * fontPx
   const half = (texts.limit.length * linePx) / 2
   const limitY = clamp(
@@ -54,7 +51,7 @@ export function silenceShapes(diagram: Diagram, silence: Silence): Scene {
   for (const [row, text] of texts.limit.entries())
     pen.text(text, right + 4, limitY - half + (row + 0.5) * linePx, {
       size: fontPx,
-      ink: 'staleText',
+      ink: BELIEF_LOOKS.verdict.fill,
       bold: true,
       maxWidth: size.width - right - 5,
     })
@@ -95,15 +92,17 @@ function verdictShapes({ layout, window, position }: Diagram, { verdicts, texts 
   }))
   const wanted = marks
     .filter((mark) => marks.find(({ kind }) => kind === mark.kind) === mark)
-    .map(
-      ({ tick, kind, x, y }): Wanted => ({
-        texts:
-          window.notes.find((note) => note.tick === tick && note.kind === 'verdict')?.texts.slice(0, 1) ?? [],
-        ink: MARKS[kind].text,
+    .map(({ tick, x, y }): Wanted => {
+      const note = window.notes.find((each) => each.tick === tick && each.kind === 'verdict')
+      return {
+        texts: note?.texts ?? [],
+        ink: 'ink',
         weight: 650,
+        belief: note?.belief,
+        isWrong: note?.isWrong,
         places: (width) => [{ x: x - width - r - 3, y: y + fontPx * 0.3, isBefore: true }],
-      }),
-    )
+      }
+    })
   if (bottom - y(0) > 2 * fontPx)
     wanted.push({
       texts: texts.future,
@@ -120,10 +119,14 @@ function verdictShapes({ layout, window, position }: Diagram, { verdicts, texts 
   )
   const shapes: Shape[] = []
   for (const mark of marks) {
+    if (mark.kind === 'false-positive') {
+      drawWrongSign(createPen(shapes, { x: 0, y: 0 }, 1), mark, r)
+      continue
+    }
     shapes.push(disc(mark, r, MARKS[mark.kind].ink, 'paper', 1))
     createPen(shapes, mark, r).strokes(MARKS[mark.kind].sign, 'paper', 0.19)
   }
-  return [...shapes, ...labels]
+  return [...shapes, ...labels.flatMap(placedShapes)]
 }
 
 /** The cluster's counts stand under the axis, apart from all that is the pair's. */

@@ -1,7 +1,10 @@
 /** The spread view's histogram of the timestamps' ages, against the timeout. */
 import { sum } from 'd3'
+import { lookOf } from '../../model/belief-look.ts'
 import type { AgeDistribution } from '../../model/simulated/age-distribution.ts'
+import { LIVE, STALE } from '../../sim/core/belief.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
+import { INK_VARIABLES } from '../../ui/draw/palette.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 
@@ -44,15 +47,20 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
         y={{ domain: [0, top], format: format.percent }}
         rules={[{ x: timeoutRounds, label: ages.timeout(format.duration(timeoutMs)) }]}
         series={[
-          { name: ages.live, mark: 'bars', color: 'live', points: all },
+          { name: ages.live, mark: 'bars', color: colorOf(LIVE), points: all },
           {
             name: ages.stale(staleShare),
             mark: 'bars',
-            color: 'stale',
+            color: colorOf(STALE),
             points: shown.map(({ stale }, x) => ({ x, y: stale })),
           },
         ]}
       />
     </section>
   )
+}
+
+/** Returns a belief's colour as a chart names it. */
+function colorOf(belief: number): string {
+  return INK_VARIABLES[lookOf(belief).fill].replace('--', '')
 }

@@ -6,11 +6,12 @@ import type { Messages } from '../../locales/index.ts'
 import { type Cluster, countBeliefs } from '../../model/cluster.ts'
 import type { MemberLists, StampAge } from '../../model/lists/member-lists.ts'
 import { useCluster } from '../../model/read.ts'
-import { WRONG_SIGN } from '../../model/verdicts.ts'
 import type { RunProps } from '../../session/session.ts'
-import { beliefName } from '../../sim/core/belief.ts'
+import { beliefName, isSuspectedOrFailed } from '../../sim/core/belief.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { WrongSign } from '../../ui/wrong-sign.tsx'
+import { BeliefLabel } from '../beliefs/belief-label.tsx'
 import { BeliefMark } from '../legend/belief-mark.tsx'
 import { elementCentre, useOpenMenu } from '../requests/context-menu.ts'
 import '../../ui/table.css'
@@ -79,8 +80,6 @@ function TableRow({ run, cluster, lists: { table, ageMs }, node }: TableRowProps
   const t = useMessages()
   const openMenu = useOpenMenu()
   const counts = countBeliefs(cluster, node)
-  const isWrong = (belief: number): boolean =>
-    counts[belief] !== 0 && cluster.order.some((observer) => cluster.checkVerdict(observer, node, belief))
   const selected = cluster.selected === node
   const isUp = ['running', 'paused'].includes(cluster.state(node))
   const kind = isUp ? 'kill' : 'restart'
@@ -126,28 +125,35 @@ function TableRow({ run, cluster, lists: { table, ageMs }, node }: TableRowProps
         </button>
       </td>
       {cluster.beliefs.map((belief) => (
-        <td
-          key={belief}
-          className={`figure ${counts[belief] === 0 ? 'zero' : beliefName(belief)}`}
-          data-wrong={isWrong(belief) || undefined}
-        >
-          {isWrong(belief) && (
-            <span
-              className="wrong-verdict"
-              role="img"
-              aria-label={t.verdicts.legend}
-              title={t.verdicts.legend}
-            >
-              {WRONG_SIGN}
-            </span>
-          )}
-          {t.format.number(counts[belief] as number)}
-        </td>
+        <CountCell key={belief} cluster={cluster} member={node} belief={belief} count={counts[belief] ?? 0} />
       ))}
       {table?.rowNames.map((name, row) => (
         <td key={name}>{isUp ? table.row(node, row).inWords : t.members.none}</td>
       ))}
       {ageMs && <td className="figure wide">{describeAges(cluster, node, ageMs, t)}</td>}
     </tr>
+  )
+}
+
+interface CountProps {
+  readonly cluster: Cluster
+  readonly member: number
+  readonly belief: number
+  readonly count: number
+}
+
+/** How many observers hold a belief about a member. */
+function CountCell({ cluster, member, belief, count }: CountProps) {
+  const { format, verdicts } = useMessages()
+  if (count === 0 || !cluster.detectsFailures || !isSuspectedOrFailed(belief))
+    return <td className={count === 0 ? 'figure zero' : 'figure'}>{format.number(count)}</td>
+  const isWrong = cluster.order.some((observer) => cluster.checkVerdict(observer, member, belief))
+  return (
+    <td className="figure">
+      <BeliefLabel belief={belief} isWrong={isWrong} title={isWrong ? verdicts.legend : undefined}>
+        {isWrong && <WrongSign label={verdicts.legend} />}
+        {format.number(count)}
+      </BeliefLabel>
+    </td>
   )
 }

@@ -1,11 +1,14 @@
 /** The event marks above the timeline, and the goal of a challenge. */
 import { memo, useMemo } from 'react'
+import { lookOf } from '../../model/belief-look.ts'
 import type { Events, StrokeKind } from '../../model/events.ts'
 import { useEvents } from '../../model/read-events.ts'
 import type { TimelineMark } from '../../model/timeline-marks.ts'
 import type { TrackProps } from '../../model/track.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT } from '../../sim/core/belief.ts'
+import { THEME_INKS } from '../../ui/draw/palette.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD, PHONE_SMALL } from '../../ui/layouts.ts'
@@ -76,12 +79,14 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
   )
 }
 
+const inkOf = (belief: number): string => THEME_INKS[lookOf(belief).fill]
+
 /** A stroke's height tells its kind, as its colour does. The tallest is painted first. */
 const STROKES: readonly (readonly [kind: StrokeKind, colour: string, path: string, width?: number])[] = [
-  ['dead', 'var(--dead)', 'm0-8v-26'],
-  ['removed', 'var(--removed)', 'm0-8v-22'],
-  ['suspect', 'var(--stale)', 'm0-8v-18'],
-  ['live', 'var(--live)', 'm0-8v-13'],
+  ['dead', inkOf(DEAD), 'm0-8v-26'],
+  ['removed', inkOf(REMOVED), 'm0-8v-22'],
+  ['suspect', inkOf(SUSPECT), 'm0-8v-18'],
+  ['live', inkOf(LIVE), 'm0-8v-13'],
   ['signal', 'var(--soft)', 'm0-8v-8'],
   ['skipped', 'var(--soft)', 'm-4 7l4-14m0 14l4-14', 1.25],
 ]

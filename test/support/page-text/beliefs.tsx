@@ -80,7 +80,7 @@ const cells: TextCheck = {
     return styles.map((style) => {
       if (style === SELF_CELL) return 'self'
       if (style === EMPTY_CELL) return 'nothing'
-      return `${BELIEFS[beliefOfStyle(style) as number]}${isWrongStyle(style) ? ' ≠' : ''}`
+      return `${BELIEFS[beliefOfStyle(style) as number]}${isWrongStyle(style) ? ', wrongly' : ''}`
     })
   },
   should: (witness, run) =>
@@ -90,7 +90,7 @@ const cells: TextCheck = {
         if (observer === member) return 'self'
         if (witness.truth[observer] === 'down') return 'nothing'
         const isWrong = isWrongVerdict(witness, run, member, witness.beliefs[observer]?.[member] ?? 0)
-        return `${beliefIn(witness, observer, member)}${isWrong ? ' ≠' : ''}`
+        return `${beliefIn(witness, observer, member)}${isWrong ? ', wrongly' : ''}`
       }),
     ),
 }

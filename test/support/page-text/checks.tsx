@@ -207,9 +207,8 @@ const acked: TextCheck = {
 const counts: TextCheck = {
   name: 'how many believe what, node by node',
   says: (run, t) =>
-    textsOf(
-      <TableView run={run} />,
-      t,
+    textsIn(
+      markupOf(<TableView run={run} />, t).replaceAll('<svg class="icon wrong-sign"', '!$&'),
       /<tr.*?<th scope="row"[^>]*>(.*?)<\/th>.*?<\/td><td class="row-actions">.*?<\/td>(.*?)(?:<td class="figure wide">|<\/tr>)/g,
     ).map((row) => row.replace(' = ', ' ')),
   should: (witness, run) =>
@@ -218,7 +217,7 @@ const counts: TextCheck = {
       return `n${node} ${beliefsShown(run.protocol)
         .map(
           (belief) =>
-            `${opinions[belief] && isWrongVerdict(witness, run, node, belief) ? '≠' : ''}${opinions[belief]}`,
+            `${opinions[belief] && isWrongVerdict(witness, run, node, belief) ? '!' : ''}${opinions[belief]}`,
         )
         .join('')}`
     }),

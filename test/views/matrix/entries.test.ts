@@ -91,7 +91,8 @@ test('a timeout lights its cells, which keep the dead node’s last timestamp', 
   expect(cellsWith(({ ink, line }) => ink === 'ink' && line === 2)).toEqual(
     [0, 1, 2, 4].map((row) => ({ row, column: 3 })),
   )
-  expect(textsAt(0, 3)).toEqual(['1.75', 'alive→', 'stale'])
+  expect(textsAt(0, 3)).toEqual(['1.75', 'stale'])
+  expect(cellsWith(({ fill }) => fill === 'changed')).toEqual([])
   expect(textsAt(3, 2)).toEqual([expect.stringMatching(/^killed/)])
 })
 

@@ -45,7 +45,7 @@ describe.each([LAPTOP, PHONE])('at a width of $width', (size) => {
 
   test('a false positive shows who was wrong, and what ended it', async () => {
     const text = textOf(await openAt('recovered', { params: { ...QUICK, tFailMs: 750 }, actions: [] }))
-    expect(text).toContain('n3 stale, but it is up')
+    expect(text).toContain('n3 wrongly stale')
     expect(text).toMatch(/\d\.\d\d: alive again/)
   })
 
@@ -59,7 +59,7 @@ describe.each([LAPTOP, PHONE])('at a width of $width', (size) => {
     const text = textOf(
       await openAt('recovered', { protocol: 'swim', actions: [{ ...KILL, kind: 'freeze', forTicks: 30 }] }),
     )
-    for (const word of [/^paused/m, /suspect(, but| ≠)/, /refutes/, /alive again/]) expect(text).toMatch(word)
+    for (const word of [/^paused/m, /wrongly suspect/, /refutes/, /alive again/]) expect(text).toMatch(word)
   })
 
   slowTest('the focus member and the verdict are in view among 64 nodes', async () => {
@@ -186,7 +186,7 @@ test('a verdict across a partition is marked wrong, as in the other views', asyn
     params: QUICK,
     actions: [{ at: 50, kind: 'partition', members: '0-1' }],
   })
-  expect(drawSpaceTime(run).texts).toContain('n3 stale, but it is up')
+  expect(drawSpaceTime(run).texts).toContain('n3 wrongly stale')
 })
 
 test('other messages are hidden until all are asked for', async () => {

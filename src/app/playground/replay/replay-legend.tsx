@@ -1,7 +1,7 @@
 /** The legend of an incident, whose signs differ from those of a simulated run. */
 
 import type { Messages } from '../../../locales/index.ts'
-import type { Accusation, ActualState } from '../../../model/cluster.ts'
+import type { Accusation, ActualState, Cluster } from '../../../model/cluster.ts'
 import { reportOf } from '../../../model/logged/cluster.ts'
 import { useCluster } from '../../../model/read.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
@@ -13,30 +13,42 @@ import { accusationArrow } from '../../../views/graph/layers/accusations.ts'
 import { addIdleBody } from '../../../views/graph/layers/body.ts'
 import type { LegendItem } from '../../../views/legend/item.ts'
 import { LegendRow } from '../../../views/legend/legend.tsx'
-import { cellSymbol, drawn, type LegendSymbol } from '../../../views/legend/symbols.ts'
+import { drawn, type LegendSymbol } from '../../../views/legend/symbols.ts'
+import { heatMapSymbol, pairMarks } from '../../../views/matrix/legend-items.ts'
 import { shownView, supportedViews } from '../../../views/registry.ts'
 import { spanShapes } from '../../../views/space-time/spans.ts'
 import type { ReplayProps } from './use-replay.ts'
 
 export function ReplayLegend({ run, replay }: SessionProps & ReplayProps) {
-  useCluster(run)
+  const cluster = useCluster(run)
   const viewState = supportedViews(run)
-  const entries = loggedLegend(replay, [shownView(viewState).name, viewState.beside], useMessages())
+  const entries = loggedLegend(replay, cluster, [shownView(viewState).name, viewState.beside], useMessages())
   return <LegendRow run={run} entries={entries} />
 }
 
+type Item = readonly [text: string, sign: LegendSymbol] | false
+
 /** Returns the items for the named views, the main one first. */
-function loggedLegend(replay: Replay, views: readonly (string | null)[], t: Messages): LegendItem[] {
+function loggedLegend(
+  replay: Replay,
+  cluster: Cluster | null,
+  views: readonly (string | null)[],
+  t: Messages,
+): LegendItem[] {
   const { beliefs, states, legend } = t.replay
-  const belief = views[0] === 'matrix' ? cellSymbol : strokeSymbol
   const kinds = kindsIn(replay)
   const hasGraph = views.includes('graph')
-  const items: (readonly [text: string, sign: LegendSymbol] | false)[] = [
-    [beliefs.live, belief(LIVE)],
-    [beliefs.suspect, belief(SUSPECT)],
-    [beliefs.dead, belief(DEAD)],
-    (kinds.has('left') || kinds.has('removed')) && [legend.gone, belief(REMOVED)],
-    [beliefs.unknown, belief(UNKNOWN)],
+  const isOnlyMatrix = views.includes('matrix') && !hasGraph && !views.includes('space-time')
+  const cells = isOnlyMatrix && cluster ? pairMarks(cluster) : null
+  const symbol = views[0] === 'matrix' ? heatMapSymbol : strokeSymbol
+  const beliefItem = (belief: number, text: string, isLogged = true): Item =>
+    (cells?.has(belief) ?? isLogged) && [text, symbol(belief)]
+  const items: Item[] = [
+    beliefItem(LIVE, beliefs.live),
+    beliefItem(SUSPECT, beliefs.suspect, kinds.has('suspect')),
+    beliefItem(DEAD, beliefs.dead, kinds.has('dead')),
+    beliefItem(REMOVED, legend.gone, kinds.has('left') || kinds.has('removed')),
+    beliefItem(UNKNOWN, beliefs.unknown),
     hasGraph && [legend.log, bodySymbol('logged')],
     hasGraph && replay.frame.observers.length < replay.order.length && [legend.noLog, bodySymbol('unknown')],
     hasGraph && kinds.has('paused') && [states.paused, bodySymbol('paused')],

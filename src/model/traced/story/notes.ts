@@ -11,7 +11,6 @@ import type { Note } from '../../history.ts'
 import { readMemberLists } from '../../lists/rows.ts'
 import { hasMeaningfulAge } from '../../presenters/stamps.ts'
 import { exitReasonKey } from '../../simulated/actual-state.ts'
-import { WRONG_SIGN } from '../../verdicts.ts'
 import { isExpiry } from './brackets.ts'
 import { storyOptions } from './subject.ts'
 
@@ -20,9 +19,14 @@ export function showsStamps(run: Run, t: Messages): boolean {
   return readMemberLists(run, t).headings.value === t.lists.stamps[run.protocol.stamp]
 }
 
+/** Whether a belief about a member is a false positive during a tick. */
+export function isWrongAt({ trace }: Run, member: number, belief: number, tick: number): boolean {
+  return classifyBelief(truthDuring(trace, member, tick), belief) === 'false-alarm'
+}
+
 export function entryNotes(run: Run, t: Messages, member: number, changes: readonly EntryChange[]): Note[] {
   const { notes: words } = t.spaceTime
-  const { stampText, stateText, truthText } = readMemberLists(run, t)
+  const { stampText, stateText } = readMemberLists(run, t)
   const hasStamps = showsStamps(run, t)
   const isIncarnation = run.protocol.stamp === 'incarnation'
   const expired = new Set(changes.filter(isExpiry).map(({ previous }) => previous))
@@ -31,19 +35,18 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
     [...new Set(changes.map(({ stamp }) => stamp))].map((stamp) => [stamp, stampText(stamp)]),
   )
 
-  const verdictTexts = ({ tick, belief }: EntryChange): string[] => {
+  const verdictOf = ({ tick, belief }: EntryChange): Pick<Note, 'belief' | 'isWrong' | 'texts'> => {
     const state = stateText(belief)
-    const truth = truthDuring(run.trace, member, tick)
-    if (classifyBelief(truth, belief) !== 'false-alarm') return [words.belief(member, state), state]
-    const actual = truthText(truth === 'frozen' ? 'paused' : 'running')
-    return [words.wrong(member, state, actual), `${state} ${WRONG_SIGN} ${actual}`, `${state} ${WRONG_SIGN}`]
+    if (!isWrongAt(run, member, belief, tick)) return { belief, texts: [words.belief(member, state), state] }
+    const wrongly = t.verdicts.label(state)
+    return { belief, isWrong: true, texts: [words.belief(member, wrongly), wrongly, state] }
   }
   const notesOf = (change: EntryChange): Note[] => {
     const { node, tick, position, stamp, belief, previous, cause } = change
     const value = hasStamps && stamp !== ABSENT ? (values.get(stamp) as string) : null
     const at = { node, tick, position, value, isChange: previous !== null }
     if (isSuspectedOrFailed(belief) && node !== member && belief !== previous?.belief)
-      return [{ ...at, kind: 'verdict', belief, texts: verdictTexts(change) }]
+      return [{ ...at, kind: 'verdict', ...verdictOf(change) }]
     if (belief === LIVE && previous && isSuspectedOrFailed(previous.belief))
       return [
         {
@@ -109,12 +112,11 @@ export function detectionNotes(
 export function raceNotes(run: Run, t: Messages, member: number, turns: readonly EntryChange[]): Note[] {
   const { race, notes } = t.spaceTime
   const { stateText } = readMemberLists(run, t)
-  const textsOf = ({ node, tick, belief, value, texts }: Note): readonly string[] => {
+  const textsOf = ({ node, belief, isWrong, value, texts }: Note): readonly string[] => {
     if (node === member) return race.refutes(value ?? '')
     if (belief === undefined) return [notes.aliveAgain(null), stateText(LIVE)]
-    if (belief === SUSPECT) return [race.suspects(member), stateText(belief)]
-    const isWrong = truthDuring(run.trace, member, tick) !== 'down'
-    return isWrong ? [...texts.slice(0, 1), race.wrongly(stateText(belief)), stateText(belief)] : texts
+    if (belief !== SUSPECT) return texts
+    return [isWrong ? race.wronglySuspects(member) : race.suspects(member), stateText(belief)]
   }
   return entryNotes(run, t, member, turns)
     .filter(({ kind }) => kind !== 'value')

@@ -1,4 +1,5 @@
 /** Assembles one member's story over a range of ticks. */
+import { sort } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import { followedIn } from '../../../session/followed.ts'
 import type { Run } from '../../../session/session.ts'
@@ -10,7 +11,7 @@ import type { RoundSpan } from '../../../sim/trace/trace.ts'
 import type { Arrow, HistoryWindow, Lane, Note, TickRange } from '../../history.ts'
 import { allArrows, lifetimes, withFollowed } from '../window.ts'
 import { arrowKey, arrowsAbout } from './arrows.ts'
-import { detectionNotes, entryNotes, processNotes } from './notes.ts'
+import { detectionNotes, entryNotes, isWrongAt, processNotes } from './notes.ts'
 import type { Race } from './race.ts'
 import { silenceMeasure } from './silence.ts'
 import { storyMember, storyOptions, storyPair } from './subject.ts'
@@ -53,7 +54,7 @@ export function storyWindow(
   // In a race, the nodes that only pass something on have plain lanes.
   const beliefs = race ? changes.filter(({ node }) => notes.some((note) => note.node === node)) : changes
   const window = {
-    lanes: withBeliefs(lanes, member, beliefs),
+    lanes: withBeliefs(run, lanes, member, beliefs),
     arrows: [...arrows.values()],
     notes: [...facts, ...notes].sort((a, b) => a.position - b.position),
   }
@@ -102,8 +103,28 @@ function withoutLateProbes(
   })
 }
 
-function withBeliefs(lanes: readonly Lane[], member: number, changes: readonly EntryChange[]): Lane[] {
+function withBeliefs(
+  run: Run,
+  lanes: readonly Lane[],
+  member: number,
+  changes: readonly EntryChange[],
+): Lane[] {
   const starts = changes.filter((change) => !change.previous || changesBelief(change))
+  // A belief can turn right or wrong whenever the member stops, pauses or starts.
+  const turns = sort(new Set(lanes[member]?.spans.flatMap(({ fromTick, toTick }) => [fromTick, toTick])))
+  const judged = (state: number, fromTick: number, toTick: number): Lane['spans'] => {
+    if (!isSuspectedOrFailed(state)) return state === UNKNOWN ? [] : [{ state, fromTick, toTick }]
+    const ticks = [fromTick, ...turns.filter((tick) => tick > fromTick && tick < toTick)]
+    const isWrong = (tick: number): boolean => isWrongAt(run, member, state, tick)
+    return ticks
+      .filter((tick, at) => at === 0 || isWrong(tick) !== isWrong(ticks[at - 1] as number))
+      .map((tick, at, all) => ({
+        state,
+        isWrong: isWrong(tick),
+        fromTick: tick,
+        toTick: all[at + 1] ?? toTick,
+      }))
+  }
   return lanes.map(({ spans, signals }, node): Lane => {
     if (node === member)
       return {
@@ -112,11 +133,7 @@ function withBeliefs(lanes: readonly Lane[], member: number, changes: readonly E
       }
     const beliefs = starts
       .filter((start) => start.node === node)
-      .map(({ belief, tick }, at, own) => ({
-        state: belief,
-        fromTick: tick,
-        toTick: own[at + 1]?.tick ?? Infinity,
-      }))
-    return { signals, spans: [...spans, ...beliefs.filter(({ state }) => state !== UNKNOWN)] }
+      .flatMap(({ belief, tick }, at, own) => judged(belief, tick, own[at + 1]?.tick ?? Infinity))
+    return { signals, spans: [...spans, ...beliefs] }
   })
 }
