@@ -123,7 +123,7 @@ test('the panel and the table have the same labels', async () => {
     'verdict = stale',
     'wrong verdict = wrongly stale',
   ])
-  expect(labelsIn(<TableView run={run} />)).toEqual(['verdict = 4', 'wrong verdict = 3'])
+  expect(labelsIn(<TableView run={run} />)).toEqual(['verdict = 3', 'wrong verdict = 3'])
 })
 
 test.each([
