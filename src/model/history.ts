@@ -248,8 +248,8 @@ export interface Story {
   faults(): readonly FaultSpan[]
   /** The key's first sentence, if the view state has chosen a story. The plain diagram needs its whole key. */
   briefKey(): string | null
-  /** The key's sentences about one kind of arrow each. They are left out while no such arrow is in view. */
-  arrowKeys(): readonly (readonly [sentence: string, isOfKind: (arrow: Arrow) => boolean])[]
+  /** The key's sentences about one mark each, which are left out while that mark is not in view. */
+  markKeys(): Readonly<Record<'news' | 'lost' | 'wrong', string>>
   hasVerdicts(): boolean
   spotlight(): Spotlight
   cone(range: TickRange): Cone | null

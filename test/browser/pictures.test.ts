@@ -13,7 +13,7 @@ test.use({ viewport: LAPTOP })
 /** Words that only this view's drawing has, and words of its legend. */
 const PICTURES: Record<string, { drawing: string | null; legend: string }> = {
   graph: { drawing: null, legend: 'who called whom' },
-  matrix: { drawing: 'list of', legend: 'not joined yet' },
+  matrix: { drawing: 'list of', legend: 'alive stale' },
   'space-time': { drawing: 'Lines:', legend: 'Purple arrows' },
 }
 

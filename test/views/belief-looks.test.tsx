@@ -104,10 +104,11 @@ describe('the space–time diagram', () => {
 
   test('turns a verdict wrong when its member restarts, and gives it the sign', async () => {
     const actions = [KILL, { at: 150, kind: 'restart', node: 3 }]
-    const { window, scene } = drawSpaceTime(await openStory({ ...HEALTHY, actions }, 170, 3, null))
+    const { window, scene, texts } = drawSpaceTime(await openStory({ ...HEALTHY, actions }, 170, 3, null))
     const wrong = window.lanes.flatMap(({ spans }) => spans.filter(({ isWrong }) => isWrong))
     expect(wrong.map(({ fromTick }) => fromTick)).toEqual([150, 150, 150, 150])
     expect(scene.filter(({ shape, fill }) => shape === 'rect' && fill === ALARM)).toHaveLength(4)
+    expect(texts.join(' ')).toContain('!: wrong.')
   })
 
   test('explains the cross only while a lost message is in view', async () => {

@@ -13,6 +13,7 @@ export const enSpaceTime = ({ number }: Format) => ({
     beliefs: (member: number): string => `Lines: what each node believes about ${nodeName(member)}.`,
     news: (member: number): string => `Purple arrows: news of ${nodeName(member)}.`,
     lost: '×: lost.',
+    wrong: '!: wrong.',
     followed: (stamp: string): string => `Thick purple: the followed ${stamp}. Faint: others.`,
     pair: (observer: number, member: number): string =>
       `${nodeName(observer)}’s view of ${nodeName(member)}.`,

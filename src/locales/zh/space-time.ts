@@ -13,6 +13,7 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     beliefs: (member) => `横线：各节点对 ${nodeName(member)} 的判断。`,
     news: (member) => `紫色箭头：${nodeName(member)} 的更新。`,
     lost: '×：丢失。',
+    wrong: '!：误判。',
     followed: (stamp) => `紫色粗线：正在跟踪的${stamp}。浅色：其余的。`,
     pair: (observer, member) => `${nodeName(observer)} 对 ${nodeName(member)} 的判断。`,
     silence: {

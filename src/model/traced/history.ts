@@ -143,10 +143,10 @@ export function tracedHistory(
         return [...lasting.filter(({ fromTick }) => fromTick < now), ...outages]
       },
       briefKey: () => run.viewState.get().story && (keyOf(run, t, scope, false)[0] ?? null),
-      arrowKeys: () => [
-        [t.spaceTime.key.news(storyMember(run) ?? 0), ({ topic, accuses }) => topic === 'news' && !accuses],
-        [t.spaceTime.key.lost, ({ end }) => end === 'lost'],
-      ],
+      markKeys() {
+        const { news, lost, wrong } = t.spaceTime.key
+        return { news: news(storyMember(run) ?? 0), lost, wrong }
+      },
       hasVerdicts: () => detectsFailures(run.protocol),
       spotlight,
       cone({ fromTick, spanTicks }) {
@@ -175,15 +175,21 @@ function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string
   if (scope === 'cone') return [stepAtCursor(run) ? key.cone : key.noStep]
   const rest = scope === 'all' ? [key.others, ...(isCompared ? [key.unmatched] : [])] : [key.hidden]
   if (member === null) return [key.all, key.lost, ...rest.slice(1)]
-  if (pair) return [key.pair(pair.observer, member), ...rest]
+  const wrong = detectsFailures(run.protocol) ? [key.wrong] : []
+  if (pair) return [key.pair(pair.observer, member), ...wrong, ...rest]
   if (spreadsRumour(run.protocol)) return [key.rumour, ...rest]
   const stamp = stampName(run.protocol, t)
   const withStamps =
     run.protocol.stamp === 'incarnation' ? key.incarnations(member) : key.stamps(member, stamp)
   const { omit = [] } = storyOptions(run)
   const lines = showsStamps(run, t) && !omit.includes('values') ? withStamps : key.beliefs(member)
-  if (omit.includes('news')) return [lines]
-  return [lines, ...(followedIn(run) ? [key.followed(stamp)] : [key.news(member), key.lost]), ...rest]
+  if (omit.includes('news')) return [lines, ...wrong]
+  return [
+    lines,
+    ...(followedIn(run) ? [key.followed(stamp)] : [key.news(member), key.lost]),
+    ...wrong,
+    ...rest,
+  ]
 }
 
 async function stepTo(run: Run, { node, tick, from, seq }: LaneEvent): Promise<void> {

@@ -99,7 +99,7 @@ function beliefShapes(style: number, x: number, y: number, size: number): Scene 
     case SUSPECT:
       return [filled(fill, 1, DRAIN_OPACITY.track), filled(fill, 0.5, 1), framed(outline ?? fill, thin)]
     case STALE:
-      return [filled(fill, 1, 1), stroke(0, 0.6, 0.6, 0, text, thin), stroke(0.4, 1, 1, 0.4, text, thin)]
+      return [filled(fill, 1, 1), stroke(0, 0.42, 0.42, 0, text, thin), stroke(0.58, 1, 1, 0.58, text, thin)]
     case DEAD:
       return [
         filled(fill, 1, 1),

@@ -7,15 +7,17 @@ import { disc } from '../graph/layers/body.ts'
 import { arrowShapes } from './arrows.ts'
 import { type Diagram, isOtherProbe } from './diagram.ts'
 import { faultShapes } from './faults.ts'
-import { bracketLabels, laneLabels, type NamedArrow, type Placed, placedShapes } from './labels.ts'
+import { keyLabels } from './key.ts'
+import { bracketLabels, hasSign, laneLabels, type NamedArrow, type Placed, placedShapes } from './labels.ts'
 import type { DiagramLayout } from './layout.ts'
 import { silenceShapes } from './silence.ts'
 import { spanShapes } from './spans.ts'
 
 export function annotations(diagram: Diagram): Scene {
   const { layout, window, story, spotlight, cone, position } = diagram
-  if (!story || !spotlight) return []
-  if (diagram.silence) return [...faultShapes(diagram), ...silenceShapes(diagram, diagram.silence)]
+  if (!story || !spotlight) return keyLabels(diagram)
+  if (diagram.silence)
+    return [...keyLabels(diagram), ...faultShapes(diagram), ...silenceShapes(diagram, diagram.silence)]
   const { step } = spotlight
   const { fromTick, spanTicks, shown, xOf, yOf } = layout
   const isInView = ({ node, tick }: LaneEvent): boolean =>
@@ -55,7 +57,12 @@ export function annotations(diagram: Diagram): Scene {
     others: cone ? [] : named(probes.filter((arrow) => !isOtherProbe(diagram, arrow))),
   })
   const ringRadius = Math.min(7, layout.laneHeight / 3)
+  const signs = wrongSigns(diagram, labels)
   return [
+    ...keyLabels(
+      diagram,
+      signs.length > 0 || labels.some(({ wanted, label }) => hasSign(wanted, label.text)),
+    ),
     ...brackets.flatMap((bracket) => bracketShapes(layout, bracket)),
     ...(cone ? [] : markShapes(layout, notes)),
     ...arrowShapes(stepped, layout, () => 'step'),
@@ -64,7 +71,7 @@ export function annotations(diagram: Diagram): Scene {
     ...(step?.events ?? [])
       .filter(isInView)
       .map(({ node, tick }) => disc({ x: xOf(tick), y: yOf(node) }, ringRadius, null, 'ink', 2)),
-    ...wrongSigns(diagram, labels),
+    ...signs,
     ...labels.flatMap(placedShapes),
     ...bracketLabels(layout, brackets),
   ]

@@ -101,17 +101,6 @@ export function readDiagram(
   }
 }
 
-/** Returns the key without the arrows that are not in the picture. The layout keeps room for all of it. */
-export function shownKey({ layout, story, window, position, horizonTick }: Diagram): string {
-  const { shown, fromTick, spanTicks } = layout
-  const untilTick = Math.min(fromTick + spanTicks, Math.max(position, horizonTick ?? Infinity))
-  const isInView = ({ to, sentTick, endTick }: Arrow): boolean =>
-    shown.has(to) && endTick >= fromTick && sentTick < untilTick
-  return (story?.arrowKeys() ?? [])
-    .filter(([, isOfKind]) => !window.arrows.some((arrow) => isOfKind(arrow) && isInView(arrow)))
-    .reduce((key, [sentence]) => key.replace(` ${sentence}`, '').replace(sentence, ''), layout.key)
-}
-
 /** Whether an arrow belongs to a probe that runs alongside the one under a bracket. Drawn alike, the two would be a tangle. */
 export function isOtherProbe({ spotlight }: Diagram, { probe, topic }: Arrow): boolean {
   if (!probe || topic === 'news') return false

@@ -294,7 +294,7 @@ export function place(
   })
 }
 
-function hasSign({ isWrong, texts }: Wanted, text: string): boolean {
+export function hasSign({ isWrong, texts }: Wanted, text: string): boolean {
   return isWrong === true && text === texts.at(-1)
 }
 

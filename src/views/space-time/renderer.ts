@@ -7,7 +7,7 @@ import type { Scene } from '../../ui/draw/shape.ts'
 import { clearedContext, type Surface } from '../../ui/draw/use-surface.ts'
 import { requestPaint } from '../../ui/painters.ts'
 import { annotations } from './annotations.ts'
-import { type Diagram, shownKey } from './diagram.ts'
+import type { Diagram } from './diagram.ts'
 import { cursorLayer, staticLayer } from './scene.ts'
 
 interface DiagramRenderer {
@@ -61,11 +61,18 @@ export function createDiagramRenderer(): DiagramRenderer {
   }
 }
 
-function staticSources(diagram: Diagram): readonly unknown[] {
-  const { layout, window, marked, cone, spotlight, story, axis } = diagram
+function staticSources({
+  layout,
+  window,
+  marked,
+  cone,
+  spotlight,
+  story,
+  axis,
+}: Diagram): readonly unknown[] {
   const { fromTick, spanTicks, left, laneHeight, shown, keyLines } = layout
   // The times of a log depend on the chosen time zone.
-  const texts = [...shown, ...keyLines, shownKey(diagram), story ? '' : axis().labels.at(-1)?.text].join()
+  const texts = [...shown, ...keyLines, story ? '' : axis().labels.at(-1)?.text].join()
   const bracket = spotlight?.brackets.at(-1)
   return [
     bracket?.node,

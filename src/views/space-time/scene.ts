@@ -6,12 +6,12 @@
 import type { Arrow, LaneEvent } from '../../model/history.ts'
 import { withoutOverlaps } from '../../model/time-scale.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
-import { textWidth, wrapText } from '../../ui/draw/pen.ts'
+import { textWidth } from '../../ui/draw/pen.ts'
 import { filledRect, type Label, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'
 import { type ArrowStyle, arrowShapes } from './arrows.ts'
-import { type Diagram, isOtherProbe, shownKey } from './diagram.ts'
-import { KEY_LINE_PX, KEY_PX, NAME_GAP_PX, NAME_PX } from './layout.ts'
+import { type Diagram, isOtherProbe } from './diagram.ts'
+import { NAME_GAP_PX, NAME_PX } from './layout.ts'
 import { loggedShapes } from './logged.ts'
 import { laneShapes } from './spans.ts'
 
@@ -19,14 +19,13 @@ import { laneShapes } from './spans.ts'
 export function staticLayer(diagram: Diagram): Scene {
   const { layout, window, story } = diagram
   const hasStory = story?.member() !== null
-  if (diagram.silence) return [...keyLabels(diagram), ...axisShapes(diagram)]
+  if (diagram.silence) return axisShapes(diagram)
   return [
     ...(story ? baselines(diagram) : logBackground(diagram)),
     ...laneShapes(window.lanes, layout),
     ...loggedShapes(diagram),
     ...arrowShapes(window.arrows, layout, (arrow) => arrowStyle(diagram, arrow, hasStory)),
     ...coneShapes(diagram),
-    ...keyLabels(diagram),
     ...laneNames(diagram),
     ...scrollbar(diagram),
     ...axisShapes(diagram),
@@ -93,26 +92,6 @@ function coneShapes({ layout: { laneHeight, shown, fromTick, xOf, yOf }, cone }:
     ...pointsOf(cone.past).map((at) => disc(at, r, 'live', null)),
     ...pointsOf(cone.future).map((at) => disc(at, r, 'paper', 'ok', 2)),
   ]
-}
-
-function keyLabels(diagram: Diagram): Scene {
-  const {
-    layout: { size, textScale },
-    silence,
-  } = diagram
-  const style = {
-    size: KEY_PX * textScale,
-    weight: 400,
-    ink: silence ? 'live' : 'soft',
-    anchor: 'start',
-  } as const
-  return wrapText(shownKey(diagram), style.size, size.width).map((text, row) => ({
-    shape: 'label',
-    x: 0,
-    y: (KEY_PX + row * KEY_LINE_PX) * textScale,
-    text,
-    ...style,
-  }))
 }
 
 /** Names every lane, or every few if they are thin, counted from the marked one. */
