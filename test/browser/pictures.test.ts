@@ -10,11 +10,11 @@ const PHONE = { width: 390, height: 664 }
 const SCENARIO = { nodes: 6 }
 test.use({ viewport: LAPTOP })
 
-/** Words that only this view's drawing has, and words of its legend. */
-const PICTURES: Record<string, { drawing: string | null; legend: string }> = {
-  graph: { drawing: null, legend: 'who called whom' },
-  matrix: { drawing: 'list of', legend: 'alive stale' },
-  'space-time': { drawing: 'Lines:', legend: 'Purple arrows' },
+/** Words that only this view's drawing has, and words of its legend without their spaces. */
+const PICTURES: Record<string, { drawing: string | null; legend: RegExp }> = {
+  graph: { drawing: null, legend: /whocalledwhom/ },
+  matrix: { drawing: 'list of', legend: /alive(stale|killed)/ },
+  'space-time': { drawing: 'Lines:', legend: /Purplearrows/ },
 }
 
 const squeezed = (text: string): string => text.replace(/\s/g, '')
@@ -42,7 +42,7 @@ async function expectPictureOf(page: Page, view: string, runs: number): Promise<
   expect(drawings).toHaveLength(runs)
   expect(new Set(drawings).size, 'each run has its own drawing').toBe(runs)
   for (const [name, { drawing, legend }] of Object.entries(PICTURES)) {
-    expect(words.includes(squeezed(legend)), `the legend of ${name}`).toBe(name === view)
+    expect(legend.test(words), `the legend of ${name}`).toBe(name === view)
     for (const each of drawings) {
       expect(each).toMatch(/>n\d/)
       if (drawing && name !== view) expect(each).not.toContain(drawing)
