@@ -12,6 +12,7 @@ import type { Frame } from '../sim/trace/frame.ts'
 import type { Incident } from '../sim/trace/incident.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import type { Trace } from '../sim/trace/trace.ts'
+import { watchAccusations } from './accused.ts'
 import { type BranchCommands, createBranchCommands } from './branch-commands.ts'
 import { createCommands } from './command-queue.ts'
 import type { Details } from './details.ts'
@@ -306,6 +307,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     digest: cursor.digest,
     frameAtCursor: cursor.frameAtCursor,
   }
+  watchAccusations(run)
   return run as Run
 }
 

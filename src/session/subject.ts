@@ -2,6 +2,8 @@
 import { NOT_YET } from '../sim/core/event.ts'
 import type { FaultSchedule } from '../sim/core/schedule.ts'
 import { type Frame, isRunning } from '../sim/trace/frame.ts'
+import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
+import type { Trace } from '../sim/trace/trace.ts'
 import { type FollowedSource, followedIn } from './followed.ts'
 import type { RoundSamples } from './samples/round-samples.ts'
 import { explicitMember, type SubjectState, type Topic } from './subject-reducer.ts'
@@ -24,7 +26,8 @@ export function subjectOf(run: SubjectSource): Subject {
   const followed = followedIn(run)
   if (followed) return { kind: 'update', member: followed.member }
   const state = { ...run.viewState.get(), followed }
-  const member = samples?.member ?? explicitMember(state, frame.nodes) ?? defaultMember(frame, schedule)
+  const member =
+    samples?.member ?? explicitMember(state, frame.nodes) ?? defaultMember(frame, schedule, state.accused)
   // The entries for a member that has stopped say nothing about the network.
   if (state.topic === 'network' && !isRunning(frame, member)) return { kind: 'member', member }
   return { kind: state.topic ?? 'run', member }
@@ -43,9 +46,29 @@ export function sampledMember(state: SubjectState, nodes: number): number {
   return explicitMember(state, nodes) ?? Math.floor((7 * nodes) / 12)
 }
 
-function defaultMember(frame: Frame, schedule: FaultSchedule): number {
-  const node = lastFailed(frame) ?? lastRecovered(schedule, frame) ?? 0
+/**
+ * Whether the run is about a failure: a member has stopped, or has been wrongly accused. That stays so for the rest
+ * of the run. A partition does not count, because it takes whole lists to show both sides.
+ */
+export function isAboutFailure(run: SubjectSource & { readonly trace: Trace }): boolean {
+  const { frame, schedule, trace } = run
+  const { kind, member } = subjectOf(run)
+  if (kind === 'update') return false
+  const hasFailed = failedMember(frame, schedule) !== null
+  if (hasFailed && !isRunning(frame, member)) return true
+  if (schedule.scenario.actions.some(({ at, kind }) => at < frame.tick && kind === 'partition')) return false
+  const totals = falsePositivesAt(trace, frame.tick)
+  return hasFailed || (totals !== null && totals.givenUp + totals.suspected > 0)
+}
+
+function defaultMember(frame: Frame, schedule: FaultSchedule, accused: number | null): number {
+  const node = failedMember(frame, schedule) ?? accused ?? 0
   return node < frame.nodes ? node : 0
+}
+
+/** Returns the member that failed last, even if it runs again; null if none has. */
+export function failedMember(frame: Frame, schedule: FaultSchedule): number | null {
+  return lastFailed(frame) ?? lastRecovered(schedule, frame)
 }
 
 function lastFailed(frame: Frame): number | null {

@@ -214,6 +214,8 @@ const TABLE = {
   /** The chart that the Spread view shows first, at the stage's size. */
   chart: field<string | null>({ initial: null, read: readView, stays: false }),
   topic: field<Topic | null>({ initial: null, read: readTopic, stays: false }),
+  /** The wrongly accused member that is the focus while no other has been chosen or has failed. See `watchAccusations`. */
+  accused: field<number | null>({ initial: null, read: readNode, stays: false }),
 }
 
 type FieldName = keyof typeof TABLE

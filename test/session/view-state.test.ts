@@ -25,6 +25,7 @@ const chosen: ViewState = {
   topic: 'network',
   story: { observer: 1, lanes: [0, 1], rangeMs: [500, 2000], omit: ['values'] },
   chart: 'traffic',
+  accused: 1,
 }
 
 describe('the view state', () => {
@@ -52,6 +53,7 @@ describe('the view state', () => {
       topic: null,
       story: null,
       chart: null,
+      accused: null,
     })
   })
 
@@ -97,6 +99,7 @@ describe('the view state', () => {
       topic: null,
       story: null,
       chart: null,
+      accused: null,
     })
   })
 
@@ -112,6 +115,7 @@ describe('the view state', () => {
     expect(fitted(3)).toEqual({ ...chosen, selected: null, pair: null, followed: null })
     expect(fitted(1)).toEqual({
       ...chosen,
+      accused: null,
       story: null,
       selected: null,
       pair: null,

@@ -120,7 +120,8 @@ function shareViewState(first: Run, second: Run): { refresh(): void; end(): void
     if (isCopying) return
     const state = from.viewState.get()
     const { muted, arrange, present, topic } = state
-    const { selected = null, focus = null, followed = null } = readViewState(state, to.trace.nodes)
+    const valid = readViewState(state, to.trace.nodes)
+    const { selected = null, focus = null, followed = null, accused = null } = valid
     isCopying = true
     to.viewState.load({
       muted,
@@ -129,6 +130,7 @@ function shareViewState(first: Run, second: Run): { refresh(): void; end(): void
       topic,
       selected,
       focus,
+      accused,
       followed: followed && state.followed,
     })
     isCopying = false

@@ -87,8 +87,8 @@ export function createPlaybackLoop(
       // The drawn position may still be animating. Start from the cursor, so that a round stepped back over
       // is shown again.
       const { cursorTick, playing } = store.get()
-      store.set({ lastMove: 'other' })
       cursor.put({ cursorTick, shownTick: playing ? cursor.shownTick : cursorTick, playing: true, backward })
+      store.set({ lastMove: 'other' })
     },
     draw(elapsedMs, glides) {
       const { trace } = cursor.recording
