@@ -40,6 +40,8 @@ export interface Cluster extends Capabilities {
   /** The members' indexes, sorted by name. */
   readonly order: readonly number[]
   readonly focus: number
+  /** Whether the run is about a failure: the focus member has stopped, or a member has been wrongly accused. */
+  isAboutFailure?(): boolean
   readonly selected: number | null
   select(node: number | null): void
 
@@ -93,6 +95,8 @@ export interface Cluster extends Capabilities {
    * ended.
    */
   calls(): readonly Call[]
+  /** The messages so far of this round's probe of the focus member, while that is in trouble. */
+  probe?(): readonly LabelledCall[]
   /** Whether any round may now have a seed retry. */
   retriesSeeds?(): boolean
   /** The calls that the user has chosen for the next round, and the partners on offer while one is being picked. */
@@ -212,6 +216,11 @@ export interface Call {
   readonly isSeedRetry?: boolean
 }
 
+export interface LabelledCall extends Call {
+  /** Names the message's purpose. */
+  readonly label: string | null
+}
+
 /** What happened in a single step: either messages arrived or timers expired. */
 export interface ShownStep {
   /** The position just after the step, in rounds. */
@@ -220,8 +229,8 @@ export interface ShownStep {
   readonly isDelivery?: boolean
   /** The nodes involved in the step. */
   readonly nodes: readonly number[]
-  /** The step's messages. For each, `progress` is where it ends up and `label` names its purpose. */
-  readonly calls: readonly (Call & { readonly label: string | null })[]
+  /** The step's messages. For each, `progress` is where it ends up. */
+  readonly calls: readonly LabelledCall[]
   /** If the step is part of a probe, the messages of that probe that arrived in earlier steps. */
   readonly earlier: readonly Call[]
   /** The messages that its timeouts send, such as a probe's ping-reqs. They arrive in later steps. */
@@ -274,6 +283,11 @@ export function isDown({ observes, state }: Cluster, node: number): boolean {
   return !observes(node) && state(node) !== 'paused'
 }
 
+/** Whether the picture is about a partition's sides. The focus member then has no colour, or it would seem to lead one. */
+export function isAboutSides({ network, spread, detectsFailures, observes, focus }: Cluster): boolean {
+  return network.sides !== null && spread === null && detectsFailures && observes(focus)
+}
+
 /** Returns the member to highlight: the selected one or, for real logs at an event, the focus member. */
 export function markedMember({ selected, event, focus }: Cluster): number | null {
   return selected ?? (event ? focus : null)
@@ -297,14 +311,6 @@ export function countBeliefs({ order, observes, belief }: Cluster, member: numbe
 export function wrongVerdict(cluster: Cluster, observer: number, member: number): WrongVerdict | null {
   return cluster.checkVerdict(observer, member, cluster.belief(observer, member))
 }
-
-/** The members that at least one running observer wrongly suspects or believes to have failed. */
-export const wronglyJudgedMembers = perMoment((cluster): readonly number[] => {
-  if (!cluster.hasActualStates) return []
-  const observers = cluster.order.filter(cluster.observes)
-  const members = cluster.hasAllPairs ? cluster.order : [cluster.focus]
-  return members.filter((member) => observers.some((observer) => wrongVerdict(cluster, observer, member)))
-})
 
 /** The fraction of its path at which a message that the network drops is drawn as lost. */
 export const LOST_AT = 0.5

@@ -120,12 +120,12 @@ function tracedPairs(run: Run, cluster: Cluster, t: Messages, other?: Run): Pair
 }
 
 /** Says what the number and the bar of an entry are. */
-function describeEntries({ protocol }: Run, { headings, drains, rule }: MemberLists, t: Messages): string {
+function describeEntries({ protocol }: Run, { headings, drains }: MemberLists, t: Messages): string {
   const { matrix } = t
   const showsStamp = headings.value === t.lists.stamps[protocol.stamp]
   const value = showsStamp ? matrix.stamps[protocol.stamp] : matrix.value(headings.value)
   if (!drains) return value
-  return value + t.steps.space + (rule === null ? matrix.headroom : matrix.timeLeft)
+  return value + t.steps.space + matrix.timeLeft
 }
 
 /**

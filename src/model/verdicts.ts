@@ -18,9 +18,6 @@ import { actualSides } from './simulated/sides.ts'
  */
 export type WrongVerdict = 'running' | 'paused' | 'cutOff' | 'back'
 
-/** The symbol that marks a wrong verdict in every view. */
-export const WRONG_SIGN = '≠'
-
 /** Returns the member's real state if the belief is known to be a wrong verdict; otherwise null. */
 export type VerdictCheck = (observer: number, member: number, belief: number) => WrongVerdict | null
 

@@ -192,7 +192,9 @@ test('after a kill, every node and the panel show what the survivors hold @smoke
   await call(page, 'seek', 130)
   const rows = page.locator('.member-entries tbody tr')
   await expect(rows).toHaveText(Array(11).fill(/^n\d+1\.75alive 0\.50\ss$/))
-  await expect(page.locator('.graph-text .list', { hasText: /^n31\.75n\d+$/ })).toHaveCount(11)
+  await expect(page.locator('.graph-text .list', { hasText: /^n3t=1\.750\.5\ss( left)?n\d+$/ })).toHaveCount(
+    11,
+  )
   await call(page, 'step', 3)
   await expect(rows).toHaveText(Array(11).fill(/stale$/))
   await expect(page.locator('.event-log')).not.toContainText('first')

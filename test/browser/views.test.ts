@@ -175,7 +175,7 @@ test('the legend hides its entries in the graph and in the matrix', async ({ pag
           if (data[at] === r && data[at + 1] === g && data[at + 2] === b) count++
         return count
       }, colour)
-  const live = [0, 114, 178]
+  const live = [127, 178, 214]
   await expect.poll(() => paintedIn('graph', live)).toBeGreaterThan(500)
   await expect.poll(() => paintedIn('matrix', live)).toBeGreaterThan(500)
   const entry = await legendEntry(page, 'Show: alive')

@@ -144,7 +144,10 @@ describe('SWIM', () => {
     expect(captions).toContainEqual(
       expect.stringMatching(/^n[^3] answers the ping from n[^3] with an ack \(acknowledgement\)\.$/),
     )
-    expect(readTracedCluster(run, en)).toMatchObject({ merge: null, step: { calls: [{ label: 'try n3' }] } })
+    expect(readTracedCluster(run, en)).toMatchObject({
+      merge: null,
+      step: { calls: [{ label: 'ping-req: try n3' }] },
+    })
   })
 
   test('stops when a ping reaches a paused node, and when that node refutes', async () => {

@@ -76,10 +76,10 @@ describe('the matrix', () => {
     const run = await open(FAILING, 50)
     const names = (isWanted) =>
       matrixLegendItems(run, en).flatMap((item) => (item && isWanted(item) ? item.name : []))
-    expect(names(({ isAbsent }) => !isAbsent)).toEqual(['live'])
+    expect(names(({ isInMenu }) => !isInMenu)).toEqual(['live'])
     expect(names(({ hides }) => hides)).toEqual(['live', 'stale', 'removed'])
     await drawAt(run, 150)
-    expect(names(({ isAbsent }) => !isAbsent)).toEqual(['live', 'stale', 'wrong', 'down', 'state frozen'])
+    expect(names(({ isInMenu }) => !isInMenu)).toEqual(['live', 'stale', 'wrong', 'down', 'state frozen'])
   })
 })
 

@@ -36,10 +36,8 @@ function verdictsIn(run) {
   )
 }
 
-const signsOnRings = ({ scene }) =>
-  flattenScene(scene).filter(
-    ({ shape, fill, ink }) => shape === 'circle' && fill === 'alarm' && ink === 'paper',
-  )
+const alarmMarks = ({ scene }) =>
+  flattenScene(scene).filter(({ shape, fill }) => shape === 'rect' && fill === 'alarmText')
 
 test('the wrong verdicts are the false positives that the panel counts', async () => {
   const run = await runAt(0, 500, [KILL, { ...PAUSE, forTicks: 40 }, { ...SPLIT, at: 90, forTicks: 40 }])
@@ -62,7 +60,7 @@ test('a member that is down is undetected or detected, and never judged wrongly'
   for (const tick of [70, 135, 250]) {
     await drawAt(run, tick)
     expect(verdictsIn(run)).toEqual([])
-    expect(signsOnRings(await drawGraph(run))).toEqual([])
+    expect(alarmMarks(await drawGraph(run))).toEqual([])
   }
 })
 
@@ -85,16 +83,16 @@ describe('with a short timeout', () => {
   test('only the wrong row is marked, and the caption names it', async () => {
     const run = await runAt(110, 500, [KILL])
     const picture = await drawGraph(run)
-    const marked = [0, 1, 2, 4].filter((node) => textsOf(labelsAt(picture, node)).join().includes('≠'))
+    const marked = [0, 1, 2, 4].filter((node) => textsOf(labelsAt(picture, node)).join().includes('wrongly'))
     expect(marked).toEqual([0])
-    expect(textsOf(labelsAt(picture, 0)).join(' ')).toContain('n4 2.00 stale ≠ up')
-    expect(signsOnRings(picture)).toHaveLength(1)
+    expect(textsOf(labelsAt(picture, 0)).join(' ')).toContain('n4 2.00 wrongly stale')
+    expect(alarmMarks(picture)).toHaveLength(1)
     expect(picture.input.cluster.caption()).toBe(
       'n3 is down. 4 of 4 nodes have removed its stale entry. n0 is wrong about n4, which has not failed.',
     )
-    expect(
-      markupOf(<MemberList run={run} observer={0} />, t).match(/aria-label="wrong: it is up"/g),
-    ).toHaveLength(1)
+    expect(markupOf(<MemberList run={run} observer={0} />, t).match(/title="wrong: it is up"/g)).toHaveLength(
+      1,
+    )
   })
 
   test('recovering from a false positive gets no tick', async () => {
@@ -112,23 +110,26 @@ describe('a paused node that is taken for dead', () => {
     const run = await runAt(140, 1500, [PAUSE])
     const areas = areasByLevel(run)
     const at = (level) => drawGraph(run, { area: areas.get(level) })
-    for (const level of areas.keys()) expect(signsOnRings(await at(level)), level).toHaveLength(1)
-    expect(textsOf(labelsAt(await at('table'), 0))).toContain('≠ paused')
-    expect(textsOf(labelsAt(await drawGraph(run, SCREENS.phone), 0)).join()).toContain('≠')
-    expect(textsOf(labelsAt(await at('number'), 0))).toContain('stale ≠')
+    // Each of the four accusers has a label. Among dots, the accused has one sign instead.
+    for (const level of areas.keys())
+      expect(alarmMarks(await at(level)), level).toHaveLength(level === 'dot' ? 1 : 4)
+    expect(textsOf(labelsAt(await at('table'), 0))).toContain('wrongly stale')
+    expect(textsOf(labelsAt(await drawGraph(run, SCREENS.phone), 0))).toContain('wrongly stale')
+    expect(textsOf(labelsAt(await at('number'), 0)).join()).toMatch(/n4,.*stale/)
     run.viewState.set({ arrange: 'age' })
-    expect(textsOf(labelsAt(await drawGraph(run), 0))).toContain('stale ≠')
+    expect(alarmMarks(await drawGraph(run))).toHaveLength(4)
     run.viewState.set({ arrange: 'links', observer: 0 })
-    expect(textsOf(labelsAt(await drawGraph(run), 4))).toContain('≠ actually paused')
+    expect(textsOf(labelsAt(await drawGraph(run), 4)).join()).toContain('wrongly stale,actually paused')
   })
 
-  test('has its sign on each strip', async () => {
+  test('has its sign on each strip, and its word in the row below', async () => {
     const run = await runAt(160, 2000, [PAUSE], 12)
     const { input, scene } = await drawGraph(run)
     expect(input.level).toBe('strip')
-    expect(scene.shapes.filter(({ shape, ink }) => shape === 'strokes' && ink === 'alarmText')).toHaveLength(
-      11,
-    )
+    expect(
+      scene.shapes.filter(({ fill, width, height }) => fill === 'paper' && width === height),
+    ).toHaveLength(11)
+    expect(textsOf(flattenScene(scene)).filter((text) => text === 'wrongly stale')).toHaveLength(11)
   })
 
   test('is not called detected, and its return earns no tick', async () => {
@@ -152,11 +153,11 @@ test('converging after a failure or a partition keeps its tick', async () => {
   }
 })
 
-test('the legend explains the sign only while it is on the graph', async () => {
+test('the legend explains the label only while it is on the graph', async () => {
   const run = await runAt(50, 1500, [PAUSE])
   const isExplained = async () => {
     publishMarks(run, (await drawGraph(run)).input)
-    return legendItems(run, t).some(({ name }) => name === 'wrong')
+    return legendItems(run, t).some(({ name }) => name === 'wrongly stale')
   }
   expect(await isExplained()).toBe(false)
   await drawAt(run, 140)

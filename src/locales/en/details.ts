@@ -7,7 +7,7 @@ export const enNode = ({ number, plural }: Format) => ({
     see: (node: number): string => `View as ${nodeName(node)}`,
     seeTitle: 'Show the cluster as this node sees it (E)',
     heading: (node: number): string => `Viewing as ${nodeName(node)}`,
-    text: 'Centres and rings show what it believes. A wrong verdict is marked “wrongly”, or “!”.',
+    text: 'The other nodes are drawn as it believes them to be.',
     ended: 'This process has ended and has no beliefs.',
     /** `undetected` counts the members that are down or paused, and that it lists as alive. */
     mistaken: (wrong: number, undetected: number): string => {

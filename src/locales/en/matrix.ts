@@ -20,7 +20,7 @@ export const enMatrix = ({ number, plural }: Format) => ({
     value: (name: string): string =>
       `Each row is one node’s list. The number counts its ${name} on a member.`,
     timeLeft: 'Bar: time left until stale.',
-    headroom: 'Bar: how far φ is below its threshold.',
+
     followed: 'Purple cells have the followed update.',
     rumour: 'Purple cells have the rumour.',
     listOf: 'list of',

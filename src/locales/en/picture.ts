@@ -17,6 +17,10 @@ export const enPicture = (format: Format) => ({
   },
   /** With a unit instead, a timestamp is taken for an age. */
   timestamp: (value: string): string => `t=${value}`,
+  counter: (value: string): string => `#${value}`,
+  /** The parts of a probe, by role. */
+  probe: { ping: 'ping', 'ping-req': 'ping-req', 'indirect-ping': 'relayed ping' },
+  wall: 'partition',
   /** A node's label, in two lines. A long line is set smaller, so a state with a number has its line to itself. */
   thinks: (member: string, state: string): readonly string[] =>
     state.includes('#') ? [`thinks ${member} is`, state] : [`thinks ${member}`, `is ${state}`],
@@ -56,16 +60,15 @@ export const enPicture = (format: Format) => ({
     progress: (settled: string): string => `Inside the circle: ${settled}.`,
   },
   seedRetries: 'A dotted arrow retries a seed node, in case it is back.',
-  timers: 'A bar shows how much longer that node will wait.',
   seeds: 'At first a link is only the address of a seed node.',
   links: 'A link holds until a node gives the other up. Then it snaps.',
   beyond: 'Beyond the dashed circle: stale or unknown.',
   dots: 'Each dot is a node.',
-  tags: (node: number): string => `Under each node: what it knows of ${nodeName(node)}.`,
   ownCalls: (node: number): string => `Arrows: only the calls to and from ${nodeName(node)}.`,
   following: enFollowing(format),
   legend: {
     onRing: (belief: string): string => `${belief} (ring)`,
+    holdout: 'has no verdict yet',
     seedRetry: 'seed retry',
     call: 'who called whom',
     link: 'link: knows the other',
@@ -77,6 +80,5 @@ export const enPicture = (format: Format) => ({
     snapped: 'given up',
     message: 'message',
     news: 'brings news',
-    wall: 'wall of a partition',
   },
 })

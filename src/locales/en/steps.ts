@@ -202,8 +202,8 @@ export const enSteps = ({ number, plural, list }: Format) => {
     },
     /** On the graph. */
     labels: {
-      'ping-req': (_prober: number, target: number): string => `try ${nodeName(target)}`,
-      'indirect-ping': (prober: number): string => `ping for ${nodeName(prober)}`,
+      'ping-req': (_prober: number, target: number): string => `ping-req: try ${nodeName(target)}`,
+      'indirect-ping': (): string => 'relayed ping',
       'indirect-ack': (_prober: number, target: number): string => `${nodeName(target)}’s ack`,
       'tcp-ping': (): string => 'ping over TCP',
     },

@@ -59,7 +59,7 @@ export const enViews = {
     show: 'Show:',
   },
   observer: {
-    body: (node: number): string => `body and ring: what ${nodeName(node)} believes`,
+    body: (node: number): string => `body: what ${nodeName(node)} believes`,
   },
   nobody: 'No node is up.',
 }

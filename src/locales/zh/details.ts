@@ -9,7 +9,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     see: (node) => `切换到 ${nodeName(node)} 的视角`,
     seeTitle: '显示该节点看到的集群（E）',
     heading: (node) => `${nodeName(node)} 的视角`,
-    text: '圆心和圆环显示它的判断；误判标有“误判”或“!”。',
+    text: '其他节点按它的判断显示。',
     ended: '该进程已结束，没有任何判断。',
     mistaken: (wrong, undetected) => {
       const sentences = []

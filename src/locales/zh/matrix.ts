@@ -19,7 +19,7 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
     },
     value: (name) => `每行是一个节点的列表。数字是关于各成员的${name}。`,
     timeLeft: '横条：距过期的剩余时间。',
-    headroom: '横条：φ 距阈值还有多远。',
+
     followed: '紫色单元格已有所跟踪的更新。',
     rumour: '紫色单元格已听到谣言。',
     listOf: '持有者',

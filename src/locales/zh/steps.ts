@@ -164,8 +164,8 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
         `计时器促使 ${nodeName(node)} ping ${names(to)}。连接新建时，或对方沉默 ${time}后，它都会这样做。`,
     },
     labels: {
-      'ping-req': (_prober, target) => `试试 ${nodeName(target)}`,
-      'indirect-ping': (prober) => `替 ${nodeName(prober)} ping`,
+      'ping-req': (_prober, target) => `ping-req：试试 ${nodeName(target)}`,
+      'indirect-ping': () => '代发的 ping',
       'indirect-ack': (_prober, target) => `${nodeName(target)} 的 ack`,
       'tcp-ping': () => 'TCP ping',
     },

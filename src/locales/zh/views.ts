@@ -52,7 +52,7 @@ export const zhViews: typeof enViews = {
     show: '显示：',
   },
   observer: {
-    body: (node) => `圆心和圆环：${nodeName(node)} 的判断`,
+    body: (node) => `圆心：${nodeName(node)} 的判断`,
   },
   nobody: '没有运行中的节点。',
 }

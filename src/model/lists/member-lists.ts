@@ -2,7 +2,7 @@
 import type { MessageEntry } from '../../sim/core/round-details.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
-import type { VerdictCheck, WrongVerdict } from '../verdicts.ts'
+import type { VerdictCheck } from '../verdicts.ts'
 
 /** What one node holds for one member. */
 export interface MemberListRow {
@@ -23,6 +23,16 @@ export interface MemberListRow {
   readonly leftMs: number | null
   /** The row as a single word or number, for places that have no room for the columns. */
   readonly brief: string
+}
+
+/** An entry in words, for where it is shown on its own, without column headings. */
+export interface EntrySummary {
+  /** Its number, marked so that it is not taken for a duration, as in "t=2.75". Empty if it has none that matters. */
+  readonly number: string
+  /** What the belief rests on or waits for, as in "timestamp 2.75". May be empty. */
+  readonly evidence: string
+  /** The ways to word its running timer, longest first, as in "1.2 s left". Empty if none is running. */
+  readonly timer: readonly string[]
 }
 
 export interface Headings {
@@ -63,6 +73,7 @@ export interface MemberLists {
   readonly ageMs: StampAge | null
   /** Describes a row in a few words, to be shown next to a message's entry for the same member. */
   inWords(observer: number, member: number): string
+  summary(observer: number, row: MemberListRow): EntrySummary
   /** An extra remark about an entry, such as SWIM's count of confirmations. Usually empty. */
   remark(observer: number, member: number): string
   /** A sentence that explains when an entry times out; null if the protocol has no single rule for that. */
@@ -77,8 +88,6 @@ export interface MemberLists {
   /** `stampText` and `stateText` format a message's stamp and belief in the same way as the rows do. */
   stampText(stamp: number): string
   stateText(belief: number): string
-  /** Names, in a word, the real state of a member that is wrongly believed failed. */
-  truthText(wrong: WrongVerdict): string
   /** Defined if the nodes hold a table of data. The rows are then the table's rows and not members. */
   readonly table?: TableParts
 }

@@ -2,7 +2,7 @@
  * Presenters for the three baseline protocols without gossip: all-to-all, central monitor and ring. Their
  * nodes know every address that they need from the start.
  */
-import { DEAD } from '../../sim/core/belief.ts'
+import { DEAD, LIVE } from '../../sim/core/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { DEFAULT_PRESENTER, timeoutColumns } from './defaults.ts'
 import { NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
@@ -23,6 +23,7 @@ export const allToAll: Partial<Presenter> = {
 
 export const central: Partial<Presenter> = {
   purposeOf: (kind) => (kind === 'request' ? 'beat' : kind),
+  roleOf: (node, t) => (node === MONITOR ? t.lists.monitor : null),
   columns(source) {
     if (source.run.schedule.scenario.code) return DEFAULT_PRESENTER.columns(source)
     const { timeout } = timeoutColumns(source, Number(source.run.schedule.scenario.params.tFailMs))
@@ -30,6 +31,11 @@ export const central: Partial<Presenter> = {
       ...DEFAULT_PRESENTER.columns(source),
       // Only the monitor has a timeout. The others adopt its verdicts.
       timeout: (observer, member) => (observer === MONITOR && timeout?.(observer, member)) || NO_TIMEOUT,
+      summary(observer, { member, belief }) {
+        if (observer === member || member === MONITOR) return { evidence: '' }
+        if (observer === MONITOR) return { evidence: belief === LIVE ? source.t.lists.awaitsHeartbeat : '' }
+        return { evidence: belief === LIVE ? source.t.lists.trustsMonitor : '' }
+      },
     }
   },
   topology: ({ frame, t }) => ({
@@ -61,6 +67,11 @@ export const ring: Partial<Presenter> = {
     // their old entries would look like missed failures.
     remark: (observer, member) =>
       ringNeighbours(source, observer, -1).found.includes(member) ? source.t.lists.watched : '',
+    summary(observer, { member, belief }) {
+      if (observer === member || belief !== LIVE) return { evidence: '' }
+      const isWatcher = ringNeighbours(source, observer, -1).found.includes(member)
+      return { evidence: isWatcher ? source.t.lists.awaitsHeartbeat : source.t.lists.trustsWatcher }
+    },
   }),
   topology(source) {
     const { frame, t } = source

@@ -31,14 +31,16 @@ interface Countdown extends Pick<Metric, 'name' | 'shadeKey' | 'distanceKey'> {
   readonly halfLabel: string
   /** The number of distinct values between the centre and the limit, such as the rounds in a timeout. */
   readonly steps: number
+  /** The share of the limit that a node's entry has used up. Defaults to that of its timer. */
+  used?(node: number): number
 }
 
 /**
  * The metric for entries that count down to a timeout. The less time is left, the paler and further out the
  * node.
  */
-export function countdownMetric({ focus, lists, belief }: FocusEntries, countdown: Countdown): Metric {
-  const used = (node: number): number => 1 - (lists.left(node, focus) ?? 1)
+export function countdownMetric({ focus, lists, belief }: FocusEntries, options: Countdown): Metric {
+  const { used = (node) => 1 - (lists.left(node, focus) ?? 1), ...countdown } = options
   return {
     ...countdown,
     centre: focus,

@@ -2,9 +2,10 @@
 
 import type { NodeClock } from '../../sim/core/node-clock.ts'
 import { type Params, satisfiesParameters } from '../../sim/core/parameter.ts'
-import { PHI_PARAMETERS, type PhiRules, phiOf, scaledPhi } from '../../sim/core/phi.ts'
+import { normalPhi, PHI_PARAMETERS, type PhiRules, phiOf, scaledPhi } from '../../sim/core/phi.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { entryIn, type HeldEntry } from '../../sim/trace/queries/silences.ts'
+import { bisect } from '../../ui/draw/geometry.ts'
 
 /** The monotonic clock of an observer. */
 type ObserverClock = Pick<NodeClock, 'at'>
@@ -42,16 +43,24 @@ export function phiDuring(
   return phi === null ? null : Math.max(0, scaledPhi(phi, rules.form))
 }
 
-/** Longer than any silence that a run can show. */
-const MAX_TIMEOUT_MS = 2 ** 30
-
 /** Returns the silence, in whole ms, at which φ reaches the threshold. Null if it never does, or is undefined. */
-export function phiTimeoutMs(entry: HeldEntry, rules: PhiRules): number | null {
-  const fromZero = { ...entry, heardTick: 0 }
-  const isReached = (ms: number): boolean =>
-    (phiDuring(fromZero, ms, rules, { at: (time) => time }) ?? -1) >= rules.threshold
-  if (!isReached(MAX_TIMEOUT_MS)) return null
-  let timeoutMs = MAX_TIMEOUT_MS
-  for (let step = MAX_TIMEOUT_MS / 2; step >= 1; step /= 2) if (isReached(timeoutMs - step)) timeoutMs -= step
-  return timeoutMs
+export function phiTimeoutMs({ notes }: Pick<HeldEntry, 'notes'>, rules: PhiRules): number | null {
+  const [meanUs, sdUs] = notes
+  if (meanUs === undefined || meanUs === 0 || sdUs === undefined) return null
+  const meanMs = meanUs / US_PER_MS
+  if (rules.form !== 'pekko') return Math.ceil((meanMs * rules.threshold) / scaledPhi(1, rules.form))
+  const sdMs = Math.max(sdUs / US_PER_MS, rules.minSdMs)
+  return Math.max(1, Math.ceil(meanMs + rules.pauseMs + deviationsToThreshold(rules) * sdMs))
+}
+
+const knownDeviations = new WeakMap<PhiRules, number>()
+/** The normal φ is infinite beyond this many standard deviations. */
+const MAX_DEVIATIONS = 32
+
+/** Returns how many standard deviations late a heartbeat is when the normal φ reaches the threshold. */
+function deviationsToThreshold(rules: PhiRules): number {
+  const isBelow = (deviations: number): boolean => normalPhi(deviations, 0, 1) < rules.threshold
+  const deviations = knownDeviations.get(rules) ?? bisect(-MAX_DEVIATIONS, MAX_DEVIATIONS, 1e-9, isBelow)[1]
+  knownDeviations.set(rules, deviations)
+  return deviations
 }

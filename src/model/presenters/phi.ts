@@ -1,12 +1,14 @@
-/** The presenter for the φ accrual detector. An entry's bar empties as φ rises towards the threshold. */
+/** The presenter for the φ accrual detector. An entry's bar shows the time until φ reaches the threshold. */
 
 import { ABSENT, LIVE, REMOVED, STALE } from '../../sim/core/belief.ts'
 import type { PhiRules } from '../../sim/core/phi.ts'
+import { entryIn } from '../../sim/trace/queries/silences.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { DEFAULT_PRESENTER } from './defaults.ts'
 import { countdownMetric } from './metrics.ts'
 import { phiDuring, phiIn, phiRules, phiTimeoutMs } from './phi-values.ts'
 import { NO_TIMEOUT, type Presenter, type Source } from './presenter.ts'
+import { timerTexts } from './timers.ts'
 
 const rulesOf = ({ run }: Source): PhiRules => phiRules(run.schedule.scenario.params) as PhiRules
 
@@ -37,12 +39,32 @@ export const phi: Partial<Presenter> = {
       if (observer === member || frame.stamps[pair] === ABSENT) return null
       return phiIn(frame, pair, rules, run.schedule.monotonicOf(observer))
     }
+    /** The silence so far, and the one at which φ reaches the threshold. Null unless the entry is monitored and alive. */
+    const silenceOf = (observer: number, member: number) => {
+      const pair = observer * frame.nodes + member
+      if (observer === member || frame.beliefs[pair] !== LIVE) return null
+      const entry = entryIn(frame, pair)
+      const limitMs = phiTimeoutMs(entry, rules)
+      if (limitMs === null) return null
+      const clock = run.schedule.monotonicOf(observer)
+      return { limitMs, leftMs: Math.max(0, limitMs - (clock.at(frame.tick) - clock.at(entry.heardTick))) }
+    }
     return {
-      headings: { value: t.lists.stamps.heartbeat, detail: t.lists.phi, state: t.lists.headroom },
+      headings: { value: t.lists.stamps.heartbeat, detail: t.lists.phi, state: t.lists.timeLeft },
       drains: true,
+      // The verdict comes with the node's next check, so `leftMs` would promise it too early.
       timeout(observer, member) {
-        if (frame.beliefs[observer * frame.nodes + member] !== LIVE) return NO_TIMEOUT
-        return { left: clamp(1 - (phiOf(observer, member) ?? 0) / rules.threshold, 0, 1), leftMs: null }
+        const silence = silenceOf(observer, member)
+        return silence ? { left: clamp(silence.leftMs / silence.limitMs, 0, 1), leftMs: null } : NO_TIMEOUT
+      },
+      summary(observer, { member, detail }) {
+        if (detail === '') return {}
+        const leftMs = silenceOf(observer, member)?.leftMs ?? null
+        return {
+          number: `${t.lists.phi} ${detail}`,
+          evidence: t.lists.phiOf(detail, t.format.number(rules.threshold)),
+          timer: leftMs === 0 ? t.lists.checkDue : timerTexts(leftMs, t),
+        }
       },
       cells(observer, member, { state, belief }) {
         const value = phiOf(observer, member)
@@ -79,8 +101,15 @@ export const phi: Partial<Presenter> = {
   metric(source, entries) {
     if (source.run.schedule.scenario.code) return DEFAULT_PRESENTER.metric(source, entries)
     const { lists, format, picture } = source.t
-    const { threshold } = rulesOf(source)
+    const { run, frame } = source
+    const rules = rulesOf(source)
+    const { threshold } = rules
+    const phiAt = (node: number): number | null =>
+      node === entries.focus
+        ? null
+        : phiIn(frame, node * frame.nodes + entries.focus, rules, run.schedule.monotonicOf(node))
     return countdownMetric(entries, {
+      used: (node) => clamp((phiAt(node) ?? 0) / threshold, 0, 1),
       name: lists.phi,
       limitLabel: picture.threshold(format.number(threshold)),
       halfLabel: `${lists.phi} ${format.number(threshold / 2)}`,

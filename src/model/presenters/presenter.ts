@@ -11,7 +11,7 @@ import type { ScenarioParams } from '../../sim/core/cluster-parameters.ts'
 import type { MessageEntry, SuspicionTimer } from '../../sim/core/round-details.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
 import type { HeldEntry } from '../../sim/trace/queries/silences.ts'
-import type { Headings, MemberListRow, MemberLists, Merge } from '../lists/member-lists.ts'
+import type { EntrySummary, Headings, MemberListRow, MemberLists, Merge } from '../lists/member-lists.ts'
 import type { ProtocolChart, SampleRounds } from './chart.ts'
 import type { TablePresenter, TableSource } from './tables/presenter.ts'
 
@@ -67,6 +67,8 @@ export interface Presenter {
   retell?(merge: Merge, source: Source): Merge
   /** Returns a status line for a running node, shown below its action buttons; null if there is none. */
   describeHealth?(source: Source, node: number): string | null
+  /** Names a node that has a part of its own, such as the central monitor; null for any other. */
+  roleOf?(node: number, t: Messages): string | null
   /** Whether the Code view has notes on the original Go program on which the protocol is based. */
   readonly hasGoOriginal?: true
   /** Returns extra, protocol-specific metrics for the table that compares two runs. */
@@ -134,6 +136,7 @@ export interface Columns {
   cells?(observer: number, member: number, plain: MemberListRow): Partial<MemberListRow>
   stateText?(belief: number): string | undefined
   inWords?(row: MemberListRow): string
+  summary?(observer: number, row: MemberListRow): Partial<EntrySummary>
   remark?(observer: number, member: number): string
   readonly rule?: string
 }

@@ -1,9 +1,9 @@
 /**
  * The presenter for Redis Cluster. The stamp is the epoch, which never changes in this simulation, so its
- * column shows the number of failure reports instead.
+ * column shows the failure reports instead, against the majority that they must reach.
  */
 
-import { DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { ABSENT, DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { NOT_LISTED } from '../lists/member-lists.ts'
 import { LastAcked } from './last-acked.tsx'
@@ -33,6 +33,20 @@ export const redis: Partial<Presenter> = {
   },
   columns({ run, frame, t }) {
     const words: Readonly<Record<number, string>> = { [SUSPECT]: t.lists.pfail, [DEAD]: t.lists.fail }
+    const isListed = (belief: number | undefined): boolean => belief !== UNKNOWN && belief !== REMOVED
+    /** A node counts its own flag as a report. */
+    const reportsOf = (observer: number, member: number, belief: number): number =>
+      (noteOf({ run, frame }, 'confirmations', observer, member) ?? 0) +
+      Number(belief === SUSPECT || belief === DEAD)
+    /** The majority of the masters that the observer knows, as in `markFailingIfNeeded`. */
+    const majorityAt = (observer: number): number => {
+      let masters = 1
+      for (let member = 0; member < frame.nodes; member++) {
+        const pair = observer * frame.nodes + member
+        if (member !== observer && isListed(frame.beliefs[pair]) && frame.stamps[pair] !== ABSENT) masters++
+      }
+      return Math.floor(masters / 2) + 1
+    }
     return {
       headings: { value: t.lists.reports, detail: null, state: t.lists.state },
       stateText: (belief) => words[belief],
@@ -46,9 +60,20 @@ export const redis: Partial<Presenter> = {
         return timeLeft({ run, frame }, isLate ? timer : null)
       },
       cells(observer, member, { state, belief }) {
-        const reports = noteOf({ run, frame }, 'confirmations', observer, member) ?? 0
-        const isListed = observer !== member && belief !== UNKNOWN && belief !== REMOVED
-        return { value: isListed ? String(reports) : NOT_LISTED, brief: state }
+        if (observer === member || !isListed(belief)) return { value: NOT_LISTED, brief: state }
+        const reports = reportsOf(observer, member, belief)
+        const isVoting = reports > 0 && belief !== DEAD
+        return {
+          value: isVoting ? t.lists.outOf(reports, majorityAt(observer)) : String(reports),
+          brief: state,
+        }
+      },
+      summary(observer, { member, belief, value, left }) {
+        if (value === NOT_LISTED) return {}
+        if (belief === DEAD) return { evidence: t.lists.majority }
+        const reports = reportsOf(observer, member, belief)
+        if (reports === 0) return { evidence: left === null ? '' : t.lists.unanswered }
+        return { number: value, evidence: t.lists.reportsNeeded(reports, majorityAt(observer)) }
       },
     }
   },

@@ -9,6 +9,7 @@ import { ABSENT, DEAD, isFailed, isSuspectedOrFailed, LIVE, REMOVED, SUSPECT } f
 import { clockAt } from '../../sim/core/clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
+import { idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
 import { LastAcked } from './last-acked.tsx'
 import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
@@ -34,6 +35,15 @@ export const swim: Partial<Presenter> = {
         detail: leftMs === null ? '' : t.format.roughly(leftMs),
         brief: state,
       }),
+      summary(_observer, { member, belief, value }) {
+        // An incarnation number says nothing until the member has refuted a suspicion, unless a lesson asks about it.
+        const hasRefuted = idsUpTo(frame.nodes).some(
+          (node) => (frame.stamps[node * frame.nodes + member] as number) > 0,
+        )
+        if (value !== NOT_LISTED && (hasRefuted || run.viewState.get().oneRow))
+          return { number: t.picture.counter(value) }
+        return { evidence: belief === SUSPECT ? t.lists.unrefuted : '' }
+      },
       remark(observer, member) {
         const note = (name: string): number => noteOf({ run, frame }, name, observer, member) ?? 0
         const remarks: string[] = []
@@ -47,9 +57,8 @@ export const swim: Partial<Presenter> = {
   metric(source, entries) {
     const { focus, lists, belief, stamp, newest } = entries
     const metric = stateMetric(source, entries)
-    // Incarnation numbers are all 0 until a refutation, so hide them until then, unless the graph is
-    // presenting only the focus member's row.
-    if (newest() <= 0 && !source.run.viewState.get().oneRow) return metric
+    // Incarnation numbers are all 0 until a refutation, so hide them until then.
+    if (newest() <= 0) return metric
     const { picture } = source.t
     return {
       ...metric,

@@ -1,4 +1,5 @@
 /** Reads a node's running timer for a member, where the trace alone cannot tell when that runs out. */
+import type { Messages } from '../../locales/index.ts'
 import { LIVE } from '../../sim/core/belief.ts'
 import { clockAt } from '../../sim/core/clock.ts'
 import { scriptForNode } from '../../sim/core/custom-protocol.ts'
@@ -19,6 +20,13 @@ export function timeLeft(
   const leftMs = Math.max(0, deadlineMs - clockAt(frame.tick, params))
   const wholeMs = Math.max(1, deadlineMs - clockAt(timer.startTick, params))
   return { left: Math.min(1, leftMs / wholeMs), leftMs }
+}
+
+/** Returns the ways to word the time that is left, longest first. */
+export function timerTexts(leftMs: number | null, { format, lists }: Messages): readonly string[] {
+  if (leftMs === null) return []
+  const time = format.roughly(leftMs)
+  return [lists.left(time), time]
 }
 
 /** Returns the timer with which an observer waits to hear from a member that it believes alive. */

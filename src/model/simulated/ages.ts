@@ -1,5 +1,6 @@
 /** The data of the age chart: how old each observer's entry for one member has been, and the verdicts that followed. */
 import { clockAt } from '../../sim/core/clock.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { perTrace } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { type Outage, outagesAt } from '../../sim/trace/queries/outages.ts'
@@ -46,6 +47,11 @@ export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
 /** Returns null if the protocol or the recording has no number to plot. */
 export function ageMeasureOf(source: Source): AgeMeasure | null {
   return capabilitiesOf(source.run).hasTrace ? presenterFor(source.run.protocol).ageMeasure(source) : null
+}
+
+/** Whether the nodes detect failures by some other means than a number that can be plotted, as in SWIM. */
+export function lacksAgeChart(run: Source['run'], t: Source['t']): boolean {
+  return detectsFailures(run.protocol) && ageMeasureOf({ run, frame: run.frame, t }) === null
 }
 
 /** The latest chart of each trace. A chart decodes many rounds, and most renders show the same frame again. */

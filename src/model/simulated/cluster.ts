@@ -61,6 +61,8 @@ export function simulatedParts(run: Run, t: Messages) {
     badges(node: number): Badge[] {
       const { clock, slow } = nodeBadges(run, node, t)
       const badges: Badge[] = []
+      const role = presenter.roleOf?.(node, t)
+      if (role) badges.push({ icon: null, text: role })
       if (clock) badges.push({ icon: 'clock', text: clock })
       if (slow) badges.push({ icon: 'slow', text: slow })
       return badges

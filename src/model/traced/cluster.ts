@@ -5,7 +5,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import { followedIn } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt, spreadingUpdate } from '../../session/steps/deliveries.ts'
-import { subjectOf } from '../../session/subject.ts'
+import { isAboutFailure, subjectOf } from '../../session/subject.ts'
 import { ABSENT, beliefName } from '../../sim/core/belief.ts'
 import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'
@@ -20,6 +20,7 @@ import { beliefsShown, describeCell } from '../simulated/beliefs.ts'
 import { followingMetric, simulatedParts } from '../simulated/cluster.ts'
 import { graphCaption } from './caption.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
+import { focusProbe } from './focus-probe.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
 import { retriesSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
@@ -85,6 +86,8 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     spread,
     messages: () => tracedMessages(run, lists, focus),
     calls: () => (isChoosing(run) ? [] : tracedCalls(run)),
+    probe: () => (isChoosing(run) ? [] : focusProbe(run, focus, t)),
+    isAboutFailure: () => isAboutFailure(run),
     retriesSeeds: () => retriesSeeds(run),
     describe: (node) => lists.table?.describeNode(node) ?? describeNode(run, lists, node, t),
     step,

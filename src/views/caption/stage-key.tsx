@@ -6,20 +6,17 @@ import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { useMedia } from '../../ui/use-media.ts'
-import { useStore } from '../../ui/use-store.ts'
-import { marksOf } from '../graph/marks.ts'
 import { hasKeyRow, keyRow, pictureKey } from '../graph/picture-key.ts'
 
 /** The key of a cluster with many nodes, between the picture and the caption. */
 export function KeyRow({ run }: SessionProps) {
   const t = useMessages()
   const cluster = useCluster(run)
-  const hasTags = useStore(marksOf(run)).names?.has('tag') ?? false
   if (!cluster || !hasKeyRow(cluster)) return null
   return (
     <div className="key-row">
       <p>
-        <Names>{keyRow(cluster, run.viewState.get().arrange, hasTags, t)}</Names>
+        <Names>{keyRow(cluster, run.viewState.get().arrange, t)}</Names>
       </p>
     </div>
   )

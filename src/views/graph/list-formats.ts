@@ -6,11 +6,12 @@
 import type { Cluster } from '../../model/cluster.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'
+import { TAG_SIZE } from './layers/tags.ts'
 import type { FitOptions, ListSizes } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import type { Viewport } from './layout/projection.ts'
-import { type RowFormat, STACKED_ROW, TAG_SIZE, WIDE_ROW } from './tables/row.ts'
+import { LARGE_ROWS, type RowFormat, STACKED_ROW, WIDE_ROW } from './tables/row.ts'
 import { LINE_HEIGHT, stripSize } from './tables/strip.ts'
 import { fittingLines, type TableFormat, tableFormat } from './tables/table.ts'
 
@@ -21,6 +22,8 @@ const TABLE_BRIEF_SIZE: Size = { width: 62, height: NUMBER_HEIGHT }
 const MAX_LABELLED_WHILE_MOVING = 16
 const MAX_COMPACT_ROWS = 6
 const MAX_SHORT_STRIP = 8
+/** A presentation prefers less detail to smaller text. */
+const MIN_LARGE_SCALE = 0.9
 
 /** What each format needs of the picture. */
 const LIMITS = {
@@ -53,11 +56,16 @@ function tableLevel(table: TableFormat): ListSizes {
 }
 
 function rowLevel(row: RowFormat): ListSizes {
-  return { level: 'number', row, sizeOf: () => row.size, ...LIMITS[row.isStacked ? 'label' : 'wideRow'] }
+  return {
+    level: 'number',
+    row,
+    sizeOf: () => row.size,
+    ...LIMITS[row.form === 'stacked' ? 'label' : 'wideRow'],
+  }
 }
 
 /**
- * Returns the levels of detail that `fitLayout` may choose from. With `isOneRow`, a table shows only the
+ * Returns the levels of detail that `fitLayout` may choose from. With `isOneRow`, a node shows only the
  * focus member's entry, which leaves room for large type.
  */
 export function listFormats(
@@ -76,6 +84,7 @@ export function listFormats(
     if (lists?.capacity) return COUNT_SIZE
     if (isWord && cluster.size <= MAX_FULLY_LINKED) return STACKED_ROW.size
     if (lists?.table) return TABLE_BRIEF_SIZE
+    if (cluster.detectsFailures) return TAG_SIZE
     return { width: isWord ? 78 : 54, height: NUMBER_HEIGHT }
   }
   const numbers: ListSizes =
@@ -99,12 +108,10 @@ export function listFormats(
   // detail. A large overlay gets no labels, because they would hide the links.
   const keepsMoving = layout.keepsMoving === true && viewport.zoom.k === 1
   if (keepsMoving && cluster.size > MAX_LABELLED_WHILE_MOVING) return { ...options, lists: [] }
-  if (isOneRow && cluster.detectsFailures)
-    return {
-      ...options,
-      lists: [tableLevel({ ...tableFormat(lists, 1), isOneRow: true }), ...entries],
-      isLarge: true,
-    }
+  if (isOneRow && hasRows) {
+    const minScale = MIN_LARGE_SCALE * viewport.textScale
+    return { ...options, lists: [...LARGE_ROWS.map((row) => ({ ...rowLevel(row), minScale })), ...entries] }
+  }
 
   const lines = fittingLines(lists, (0.9 * viewport.room.height) / viewport.textScale)
   const hasCompact = !lists.table && lists.members.length <= MAX_COMPACT_ROWS

@@ -1,15 +1,18 @@
 /** Tracks which marks a run's graph currently shows, so that the legend lists only those. */
 
-import { perMoment } from '../../model/cluster.ts'
+import { type Call, perMoment, wrongVerdict } from '../../model/cluster.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import type { Session } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
-import { beliefName } from '../../sim/core/belief.ts'
+import { beliefName, isSuspectedOrFailed } from '../../sim/core/belief.ts'
 import { cutLinks } from './layers/faults.ts'
-import { wronglyJudged } from './layers/nodes.ts'
+import { endsAtStoppedNode } from './layers/messages.ts'
+import { hasWrongSign } from './layers/nodes.ts'
 import { ringsShown } from './layers/ring.ts'
 import { hasRoundMark, spreadLines } from './layers/spread.ts'
-import type { SceneInput } from './scene-input.ts'
+import { holdoutsOf } from './layers/tags.ts'
+import { isGivenUp } from './layout/links.ts'
+import { type SceneInput, showsEntries } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
 
 type Marks = Store<{
@@ -67,16 +70,40 @@ const STATE_MARKS: Readonly<Record<string, string>> = {
 
 const statesOf = perMoment(({ order, state }) => new Set(order.map(state)))
 
+/** Sums up the entries that the nodes show: the legend's names for their labels, and whether any has a timer. */
+function entriesIn(input: SceneInput) {
+  const { cluster, level, observer } = input
+  const entries = { labels: new Set<string>(), hasWrong: false, hasTimer: false }
+  const isCovered = cluster.spread !== null && level !== 'table'
+  if (!showsEntries(input) || !cluster.detectsFailures || isCovered) return entries
+  const members = level === 'number' && observer === null ? [cluster.focus] : cluster.order
+  for (const node of observer === null ? cluster.order.filter(cluster.observes) : [observer])
+    for (const member of members) {
+      const belief = cluster.belief(node, member)
+      entries.hasTimer ||= cluster.left(node, member) !== null
+      if (!isSuspectedOrFailed(belief)) continue
+      const isWrong = wrongVerdict(cluster, node, member) !== null
+      entries.labels.add(isWrong ? `wrongly ${beliefName(belief)}` : beliefName(belief))
+      entries.hasWrong ||= isWrong
+    }
+  return entries
+}
+
 function marksIn(input: SceneInput): string[] {
   const { cluster, level, messages, calls, kinds } = input
   const { order, network, spread, step, merge, lists } = cluster
-  const linkStates = new Set(drawnLinks(input).flatMap(({ states }) => states ?? []))
+  const links = drawnLinks(input).flatMap(({ states }) => (states ? [states] : []))
+  const linkStates = new Set(links.map((ends) => (ends.some(isGivenUp) ? 'broken' : ends[0])))
+  const entries = entriesIn(input)
+  // Tables and whole rows have room for the word.
+  const usesSigns = level !== 'table' && (input.sizes?.row?.form ?? 'stacked') === 'stacked'
+  const isCrossedOut = (message: Pick<Call, 'to' | 'progress'>): boolean => !endsAtStoppedNode(input, message)
   const states = statesOf(cluster)
   const hasLists = level === 'table' || (level === 'strip' && !spread)
   const { latest, earlier, wasted } = spreadLines(input)
   const rings = [...ringsShown(input).values()]
   const isShown = {
-    wrong: wronglyJudged(input).length > 0,
+    wrong: (entries.hasWrong && usesSigns) || hasWrongSign(input),
     call: calls.length > 0 && !spread,
     'seed retry': calls.some(({ isSeedRetry }) => isSeedRetry),
     link: linkStates.has('alive'),
@@ -85,41 +112,41 @@ function marksIn(input: SceneInput): string[] {
     stretched: linkStates.has('suspect'),
     snapped: linkStates.has('broken'),
     ring: rings.length > 0,
+    entry: showsEntries(input) && cluster.detectsFailures,
     body: true,
-    tag: hasTags(input),
+    holdout:
+      input.sizes?.isTag === true && input.observer === null && !spread && holdoutsOf(cluster).length > 0,
     'told now': latest.length > 0,
     told: earlier.length > 0,
     reply: [...latest, ...earlier].some(([, to]) => spread?.isByReply(to)),
     wasted: wasted.length > 0,
     rounds: spread !== null && order.some((node) => hasRoundMark(input, node)),
-    bar: hasLists || hasTags(input) || (input.sizes?.row !== undefined && !spread),
-    timer:
-      level !== 'dot' && !hasTags(input) && order.some((node) => cluster.left(node, cluster.focus) !== null),
+    // Any other timer is a label, with its seconds.
+    bar: level === 'table' && entries.hasTimer && lists?.drains === true,
+    bars: level === 'strip' && !spread && !lists?.table && input.observer === null,
     symbol: hasLists,
-    changed: hasLists && (step ? !step.isDelivery : calls.length > 0 && !spread),
+    changed: (level === 'table' || merge !== null) && (step ? !step.isDelivery : calls.length > 0 && !spread),
     struck: merge?.isLost === false && Boolean(merge.rows?.some((row) => !row.isNew && !row.isAgreed)),
     new: level === 'table' && messages.length > 0 && !input.isRoundOver && lists !== null,
     news: messages.some(({ isNews }) => isNews),
     message: messages.length > 0,
     stream: messages.some(({ isStream }) => isStream),
     'state lost':
-      messages.some(({ loss }) => loss !== null) ||
-      [...calls, ...(step?.calls ?? []), ...(step?.earlier ?? [])].some(({ isLost }) => isLost),
+      messages.some((message) => message.loss !== null && isCrossedOut(message)) ||
+      [...calls, ...(step?.calls ?? []), ...(step?.earlier ?? [])].some(
+        (call) => call.isLost && isCrossedOut(call),
+      ),
     'state cut': cutLinks(input).length > 0,
     wall: network.sides !== null,
   }
   return [
     ...Object.keys(isShown).filter((name) => isShown[name as keyof typeof isShown]),
+    ...entries.labels,
     ...rings.flat().map(({ belief }) => beliefName(belief)),
     ...[...states].flatMap((each) => STATE_MARKS[each] ?? []),
     ...(cluster.hasAllPairs ? order : [cluster.focus])
       .flatMap(cluster.badges)
-      .map(({ icon }) => `state ${icon}`),
+      .flatMap(({ icon }) => (icon ? `state ${icon}` : [])),
     ...messages.flatMap(({ kind }) => (kind === null ? [] : mutedMessage(kinds[kind]?.key ?? ''))),
   ]
-}
-
-/** Whether each node has its entry for the focus member below it. */
-export function hasTags({ sizes, cluster, observer }: SceneInput): boolean {
-  return sizes?.isTag === true && cluster.detectsFailures && !cluster.spread && observer === null
 }

@@ -27,21 +27,6 @@ export function addJoinSymbol(shapes: Shape[], x: number, y: number, r: number):
   shapes.push(line(x - reach, y, x + reach, y, 'soft', 2), line(x, y - reach, x, y + reach, 'soft', 2))
 }
 
-/** Returns the line segments of a ≠ sign centred on (x, y), with a half-width of `r` pixels. */
-export function wrongSignPoints(x: number, y: number, r: number): number[] {
-  const bars = [-0.36, 0.36].flatMap((level) => [x - r, y + level * r, x + r, y + level * r])
-  return [...bars, x - 0.5 * r, y + r, x + 0.5 * r, y - r]
-}
-
-/** A ≠ sign on a disc: a belief about the node is a false positive. */
-export function addWrongSymbol(shapes: Shape[], x: number, y: number, r: number): void {
-  const points = wrongSignPoints(x, y, 0.54 * r)
-  shapes.push(
-    { shape: 'circle', x, y, r, fill: 'alarm', ink: 'paper', width: 1, dash: [] },
-    { shape: 'strokes', points, ink: 'paper', width: Math.max(1, 0.17 * r), opacity: 1, dash: [] },
-  )
-}
-
 /** A clock face: the node's clock is skewed. */
 export function addClockSymbol(shapes: Shape[], x: number, y: number, r: number): void {
   shapes.push(

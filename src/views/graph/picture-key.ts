@@ -1,7 +1,7 @@
 /** Builds the key: the sentence or two below the caption that explain how to read the graph. */
 
 import type { Messages } from '../../locales/index.ts'
-import type { Cluster } from '../../model/cluster.ts'
+import { type Cluster, isAboutSides } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
 import { pathTo } from './layers/spread.ts'
@@ -31,29 +31,24 @@ export function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages):
         ? cluster.retriesSeeds?.()
         : cluster.calls().some(({ isSeedRetry }) => isSeedRetry)
     if (hasRetries && !step) return [picture.seedRetries]
-    const isWaiting = (node: number): boolean => cluster.left(node, cluster.focus) !== null
-    if (!cluster.lists?.drains && !cluster.observes(cluster.focus) && cluster.order.some(isWaiting))
-      return [picture.timers]
   }
   const isPurple = (node: number): boolean =>
     node !== metric.centre && cluster.observes(node) && metric.shade(node) > 0
   const { topology, position, hasRounds, detectsFailures } = cluster
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
-  if (cluster.order.some(isPurple)) return [metric.shadeKey]
+  if (!isAboutSides(cluster) && cluster.order.some(isPurple)) return [metric.shadeKey]
   return [hasFailingLink(cluster) ? picture.links : '']
 }
 
-/** Whether the picture has a link that is about to snap, or the ends of one that has. */
+/** Whether the picture has a link that is about to snap. */
 function hasFailingLink(cluster: Cluster): boolean {
-  const { detectsFailures, size, lists } = cluster
+  const { detectsFailures, size, lists, focus } = cluster
   if (!detectsFailures || size > MAX_LINKED || (isHoneycomb(cluster) && lists)) return false
-  const { sides } = cluster.network
-  // A wall replaces the stubs between two sides.
-  const drawn = linksOf(cluster).filter(
-    ({ a, b, states }) => sides?.[a] === sides?.[b] || !states?.every(isGivenUp),
+  return linksOf(cluster).some(
+    ({ a, b, states }) =>
+      (a === focus || b === focus) && states !== null && !states.some(isGivenUp) && states[0] !== 'alive',
   )
-  return drawn.some(({ states }) => states?.some((state) => state !== 'alive' && state !== 'removed'))
 }
 
 /** Whether the key has a row of its own on the stage. Without tables, the picture cannot be read without it. */
@@ -61,15 +56,14 @@ export function hasKeyRow({ size, hasRounds }: Cluster): boolean {
   return hasRounds && size > MAX_FULLY_LINKED
 }
 
-/** Returns the sentences of that row. `hasTags` says whether the nodes have room for their entries. */
-export function keyRow(cluster: Cluster, arrange: Arrangement, hasTags: boolean, t: Messages): string {
+/** Returns the sentences of that row. */
+export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): string {
   const { picture } = t
   const isDial = layoutFor(cluster, arrange) === 'age'
   const hasOwnCalls =
     !isDial && isHoneycomb(cluster) && isBetweenRounds(cluster) && !cluster.spread && !cluster.step
   const sentences = [
     isDial && picture.dots,
-    hasTags && picture.tags(cluster.focus),
     ...pictureKey(cluster, arrange, t),
     hasOwnCalls && picture.ownCalls(cluster.focus),
   ]
@@ -77,12 +71,7 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, hasTags: boolean,
 }
 
 /** Returns the caption of an exported graph, with the key if the stage shows one. */
-export function exportedCaption(
-  cluster: Cluster,
-  arrange: Arrangement,
-  hasTags: boolean,
-  t: Messages,
-): string {
-  const key = hasKeyRow(cluster) ? keyRow(cluster, arrange, hasTags, t) : ''
+export function exportedCaption(cluster: Cluster, arrange: Arrangement, t: Messages): string {
+  const key = hasKeyRow(cluster) ? keyRow(cluster, arrange, t) : ''
   return [cluster.caption(), key].filter(Boolean).join(t.steps.space)
 }

@@ -18,7 +18,7 @@ import type { MenuTarget } from '../requests/context-menu.ts'
 import { type Pointer, targetAt } from './hit-test.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { NO_ZOOM, type Viewport, type Zoom } from './layout/projection.ts'
-import { hasTags, publishMarks } from './marks.ts'
+import { publishMarks } from './marks.ts'
 import { exportedCaption } from './picture-key.ts'
 import { measureRoom } from './room.ts'
 import { flattenScene, type GraphScene, graphScene, trafficOf, wholePicture } from './scene.ts'
@@ -130,7 +130,7 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
     scene: wholePicture(input, scene),
     palette,
     size: input.viewport.size,
-    caption: exportedCaption(input.cluster, run.viewState.get().arrange, hasTags(input), input.t),
+    caption: exportedCaption(input.cluster, run.viewState.get().arrange, input.t),
   })
 
   return {

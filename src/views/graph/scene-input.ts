@@ -3,7 +3,7 @@
 import { groups } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
-import type { Call, Cluster, ShownMessage } from '../../model/cluster.ts'
+import type { Call, Cluster, LabelledCall, ShownMessage } from '../../model/cluster.ts'
 import type { ComparedRun } from '../../model/compared-run.ts'
 import { type Muted, mutedOf } from '../../model/muted.ts'
 import { isStorm } from '../../model/storm.ts'
@@ -50,6 +50,8 @@ export interface SceneInput extends Staging, SceneContext {
   readonly asked: number | null
   readonly messages: readonly ShownMessage[]
   readonly calls: readonly Call[]
+  /** A probe of the focus member, which stands out from the other calls. */
+  readonly probe: readonly LabelledCall[]
   readonly walls: readonly Wall[]
   /** Whether the cursor is paused at the end of a round. The picture then summarises that round. */
   readonly isRoundOver: boolean
@@ -116,6 +118,7 @@ export function sceneInputOf(
   // While the cluster's size changes, the view state and the pointer may name a node that is not drawn.
   const ifDrawn = (node?: number | null): number | null => readNode(node, cluster.size) ?? null
   const { pointed } = context
+  const hasProbe = motion === 'still' && !step && !spread && showsAll && cluster.size <= MAX_FULLY_LINKED
   const isLinkGone = pointed?.kind === 'link' && Math.max(pointed.from, pointed.to) >= cluster.size
   return {
     ...staging,
@@ -127,6 +130,7 @@ export function sceneInputOf(
     asked: hasMembers ? ifDrawn(pair?.subject) : null,
     messages: step ? [] : shown(cluster.messages().filter(isMessageShown)),
     calls: step || isCrowded ? [] : shown(cluster.calls().filter(isCallShown)),
+    probe: hasProbe ? shown(cluster.probe?.() ?? []) : [],
     walls: wallsOf({ ...staging, cluster, sideA: context.sideA }),
     isRoundOver,
     isSlow: isNextRound || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
@@ -149,6 +153,11 @@ export function positionOf({ positions }: Pick<SceneInput, 'positions'>, node: n
 
 export function radiusOf({ radius, layoutName, cluster, viewport }: SceneInput, node: number): number {
   return layoutName === 'age' && node === cluster.metric.centre ? centreRadius(radius, viewport) : radius
+}
+
+/** Whether the nodes show their entries, at least for the focus member. Otherwise rings sum up the beliefs. */
+export function showsEntries({ cluster, level }: SceneInput): boolean {
+  return cluster.lists !== null && level !== 'dot'
 }
 
 /** Whether the picture rests at the end of a round. Its arrows then sum that round up; otherwise they are messages. */

@@ -3,6 +3,7 @@
  * layer; an export uses both.
  */
 
+import { isAboutSides } from '../../model/cluster.ts'
 import { NO_CHANGES } from '../../model/lists/changes.ts'
 import { type Box, overlaps } from '../../ui/draw/geometry.ts'
 import { boxOfLabel } from '../../ui/draw/pen.ts'
@@ -12,13 +13,13 @@ import { accusationShapes } from './layers/accusations.ts'
 import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/cards.ts'
 import { choiceShapes } from './layers/choices.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'
-import { faultShapes, sideTints } from './layers/faults.ts'
+import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
 import { listShapes } from './layers/lists.ts'
 import { messageShapes } from './layers/messages.ts'
 import { markShapes, nodeShapes } from './layers/nodes.ts'
 import { selectedViewGroups } from './layers/selected-view.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
-import { stepScene, timedOutLinks } from './layers/step.ts'
+import { probeLabels, stepScene, timedOutLinks } from './layers/step.ts'
 import type { SceneInput } from './scene-input.ts'
 import { linkShapes } from './styles.ts'
 import type { TableInput } from './tables/table.ts'
@@ -61,7 +62,12 @@ export function graphScene(input: SceneInput): GraphScene {
     if (texts.length > 0) groups.push({ kind: 'list', label: titleOf?.(node) ?? null, shapes: texts })
   }
   const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))
-  const marks = [...(isDial ? dialLabels(input, taken()) : []), ...markShapes(input)]
+  const marks = [
+    ...(isDial ? dialLabels(input, taken()) : []),
+    ...markShapes(input),
+    ...wallLabels(input),
+    ...probeLabels(input),
+  ]
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
     { kind: 'outlines', label: null, shapes: marks },
@@ -101,14 +107,15 @@ function tableInputOf(input: SceneInput): TableInput | null {
   const { cluster, muted, level, t } = input
   const { lists, focus, spread } = cluster
   if (lists === null) return null
-  const isMarked = level === 'table' || (level === 'strip' && cluster.motion !== 'playing')
-  const changes = isMarked && !cluster.step && !spread ? cluster.changes() : NO_CHANGES
+  const changes = level === 'table' && !cluster.step && !spread ? cluster.changes() : NO_CHANGES
   return {
     lists,
     changes,
     focus: cluster.hasStamps ? focus : null,
     muted,
-    more: t.lists.more,
+    t,
+    focusInk: isAboutSides(cluster) ? 'ink' : 'follow',
+    hasVerdicts: cluster.detectsFailures,
     ...(spread && {
       marks: (observer, member) => member === spread.origin && spread.has(observer),
       title: (observer) => (level === 'table' ? spreadLabel(input, spread, observer) : null),

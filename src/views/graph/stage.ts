@@ -93,8 +93,8 @@ export function createStage(): Stage {
       // timeout. The other layouts depend on the recording and are created again.
       const source = layoutName === 'links' && style !== 'overlay' ? cluster.order : [cluster.recording]
       const key = [layoutName, cluster.size, shape, cluster.detectsFailures, followed, ...source]
-      // In half of a projector's width, whole lists would be too small to read.
-      const isOneRow = (oneRow || view === COMPARE) && present
+      // On a projector whole lists are small, and in half of its width they cannot be read.
+      const isOneRow = present && (oneRow || view === COMPARE || (current.isAboutFailure?.() ?? false))
       // Fit again when the recording changes, because its lists may have a different size.
       let needsFit = !areSame([isOneRow, cluster.recording], fitKey)
       fitKey = [isOneRow, cluster.recording]

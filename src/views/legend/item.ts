@@ -10,8 +10,8 @@ export interface LegendItem {
    * again.
    */
   readonly hides?: true
-  /** Set if it is not on the screen, and is listed only so that it can be hidden or shown. */
-  readonly isAbsent?: true
+  /** Set if it is listed only so that it can be hidden, or shown again. Only the legend's menu has it. */
+  readonly isInMenu?: true
 }
 
 /** The items, with a falsy value for each that does not apply. */

@@ -16,15 +16,7 @@ import { styleOf } from '../graph/styles.ts'
 import { matrixLegendItems } from '../matrix/legend-items.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import type { LegendItem, LegendItems } from './item.ts'
-import {
-  arrowSymbol,
-  cellSymbol,
-  drawn,
-  entrySymbol,
-  LEGEND_SYMBOLS,
-  ringSymbol,
-  STATE_SYMBOLS,
-} from './symbols.ts'
+import { arrowSymbol, drawn, LEGEND_SYMBOLS, labelSymbol, ringSymbol, STATE_SYMBOLS } from './symbols.ts'
 
 export function legendItems(run: Run, t: Messages, signs = legendOf(supportedViews(run))): LegendItem[] {
   if (signs === null) return []
@@ -44,6 +36,7 @@ export function legendItems(run: Run, t: Messages, signs = legendOf(supportedVie
     { name: 'wasted', sign: LEGEND_SYMBOLS.wasted, text: t.picture.following.legend.wasted },
     { name: 'rounds', sign: LEGEND_SYMBOLS.rounds, text: t.picture.following.legend.rounds },
     wrong,
+    { name: 'holdout', sign: LEGEND_SYMBOLS.holdout, text: t.picture.legend.holdout },
     { name: 'call', sign: LEGEND_SYMBOLS.call, text: t.picture.legend.call },
     { name: 'seed retry', sign: LEGEND_SYMBOLS.seedRetry, text: t.picture.legend.seedRetry },
     ...linkItems(run, t),
@@ -51,14 +44,18 @@ export function legendItems(run: Run, t: Messages, signs = legendOf(supportedVie
     ...messageItems(run, t),
     killed,
     ...stateItems(t, ['lost', 'frozen', 'cut', 'slow', 'clock', 'left', 'absent']),
-    { name: 'wall', sign: LEGEND_SYMBOLS.wall, text: t.picture.legend.wall },
-    ...beliefItems(run, t, true),
+    { name: 'wall', sign: LEGEND_SYMBOLS.wall, text: t.picture.wall },
+    ...beliefItems(run, t),
   ])
   const { names } = marksOf(run).get()
-  const absent = all.filter(({ name, hides }) => hides && !names?.has(name))
+  const { muted } = run.viewState.get()
+  // An entry that is alive needs no explanation, but can be hidden.
+  const isHideable = (name: string): boolean =>
+    muted.includes(name) || (name === 'live' && !!names?.has('entry'))
+  const inMenu = all.filter(({ name }) => isHideable(name) && !names?.has(name))
   return [
     ...all.filter(({ name }) => names?.has(name)),
-    ...absent.map((item) => ({ ...item, isAbsent: true as const })),
+    ...inMenu.map((item) => ({ ...item, isInMenu: true as const })),
   ]
 }
 
@@ -68,15 +65,19 @@ function linkItems(run: Run, t: Messages): LegendItems {
   return styleOf(topology).legend({ topology, observer, detects: detectsFailures(run.protocol) }, t)
 }
 
-function beliefItems(run: Run, t: Messages, isGraph: boolean): LegendItems {
-  const { stateText, drains } = readMemberLists(run, t)
-  const matrixSymbol = marksOf(run).get().hasMatrixNumbers ? entrySymbol : cellSymbol
-  return beliefsShown(run.protocol).map((belief) => {
+/** The beliefs, as rings or as labels. A wrong belief's label is an item of its own. */
+function beliefItems(run: Run, t: Messages): LegendItems {
+  const { stateText } = readMemberLists(run, t)
+  const hasRings = marksOf(run).get().names?.has('ring')
+  return beliefsShown(run.protocol).flatMap((belief) => {
     const [name, text] = [beliefName(belief), stateText(belief)]
-    const item = isGraph
+    const item = hasRings
       ? { name, sign: ringSymbol(belief), text: t.picture.legend.onRing(text) }
-      : { name, sign: matrixSymbol(belief, drains), text }
-    return belief === UNKNOWN ? item : { ...item, hides: true }
+      : { name, sign: labelSymbol(belief), text }
+    return [
+      belief === UNKNOWN ? item : { ...item, hides: true },
+      { name: `wrongly ${name}`, sign: labelSymbol(belief, true), text: t.verdicts.label(text) },
+    ]
   })
 }
 
@@ -97,7 +98,7 @@ function messageItems(run: Run, t: Messages): LegendItems {
 
 /** The signs in the lists. */
 function listItems(run: Run, t: Messages): LegendItems {
-  const { table, drains, rule, capacity } = readMemberLists(run, t)
+  const { table, capacity } = readMemberLists(run, t)
   const symbol = table?.symbol
   return [
     symbol && {
@@ -105,13 +106,8 @@ function listItems(run: Run, t: Messages): LegendItems {
       sign: drawn((pen) => pen.text(symbol.sign, 0, 0, { size: 15, anchor: 'middle' })),
       text: symbol.text,
     },
-    drains && {
-      name: 'bar',
-      sign: LEGEND_SYMBOLS.bar,
-      text: rule === null ? t.legend.headroom : t.legend.timeLeft,
-    },
-    !drains &&
-      detectsFailures(run.protocol) && { name: 'timer', sign: LEGEND_SYMBOLS.bar, text: t.legend.timer },
+    { name: 'bar', sign: LEGEND_SYMBOLS.bar, text: t.legend.timeLeft },
+    { name: 'bars', sign: LEGEND_SYMBOLS.bars, text: t.legend.bars },
     { name: 'struck', sign: LEGEND_SYMBOLS.refused, text: t.legend.refused },
     { name: 'changed', sign: LEGEND_SYMBOLS.changed, text: t.legend.changed },
     { name: 'new', sign: LEGEND_SYMBOLS[capacity === null ? 'newRow' : 'lowerRow'], text: t.legend.isNew },

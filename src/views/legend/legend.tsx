@@ -73,7 +73,7 @@ const Row = memo(function Row({ run, entries, graphKey: key }: RowProps & { read
   const { legend, views } = useMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()
-  const present = entries.filter(({ isAbsent }) => !isAbsent)
+  const present = entries.filter(({ isInMenu }) => !isInMenu)
   const isKeyShown = !useMedia(MAX_HEIGHT_XL) && key !== '' && labelWidth(key) < width
   const isKeyInMenu = key !== '' && !isKeyShown
   const inRow = width === 0 ? present.slice(0, MAX_IN_ROW) : fittingEntries(present, width)

@@ -1,9 +1,11 @@
 /** The legend's symbols, drawn with the graph's own shapes. */
 
+import { BELIEF_LOOKS } from '../../model/belief-look.ts'
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
+import { drawBeliefLabel, drawWrongSign } from '../beliefs/label.ts'
 import { type Arrow, arrowShapes } from '../graph/arrows.ts'
 import {
   addClockSymbol,
@@ -11,9 +13,7 @@ import {
   addLeftSymbol,
   addPauseSymbol,
   addSlowSymbol,
-  addWrongSymbol,
 } from '../graph/node-symbols.ts'
-import { cellStyle, ENTRY_TINTS, styleShapes } from '../matrix/cell-style.ts'
 
 /** Draws a sign around a point. At scale 1 it fits a square of SYMBOL_SIZE. */
 export type LegendSymbol = (centre: Point, scale: number) => Scene
@@ -50,8 +50,8 @@ const cross =
   (centre, scale) => [{ shape: 'cross', ...centre, size: size * scale, ink, width: 2 * scale, opacity: 1 }]
 
 const arc =
-  (from: number, to: number, ink: Ink, dash: readonly number[] = []): LegendSymbol =>
-  (centre, scale) => [{ shape: 'arc', ...centre, r: 6 * scale, from, to, ink, width: 3 * scale, dash }]
+  (from: number, to: number, ink: Ink): LegendSymbol =>
+  (centre, scale) => [{ shape: 'arc', ...centre, r: 6 * scale, from, to, ink, width: 3 * scale, dash: [] }]
 
 const link = (ink: Ink, dash: readonly number[] = []): LegendSymbol =>
   drawn((pen) => pen.strokes([-8, 4, 8, -4], ink, 1.75, dash))
@@ -62,15 +62,23 @@ const told = (width: number, head: number): LegendSymbol =>
     pen.triangle({ x: 8 - 0.55 * head, y: 0 }, { x: 1, y: 0 }, head, 'follow')
   })
 
+const { alive, suspicion, verdict } = BELIEF_LOOKS
+
 export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
-  ring: all(arc(0, 0.7, 'live'), arc(0.72, 0.98, 'stale', [2, 1.5])),
-  wrong: ofNode(addWrongSymbol, 7.5),
+  ring: all(arc(0, 0.7, alive.fill), arc(0.72, 0.98, verdict.fill)),
+  wrong: drawn((pen) => drawWrongSign(pen, { x: 0, y: 0 }, 7)),
+  holdout: drawn((pen) =>
+    pen.rect(
+      { x: -7, y: -7, width: 14, height: 14 },
+      { fill: 'followSoft', ink: 'follow', line: 2, radius: 4 },
+    ),
+  ),
   killed: cross(4.5, 'alarm'),
   link: link('bodyEdge'),
-  weakLink: link('stale', [4, 2.5]),
-  stretchedLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], 'suspect', 3, [2, 2])),
-  snappedLink: drawn((pen) => pen.strokes([-8, 4, -3, 1.5, 3, -1.5, 8, -4], 'stale', 2.8)),
+  weakLink: link(suspicion.fill, [4, 2.5]),
+  stretchedLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], suspicion.fill, 3, [2, 2])),
+  snappedLink: drawn((pen) => pen.strokes([-8, 4, -3, 1.5, 3, -1.5, 8, -4], verdict.fill, 2)),
   call: drawn((pen) => {
     pen.strokes([-8, 0, 4, 0], 'ink', 1.25)
     pen.triangle({ x: 4.5, y: 0 }, { x: 1, y: 0 }, 6, 'ink')
@@ -100,8 +108,12 @@ export const LEGEND_SYMBOLS = {
     drawn((pen) => pen.text('2', 0, 0, { size: 11, bold: true, anchor: 'middle' })),
   ),
   bar: drawn((pen) => {
+    pen.rect({ x: -8, y: -3, width: 16, height: 6 }, { fill: 'mute', radius: 3 })
+    pen.rect({ x: -8, y: -3, width: 10, height: 6 }, { fill: alive.fill, radius: 3 })
+  }),
+  bars: drawn((pen) => {
     pen.strokes([-5, 7, -5, -7, 0, 7, 0, -7, 5, 7, 5, -7], 'mute', 4)
-    pen.strokes([-5, 7, -5, -6, 0, 7, 0, 2, 5, 7, 5, -2], 'bar', 4)
+    pen.strokes([-5, 7, -5, -6, 0, 7, 0, 2, 5, 7, 5, -2], alive.fill, 4)
   }),
   changed: drawn((pen) =>
     pen.rect({ x: -7.5, y: -5.5, width: 15, height: 11 }, { fill: 'changed', ink: 'bodyEdge', radius: 3 }),
@@ -129,36 +141,25 @@ export const STATE_SYMBOLS = {
 } satisfies Record<string, LegendSymbol>
 
 const RINGS: Readonly<Record<number, LegendSymbol>> = {
-  [LIVE]: circle(6.5, null, 'live', 2),
-  [STALE]: circle(6.5, null, 'stale', 2.6, [2.6, 1.5]),
-  [SUSPECT]: circle(6.5, null, 'suspect', 2.6, [1.2, 1.2]),
-  [DEAD]: circle(6.5, null, 'dead', 2, [4.6, 1.2]),
-  [REMOVED]: all(circle(7.4, null, 'removed', 0.9), circle(5.4, null, 'removed', 0.9)),
+  [LIVE]: circle(6.5, null, alive.fill, 1.5),
+  [STALE]: circle(6.5, null, verdict.fill, 2.6),
+  [SUSPECT]: circle(6.5, null, suspicion.fill, 2.6, [1.2, 1.2]),
+  [DEAD]: circle(6.5, null, verdict.fill, 2.6),
+  [REMOVED]: all(circle(7.4, null, verdict.fill, 0.9), circle(5.4, null, verdict.fill, 0.9)),
   [UNKNOWN]: circle(6.5, null, 'bodyEdge', 1.5, [1.5, 2.5]),
 }
 
-/** A belief as the graph draws it: a ring around a node. */
+/** A belief as a label. */
+export function labelSymbol(belief: number, isWrong = false): LegendSymbol {
+  const box = { x: -8, y: -5.5, width: 16, height: 11 }
+  return drawn((pen) =>
+    drawBeliefLabel(pen, box, { belief, texts: [], wrongTexts: isWrong ? [''] : undefined, left: 0.6 }, 0),
+  )
+}
+
+/** A belief as a ring around a node. */
 export function ringSymbol(belief: number): LegendSymbol {
   return all(circle(3.2, 'body', 'bodyEdge', 1), RINGS[belief] as LegendSymbol)
-}
-
-/** A belief in a matrix of numbers: a tinted cell, a number with its bar if it counts down, or a dash. */
-export function entrySymbol(belief: number, drains: boolean): LegendSymbol {
-  const fill = ENTRY_TINTS[belief]
-  return drawn((pen) => {
-    const hasBar = belief === LIVE && drains
-    if (fill) pen.rect({ x: -8, y: -8, width: 16, height: 16 }, { fill, opacity: 0.2, radius: 3 })
-    if (hasBar) pen.rect({ x: -8, y: 3, width: 16, height: 4 }, { fill: 'live', radius: 2 })
-    pen.text(fill || belief === LIVE ? '1' : '–', 0, hasBar ? -3 : 0, { size: 11, anchor: 'middle' })
-  })
-}
-
-/** A belief in the matrix's heat map. */
-export function cellSymbol(belief: number): LegendSymbol {
-  return ({ x, y }, scale) => {
-    const size = SYMBOL_SIZE * scale
-    return styleShapes(cellStyle(belief, 0), x - size / 2, y - size / 2, size)
-  }
 }
 
 export function arrowSymbol(arrow: Arrow, ink: Ink): LegendSymbol {

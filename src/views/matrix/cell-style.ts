@@ -50,9 +50,6 @@ function lookOfStyle(style: number): BeliefLook {
   return lookOf(beliefOfStyle(style) ?? UNKNOWN, isWrongStyle(style))
 }
 
-/** The backgrounds of the legend's symbols for cells that show numbers. */
-export const ENTRY_TINTS: Readonly<Record<number, Ink>> = {}
-
 /** The one ink of a cell that is too small for shapes. */
 export function inkOfStyle(style: number): Ink {
   const { outline, fill } = lookOfStyle(style)

@@ -51,7 +51,7 @@ export function matrixLegendItems(run: Run, t: Messages): LegendItems {
       sign: STATE_SYMBOLS[key],
       text: t.legend.states[key],
     })),
-    ...absent.map((belief) => ({ ...beliefItem(belief), isAbsent: true as const })),
+    ...absent.map((belief) => ({ ...beliefItem(belief), isInMenu: true as const })),
   ]
 }
 

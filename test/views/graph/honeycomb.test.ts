@@ -2,9 +2,10 @@
 import { min, range } from 'd3'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
+import { isFailed } from '../../../src/sim/core/belief.ts'
 import { spreadOf } from '../../../src/sim/trace/queries/infection.ts'
 import { pointOn } from '../../../src/ui/draw/curve.ts'
-import { distance } from '../../../src/ui/draw/geometry.ts'
+import { contains, distance } from '../../../src/ui/draw/geometry.ts'
 import { spreadShapes } from '../../../src/views/graph/layers/spread.ts'
 import { exportedCaption, keyRow } from '../../../src/views/graph/picture-key.ts'
 import { wayBetween } from '../../../src/views/graph/routes.ts'
@@ -17,8 +18,8 @@ import { scenarioOf } from '../../support/play.ts'
 const NODES = range(64)
 const params = { exchange: 'push-pull', tFailMs: 3000, latencyMinTicks: 4, latencyMaxTicks: 4 }
 
-async function draw(tick, actions = [], followed = null) {
-  const run = openLocalRun(scenarioOf({ nodes: 64, params, actions }))
+async function draw(tick, actions = [], followed = null, protocol = undefined) {
+  const run = openLocalRun(scenarioOf({ nodes: 64, ...(protocol ? { protocol } : { params }), actions }))
   await drawAt(run, tick)
   run.viewState.dispatch({ type: 'follow', update: followed })
   return { run, ...(await drawGraph(run, SCREENS['small laptop'])) }
@@ -28,13 +29,16 @@ test('each node has its name and its timestamp for the focus member, and the key
   const picture = await draw(90)
   for (const node of NODES) {
     const seconds = picture.run.frame.stamps[node * 64] / 1000
-    expect(textsOf(labelsAt(picture, node))).toEqual([seconds.toFixed(2), `n${node}`])
+    expect(textsOf(labelsAt(picture, node))).toEqual([
+      node === 0 ? 'n0 running' : `n0 t=${seconds.toFixed(2)}`,
+      `n${node}`,
+    ])
   }
-  expect(exportedCaption(picture.input.cluster, 'links', true, en)).toMatch(
-    /knows of n0.*only the calls to and from n0/,
+  expect(exportedCaption(picture.input.cluster, 'links', en)).toMatch(
+    /newer its timestamp for n0.*only the calls to and from n0/,
   )
-  expect(keyRow(picture.input.cluster, 'links', true, en)).toContain('only the calls to and from n0')
-  expect(keyRow(picture.input.cluster, 'age', false, en)).toMatch(/^Each dot is a node. The further out/)
+  expect(keyRow(picture.input.cluster, 'links', en)).toContain('only the calls to and from n0')
+  expect(keyRow(picture.input.cluster, 'age', en)).toMatch(/^Each dot is a node. The further out/)
 })
 
 test.each([
@@ -48,7 +52,7 @@ test.each([
   run.player.pause()
   const areOwn = [...messages, ...calls].every(({ from, to }) => from === 0 || to === 0)
   expect(areOwn).toBe(tick === 90)
-  expect(keyRow(cluster, 'links', true, en).includes('only the calls')).toBe(areOwn)
+  expect(keyRow(cluster, 'links', en).includes('only the calls')).toBe(areOwn)
 })
 
 test('a call from n0 to any node crosses no other node', async () => {
@@ -63,18 +67,34 @@ test('a call from n0 to any node crosses no other node', async () => {
   }
 })
 
-test('the key names the subject of the verdicts, which leave no stubs', async () => {
+test('each verdict names its member, and leaves no stubs', async () => {
   const picture = await draw(230, [{ at: 80, kind: 'kill', node: 20 }])
   for (const node of NODES)
-    expect(textsOf(labelsAt(picture, node))[0]).toBe(node === 20 ? 'n20 killed' : 'stale')
-  expect(keyRow(picture.input.cluster, 'links', true, en)).toContain('knows of n20')
+    expect(textsOf(labelsAt(picture, node))[0]).toBe(node === 20 ? 'n20 killed' : 'n20 stale')
   expect(new Set(drawnLinks(picture.input).flatMap(({ states }) => states))).toEqual(new Set(['alive']))
+})
+
+test('the few nodes without a verdict are framed among the many that have one', async () => {
+  const { run } = await draw(80, [{ at: 400, kind: 'kill', node: 20 }], null, 'swim')
+  const counts = new Set()
+  for (let tick = 500; tick < 800; tick++) {
+    await drawAt(run, tick)
+    const holdouts = NODES.filter((node) => node !== 20 && !isFailed(run.frame.beliefs[node * 64 + 20]))
+    if (counts.has(holdouts.length) || counts.has(0)) continue
+    counts.add(holdouts.length)
+    const { input, scene } = await drawGraph(run, SCREENS['small laptop'])
+    const frames = scene.shapes.filter(({ fill }) => fill === 'followSoft')
+    const framed = NODES.filter((node) => frames.some((box) => contains(box, input.positions[node])))
+    expect(framed).toEqual(holdouts.length <= 63 / 8 ? holdouts : [])
+  }
+  expect([...counts].some((count) => count > 0 && count <= 63 / 8)).toBe(true)
 })
 
 test('the sides of a partition keep their tags', async () => {
   const picture = await draw(240, [{ at: 80, kind: 'partition', members: '0-31' }])
   expect(picture.input.walls).toHaveLength(2)
-  for (const node of NODES) expect(textsOf(labelsAt(picture, node))[0]).toMatch(node < 32 ? /^\d/ : 'stale ≠')
+  for (const node of NODES)
+    expect(textsOf(labelsAt(picture, node))[0]).toMatch(node < 32 ? /^n0 (t=|running)/ : /^n0 stale$/)
 })
 
 test('the infection tree names its source, and tells replies from calls', async () => {

@@ -73,7 +73,7 @@ describe('with timestamps', () => {
     const outside = others.filter((node) => radiusOf(node) > dialRadius(LIMIT))
     expect(outside.length).toBeGreaterThan(0)
     expect(outside).toEqual(others.filter((node) => sample.beliefs[node] !== LIVE))
-    expect([dotsOf(scene, 'alarm'), dotsOf(scene, 'follow')]).toEqual([
+    expect([dotsOf(scene, 'alarmText'), dotsOf(scene, 'follow')]).toEqual([
       outside.length,
       others.length - outside.length,
     ])
@@ -104,7 +104,7 @@ describe('with timestamps', () => {
     const { x, y } = input.positions[77]
     const zoomed = draw(29, { viewport: viewportOf({ zoom: { k: 12, x: 500 - 12 * x, y: 300 - 12 * y } }) })
     expect(textsOf(flattenScene(zoomed.scene))).toEqual(
-      expect.arrayContaining(['n77', input.cluster.metric.text(77)]),
+      expect.arrayContaining(['n77', `n0 ${input.cluster.metric.text(77)}`]),
     )
   })
 })

@@ -157,7 +157,7 @@ describe('the links', () => {
     ])
   })
 
-  test('weaken before the timeout, and break at it', async () => {
+  test('weaken before the timeout, and are gone after it', async () => {
     const raw = {
       nodes: 5,
       params: { exchange: 'push-pull', tFailMs: 2000 },
@@ -167,7 +167,7 @@ describe('the links', () => {
       (await linksAt(raw, tick)).filter(({ a, b }) => a === 3 || b === 3).flatMap(({ states }) => states)
     expect(await statesAt(101)).toEqual(Array(8).fill('alive'))
     expect(await statesAt(155)).toEqual(Array(8).fill('overdue'))
-    expect(await statesAt(190)).toEqual(Array(8).fill('broken'))
+    expect(await statesAt(190)).toEqual([])
   })
 
   test.each([

@@ -23,7 +23,15 @@ import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { endKey } from '../../../src/views/graph/transitions.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
 import { IS_NIGHTLY, slowTest, someOf } from '../../support/cases.ts'
-import { drawGraph, labelsAt, labelsOf, SCREENS, textsOf, viewportOf } from '../../support/graph.ts'
+import {
+  areasByLevel,
+  drawGraph,
+  labelsAt,
+  labelsOf,
+  SCREENS,
+  textsOf,
+  viewportOf,
+} from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -123,24 +131,17 @@ describe.each(someOf([5, 12, 40], 1))('among %i nodes', (nodes) => {
         const entries = run.details.contentOf(flight, run.shownTick)
         const group = (kind) => scene.groups.find((each) => each.kind === `merge ${kind}`).shapes
         const [copy, list] = [group('message'), group('receiver')]
-        if (input.level === 'strip') {
-          const bars = copy.filter(({ shape, points }) => shape === 'strokes' && points[0] === points[2])
-          expect(bars.map(({ ink }) => ink === 'live')).toEqual(
-            entries.map(({ member }) => changed.includes(member)),
-          )
-        } else {
-          const labels = labelsOf(copy).slice(1)
-          const shown = range(Math.floor(labels.length / 2)).map((row) => labels.slice(2 * row, 2 * row + 2))
-          const more = Number(labels.at(-1).text.match(/^\+(\d+) more$/)?.[1] ?? 0)
-          expect(shown.length + more).toBe(entries.length)
-          for (const [name, value] of shown) {
-            const { member, stamp } = entries.find((entry) => `n${entry.member}` === name.text)
-            expect(value.text).toBe((stamp / 1000).toFixed(2))
-            expect(value.weight > 400).toBe(member !== to && stamp > before.stamp(to, member))
-          }
-          const struck = copy.filter(({ shape }) => shape === 'strokes')
-          expect(struck).toHaveLength(shown.filter(([, value]) => value.weight === 400).length)
+        const labels = labelsOf(copy).slice(1)
+        const shown = range(Math.floor(labels.length / 2)).map((row) => labels.slice(2 * row, 2 * row + 2))
+        const more = Number(labels.at(-1).text.match(/^\+(\d+) more$/)?.[1] ?? 0)
+        expect(shown.length + more).toBe(entries.length)
+        for (const [name, value] of shown) {
+          const { member, stamp } = entries.find((entry) => `n${entry.member}` === name.text)
+          expect(value.text).toBe((stamp / 1000).toFixed(2))
+          expect(value.weight > 400).toBe(member !== to && stamp > before.stamp(to, member))
         }
+        const struck = copy.filter(({ shape }) => shape === 'strokes')
+        expect(struck).toHaveLength(shown.filter(([, value]) => value.weight === 400).length)
         for (const [box] of [copy, list]) {
           for (const node of [from, to])
             expect(distanceToBox(input.positions[node], box)).toBeGreaterThan(input.radius)
@@ -379,11 +380,10 @@ test('a message bends round a third node, and is straight where there is none', 
   expect(middleOf(0, 6).x).toBeCloseTo(input.positions[0].x)
 })
 
-test('a square marks each possible partner, and not the dead node whose ring is dashed too', async () => {
+test('a square marks each possible partner, and not the dead node', async () => {
   const run = await openAt({ nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }, 290)
   run.player.setCaller(0)
   const { input } = await drawGraph(run)
-  expect([...ringsShown(input).keys()]).toEqual([5])
   const squares = choiceShapes(input).filter(
     (shape) => shape.shape === 'rect' && shape.width === shape.height,
   )
@@ -392,17 +392,19 @@ test('a square marks each possible partner, and not the dead node whose ring is 
   expect(input.cluster.caption()).toContain('Pick a dashed square')
 })
 
-test('only a node that someone doubts has a ring, and each row names the member', async () => {
+test('each row names the member, and only where there are no rows does a doubted node have a ring', async () => {
   const run = await openAt({ nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }, 250)
-  expect([...ringsShown((await drawGraph(run)).input).keys()]).toEqual([])
+  const asDots = { area: areasByLevel(run).get('dot') }
+  expect([...ringsShown((await drawGraph(run, asDots)).input).keys()]).toEqual([])
   await drawAt(run, 290)
+  expect([...ringsShown((await drawGraph(run, asDots)).input).keys()]).toEqual([5])
   for (const arrange of ['links', 'age']) {
     run.viewState.set({ arrange })
     const { input, scene } = await drawGraph(run)
-    expect([...ringsShown(input).keys()]).toEqual([5])
+    expect([...ringsShown(input).keys()]).toEqual([])
     const words = scene.groups.flatMap(({ shapes }) => textsOf(shapes)).join(' ')
     expect(words.match(/stale/g)).toHaveLength(11)
-    expect(words.match(/n5 \d\.\d\d stale/g)).toHaveLength(11)
+    expect(words.match(/n5 t=\d\.\d\d stale/g)).toHaveLength(11)
   }
 })
 
@@ -410,13 +412,13 @@ test('the legend lists what is on the screen', async () => {
   const shown = async (raw, tick) => {
     const run = await openAt(raw, tick)
     publishMarks(run, (await drawGraph(run)).input)
-    return legendItems(run, en).flatMap(({ name, isAbsent }) => (isAbsent ? [] : name))
+    return legendItems(run, en).flatMap(({ name, isInMenu }) => (isInMenu ? [] : name))
   }
-  expect(await shown({ nodes: 12 }, 100)).toEqual(['call', 'link', 'bar', 'changed'])
-  expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link', 'bar'])
+  expect(await shown({ nodes: 12 }, 100)).toEqual(['call', 'link', 'bars'])
+  expect(await shown({ nodes: 5 }, 100)).toEqual(['call', 'link', 'bar', 'changed'])
+  expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link'])
   const killed = { nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }
-  expect(await shown(killed, 290)).toEqual(expect.arrayContaining(['snapped', 'ring', 'down', 'stale']))
-  expect(await shown({ nodes: 12 }, 20)).toContain('unknown')
+  expect(await shown(killed, 290)).toEqual(['call', 'link', 'bars', 'down', 'stale'])
   const redis = await shown({ nodes: 5, protocol: 'redis', params: {} }, 301)
   expect(redis.filter((name) => name.startsWith('message'))).toEqual(['message ping'])
 })

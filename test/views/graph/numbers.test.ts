@@ -3,13 +3,15 @@
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
+import { isAboutSides } from '../../../src/model/cluster.ts'
 import { recentFlights } from '../../../src/model/simulated/messages-in-flight.ts'
 import { ABSENT, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
 import { hasStamps } from '../../../src/sim/core/holding.ts'
 import { phiOf, scaledPhi } from '../../../src/sim/core/phi.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
-import { contains } from '../../../src/ui/draw/geometry.ts'
+import { quorumOf } from '../../../src/sim/protocols/redis/failure-detection.ts'
+import { bisect, contains } from '../../../src/ui/draw/geometry.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { hasRoundMark } from '../../../src/views/graph/layers/spread.ts'
 import { IS_FULL, slowShare, someOf } from '../../support/cases.ts'
@@ -19,7 +21,8 @@ import { drawAt, openLocalRun } from '../../support/open-run.ts'
 
 const BELIEF_WORDS = ['unknown', 'alive', 'stale', 'removed', 'suspect', 'dead']
 const REDIS_WORDS = ['unknown', 'alive', 'stale', 'removed', 'PFAIL', 'FAIL']
-const ROW_FILLS = ['changed', 'mute', 'live', 'follow', 'suspect']
+const BAR_FILLS = ['mute', 'bar', 'follow', 'suspect']
+const SOLID_FILLS = ['dead', 'alarmText']
 const PHASES = ['not heard', 'spreading', 'stopped']
 
 /** What a row must show, worked out from the frame and the scenario alone. */
@@ -33,8 +36,9 @@ function expectedRow(run, frame, observer, member) {
   const plain = name === 'timestamps' ? en.format.hundredths(number) : String(number)
   const value = !isListed ? '–' : Math.abs(number) >= 1e7 ? en.format.brief(number) : plain
   const state = isSelf ? 'self' : (name === 'redis' ? REDIS_WORDS : BELIEF_WORDS)[belief]
-  const row = { belief, value, detail: '', state, left: null, brief: BELIEF_WORDS[belief] }
-  const counted = belief === LIVE && isListed ? value : state
+  const counts = isListed && ['timestamps', 'heartbeats', 'all-to-all', 'phi'].includes(name)
+  const marked = name === 'timestamps' ? `t=${value}` : `#${value}`
+  const row = { belief, value, detail: '', state, left: null, number: counts ? marked : '' }
   const runs = belief === LIVE && !isSelf
   const monotonic = run.schedule.monotonicOf(observer)
   const silentMs = monotonic.at(frame.tick) - monotonic.at(learnedTick)
@@ -57,13 +61,12 @@ function expectedRow(run, frame, observer, member) {
     case 'timestamps':
       return {
         ...row,
-        brief: counted,
         left: leftOf(run.schedule.clockOf(observer).at(frame.tick) - stamp, params.tFailMs),
       }
     case 'heartbeats':
     case 'all-to-all': {
       const detail = isListed ? en.format.hundredths(monotonic.at(learnedTick) / 1000) : ''
-      return { ...row, detail, brief: counted, left: leftOf(silentMs, params.tFailMs) }
+      return { ...row, detail, left: leftOf(silentMs, params.tFailMs) }
     }
     case 'central':
       return observer === 0 ? { ...row, left: leftOf(silentMs, params.tFailMs) } : row
@@ -73,33 +76,40 @@ function expectedRow(run, frame, observer, member) {
       const raw = isListed && !isSelf && mean > 0 ? phiOf(silentMs, mean, sd, params) : null
       const phi = raw === null ? null : Math.max(0, scaledPhi(raw, params.form))
       const detail = phi === null ? '' : en.format.tenths(phi)
+      // The bar drains evenly until the silence at which φ reaches the threshold.
+      const isBelow = (ms) => scaledPhi(phiOf(ms, mean, sd, params), params.form) < params.threshold
+      const limitMs = phi === null ? null : Math.max(1, Math.ceil(bisect(0, 2 ** 30, 1e-7, isBelow)[0]))
       return {
         ...row,
         detail,
-        left: leftOf(phi ?? 0, params.threshold),
-        brief: detail && belief === LIVE ? `φ ${detail}` : state,
+        left: limitMs === null ? null : leftOf(silentMs, limitMs),
+        number: detail ? `φ ${detail}` : row.number,
       }
     }
     case 'swim': {
       // test/session/details.test.ts holds these timers against the moments at which the trace declares members dead.
       const timer = belief === SUSPECT && !isSelf ? run.details.timerOf(observer, member, frame.tick) : null
       const isRefuted = frame.stamps.some((held, at) => at % frame.nodes === member && held > 0)
-      if (isRefuted) row.brief += ` #${value}`
+      if (isRefuted && isListed) row.number = marked
       if (timer === null) return row
       const leftMs = Math.max(0, msAt(timer.deadlineTick) - msAt(frame.tick))
       const left = Math.min(1, leftMs / Math.max(1, msAt(timer.deadlineTick) - msAt(timer.startTick)))
       return { ...row, detail: en.format.roughly(leftMs), left }
     }
-    case 'redis':
-      return {
-        ...row,
-        value: belief !== UNKNOWN && belief !== REMOVED && !isSelf ? String(frame.notes[0][pair]) : '–',
-        brief: REDIS_WORDS[belief],
-        left: waitLeft(0.2),
-      }
+    case 'redis': {
+      const isKnown = (other) => ![UNKNOWN, REMOVED].includes(frame.beliefs[observer * frame.nodes + other])
+      if (isSelf || !isKnown(member)) return { ...row, value: '–' }
+      const reports = frame.notes[0][pair] + Number(belief !== LIVE)
+      const masters = [...frame.up.keys()].filter(
+        (other) =>
+          other === observer || (isKnown(other) && frame.stamps[observer * frame.nodes + other] !== ABSENT),
+      )
+      const count = reports > 0 && belief !== DEAD ? `${reports} of ${quorumOf(masters.length)}` : ''
+      return { ...row, value: count || String(reports), number: count, left: waitLeft(0.2) }
+    }
     case 'rumour': {
       const [phase, , sent] = frame.notes.map((values) => values[observer * frame.nodes + observer])
-      return { ...row, detail: String(sent), state: PHASES[phase], brief: PHASES[phase] }
+      return { ...row, detail: String(sent), state: PHASES[phase] }
     }
     default:
       return row
@@ -112,96 +122,117 @@ function isWrongVerdict({ protocol }, { up, frozen, beliefs, nodes }, observer, 
   return wrong.includes(beliefs[observer * nodes + member])
 }
 
+const isVerdict = (belief) => [STALE, DEAD, REMOVED].includes(belief)
+const TIMER = /^(\S+ · )?([\d,]+\.\d\ss( left)?|(check )?due)$/
+
+/** Checks a belief's label or bar. `texts` are the texts on it, and `rects` the rectangles of its row. */
+function checkBelief({ belief, state, left, isWrong }, texts, rects) {
+  const solid = rects.filter(({ fill, width, height }) => SOLID_FILLS.includes(fill) && width > height)
+  const hasSign = rects.some(
+    ({ fill, width, height }) => ['paper', 'alarmText'].includes(fill) && width === height,
+  )
+  const [track, bar] = rects.filter(({ fill }) => BAR_FILLS.includes(fill))
+  expect(solid.map(({ fill }) => fill)).toEqual(isVerdict(belief) ? [isWrong ? 'alarmText' : 'dead'] : [])
+  if (left !== null) expect(bar.width / track.width).toBeCloseTo(left, 3)
+  else if (belief === SUSPECT) expect(bar.width).toBe(track.width)
+  else expect(track).toBeUndefined()
+
+  const said = texts.join(' ')
+  expect(said.startsWith('wrongly') || hasSign, said).toBe(isWrong)
+  if (belief === SUSPECT) expect(bar.fill).toBe('suspect')
+  if (belief === LIVE && left !== null) expect(said).toMatch(TIMER)
+  else if (said !== '' || !hasSign) expect(said.replace(/^wrongly | · .*/g, '')).toBe(state)
+}
+
 function checkTable(picture, node, now, before) {
   const { input, scene } = picture
+  const { lists, detectsFailures } = input.cluster
   const card = listBoxOf(input, node)
   const { headHeight, rowHeight, isCompact } = input.sizes.table
   const labels = labelsAt(picture, node).filter((label) => contains(card, label))
-  const rects = scene.shapes.filter(
-    (shape) => shape.shape === 'rect' && ROW_FILLS.includes(shape.fill) && contains(card, shape),
-  )
+  const rects = scene.shapes.filter((shape) => shape.shape === 'rect' && contains(card, shape))
   for (let member = 0; member < input.cluster.size; member++) {
     const top = card.y + (headHeight + rowHeight * member) * input.scale
     const isInRow = ({ y }) => y >= top && y < top + rowHeight * input.scale
     const [row, old] = [now(member), before(member)]
-    const isChanged = rects.filter(isInRow).some(({ fill }) => fill === 'changed')
+    const [texts, own] = [labels.filter(isInRow).map(({ text }) => text), rects.filter(isInRow)]
+    const isChanged = own.some(({ fill }) => fill === 'changed')
+    const hasLabel = detectsFailures && row.belief !== LIVE && row.belief !== UNKNOWN
+    if (member !== node) expect(isChanged).toBe(old.isChanged && !hasLabel)
+
     const change = isChanged && !isCompact && old.value !== row.value ? [old.value, '→'] : []
-    const state = (row.left !== null && row.belief === LIVE) || row.belief === UNKNOWN ? '' : row.state
-    const texts = [
-      `n${member}`,
-      ...change,
-      row.value,
-      !isCompact && row.detail,
-      state,
-      row.isWrong && expect.stringMatching(/^≠/),
-    ].filter(Boolean)
-    expect(labels.filter(isInRow).map(({ text }) => text)).toEqual(texts)
-    if (member !== node) expect(isChanged).toBe(old.isChanged && !row.isWrong)
-    const [track, bar] = rects.filter((rect) => isInRow(rect) && rect.fill !== 'changed')
-    if (row.left === null) expect(track).toBeUndefined()
-    else expect(bar.width / track.width).toBeCloseTo(row.left, 6)
+    const value = isCompact && row.isWrong ? '' : row.value
+    const cells = [`n${member}`, ...change, value, !isCompact && row.detail].filter(Boolean)
+    expect(texts.slice(0, cells.length)).toEqual(cells)
+    const rest = texts.slice(cells.length)
+    if (row.belief === UNKNOWN) expect(rest).toEqual([])
+    else if (lists.drains && row.left > 0) {
+      const [track, bar] = own.filter(({ fill }) => BAR_FILLS.includes(fill))
+      expect([rest, bar.width / track.width]).toEqual([[], expect.closeTo(row.left, 3)])
+    } else checkBelief(row, rest, own)
   }
 }
 
-/** The row for the focus member has the number that its bar depends on, or else the belief. */
+/** The row for the focus member has its name, its number if that fits, and the belief. */
 function checkFocusRow(picture, node, now) {
   const { input, scene } = picture
-  const { focus, lists } = input.cluster
-  const { brief, belief, value, state, left, isWrong } = now(focus)
+  const { focus } = input.cluster
+  const row = now(focus)
   const box = listBoxOf(input, node)
-  const signed = (word) => (isWrong ? `${word} ≠` : word)
-  let cells = [signed(node === focus ? state : brief)]
-  if (belief === UNKNOWN) cells = [value]
-  else if (lists.drains && belief === LIVE) cells = [brief !== state && brief, left === null && state]
-  else if (lists.drains) cells = [lists.headings.detail === null && value, signed(state)]
-  const labels = labelsAt(picture, node).filter((label) => contains(box, label))
-  expect(labels.map(({ text }) => text)).toEqual([`n${focus}`, ...cells.filter(Boolean)])
-  const [track, bar] = scene.shapes.filter((shape) => ROW_FILLS.includes(shape.fill) && contains(box, shape))
-  if (left === null) expect(track).toBeUndefined()
+  const [name, ...texts] = labelsAt(picture, node)
+    .filter((label) => contains(box, label))
+    .map(({ text }) => text)
+  expect(name).toBe(`n${focus}`)
+  const hasNumber = texts[0] === row.number
+  if (row.belief === LIVE && row.number !== '' && row.number.length <= 7) expect(hasNumber).toBe(true)
+  const rest = texts.slice(Number(hasNumber))
+  if (node === focus) expect(rest.join()).toMatch(/^(is )?running$/)
   else {
-    expect(bar.width / track.width).toBeCloseTo(left, 6)
-    expect(bar.fill).toBe(belief === LIVE && left >= 0.35 ? 'follow' : 'suspect')
+    const top = input.level === 'strip' ? box.y + box.height - 23 * input.scale : box.y
+    const rects = scene.shapes.filter(
+      (shape) => shape.shape === 'rect' && contains(box, shape) && shape.y >= top,
+    )
+    checkBelief(row, rest, rects)
   }
 }
 
-function checkStrip(picture, node, now, before) {
+function checkStrip(picture, node, now) {
   const { input, scene } = picture
   const { cluster, scale } = input
   const box = listBoxOf(input, node)
   checkFocusRow(picture, node, now)
   // Links and messages come first, and run beneath the lists.
-  const strokes = scene.shapes
-    .slice(scene.shapes.findIndex(({ shape, x, y }) => shape === 'rect' && x === box.x && y === box.y))
-    .filter(({ shape }) => shape === 'strokes')
+  const shapes = scene.shapes.slice(
+    scene.shapes.findIndex(({ shape, x, y }) => shape === 'rect' && x === box.x && y === box.y),
+  )
+  const area = { ...box, height: 28 * scale }
+  const signs = shapes.filter(({ fill, width, height }) => fill === 'paper' && width === height)
+  const wrong = cluster.order.filter((member) => now(member).isWrong)
+  expect(signs.filter((sign) => contains(area, sign))).toHaveLength(wrong.length)
+  const bars = shapes
+    .filter(({ shape, width }) => shape === 'strokes' && width > 3 * scale)
     .flatMap(({ points, ink }) =>
       Array.from({ length: points.length / 4 }, (_, i) => {
         const [x, foot, , top] = points.slice(4 * i)
         return { ink, x, y: foot, share: (foot - top) / (20 * scale) }
       }),
     )
-    .filter((bar) => contains(box, bar))
-  const bars = strokes.filter(({ ink }) => ink !== 'paper' && ink !== 'alarmText')
-  // A sign has three strokes.
-  const wrong = cluster.order.filter((member) => now(member).isWrong)
-  expect(strokes.filter(({ ink }) => ink === 'alarmText')).toHaveLength(3 * wrong.length)
+    .filter((bar) => contains(area, bar))
   const columns = [...new Set(bars.map(({ x }) => x))].sort((a, b) => a - b)
   expect(columns).toHaveLength(cluster.size)
   for (const [member, x] of columns.entries()) {
-    const { belief, left } = now(member)
+    const { belief, left, isWrong } = now(member)
     const bar = bars.find((one) => one.x === x && one.ink !== 'mute')
-    // Whether a node's own entry is marked depends on the protocol.
-    const isRaised = member === node ? bar?.ink === 'live' : before(member).isChanged
-    const liveInk = isRaised ? 'live' : 'bar'
-    const inks = {
-      [LIVE]: member === cluster.focus ? 'follow' : liveInk,
-      [STALE]: 'stale',
-      [SUSPECT]: 'suspect',
-      [DEAD]: 'dead',
+    if (belief === UNKNOWN) expect(bar).toBeUndefined()
+    else if (isVerdict(belief))
+      expect([bar.ink, bar.share > 1]).toEqual([isWrong ? 'alarmText' : 'dead', true])
+    else {
+      const liveInk = member === cluster.focus && !isAboutSides(cluster) ? 'follow' : 'bar'
+      expect([bar.ink, bar.share]).toEqual([
+        belief === LIVE ? liveInk : 'suspect',
+        expect.closeTo(left ?? 1, 3),
+      ])
     }
-    expect(bar?.ink).toBe(inks[belief])
-    // An entry that has run out stays empty: its mark is below the bar's foot.
-    if (belief === STALE || belief === DEAD) expect(bar.share).toBeLessThan(0)
-    else if (bar) expect(bar.share).toBeCloseTo(left ?? 1, 6)
   }
 }
 
@@ -311,7 +342,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
                 return { ...old, isChanged: differs && start.sinceTick[node] === frame.sinceTick[node] }
               }
               if (level === 'table') checkTable(picture, node, now, before)
-              else if (level === 'strip') checkStrip(picture, node, now, before)
+              else if (level === 'strip') checkStrip(picture, node, now)
               else if (frame.frozen[node] === 1) continue
               else if (name === 'rumour') checkRumourLabel(picture, node, now)
               else checkFocusRow(picture, node, now)

@@ -5,6 +5,7 @@ import { defaultScenario } from '../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { pictureKey } from '../../../src/views/graph/picture-key.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
 
 const keyOf = (run) => pictureKey(readCluster(run, en), 'links', en)[0]
 
@@ -15,8 +16,11 @@ async function afterKill(node: number, tick: number) {
   return run
 }
 
-test('the key speaks of snapping links only while the picture has one', async () => {
-  const run = await afterKill(4, 130)
+test('the key speaks of snapping links only while one is about to snap', async () => {
+  const run = openLocalRun(
+    scenarioOf({ protocol: 'swim', nodes: 5, actions: [{ at: 80, kind: 'kill', node: 3 }] }),
+  )
+  await drawAt(run, 130)
   expect(keyOf(run)).toBe(en.picture.links)
   await drawAt(run, 260)
   expect(keyOf(run)).toBe('')

@@ -62,7 +62,7 @@ test('twelve nodes span half of a 650 pixel window, with a row each', async () =
   const { positions, sizes } = await draw(await open(12), ROOMS['1366×650'])
   const [top, bottom] = extent(positions, ({ y }) => y)
   expect(bottom - top).toBeGreaterThan(325)
-  expect(sizes.row.isStacked).toBe(false)
+  expect(sizes.row.form).toBe('line')
 })
 
 test('the Undo button that a first fault brings moves no node', async () => {
@@ -171,6 +171,8 @@ describe.each(someOf(Object.keys(ROOMS), 1))('at %s', (name) => {
   ])('among %i nodes, a timeout’s card covers none', async (nodes, setup) => {
     const run = await open(nodes, undefined, setup)
     await drawAt(run, nodes === 12 ? FAULT + 100 : FAULT + 1)
+    // The rows show the focus member's timeout themselves.
+    if (nodes === 12) run.viewState.dispatch({ type: 'highlight', member: 0 })
     let input = await nextStep(run, viewport)
     while (input.cluster.step.timeouts.length === 0) input = await nextStep(run, viewport)
     const { shapes } = graphScene(input).groups.find(({ kind }) => kind === 'step labels')

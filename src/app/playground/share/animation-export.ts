@@ -7,9 +7,7 @@ import { graphCaption } from '../../../model/traced/caption.ts'
 import { startEncoder } from '../../../session/exports/animation/encoder.ts'
 import { openSecondRun } from '../../../session/second-run.ts'
 import type { Run } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject.ts'
 import { readPalette } from '../../../ui/draw/palette.ts'
-import { marksOf } from '../../../views/graph/marks.ts'
 import { createOffscreenGraph } from '../../../views/graph/offscreen.ts'
 import {
   ANIMATION_FORMATS,
@@ -82,14 +80,13 @@ async function encodeFrames(
   for (const [index, position] of positions.entries()) {
     if (!(await playTo(run, position, signal))) return 'failed'
     const scene = await sceneNow()
-    const key = marksOf(run).get().names?.has('tag') ? [t.picture.tags(subjectOf(run).member)] : []
     paintFrame(canvas, t, {
       run,
       view: 'graph',
       scene,
       palette,
       size: LAYOUT,
-      caption: [caption ?? graphCaption(run, t).text, ...key].join(t.steps.space),
+      caption: caption ?? graphCaption(run, t).text,
     })
     const frames = index === positions.length - 1 ? END_SECONDS * framesPerSecond : 1
     // Waiting for the worker also lets the page respond between frames.

@@ -94,7 +94,7 @@ function captionOf({ run, caption }: Panel, { transport }: Messages): string {
 function drawLegend(panels: readonly Panel[], t: Messages, top: number, width: number, scale: number) {
   const items = panels
     .flatMap(({ run, view }) => legendItems(run, t, viewByName(view).legend ?? null))
-    .filter(({ isAbsent }) => !isAbsent)
+    .filter(({ isInMenu }) => !isInMenu)
   const shapes: Shape[] = []
   const pen = createPen(shapes, { x: 0, y: top }, scale)
   let x = MARGIN

@@ -64,7 +64,7 @@ export function exchangeScene(
   const route = routeBetween(input, from, to)
   const end = pointOn(route, shareFlown(input, route, reach))
   const ownBox = listBoxOf(input, to)
-  const isMovedList = whole.list !== null && (level === 'table' || whole.list.y > 0) && ownBox !== null
+  const isMovedList = whole.list !== null && level === 'table' && ownBox !== null
   const place = (landing: Landing) => ({
     landing,
     ...restingPlaces(input, merge, landing, end, isMovedList ? ownBox : null, labels),
@@ -85,7 +85,7 @@ export function exchangeScene(
   const half = { x: (copy.width / 2) * scale, y: (copy.height / 2) * scale }
   // Where the sender shows no whole list to lift the copy from, it grows out of the node.
   const start =
-    senderBox && level !== 'number'
+    senderBox && level === 'table'
       ? moved(moved(centreOf(senderBox), anchor, -scale), half)
       : routeBetween(input, from, to, START_GAP)[0]
   const copyBox = flightBetween(input, start, card, [from, to])(lifted + (1 - LIFTED) * flown)
@@ -159,8 +159,6 @@ function restingPlaces(
     replaced !== null &&
     list !== null &&
     firstClear([{ ...replaced, ...scaled(list, scale) }], bodies) &&
-    input.level === 'table' &&
-    !input.sizes?.table?.isOneRow &&
     input.viewport.zoom.k === 1
   if (!mayStay || distance(block, wanted) < replaced.width) return { block, card: { ...block, ...cardSize } }
   // So far away, the table would seem to be another node's. A phone may still have room at the table's own height.

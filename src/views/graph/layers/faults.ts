@@ -5,8 +5,9 @@
 import { cross, polygonHull, range } from 'd3'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { coordinatesOf, headingOn, sliceOf } from '../../../ui/draw/curve.ts'
-import { distance, type Point } from '../../../ui/draw/geometry.ts'
-import { createPen } from '../../../ui/draw/pen.ts'
+import { between, boxAround, centreOf, clampBox, distance, type Point } from '../../../ui/draw/geometry.ts'
+import { createPen, textWidth } from '../../../ui/draw/pen.ts'
+import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import { line, type Shape } from '../../../ui/draw/shape.ts'
 import { dialAngle, dialOrder } from '../layout/by-age.ts'
 import { polar } from '../layout/homes.ts'
@@ -16,6 +17,7 @@ import { arrowheads, routeBetween } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawnLinks } from '../styles.ts'
 import { MAX_WALLED_SIDES, sidesShown } from '../walls.ts'
+import { listBoxOf } from './lists.ts'
 
 const WALL_WIDTH = 3
 
@@ -48,6 +50,30 @@ export function faultShapes(input: SceneInput): Shape[] {
   if (input.cluster.size > MAX_LINKED) drawSectors(shapes, input)
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)
   for (const { ends } of input.walls) pen.strokes(ends, 'alarm', WALL_WIDTH * input.viewport.textScale)
+  return shapes
+}
+
+const WALL_TEXT = 14
+/** Where along a wall its label may go, in order of preference. */
+const LABEL_SHARES = [0.08, 0.92, 0.2, 0.8, 0.35, 0.65, 0.5]
+
+/** Names the first wall, where that covers no node or list. */
+export function wallLabels(input: SceneInput): Shape[] {
+  const { walls, viewport, cluster, positions, radius, t } = input
+  if (walls[0] === undefined) return []
+  const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = walls[0].ends
+  const size = WALL_TEXT * viewport.textScale
+  const label = { width: textWidth(t.picture.wall, size, true) + size, height: 1.5 * size }
+  const boxes = LABEL_SHARES.map((share) =>
+    clampBox(boxAround(between({ x: x1, y: y1 }, { x: x2, y: y2 }, share), label), viewport.size),
+  )
+  const lists = cluster.order.flatMap((node) => listBoxOf(input, node) ?? [])
+  const box = firstClear(boxes, [...lists, ...withGap(positions, radius), ...(viewport.tools ?? [])])
+  if (!box) return []
+  const shapes: Shape[] = []
+  const pen = createPen(shapes, centreOf(box), 1)
+  pen.rect(boxAround({ x: 0, y: 0 }, label), { fill: 'paper', radius: 4 })
+  pen.text(t.picture.wall, 0, 0, { size, ink: 'alarmText', bold: true, anchor: 'middle' })
   return shapes
 }
 
@@ -93,7 +119,7 @@ const TINT_CORNERS = range(0, 2 * Math.PI, Math.PI / 12)
  * tint.
  */
 export function sideTints({ walls, radius }: SceneInput): Shape[] {
-  return walls.map(({ side, members, clearance }) => {
+  return walls.map(({ members, clearance }) => {
     const reach = Math.min(TINT_REACH * radius, clearance - 2 * WALL_WIDTH)
     const centres = members.map(({ x, y }): [number, number] => [x, y])
     const outline = cross(
@@ -102,13 +128,8 @@ export function sideTints({ walls, radius }: SceneInput): Shape[] {
       ([x, y], angle): [number, number] => [x + reach * Math.cos(angle), y + reach * Math.sin(angle)],
     )
     const points = polygonHull(outline)?.flat() ?? []
-    return {
-      shape: 'polygon',
-      points,
-      fill: side % 2 === 0 ? 'alarm' : 'soft',
-      opacity: TINT_OPACITY,
-      ink: null,
-    }
+    // Neither side is the faulty one, so all get the same tint.
+    return { shape: 'polygon', points, fill: 'soft', opacity: TINT_OPACITY, ink: null }
   })
 }
 

@@ -1,20 +1,14 @@
 /**
- * Draws the links. Each half of a link shows the entry that the node at that end holds for the other: faint
- * while it is alive, amber when overdue or suspect, and a stub once the member is considered failed.
+ * Draws the links. A link is faint while its nodes list each other as alive, and amber while an entry about the focus
+ * member is overdue or suspect. It snaps when either end gives the other up, and is then gone.
  */
+import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { secondSubnet } from '../../../sim/core/topology.ts'
-import { type Curve, coordinatesOf, curveThrough, sliceOf } from '../../../ui/draw/curve.ts'
-import { between, centroid, clamp, distance } from '../../../ui/draw/geometry.ts'
+import { type Curve, coordinatesOf, sliceOf } from '../../../ui/draw/curve.ts'
+import { clamp, distance } from '../../../ui/draw/geometry.ts'
 import type { Curves, Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
-import {
-  BOTH_ALIVE,
-  isGivenUp,
-  type Link,
-  type LinkState,
-  linkBetween,
-  MAX_FULLY_LINKED,
-} from '../layout/links.ts'
+import { BOTH_ALIVE, isGivenUp, type Link, linkBetween, MAX_FULLY_LINKED } from '../layout/links.ts'
 import { wayBetween } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { endKey } from '../transitions.ts'
@@ -31,39 +25,43 @@ function isHealthy({ states }: Link): boolean {
   return states?.every((state) => state === 'alive') ?? true
 }
 
-/** Whether both ends have given up a link through a wall. Its stubs would only repeat the wall, except in a step. */
-function isWalledOff({ cluster, walls }: SceneInput, { a, b, states }: Link): boolean {
-  const { sides } = cluster.network
-  if (!sides || sides[a] === sides[b] || cluster.step || !states?.every(isGivenUp)) return false
-  return walls.some(({ side }) => side === sides[a] || side === sides[b])
+function isSnapped({ states }: Link): boolean {
+  return states?.some(isGivenUp) ?? false
 }
 
 export function mutualLinks(input: SceneInput): readonly Link[] {
-  const { cluster, layout, observer } = input
-  const isListed = ({ states }: Link): boolean => states?.some((state) => state !== 'removed') ?? false
+  const { cluster, layout, observer, progress } = input
+  const timeouts = cluster.step?.timeouts ?? []
+  const timedOut = timeouts.map(({ observer, member }) => endKey(observer, member))
+  // In a large cluster, the stubs of many links would cover the nodes.
+  const hasRoom = cluster.size <= MAX_FULLY_LINKED
+  const isTimedOut = ({ a, b }: Link): boolean =>
+    (hasRoom || timedOut.length <= MAX_SNAPPING) &&
+    (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
+  // The nodes of a honeycomb show their beliefs themselves, and amber links would cover them.
+  const subject = observer ?? (layout.isHoneycomb && cluster.lists ? null : cluster.focus)
+  const shown = (link: Link): Link | [] => {
+    const { a, b, states } = link
+    if (states === null) return []
+    if (isHealthy(link) || isTimedOut(link)) return link
+    const isAboutSubject = a === subject || b === subject
+    if (!isSnapped(link)) return isAboutSubject ? link : { a, b, states: BOTH_ALIVE }
+    const isSnapping = progress.snaps.has(endKey(a, b)) || progress.snaps.has(endKey(b, a))
+    return isSnapping && (isAboutSubject || hasRoom) ? link : []
+  }
   if (observer !== null)
     return cluster.order
       .filter((node) => node !== observer)
-      .map((node) => linkBetween(cluster, observer, node, false))
-      .filter(isListed)
-  const listed = layout.links.filter((link) => isListed(link) && !isWalledOff(input, link))
+      .flatMap((node) => shown(linkBetween(cluster, observer, node, false)))
   // A mesh's links would hide the arrows of a followed update. Those of another topology explain them.
   if (cluster.spread && cluster.topology.shape === 'mesh') return []
-  if (cluster.size <= MAX_FULLY_LINKED) return listed
-  const isFew = listed.filter((link) => !isHealthy(link)).length <= MAX_SAMPLED
-  const every = Math.ceil(listed.length / MAX_SAMPLED)
+  const links = layout.links.flatMap(shown)
+  if (hasRoom) return links
+  const isFew = links.filter((link) => !isHealthy(link)).length <= MAX_SAMPLED
+  const every = Math.ceil(links.length / MAX_SAMPLED)
   // Sample by a hash of the pair, so that a link does not flicker when others appear or disappear.
   const isSampled = ({ a, b }: Link): boolean => ((0.7549 * a + 0.5698 * b) % 1) * every < 1
-  if (layout.isHoneycomb && cluster.lists) {
-    // The nodes show their verdicts themselves, and amber links would cover them. Only a step shows a link snap.
-    const timeouts = cluster.step?.timeouts ?? []
-    const ends =
-      timeouts.length <= MAX_SNAPPING ? timeouts.map(({ observer, member }) => endKey(observer, member)) : []
-    const isTimedOut = ({ a, b }: Link): boolean => ends.includes(endKey(a, b)) || ends.includes(endKey(b, a))
-    const holding = listed.filter((link) => isSampled(link) && !link.states?.some(isGivenUp))
-    return [...holding.map((link) => ({ ...link, states: BOTH_ALIVE })), ...listed.filter(isTimedOut)]
-  }
-  return listed.filter((link) => isSampled(link) || (isFew && !isHealthy(link)) || givesShape(input, link))
+  return links.filter((link) => isSampled(link) || (isFew && !isHealthy(link)) || givesShape(input, link))
 }
 
 /**
@@ -85,7 +83,11 @@ export function highlightShapes(input: SceneInput): Shape[] {
 }
 
 export function mutualShapes(input: SceneInput, isWanted = (_link: Link): boolean => true): Shape[] {
-  const links = mutualLinks(input).filter(isWanted)
+  // A probe's arrows would lie on these links.
+  const probed = input.probe.flatMap(({ from, to }) => [endKey(from, to), endKey(to, from)])
+  const links = mutualLinks(input).filter(
+    (link) => isWanted(link) && !probed.includes(endKey(link.a, link.b)),
+  )
   const troubled = links.filter((link) => !isHealthy(link))
   return [...healthyShapes(input, links.filter(isHealthy)), ...troubledShapes(input, troubled)]
 }
@@ -103,14 +105,8 @@ function straight(
   return { shape: 'strokes', points, ink, width, opacity, dash: [] }
 }
 
-function curved(
-  curves: readonly Curve[],
-  ink: Ink,
-  width: number,
-  opacity = 1,
-  dash: readonly number[] = [],
-): Curves {
-  return { shape: 'curves', points: coordinatesOf(curves), ink, width, opacity, dash }
+function curved(curves: readonly Curve[], ink: Ink, width: number, dash: readonly number[] = []): Curves {
+  return { shape: 'curves', points: coordinatesOf(curves), ink, width, opacity: 1, dash }
 }
 
 /** Returns the opacity of healthy links. Larger clusters get fainter ones, because more of them cross. */
@@ -131,64 +127,34 @@ function healthyShapes(input: SceneInput, links: readonly Link[]): Shape[] {
   ]
 }
 
-/**
- * The length of a broken link's stub. In the round in which it breaks, it is FRESH_STUB of the link's length.
- * After that it shrinks to STUB_RADII node radii.
- */
-const FRESH_STUB = 0.3
-const STUB_RADII = 2.3
-/** How far the midpoints of bundled links are pulled towards their common centroid, from 0 to 1. */
-const BUNDLING = 0.92
+/** The length of a snapped link's stubs in its step, as a share of the link. */
+const STUB = 0.3
 
 function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
-  const { cluster, radius, viewport, progress } = input
+  const { cluster, viewport, progress } = input
   // For real logs, skip the links along which an accusation's arrow is drawn.
   const accused = new Set(accusationsIn(cluster).map(({ from, to }) => endKey(from, to)))
   const links = all.filter(({ a, b }) => !accused.has(endKey(a, b)) && !accused.has(endKey(b, a)))
-  const middleOf = ({ a, b }: Link) => between(positionOf(input, a), positionOf(input, b), 0.5)
-  // Many unhealthy links, as in a partition, would cross in a tangle, so they are bundled.
-  const isBundled = cluster.topology.shape === 'mesh' && links.length > Math.max(8, cluster.size - 1)
-  const waist = centroid(links.map(middleOf))
-  const changes = links.length > 0 && !isBundled ? cluster.changes() : null
-  const isFresh = (observer: number, member: number): boolean => {
-    const before = changes?.(observer, member)
-    return before != null && before.belief !== cluster.belief(observer, member)
-  }
-
-  const parts: Record<Exclude<LinkState, 'removed'>, Curve[]> = {
-    alive: [],
-    overdue: [],
-    suspect: [],
-    broken: [],
-  }
+  const [overdue, suspect, stubs]: [Curve[], Curve[], Curve[]] = [[], [], []]
   for (const link of links) {
-    const { a, b } = link
-    const [atA, atB] = link.states as readonly [LinkState, LinkState]
-    const way = isBundled
-      ? curveThrough(positionOf(input, a), positionOf(input, b), between(middleOf(link), waist, BUNDLING))
-      : wayBetween(input, a, b)
-    if (atA === atB && !isGivenUp(atA)) {
-      parts[atA as keyof typeof parts].push(way)
+    const { a, b, states } = link
+    const way = wayBetween(input, a, b)
+    if (!isSnapped(link)) {
+      const curves = states?.includes('suspect') ? suspect : overdue
+      curves.push(way)
       continue
     }
-    const isFreshlySnapped = isFresh(a, b) || isFresh(b, a)
-    const addHalf = (state: LinkState, key: number, [start, control, end]: Curve): void => {
-      if (state === 'removed') return
-      const stub = Math.min(FRESH_STUB, (STUB_RADII * radius) / (2 * distance(start, control)))
-      const rest = isFreshlySnapped ? FRESH_STUB : stub
-      const recoil = (1 - (progress.snaps.get(key) ?? 1)) ** 2
-      parts[state].push(
-        sliceOf([start, control, end], 0, state === 'broken' ? rest + (0.48 - rest) * recoil : 0.5),
-      )
-    }
-    addHalf(atA, endKey(a, b), way)
-    addHalf(atB, endKey(b, a), sliceOf(way, 1, 0))
+    // The stubs recoil into their nodes. In a step they stay, to show which link it was.
+    const snapped = progress.snaps.get(endKey(a, b)) ?? progress.snaps.get(endKey(b, a)) ?? 1
+    const rest = cluster.step ? STUB : 0
+    const length = rest + (0.48 - rest) * (1 - snapped) ** 2
+    stubs.push(sliceOf(way, 0, length), sliceOf(way, 1, 1 - length))
   }
-  const width = (isBundled || cluster.size > MAX_FULLY_LINKED ? 0.65 : 1) * Math.sqrt(viewport.textScale)
+  const width = (cluster.size > MAX_FULLY_LINKED ? 0.65 : 1) * Math.sqrt(viewport.textScale)
+  const { suspicion, verdict } = BELIEF_LOOKS
   return [
-    curved(parts.alive, 'soft', 1, 2 * healthyOpacity(input)),
-    curved(parts.overdue, 'stale', 1.5 * width, isBundled ? 0.7 : 1, [6, 5]),
-    curved(parts.suspect, 'suspect', 2.6 * width, 1, [2.5, 3]),
-    curved(parts.broken, 'stale', 2.8 * width),
+    curved(overdue, suspicion.fill, 1.5 * width, [6, 5]),
+    curved(suspect, suspicion.fill, 2.6 * width, [2.5, 3]),
+    curved(stubs, verdict.fill, 2 * width),
   ]
 }

@@ -1,23 +1,33 @@
 /** Draws a node's member list at the current level of detail, and its badges. */
 
-import { type Badge, wrongVerdict } from '../../../model/cluster.ts'
-import type { MemberListRow } from '../../../model/lists/member-lists.ts'
+import type { Badge } from '../../../model/cluster.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
-import { WRONG_SIGN } from '../../../model/verdicts.ts'
 import { LIVE } from '../../../sim/core/belief.ts'
-import { type Box, clamp, clampBox, contains, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import {
+  type Box,
+  clamp,
+  clampBox,
+  contains,
+  directionOf,
+  moved,
+  type Size,
+  scaled,
+} from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
-import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import type { Shape } from '../../../ui/draw/shape.ts'
+import { drawBeliefLabel } from '../../beliefs/label.ts'
 import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
 import { listBox, tagBox } from '../layout/list-placement.ts'
 import { NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
 import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
-import { drawRowCard, drawSingleRow, drawTag, WIDE_ROW } from '../tables/row.ts'
+import { entryLabel } from '../tables/entry-label.ts'
+import { drawRowCard, drawSingleRow, WIDE_ROW } from '../tables/row.ts'
 import { drawBars, drawLines, LINE_HEIGHT, STRIP_PADDING } from '../tables/strip.ts'
-import { drawCard, drawTable, stateInk, type TableInput } from '../tables/table.ts'
+import { drawCard, drawTable, type TableInput } from '../tables/table.ts'
+import { holdoutShapes, holdoutsOf, tagShapes } from './tags.ts'
 
 /** Whether a node's own list is shown: the node is up, and no other node is the chosen observer. */
 function showsOwnList({ cluster, observer }: SceneInput, node: number): boolean {
@@ -35,34 +45,70 @@ export function listBoxOf(input: SceneInput, node: number): Box | null {
   if (layoutName === 'age' && node === cluster.metric.centre && cluster.state(node) === 'running') return null
   const isNote = level === 'number' ? input.formats.gone.includes(node) : !showsOwnList(input, node)
   const size = isNote ? noteSize(sizes, node) : sizes.sizeOf(node)
-  const isOutlined = node === cluster.metric.centre || node === cluster.selected
-  if (sizes.isTag && !isOutlined) return tagBox(positionOf(input, node), scaled(size, scale), input.radius)
+  if (sizes.isTag && node !== cluster.selected)
+    return tagBox(positionOf(input, node), scaled(size, scale), input.radius)
   return listBox(positionOf(input, node), labelSide, scaled(size, scale), radiusOf(input, node))
 }
 
 export function listShapes(input: SceneInput, tables: TableInput | null, node: number): Shape[] {
-  const { cluster, level, scale, sizes, muted } = input
-  const shapes: Shape[] = []
   const box = listBoxOf(input, node)
-  const isUp = cluster.state(node) === 'running' || cluster.state(node) === 'paused'
-  if (box && (isUp || !muted.down)) {
-    const pen = createPen(shapes, box, scale)
-    const size = scaled(box, 1 / scale)
-    const hasEntry = tables && cluster.state(node) === 'running' && showsOwnList(input, node)
-    if (hasEntry && sizes?.isTag && cluster.detectsFailures) {
-      // Among one observer's entries, this tag would seem to be about the observer.
-      if (input.observer === null) drawTag(pen, tables, node, focusRow(input, tables, node))
-    } else if (hasEntry && sizes?.row) {
-      drawRowCard(pen, size)
-      drawSingleRow(pen, tables, sizes.row, node, focusRow(input, tables, node))
-    } else if (level === 'number' || tables === null) shapes.push(...labelShapes(input, node))
-    else if (!showsOwnList(input, node)) drawNote(pen, input, tables, node, size)
-    else if (sizes?.table) {
-      drawCard(pen, size, node === cluster.selected)
-      drawTable(pen, tables, node, sizes.table)
-    } else shapes.push(...stripShapes(input, tables, node, box))
+  const isUp = input.cluster.state(node) === 'running' || input.cluster.state(node) === 'paused'
+  const list = box && (isUp || !input.muted.down) ? shapesInBox(input, tables, node, box) : []
+  return [...list, ...badgeShapes(input, node)]
+}
+
+function shapesInBox(input: SceneInput, tables: TableInput | null, node: number, box: Box): Shape[] {
+  const { cluster, level, scale, sizes, observer } = input
+  const shapes: Shape[] = []
+  const pen = createPen(shapes, box, scale)
+  const size = scaled(box, 1 / scale)
+  const isRunning = cluster.state(node) === 'running'
+  if (tables && observer !== null && observer !== node) drawObserved(pen, input, tables, node, size)
+  else if (tables && sizes?.row && isRunning) {
+    shapes.push(...cardShapes(input, node, box))
+    drawSingleRow(pen, tables, sizes.row, node, tables.lists.row(node, cluster.focus))
+  } else if (level === 'number' && isRunning && cluster.detectsFailures) {
+    // Among one observer's entries, this tag would seem to be about the observer.
+    if (observer !== null) return []
+    if (sizes?.isTag && holdoutsOf(cluster).includes(node)) shapes.push(...holdoutShapes(input, node, box))
+    shapes.push(...tagShapes(input, node, box))
+  } else if (level === 'number' || tables === null) return labelShapes(input, node)
+  else if (!showsOwnList(input, node)) drawNote(pen, input, node, size)
+  else if (sizes?.table) {
+    drawCard(pen, size, node === cluster.selected)
+    drawTable(pen, tables, node, sizes.table)
+  } else return stripShapes(input, tables, node, box)
+  return shapes
+}
+
+const TAIL_SIZE = 7
+
+/**
+ * Draws the card of a row or a strip, with a tail that points at its node as in a speech bubble. Without one, the name of
+ * the member on the card is taken for the name of the node.
+ */
+function cardShapes(input: SceneInput, node: number, box: Box): Shape[] {
+  const shapes: Shape[] = []
+  const position = positionOf(input, node)
+  const inset = TAIL_SIZE * input.scale
+  const root = {
+    x: clamp(position.x, box.x + inset, box.x + box.width - inset),
+    y: clamp(position.y, box.y + inset, box.y + box.height - inset),
   }
-  return [...shapes, ...badgeShapes(input, node)]
+  const towards = directionOf(root, position)
+  createPen(shapes, moved(root, towards, inset), input.scale).triangle(
+    { x: 0, y: 0 },
+    towards,
+    2 * TAIL_SIZE,
+    'bodyEdge',
+  )
+  drawRowCard(createPen(shapes, box, input.scale), { ...scaled(box, 1 / input.scale), x: 0, y: 0 })
+  return shapes
+}
+
+/** The scale of the text beside a node. It is as large as that of the rows. */
+function textScaleOf({ scale, sizes }: SceneInput): number {
+  return scale * Math.max(1, (sizes?.row?.textSize ?? 0) / NUMBER_SIZE)
 }
 
 /** Writes lines of text in the place of a node's list, on the side that faces the node. */
@@ -75,8 +121,9 @@ export function drawLabel(
   const box = listBoxOf(input, node)
   if (!box) return []
   const shapes: Shape[] = []
-  const { width, height } = scaled(box, 1 / input.scale)
-  const write = lineWriter(createPen(shapes, box, input.scale), input, node, width)
+  const scale = textScaleOf(input)
+  const { width, height } = scaled(box, 1 / scale)
+  const write = lineWriter(createPen(shapes, box, scale), input, node, width)
   const fitting = lines.length * NUMBER_HEIGHT > height + 1 ? [lines.join(' ')] : lines
   const lean = clamp(1.5 * (input.labelSides[node]?.y ?? 0), -1, 1)
   const top = ((1 - lean) * (height - fitting.length * NUMBER_HEIGHT)) / 2
@@ -98,67 +145,40 @@ function lineWriter(pen: Pen, { labelSides }: SceneInput, node: number, width: n
   }
 }
 
-/** Returns the colour in which a node's entry for the focus member is written. */
-function entryStyle({ cluster }: SceneInput, node: number): { readonly ink: Ink } {
-  if (!cluster.detectsFailures) return { ink: cluster.metric.shade(node) > 0 ? 'follow' : 'soft' }
-  if (wrongVerdict(cluster, node, cluster.focus)) return { ink: 'alarmText' }
-  const belief = cluster.belief(node, cluster.focus)
-  const ink = belief === LIVE ? 'follow' : stateInk(belief)
-  return { ink }
-}
-
-/**
- * Returns a node's entry for the focus member where not even a row fits. A belief is left out, because without
- * the member's name it would be mistaken for the node's own state.
- */
-function entryLines({ cluster, layoutName, t }: SceneInput, node: number): readonly string[] {
-  const { focus, metric, lists, detectsFailures } = cluster
-  const text = metric.text(node)
-  if (!detectsFailures) return [text]
-  // The dial is only about the focus member, so the ≠ sign is clear there without any words.
-  if (layoutName === 'age' && wrongVerdict(cluster, node, focus)) return [WRONG_SIGN]
-  const isState =
-    cluster.belief(node, focus) !== LIVE || text.startsWith(lists?.stateText(LIVE) ?? t.beliefs.live)
-  return isState ? [] : [text]
-}
-
-function focusRow({ cluster }: SceneInput, tables: TableInput, node: number): MemberListRow {
-  const row = tables.lists.row(node, cluster.focus)
-  // The metric may add to the state, as in "alive #2". It is not used for a list of an earlier moment that differs.
-  const text = tables.lists.drains ? '' : cluster.metric.text(node)
-  const isCurrent = tables.lists.stamp(node, row.member) === cluster.lists?.stamp(node, row.member)
-  return isCurrent && text.startsWith(row.state) ? { ...row, state: text } : row
-}
-
 function stripShapes(input: SceneInput, tables: TableInput, node: number, box: Box): Shape[] {
   const { scale } = input
-  const shapes: Shape[] = []
+  const shapes = cardShapes(input, node, box)
   const pen = createPen(shapes, box, scale)
   const size = scaled(box, 1 / scale)
-  drawRowCard(pen, size)
   if (tables.lists.table) drawLines(pen, tables.lists.table, node, size.width)
   else {
     drawBars(pen, tables, node, { x: STRIP_PADDING, y: STRIP_PADDING, width: size.width - 2 * STRIP_PADDING })
     const row = scaled(WIDE_ROW.size, scale)
     const corner = { x: box.x + (box.width - row.width) / 2, y: box.y + box.height - row.height }
-    drawSingleRow(createPen(shapes, corner, scale), tables, WIDE_ROW, node, focusRow(input, tables, node))
+    drawSingleRow(
+      createPen(shapes, corner, scale),
+      tables,
+      WIDE_ROW,
+      node,
+      tables.lists.row(node, input.cluster.focus),
+    )
   }
   return shapes
 }
 
-/** Draws a plain label: the node's entry for the focus member, the observer's entry for the node, or its name. */
+/** Draws a plain label: the value of the protocol's metric, or the node's name. */
 function labelShapes(input: SceneInput, node: number): Shape[] {
-  const { cluster, observer } = input
+  const { cluster } = input
+  const { metric } = cluster
   const state = cluster.state(node)
-  const row = observer === null || observer === node ? null : cluster.lists?.row(observer, node)
-  if (row) return drawLabel(input, node, [row.brief], { ink: stateInk(row.belief) })
-  if (state === 'running') return drawLabel(input, node, entryLines(input, node), entryStyle(input, node))
+  if (state === 'running')
+    return drawLabel(input, node, [metric.text(node)], { ink: metric.shade(node) > 0 ? 'follow' : 'soft' })
   // A node that is not running has a symbol in its body instead of its name, so write the name here.
   const name = cluster.name(node)
   if (!cluster.hasShortNames)
     return drawLabel(input, node, [name], node === cluster.focus ? { ink: 'follow', bold: true } : {})
   const format = input.sizes?.row
-  const hasRoom = format && !(format.isStacked && input.formats.gone.includes(node))
+  const hasRoom = format && !(format.form === 'stacked' && input.formats.gone.includes(node))
   const lines = hasRoom || input.sizes?.isTag ? [name, stateWord(input, node)] : [name]
   return drawLabel(input, node, lines, { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
 }
@@ -171,27 +191,38 @@ function stateWord({ cluster, t }: SceneInput, node: number): string {
   return t.ends[exitReasonKey(cluster.lists?.frame.reason[node] as number)]
 }
 
-/** Draws the note that replaces a list: why the node is down, or the observer's entry for it. */
-function drawNote(pen: Pen, input: SceneInput, { lists }: TableInput, node: number, { width }: Size): void {
-  const { cluster, observer, t } = input
-  let lines = [cluster.name(node), cluster.note(node)]
-  let ink: Ink = cluster.state(node) === 'killed' ? 'alarmText' : 'soft'
-  if (observer !== null && observer !== node) {
-    const { value, state, belief } = lists.row(observer, node)
-    const actually = t.picture.actually[cluster.state(node)] ?? ''
-    lines = [`${value} · ${state}`]
-    ink = belief === LIVE ? 'ink' : stateInk(belief)
-    if (wrongVerdict(cluster, observer, node)) {
-      lines.push(`${WRONG_SIGN} ${actually}`)
-      ink = 'alarmText'
-    } else if (belief === LIVE && cluster.state(node) !== 'running') lines.push(actually)
-  }
+/** Draws the note that replaces the list of a node that is down. */
+function drawNote(pen: Pen, input: SceneInput, node: number, { width }: Size): void {
+  const { cluster } = input
+  const ink = cluster.state(node) === 'killed' ? 'alarmText' : 'soft'
   const write = lineWriter(pen, input, node, width)
-  for (const [line, text] of lines.entries())
+  for (const [line, text] of [cluster.name(node), cluster.note(node)].entries())
     write(text, (line + 0.5) * LINE_HEIGHT, { ink, bold: line === 0 })
 }
 
-const BADGE_SIZE = 12
+/** Draws the observer's entry for a node. A second line, if there is room, has its value or how it errs. */
+function drawObserved(pen: Pen, input: SceneInput, tables: TableInput, node: number, size: Size): void {
+  const { cluster, muted, t } = input
+  const observer = input.observer as number
+  const row = tables.lists.row(observer, node)
+  const write = lineWriter(pen, input, node, size.width)
+  if (!tables.hasVerdicts) {
+    write(row.brief, LINE_HEIGHT / 2, { ink: 'soft' })
+    return
+  }
+  if (muted.beliefs.has(row.belief)) return
+  const { evidence, timer } = tables.lists.summary(observer, row)
+  const label = entryLabel(tables, observer, row, timer)
+  const box = { x: 0, y: 0, width: size.width, height: Math.min(size.height, LINE_HEIGHT) }
+  pen.rect(box, { fill: 'paper', radius: 4 })
+  drawBeliefLabel(pen, box, label, NUMBER_SIZE - 1)
+  if (size.height < 2 * NUMBER_HEIGHT) return
+  const isMistaken = label.wrongTexts || (row.belief === LIVE && cluster.state(node) !== 'running')
+  const second = isMistaken ? (t.picture.actually[cluster.state(node)] ?? '') : evidence
+  if (second) write(second, LINE_HEIGHT + NUMBER_HEIGHT / 2 + 1, { ink: isMistaken ? 'alarmText' : 'soft' })
+}
+
+const BADGE_SIZE = 13
 const BADGE_HEIGHT = 15
 const ASIDE = [1, -1].flatMap((sign) => [
   { x: 0, y: sign },
@@ -217,7 +248,7 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   const widthOf = ({ icon, text }: Badge): number =>
     (icon ? BADGE_HEIGHT + 2 : 0) + (hasText ? textWidth(text, BADGE_SIZE, true) : 0)
   const size = { width: Math.max(...shown.map(widthOf)), height: shown.length * BADGE_HEIGHT }
-  const scale = Math.min(input.scale, Math.max(0.7, radius / 10))
+  const scale = Math.min(textScaleOf(input), Math.max(0.7, radius / 10))
   const labelSide = labelSides[node] ?? { x: 0, y: 1 }
   const position = positionOf(input, node)
   const isInSight = contains({ x: 0, y: 0, ...viewport.size }, position)

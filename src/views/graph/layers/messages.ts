@@ -3,7 +3,7 @@
  * arrowheads.
  */
 
-import type { Call, ShownMessage } from '../../../model/cluster.ts'
+import { type Call, isDown, type ShownMessage } from '../../../model/cluster.ts'
 import { type Curve, coordinatesOf, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
@@ -38,6 +38,14 @@ function lossMark(at: Point, size: number, opacity = 1): Shape {
   return { shape: 'cross', x: at.x, y: at.y, size: 0.65 * size, ink: 'alarm', width: 0.28 * size, opacity }
 }
 
+/** Whether a message has reached a node that is down. Outside a step, the node's own sign says that it is lost. */
+export function endsAtStoppedNode(
+  { cluster }: SceneInput,
+  { to, progress }: Pick<Call, 'to' | 'progress'>,
+): boolean {
+  return progress === 1 && isDown(cluster, to) && !cluster.step
+}
+
 /**
  * Draws an arrow for each call. It grows as the message travels, and gets its arrowhead when the message
  * arrives.
@@ -47,6 +55,7 @@ export function callShapes(
   calls: readonly Call[],
   width: number,
   opacity: number,
+  ink: Ink = 'ink',
 ): Shape[] {
   const size = arrowSize(input)
   const [shafts, arrived]: [Curve[], Curve[]] = [[], []]
@@ -56,13 +65,14 @@ export function callShapes(
     // End the shaft inside the arrowhead, so that it does not stick out at the tip.
     const end = Math.max(0, 1 - size / distance(route[0], route[2]))
     shafts.push(sliceOf(route, 0, Math.min(shareFlown(input, route, progress), end)))
-    if (isLost) losses.push(lossMark(messagePosition(input, { from, to, progress }), size))
+    if (isLost && !endsAtStoppedNode(input, { to, progress }))
+      losses.push(lossMark(messagePosition(input, { from, to, progress }), size))
     else if (progress === 1) arrived.push(route)
   }
   if (shafts.length === 0) return []
   return [
-    { shape: 'curves', points: coordinatesOf(shafts), ink: 'ink', width, opacity, dash: [] },
-    arrowheads(arrived, (input.sizes?.isTag ? 1.9 : 1.15) * size + width, 'ink', Math.sqrt(opacity)),
+    { shape: 'curves', points: coordinatesOf(shafts), ink, width, opacity, dash: [] },
+    arrowheads(arrived, (input.sizes?.isTag ? 1.9 : 1.15) * size + width, ink, Math.sqrt(opacity)),
     ...losses,
   ]
 }
@@ -87,7 +97,10 @@ const TRAIL = 24
 const NEWS_SIZE = 1.25
 
 export function messageShapes(input: SceneInput): Shape[] {
-  const { messages, calls, kinds, cluster, compared, viewport } = input
+  const { messages, probe, kinds, cluster, compared, viewport } = input
+  const calls = input.calls.filter(
+    (call) => !probe.some(({ from, to }) => from === call.from && to === call.to),
+  )
   const size = arrowSize(input)
   const trails = new Map<Ink, number[]>()
   const heads: Shape[] = []
@@ -96,6 +109,7 @@ export function messageShapes(input: SceneInput): Shape[] {
     const { kind, loss, isNews, isStream, progress } = message
     const tail = moved(at, heading, -TRAIL * Math.min(1, 8 * progress))
     if (loss !== null) {
+      if (endsAtStoppedNode(input, message)) continue
       heads.push(
         { ...line(tail.x, tail.y, at.x, at.y, 'alarm', 1.5), opacity: 0.6 * loss },
         lossMark(at, size, loss),
@@ -117,13 +131,15 @@ export function messageShapes(input: SceneInput): Shape[] {
     ([ink, points]): Shape => ({ shape: 'strokes', points, ink, width, opacity: 0.45, dash: [] }),
   )
   const callWidth = input.layout.isHoneycomb ? 1.75 : 1.25
-  // While an update is followed, the lost calls are faint, so that its tree stands out.
-  const opacity = cluster.spread ? 0.25 : clamp(2.6 / Math.sqrt(calls.length), 0.2, 0.72)
+  // The calls are faint where a followed update's tree or a probe has to stand out.
+  const usualOpacity = cluster.spread ? 0.25 : clamp(2.6 / Math.sqrt(calls.length), 0.2, 0.72)
+  const opacity = probe.length > 0 ? 0.08 : usualOpacity
   const shapesOf = (some: readonly Call[]): Shape[] =>
     callShapes(input, some, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)
   return [
     ...shapesOf(calls.filter(({ isSeedRetry }) => !isSeedRetry)),
     ...shapesOf(calls.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
+    ...callShapes(input, probe, 2 * Math.sqrt(viewport.textScale), 1, 'follow'),
     ...lines,
     ...heads,
   ]

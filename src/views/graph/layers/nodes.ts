@@ -1,16 +1,11 @@
 /**
- * Draws the nodes. A node's body shows its actual state and its shade, and its ring shows what the others believe
- * about it. When the cluster is viewed as one observer, both show that observer's belief.
+ * Draws the nodes. A node's body shows its actual state and its shade, and where no entries are shown, its ring
+ * shows what the others believe about it. When the cluster is viewed as one observer, both show that observer's belief.
  */
 
 import { greatest, min, range } from 'd3'
-import {
-  type Cluster,
-  isNewHolder,
-  perMoment,
-  wronglyJudgedMembers,
-  wrongVerdict,
-} from '../../../model/cluster.ts'
+import { BELIEF_LOOKS, lookOf } from '../../../model/belief-look.ts'
+import { type Cluster, isAboutSides, isNewHolder, perMoment, wrongVerdict } from '../../../model/cluster.ts'
 import {
   type Box,
   boxAround,
@@ -25,18 +20,19 @@ import {
 } from '../../../ui/draw/geometry.ts'
 import { createPen, MIN_TEXT_PX, textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear } from '../../../ui/draw/placement.ts'
-import type { Dots, Ink, Shape } from '../../../ui/draw/shape.ts'
+import { type Dots, type Ink, outlinedRect, type Shape } from '../../../ui/draw/shape.ts'
+import { drawWrongSign } from '../../beliefs/label.ts'
+import { squareAt } from '../card-placement.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { polar } from '../layout/homes.ts'
 import { MAX_LINKED } from '../layout/links.ts'
 import { distanceToBox, listBox, OUTLINE_REACH, RING_REACH } from '../layout/list-placement.ts'
-import { addWrongSymbol } from '../node-symbols.ts'
 import { eased } from '../routes.ts'
-import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
+import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
 import { sidesShown } from '../walls.ts'
 import { addBelievedBody, addIdleBody, bodyLabel, disc } from './body.ts'
 import { addLetter, hasWall } from './faults.ts'
-import { addRing, type RingPart, ringsShown, withoutCrowding } from './ring.ts'
+import { addRing, type RingPart, ringsShown } from './ring.ts'
 import { hasRoundMark } from './spread.ts'
 
 /**
@@ -50,7 +46,12 @@ const OUTLINED_RADIUS = 7
 const SYMBOL_RADIUS = 4
 const MIN_DOT_RADIUS = 0.9
 const DOT_TINTS = 8
-const DOT_FILLS: readonly Ink[] = ['removed', 'follow', 'alarm']
+const DOT_FILLS: readonly Ink[] = [
+  'removed',
+  'follow',
+  BELIEF_LOOKS.verdict.fill,
+  BELIEF_LOOKS['wrong verdict'].fill,
+]
 const MIN_WRONG_RADIUS = 5
 const MAX_LETTERED_ON_DIAL = 12
 
@@ -114,7 +115,7 @@ const dotsOf = perMoment((cluster) => {
     const belief = cluster.belief(node, cluster.focus)
     const shading = dotShading(cluster, node)
     // A tint is at most 1, so each combination of belief, fill and tint gets a different key.
-    const key = 6 * belief + 2 * DOT_FILLS.indexOf(shading.fill) + shading.tint
+    const key = 2 * DOT_FILLS.length * belief + 2 * DOT_FILLS.indexOf(shading.fill) + shading.tint
     const batch = batches.get(key) ?? { ...shading, belief, nodes: [] }
     batches.set(key, batch)
     batch.nodes.push(node)
@@ -133,7 +134,11 @@ function withContrast(shade: number): number {
 
 /** Returns a dot's colour. A dot has no outline, so its palest tint is darker than a body's. */
 function dotShading(cluster: Cluster, node: number): Pick<Dots, 'fill' | 'tint'> {
-  if (wrongVerdict(cluster, node, cluster.focus)) return { fill: 'alarm', tint: 0.8 }
+  const look = lookOf(
+    cluster.belief(node, cluster.focus),
+    wrongVerdict(cluster, node, cluster.focus) !== null,
+  )
+  if (look.isSolid && cluster.detectsFailures && !cluster.spread) return { fill: look.fill, tint: 0.9 }
   const shade = shadeOf(cluster, node)
   if (shade === 0) return { fill: 'removed', tint: 0.8 }
   return { fill: 'follow', tint: 0.45 + (0.55 * Math.ceil(shade * DOT_TINTS)) / DOT_TINTS }
@@ -155,16 +160,19 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
   }
   if (observer !== null && observer !== node) {
     const belief = cluster.belief(observer, node)
-    addRing(shapes, position, radius, [{ belief, count: 1 }], muted.beliefs)
+    const isWrong = wrongVerdict(cluster, observer, node) !== null
+    if (!showsEntries(input))
+      addRing(shapes, position, radius, [{ belief, count: 1 }], muted.beliefs, isWrong)
     if (addBelievedBody(shapes, position, radius, belief)) name(0)
   } else {
-    if (ring) addRing(shapes, position, radius, ring, muted.beliefs)
+    if (ring) addRing(shapes, position, radius, ring, muted.beliefs, isWronglyJudged(cluster, node))
     // Protocols that detect no failures have no rings, so their bodies can be larger.
     const r = cluster.detectsFailures || input.layoutName === 'age' ? radius : 1.2 * radius
     if (state === 'running') {
-      const shade = shadeOf(cluster, node)
+      const shade = input.layoutName !== 'age' && isAboutSides(cluster) ? 0 : shadeOf(cluster, node)
       const tint = input.layout.isHoneycomb && cluster.lists?.drains ? withContrast(shade) : shade
-      if (cluster.spread && !ring && radius >= OUTLINED_RADIUS && isNewHolder(cluster.spread, node))
+      const isNew = cluster.spread !== null && isNewHolder(cluster.spread, node)
+      if (isNew && node !== cluster.selected && radius >= OUTLINED_RADIUS)
         shapes.push(disc(position, r + 0.2 * radius, null, 'follow', radius / 11))
       shapes.push({ ...disc(position, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint })
       name(tint)
@@ -172,23 +180,27 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
   }
 }
 
-/**
- * Returns the members to mark with ≠ as false positives. On the dial, only the member at the centre can be
- * marked.
- */
-export function wronglyJudged({ cluster, observer, layoutName, sizes }: SceneInput): readonly number[] {
-  if (observer !== null) return cluster.order.filter((node) => wrongVerdict(cluster, observer, node))
-  const members = wronglyJudgedMembers(cluster).filter(
-    (node) => layoutName !== 'age' || node === cluster.metric.centre,
+function isWronglyJudged(cluster: Cluster, member: number): boolean {
+  if (!cluster.hasActualStates || !['running', 'paused'].includes(cluster.state(member))) return false
+  return cluster.order.some(
+    (observer) => cluster.observes(observer) && wrongVerdict(cluster, observer, member),
   )
-  return sizes?.isTag ? withoutCrowding(cluster, members, (member) => member) : members
 }
 
-/** Draws the ≠ sign on a node's ring, clear of its list and its corner marks. */
+const isFocusWronglyJudged = perMoment((cluster) => isWronglyJudged(cluster, cluster.focus))
+
+/** Whether the focus member wears the sign of a wrong verdict, because no label beside its accusers says so. */
+export function hasWrongSign(input: SceneInput): boolean {
+  const { cluster, observer } = input
+  if (showsEntries(input) || cluster.spread) return false
+  if (observer === null) return isFocusWronglyJudged(cluster)
+  return wrongVerdict(cluster, observer, cluster.focus) !== null
+}
+
+/** Draws that sign on a node's ring, clear of its list and its corner marks. */
 function addWrongMark(shapes: Shape[], input: SceneInput, node: number): void {
-  const radius = radiusOf(input, node)
-  const { x, y } = besideNode(input, node, 0.5, -1.25)
-  addWrongSymbol(shapes, x, y, Math.max(Math.min(MIN_WRONG_RADIUS, radius), 0.42 * radius))
+  const size = Math.max(MIN_WRONG_RADIUS, 0.42 * radiusOf(input, node))
+  drawWrongSign(createPen(shapes, besideNode(input, node, 0.5, -1.25), 1), { x: 0, y: 0 }, size)
 }
 
 /**
@@ -237,30 +249,30 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void 
 const TAG_SIZE = 13
 
 /**
- * Outlines the focus member, the observer and the selected nodes, and adds a name tag where a body is too small for
- * its name. The signs of wrong verdicts are drawn on top of the outlines.
+ * Outlines the observer and the selected nodes, and adds a name tag where a body is too small for its name. A node wears
+ * one ring at most, so the outline of one that has a ring of beliefs is square.
  */
 export function markShapes(input: SceneInput): Shape[] {
   const { cluster, observer, asked, viewport, layoutName } = input
   const shapes: Shape[] = []
-  const outline = (
-    node: number | null,
-    reach: number,
-    ink: 'ink' | 'follow',
-    dash: readonly number[] = [],
-  ): void => {
-    if (node === null) return
-    const radius = radiusOf(input, node)
-    shapes.push(disc(positionOf(input, node), Math.max(reach * radius, radius + 5), null, ink, 2, dash))
-  }
   const { centre } = cluster.metric
-  // While an update is followed, a purple ring means that a node has just got it.
-  if (layoutName !== 'age' && !cluster.spread?.rounds && centre !== cluster.selected)
-    outline(centre, OUTLINE_REACH, 'follow')
-  outline(observer, OUTLINE_REACH, 'ink', [2, 5])
-  outline(asked, OUTLINE_REACH, 'ink', [5, 5])
-  outline(cluster.selected, OUTLINE_REACH, 'ink')
-  for (const node of wronglyJudged(input)) addWrongMark(shapes, input, node)
+  // Of several outlines for one node, the last wins.
+  const dashes = new Map([
+    [observer, [2, 5]],
+    [asked, [5, 5]],
+    [cluster.selected, []],
+  ])
+  for (const [node, dash] of dashes) {
+    if (node === null) continue
+    const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
+    const reach = Math.max(OUTLINE_REACH * radius, radius + 5)
+    const hasRing =
+      observer === null ? ringsShown(input).has(node) : node !== observer && !showsEntries(input)
+    if (hasRing)
+      shapes.push({ ...outlinedRect(squareAt(position, reach + 1), 'ink', 2), dash, radius: reach / 4 })
+    else shapes.push(disc(position, reach, null, 'ink', 2, dash))
+  }
+  if (hasWrongSign(input)) addWrongMark(shapes, input, cluster.focus)
 
   const tags: Box[] = []
   const pen = createPen(shapes, { x: 0, y: 0 }, 1)

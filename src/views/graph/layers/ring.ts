@@ -1,14 +1,15 @@
 /**
  * Draws the ring around a node, which shows what the other nodes believe about it. There is no ring while
- * they all believe it alive.
+ * they all believe it alive, or where they show their entries themselves.
  */
 
+import { lookOf } from '../../../model/belief-look.ts'
 import { type Cluster, perMoment } from '../../../model/cluster.ts'
 import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
-import type { SceneInput } from '../scene-input.ts'
+import { type SceneInput, showsEntries } from '../scene-input.ts'
 import { disc } from './body.ts'
 
 /** A segment of a ring: a belief, and the number of nodes that hold it. */
@@ -29,29 +30,16 @@ const MAX_SEGMENTS = 16
  * Returns the rings to draw, keyed by member. The dial is about one member, so only that member has a ring
  * there.
  */
-export function ringsShown({
-  cluster,
-  layoutName,
-  sizes,
-}: SceneInput): ReadonlyMap<number, readonly RingPart[]> {
-  if (!cluster.hasAllPairs || !cluster.detectsFailures) return new Map()
+export function ringsShown(input: SceneInput): ReadonlyMap<number, readonly RingPart[]> {
+  const { cluster, layoutName } = input
+  if (!cluster.hasAllPairs || !cluster.detectsFailures || cluster.spread || showsEntries(input))
+    return new Map()
   const rings = [...ringsOf(cluster).entries()].filter(
     ([member, parts]) =>
       (layoutName !== 'age' || member === cluster.metric.centre) &&
       parts.some(({ belief }) => belief !== LIVE),
   )
-  return new Map(sizes?.isTag ? withoutCrowding(cluster, rings, ([member]) => member) : rings)
-}
-
-const MAX_MARKED_AMONG_TAGS = 12
-
-/** In a partition every node would be marked, which buries the tags. Then only the focus member keeps its mark. */
-export function withoutCrowding<Mark>(
-  { focus }: Cluster,
-  marks: Mark[],
-  memberOf: (mark: Mark) => number,
-): Mark[] {
-  return marks.length > MAX_MARKED_AMONG_TAGS ? marks.filter((mark) => memberOf(mark) === focus) : marks
+  return new Map(rings)
 }
 
 const ringsOf = perMoment((cluster): readonly (readonly RingPart[])[] => {
@@ -84,19 +72,12 @@ const SEGMENT_GAP = 0.025
  * These small rings are made of filled shapes, which paint five times as fast as strokes.
  */
 const MIN_DASHED_RADIUS = 13
-const SMALL_RINGS: Readonly<Record<number, readonly [Ink, number]>> = {
-  [LIVE]: ['live', 1.3],
-  [SUSPECT]: ['suspect', 1.5],
-  [STALE]: ['stale', 1.5],
-  [DEAD]: ['dead', 1.5],
-  [REMOVED]: ['removed', 1.2],
-  [UNKNOWN]: ['bodyEdge', 1.2],
-}
+/** The outer radius of a small ring, in node radii. */
+const SMALL_REACH = { thin: 1.25, suspect: 1.4, solid: 1.55 }
 
 /**
- * Draws a ring with a line style per belief: solid for live, fine dashes for suspect, coarse dashes for
- * stale, long dashes for dead, hollow for removed and dotted for unknown. A belief hidden in the legend
- * leaves a gap.
+ * Draws a ring in the look of each belief: thin for alive, dashed for suspect and solid for a verdict. Removed is hollow
+ * and unknown dotted. A belief hidden in the legend leaves a gap.
  */
 export function addRing(
   shapes: Shape[],
@@ -104,6 +85,7 @@ export function addRing(
   radius: number,
   parts: readonly RingPart[],
   hidden: ReadonlySet<number>,
+  isWrong: boolean,
 ): void {
   const total = parts.reduce((sum, { count }) => sum + count, 0)
   const width = radius * 0.22
@@ -117,8 +99,10 @@ export function addRing(
     const [from, to] = [start + gap / 2, start + count / total - gap / 2]
     start += count / total
     if (hidden.has(belief)) continue
+    const { fill, isSolid } = lookOf(belief, isWrong)
     if (radius < MIN_DASHED_RADIUS) {
-      const [ink, reach] = SMALL_RINGS[belief] as readonly [Ink, number]
+      const ink = belief === UNKNOWN ? 'bodyEdge' : fill
+      const reach = isSolid ? SMALL_REACH.solid : SMALL_REACH[belief === SUSPECT ? 'suspect' : 'thin']
       if (parts.length === 1) shapes.push(disc({ x, y }, reach * radius, ink, null))
       else shapes.push({ shape: 'sector', x, y, r: reach * radius, from, to, ink })
       continue
@@ -128,14 +112,10 @@ export function addRing(
         shapes.push({ shape: 'circle', x, y, r, fill: null, ink, width: thickness, dash })
       else shapes.push({ shape: 'arc', x, y, r, from, to, ink, width: thickness, dash })
     }
-    if (belief === LIVE) add('live', [], width)
-    if (belief === STALE) add('stale', [width * 0.9, width * 0.5], 1.3 * width)
-    if (belief === SUSPECT) add('suspect', [width * 0.4, width * 0.4], 1.3 * width)
-    if (belief === DEAD) add('dead', [width * 1.6, width * 0.3], width)
-    if (belief === REMOVED) {
-      add('removed', [], width)
-      add('paper', [], width - 2)
-    }
+    if (belief === LIVE) add(fill, [], 0.6 * width)
+    if (belief === SUSPECT) add(fill, [width * 0.4, width * 0.4], 1.3 * width)
+    if (isSolid) add(fill, [], 1.3 * width)
+    if (belief === REMOVED) add('paper', [], 1.3 * width - 2.5)
     if (belief === UNKNOWN) add('bodyEdge', [1.5, 3], 1.5)
   }
   if (radius < MIN_DASHED_RADIUS) shapes.push(disc({ x, y }, 1.1 * radius, 'paper', null))

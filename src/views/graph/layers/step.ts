@@ -3,8 +3,9 @@
  * and its timeouts as bars that empty. For a message that carries entries, `exchange.ts` adds a card with
  * them.
  */
-import { sort } from 'd3'
-import type { ShownStep, Timeout } from '../../../model/cluster.ts'
+import { greatest, groups, sort } from 'd3'
+import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
+import type { LabelledCall, ShownStep, Timeout } from '../../../model/cluster.ts'
 import { NO_CHANGES } from '../../../model/lists/changes.ts'
 import { pointOn } from '../../../ui/draw/curve.ts'
 import { type Box, boxAround, directionOf, distance, type Size, scaled } from '../../../ui/draw/geometry.ts'
@@ -15,7 +16,7 @@ import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { clearPlace } from '../card-placement.ts'
 import { distanceToBox, listBox } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
-import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
+import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
 import { shortKind } from '../tables/card.ts'
 import type { TableInput } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
@@ -40,7 +41,11 @@ export function stepScene(input: SceneInput, tables: TableInput, step: ShownStep
     isLost: call.isLost && flown === 1,
   }))
   const left = LAST_STRETCH * Math.max(0, 1 - progress.step / TAKES_EFFECT)
-  const ofCalls = callLabels(input, step)
+  const ofCalls = callLabels(
+    input,
+    step.calls,
+    step.nodes.flatMap((node) => listBoxOf(input, node) ?? []),
+  )
   const labels = [...ofCalls, ...timerLabels(input, step, left, ofCalls)]
   const labelBoxes = labels.map(({ box }) => box)
   // While its content is being fetched, a message is only an arrow.
@@ -118,15 +123,27 @@ interface PlacedLabel {
   readonly shapes: readonly Shape[]
 }
 
-const LABEL_SIZE = 13
+const LABEL_SIZE = 14
 const LABEL_HEIGHT = 21
 const BAR_HEIGHT = 7
 
 function labelScale({ viewport }: SceneInput): number {
-  return Math.max(1, 0.85 * viewport.textScale)
+  return Math.max(1, viewport.textScale)
 }
 
-function callLabels(input: SceneInput, { calls, nodes }: ShownStep): PlacedLabel[] {
+/** Names each part of the focus member's probe once, on its longest arrow. */
+export function probeLabels(input: SceneInput): Shape[] {
+  const lengthOf = ({ from, to }: LabelledCall): number =>
+    distance(positionOf(input, from), positionOf(input, to))
+  const taken =
+    input.probe.length > 0 ? input.cluster.order.flatMap((node) => listBoxOf(input, node) ?? []) : []
+  return groups(input.probe, ({ label }) => label)
+    .flatMap(([, calls]) => callLabels(input, [greatest(calls, lengthOf) as LabelledCall], taken))
+    .flatMap(({ shapes }) => shapes)
+}
+
+/** Labels calls. Each label keeps clear of the boxes in `texts`, and adds its own. */
+function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Box[]): PlacedLabel[] {
   const scale = labelScale(input)
   const labels = calls.flatMap(({ from, to, progress, label }) => {
     if (!label) return []
@@ -139,20 +156,15 @@ function callLabels(input: SceneInput, { calls, nodes }: ShownStep): PlacedLabel
   // The messages of one step have the same purpose, so if room is short, only the longest arrow is labelled.
   const hasRoom =
     labels.length <= MAX_LABELS && labels.every(({ size, length }) => length > 1.6 * scale * size.width)
-  const texts = nodes.flatMap((node) => listBoxOf(input, node) ?? [])
   return (hasRoom ? labels : sort(labels, ({ length }) => -length).slice(0, 1)).map(
     ({ text, size, at, subjects }) => {
       const box = clearPlace(input, boxAround(at, scaled(size, scale)), { subjects, texts })
       texts.push(box)
       const shapes: Shape[] = []
       const pen = createPen(shapes, box, scale)
-      pen.rect({ x: 0, y: 0, ...size }, { fill: 'ink', radius: 6 })
-      pen.text(text, size.width / 2, size.height / 2, {
-        size: LABEL_SIZE,
-        ink: 'paper',
-        bold: true,
-        anchor: 'middle',
-      })
+      // A solid label would be a verdict.
+      pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink: 'ink', radius: LABEL_HEIGHT / 2 })
+      pen.text(text, size.width / 2, size.height / 2, { size: LABEL_SIZE, bold: true, anchor: 'middle' })
       return { box, shapes }
     },
   )
@@ -162,7 +174,7 @@ function callLabels(input: SceneInput, { calls, nodes }: ShownStep): PlacedLabel
 const MAX_TIMER_DISTANCE = 3
 
 /**
- * Draws a labelled bar beside each node that times out, unless its table already shows a bar for that
+ * Draws a labelled bar beside each node that times out, unless its list already shows a bar for that
  * timeout. A bar that has no room beside its node is left out, except the first.
  */
 function timerLabels(
@@ -171,9 +183,10 @@ function timerLabels(
   left: number,
   others: readonly PlacedLabel[],
 ): PlacedLabel[] {
-  const { t, level } = input
-  const lists = level === 'table' && timeouts.length > 0 ? before().lists : null
-  const hasBar = ({ observer, member }: Timeout): boolean => (lists?.left(observer, member) ?? null) !== null
+  const { t, level, cluster } = input
+  const lists = timeouts.length > 0 && showsEntries(input) ? before().lists : null
+  const hasBar = ({ observer, member }: Timeout): boolean =>
+    (level === 'table' || member === cluster.focus) && (lists?.left(observer, member) ?? null) !== null
   const firstOfNode = timeouts.filter(
     ({ observer }, at) => timeouts.findIndex((other) => other.observer === observer) === at,
   )
@@ -204,14 +217,12 @@ function timerLabels(
 
 function drawTimer(pen: Pen, size: Size, text: string, left: number): void {
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink: 'ink', radius: 6 })
-  const ink = left > 0 ? 'ink' : 'staleText'
   pen.text(text, size.width / 2, LABEL_HEIGHT / 2 + 1, {
     size: LABEL_SIZE,
     bold: true,
     anchor: 'middle',
-    ink,
   })
   const track = { x: 6, y: LABEL_HEIGHT, width: size.width - 12, height: BAR_HEIGHT }
   pen.rect(track, { fill: 'mute', radius: 4 })
-  pen.rect({ ...track, width: track.width * left }, { fill: 'live', radius: 4 })
+  pen.rect({ ...track, width: track.width * left }, { fill: BELIEF_LOOKS.alive.fill, radius: 4 })
 }

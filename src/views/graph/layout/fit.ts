@@ -62,6 +62,8 @@ const SCALES = [1, 0.9, 0.8]
 /** Tags are small, so they also grow where there is room. */
 const TAG_SCALES = [2, 1.6, 1.3, 1.15, ...SCALES]
 const MAX_TAG_GROWTH = 1.3
+/** In a presentation, so do compact tables. */
+const COMPACT_GROWTH = [1.3, 1.15]
 /**
  * Up to this many nodes, each list gets its own direction from its node. With more, lists would keep changing
  * sides as the nodes move, so they all prefer to go below. A ring is more stable and has a higher limit.
@@ -88,8 +90,6 @@ export interface FitOptions {
   readonly priority: readonly number[]
   /** Whether to omit a list that has no room, instead of lowering the level of detail for all nodes. */
   readonly omits: boolean
-  /** Set to prefer a lower level of detail over smaller text, as in a presentation. */
-  readonly isLarge?: true
   /**
    * The nodes that are down and that the others consider failed. They need room only for a note, and not for
    * a list.
@@ -100,7 +100,7 @@ export interface FitOptions {
 /** The size of the note that takes the place of a list, at scale 1. */
 export function noteSize({ level, row, sizeOf }: ListSizes, node: number): Size {
   // Between stacked rows, a node that leaves has room only for its name.
-  if (row?.isStacked) return NAME_SIZE
+  if (row?.form === 'stacked') return NAME_SIZE
   if (level === 'number') return sizeOf(node)
   return { width: Math.min(sizeOf(node).width, NOTE_SIZE.width), height: NOTE_SIZE.height }
 }
@@ -167,9 +167,11 @@ function mostDetailed(fitting: Fitting): Geometry {
   const scales = [...new Set([textScale, Math.sqrt(textScale)])].flatMap((size) =>
     SCALES.map((scale) => scale * size),
   )
-  const scalesOf = ({ isTag }: ListSizes): number[] => {
+  const scalesOf = ({ isTag, table }: ListSizes): number[] => {
     if (isTag) return TAG_SCALES.filter((scale) => scale <= MAX_TAG_GROWTH * textScale)
-    return placesOneByOne(layout) ? scales : [smallText]
+    if (!placesOneByOne(layout)) return [smallText]
+    const growth = table?.isCompact && textScale > 1 ? COMPACT_GROWTH : []
+    return [...growth.map((factor) => factor * textScale), ...scales]
   }
   // Never use more detail than the healthy cluster would get. Otherwise detecting a failure could enlarge the
   // lists, which would move every node.
@@ -182,7 +184,6 @@ function mostDetailed(fitting: Fitting): Geometry {
     for (const scale of scalesOf(sizes)) {
       if (sizes === limit?.sizes && scale > limit.scale) continue
       if (scale < sizes.minScale && placesOneByOne(layout)) continue
-      if (options.isLarge && sizes.table && scale < 0.9 * textScale) continue
       // Lists only take room from the nodes, so skip the work if the nodes are too close even without them.
       if (dots.spacing < DISPLACED_GIVE * scale * sizes.minSpacing) continue
       const geometry = sizes.isTag
@@ -350,7 +351,7 @@ function preferredSide({ x, y }: Point, { table, row }: ListSizes, isWide: boole
   let bias = 1
   if (table) bias = isWide ? 3 : 1 / 9
   // A long row that pointed straight outwards would lie above its node, and nearer to the next one.
-  else if (row && !row.isStacked && isWide) bias = 2.2
+  else if (row && row.form !== 'stacked' && isWide) bias = 2.2
   const [dx, dy] = [x * bias, y]
   const length = Math.hypot(dx, dy)
   return length < 0.05 ? DOWN : { x: dx / length, y: dy / length }

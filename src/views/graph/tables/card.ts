@@ -97,7 +97,7 @@ export function messageCard(
 }
 
 /** Draws a card's outline and heading. */
-export function drawEnvelope(pen: Pen, size: Size, heading: string, headHeight: number, ink: Ink): void {
+function drawEnvelope(pen: Pen, size: Size, heading: string, headHeight: number, ink: Ink): void {
   pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink, line: 1.25, radius: CARD_CORNER })
   pen.rect({ x: 0, y: 0, width: size.width, height: headHeight }, { fill: ink, radius: CARD_CORNER })
   pen.rect({ x: 0, y: headHeight / 2, width: size.width, height: headHeight / 2 }, { fill: ink })

@@ -9,8 +9,7 @@ import { type Box, between, type Point, type Size } from '../../../ui/draw/geome
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { eased } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
-import { drawEnvelope, type Fate, messageCard, shortKind } from './card.ts'
-import { BAR_HEIGHT, barAt, barWidth, drawBars, STRIP_PADDING } from './strip.ts'
+import { type Fate, messageCard, shortKind } from './card.ts'
 import { drawCard, drawTable, excerpt, fittingLines, lineY, type TableInput, tableFormat } from './table.ts'
 
 /** The message's card (`copy`) and the receiver's list, laid out together as one block. */
@@ -30,15 +29,6 @@ export interface Landing {
   drawList(pen: Pen, merged: number): void
   /** Draws the entries that are moving from the card to the list, relative to the block. The card is at `copyAt`. */
   drawSteps(pen: Pen, merged: number, copyAt: Point): void
-}
-
-/** A message with fewer entries than this is drawn as a table, because a strip would be mostly gaps. */
-const MIN_ROWS_IN_STRIP = 4
-
-export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, omitsNames = false): Landing {
-  const isStrip =
-    input.level === 'strip' && merge.merged.drains && (merge.rows?.length ?? 0) >= MIN_ROWS_IN_STRIP
-  return (isStrip ? stripLanding : tableLanding)(input, tables, merge, omitsNames)
 }
 
 /**
@@ -78,17 +68,17 @@ function turnsOf(tables: TableInput, merge: Merge, members: readonly number[]) {
 }
 
 /** The most rows to compare when the graph is not showing tables. The side panel shows all of them. */
-const MAX_LINES = { wide: 9, narrow: 6 }
+const MAX_LINES = { wide: 7, narrow: 6 }
 const GAP = 3
 /** Below this width, the compact table is used, because a full one would leave no room for the two nodes. */
 const NARROW_PX = 560
 
-function tableLanding(input: SceneInput, tables: TableInput, merge: Merge, omitsNames: boolean): Landing {
+export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, omitsNames = false): Landing {
   const { sizes, viewport, t } = input
   const { merged: after, changes, flight, isLost, isScripted } = merge
   const rows = merge.rows ?? []
   const rowOf = (member: number): MessageRow | null => rows.findLast((row) => row.member === member) ?? null
-  const hasTable = sizes?.table !== undefined && !sizes.table.isOneRow
+  const hasTable = sizes?.table !== undefined
   const showsAll = !isLost && (hasTable || after.capacity !== null || after.table !== undefined)
   const isConcerned = (member: number): boolean =>
     rowOf(member) !== null || changes(flight.to, member) !== null
@@ -99,8 +89,8 @@ function tableLanding(input: SceneInput, tables: TableInput, merge: Merge, omits
   const fitting = fittingLines(after, (0.9 * viewport.room.height) / scale)
   const maxLines = MAX_LINES[isNarrow ? 'narrow' : 'wide']
   const members = excerpt(concerned, showsAll ? fitting : Math.min(fitting, maxLines), (member) => {
-    if (changes(flight.to, member)) return member === tables.focus ? 4 : 3
-    return member === tables.focus ? 2 : Number(isConcerned(member))
+    if (member === tables.focus) return 3
+    return changes(flight.to, member) ? 2 : Number(isConcerned(member))
   })
   const hasMore = members.length < after.members.length
   const format = tableFormat(after, members.length + Number(hasMore), isCompact)
@@ -151,58 +141,6 @@ function tableLanding(input: SceneInput, tables: TableInput, merge: Merge, omits
           { fill: 'ink', radius: 4 },
         )
         pen.text(text, x, y, { size: format.textSize, anchor: 'end', bold: true, ink: 'paper' })
-      }
-    },
-  }
-}
-
-/** The factor by which the two strips are enlarged, so that the change in a bar's height is visible. */
-const STRIP_ZOOM = 1.4
-const STRIP_HEAD = 14
-
-function stripLanding({ sizes, scale }: SceneInput, tables: TableInput, merge: Merge): Landing {
-  const { merged: after, sent, flight, isLost } = merge
-  const rows = merge.rows ?? []
-  const width = sizes?.sizeOf(flight.to).width ?? 0
-  const height = BAR_HEIGHT + 2 * STRIP_PADDING
-  const copy = { x: 0, y: 0, width, height: STRIP_HEAD + height }
-  const list = isLost ? null : { x: 0, y: copy.height + GAP, width, height }
-  const area = { x: STRIP_PADDING, y: STRIP_PADDING, width: width - 2 * STRIP_PADDING }
-  const { nodes } = after.frame
-  const bar = (member: number, top: number): number[] =>
-    barAt({ ...area, y: top + area.y }, nodes, member, sent?.left(flight.from, member) ?? 1)
-  const { stepOf, fateOf, tablesAt } = turnsOf(tables, merge, after.members)
-  return {
-    size: { width, height: list ? list.y + height : copy.height },
-    scale: STRIP_ZOOM * scale,
-    copy,
-    list,
-    anchor: { x: width / 2, y: copy.height / 2 },
-    drawCopy(pen, merged) {
-      drawEnvelope(pen, copy, shortKind(merge.kind), STRIP_HEAD, 'ink')
-      const inks = { plain: 'bar', new: 'bar', taken: 'live', refused: 'line' } as const
-      for (const row of rows) {
-        const fate = fateOf(row, merged)
-        const points = bar(row.member, STRIP_HEAD)
-        const half = barWidth(area.width, nodes) / 2
-        pen.strokes(points, inks[fate], 2 * half)
-        const [x = 0, foot = 0] = points
-        if (fate === 'refused') pen.strokes([x - half, foot - 3, x + half, foot - 11], 'soft', 1)
-      }
-    },
-    drawList(pen, merged) {
-      drawCard(pen, { width, height }, true)
-      drawBars(pen, { ...tablesAt(merged), focus: null }, flight.to, area)
-    },
-    drawSteps(pen, merged) {
-      for (const row of rows) {
-        const step = list && fateOf(row, merged) === 'taken' ? stepOf(row.member, merged) : 0
-        if (list && step > 0 && step < 1)
-          pen.strokes(
-            bar(row.member, STRIP_HEAD + (list.y - STRIP_HEAD) * step),
-            'live',
-            barWidth(area.width, nodes),
-          )
       }
     },
   }

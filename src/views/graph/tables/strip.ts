@@ -1,22 +1,22 @@
 /** Draws a member list as a strip: one bar per member showing the time left, above the focus member's row. */
 
+import { BELIEF_LOOKS, lookOf, type Tone } from '../../../model/belief-look.ts'
 import type { MemberLists, TableParts } from '../../../model/lists/member-lists.ts'
-import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/belief.ts'
+import { LIVE, UNKNOWN } from '../../../sim/core/belief.ts'
 import type { Point, Size } from '../../../ui/draw/geometry.ts'
 import type { Pen } from '../../../ui/draw/pen.ts'
-import type { Ink } from '../../../ui/draw/shape.ts'
-import { wrongSignPoints } from '../node-symbols.ts'
+import { drawWrongSign } from '../../beliefs/label.ts'
 import { WIDE_ROW } from './row.ts'
 import type { TableInput } from './table.ts'
 
 const MIN_WIDTH = WIDE_ROW.size.width
+const TABLE_WIDTH = 116
 export const STRIP_PADDING = 5
 const MIN_PITCH = 4
 const MAX_PITCH = 12
-export const BAR_HEIGHT = 20
-/** The height of the small mark drawn for an expired or unlisted entry, as a fraction of a full bar. */
+const BAR_HEIGHT = 20
+/** The height of the small mark drawn for an unlisted member, as a fraction of a full bar. */
 const FOOT = 0.125
-const SIGN_LEVEL = 0.65
 const MIN_SIGN_RADIUS = 3
 export const LINE_HEIGHT = 17
 /** The longest list that is drawn as a strip. With more members, the bars would be too thin to tell apart. */
@@ -27,15 +27,13 @@ const MAX_MEMBERS = 64
  * it is a partial view, which would be mostly gaps.
  */
 export function stripSize({ members, table, capacity }: MemberLists): Size | null {
-  if (table) return { width: MIN_WIDTH, height: 2 * LINE_HEIGHT }
+  if (table) return { width: TABLE_WIDTH, height: 2 * LINE_HEIGHT }
   if (members.length > MAX_MEMBERS || members.length === 1 || capacity !== null) return null
   return {
     width: Math.max(MIN_WIDTH, members.length * MIN_PITCH + 2 * STRIP_PADDING),
     height: STRIP_PADDING + BAR_HEIGHT + 2 + WIDE_ROW.size.height,
   }
 }
-
-type BarInk = Extract<Ink, 'mute' | 'bar' | 'live' | 'follow' | 'stale' | 'dead'>
 
 /** The top left corner and the width of a row of bars. */
 interface BarArea extends Point {
@@ -46,57 +44,46 @@ function pitchOf(width: number, nodes: number): number {
   return Math.min(MAX_PITCH, width / nodes)
 }
 
-export function barWidth(width: number, nodes: number): number {
-  return 0.76 * pitchOf(width, nodes)
-}
-
 /**
- * Returns a member's bar as a line segment [x1, y1, x2, y2], from its base up to the fraction `share` of full
- * height.
- */
-export function barAt({ x, y, width }: BarArea, nodes: number, member: number, share: number): number[] {
-  const middle = x + width / 2 + (member - (nodes - 1) / 2) * pitchOf(width, nodes)
-  return [middle, y + BAR_HEIGHT, middle, y + BAR_HEIGHT * (1 - share)]
-}
-
-/**
- * Draws a bar for each entry. A live entry's bar shrinks as its timeout nears, and is dark if it was just
- * refreshed. A suspect's bar is dashed, an expired entry's is empty with a mark below it, and an unlisted
- * member leaves a gap. A false positive also gets a ≠ sign.
+ * Draws a bar for each entry, in the look of its belief. A timer's bar shrinks, and is dashed for a suspicion. A verdict
+ * fills its place and reaches below the others, and an unlisted member leaves a gap.
  */
 export function drawBars(
   pen: Pen,
-  { lists, changes, focus, muted }: TableInput,
+  { lists, focus, focusInk, muted }: TableInput,
   observer: number,
   area: BarArea,
 ): void {
   const { nodes } = lists.frame
-  const bars: Record<BarInk, number[]> = { mute: [], bar: [], live: [], follow: [], stale: [], dead: [] }
-  const suspects: number[] = []
-  const wrongSigns: number[] = []
-  const signRadius = Math.max(MIN_SIGN_RADIUS, 0.34 * pitchOf(area.width, nodes))
+  const pitch = pitchOf(area.width, nodes)
+  const base = area.y + BAR_HEIGHT
+  const [tracks, focused]: [number[], number[]] = [[], []]
+  const bars = new Map<Tone, number[]>()
+  const wrong: number[] = []
   for (let member = 0; member < nodes; member++) {
+    const x = area.x + area.width / 2 + (member - (nodes - 1) / 2) * pitch
     const belief = lists.belief(observer, member)
-    const bar = (share: number): number[] => barAt(area, nodes, member, share)
-    const isListed = belief === LIVE || belief === SUSPECT || belief === STALE || belief === DEAD
-    bars.mute.push(...bar(isListed ? 1 : FOOT))
-    if (muted.beliefs.has(belief)) continue
-    if (lists.checkVerdict(observer, member, belief)) {
-      const [, , x, y] = bar(SIGN_LEVEL)
-      wrongSigns.push(...wrongSignPoints(x as number, y as number, signRadius))
-    }
-    if (!isListed) continue
-    const left = lists.left(observer, member) ?? 1
-    if (belief === SUSPECT) suspects.push(...bar(left))
-    else if (belief !== LIVE) bars[belief === DEAD ? 'dead' : 'stale'].push(...bar(-FOOT))
-    else if (member === focus) bars.follow.push(...bar(left))
-    else bars[changes(observer, member) ? 'live' : 'bar'].push(...bar(left))
+    tracks.push(x, base, x, base - BAR_HEIGHT * (belief === UNKNOWN ? FOOT : 1))
+    if (belief === UNKNOWN || muted.beliefs.has(belief)) continue
+    const isWrong = lists.checkVerdict(observer, member, belief) !== null
+    if (isWrong) wrong.push(x)
+    const { tone, isSolid } = lookOf(belief, isWrong)
+    const points =
+      belief === LIVE && member === focus && focusInk === 'follow' ? focused : (bars.get(tone) ?? [])
+    if (points !== focused) bars.set(tone, points)
+    if (isSolid) points.push(x, base + 2, x, area.y - 2)
+    else points.push(x, base, x, base - BAR_HEIGHT * (lists.left(observer, member) ?? 1))
   }
-  const width = barWidth(area.width, nodes)
-  for (const [ink, points] of Object.entries(bars)) pen.strokes(points, ink as BarInk, width)
-  pen.strokes(suspects, 'suspect', width, [2.5, 2])
-  pen.strokes(wrongSigns, 'paper', 0.75 * signRadius)
-  pen.strokes(wrongSigns, 'alarmText', 0.32 * signRadius)
+  const width = 0.76 * pitch
+  pen.strokes(tracks, 'mute', width)
+  pen.strokes(focused, focusInk, width)
+  for (const [tone, points] of bars) {
+    const { fill, isSolid } = BELIEF_LOOKS[tone]
+    pen.strokes(points, fill, width, isSolid || tone === 'alive' ? [] : [2.5, 2])
+  }
+  const signRadius = Math.max(MIN_SIGN_RADIUS, width / 2)
+  for (const x of wrong)
+    drawWrongSign(pen, { x, y: area.y + BAR_HEIGHT / 2 }, signRadius, BELIEF_LOOKS['wrong verdict'])
 }
 
 /** Draws a node's data table as two lines. The second has the main values and is bold. */

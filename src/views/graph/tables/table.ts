@@ -3,15 +3,18 @@
  * card.
  */
 
+import type { Messages } from '../../../locales/index.ts'
 import { nodeName } from '../../../locales/node-name.ts'
+import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { MemberListRow, MemberLists, RowChanges } from '../../../model/lists/member-lists.ts'
 import type { Muted } from '../../../model/muted.ts'
-import { WRONG_SIGN, type WrongVerdict } from '../../../model/verdicts.ts'
-import { DEAD, LIVE, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
-import type { Box, Size } from '../../../ui/draw/geometry.ts'
-import type { Pen } from '../../../ui/draw/pen.ts'
+import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../../sim/core/belief.ts'
+import { type Box, clamp, type Size } from '../../../ui/draw/geometry.ts'
+import { MIN_TEXT_PX, type Pen } from '../../../ui/draw/pen.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
+import { type BeliefLabel, drawBeliefLabel, labelWidthOf } from '../../beliefs/label.ts'
 import { OVERDUE } from '../layout/links.ts'
+import { entryLabel } from './entry-label.ts'
 
 /** The dimensions that a table shares with a card beside it, so that their rows align. */
 export interface Metrics {
@@ -24,8 +27,6 @@ export interface TableFormat extends Metrics {
   readonly size: Size
   /** A compact table uses small text, and omits the detail column and the old values of changed rows. */
   readonly isCompact: boolean
-  /** Set if the table shows only the focus member's row. */
-  readonly isOneRow?: true
   /** Set if a compact table shows an old value after all, in the room of that row's state. */
   readonly isMerging?: true
   /** How many lines there are below the headings. */
@@ -47,13 +48,9 @@ const FOOT_HEIGHT = 5
 const ARROW_WIDTH = 13
 const BAR_HEIGHT = 8
 const DETAIL_WIDTH = 46
-/**
- * The margins between the card's right edge and the state text (STATE_MARGIN) or a false positive's tag
- * (TAG_MARGIN).
- */
+/** The margin between the card's right edge and a state or its label. */
 const STATE_MARGIN = 4
-const TAG_MARGIN = 6
-const TAG_GAP = 3
+const LABEL_GAP = 4
 /**
  * The most rows in a table. A longer list shows only its most relevant rows here, and all of them in the side
  * panel.
@@ -115,15 +112,18 @@ export interface TableInput {
   readonly changes: RowChanges
   /** The member whose row is emphasised; null for none. */
   readonly focus: number | null
+  /** The colour of that emphasis. */
+  readonly focusInk: Ink
+  /** Whether the states are beliefs about failures. A rumour's are its phases. */
+  readonly hasVerdicts: boolean
   readonly muted: Muted
+  readonly t: Messages
   /** A word or two for the free end of the heading row, such as "as sent". */
   readonly note?: string
   /** Whether a row holds the update that is being followed. */
   marks?(observer: number, member: number): boolean
   /** Returns a line to write in place of the column headings, such as when the followed update arrived. */
   title?(observer: number): { readonly text: string; readonly ink: Ink; readonly bold: boolean } | null
-  /** Returns the text of the last line, which says how many rows were left out. */
-  more(count: number): string
 }
 
 function rowsOf(lists: MemberLists, observer: number): readonly number[] {
@@ -134,9 +134,8 @@ function rowsOf(lists: MemberLists, observer: number): readonly number[] {
 function membersShown(
   { lists, changes, focus }: TableInput,
   observer: number,
-  { lines, isOneRow }: TableFormat,
+  { lines }: TableFormat,
 ): readonly number[] {
-  if (isOneRow && focus !== null) return [focus]
   return excerpt(rowsOf(lists, observer), lines, (member) => {
     if (member === focus || member === observer) return 3
     const belief = lists.belief(observer, member)
@@ -175,13 +174,15 @@ export function drawTable(
   if (title) {
     const { text, ...style } = title
     pen.text(text, padding, y, { ...style, size: format.textSize, maxWidth: format.size.width - 2 * padding })
-  } else if (isCompact)
-    pen.text(value, padding, y, {
-      ...heading,
-      anchor: 'start',
-      maxWidth: format.size.width - padding - (input.note ? NOTE_WIDTH + padding : 0),
-    })
-  else {
+  } else if (isCompact) {
+    const room = format.size.width - 2 * padding
+    const maxWidth = room - (input.note ? NOTE_WIDTH : 0)
+    const used = pen.text(value, padding, y, { ...heading, size: MIN_TEXT_PX, anchor: 'start', maxWidth })
+    // A bar needs its heading. A word in that column explains itself.
+    const fits = used + LABEL_GAP + pen.measure(state, MIN_TEXT_PX) <= room + padding / 2
+    if (lists.drains && fits && !input.note)
+      pen.text(state, format.size.width - padding / 2, y, { ...heading, size: MIN_TEXT_PX })
+  } else {
     pen.text(value, valueRight, y, { ...heading, maxWidth: valueRight - format.valueLeft })
     pen.text(detail ?? '', format.detailRight, y, { ...heading, maxWidth: DETAIL_WIDTH + 3 })
     pen.text(state, format.stateLeft, y, { ...heading, anchor: 'start', maxWidth: format.stateWidth + 4 })
@@ -194,29 +195,24 @@ export function drawTable(
   }
   for (const [line, member] of members.entries()) {
     const row = lists.row(observer, member)
-    const wrong = input.muted.beliefs.has(row.belief)
-      ? null
-      : lists.checkVerdict(observer, member, row.belief)
     const y = lineY(format, line)
-    if (wrong) drawWrongRow(pen, input, format, y, row, wrong)
-    else drawRow(pen, input, format, y, row, changes(observer, member))
+    if (input.hasVerdicts && isSuspectedOrFailed(row.belief) && !input.muted.beliefs.has(row.belief))
+      drawLabelledRow(pen, input, format, y, row, entryLabel(input, observer, row))
+    else {
+      const old = changes(observer, member)
+      if (old) pen.rect(rowBox(format, y), changeStyle(old, row))
+      const coversState = drawCells(pen, input, format, y, row, old)
+      if (!coversState) drawState(pen, input, format, y, observer, row)
+    }
     if (input.marks?.(observer, member))
       pen.rect(rowBox(format, y), { fill: 'follow', opacity: 0.14, ink: 'follow', line: 1.5, radius: 4 })
   }
   const hidden = rowsOf(lists, observer).length - members.length
-  if (hidden > 0 && !format.isOneRow)
-    pen.text(input.more(hidden), padding, lineY(format, members.length), { size: SMALL_TEXT, ink: 'soft' })
-}
-
-const STATE_INKS: Readonly<Record<number, Ink>> = {
-  [STALE]: 'staleText',
-  [SUSPECT]: 'staleText',
-  [DEAD]: 'dead',
-}
-
-/** Returns the colour in which a belief's name is written. */
-export function stateInk(belief: number): Ink {
-  return STATE_INKS[belief] ?? 'soft'
+  if (hidden > 0)
+    pen.text(input.t.lists.more(hidden), padding, lineY(format, members.length), {
+      size: SMALL_TEXT,
+      ink: 'soft',
+    })
 }
 
 /**
@@ -231,100 +227,116 @@ function rowBox({ size, rowHeight }: TableFormat, y: number): Box {
   return { x: 3, y: y - rowHeight / 2 + 1, width: size.width - 6, height: rowHeight - 2 }
 }
 
+/** Returns the box of a row's label, from `left` to the card's edge. */
+function labelBox({ size, rowHeight }: TableFormat, left: number, y: number): Box {
+  const height = rowHeight - Math.round(rowHeight / 10)
+  return { x: left, y: y - height / 2, width: size.width - STATE_MARGIN - left, height }
+}
+
 /**
- * Draws a row whose belief is a false positive. It is outlined, and ends with the ≠ sign and the member's
- * actual state if that fits. To make room, the cells shift left into the space that a changed row uses for
- * its old value.
+ * Draws a suspicion or a verdict, which is never tinted as a change. If its label is too wide for the column, the cells
+ * shift left, into the space that a changed row uses for its old value. A compact table has no such space, so there the
+ * label of a wrong belief takes the value's place.
  */
-function drawWrongRow(
+function drawLabelledRow(
   pen: Pen,
   input: TableInput,
   format: TableFormat,
   y: number,
   row: MemberListRow,
-  wrong: WrongVerdict,
+  label: BeliefLabel,
 ): void {
-  const { size, textSize, valueLeft, valueRight, detailRight, stateLeft } = format
-  const right = size.width - TAG_MARGIN
-  const stateWidth = pen.measure(row.state, stateSize(format), true)
+  const { textSize, valueLeft, valueRight, detailRight, stateLeft } = format
+  const overflow = labelWidthOf(pen, label, stateSize(format)) - labelBox(format, stateLeft, y).width
   const slack = Math.max(0, valueRight - valueLeft - pen.measure(row.value, textSize))
-  const overflow = (tag: string): number =>
-    Math.max(0, stateLeft + stateWidth + TAG_GAP + pen.measure(tag, SMALL_TEXT, true) - right)
-  const worded = `${WRONG_SIGN} ${input.lists.truthText(wrong)}`
-  const tag = !format.isCompact && overflow(worded) <= slack ? worded : WRONG_SIGN
-  const shift = Math.min(slack, overflow(tag))
-  const box = rowBox(format, y)
-  pen.rect(box, { fill: 'alarm', opacity: 0.12, radius: 4 })
-  pen.rect(box, { ink: 'alarm', radius: 4 })
-  const shifted = {
-    ...format,
-    valueRight: valueRight - shift,
-    detailRight: detailRight - shift,
-    stateLeft: stateLeft - shift,
-    stateWidth: stateWidth - (overflow(tag) - shift) - (format.padding - STATE_MARGIN),
+  if (format.isCompact && label.wrongTexts) {
+    drawName(pen, input, format, y, row)
+    drawBeliefLabel(pen, labelBox(format, valueLeft - LABEL_GAP, y), label, SMALL_TEXT - 0.5)
+    return
   }
-  drawRow(pen, input, shifted, y, row, null)
-  const tagSize = tag === WRONG_SIGN ? textSize : SMALL_TEXT
-  pen.text(tag, right, y, { size: tagSize, ink: 'alarmText', bold: true, anchor: 'end' })
+  const shift = clamp(overflow, 0, slack)
+  const shifted = { ...format, valueRight: valueRight - shift, detailRight: detailRight - shift }
+  drawCells(pen, input, shifted, y, row, null)
+  drawBeliefLabel(pen, labelBox(format, stateLeft - shift, y), label, stateSize(format))
 }
 
 function stateSize({ textSize }: Metrics): number {
   return Math.max(SMALL_TEXT, textSize - 2)
 }
 
-function drawRow(
+function drawName(
   pen: Pen,
-  { lists, focus, muted }: TableInput,
+  { lists, focus, focusInk }: TableInput,
+  { textSize, padding, valueLeft }: TableFormat,
+  y: number,
+  { member }: MemberListRow,
+): void {
+  pen.text(lists.table?.rowNames[member] ?? nodeName(member), padding, y, {
+    size: textSize,
+    maxWidth: valueLeft - padding - 1,
+    ink: member === focus ? focusInk : 'soft',
+    bold: member === focus,
+  })
+}
+
+/** Draws a row up to its state. Returns whether a changed value has taken the state's room too. */
+function drawCells(
+  pen: Pen,
+  input: TableInput,
   format: TableFormat,
   y: number,
   row: MemberListRow,
   old: MemberListRow | null,
-): void {
-  const { rowHeight, textSize, padding, valueLeft, valueRight, stateLeft, stateWidth, isCompact } = format
-  const isFocus = row.member === focus
-  if (old) pen.rect(rowBox(format, y), changeStyle(old, row))
-  pen.text(lists.table?.rowNames[row.member] ?? nodeName(row.member), padding, y, {
-    size: textSize,
-    maxWidth: valueLeft - padding - 1,
-    ink: isFocus ? 'follow' : 'soft',
-    bold: isFocus,
-  })
+): boolean {
+  const { textSize, valueLeft, valueRight, stateLeft, stateWidth, isCompact } = format
+  drawName(pen, input, format, y, row)
   const cell = { right: valueRight, width: valueRight - valueLeft, y }
   const hasNewValue = old !== null && old.value !== row.value
-  if (hasNewValue && isCompact && format.isMerging && (lists.drains || old.state === row.state)) {
+  if (hasNewValue && isCompact && format.isMerging && (input.lists.drains || old.state === row.state)) {
     const right = stateLeft + stateWidth
     drawChange(pen, old.value, row.value, { right, width: right - valueLeft, y }, textSize)
-    return
+    return true
   }
   if (hasNewValue && !isCompact) drawChange(pen, old.value, row.value, cell, textSize)
   else pen.text(row.value, valueRight, y, { size: textSize, anchor: 'end', maxWidth: cell.width })
   if (!isCompact)
     pen.text(row.detail, format.detailRight, y, { size: textSize - 1, anchor: 'end', maxWidth: DETAIL_WIDTH })
+  return false
+}
+
+/** Draws the state of a row that is neither a suspicion nor a verdict: its timer, or else its word. */
+function drawState(
+  pen: Pen,
+  input: TableInput,
+  format: TableFormat,
+  y: number,
+  observer: number,
+  row: MemberListRow,
+): void {
+  const { lists, focus, focusInk, muted } = input
+  const { stateLeft, stateWidth } = format
   // An unlisted member's value is a dash, so it needs no state.
   const isUnlisted = lists.capacity === null && row.belief === UNKNOWN
   if (stateWidth === 0 || isUnlisted || muted.beliefs.has(row.belief)) return
 
-  const bar = (top: number, height: number): void =>
-    drawTimeLeft(pen, { x: stateLeft, y: top, width: stateWidth, height }, row, isFocus)
-  if (row.left !== null && row.belief === LIVE) bar(y - BAR_HEIGHT / 2, BAR_HEIGHT)
-  else {
-    const ink = stateInk(row.belief)
-    const style = {
-      size: stateSize(format),
-      ink,
-      bold: ink !== 'soft',
-      maxWidth: stateWidth + padding - STATE_MARGIN,
-    }
-    pen.text(row.state, stateLeft, row.left === null ? y : y - 2, style)
-    if (row.left !== null) bar(y + rowHeight / 2 - 4, 3)
+  const box = labelBox(format, stateLeft, y)
+  if (row.left === null)
+    pen.text(row.state, stateLeft, y, { size: stateSize(format), ink: 'soft', maxWidth: box.width })
+  else if (lists.drains && row.left > 0) {
+    const track = { x: stateLeft, y: y - BAR_HEIGHT / 2, width: stateWidth, height: BAR_HEIGHT }
+    drawTimeLeft(pen, track, row, row.member === focus && focusInk === 'follow')
+  } else {
+    // No heading explains this bar, so it gets its seconds.
+    const label = entryLabel(input, observer, row, lists.summary(observer, row).timer)
+    drawBeliefLabel(pen, box, label, SMALL_TEXT)
   }
 }
 
-/** Draws the bar of an entry's timer. It turns amber when the entry's link does. */
+/** Draws the bar of an entry's timer. It turns amber when the entry is overdue. */
 export function drawTimeLeft(pen: Pen, track: Box, { belief, left }: MemberListRow, isFocus: boolean): void {
   const share = left ?? 0
-  const healthy = isFocus ? 'follow' : 'live'
-  const fill = belief === LIVE && share >= OVERDUE ? healthy : 'suspect'
+  const healthy = isFocus ? 'follow' : BELIEF_LOOKS.alive.fill
+  const fill = belief === LIVE && share >= OVERDUE ? healthy : BELIEF_LOOKS.suspicion.fill
   pen.rect(track, { fill: 'mute', radius: 4 })
   pen.rect({ ...track, width: track.width * share }, { fill, radius: 4 })
 }

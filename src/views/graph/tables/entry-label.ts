@@ -1,0 +1,24 @@
+/** Words an entry's belief as a label. Tables, single rows and tags share it. */
+import type { Messages } from '../../../locales/index.ts'
+import type { MemberListRow, MemberLists } from '../../../model/lists/member-lists.ts'
+import { LIVE } from '../../../sim/core/belief.ts'
+import type { BeliefLabel } from '../../beliefs/label.ts'
+
+/** Returns the label of an observer's entry. `timer` holds the ways to word its running timer, longest first. */
+export function entryLabel(
+  { lists, t }: { readonly lists: MemberLists; readonly t: Messages },
+  observer: number,
+  { member, belief, state, left }: MemberListRow,
+  timer: readonly string[] = [],
+): BeliefLabel {
+  const timed = timer.map((text) => t.lists.timed(state, text))
+  // A bar needs its seconds more than the word "alive".
+  if (belief === LIVE && timer.length > 0) return { belief, left, texts: [...timed.slice(0, 1), ...timer] }
+  const wrong = lists.checkVerdict(observer, member, belief) && t.verdicts.label(state)
+  return {
+    belief,
+    left,
+    texts: [...timed, state],
+    wrongTexts: wrong ? [...timer.map((text) => t.lists.timed(wrong, text)), wrong] : undefined,
+  }
+}
