@@ -2,6 +2,7 @@
 
 import { Activity, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { useCapabilities } from '../model/capabilities.ts'
+import { lacksAgeChart } from '../model/simulated/ages.ts'
 import { useRun, useShown } from '../model/use-run.ts'
 import { spreadsRumour } from '../session/followed.ts'
 import type { RunProps } from '../session/session.ts'
@@ -77,6 +78,7 @@ export function App({ run }: RunProps) {
   const { replay, simulation } = useShown(run)
   const protocol = useRun(run, () => run.simulation?.protocol)
   const hasFigures = protocol && (detectsFailures(protocol) || spreadsRumour(protocol))
+  const hasNoChart = useRun(run, () => run.simulation !== null && lacksAgeChart(run.simulation, t))
   const isComparing = useComparing(run)
   const canEdit = !isUnsupported('code', useCapabilities(run))
   const editing = useStore(scriptEditor, ({ request }) => (canEdit ? request : null))
@@ -118,6 +120,7 @@ export function App({ run }: RunProps) {
         data-incident={replay !== null || undefined}
         data-comparing={isComparing || undefined}
         data-figures={hasFigures || undefined}
+        data-no-chart={hasNoChart || undefined}
         data-editing={(editing !== null && !Page) || undefined}
         data-breaking={isBreaking || undefined}
         data-preparing={isPreparing || undefined}

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { useCluster } from '../../model/read.ts'
+import { lacksAgeChart } from '../../model/simulated/ages.ts'
 import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
 import { spreadsRumour } from '../../session/followed.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
@@ -135,7 +136,10 @@ function followsChosenUpdate(run: Run): boolean {
 
 /** A presentation has room for one: the step's table, or else the chart. The chart explains a false positive better. */
 function PresentedEvidence({ run }: RunProps) {
+  const t = useMessages()
   const merge = useCluster(run)?.merge
+  // Without a chart the panel is too narrow for the table, and the graph shows the merge.
+  if (lacksAgeChart(run, t)) return null
   const hasTable = merge?.rows?.length && !merge.isLost && falsePositiveShown(run) === null
   return hasTable ? <MergeTable run={run} /> : <FocusEvidence run={run} />
 }
