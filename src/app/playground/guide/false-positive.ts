@@ -1,6 +1,7 @@
 /** Finds the false positive that the guide tells from its start to its end. */
 import { least, range, rollup } from 'd3'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
+import { accusedMember } from '../../../session/accused.ts'
 import type { Run } from '../../../session/session.ts'
 import { subjectOf } from '../../../session/subject.ts'
 import { isFailed } from '../../../sim/core/belief.ts'
@@ -15,6 +16,14 @@ function falsePositivesNear({ trace }: Run, member: number, tick: number): Verdi
   const span = NEARBY_ROUNDS * trace.ticksPerRound
   const end = Math.min(tick + span, trace.rounds * trace.ticksPerRound)
   return verdictsAbout(trace, member, tick - span, end).filter(({ kind }) => kind === 'false-positive')
+}
+
+/** Leaves the choice of the focus to the page, which turns to an accused member. If all are cleared, goes back to the last one. */
+export function bringFalsePositiveIntoView({ viewState, trace, frame, player }: Run): void {
+  viewState.load({ selected: null, focus: null, followed: null })
+  const latest = falsePositivesAt(trace, frame.tick)?.latest
+  if (latest && accusedMember(frame, 0) === null && !player.store.get().playing)
+    void player.seek(latest.tick + 1)
 }
 
 /** Picks a recent false positive that is easy to follow: it ends, and few others share its nodes and its instant. */

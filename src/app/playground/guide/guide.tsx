@@ -17,7 +17,7 @@ import { useMedia } from '../../../ui/use-media.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { OPENING } from '../../opening.ts'
 import { finishGuide } from '../start-over.ts'
-import { pickFalsePositive } from './false-positive.ts'
+import { bringFalsePositiveIntoView, pickFalsePositive } from './false-positive.ts'
 import { type GuideAction, GuidePrompt } from './guide-prompt.tsx'
 import { closeGuide, guideState } from './guide-state.ts'
 import { type GuideStep, guideStepOf, NODE_TO_KILL, pendingDetectionOf, timeoutTickOf } from './next-step.ts'
@@ -109,11 +109,11 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   // A program's twelve-node run must play on when it is told to.
   const awaitsTimeout = isFollowed && step === 'wait' && nodes === OPENING.nodes
   useEffect(() => (awaitsTimeout ? pauseBeforeTimeout(run) : undefined), [run, awaitsTimeout])
-  // The followed timestamp's tree would hide the false positives.
   const isShortened = step === 'mistaken'
+  const shortenedMs = isShortened ? timeoutMs : null
   useEffect(() => {
-    if (isShortened) run.viewState.dispatch({ type: 'follow', update: null })
-  }, [run, isShortened])
+    if (shortenedMs !== null) bringFalsePositiveIntoView(run)
+  }, [run, shortenedMs])
   // Another timeout has another step at this position, so go back to the round in which the mistakes were counted.
   useEffect(() => {
     if (isShortened) guideState.set({ countedTick: Math.max(guideState.get().countedTick, cursorTick) })
