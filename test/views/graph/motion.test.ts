@@ -126,7 +126,7 @@ describe.each(someOf([5, 12, 40], 1))('among %i nodes', (nodes) => {
       for (let step = 0; step < 10; step++) {
         await stepMessage(run)
         const { input, scene } = await drawGraph(run, SCREENS[screen])
-        const { flight, changed, before } = input.cluster.merge
+        const { flight, before } = input.cluster.merge
         const { from, to } = flight
         const entries = run.details.contentOf(flight, run.shownTick)
         const group = (kind) => scene.groups.find((each) => each.kind === `merge ${kind}`).shapes
