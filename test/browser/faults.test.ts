@@ -240,6 +240,7 @@ test('a line through the graph partitions the cluster, and Escape cancels it', a
   expect(beliefs[nodeOf(left[0] as string)]?.[nodeOf(left[1] as string)]).toBe('live')
   // The end of the bar is the heal, so it takes one keystroke.
   await page.getByRole('button', { name: 'Break something' }).click()
+  await menu(page).getByRole('radio', { name: 'Cluster' }).check()
   await menu(page)
     .getByRole('button', { name: /^Heal the network All link faults/ })
     .click()
