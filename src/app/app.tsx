@@ -120,7 +120,7 @@ export function App({ run }: RunProps) {
         data-incident={replay !== null || undefined}
         data-comparing={isComparing || undefined}
         data-figures={hasFigures || undefined}
-        data-no-chart={hasNoChart || undefined}
+        data-no-chart={(hasNoChart && view === 'graph') || undefined}
         data-editing={(editing !== null && !Page) || undefined}
         data-breaking={isBreaking || undefined}
         data-preparing={isPreparing || undefined}

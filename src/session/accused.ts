@@ -23,14 +23,15 @@ interface WatchedRun {
 /**
  * Keeps the view state's `accused` on a member that is accused at the cursor. The first one is taken at once. It gives
  * way to another only where the run rests, so that the picture keeps its subject through playback and single steps.
+ * A run that follows another never replaces it, or the two would disagree.
  */
-export function watchAccusations(run: WatchedRun): void {
+export function watchAccusations(run: WatchedRun, isFollower: boolean): void {
   run.changes.watch(() => {
     const { frame, viewState } = run
     const state = viewState.get()
     const { playing, cursorTick, lastMove } = run.player.store.get()
     const isResting = !playing && cursorTick === frame.tick && lastMove !== 'message'
-    if (state.accused !== null && !isResting) return
+    if (state.accused !== null && (isFollower || !isResting)) return
     if (run.kind !== 'trace' || !detectsFailures(run.protocol)) return
     if (explicitMember(state) !== null || failedMember(frame, run.schedule) !== null) return
 

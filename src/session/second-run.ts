@@ -22,6 +22,7 @@ export function openSecondRun(
     registry: first.registry,
     scenario,
     leader: first,
+    isFollower: true,
     viewState: { ...first.viewState.get(), twin: null },
     startEngine(started, listener) {
       engine = startEngine(started, listener)

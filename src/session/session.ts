@@ -150,6 +150,8 @@ export interface RunOptions {
   readonly shared?: SharedRun
   /** Whether the page chose this run. A file or link then replaces it, unless it has been used. */
   readonly isOpening?: boolean
+  /** Set for a second run, which takes its subject from the page's. */
+  readonly isFollower?: boolean
   /** An error to show from the start, such as a broken link. */
   readonly error?: InputError | null
   /** The trace's memory budget. Defaults to TRACE_BUDGET_BYTES. */
@@ -307,7 +309,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     digest: cursor.digest,
     frameAtCursor: cursor.frameAtCursor,
   }
-  watchAccusations(run)
+  watchAccusations(run, options.isFollower ?? false)
   return run as Run
 }
 

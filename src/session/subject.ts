@@ -47,8 +47,8 @@ export function sampledMember(state: SubjectState, nodes: number): number {
 }
 
 /**
- * Whether the run is about a failure: a member has stopped, or has been wrongly accused. That stays so for the rest
- * of the run. A partition does not count, because it takes whole lists to show both sides.
+ * Whether the run is about a failure: a member has stopped, or has been wrongly accused. A recovery does not end
+ * that, so the picture keeps its form during playback. A partition does not count, because it takes whole lists to show both sides.
  */
 export function isAboutFailure(run: SubjectSource & { readonly trace: Trace }): boolean {
   const { frame, schedule, trace } = run

@@ -9,7 +9,7 @@ import { useMedia } from '../../ui/use-media.ts'
 import { addNode } from '../playground/commands.ts'
 import { MANY_NODES, offerSuggestion } from '../playground/guide/guide-state.ts'
 
-/** One size for each level of detail: tables, strips, rings and dots. A phone has less memory. */
+/** One size for each level of detail: tables, strips, tags and dots. A phone has less memory. */
 const SIZES = [5, 12, 64, 4096]
 const PHONE_SIZES = [5, 12, 64, 1024]
 

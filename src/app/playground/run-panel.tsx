@@ -18,7 +18,7 @@ import { useStore } from '../../ui/use-store.ts'
 import { EventLog } from '../../views/events/event-log.tsx'
 import { marksOf } from '../../views/graph/marks.ts'
 import { lazy } from '../../views/lazy.tsx'
-import { legendOf, supportedViews } from '../../views/registry.ts'
+import { legendOf, shownView, supportedViews } from '../../views/registry.ts'
 import { Figures } from './controls/figures.tsx'
 import { Fold } from './fold.tsx'
 import '../../views/panel/member-list.css'
@@ -138,8 +138,9 @@ function followsChosenUpdate(run: Run): boolean {
 function PresentedEvidence({ run }: RunProps) {
   const t = useMessages()
   const merge = useCluster(run)?.merge
-  // Without a chart the panel is too narrow for the table, and the graph shows the merge.
-  if (lacksAgeChart(run, t)) return null
+  const hasGraph = useViewState(run, () => shownView(supportedViews(run)).name === 'graph')
+  // Beside the graph, which shows the merge itself, a panel without a chart is too narrow for the table.
+  if (hasGraph && lacksAgeChart(run, t)) return null
   const hasTable = merge?.rows?.length && !merge.isLost && falsePositiveShown(run) === null
   return hasTable ? <MergeTable run={run} /> : <FocusEvidence run={run} />
 }

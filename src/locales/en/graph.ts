@@ -37,6 +37,7 @@ export const enGraph = ({ number, plural }: Format) => {
       outOf: (reports: number, majority: number): string => `${number(reports)} of ${number(majority)}`,
       reportsNeeded: (reports: number, majority: number): string =>
         `${count(reports, 'report', 'reports')}, needs ${number(majority)}`,
+      ownTimeout: 'needs its own timeout',
       majority: 'a majority agreed',
       /** A belief with its timer. */
       timed: (state: string, timer: string): string => `${state} · ${timer}`,

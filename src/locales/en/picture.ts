@@ -21,9 +21,7 @@ export const enPicture = (format: Format) => ({
   /** The parts of a probe, by role. */
   probe: { ping: 'ping', 'ping-req': 'ping-req', 'indirect-ping': 'relayed ping' },
   wall: 'partition',
-  /** A node's label, in two lines. A long line is set smaller, so a state with a number has its line to itself. */
-  thinks: (member: string, state: string): readonly string[] =>
-    state.includes('#') ? [`thinks ${member} is`, state] : [`thinks ${member}`, `is ${state}`],
+  thinks: (member: string, state: string): string => `thinks ${member} is ${state}`,
   timeout: (duration: string): string => `timeout ${duration}`,
   threshold: (value: string): string => `threshold φ ${value}`,
   incarnation: (state: string, incarnation: string): string => `${state} #${incarnation}`,
@@ -68,7 +66,7 @@ export const enPicture = (format: Format) => ({
   following: enFollowing(format),
   legend: {
     onRing: (belief: string): string => `${belief} (ring)`,
-    holdout: 'has no verdict yet',
+    holdout: 'disagrees with the rest',
     seedRetry: 'seed retry',
     call: 'who called whom',
     link: 'link: knows the other',

@@ -34,6 +34,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       monitor: '监控节点',
       outOf: (reports, majority) => `${number(reports)}/${number(majority)}`,
       reportsNeeded: (reports, majority) => `${number(reports)} 份报告，需要 ${number(majority)} 份`,
+      ownTimeout: '还需自己超时',
       majority: '多数节点已确认',
       timed: (state, timer) => `${state} · ${timer}`,
       state: '状态',

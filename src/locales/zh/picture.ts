@@ -20,7 +20,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   counter: (value) => `#${value}`,
   probe: { ping: 'ping', 'ping-req': 'ping-req', 'indirect-ping': '代发的 ping' },
   wall: '网络分区',
-  thinks: (member, state) => [`认为 ${member}`, state],
+  thinks: (member, state) => `认为 ${member} ${state}`,
   timeout: (duration) => `超时 ${duration}`,
   threshold: (value) => `阈值 φ ${value}`,
   incarnation: (state, incarnation) => `${state} #${incarnation}`,
@@ -55,7 +55,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   following: zhFollowing(format),
   legend: {
     onRing: (belief) => `${belief}（外环）`,
-    holdout: '尚未作出判定',
+    holdout: '与多数节点不同',
     seedRetry: '种子重试',
     call: '谁联系了谁',
     link: '连线：知道对方',

@@ -103,7 +103,7 @@ export function bandsOf({
 export function stateMetric({ run, t }: Source, entries: FocusEntries): Metric {
   const { focus, lists, belief } = entries
   const left = (node: number): number | null => lists.left(node, focus)
-  const word = (held: number): string => t.picture.thinks(nodeName(focus), lists.stateText(held)).join(' ')
+  const word = (held: number): string => t.picture.thinks(nodeName(focus), lists.stateText(held))
   return {
     ...bandsOf({ beliefs: run.protocol.beliefs, belief, left, word }),
     name: t.picture.arrange.belief,

@@ -73,7 +73,10 @@ export const redis: Partial<Presenter> = {
         if (belief === DEAD) return { evidence: t.lists.majority }
         const reports = reportsOf(observer, member, belief)
         if (reports === 0) return { evidence: left === null ? '' : t.lists.unanswered }
-        return { number: value, evidence: t.lists.reportsNeeded(reports, majorityAt(observer)) }
+        const majority = majorityAt(observer)
+        // No number of reports convicts a member that the node does not suspect itself.
+        if (belief !== SUSPECT && reports >= majority) return { number: value, evidence: t.lists.ownTimeout }
+        return { number: value, evidence: t.lists.reportsNeeded(reports, majority) }
       },
     }
   },

@@ -4,10 +4,10 @@ import { type Call, perMoment, wrongVerdict } from '../../model/cluster.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import type { Session } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
-import { beliefName, isSuspectedOrFailed } from '../../sim/core/belief.ts'
+import { beliefName, isFailed, isSuspectedOrFailed } from '../../sim/core/belief.ts'
 import { cutLinks } from './layers/faults.ts'
 import { endsAtStoppedNode } from './layers/messages.ts'
-import { hasWrongSign } from './layers/nodes.ts'
+import { hasWrongSign, isWronglyJudged } from './layers/nodes.ts'
 import { ringsShown } from './layers/ring.ts'
 import { hasRoundMark, spreadLines } from './layers/spread.ts'
 import { holdoutsOf } from './layers/tags.ts'
@@ -70,6 +70,22 @@ const STATE_MARKS: Readonly<Record<string, string>> = {
 
 const statesOf = perMoment(({ order, state }) => new Set(order.map(state)))
 
+/** Returns the name of a belief's item in the legend. */
+function markOf(belief: number, isWrong: boolean): string {
+  return isWrong ? `wrongly ${beliefName(belief)}` : beliefName(belief)
+}
+
+/** The verdicts that colour a large cluster's dots. */
+const verdictsOnDots = perMoment((cluster): ReadonlySet<string> => {
+  const { order, focus, belief, observes } = cluster
+  const judges = order.filter(
+    (node) => cluster.detectsFailures && observes(node) && isFailed(belief(node, focus)),
+  )
+  return new Set(
+    judges.map((node) => markOf(belief(node, focus), wrongVerdict(cluster, node, focus) !== null)),
+  )
+})
+
 /** Sums up the entries that the nodes show: the legend's names for their labels, and whether any has a timer. */
 function entriesIn(input: SceneInput) {
   const { cluster, level, observer } = input
@@ -83,7 +99,7 @@ function entriesIn(input: SceneInput) {
       entries.hasTimer ||= cluster.left(node, member) !== null
       if (!isSuspectedOrFailed(belief)) continue
       const isWrong = wrongVerdict(cluster, node, member) !== null
-      entries.labels.add(isWrong ? `wrongly ${beliefName(belief)}` : beliefName(belief))
+      entries.labels.add(markOf(belief, isWrong))
       entries.hasWrong ||= isWrong
     }
   return entries
@@ -101,7 +117,7 @@ function marksIn(input: SceneInput): string[] {
   const states = statesOf(cluster)
   const hasLists = level === 'table' || (level === 'strip' && !spread)
   const { latest, earlier, wasted } = spreadLines(input)
-  const rings = [...ringsShown(input).values()]
+  const rings = [...ringsShown(input)]
   const isShown = {
     wrong: (entries.hasWrong && usesSigns) || hasWrongSign(input),
     call: calls.length > 0 && !spread,
@@ -142,7 +158,11 @@ function marksIn(input: SceneInput): string[] {
   return [
     ...Object.keys(isShown).filter((name) => isShown[name as keyof typeof isShown]),
     ...entries.labels,
-    ...rings.flat().map(({ belief }) => beliefName(belief)),
+    ...rings.flatMap(([member, parts]) => {
+      const isWrong = isWronglyJudged(cluster, member)
+      return parts.map(({ belief }) => markOf(belief, isWrong && isSuspectedOrFailed(belief)))
+    }),
+    ...(cluster.hasAllPairs || spread ? [] : verdictsOnDots(cluster)),
     ...[...states].flatMap((each) => STATE_MARKS[each] ?? []),
     ...(cluster.hasAllPairs ? order : [cluster.focus])
       .flatMap(cluster.badges)

@@ -78,7 +78,7 @@ export const LEGEND_SYMBOLS = {
   link: link('bodyEdge'),
   weakLink: link(suspicion.fill, [4, 2.5]),
   stretchedLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], suspicion.fill, 3, [2, 2])),
-  snappedLink: drawn((pen) => pen.strokes([-8, 4, -3, 1.5, 3, -1.5, 8, -4], verdict.fill, 2)),
+  snappedLink: drawn((pen) => pen.strokes([-8, 4, -3, 1.5, 3, -1.5, 8, -4], verdict.fill, 1.25)),
   call: drawn((pen) => {
     pen.strokes([-8, 0, 4, 0], 'ink', 1.25)
     pen.triangle({ x: 4.5, y: 0 }, { x: 1, y: 0 }, 6, 'ink')

@@ -11,6 +11,7 @@ import {
 } from '../../../src/session/comparison/comparison.ts'
 import { type ComparisonRun, openComparisonRun } from '../../../src/session/comparison/comparison-run.ts'
 import type { Run } from '../../../src/session/session.ts'
+import { subjectOf } from '../../../src/session/subject.ts'
 import { NEVER } from '../../../src/sim/core/clock.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
@@ -266,5 +267,22 @@ test('an action in a paused comparison run’s view shows in both at the same ti
   })
   expect(await wrapped.inject({ kind: 'kill', node: 9 })).toMatchObject({ ok: false })
   expect(run.player.store.get().cursorTick).toBe(31)
+  second.end()
+})
+
+test('both runs are about the member that is wrongly accused in the first', async () => {
+  const hasty = (seed: number) =>
+    scenarioOf({ nodes: 12, seed, params: { exchange: 'push-pull', tFailMs: 750 } })
+  const run = openLocalRun(hasty(1))
+  const second = openBeside(run, hasty(2))
+  const members = new Set()
+  for (let tick = 60; tick <= 200; tick += 10) {
+    await drawAt(run, tick)
+    const { member } = subjectOf(run)
+    await catchUp(run, second)
+    expect([subjectOf(run).member, subjectOf(second.run).member]).toEqual([member, member])
+    members.add(member)
+  }
+  expect(members.size).toBeGreaterThan(1)
   second.end()
 })

@@ -1,11 +1,13 @@
 /** What the graph says about a failure without its caption or legend. */
 import { range } from 'd3'
 import { describe, expect, test } from 'vitest'
+import { captureMoment } from '../../../src/app/lessons/custom/stops.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { subjectOf } from '../../../src/session/subject.ts'
 import { isFailed, isSuspectedOrFailed } from '../../../src/sim/core/belief.ts'
+import { cutLinks } from '../../../src/views/graph/layers/faults.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
 import { areasByLevel, drawGraph, labelsAt, labelsOf, textsOf } from '../../support/graph.ts'
@@ -162,6 +164,11 @@ describe('a wrongly accused member', () => {
     expect(subjectOf(run).member).toBe(5)
   })
 
+  test('is stored with a playlist’s stop', async () => {
+    const run = await openAt({ nodes: 12, params: HASTY }, 130)
+    expect(captureMoment(run, undefined).display.focus).toBe(subjectOf(run).member)
+  })
+
   test('has the only amber links', async () => {
     const { input } = await drawGraph(await openAt({ nodes: 12, params: HASTY }, 130))
     const amber = drawnLinks(input).filter(({ states }) => states.some((state) => state !== 'alive'))
@@ -211,6 +218,12 @@ test('a partition is named, and neither side has a colour of its own', async () 
   expect(
     shapes.filter(({ ink, fill, tint = 1 }) => ink === 'follow' || (fill === 'follow' && tint > 0)),
   ).toEqual([])
+})
+
+test('a line’s cut stays marked after its nodes have given the link up', async () => {
+  const actions = [{ at: 100, kind: 'partition', members: '0-1' }]
+  const run = await openAt({ params: { ...PARAMS, topology: 'line' }, actions }, 300)
+  expect(cutLinks((await drawGraph(run)).input)).toEqual([[1, 2]])
 })
 
 test('the calls to a dead node leave it its one cross', async () => {

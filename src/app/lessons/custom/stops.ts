@@ -4,6 +4,8 @@ import { type AnswerFormJson, DISPLAY_KEYS, type QuestionJson } from '../../../f
 import { divergence } from '../../../session/divergence.ts'
 import { writeSpeed } from '../../../session/player/player-state.ts'
 import type { Run } from '../../../session/session.ts'
+import { subjectOf } from '../../../session/subject.ts'
+import { explicitMember } from '../../../session/subject-reducer.ts'
 import { COMPARE, compactViewState } from '../../../session/view-state.ts'
 import { readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { isSameScenario } from '../student-run.ts'
@@ -37,7 +39,10 @@ export function captureMoment(run: Run, previous: Moment | undefined): Moment {
   const { cursorTick, roundsPerSecond } = run.player.store.get()
   const viewState = run.viewState.get()
   // A comparison that is kept but not shown would start a second cluster for nothing.
-  const shown = compactViewState({ ...viewState, twin: viewState.view === COMPARE ? viewState.twin : null })
+  const twin = viewState.view === COMPARE ? viewState.twin : null
+  // The stop's text may name the accused member, so the page must not pick another.
+  const isAboutAccused = explicitMember(viewState) === null && subjectOf(run).member === viewState.accused
+  const shown = compactViewState({ ...viewState, twin, ...(isAboutAccused && { focus: viewState.accused }) })
   const start = previous ? Math.ceil(endOf(previous)) : cursorTick
   const fork = previous ? divergence(scenarioOfStop(previous, run), scenario, run.registry.faults) : null
   const rounds = (cursorTick - start) / scenario.params.ticksPerRound

@@ -18,12 +18,13 @@ function falsePositivesNear({ trace }: Run, member: number, tick: number): Verdi
   return verdictsAbout(trace, member, tick - span, end).filter(({ kind }) => kind === 'false-positive')
 }
 
-/** Leaves the choice of the focus to the page, which turns to an accused member. If all are cleared, goes back to the last one. */
+/** Turns to a member that is wrongly accused. If all have been cleared, goes back to the last accusation. */
 export function bringFalsePositiveIntoView({ viewState, trace, frame, player }: Run): void {
-  viewState.load({ selected: null, focus: null, followed: null })
   const latest = falsePositivesAt(trace, frame.tick)?.latest
-  if (latest && accusedMember(frame, 0) === null && !player.store.get().playing)
-    void player.seek(latest.tick + 1)
+  if (!latest) return
+  const accused = accusedMember(frame, latest.member)
+  viewState.load({ selected: null, followed: null, focus: accused ?? latest.member })
+  if (accused === null && !player.store.get().playing) void player.seek(latest.tick + 1)
 }
 
 /** Picks a recent false positive that is easy to follow: it ends, and few others share its nodes and its instant. */

@@ -110,10 +110,13 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   const awaitsTimeout = isFollowed && step === 'wait' && nodes === OPENING.nodes
   useEffect(() => (awaitsTimeout ? pauseBeforeTimeout(run) : undefined), [run, awaitsTimeout])
   const isShortened = step === 'mistaken'
-  const shortenedMs = isShortened ? timeoutMs : null
+  // Once for each timeout. After that, the selection and the position are the user's again.
+  const shownMs = useRef<number | null>(null)
   useEffect(() => {
-    if (shortenedMs !== null) bringFalsePositiveIntoView(run)
-  }, [run, shortenedMs])
+    if (!isShortened || shownMs.current === timeoutMs) return
+    shownMs.current = timeoutMs
+    bringFalsePositiveIntoView(run)
+  }, [run, isShortened, timeoutMs])
   // Another timeout has another step at this position, so go back to the round in which the mistakes were counted.
   useEffect(() => {
     if (isShortened) guideState.set({ countedTick: Math.max(guideState.get().countedTick, cursorTick) })

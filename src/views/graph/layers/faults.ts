@@ -37,10 +37,13 @@ export function cutLinks(input: SceneInput): readonly NodePair[] {
   if (isMesh && (sides !== null || size > MAX_FULLY_LINKED)) return network.cutLinks
   // In a mesh, a cut is drawn even between nodes that have no link yet.
   const { order } = input.cluster
+  // A cut is a fact, so it stays after the nodes have given the link up.
+  const links =
+    topology.style !== 'overlay' && input.layoutName === 'links' ? input.layout.links : drawnLinks(input)
   const pairs =
     isMesh && topology.style !== 'overlay'
       ? cross(order, order).filter(([a, b]) => a < b)
-      : drawnLinks(input).map(({ a, b }) => [a, b] as const)
+      : links.map(({ a, b }) => [a, b] as const)
   return [...network.cutLinks, ...pairs.filter(([a, b]) => isCut(a, b) || isCut(b, a))]
 }
 

@@ -1,6 +1,6 @@
 /**
- * Draws the links. A link is faint while its nodes list each other as alive, and amber while an entry about the focus
- * member is overdue or suspect. It snaps when either end gives the other up, and is then gone.
+ * Draws the links. A link is faint, except that those of the focus member turn amber while an entry is overdue or
+ * suspect. It snaps when either end gives the other up, and is then gone.
  */
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
@@ -127,8 +127,8 @@ function healthyShapes(input: SceneInput, links: readonly Link[]): Shape[] {
   ]
 }
 
-/** The length of a snapped link's stubs in its step, as a share of the link. */
-const STUB = 0.3
+/** The length of a snapped link's stubs in its step, as a share of the link. Shorter ones look like a clock's hands. */
+const STUB = 0.42
 
 function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
   const { cluster, viewport, progress } = input
@@ -155,6 +155,6 @@ function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
   return [
     curved(overdue, suspicion.fill, 1.5 * width, [6, 5]),
     curved(suspect, suspicion.fill, 2.6 * width, [2.5, 3]),
-    curved(stubs, verdict.fill, 2 * width),
+    curved(stubs, verdict.fill, 1.25 * width),
   ]
 }

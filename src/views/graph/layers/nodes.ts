@@ -180,7 +180,7 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
   }
 }
 
-function isWronglyJudged(cluster: Cluster, member: number): boolean {
+export function isWronglyJudged(cluster: Cluster, member: number): boolean {
   if (!cluster.hasActualStates || !['running', 'paused'].includes(cluster.state(member))) return false
   return cluster.order.some(
     (observer) => cluster.observes(observer) && wrongVerdict(cluster, observer, member),
