@@ -370,7 +370,7 @@ test('a slider leaves the subject on a node that the user has selected', async (
   expect((await pageOf(run)).headings).toEqual(['n1', 'Age of n1’s timestamp'])
 })
 
-test('a slider brings the detection time back after Show one, and Rewind forgets the way back', async () => {
+test('a slider keeps the subject that Show one has chosen, and Rewind forgets the way back', async () => {
   const run = await open()
   const slideTo = (ms: number) =>
     rerunWithBaseline(run, (base) => withSetting(base, 'tFailMs', ms, run.registry), {})
@@ -378,8 +378,10 @@ test('a slider brings the detection time back after Show one, and Rewind forgets
   await slideTo(500)
   await drawAt(run, 300)
   await showOne(run, tradeOffOf(run).falsePositives.latest)
+  const { highlighted } = await pageOf(run)
+  expect(highlighted).not.toBe(3)
   await slideTo(2000)
-  expect(await pageOf(run)).toMatchObject({ figures: expect.stringContaining('n3'), highlighted: 3 })
+  expect(await pageOf(run)).toMatchObject({ highlighted, wayBack: expect.stringContaining('Back to round') })
   await run.reset()
   expect((await pageOf(run)).wayBack).toBe('')
 })

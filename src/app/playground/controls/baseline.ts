@@ -1,9 +1,8 @@
 /** Remembers the figures from before a change of a setting, so that they can be shown beside the new ones. */
-import { latestDetection, overallTradeOffOf, type TradeOff } from '../../../model/trade-off.ts'
+import { overallTradeOffOf, type TradeOff } from '../../../model/trade-off.ts'
 import { droppedActions } from '../../../session/dropped-actions.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
 import type { Run } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 
 /** By the scenario that was changed. */
@@ -15,23 +14,10 @@ export function rerunWithBaseline(
   change: (base: Scenario) => unknown,
   gesture?: GestureKey,
 ): Promise<unknown> {
-  if (gesture) returnToCrash(run)
   return run.rerun((base) => {
     if (base === run.store.get().scenario) baselines.set(base, overallTradeOffOf(run))
     return change(base)
   }, gesture)
-}
-
-/**
- * A slider trades the two figures off, so a member without a detection time gives way to the latest crash. A node that
- * the user has selected stays.
- */
-function returnToCrash(run: Run): void {
-  const { kind, member } = subjectOf(run)
-  if (kind === 'update' || kind === 'network' || member === run.viewState.get().selected) return
-  const crash = latestDetection(run)
-  if (crash && !latestDetection(run, member))
-    run.viewState.dispatch({ type: 'highlight', member: crash.node })
 }
 
 /** The figures from before the last change; null if that was not a change of a setting. */
