@@ -95,7 +95,7 @@ test('a fault is injected into a node by keyboard alone, and Escape restores the
   await expect(nodeButton(page, 5)).toHaveAccessibleName(/clock off by −6\.0\ss/)
 })
 
-test('the last used values are offered again, and invalid input is reported at its field', async ({
+test('invalid input is reported at its field, and the next fault has the default values', async ({
   page,
 }) => {
   await openCluster(page)
@@ -108,7 +108,7 @@ test('the last used values are offered again, and invalid input is reported at i
   await every.fill('30')
   await menu(page).getByRole('button', { name: 'Slow n2 down 30×' }).click()
   await nodeButton(page, 7).click({ button: 'right' })
-  await expect(menu(page).getByRole('button', { name: 'Slow n7 down 30×' })).toBeVisible()
+  await expect(menu(page).getByRole('button', { name: 'Slow n7 down 10×' })).toBeVisible()
 })
 
 test('an in-flight message is dropped, and its link is cut', async ({ page }) => {

@@ -3,7 +3,6 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import type { LessonSetup } from '../../lessons/lesson.ts'
 import type { Run } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
-import { forgetFaultDrafts } from '../playground/faults/fault-draft.ts'
 import { applyLessonView, saveStudentRun, waitForRestore } from './student-run.ts'
 
 type Setup = LessonSetup & { readonly startTick?: number }
@@ -28,8 +27,6 @@ export function useChallengeRun(
       await waitForRestore(run)
       if (!isMounted) return
       restore = saveStudentRun(run, currentNames().home, start.ok ? [start.value] : [])
-      // The options that solved one challenge may be the wrong move in the next.
-      forgetFaultDrafts()
       // Set the view before loading, so that the nodes start under it, and again afterwards, because loading
       // resets the run-specific view state.
       applyLessonView(run, challenge.viewState)

@@ -1,4 +1,4 @@
-/** The fault form's state: its defaults, the values used last, and injecting the finished draft. */
+/** The fault form's state: its defaults, and injecting the finished draft. */
 
 import type { Run } from '../../../session/session.ts'
 import type { Fault } from '../../../sim/core/fault.ts'
@@ -12,25 +12,12 @@ import type { FaultChoice, FaultContext } from './fault-choices.ts'
 /** Values by field name. Numbers are kept as typed. */
 export type FaultDraft = Readonly<Record<string, DraftValue>>
 
-/** The last values used for each kind of fault, until the page closes or a challenge opens. */
-const lastUsed = new Map<string, FaultDraft>()
-
-export function forgetFaultDrafts(): void {
-  lastUsed.clear()
-}
-
-/** Builds a complete draft. Each field comes from the target, else the last use, else the default. */
+/** Builds a complete draft. Each field comes from the target, or else has its default. */
 export function defaultFaultDraft({ fault, given }: FaultChoice, context: FaultContext): FaultDraft {
   const draft: Record<string, DraftValue> = {}
-  const last = lastUsed.get(fault.kind) ?? {}
   for (const field of fault.fields) {
     const { name } = field
-    const value =
-      given[name] ??
-      (isStillValid(field, last[name], context) &&
-      isFree(field, fault, last[name], { ...given, ...draft }, context)
-        ? last[name]
-        : defaultValue(field, fault, draft, context))
+    const value = given[name] ?? defaultValue(field, fault, draft, context)
     draft[name] = typeof value === 'number' ? String(value) : (value as DraftValue)
   }
   return draft
@@ -61,23 +48,10 @@ export function visibleFaultFields(
   return fields.filter(({ name }) => name !== 'running' && (streams || name !== 'transport'))
 }
 
-/** Remembers a draft for next time, except the target and the joining node, which will differ. */
-function rememberFaultDraft({ fault, given }: FaultChoice, draft: FaultDraft): void {
-  const reusable = Object.entries(draft).filter(
-    ([name]) => !Object.hasOwn(given, name) && name !== fault.newcomer,
-  )
-  lastUsed.set(fault.kind, Object.fromEntries(reusable))
-}
-
 /** Whether the fault has a field with no sensible default. */
 export function needsInput({ fault, given }: FaultChoice): boolean {
-  const last = lastUsed.get(fault.kind) ?? {}
   return fault.fields.some(
-    (field) =>
-      field.kind === 'members' &&
-      field.proper &&
-      given[field.name] === undefined &&
-      last[field.name] === undefined,
+    (field) => field.kind === 'members' && field.proper && given[field.name] === undefined,
   )
 }
 
@@ -100,35 +74,13 @@ function nextJoiningNode({ nodes, maxNodes, truths }: FaultContext): number {
   return nodes < maxNodes ? nodes : Math.max(0, truths.indexOf('down'))
 }
 
-/** Whether a remembered value is still valid. The scenario may have changed since. */
-function isStillValid(field: Parameter, value: DraftValue | undefined, { nodes }: FaultContext): boolean {
-  if (value === undefined) return false
-  if (field.kind === 'members') return parseMembers(String(value), nodes) !== null
-  return field.kind !== 'number' || field.unit !== 'member' || Number(value) < nodes
-}
-
-/** Members that must be distinct also have to be up. The remembered one may have died since. */
-function isFree(
-  { name }: Parameter,
-  { apart }: Fault,
-  value: DraftValue | undefined,
-  others: Params,
-  { truths }: FaultContext,
-): boolean {
-  if (!apart?.includes(name)) return true
-  const isTaken = apart.some((other) => other !== name && String(others[other]) === String(value))
-  return !isTaken && truths[Number(value)] === 'up'
-}
-
 /** Injects the selected fault, now or at the given tick. */
-export async function injectFault(
+export function injectFault(
   run: Run,
   choice: FaultChoice,
   draft: FaultDraft,
   tick: number | null = null,
 ): Promise<Result<Action>> {
   const raw = { ...parseFaultDraft(choice.fault, draft), kind: choice.fault.kind }
-  const done = await (tick === null ? run.inject(raw) : run.act({ ...raw, at: tick }))
-  if (done.ok) rememberFaultDraft(choice, draft)
-  return done
+  return tick === null ? run.inject(raw) : run.act({ ...raw, at: tick })
 }

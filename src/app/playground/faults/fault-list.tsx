@@ -22,7 +22,7 @@ interface Props {
   readonly choices: readonly FaultChoice[]
   readonly context: FaultContext
   readonly extras: readonly FaultListExtra[]
-  /** Injects the fault at once, with the values used last. */
+  /** Injects the fault at once, with its default values. */
   inject(choice: FaultChoice): void
   /** Opens the fault's form. */
   adjust(choice: FaultChoice): void
