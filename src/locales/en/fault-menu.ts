@@ -87,7 +87,6 @@ export const enFaultMenu = ({ plural, number }: Format) => {
       intensity: 'Intensity',
       intensities: { breeze: 'Light', gale: 'Strong', hurricane: 'Extreme' },
       start: 'Start the storm',
-      remove: (count: number): string => `Remove the storm (${number(count)})`,
     },
     cutting: {
       label: 'Partition the cluster',

@@ -87,7 +87,6 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       intensity: '强度',
       intensities: { breeze: '弱', gale: '强', hurricane: '极强' },
       start: '开始风暴',
-      remove: (count) => `删除风暴（${number(count)}）`,
     },
     cutting: {
       label: '划分集群',

@@ -3,8 +3,9 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { faultIcon } from '../../../model/simulated/fault-icon.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
-import { useRun, useSchedule, useViewState } from '../../../model/use-run.ts'
+import { useRun, useSchedule } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
+import type { ActiveFault } from '../../../sim/core/active-fault.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -23,7 +24,7 @@ import {
 import { defaultFaultDraft, injectFault } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
 import { FaultList, type FaultListExtra } from './fault-list.tsx'
-import { RandomFaultsForm, randomFaultsIn, removeActions } from './random-faults.tsx'
+import { RandomFaultsForm } from './random-faults.tsx'
 import { TargetPicker } from './target-picker.tsx'
 import './fault-list.css'
 import './fault-menu.css'
@@ -167,12 +168,11 @@ interface ScheduledListProps {
 /** Lists the scheduled actions. It is the text alternative to the timeline's lanes. */
 function ScheduledList({ run, edit, back }: ScheduledListProps) {
   const t = useMessages()
-  const { menu, storm } = t.acting
+  const { menu } = t.acting
   const scenario = useRun(run, (state) => state.scenario)
   const activeFaults = useSchedule(run).activeFaults
-  const randomFaults = randomFaultsIn(scenario)
-  // Otherwise the playback bar's menu offers this.
-  const offersClearing = useViewState(run, ({ hide }) => hide.includes('more') || hide.includes('playback'))
+  const remove = (faults: readonly ActiveFault[]): void =>
+    void run.revise(faults.map(({ action }) => ({ old: action, next: null })))
   return (
     <>
       {activeFaults.length === 0 && <p className="fault-none">{menu.nothingScheduled}</p>}
@@ -190,7 +190,7 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
                 icon="trash"
                 label={menu.removeThis(name)}
                 title={menu.remove}
-                onClick={() => void removeActions(run, [activeFault.action])}
+                onClick={() => remove([activeFault])}
               />
             </li>
           )
@@ -200,21 +200,8 @@ function ScheduledList({ run, edit, back }: ScheduledListProps) {
         <button type="button" className="quiet" onClick={back}>
           <Icon name="back" /> {menu.back}
         </button>
-        {randomFaults.length > 0 && (
-          <button type="button" onClick={() => void removeActions(run, randomFaults)}>
-            {storm.remove(randomFaults.length)}
-          </button>
-        )}
-        {offersClearing && activeFaults.length > 0 && (
-          <button
-            type="button"
-            onClick={() =>
-              void removeActions(
-                run,
-                activeFaults.map(({ action }) => action),
-              )
-            }
-          >
+        {activeFaults.length > 0 && (
+          <button type="button" onClick={() => remove(activeFaults)}>
             <Icon name="trash" /> {t.recording.more.clearPlan}
           </button>
         )}

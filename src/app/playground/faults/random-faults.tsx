@@ -1,7 +1,4 @@
-/**
- * The form that schedules a batch of random faults from one seed. The batch's actions are tracked until the
- * page closes.
- */
+/** The form that schedules a batch of random faults from one seed. */
 
 import { type FormEvent, useId, useState } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
@@ -35,7 +32,6 @@ export function RandomFaultsForm({ run, back, close }: Props) {
   const id = useId()
   const [options, setOptions] = useState(lastOptions)
   const error = validateDraftValue(SEED, options.seed)
-  const old = randomFaultsIn(run.store.get().scenario)
   const start = (event: FormEvent): void => {
     event.preventDefault()
     if (error) return
@@ -73,17 +69,6 @@ export function RandomFaultsForm({ run, back, close }: Props) {
         <button type="button" className="quiet" onClick={back}>
           <Icon name="back" /> {menu.back}
         </button>
-        {old.length > 0 && (
-          <button
-            type="button"
-            onClick={() => {
-              close()
-              void removeActions(run, old)
-            }}
-          >
-            <Icon name="trash" /> {storm.remove(old.length)}
-          </button>
-        )}
         <button type="submit" className="prime" disabled={error !== null}>
           {storm.start}
         </button>
@@ -144,16 +129,8 @@ function alignToRounds(action: Action, until: number, ticksPerRound: number): Ac
   return { ...action, at, forTicks: Math.min(wanted, until - at) }
 }
 
-const randomActions = new WeakSet<Action>()
-
-/** Returns the randomly drawn actions that are still scheduled. */
-export function randomFaultsIn({ actions }: Pick<Scenario, 'actions'>): readonly Action[] {
-  return actions.filter((action) => randomActions.has(action))
-}
-
 /** Schedules random faults from the cursor on, as one undo step. */
-async function scheduleRandomFaults(run: Run, options: RandomFaultOptions): Promise<Result<Scenario>> {
-  const before = new Set(run.store.get().scenario.actions)
+function scheduleRandomFaults(run: Run, options: RandomFaultOptions): Promise<Result<Scenario>> {
   const { scenario } = run.store.get()
   const { cursorTick } = run.player.store.get()
   const { ticksPerRound } = run.trace
@@ -163,12 +140,5 @@ async function scheduleRandomFaults(run: Run, options: RandomFaultOptions): Prom
     Math.ceil(cursorTick / ticksPerRound),
     ticksPerRound,
   )
-  const done = await run.revise(actions.map((next) => ({ old: null, next })))
-  if (done.ok) for (const action of done.value.actions) if (!before.has(action)) randomActions.add(action)
-  return done
-}
-
-/** Removes scheduled actions as one undo step. */
-export function removeActions(run: Run, actions: readonly Action[]): Promise<Result<Scenario>> {
-  return run.revise(actions.map((old) => ({ old, next: null })))
+  return run.revise(actions.map((next) => ({ old: null, next })))
 }
