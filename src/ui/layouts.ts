@@ -14,7 +14,7 @@ const MAX_WIDTH_XS = '(width <= 30rem)'
 /** A phone's width. Controls are large enough for a finger. */
 export const MAX_WIDTH_MD = '(width <= 44rem)'
 
-/** Wide enough for two views side by side. On narrower screens they are swipeable pages. */
+/** Wide enough for two views side by side. */
 export const MIN_WIDTH_XL = '(width >= 61rem)'
 
 /** A tablet or less. The run's settings have a row of their own. */

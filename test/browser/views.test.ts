@@ -1,4 +1,4 @@
-/** Views of one run: single, side by side, or as swipeable pages. */
+/** Views of one run: single or side by side. */
 import type { Page } from '@playwright/test'
 import { showView, toggleSecondView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
@@ -272,42 +272,7 @@ test('the event log shows and announces the start, end and nodes of a link fault
 test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true, isMobile: true })
 
-  /** Swipes along the stage's lower edge with a native touch gesture. Higher up, it would drag a node. */
-  async function swipe(page: Page, byPx: number): Promise<void> {
-    const session = await page.context().newCDPSession(page)
-    const box = await page.locator('.stage').boundingBox()
-    if (!box) throw new Error('there is no stage')
-    const from = phone.width / 2 - byPx / 2
-    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', x: number) =>
-      session.send('Input.dispatchTouchEvent', {
-        type,
-        touchPoints: type === 'touchEnd' ? [] : [{ x, y: box.y + box.height - 8 }],
-      })
-    await touch('touchStart', from)
-    for (let step = 1; step <= 12; step++) await touch('touchMove', from + (byPx * step) / 12)
-    await touch('touchEnd', from + byPx)
-  }
-
-  test('swiping changes the view, and the tabs follow', async ({ page }) => {
-    await openPage(page)
-    await expect(tab(page, 'Graph')).toHaveAttribute('aria-selected', 'true')
-    await swipe(page, -300)
-    await expect(tab(page, 'Graph')).toHaveAttribute('aria-selected', 'false')
-    await expect.poll(() => page.locator('.stage').evaluate((row) => row.scrollLeft)).toBe(390)
-    // A longer swipe would begin on the legend's button.
-    await swipe(page, 260)
-    await expect(tab(page, 'Graph')).toHaveAttribute('aria-selected', 'true')
-    await expect(panel(page, 'graph')).toBeInViewport({ ratio: 1 })
-  })
-
-  test('only a user gesture changes the page', async ({ page }) => {
-    await openPage(page)
-    await page.locator('.stage').evaluate((row) => row.scrollTo({ left: 390, behavior: 'instant' }))
-    await expect.poll(() => page.locator('.stage').evaluate((row) => row.scrollLeft)).toBe(0)
-    await expect(tab(page, 'Graph')).toHaveAttribute('aria-selected', 'true')
-  })
-
-  test('a tab opens its page, and off-screen content is unreachable', async ({ page }) => {
+  test('a tab opens its view, and the others are unreachable', async ({ page }) => {
     await openPage(page)
     await page.getByRole('button', { name: 'More views' }).tap()
     await page.getByRole('button', { name: 'Table' }).tap()
@@ -315,7 +280,9 @@ test.describe('on a phone', () => {
     await expect(page.locator(`#${await last.getAttribute('aria-controls')}`)).toBeInViewport({ ratio: 1 })
     await expect(last).toHaveAttribute('aria-selected', 'true')
     await expect(panel(page, 'graph')).toHaveAttribute('inert')
+    await expect(panel(page, 'graph')).toBeHidden()
     await page.locator('body').press('v')
+    await expect(panel(page, 'graph')).toBeVisible()
     await expect(panel(page, 'graph')).toBeInViewport({ ratio: 1 })
     await page.setViewportSize({ width: 844, height: 390 })
     await expect(panel(page, 'graph')).toBeInViewport({ ratio: 1 })

@@ -1,11 +1,11 @@
 /** The area that holds the views. */
 import './stage.css'
-import { useCallback, useContext, useMemo, useRef, useState } from 'react'
+import { useContext, useMemo, useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { isStorm } from '../../../model/storm.ts'
 import { useRun, useViewState } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
-import { COMPARE, showView } from '../../../session/view-state.ts'
+import { COMPARE } from '../../../session/view-state.ts'
 import { MIN_WIDTH_XL } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
@@ -26,7 +26,6 @@ import {
   viewByName,
   viewsFor,
 } from '../../../views/registry.ts'
-import { useSwipePages } from './use-swipe-pages.ts'
 
 const Compare = lazy(async () => (await import('../../../views/compare/compare-view.tsx')).CompareView)
 const StormChart = lazy(async () => (await import('../../../views/spread/storm-chart.tsx')).StormChart)
@@ -39,43 +38,27 @@ const COMPARE_VIEW: View = {
   scrolls: true,
 }
 
-/** Lays out the views: one, two side by side on a wide screen, or swipeable pages on a narrow one. */
+/** Lays out the views: one, or two side by side on a wide screen. */
 export function Stage({ run }: SessionProps) {
   const has = useCapabilities(run)
   const views = useMemo(() => viewsFor(has), [has])
-  const names = useMemo(() => views.map(({ name }) => name), [views])
   const comparing = useComparing(run)
   const alone = useSupportedViews(run, (viewState) => viewByName(shownView(viewState).name).name)
   const view = comparing ? COMPARE_VIEW.name : alone
   const beside = useSupportedViews(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
-  const show = useCallback((name: string) => showView(run.viewState, name), [run])
-  const wide = useMedia(MIN_WIDTH_XL)
-  const row = useRef<HTMLDivElement>(null)
-  const isPaged = !wide && !comparing
-  const { seen } = useSwipePages(row, isPaged, names, view, show)
-  const two = wide && beside !== null
-  const rowClass = two ? 'stage two' : 'stage'
+  const two = useMedia(MIN_WIDTH_XL) && beside !== null
   // A chart that fills the stage has a sentence of its own.
   const isChart = useViewState(run, ({ chart }) => view === 'spread' && chart !== null)
   const shown = two ? [view, beside] : [view]
   return (
     // Each run of a comparison has a caption of its own.
     <Captioned run={run} views={comparing || (isChart && beside === null) ? [] : shown}>
-      <div className={isPaged ? 'stage pages' : rowClass} ref={row}>
+      <div className={two ? 'stage two' : 'stage'}>
         {(comparing ? [...views, COMPARE_VIEW] : views).map((each) => {
           const second = two && each.name === beside
           const selected = each.name === view || second
           const place = second ? 'second' : 'first'
-          return (
-            <Pane
-              key={each.name}
-              run={run}
-              view={each}
-              place={place}
-              selected={selected}
-              visible={selected || seen.has(each.name)}
-            />
-          )
+          return <Pane key={each.name} run={run} view={each} place={place} selected={selected} />
         })}
       </div>
     </Captioned>
@@ -87,12 +70,10 @@ interface PaneProps extends SessionProps {
   readonly place: Place
   /** Whether the view is selected. */
   readonly selected: boolean
-  /** Whether it is visible, as it still is while being swiped away. */
-  readonly visible: boolean
 }
 
 /** Holds one view. A hidden view is unmounted or idle. */
-function Pane({ run, view, place, selected, visible }: PaneProps) {
+function Pane({ run, view, place, selected }: PaneProps) {
   const { views } = useMessages()
   const { name, Component, scrolls, keepMounted } = view
   const toolSlot = useContext(ToolSlotContext)
@@ -100,11 +81,13 @@ function Pane({ run, view, place, selected, visible }: PaneProps) {
   const kind = useRun(run, () => run.kind)
   const hasStorm = useStore(run.changes, () => name === 'graph' && isStorm(run.simulation))
   // A persistent view is not loaded or mounted until it is first shown.
-  const [wasSeen, setWasSeen] = useState(visible)
-  if (visible && !wasSeen) setWasSeen(true)
+  const [wasSeen, setWasSeen] = useState(selected)
+  if (selected && !wasSeen) setWasSeen(true)
   return (
     <div
-      className={['view', place, visible ? '' : 'hidden', scrolls ? 'scrolls' : ''].filter(Boolean).join(' ')}
+      className={['view', place, selected ? '' : 'hidden', scrolls ? 'scrolls' : '']
+        .filter(Boolean)
+        .join(' ')}
       data-storm={hasStorm || undefined}
       role="tabpanel"
       id={`view-${name}`}
@@ -114,10 +97,10 @@ function Pane({ run, view, place, selected, visible }: PaneProps) {
       // A scrollable region must be focusable.
       tabIndex={scrolls ? 0 : undefined}
     >
-      <VisibleContext value={visible}>
+      <VisibleContext value={selected}>
         <ToolSlotContext value={selected ? toolSlot : null}>
           <OnStage run={run} view={name} place={selected ? place : null}>
-            {(visible || (keepMounted && wasSeen)) && <Component key={kind} run={run} />}
+            {(selected || (keepMounted && wasSeen)) && <Component key={kind} run={run} />}
           </OnStage>
           {hasStorm && run.simulation && <StormChart run={run.simulation} />}
         </ToolSlotContext>
