@@ -2,35 +2,20 @@ import { expect, test } from 'vitest'
 import { baselineOf, rerunWithBaseline } from '../../src/app/playground/controls/baseline.ts'
 import { withSetting } from '../../src/app/playground/controls/changes.ts'
 import { adaptActions, settingsDraftOf } from '../../src/app/playground/settings/settings-draft.ts'
-import { en } from '../../src/locales/en.ts'
-import { describeActions } from '../../src/model/describe-actions.ts'
-import { droppedActions } from '../../src/session/dropped-actions.ts'
 import { drawAt, openLocalRun, stateOf } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import file from './calls-then-kill.json' with { type: 'json' }
 
 const { rules: _, ...raw } = file
 const scenario = scenarioOf(raw)
-const droppedIn = (run) => describeActions(droppedActions(run.store.get(), run.registry), scenario.params, en)
 
-test('a slider drops a fault on one message, shows no earlier figures, and Undo restores it', async () => {
+test('another timeout keeps every action, also a call or a fault on one message, and the earlier figures', async () => {
   const run = openLocalRun(scenario)
   await run.act({ at: 10, kind: 'drop', from: 0, seq: 1 })
   const { actions } = stateOf(run).scenario
   await drawAt(run, 200)
   await rerunWithBaseline(run, (base) => withSetting(base, 'tFailMs', 3000, run.registry))
-  expect(droppedActions(run.store.get(), run.registry)).toMatchObject([{ kind: 'drop' }])
-  expect(baselineOf(run)).toMatchObject({ detection: null, falsePositives: null })
-  await run.undo()
-  expect(stateOf(run).scenario.actions).toEqual(actions)
-  expect(droppedIn(run)).toBe('')
-})
-
-test('another timeout keeps the calls and the earlier figures', async () => {
-  const run = openLocalRun(scenario)
-  await drawAt(run, 200)
-  await rerunWithBaseline(run, (base) => withSetting(base, 'tFailMs', 3000, run.registry))
-  expect(droppedIn(run)).toBe('')
+  expect(stateOf(run).scenario).toMatchObject({ params: { tFailMs: 3000 }, actions })
   expect(baselineOf(run).detection).toMatchObject({ node: 3 })
 })
 

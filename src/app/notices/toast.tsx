@@ -1,9 +1,7 @@
-/** The toasts that offer to repeat faults, to restore dropped actions, to reopen the logs or to load a new version. */
+/** The toasts that offer to repeat faults, to reopen the logs or to load a new version. */
 import { useState } from 'react'
-import { describeActions } from '../../model/describe-actions.ts'
 import { useRun, useShown, useViewState } from '../../model/use-run.ts'
-import { droppedActions } from '../../session/dropped-actions.ts'
-import type { RunProps, Session, SessionProps } from '../../session/session.ts'
+import type { Session, SessionProps } from '../../session/session.ts'
 import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { RoundButton } from '../../ui/round-button.tsx'
@@ -24,33 +22,11 @@ export function Toast({ run }: SessionProps) {
   const { simulation } = useShown(run)
   return (
     <div className="toast-place" role="status">
-      <div hidden={page !== 'playground'}>
-        {simulation && !isPhone && <RepeatOffer run={simulation} />}
-        {simulation && <DroppedActions run={simulation} />}
-      </div>
+      <div hidden={page !== 'playground'}>{simulation && !isPhone && <RepeatOffer run={simulation} />}</div>
       <div hidden={isPresenting || lesson !== null}>
         <ClosedIncident run={run} />
         <NewVersion />
       </div>
-    </div>
-  )
-}
-
-/** Says which actions the last change dropped. It stays until it is dismissed or the run changes again. */
-function DroppedActions({ run }: RunProps) {
-  const t = useMessages()
-  const state = useStore(run.store)
-  const step = state.history.at(-1)
-  const [dismissed, setDismissed] = useState<typeof step>()
-  const dropped = step === dismissed ? [] : droppedActions(state, run.registry)
-  if (!step || dropped.length === 0) return null
-  return (
-    <div className="toast">
-      <p>{t.settings.dropped.notice(describeActions(dropped, step.scenario.params, t))}</p>
-      <button type="button" onClick={() => void run.undo()}>
-        {t.settings.dropped.undo}
-      </button>
-      <RoundButton icon="close" label={t.dismiss} onClick={() => setDismissed(step)} />
     </div>
   )
 }

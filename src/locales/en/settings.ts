@@ -42,8 +42,6 @@ export const enSettings = ({ number, plural }: Format) => ({
     /** Lists the scheduled faults that the new settings would drop. */
     goes: (actions: string): string => `The new run drops ${actions}. Undo returns to this one.`,
     dropped: {
-      notice: (actions: string): string => `Dropped ${actions}, which the new run cannot repeat.`,
-      undo: 'Undo',
       calls: (count: number): string => (count === 1 ? 'a chosen call' : `${number(count)} chosen calls`),
       actions: (count: number): string => `${number(count)} scheduled actions`,
       quote: (action: string): string => `“${action}”`,

@@ -38,8 +38,6 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     openAnyway: '打开',
     goes: (actions) => `新的运行会去掉：${actions}。撤销即可恢复。`,
     dropped: {
-      notice: (actions) => `已去掉新的运行无法重现的操作：${actions}。`,
-      undo: '撤销',
       calls: (count) => `${number(count)} 次指定的联系`,
       actions: (count) => `${number(count)} 项计划的操作`,
       quote: (action) => `“${action}”`,

@@ -1,6 +1,5 @@
 /** Remembers the figures from before a change of a setting, so that they can be shown beside the new ones. */
 import { overallTradeOffOf, type TradeOff } from '../../../model/trade-off.ts'
-import { droppedActions } from '../../../session/dropped-actions.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
@@ -22,11 +21,6 @@ export function rerunWithBaseline(
 
 /** The figures from before the last change; null if that was not a change of a setting. */
 export function baselineOf(run: Run): TradeOff | null {
-  const state = run.store.get()
-  const step = state.history.at(-1)
-  const baseline = step?.isRerun && baselines.get(step.scenario)
-  if (!baseline) return null
-  // If actions were dropped, a difference in the figures need not be the setting's doing.
-  const isAlike = droppedActions(state, run.registry).length === 0
-  return isAlike ? baseline : { ...baseline, detection: null, falsePositives: null }
+  const step = run.store.get().history.at(-1)
+  return step?.isRerun ? (baselines.get(step.scenario) ?? null) : null
 }

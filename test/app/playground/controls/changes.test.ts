@@ -63,19 +63,6 @@ describe.each(DECLARATIONS.filter(detectsFailures))('$name', ({ name: protocol, 
   })
 })
 
-test('a slider drops the faults on single messages, unless it is back at its value', () => {
-  const actions = [
-    { at: 10, kind: 'drop', from: 0, seq: 1 },
-    { at: 20, kind: 'kill', node: 3 },
-  ]
-  const kindsWith = (tFailMs) =>
-    scenarioOf(withSetting(scenarioOf({ actions }), 'tFailMs', tFailMs, WORKER_REGISTRY)).actions.map(
-      ({ kind }) => kind,
-    )
-  expect(kindsWith(2000)).toEqual(['kill'])
-  expect(kindsWith(5000)).toEqual(['drop', 'kill'])
-})
-
 test.each([
   ['timestamps', 'tFailMs', 500, 'Timeout 2 s'],
   ['swim', 'suspicionMult', 2, 'Suspicion 1.5 s'],
