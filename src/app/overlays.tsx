@@ -13,7 +13,7 @@ import { HelpText } from './keyboard/help-text.tsx'
 import { DownloadNotice } from './notices/download-notice.tsx'
 import { Notices } from './notices/notices.tsx'
 import { StorageNotices } from './notices/storage-notices.tsx'
-import { Toast } from './notices/toast.tsx'
+import { Toasts } from './notices/toast.tsx'
 import { FaultDialog, type FaultDialogTarget } from './playground/faults/fault-dialog.tsx'
 import { asksForLogs, closeLogsDialog, logRequest } from './playground/logs/log-request.ts'
 import { LogsForm } from './playground/logs/logs-dialog.tsx'
@@ -61,7 +61,7 @@ export function Overlays({ run, open, cut, close }: Props) {
     <>
       <StorageNotices run={run} />
       <Notices run={run} />
-      <Toast run={run} />
+      <Toasts run={run} />
       <Dialog heading={dialogs.settings} open={open === 'settings'} className="tall" close={close}>
         <DownloadNotice />
         {simulation && <SettingsForm run={simulation} close={close} />}

@@ -25,7 +25,7 @@ test('a phone offers to repeat the faults under another protocol', async ({ page
   await call(page, 'act', { kind: 'kill', node: 2 })
   await page.locator('.settings-toggle').click()
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
-  const offer = page.getByRole('button', { name: 'Repeat my faults' })
+  const offer = page.getByRole('status').getByRole('button', { name: 'Repeat my faults' })
   await expect(offer).toBeInViewport({ ratio: 1 })
   const [offered, stage] = [await offer.boundingBox(), await page.locator('main').boundingBox()]
   expect(offered.y + offered.height, 'it covers nothing').toBeLessThanOrEqual(stage.y)

@@ -73,7 +73,9 @@ export function Header({ run, openSettings, openHelp }: Props) {
         {!hasLinks && <Navigation />}
       </PageMenu>
       {/* On a phone, a toast would cover the panel. */}
-      {isPlayground && simulation && isCompact && <RepeatOffer run={simulation} />}
+      <div className="offer-place" role="status">
+        {isPlayground && simulation && isCompact && <RepeatOffer run={simulation} />}
+      </div>
     </header>
   )
 }

@@ -1,21 +1,19 @@
 /** The toasts that offer to repeat faults, to reopen the logs or to load a new version. */
-import { useState } from 'react'
 import { useRun, useShown, useViewState } from '../../model/use-run.ts'
 import type { Session, SessionProps } from '../../session/session.ts'
 import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { RoundButton } from '../../ui/round-button.tsx'
+import { Toast } from '../../ui/toast.tsx'
 import { useMedia } from '../../ui/use-media.ts'
 import { useStore } from '../../ui/use-store.ts'
 import { newVersion } from '../browser/offline.ts'
 import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
 import { navigate, route } from '../route.ts'
 import { returnToLogs, simulatedFinding } from './simulated-finding.ts'
-import '../../ui/notice.css'
 import './notices.css'
 
 /** During a presentation or a lesson, only what concerns the run on the stage is shown. */
-export function Toast({ run }: SessionProps) {
+export function Toasts({ run }: SessionProps) {
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   const { page, lesson } = useStore(route)
   const isPhone = useMedia(PHONE)
@@ -42,41 +40,20 @@ function useSimulatedTitle(run: Session): string | null {
 function ClosedIncident({ run }: SessionProps) {
   const t = useMessages()
   const closed = useRun(run, ({ replay, closedReplay }) => (replay ? null : closedReplay))
-  const [dismissed, setDismissed] = useState<typeof closed>(null)
   // Leaving a lesson restores the user's run, which would close the logs again.
   const isLesson = useStore(route, ({ lesson }) => lesson !== null)
   const title = useSimulatedTitle(run)
-  // A dismissal holds only until the logs are reopened.
-  if (closed === null && dismissed !== null) setDismissed(null)
-  if (closed === null || closed === dismissed || isLesson) return null
+  if (closed === null || isLesson) return null
   const reopen = (): void => {
     navigate({})
     void returnToLogs(run)
   }
-  return (
-    <div className="toast">
-      <p>{title === null ? t.replay.closed : t.replay.simulating(title)}</p>
-      <button type="button" onClick={reopen}>
-        {t.replay.reopen}
-      </button>
-      <RoundButton icon="close" label={t.dismiss} onClick={() => setDismissed(closed)} />
-    </div>
-  )
+  const text = title === null ? t.replay.closed : t.replay.simulating(title)
+  return <Toast subject={closed} text={text} label={t.replay.reopen} act={reopen} />
 }
 
-/** Offers to load a newer version of the page. It stays until dismissed. */
 function NewVersion() {
-  const t = useMessages()
+  const { isThere: text, load } = useMessages().newVersion
   const isThere = useStore(newVersion, (version) => version.isThere)
-  const [isRead, setRead] = useState(false)
-  if (!isThere || isRead) return null
-  return (
-    <div className="toast">
-      <p>{t.newVersion.isThere}</p>
-      <button type="button" onClick={() => location.reload()}>
-        {t.newVersion.load}
-      </button>
-      <RoundButton icon="close" label={t.dismiss} onClick={() => setRead(true)} />
-    </div>
-  )
+  return isThere && <Toast subject="version" text={text} label={load} act={() => location.reload()} />
 }
