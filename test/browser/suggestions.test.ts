@@ -26,7 +26,7 @@ test('at 64 and 4,096 nodes, one click follows a timestamp and one kills a node'
   const suggestion = page.locator('.guide.suggestion')
   for (const [size, round, result] of [
     ['64', 8, /64 nodes took \d rounds\./],
-    ['4,096', 14, /The timeout is 6\ss.*4,096 nodes took \d+ rounds; 64 took \d\./],
+    ['4,096', 14, /The timeout is 6\ss.*4,096 nodes took \d+ rounds\./],
   ] as const) {
     await button(`${size} nodes`).click()
     await expect(page.locator('.position b')).toHaveText(`round ${round}`, { timeout: 60_000 })

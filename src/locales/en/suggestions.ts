@@ -80,8 +80,8 @@ export const enSuggestions = ({ number, plural }: Format) => ({
       `The timeout is ${timeout} at this size, because a ${stamp} needs longer to reach everyone. With a short one, running nodes would be presumed dead.`,
     question: (nodes: number, stamp: string): string =>
       `How many rounds does a ${stamp} need to reach ${number(nodes)} nodes?`,
-    answer: (nodes: number, rounds: number, other?: readonly [nodes: number, rounds: number]): string =>
-      `${number(nodes)} nodes took ${number(rounds)} ${plural(rounds, 'round', 'rounds')}${other ? `; ${number(other[0])} took ${number(other[1])}` : ''}. All who have it pass it on, so twice the nodes need only a round or so more.`,
+    answer: (nodes: number, rounds: number): string =>
+      `${number(nodes)} nodes took ${number(rounds)} ${plural(rounds, 'round', 'rounds')}. All who have it pass it on, so twice the nodes need only a round or so more.`,
     follow: 'Follow one',
   },
 })

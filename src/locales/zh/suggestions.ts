@@ -64,8 +64,8 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
     timeout: (timeout, stamp) =>
       `这个规模下超时为 ${timeout}，因为${stamp}传遍所有节点需要更久。超时太短，运行中的节点会被误判为失效。`,
     question: (nodes, stamp) => `一个${stamp}传遍 ${number(nodes)} 个节点需要几轮？`,
-    answer: (nodes, rounds, other) =>
-      `${number(nodes)} 个节点用了 ${number(rounds)} 轮${other ? `，${number(other[0])} 个节点用了 ${number(other[1])} 轮` : ''}。收到的节点都会继续传播，所以节点数加倍只多一轮左右。`,
+    answer: (nodes, rounds) =>
+      `${number(nodes)} 个节点用了 ${number(rounds)} 轮。收到的节点都会继续传播，所以节点数加倍只多一轮左右。`,
     follow: '跟踪一个',
   },
 })

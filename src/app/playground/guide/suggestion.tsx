@@ -28,8 +28,7 @@ import { returnToGuide } from '../start-over.ts'
 import { whenOpen } from '../when-open.ts'
 import { GuideButton } from './guide-button.tsx'
 import { closeGuide, guideState, MANY_NODES } from './guide-state.ts'
-import { rememberSpreadTime, spreadTimeAtOtherSize } from './spread-times.ts'
-import { carriesOut, hasTried, SUGGESTIONS, targetOf, trySuggestion } from './suggestions.ts'
+import { carriesOut, SUGGESTIONS, targetOf, trySuggestion } from './suggestions.ts'
 
 const SIZE_LESSON = 'growing'
 
@@ -61,9 +60,7 @@ export function Suggestion({ run }: RunProps) {
   const suggested = SUGGESTIONS[protocol] ?? { does: 'kill' }
   const actions = subtractActions(scenario.actions, FIRST_WRITES)
   const isPassedOver = actions.some((action) => !carriesOut(action, suggested))
-  const isAsking = hasSizePrompt
-    ? actions.length === 0 || run.viewState.get().followed !== null
-    : !isPassedOver && !hasTried(run, suggested)
+  const isAsking = actions.length === 0 || (hasSizePrompt && run.viewState.get().followed !== null)
   if (!isAsking && !lesson && !canReturn) return null
   // A selected node's actions, or the figures after a slider has moved, need the room.
   const isBrief = run.viewState.get().selected !== null || baselineOf(run) !== null
@@ -142,12 +139,10 @@ function SizePrompt({ run }: RunProps) {
   const stopsWhenSpread = useRef(false)
   useEffect(() => {
     if (rounds === null) return
-    // Runs with faults would not compare like with like.
-    if (scenario.actions.length === 0) rememberSpreadTime(scenario, rounds)
     // Stops between two rounds, so that no messages hang over the result.
     if (stopsWhenSpread.current) void run.player.step(0)
     stopsWhenSpread.current = false
-  }, [run, scenario, rounds])
+  }, [run, rounds])
   const follow = (): void => {
     const node = targetOf(run)
     run.viewState.dispatch({ type: 'follow', update: nextUpdateOf(run, run.frame, node) })
@@ -159,11 +154,7 @@ function SizePrompt({ run }: RunProps) {
     void trySuggestion(run, 'kill', targetOf(run))
   }
   const isImpossible = !run.isOpening && !isRunning(run.frame, targetOf(run))
-  const otherSize = scenario.actions.length === 0 ? spreadTimeAtOtherSize(scenario) : undefined
-  const text =
-    curve && rounds !== null
-      ? size.answer(curve.nodes, rounds, otherSize)
-      : size.question(scenario.nodes, stamp)
+  const text = curve && rounds !== null ? size.answer(curve.nodes, rounds) : size.question(scenario.nodes, stamp)
   useSpokenPrompt(text, curve || isImpossible ? '' : t.guide.press(size.follow))
   return (
     <>
@@ -172,7 +163,7 @@ function SizePrompt({ run }: RunProps) {
         <GuideButton disabled={isImpossible} press={() => void whenOpen(run, follow)}>
           {size.follow}
         </GuideButton>
-        {!hasTried(run, { does: 'kill' }) && (
+        {!scenario.actions.some(({ kind }) => kind === 'kill') && (
           <GuideButton disabled={isImpossible} press={kill}>
             {buttons.kill}
           </GuideButton>

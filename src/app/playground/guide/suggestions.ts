@@ -2,7 +2,7 @@
 
 import type { Run } from '../../../session/session.ts'
 import { entryIn, MAX_VALUE } from '../../../sim/core/node-table.ts'
-import type { Action, Scenario } from '../../../sim/core/scenario.ts'
+import type { Action } from '../../../sim/core/scenario.ts'
 import { cellsOf } from '../../../sim/trace/queries/node-tables.ts'
 import { faultContextOf } from '../faults/fault-choices.ts'
 
@@ -40,19 +40,7 @@ export function targetOf(run: Run): number {
   return last < 0 ? truths.length - 1 : last
 }
 
-/** The runs that have been watched again from the start. Unlike an action, that leaves no mark in a scenario. */
-const replayed = new WeakSet<Scenario>()
-
-/** Whether the suggestion has been carried out, by its button or in any other way. */
-export function hasTried({ store }: Run, suggested: Suggested): boolean {
-  const { scenario, history } = store.get()
-  if (suggested.does === 'replay')
-    return [scenario, ...history.map((step) => step.scenario)].some(
-      (each) => each.protocol === scenario.protocol && replayed.has(each),
-    )
-  return scenario.actions.some((action) => carriesOut(action, suggested))
-}
-
+/** Whether the action is the suggested one. Watching from the start is no action, so it stays on offer. */
 export function carriesOut(action: Action, { does, node }: Suggested): boolean {
   if (does === 'replay') return false
   // The writes at tick 0 are the replicas' starting values.
@@ -64,7 +52,6 @@ export function carriesOut(action: Action, { does, node }: Suggested): boolean {
 export async function trySuggestion(run: Run, does: ProtocolSuggestion['does'], node: number): Promise<void> {
   const { player, frame } = run
   if (does === 'replay') {
-    replayed.add(run.store.get().scenario)
     const rewinding = player.seek(0)
     player.play()
     return rewinding

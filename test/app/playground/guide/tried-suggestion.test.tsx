@@ -28,11 +28,12 @@ test.each(CARDS)(
 
     await trySuggestion(run, does, node)
     run.player.pause()
-    expect(card()).not.toContain(t.suggestions.buttons[does])
     expect(card()).toContain('Take the lesson')
+    // Watching from the start changes nothing, so it stays on offer.
+    expect(card().includes(t.suggestions.buttons[does])).toBe(does === 'replay')
+    if (does === 'replay') return
     if (nodes === 5) expect(card()).toContain(t.lessonTitles[SUGGESTIONS[protocol].lesson].title)
 
-    if (does === 'replay') return
     await run.undo()
     expect(card()).toContain(t.suggestions.buttons[does])
   },
