@@ -52,7 +52,10 @@ interface Opening {
   readonly instead?: boolean
   /** Whether to keep the current run even if it was never played. */
   readonly isUndoable?: boolean
-  /** Whether the user has chosen another protocol or size. The current run's settings are then remembered. */
+  /**
+   * Whether the user has chosen another protocol or size. It opens where it is worth watching, as an undo step, and
+   * the current run's settings are remembered.
+   */
   readonly isSwitch?: boolean
   /** What to show of the new run. */
   readonly viewState?: Partial<ViewState>
@@ -116,7 +119,7 @@ export function openBranches(
   { registry, store, wanted, reportError }: CommandContext,
   added: readonly Branch[],
   shown: number,
-  { tick = 0, instead = false, isUndoable = false, isSwitch = false }: Opening = {},
+  { tick, instead = false, isSwitch = false, isUndoable = isSwitch }: Opening = {},
 ): Result<Scenario> {
   const discards =
     !isUndoable && store.get().history.length === 0 && (instead || isUntouched(wanted.branches))
@@ -125,6 +128,7 @@ export function openBranches(
   if (!capacity.ok) return capacity
   const branches = [...kept, ...renumberBranches(added, kept.length)]
   const { id, scenario, seenTick } = branches[kept.length + shown] as Branch
+  tick ??= isSwitch ? openingTickOf(scenario, registry) : 0
   const change: Change = { branches, branch: id, scenario, tick, seenTick, transition: 'open' }
   if (isSwitch)
     store.set({ protocolSettings: rememberSettings(store.get().protocolSettings, wanted.scenario, registry) })
@@ -149,8 +153,7 @@ async function openCluster(parts: CommandContext, cluster: Scenario, initial = c
   const scenario = read.value
   const { playing } = cursor.store.get()
   const comparison = readComparison(viewState.get().twin, left, registry)
-  const opening = { tick: openingTickOf(scenario, registry), isUndoable: true, isSwitch: true }
-  if (!openBranches(parts, [rootBranch(0, scenario)], 0, opening).ok) return
+  if (!openBranches(parts, [rootBranch(0, scenario)], 0, { isSwitch: true }).ok) return
   // The comparison run loses its faults too, and its settings belong to the protocol.
   const keepsComparison = scenario.protocol === left.protocol && comparison?.changes.length
   viewState.set({

@@ -35,6 +35,7 @@ test('new settings show no notice, and Undo returns to the previous run', async 
   await page.getByRole('dialog').getByLabel('Nodes', { exact: true }).fill('5')
   await page.getByRole('button', { name: 'Start new run' }).click()
   await expect(page.locator('.graph-node')).toHaveCount(5)
+  await expect(page.locator('.position b'), 'it opens after the join').toHaveText(/^round [1-9]/)
   await expect(page.locator('.toast')).toHaveCount(0)
   await page.getByRole('button', { name: 'Undo: back to the previous run' }).click()
   await expect(page.locator('.graph-node')).toHaveCount(12)

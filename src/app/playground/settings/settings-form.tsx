@@ -144,7 +144,6 @@ function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
       setStarting(true)
       const isScaled = isLarge && scalesUp && loadable.ok
       const result = await run.load(isScaled ? scaleUp(loadable.value) : draftToScenario(draft, continued), {
-        isUndoable: adaptActions(draft, continued).dropped.length > 0,
         isSwitch: isOtherCluster(draft, scenario),
       })
       if (result.ok) {
