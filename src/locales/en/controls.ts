@@ -32,7 +32,6 @@ export const enControls = {
     except: (faults: string): string => `This new cluster cannot repeat ${faults}.`,
   },
   figures: {
-    label: 'Detection time and false positives',
     about: { network: 'About the network', member: (node: number): string => `About ${nodeName(node)}` },
     detected: (node: number): string => `${nodeName(node)} detected by all after`,
     detecting: (node: number): string => `Have detected ${nodeName(node)}`,

@@ -128,7 +128,6 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   },
   minutes: (count: number): string => `${number(count)} min`,
   done: 'done',
-  start: 'Start',
   leave: 'Leave the lesson',
   progress: (step: number, steps: number): string => `Question ${number(step)} of ${number(steps)}`,
   yourTurn: 'Your turn',

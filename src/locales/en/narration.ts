@@ -55,8 +55,6 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       replying: (replies: number): string => `${count(replies, 'reply is', 'replies are')} on the way back.`,
       merging: (messages: number, updated: number): string =>
         `${count(messages, 'message arrives', 'messages arrive')}, and ${entries(updated)} ${are(updated)} updated.`,
-      informed: (informed: number, nodes: number): string =>
-        `${number(informed)} of ${count(nodes, 'node', 'nodes')} ${plural(informed, 'has', 'have')} heard the rumour.`,
       /** `lowest` and `highest` are the values that the other nodes hold. */
       held: (node: number, stamp: string, lowest: string, highest: string): string =>
         `${nodeName(node)} is at ${stamp}. The others hold ${lowest === highest ? lowest : `${lowest} to ${highest}`}.`,

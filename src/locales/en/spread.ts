@@ -1,7 +1,6 @@
 /** Following an update and the Spread view, in English. */
 
 import type { Format } from '../format.ts'
-import { nodeName } from '../node-name.ts'
 
 export const enSpread = ({ number, plural }: Format) => {
   const rounds = (count: number): string => `${number(count)} ${plural(count, 'round', 'rounds')}`
@@ -9,7 +8,6 @@ export const enSpread = ({ number, plural }: Format) => {
     `${[`${first} ${names[1]}`, ...names.slice(2).map((name) => `who heard it from ${name}`)].join(', ')}.`
   return {
     followed: {
-      heading: (member: number, stamp: string): string => `Following ${nodeName(member)}’s ${stamp}`,
       stop: 'Stop following',
       followNext: (stamp: string): string => `Follow its next ${stamp}`,
       notYet: (name: string): string => `${name} does not have it.`,

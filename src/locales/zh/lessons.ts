@@ -123,7 +123,6 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   },
   minutes: (count) => `${number(count)} 分钟`,
   done: '已完成',
-  start: '开始',
   leave: '退出本课',
   progress: (step, steps) => `第 ${number(step)} 题，共 ${number(steps)} 题`,
   yourTurn: '轮到你了',

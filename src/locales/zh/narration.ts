@@ -34,7 +34,6 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       sending: (messages) => `${number(messages)} 条消息正在传输。`,
       replying: (replies) => `${number(replies)} 条应答正在返回。`,
       merging: (messages, count) => `${number(messages)} 条消息到达，${updated(count)}。`,
-      informed: (informed, nodes) => `${number(nodes)} 个节点中，${number(informed)} 个已收到谣言。`,
       held: (node, stamp, lowest, highest) =>
         `${nodeName(node)} 当前为${stamp}，其他节点持有 ${lowest === highest ? lowest : `${lowest} 至 ${highest}`}。`,
       outdone: (node, stamp, holders, others) =>

@@ -2,7 +2,6 @@
 
 import type { enSpread } from '../en/spread.ts'
 import type { Format } from '../format.ts'
-import { nodeName } from '../node-name.ts'
 
 export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
   const chain = (names: readonly string[]): string =>
@@ -12,7 +11,6 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       .join('，')}。`
   return {
     followed: {
-      heading: (member, stamp) => `正在跟踪 ${nodeName(member)} 的${stamp}`,
       stop: '停止跟踪',
       followNext: (stamp) => `跟踪它的下一个${stamp}`,
       notYet: (name) => `${name} 尚未收到。`,

@@ -2,7 +2,7 @@
 
 import type { Run } from '../../../session/session.ts'
 import type { Fault } from '../../../sim/core/fault.ts'
-import { firstHalf, parseMembers } from '../../../sim/core/member-set.ts'
+import { firstHalf } from '../../../sim/core/member-set.ts'
 import { defaultOf, type Parameter, type ParameterValue, type Params } from '../../../sim/core/parameter.ts'
 import type { Result } from '../../../sim/core/result.ts'
 import type { Action } from '../../../sim/core/scenario.ts'

@@ -154,7 +154,8 @@ function SizePrompt({ run }: RunProps) {
     void trySuggestion(run, 'kill', targetOf(run))
   }
   const isImpossible = !run.isOpening && !isRunning(run.frame, targetOf(run))
-  const text = curve && rounds !== null ? size.answer(curve.nodes, rounds) : size.question(scenario.nodes, stamp)
+  const text =
+    curve && rounds !== null ? size.answer(curve.nodes, rounds) : size.question(scenario.nodes, stamp)
   useSpokenPrompt(text, curve || isImpossible ? '' : t.guide.press(size.follow))
   return (
     <>
