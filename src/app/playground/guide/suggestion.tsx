@@ -28,7 +28,7 @@ import { returnToGuide } from '../start-over.ts'
 import { whenOpen } from '../when-open.ts'
 import { GuideButton } from './guide-button.tsx'
 import { closeGuide, guideState, MANY_NODES } from './guide-state.ts'
-import { carriesOut, SUGGESTIONS, targetOf, trySuggestion } from './suggestions.ts'
+import { SUGGESTIONS, targetOf, trySuggestion } from './suggestions.ts'
 
 const SIZE_LESSON = 'growing'
 
@@ -57,23 +57,18 @@ export function Suggestion({ run }: RunProps) {
   const hasSizePrompt = !scenario.code && isAboutSize(scenario)
   const lesson = hasSizePrompt ? SIZE_LESSON : SUGGESTIONS[protocol]?.lesson
   const title = lesson && lessonTitles[lesson]?.title
-  const suggested = SUGGESTIONS[protocol] ?? { does: 'kill' }
-  const actions = subtractActions(scenario.actions, FIRST_WRITES)
-  const isPassedOver = actions.some((action) => !carriesOut(action, suggested))
-  const isAsking = actions.length === 0 || (hasSizePrompt && run.viewState.get().followed !== null)
+  // The suggestion is for a cluster that the user has not acted on yet. Afterwards only the links remain.
+  const isUntouched = subtractActions(scenario.actions, FIRST_WRITES).length === 0
+  const isAsking = isUntouched || (hasSizePrompt && run.viewState.get().followed !== null)
   if (!isAsking && !lesson && !canReturn) return null
   // A selected node's actions, or the figures after a slider has moved, need the room.
   const isBrief = run.viewState.get().selected !== null || baselineOf(run) !== null
   const background = hasSizePrompt ? explainTimeout(run, t) : suggestions.protocols[protocol]?.holds
-  const namesLesson = title !== undefined && !isAsking && !isPassedOver
-  const hasBackground = background !== undefined && !isBrief && !isPassedOver
+  const namesLesson = title !== undefined && !isAsking
   return (
-    <div
-      className={isBrief ? 'guide suggestion brief' : 'guide suggestion'}
-      data-links-only={!hasBackground && !isAsking}
-    >
+    <div className={isBrief ? 'guide suggestion brief' : 'guide suggestion'} data-links-only={!isAsking}>
       <div>
-        {hasBackground && (
+        {isAsking && !isBrief && background && (
           <p className="background">
             <Names>{background}</Names>
           </p>

@@ -2,7 +2,6 @@
 
 import type { Run } from '../../../session/session.ts'
 import { entryIn, MAX_VALUE } from '../../../sim/core/node-table.ts'
-import type { Action } from '../../../sim/core/scenario.ts'
 import { cellsOf } from '../../../sim/trace/queries/node-tables.ts'
 import { faultContextOf } from '../faults/fault-choices.ts'
 
@@ -12,8 +11,6 @@ interface ProtocolSuggestion {
   /** The node to act on, if no other will do. */
   readonly node?: number
 }
-
-type Suggested = Omit<ProtocolSuggestion, 'lesson'>
 
 export const SUGGESTIONS: Readonly<Record<string, ProtocolSuggestion>> = {
   timestamps: { lesson: 'noticing', does: 'kill' },
@@ -38,14 +35,6 @@ export function targetOf(run: Run): number {
   if (chosen !== undefined && truths[chosen] === 'up') return chosen
   const last = truths.lastIndexOf('up')
   return last < 0 ? truths.length - 1 : last
-}
-
-/** Whether the action is the suggested one. Watching from the start is no action, so it stays on offer. */
-export function carriesOut(action: Action, { does, node }: Suggested): boolean {
-  if (does === 'replay') return false
-  // The writes at tick 0 are the replicas' starting values.
-  if (does === 'write') return action.kind === 'write' && action.at > 0
-  return action.kind === 'kill' && action.node === (node ?? action.node)
 }
 
 /** Does what is suggested, and plays so that its effect shows. */

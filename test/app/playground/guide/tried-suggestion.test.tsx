@@ -48,7 +48,8 @@ test.each(CARDS)(
     const card = () => plain(markupOf(<Suggestion run={run} />, t))
     const offered = card()
     await run.inject({ kind: 'partition', members: '0-1' })
-    expect(card()).toBe(t.suggestions.lesson + t.guide.back)
+    const { title } = t.lessonTitles[nodes === 5 ? SUGGESTIONS[protocol].lesson : 'growing']
+    expect(card()).toBe(plain(t.suggestions.namedLesson(title)) + t.guide.back)
     await run.undo()
     expect(card()).toBe(offered)
   },
