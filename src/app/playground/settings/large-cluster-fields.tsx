@@ -7,20 +7,16 @@ import type { Scenario } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 
-export interface LargeClusterDraft {
+interface Props {
   /** The draft as a scenario, or why it cannot run. */
   readonly scenario: Result<Scenario>
   /** Whether to apply `scaleUp` before starting. */
   readonly scalesUp: boolean
+  readonly device: Device
   setScalesUp(scalesUp: boolean): void
 }
 
-export function LargeClusterFields({
-  scenario: read,
-  scalesUp,
-  setScalesUp,
-  device,
-}: LargeClusterDraft & { readonly device: Device }) {
+export function LargeClusterFields({ scenario: read, scalesUp, setScalesUp, device }: Props) {
   const { settings, errors } = useMessages()
   if (!read.ok)
     // Any other error is shown at its own field.

@@ -10,13 +10,13 @@ import { scaleUp } from '../../../session/samples/scale-up.ts'
 import type { Run } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
 import type { InputError } from '../../../sim/core/result.ts'
-import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
+import { readScenario } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { compareWithScenario } from '../../../views/compare/commands.ts'
 import { openScriptEditor } from '../../../views/requests/script-editor.ts'
 import { initialScenarioOf } from '../controls/changes.ts'
-import { type LargeClusterDraft, LargeClusterFields } from './large-cluster-fields.tsx'
+import { LargeClusterFields } from './large-cluster-fields.tsx'
 import {
   adaptActions,
   draftToScenario,
@@ -35,30 +35,60 @@ interface Props {
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
 export function SettingsForm({ run, close }: Props) {
   const t = useMessages()
-  const { draft, scenario, large, isOther, refused, isStarting, change, apply, compare } = useSettingsDraft(
-    run,
-    close,
-  )
-  const { dropped } = adaptActions(draft, continuedBy(draft, scenario))
+  const scenario = useRun(run, (state) => state.wantedScenario)
+  const [draft, setDraft] = useState(() => settingsDraftOf(scenario))
+  const [refused, setRefused] = useState<InputError | null>(null)
+  const [isStarting, setStarting] = useState(false)
+  const [choice, setScalesUp] = useState<boolean | null>(null)
+
+  const nodes = parseDraftNumber(draft.nodes)
+  // Another protocol or size starts without the actions. A comparison keeps them.
+  const isSwitch = draft.protocol !== scenario.protocol || nodes !== scenario.nodes
+  const continued = isSwitch ? { ...scenario, actions: [] } : scenario
+  const { dropped } = adaptActions(draft, continued)
+  const loadable = readScenario(draftToScenario(draft, continued), run.loadRegistry)
+  const compared = readScenario(draftToScenario(draft, scenario), run.registry)
+  const canCompare = compared.ok && capabilitiesOf(run).hasTrace && !sameScenario(compared.value, scenario)
+  const isLarge = nodes > run.registry.maximumNodes && nodes <= run.loadRegistry.maximumNodes
+  // Settings that the user has already run at this size were meant.
+  const scalesUp = choice ?? (nodes > scenario.nodes || draft.protocol !== scenario.protocol)
+
+  const change = (part: Partial<SettingsDraft>): void => {
+    setRefused(null)
+    setDraft({ ...draft, ...part })
+  }
   const valuesOf = (protocol: string): SettingsDraft['own'] => {
     const { registry, store } = run
     const initial = initialScenarioOf(protocol, registry)
     const settings = rememberSettings(store.get().protocolSettings, scenario, registry)[protocol] ?? initial
     return settingsDraftOf(withSettings({ ...initial, nodes: scenario.nodes }, settings, registry)).own
   }
-  const submit = (event: FormEvent): void => {
+  const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault()
-    void apply()
+    if (isStarting) return
+    setStarting(true)
+    const isScaled = isLarge && scalesUp && loadable.ok
+    const next = isScaled ? scaleUp(loadable.value) : draftToScenario(draft, continued)
+    const result = await run.load(next, { isSwitch })
+    if (result.ok) {
+      if (result.value.protocol === CUSTOM_PROTOCOL && scenario.protocol !== CUSTOM_PROTOCOL)
+        openScriptEditor(run, 1)
+      return close()
+    }
+    setStarting(false)
+    // Show the error in the form, next to the fields, instead of behind the dialog.
+    run.dismiss()
+    setRefused(result.error)
   }
   return (
-    <form className="settings" onSubmit={submit} noValidate>
+    <form className="settings" onSubmit={(event) => void submit(event)} noValidate>
       <SettingsFields
         draft={draft}
         maximumNodes={run.loadRegistry.maximumNodes}
         change={change}
         valuesOf={valuesOf}
       >
-        {large && <LargeClusterFields {...large} device={run.device} />}
+        {isLarge && <LargeClusterFields scenario={loadable} scalesUp={scalesUp} setScalesUp={setScalesUp} device={run.device} />}
       </SettingsFields>
       {dropped.length > 0 && (
         <p className="warning" role="status">
@@ -74,8 +104,8 @@ export function SettingsForm({ run, close }: Props) {
         <button type="button" onClick={close}>
           {t.settings.cancel}
         </button>
-        {isOther && (
-          <button type="button" onClick={() => void compare()}>
+        {canCompare && (
+          <button type="button" onClick={() => void compareWithScenario(run, compared.value).then(close)}>
             {t.compare.withThis}
           </button>
         )}
@@ -85,81 +115,4 @@ export function SettingsForm({ run, close }: Props) {
       </div>
     </form>
   )
-}
-
-function isOtherCluster({ protocol, nodes }: SettingsDraft, scenario: Scenario): boolean {
-  return protocol !== scenario.protocol || parseDraftNumber(nodes) !== scenario.nodes
-}
-
-/** The scenario whose actions a new run takes over. Another protocol or size starts without them. */
-function continuedBy(draft: SettingsDraft, scenario: Scenario): Scenario {
-  return isOtherCluster(draft, scenario) ? { ...scenario, actions: [] } : scenario
-}
-
-interface SettingsFormState {
-  readonly draft: SettingsDraft
-  /** The scenario on the page. */
-  readonly scenario: Scenario
-  /** Null unless the draft is a large cluster. */
-  readonly large: LargeClusterDraft | null
-  /** Whether the draft can be compared with the page's scenario. */
-  readonly isOther: boolean
-  /** Why the draft failed to load; reset to null by the next change. */
-  readonly refused: InputError | null
-  readonly isStarting: boolean
-  change(part: Partial<SettingsDraft>): void
-  /** Replaces the page's scenario with the draft, if it is valid. */
-  apply(): Promise<void>
-  /** Opens the draft as the comparison run. */
-  compare(): Promise<void>
-}
-
-/** Holds the form's draft, starting from the page's scenario. Calls `close` once the draft is applied. */
-function useSettingsDraft(run: Run, close: () => void): SettingsFormState {
-  const scenario = useRun(run, (state) => state.wantedScenario)
-  const [draft, setDraft] = useState(() => settingsDraftOf(scenario))
-  const [refused, setRefused] = useState<InputError | null>(null)
-  const [isStarting, setStarting] = useState(false)
-  const wanted = readScenario(draftToScenario(draft, scenario), run.registry)
-  const continued = continuedBy(draft, scenario)
-  const loadable = readScenario(draftToScenario(draft, continued), run.loadRegistry)
-  const nodes = parseDraftNumber(draft.nodes)
-  const isLarge = nodes > run.registry.maximumNodes && nodes <= run.loadRegistry.maximumNodes
-  const [choice, setScalesUp] = useState<boolean | null>(null)
-  // Settings that the user has already run at this size were meant.
-  const scalesUp = choice ?? (nodes > scenario.nodes || draft.protocol !== scenario.protocol)
-  return {
-    draft,
-    scenario,
-    large: isLarge ? { scenario: loadable, scalesUp, setScalesUp } : null,
-    refused,
-    isStarting,
-    isOther: wanted.ok && capabilitiesOf(run).hasTrace && !sameScenario(wanted.value, scenario),
-    change(part) {
-      setRefused(null)
-      setDraft({ ...draft, ...part })
-    },
-    async apply() {
-      if (isStarting) return
-      setStarting(true)
-      const isScaled = isLarge && scalesUp && loadable.ok
-      const result = await run.load(isScaled ? scaleUp(loadable.value) : draftToScenario(draft, continued), {
-        isSwitch: isOtherCluster(draft, scenario),
-      })
-      if (result.ok) {
-        if (result.value.protocol === CUSTOM_PROTOCOL && scenario.protocol !== CUSTOM_PROTOCOL)
-          openScriptEditor(run, 1)
-        return close()
-      }
-      setStarting(false)
-      // Show the error in the form, next to the fields, instead of behind the dialog.
-      run.dismiss()
-      setRefused(result.error)
-    },
-    async compare() {
-      if (!wanted.ok) return
-      await compareWithScenario(run, wanted.value)
-      close()
-    },
-  }
 }
