@@ -4,14 +4,13 @@ import { type FormEvent, useId, useState } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
 import { randomFaults } from '../../../sim/core/random-faults.ts'
-import type { Result } from '../../../sim/core/result.ts'
-import type { Action, Scenario } from '../../../sim/core/scenario.ts'
+import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Choices } from '../../../ui/choices.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
-import { parseDraftValue, SEED, validateDraftValue } from '../settings/settings-draft.ts'
+import { type DraftValue, parseDraftValue, SEED, validateDraftValue } from '../settings/settings-draft.ts'
 import '../../../ui/form.css'
 import './expected-effect.css'
 import './fault-form.css'
@@ -22,23 +21,20 @@ interface Props {
   close(): void
 }
 
-/** The last options used, until the page closes. */
-let lastOptions: { readonly intensity: Intensity; readonly seed: string } = { intensity: 'breeze', seed: '1' }
-
 /** Asks for the intensity and the seed of a batch of random faults. */
 export function RandomFaultsForm({ run, back, close }: Props) {
   const t = useMessages()
   const { storm, menu } = t.acting
   const id = useId()
-  const [options, setOptions] = useState(lastOptions)
-  const error = validateDraftValue(SEED, options.seed)
+  const [intensity, setIntensity] = useState<Intensity>('breeze')
+  const [seed, setSeed] = useState<DraftValue>('1')
+  const error = validateDraftValue(SEED, seed)
   const start = (event: FormEvent): void => {
     event.preventDefault()
     if (error) return
-    lastOptions = { ...options, seed: String(Number(options.seed) + 1) }
     close()
-    const seed = parseDraftValue(SEED, options.seed)
-    void run.player.playAfter(scheduleRandomFaults(run, { intensity: options.intensity, seed }))
+    const actions = drawFaultBatch(run, intensity, parseDraftValue(SEED, seed))
+    void run.player.playAfter(run.revise(actions.map((next) => ({ old: null, next }))))
   }
   return (
     <form className="fault-form" onSubmit={start} noValidate>
@@ -53,16 +49,16 @@ export function RandomFaultsForm({ run, back, close }: Props) {
           <Choices
             aria-labelledby={id}
             options={INTENSITIES}
-            value={options.intensity}
-            labelOf={(intensity) => storm.intensities[intensity]}
-            change={(intensity) => setOptions({ ...options, intensity })}
+            value={intensity}
+            labelOf={(each) => storm.intensities[each]}
+            change={setIntensity}
           />
         </div>
         <ParameterField
           parameter={SEED}
-          value={options.seed}
+          value={seed}
           error={error}
-          change={(seed) => setOptions({ ...options, seed: String(seed) })}
+          change={setSeed}
         />
       </div>
       <div className="dialog-foot">
@@ -84,11 +80,6 @@ type Intensity = (typeof INTENSITIES)[number]
 const FAULT_COUNTS: Readonly<Record<Intensity, number>> = { breeze: 4, gale: 12, hurricane: 36 }
 const RANDOM_FAULT_ROUNDS = 40
 
-interface RandomFaultOptions {
-  readonly intensity: Intensity
-  readonly seed: number
-}
-
 /** Operator decisions, which do not happen at random. */
 const OPERATOR_ACTIONS = ['join', 'remove']
 /** Faults on single messages are only injected by hand. */
@@ -96,14 +87,11 @@ const RANDOM_FAULTS = FAULTS.filter(
   ({ kind, targetKind }) => targetKind !== 'message' && !OPERATOR_ACTIONS.includes(kind),
 )
 
-/** Draws a batch of random faults that starts at the given round. */
-function drawFaultBatch(
-  { intensity, seed }: RandomFaultOptions,
-  nodes: number,
-  round: number,
-  ticksPerRound: number,
-): Action[] {
-  const from = round * ticksPerRound
+/** Draws a batch of random faults that starts with the next round. */
+function drawFaultBatch({ store, player, trace }: Run, intensity: Intensity, seed: number): Action[] {
+  const { nodes } = store.get().scenario
+  const { ticksPerRound } = trace
+  const from = Math.ceil(player.store.get().cursorTick / ticksPerRound) * ticksPerRound
   const until = from + RANDOM_FAULT_ROUNDS * ticksPerRound
   const drawn = randomFaults({
     faults: RANDOM_FAULTS,
@@ -127,18 +115,4 @@ function alignToRounds(action: Action, until: number, ticksPerRound: number): Ac
   if (typeof forTicks !== 'number') return { ...action, at }
   const wanted = forTicks === 0 ? until - at : Math.max(ticksPerRound, whole(forTicks))
   return { ...action, at, forTicks: Math.min(wanted, until - at) }
-}
-
-/** Schedules random faults from the cursor on, as one undo step. */
-function scheduleRandomFaults(run: Run, options: RandomFaultOptions): Promise<Result<Scenario>> {
-  const { scenario } = run.store.get()
-  const { cursorTick } = run.player.store.get()
-  const { ticksPerRound } = run.trace
-  const actions = drawFaultBatch(
-    options,
-    scenario.nodes,
-    Math.ceil(cursorTick / ticksPerRound),
-    ticksPerRound,
-  )
-  return run.revise(actions.map((next) => ({ old: null, next })))
 }
