@@ -51,15 +51,10 @@ export function RandomFaultsForm({ run, back, close }: Props) {
             options={INTENSITIES}
             value={intensity}
             labelOf={(each) => storm.intensities[each]}
-            change={setIntensity}
+            change={(each) => setIntensity(each)}
           />
         </div>
-        <ParameterField
-          parameter={SEED}
-          value={seed}
-          error={error}
-          change={setSeed}
-        />
+        <ParameterField parameter={SEED} value={seed} error={error} change={setSeed} />
       </div>
       <div className="dialog-foot">
         <button type="button" className="quiet" onClick={back}>

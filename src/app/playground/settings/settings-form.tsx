@@ -88,7 +88,14 @@ export function SettingsForm({ run, close }: Props) {
         change={change}
         valuesOf={valuesOf}
       >
-        {isLarge && <LargeClusterFields scenario={loadable} scalesUp={scalesUp} setScalesUp={setScalesUp} device={run.device} />}
+        {isLarge && (
+          <LargeClusterFields
+            scenario={loadable}
+            scalesUp={scalesUp}
+            setScalesUp={setScalesUp}
+            device={run.device}
+          />
+        )}
       </SettingsFields>
       {dropped.length > 0 && (
         <p className="warning" role="status">
