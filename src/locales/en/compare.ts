@@ -13,7 +13,7 @@ export const enCompare = {
       relay: 'What does it cost to tell everyone at once?',
       policy: 'Which forgets the dead sooner, and at what cost?',
       protocol: 'Which detects a failure sooner, and at what cost?',
-      timeout: 'Half the timeout: faster detection, or false positives?',
+      timeout: 'Half as high: faster detection, or false positives?',
       loss: 'Does the cluster cope when messages are lost?',
       fanout: 'Twice the messages: how much faster?',
       seed: 'How much of what you see is random?',

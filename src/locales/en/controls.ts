@@ -27,7 +27,7 @@ export const enControls = {
   rerunning: 'Running again',
   baseline: (label: string, value: string): string => `The past was run again. Before: ${label} ${value}.`,
   earlierFaults: {
-    notice: 'This is a new cluster.',
+    notice: 'A new cluster: no faults, no loss.',
     repeat: 'Repeat my faults',
     except: (faults: string): string => `This new cluster cannot repeat ${faults}.`,
   },

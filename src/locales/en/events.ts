@@ -62,7 +62,7 @@ export const enEvents = ({ number, plural }: Format) => ({
       `${number(count)} nodes ${action(nodeName(member), belief)} at the same moment`,
     /** The same, short enough for a timeline mark. */
     tieMark: (count: number, member: number, belief: Belief): string =>
-      `${number(count)} nodes ${action(nodeName(member), belief)}`,
+      `the first ${number(count)} ${action(nodeName(member), belief)}`,
     falseAlarm: (what: string): string => `false positive: ${what}`,
     wrongSuspicion: (what: string): string => `wrong suspicion: ${what}`,
     takenForDeadMany: (count: number): string => `${number(count)} nodes taken for dead`,

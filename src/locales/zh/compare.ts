@@ -13,7 +13,7 @@ export const zhCompare: typeof enCompare = {
       relay: '一有更新就告诉所有成员，开销有多大？',
       policy: '哪种策略更快忘掉宕机节点？代价是什么？',
       protocol: '哪个协议更早检测到故障？开销多大？',
-      timeout: '超时减半：检测更快，还是出现误报？',
+      timeout: '数值减半：检测更快，还是出现误报？',
       loss: '消息丢失时，集群还能正常工作吗？',
       fanout: '消息加倍，能快多少？',
       seed: '看到的现象有多少是随机的？',

@@ -23,7 +23,7 @@ export const zhControls: typeof enControls = {
   rerunning: '正在重新运行',
   baseline: (label, value) => `已从头重新运行。调整前：${label} ${value}。`,
   earlierFaults: {
-    notice: '这是一个新集群。',
+    notice: '新集群：没有故障和丢包。',
     repeat: '重现我的故障',
     except: (faults) => `这个新集群无法重现：${faults}。`,
   },

@@ -60,7 +60,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
     joined: (sentences) => `${sentences.join('；')}。`,
     isFirst,
     tie: (count, member, belief) => `${number(count)} 个节点同时${action(nodeName(member), belief)}`,
-    tieMark: (count, member, belief) => `${number(count)} 个节点${action(nodeName(member), belief)}`,
+    tieMark: (count, member, belief) => `最先的 ${number(count)} 个节点${action(nodeName(member), belief)}`,
     falseAlarm: (what) => `误报：${what}`,
     wrongSuspicion: (what) => `错误的怀疑：${what}`,
     takenForDeadMany: (count) => `${number(count)} 个节点被误判失效`,

@@ -7,7 +7,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { memberListsOf } from '../../model/read-lists.ts'
 import type { Run } from '../../session/session.ts'
-import { LIVE } from '../../sim/core/belief.ts'
+import { LIVE, SUSPECT } from '../../sim/core/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { Explained } from '../../ui/explained.tsx'
@@ -39,7 +39,7 @@ export function MemberEntries({ run, member, isOpenByDefault }: Props) {
   const rows = shown.map((node) => ({ node, row: lists.row(node, member) }))
   // The button stays after the wait, so that the table below it does not jump.
   const canRunOn = capabilitiesOf(run).hasTrace && detectsFailures(run.protocol) && !isRunning(frame, member)
-  const isAwaited = rows.some(({ row }) => row.belief === LIVE)
+  const isAwaited = others.some((node) => [LIVE, SUSPECT].includes(lists.belief(node, member)))
   if (!lists.members.includes(member) || rows.length === 0) return null
   return (
     <section className="member-entries">

@@ -40,9 +40,11 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
   // The nodes of a honeycomb show their beliefs themselves, and amber links would cover them.
   const subject = observer ?? (layout.isHoneycomb && cluster.lists ? null : cluster.focus)
+  // A probe's arrows would lie on their links.
+  const probed = input.probe.flatMap(({ from, to }) => [endKey(from, to), endKey(to, from)])
   const shown = (link: Link): Link | [] => {
     const { a, b, states } = link
-    if (states === null) return []
+    if (states === null || probed.includes(endKey(a, b))) return []
     if (isHealthy(link) || isTimedOut(link)) return link
     const isAboutSubject = a === subject || b === subject
     if (!isSnapped(link)) return isAboutSubject ? link : { a, b, states: BOTH_ALIVE }
@@ -83,11 +85,7 @@ export function highlightShapes(input: SceneInput): Shape[] {
 }
 
 export function mutualShapes(input: SceneInput, isWanted = (_link: Link): boolean => true): Shape[] {
-  // A probe's arrows would lie on these links.
-  const probed = input.probe.flatMap(({ from, to }) => [endKey(from, to), endKey(to, from)])
-  const links = mutualLinks(input).filter(
-    (link) => isWanted(link) && !probed.includes(endKey(link.a, link.b)),
-  )
+  const links = mutualLinks(input).filter(isWanted)
   const troubled = links.filter((link) => !isHealthy(link))
   return [...healthyShapes(input, links.filter(isHealthy)), ...troubledShapes(input, troubled)]
 }
