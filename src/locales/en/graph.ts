@@ -24,19 +24,29 @@ export const enGraph = ({ number, plural }: Format) => {
       left: (time: string): string => `${time} left`,
       last: (name: string, value: string): string => `last ${name} ${value}`,
       phiOf: (value: string, threshold: string): string => `φ ${value}, threshold ${threshold}`,
-      /** φ has passed the threshold, but the node looks at it only once a round. Longest first. */
-      checkDue: ['check due', 'due'] as readonly string[],
+      phiRises: (value: string, threshold: string, time: string): string =>
+        `φ ${value} reaches ${threshold} in ${time}`,
+      phiDue: (value: string, threshold: string): string => `φ ${value} ≥ ${threshold}, not yet checked`,
+      /** φ has passed the threshold, but the node looks at it only once a round. */
+      checkDue: 'check due',
       running: 'running',
       isRunning: 'is running',
-      unrefuted: 'waits for a refutation',
-      unanswered: 'waits for a reply',
-      awaitsHeartbeat: 'waits for a heartbeat',
+      /** Before the member's name, so that a row is not taken for a name tag. */
+      thinks: 'thinks',
+      waits: (time: string, awaited: string): string => `waits ${time} for ${awaited}`,
+      awaited: {
+        timestamp: (last: string): string => `t > ${last}`,
+        counter: (next: number): string => `heartbeat ${next}`,
+        heartbeat: 'a heartbeat',
+        refutation: 'a refutation',
+        reply: 'a reply',
+      },
       trustsMonitor: 'relies on the monitor',
-      trustsWatcher: 'waits to be told',
+      trustsWatcher: 'waits for a failure notice',
       monitor: 'monitor',
       outOf: (reports: number, majority: number): string => `${number(reports)} of ${number(majority)}`,
       reportsNeeded: (reports: number, majority: number): string =>
-        `${count(reports, 'report', 'reports')}, needs ${number(majority)}`,
+        `has ${number(reports)} of ${number(majority)} failure reports`,
       ownTimeout: 'needs its own timeout',
       majority: 'a majority agreed',
       /** A belief with its timer. */

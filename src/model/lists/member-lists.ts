@@ -29,7 +29,7 @@ export interface MemberListRow {
 export interface EntrySummary {
   /** Its number, marked so that it is not taken for a duration, as in "t=2.75". Empty if it has none that matters. */
   readonly number: string
-  /** What the belief rests on or waits for, as in "timestamp 2.75". May be empty. */
+  /** What the observer waits for, as in "waits 1.2 s for a reply", or else what its belief rests on. May be empty. */
   readonly evidence: string
   /** The ways to word its running timer, longest first, as in "1.2 s left". Empty if none is running. */
   readonly timer: readonly string[]

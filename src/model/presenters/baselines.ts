@@ -4,13 +4,19 @@
  */
 import { DEAD, LIVE } from '../../sim/core/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import type { MemberListRow } from '../lists/member-lists.ts'
 import { DEFAULT_PRESENTER, timeoutColumns } from './defaults.ts'
 import { NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
-import { silenceTimer, timeLeft } from './timers.ts'
+import { describeWait, silenceTimer, timeLeft } from './timers.ts'
 
 const MONITOR = 0
 
 const knowsAddress = (): boolean => true
+
+/** Whether an observer still lists another member as alive. */
+function isAwaited(observer: number, { member, belief }: MemberListRow): boolean {
+  return observer !== member && belief === LIVE
+}
 
 export const allToAll: Partial<Presenter> = {
   topology: ({ t }) => ({
@@ -31,10 +37,12 @@ export const central: Partial<Presenter> = {
       ...DEFAULT_PRESENTER.columns(source),
       // Only the monitor has a timeout. The others adopt its verdicts.
       timeout: (observer, member) => (observer === MONITOR && timeout?.(observer, member)) || NO_TIMEOUT,
-      summary(observer, { member, belief }) {
-        if (observer === member || member === MONITOR) return { evidence: '' }
-        if (observer === MONITOR) return { evidence: belief === LIVE ? source.t.lists.awaitsHeartbeat : '' }
-        return { evidence: belief === LIVE ? source.t.lists.trustsMonitor : '' }
+      summary(observer, row) {
+        const { lists } = source.t
+        const isTold = observer !== MONITOR && row.member !== MONITOR && isAwaited(observer, row)
+        return {
+          evidence: isTold ? lists.trustsMonitor : describeWait(row, lists.awaited.heartbeat, source.t),
+        }
       },
     }
   },
@@ -67,10 +75,11 @@ export const ring: Partial<Presenter> = {
     // their old entries would look like missed failures.
     remark: (observer, member) =>
       ringNeighbours(source, observer, -1).found.includes(member) ? source.t.lists.watched : '',
-    summary(observer, { member, belief }) {
-      if (observer === member || belief !== LIVE) return { evidence: '' }
-      const isWatcher = ringNeighbours(source, observer, -1).found.includes(member)
-      return { evidence: isWatcher ? source.t.lists.awaitsHeartbeat : source.t.lists.trustsWatcher }
+    summary(observer, row) {
+      const { lists } = source.t
+      const isTold =
+        isAwaited(observer, row) && !ringNeighbours(source, observer, -1).found.includes(row.member)
+      return { evidence: isTold ? lists.trustsWatcher : describeWait(row, lists.awaited.heartbeat, source.t) }
     },
   }),
   topology(source) {

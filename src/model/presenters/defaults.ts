@@ -12,6 +12,7 @@ import { neighboursOf, topologyOf } from '../../sim/core/topology.ts'
 import { countdownMetric, stateMetric } from './metrics.ts'
 import { type Columns, NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
 import { hasMeaningfulAge, isTimestamp, stampAges, stampName } from './stamps.ts'
+import { describeWait } from './timers.ts'
 
 /**
  * Returns T_fail in ms if the protocol detects failures by that timeout alone; otherwise null. Also null if
@@ -147,6 +148,12 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
       if (beliefs[observer * nodes + member] !== LIVE) return NO_TIMEOUT
       const leftMs = Math.max(0, failMs - ageMs(observer * nodes + member))
       return { left: Math.min(1, leftMs / failMs), leftMs }
+    },
+    summary(observer, row) {
+      if (row.leftMs === null) return {}
+      const stamp = stamps[observer * nodes + row.member] as number
+      const awaited = isCounter ? lists.awaited.counter(stamp + 1) : lists.awaited.timestamp(row.value)
+      return { evidence: describeWait(row, awaited, t) }
     },
     cells(observer, member) {
       const pair = observer * nodes + member

@@ -60,11 +60,13 @@ export const phi: Partial<Presenter> = {
       summary(observer, { member, detail }) {
         if (detail === '') return {}
         const leftMs = silenceOf(observer, member)?.leftMs ?? null
-        return {
-          number: `${t.lists.phi} ${detail}`,
-          evidence: t.lists.phiOf(detail, t.format.number(rules.threshold)),
-          timer: leftMs === 0 ? t.lists.checkDue : timerTexts(leftMs, t),
-        }
+        const threshold = t.format.number(rules.threshold)
+        const number = `${t.lists.phi} ${detail}`
+        if (leftMs === null) return { number, evidence: t.lists.phiOf(detail, threshold) }
+        if (leftMs === 0)
+          return { number, evidence: t.lists.phiDue(detail, threshold), timer: [t.lists.checkDue] }
+        const evidence = t.lists.phiRises(detail, threshold, t.format.roughly(leftMs))
+        return { number, evidence, timer: timerTexts(leftMs, t) }
       },
       cells(observer, member, { state, belief }) {
         const value = phiOf(observer, member)

@@ -9,7 +9,7 @@ import { NOT_LISTED } from '../lists/member-lists.ts'
 import { LastAcked } from './last-acked.tsx'
 import { noteOf } from './notes.ts'
 import type { Presenter } from './presenter.ts'
-import { silenceTimer, timeLeft } from './timers.ts'
+import { describeWait, silenceTimer, timeLeft } from './timers.ts'
 
 /** The share of the timeout after which an unanswered ping gets a bar. */
 const LATE_SHARE = 0.2
@@ -68,11 +68,12 @@ export const redis: Partial<Presenter> = {
           brief: state,
         }
       },
-      summary(observer, { member, belief, value, left }) {
+      summary(observer, row) {
+        const { member, belief, value } = row
         if (value === NOT_LISTED) return {}
         if (belief === DEAD) return { evidence: t.lists.majority }
         const reports = reportsOf(observer, member, belief)
-        if (reports === 0) return { evidence: left === null ? '' : t.lists.unanswered }
+        if (reports === 0) return { evidence: describeWait(row, t.lists.awaited.reply, t) }
         const majority = majorityAt(observer)
         // No number of reports convicts a member that the node does not suspect itself.
         if (belief !== SUSPECT && reports >= majority) return { number: value, evidence: t.lists.ownTimeout }

@@ -15,7 +15,7 @@ import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter, type Reason, type Source } from './presenter.ts'
 import { formatStamp } from './stamps.ts'
-import { timeLeft } from './timers.ts'
+import { describeWait, timeLeft } from './timers.ts'
 
 export const swim: Partial<Presenter> = {
   SummaryRow: LastAcked,
@@ -35,14 +35,15 @@ export const swim: Partial<Presenter> = {
         detail: leftMs === null ? '' : t.format.roughly(leftMs),
         brief: state,
       }),
-      summary(_observer, { member, belief, value }) {
+      summary(_observer, row) {
+        const { member, value } = row
         // An incarnation number says nothing until the member has refuted a suspicion, unless a lesson asks about it.
         const hasRefuted = idsUpTo(frame.nodes).some(
           (node) => (frame.stamps[node * frame.nodes + member] as number) > 0,
         )
         if (value !== NOT_LISTED && (hasRefuted || run.viewState.get().oneRow))
           return { number: t.picture.counter(value) }
-        return { evidence: belief === SUSPECT ? t.lists.unrefuted : '' }
+        return { evidence: describeWait(row, t.lists.awaited.refutation, t) }
       },
       remark(observer, member) {
         const note = (name: string): number => noteOf({ run, frame }, name, observer, member) ?? 0

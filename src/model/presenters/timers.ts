@@ -29,6 +29,11 @@ export function timerTexts(leftMs: number | null, { format, lists }: Messages): 
   return [lists.left(time), time]
 }
 
+/** Says how much longer an entry's timer waits for something. Empty if none is running. */
+export function describeWait({ leftMs }: Timeout, awaited: string, { format, lists }: Messages): string {
+  return leftMs === null ? '' : lists.waits(format.roughly(leftMs), awaited)
+}
+
 /** Returns the timer with which an observer waits to hear from a member that it believes alive. */
 export function silenceTimer(
   { run, frame }: Pick<Source, 'run' | 'frame'>,

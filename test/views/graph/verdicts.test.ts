@@ -46,21 +46,21 @@ async function presentCrash(protocol, t = en) {
 
 describe('a presented failure', () => {
   test.each([
-    ['timestamps', /alive · \d\.\d\ss left \| last timestamp/],
-    ['heartbeats', /alive · \d\.\d\ss left \| last heartbeat/],
-    ['all-to-all', /alive · \d\.\d\ss left \| last heartbeat/],
-    ['phi', /alive · \d+\.\d\ss left \| φ \d\.\d, threshold 8/],
-    ['swim', /suspect · \d\.\d\ss( left)? \| waits for a refutation/],
-    ['redis', /PFAIL \| \d reports?, needs 3/],
-    ['ring', /s left \| waits for a heartbeat/],
-    ['central', /waits for a heartbeat \| monitor.*relies on the monitor/],
+    ['timestamps', /thinks \| n3 \| alive \| waits \d\.\d\ss for t > \d/],
+    ['heartbeats', /alive \| waits \d\.\d\ss for heartbeat \d/],
+    ['all-to-all', /alive \| waits \d\.\d\ss for heartbeat \d/],
+    ['phi', /alive \| φ \d\.\d reaches 8 in \d+\.\d\ss/],
+    ['swim', /suspect \| waits \d\.\d\ss for a refutation/],
+    ['redis', /PFAIL \| has \d of 3 failure reports/],
+    ['ring', /waits \d\.\d\ss for a heartbeat/],
+    ['central', /for a heartbeat \| monitor.*relies on the monitor/],
   ])('with %s has one large row at each node, which says what it waits for', async (protocol, waiting) => {
     const pictures = await presentCrash(protocol)
     expect(pictures.some(({ words }) => waiting.test(words))).toBe(true)
     for (const picture of pictures)
       for (const node of range(5)) {
         const labels = labelsOf(labelsAt(picture, node))
-        expect(labels[0].text).toBe('n3')
+        expect(labels.slice(0, 2).map(({ text }) => text)).toContain('n3')
         // The last text of a running node is its own name.
         const sizes = labels.slice(0, node === 3 ? undefined : -1).map(({ size }) => size)
         expect(Math.min(...sizes), picture.words).toBeGreaterThanOrEqual(17.99)
@@ -99,7 +99,7 @@ describe('a presented failure', () => {
       const { lists } = readTracedCluster(run, en)
       shares.push(lists.left(0, 3))
       for (const node of SURVIVORS.filter((each) => Number(lists.row(each, 3).detail) > 8))
-        expect(wordsAt(await drawGraph(run, PRESENTED), node)).toContain('alive · check due')
+        expect(wordsAt(await drawGraph(run, PRESENTED), node)).toContain('≥ 8, not yet checked')
       await drawAt(run, run.frame.tick + 5)
     }
     const drops = shares.slice(1).flatMap((share, at) => (share > 0 ? shares[at] - share : []))

@@ -211,14 +211,14 @@ function drawObserved(pen: Pen, input: SceneInput, tables: TableInput, node: num
     return
   }
   if (muted.beliefs.has(row.belief)) return
-  const { evidence, timer } = tables.lists.summary(observer, row)
+  const { number, timer } = tables.lists.summary(observer, row)
   const label = entryLabel(tables, observer, row, timer)
   const box = { x: 0, y: 0, width: size.width, height: Math.min(size.height, LINE_HEIGHT) }
   pen.rect(box, { fill: 'paper', radius: 4 })
   drawBeliefLabel(pen, box, label, NUMBER_SIZE - 1)
   if (size.height < 2 * NUMBER_HEIGHT) return
   const isMistaken = label.wrongTexts || (row.belief === LIVE && cluster.state(node) !== 'running')
-  const second = isMistaken ? (t.picture.actually[cluster.state(node)] ?? '') : evidence
+  const second = isMistaken ? (t.picture.actually[cluster.state(node)] ?? '') : number
   if (second) write(second, LINE_HEIGHT + NUMBER_HEIGHT / 2 + 1, { ink: isMistaken ? 'alarmText' : 'soft' })
 }
 

@@ -11,14 +11,14 @@ export function entryLabel(
   { member, belief, state, left }: MemberListRow,
   timer: readonly string[] = [],
 ): BeliefLabel {
-  const timed = timer.map((text) => t.lists.timed(state, text))
+  const timed = timer.slice(-1).map((text) => t.lists.timed(state, text))
   // A bar needs its seconds more than the word "alive".
-  if (belief === LIVE && timer.length > 0) return { belief, left, texts: [...timed.slice(0, 1), ...timer] }
+  if (belief === LIVE && timer.length > 0) return { belief, left, texts: [...timed, ...timer] }
   const wrong = lists.checkVerdict(observer, member, belief) && t.verdicts.label(state)
   return {
     belief,
     left,
     texts: [...timed, state],
-    wrongTexts: wrong ? [...timer.map((text) => t.lists.timed(wrong, text)), wrong] : undefined,
+    wrongTexts: wrong ? [wrong] : undefined,
   }
 }

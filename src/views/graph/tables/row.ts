@@ -18,7 +18,7 @@ export interface RowFormat {
    * `explained` has the name and the label above the evidence.
    */
   readonly form: 'line' | 'stacked' | 'explained'
-  /** Set if a live entry's timer keeps its words, as in "1.2 s left", rather than make room for the number. */
+  /** Set if a live entry's timer keeps its word, as in "alive · 1.2 s", rather than make room for the number. */
   readonly prefersWords?: true
 }
 
@@ -38,7 +38,7 @@ export const STACKED_ROW: RowFormat = {
 }
 /** For a presentation, which enlarges them by a further third. */
 export const LARGE_ROWS: readonly RowFormat[] = [
-  { size: { width: 178, height: 52 }, textSize: 15, labelSize: 15, padding: 5, form: 'explained' },
+  { size: { width: 204, height: 52 }, textSize: 15, labelSize: 15, padding: 5, form: 'explained' },
   {
     size: { width: 138, height: 24 },
     textSize: 15,
@@ -69,7 +69,7 @@ export function drawSingleRow(
   const label: BeliefLabel =
     observer === row.member
       ? { belief: LIVE, texts: [t.lists.isRunning, t.lists.running] }
-      : entryLabel(tables, observer, row, timer)
+      : entryLabel(tables, observer, row, form === 'explained' ? [] : timer)
   const lines = form === 'line' ? 1 : 2
   const height = (size.height - 2 * Math.min(padding, 3)) / lines
   const topOf = (line: number): number => Math.min(padding, 3) + line * height
@@ -88,7 +88,9 @@ export function drawSingleRow(
   const isAlone = form === 'explained' && evidence === ''
   const firstLine = isAlone ? 0.5 : 0
   const firstY = topOf(firstLine) + height / 2
-  const afterName = write(nodeName(row.member), left, firstY, { ink: focusInk, bold: true })
+  const isOpinion = form === 'explained' && observer !== row.member && !label.wrongTexts
+  const nameLeft = isOpinion ? write(t.lists.thinks, left, firstY, { ink: 'soft' }) : left
+  const afterName = write(nodeName(row.member), nameLeft, firstY, { ink: focusInk, bold: true })
   if (form === 'explained') {
     drawLabel(afterName, firstLine)
     write(evidence, left, topOf(1) + height / 2, { ink: 'soft' })
@@ -97,7 +99,7 @@ export function drawSingleRow(
     drawLabel(padding, 1)
   } else {
     // The label comes first. The number gets what it leaves.
-    const wanted = prefersWords && row.belief === LIVE ? { ...label, texts: label.texts.slice(0, 2) } : label
+    const wanted = prefersWords && row.belief === LIVE ? { ...label, texts: label.texts.slice(0, 1) } : label
     const spare = right - afterName - labelWidthOf(pen, wanted, labelSize) - GAP
     const hasNumber = number !== '' && row.belief !== UNKNOWN && pen.measure(number, textSize) <= spare
     drawLabel(hasNumber ? write(number, afterName, firstY) : afterName, 0)

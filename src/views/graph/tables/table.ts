@@ -271,11 +271,12 @@ function drawName(
   y: number,
   { member }: MemberListRow,
 ): void {
+  const isEmphasised = member === focus && focusInk === 'follow'
   pen.text(lists.table?.rowNames[member] ?? nodeName(member), padding, y, {
     size: textSize,
     maxWidth: valueLeft - padding - 1,
-    ink: member === focus ? focusInk : 'soft',
-    bold: member === focus,
+    ink: isEmphasised ? focusInk : 'soft',
+    bold: isEmphasised,
   })
 }
 
