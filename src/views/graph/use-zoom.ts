@@ -118,7 +118,7 @@ function wheelDelta({ deltaY, deltaMode, ctrlKey }: WheelEvent): number {
 
 /**
  * Whether an event should zoom or pan the graph. Dragging a node or selecting text does neither. One finger
- * pans only when zoomed in, because otherwise it swipes between views.
+ * pans only when zoomed in.
  */
 function isZoomGesture(event: Event, element: HTMLElement): boolean {
   const { k } = zoomTransform(element)
