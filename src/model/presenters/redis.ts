@@ -73,7 +73,9 @@ export const redis: Partial<Presenter> = {
         if (value === NOT_LISTED) return {}
         if (belief === DEAD) return { evidence: t.lists.majority }
         const reports = reportsOf(observer, member, belief)
-        if (reports === 0) return { evidence: describeWait(row, t.lists.awaited.reply, t) }
+        const waiting = describeWait(row, t.lists.awaited.reply, t)
+        if (reports === 0) return { evidence: waiting }
+        if (waiting !== '') return { number: value, evidence: waiting }
         const majority = majorityAt(observer)
         // No number of reports convicts a member that the node does not suspect itself.
         if (belief !== SUSPECT && reports >= majority) return { number: value, evidence: t.lists.ownTimeout }

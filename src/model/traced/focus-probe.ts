@@ -31,7 +31,9 @@ export function focusProbe(run: Run, focus: number, t: Messages): LabelledCall[]
   // Each round is decoded on its own, so a probe is known by its prober and its start.
   const probeOf = ({ part }: Happening): string => `${part?.probe.prober} ${part?.probe.startTick}`
   const probes = latest.map((one) => messages.filter((other) => probeOf(other) === probeOf(one)))
-  return (greatest(probes, ({ length }) => length) ?? []).map(({ kind, from, node, part, flight }) => {
+  // A ping that simply arrives is a call like any other.
+  const troubled = probes.filter((probe) => probe.length > 1 || probe[0]?.kind !== 'deliver')
+  return (greatest(troubled, ({ length }) => length) ?? []).map(({ kind, from, node, part, flight }) => {
     const isLost = kind === 'drop'
     return {
       from,

@@ -1,8 +1,7 @@
 /** The spread view's histogram of the timestamps' ages, against the timeout. */
 import { sum } from 'd3'
-import { lookOf } from '../../model/belief-look.ts'
+import { BELIEF_LOOKS, type Tone } from '../../model/belief-look.ts'
 import type { AgeDistribution } from '../../model/simulated/age-distribution.ts'
-import { LIVE, STALE } from '../../sim/core/belief.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { INK_VARIABLES } from '../../ui/draw/palette.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -47,11 +46,11 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
         y={{ domain: [0, top], format: format.percent }}
         rules={[{ x: timeoutRounds, label: ages.timeout(format.duration(timeoutMs)) }]}
         series={[
-          { name: ages.live, mark: 'bars', color: colorOf(LIVE), points: all },
+          { name: ages.live, mark: 'bars', color: colorOf('alive'), points: all },
           {
             name: ages.stale(staleShare),
             mark: 'bars',
-            color: colorOf(STALE),
+            color: colorOf('wrong verdict'),
             points: shown.map(({ stale }, x) => ({ x, y: stale })),
           },
         ]}
@@ -61,6 +60,6 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
 }
 
 /** Returns a belief's colour as a chart names it. */
-function colorOf(belief: number): string {
-  return INK_VARIABLES[lookOf(belief).fill].replace('--', '')
+function colorOf(tone: Tone): string {
+  return INK_VARIABLES[BELIEF_LOOKS[tone].fill].replace('--', '')
 }
