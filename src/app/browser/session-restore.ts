@@ -52,7 +52,8 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
     if (isOpeningAnotherLink || isUnclaimed(run)) clearTabSnapshot()
     else if (isBack) saveSession(run, { former, backupKey })
     // Left again before the restore finished: keep the earlier snapshot, or else just the link.
-    else if (snapshot !== null) writeTabSnapshot({ ...snapshot, address: location.hash, backupKey })
+    else if (snapshot !== null)
+      writeTabSnapshot({ ...snapshot, address: location.hash, guide: guideState.get(), backupKey })
     else clearTabSnapshot()
     backup?.save({ ...run.saved(), tick: reachedTick(run) })
   })
