@@ -121,7 +121,7 @@ test('the opening screen has one prompt, at most 27 controls, and a legend of at
   await call(page, 'step', 8)
   for (const name of ['More symbols', 'Zoom in (I)', 'converged'])
     await expect(button(page, name).first()).toBeVisible()
-  await expect(entries).toHaveText([/who called whom/, /link/, /bar/, /just changed/])
+  await expect(entries).toHaveText([/who called whom/, /link/, /bars/])
   expect(await entries.count()).toBeLessThanOrEqual(5)
   await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none')
   await button(page, '5 nodes').click()

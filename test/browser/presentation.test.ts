@@ -72,7 +72,7 @@ test.describe('in a lecture hall', () => {
     await page.keyboard.press('p')
     const values = page
       .locator('.graph-text .list text')
-      .filter({ hasText: /(^last timestamp|for t >) \d+\.\d\d$/ })
+      .filter({ hasText: /^(last timestamp |t=)\d+\.\d\d/ })
     const sizes = () =>
       values.evaluateAll((texts: SVGTextElement[]) =>
         texts.map(

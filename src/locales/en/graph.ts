@@ -26,7 +26,7 @@ export const enGraph = ({ number, plural }: Format) => {
       phiOf: (value: string, threshold: string): string => `φ ${value}, threshold ${threshold}`,
       phiRises: (value: string, threshold: string, time: string): string =>
         `φ ${value} reaches ${threshold} in ${time}`,
-      phiDue: (value: string, threshold: string): string => `φ ${value} ≥ ${threshold}, not yet checked`,
+      phiDue: (value: string, threshold: string): string => `φ ${value} ≥ ${threshold}, next check due`,
       /** φ has passed the threshold, but the node looks at it only once a round. */
       checkDue: 'check due',
       running: 'running',
@@ -34,8 +34,8 @@ export const enGraph = ({ number, plural }: Format) => {
       /** Before the member's name, so that a row is not taken for a name tag. */
       thinks: 'thinks',
       waits: (time: string, awaited: string): string => `waits ${time} for ${awaited}`,
+      expires: (timestamp: string, time: string): string => `t=${timestamp} expires in ${time}`,
       awaited: {
-        timestamp: (last: string): string => `t > ${last}`,
         counter: (next: number): string => `heartbeat ${next}`,
         heartbeat: 'a heartbeat',
         refutation: 'a refutation',

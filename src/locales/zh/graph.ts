@@ -30,8 +30,8 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       isRunning: '正在运行',
       thinks: '认为',
       waits: (time, awaited) => `再等 ${time}：${awaited}`,
+      expires: (timestamp, time) => `t=${timestamp}，${time}后过期`,
       awaited: {
-        timestamp: (last) => `t > ${last}`,
         counter: (next) => `心跳 ${next}`,
         heartbeat: '下一次心跳',
         refutation: '对方的反驳',

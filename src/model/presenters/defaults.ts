@@ -151,9 +151,9 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
     },
     summary(observer, row) {
       if (row.leftMs === null) return {}
+      if (!isCounter) return { evidence: lists.expires(row.value, format.roughly(row.leftMs)) }
       const stamp = stamps[observer * nodes + row.member] as number
-      const awaited = isCounter ? lists.awaited.counter(stamp + 1) : lists.awaited.timestamp(row.value)
-      return { evidence: describeWait(row, awaited, t) }
+      return { evidence: describeWait(row, lists.awaited.counter(stamp + 1), t) }
     },
     cells(observer, member) {
       const pair = observer * nodes + member

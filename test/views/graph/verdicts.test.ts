@@ -46,7 +46,7 @@ async function presentCrash(protocol, t = en) {
 
 describe('a presented failure', () => {
   test.each([
-    ['timestamps', /thinks \| n3 \| alive \| waits \d\.\d\ss for t > \d/],
+    ['timestamps', /thinks \| n3 \| alive \| t=\d\.\d\d expires in \d\.\d\ss/],
     ['heartbeats', /alive \| waits \d\.\d\ss for heartbeat \d/],
     ['all-to-all', /alive \| waits \d\.\d\ss for heartbeat \d/],
     ['phi', /alive \| φ \d\.\d reaches 8 in \d+\.\d\ss/],
@@ -99,7 +99,7 @@ describe('a presented failure', () => {
       const { lists } = readTracedCluster(run, en)
       shares.push(lists.left(0, 3))
       for (const node of SURVIVORS.filter((each) => Number(lists.row(each, 3).detail) > 8))
-        expect(wordsAt(await drawGraph(run, PRESENTED), node)).toContain('≥ 8, not yet checked')
+        expect(wordsAt(await drawGraph(run, PRESENTED), node)).toContain('≥ 8, next check due')
       await drawAt(run, run.frame.tick + 5)
     }
     const drops = shares.slice(1).flatMap((share, at) => (share > 0 ? shares[at] - share : []))
