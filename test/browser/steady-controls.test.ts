@@ -115,3 +115,19 @@ for (const [width, height] of [
     await expect(button(page, 'Restart n2')).toBeInViewport({ ratio: 1 })
     expect(await actions.boundingBox()).toEqual(before)
   })
+
+test('a presenter can break something, and undo it, without the keyboard', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openPage(page, '/')
+  await page.keyboard.press('p')
+  await button(page, 'Break something').click()
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Kill n0/ })
+    .first()
+    .click()
+  await expect(page.locator('.presenter-tools')).toContainText('n0 killed')
+  await page.locator('.ways').click()
+  await page.locator('.more-menu').getByRole('button', { name: /^Undo/ }).click()
+  await expect(page.locator('.presenter-tools')).not.toContainText('n0 killed')
+})

@@ -10,8 +10,12 @@ import { BranchesButton } from '../transport/branches-button.tsx'
 import { UndoButtons } from '../transport/undo-button.tsx'
 import './run-tools.css'
 
+interface ToolsProps extends RunProps {
+  openBreaking(): void
+}
+
 /** Causes faults, and undoes those that are in force. */
-export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): void }) {
+export function RunTools({ run, openBreaking }: ToolsProps) {
   const { breaking } = useMessages()
   return (
     <div className="run-tools" data-over-stage>
@@ -30,14 +34,12 @@ export function RunTools({ run, openBreaking }: RunProps & { openBreaking(): voi
   )
 }
 
-/** A presentation has no row of tools. It keeps Split and the buttons that end faults, opposite its `children`. */
-export function PresenterTools({ run, children }: RunProps & { readonly children: ReactNode }) {
+/** A presentation has no row of tools. It keeps those that cause and end faults, opposite its `children`. */
+export function PresenterTools({ children, ...tools }: ToolsProps & { readonly children: ReactNode }) {
   return (
     <div className="presenter-tools">
       {children && <div data-over-stage>{children}</div>}
-      <div className="run-tools" data-over-stage>
-        <FaultsInForce run={run} />
-      </div>
+      <RunTools {...tools} />
     </div>
   )
 }

@@ -109,7 +109,7 @@ export function StageHead({ run, openBreaking }: Props) {
         />
       )}
       {present && hasTools && simulation && (
-        <PresenterTools run={simulation}>
+        <PresenterTools run={simulation} openBreaking={openBreaking}>
           {!comparing && !isLesson && has.hasTrace && compareButton}
         </PresenterTools>
       )}

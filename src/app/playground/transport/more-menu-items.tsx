@@ -4,6 +4,7 @@ import { isCall } from '../../../sim/core/chosen-calls.ts'
 import '../../../ui/kbd.css'
 import './more-menu-items.css'
 import { type MouseEvent, useId } from 'react'
+import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { EventFilter } from '../../../session/player/player-state.ts'
 import type { Run } from '../../../session/session.ts'
@@ -17,6 +18,7 @@ import { route } from '../../route.ts'
 import { clearSchedule, togglePresenting } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 import { FollowSwitch } from './follow-switch.tsx'
+import { undoLabel } from './undo-button.tsx'
 
 interface Props {
   readonly run: Run
@@ -35,13 +37,14 @@ function closing(command: () => unknown): (event: MouseEvent) => void {
 
 /** The menu's entries: play backward, step back, run until an event, present, and record a video. */
 export function MoreMenuItems({ run, onRecording }: Props) {
-  const {
-    recording: { more },
-    playlist,
-    transport,
-  } = useMessages()
+  const t = useMessages()
+  const { playlist, transport } = t
+  const { more } = t.recording
   const id = useId()
   const isInLesson = useStore(route, (state) => state.lesson !== null)
+  // A phone and a presentation have no room for the Undo button beside the tabs.
+  const lastStep = useRun(run, (state) => state.history.at(-1))
+  const canUndo = useViewState(run, ({ hide }) => !hide.includes('break')) && !isInLesson
   const clicker = useViewState(run, (viewState) => viewState.clicker)
   const planned = useRun(run, (state) => !state.scenario.actions.every(isCall))
   // These stay clickable, and then say why they do not work at this size.
@@ -49,6 +52,11 @@ export function MoreMenuItems({ run, onRecording }: Props) {
   const wanted = usePlayer(run, (state) => state.eventFilter)
   return (
     <>
+      {canUndo && lastStep && (
+        <button type="button" className="bare" onClick={closing(() => run.undo())}>
+          {undoLabel(lastStep, runTimeBase(run), t)}
+        </button>
+      )}
       <button type="button" className="bare" onClick={closing(() => run.player.play(true))}>
         {more.playBackward}
         <kbd translate="no">J</kbd>

@@ -104,7 +104,9 @@ export function TransportBar({
                 </option>
               ))}
             </select>
-            {reached !== null && Number.isFinite(speed) && <small>{transport.reached(reached)}</small>}
+            {reached !== null && reached > 0 && Number.isFinite(speed) && (
+              <small>{transport.reached(reached)}</small>
+            )}
           </div>
           {stepOption}
         </div>

@@ -31,7 +31,7 @@ export function UndoButtons({ run }: RunProps) {
   )
 }
 
-function undoLabel(
+export function undoLabel(
   step: UndoStep | undefined,
   timeBase: TimeBase,
   { acting, faultMessages }: Messages,
