@@ -6,8 +6,6 @@ import type { Sent } from '../sim/trace/queries/shared-messages.ts'
 /** The other run of a comparison. */
 export interface ComparedRun {
   readonly run: Run
-  /** Returns the badge text for a node if the two runs' beliefs about it differ; otherwise null. */
-  badgeOf(node: number): string | null
   /** Whether the other run did not send this message. */
   lacks(message: Sent): boolean
 }

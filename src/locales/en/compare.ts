@@ -69,10 +69,7 @@ export const enCompare = {
     onlyHere: (event: string): string => `Only on the left, ${event}.`,
     onlyThere: (event: string): string => `Only on the right, ${event}.`,
     each: (here: string, there: string): string => `On the left, ${here}; on the right, ${there}.`,
-    /** A badge on a node: how many beliefs about it differ between the runs. */
-    sign: (count: number): string => `Δ${count}`,
-    marksHint:
-      'Δ counts the beliefs about a node that differ. Messages with a ring are in only one of the two runs.',
+    marksHint: 'Messages with a ring are in only one of the two runs.',
     detectionTime: 'Detection time',
     timeToDetect: (node: number): string => `Time to detect ${nodeName(node)}`,
     traffic: 'Messages/second',

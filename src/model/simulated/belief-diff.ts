@@ -7,11 +7,3 @@ export function beliefDiffers(here: Frame, there: Frame, observer: number, membe
   if (!isRunning(here, observer) || !isRunning(there, observer)) return false
   return here.beliefs[observer * here.nodes + member] !== there.beliefs[observer * there.nodes + member]
 }
-
-/** Counts the observers whose belief about a member differs between the frames. */
-export function countDifferingBeliefs(here: Frame, there: Frame, member: number): number {
-  let count = 0
-  for (let observer = 0; observer < here.nodes; observer++)
-    if (beliefDiffers(here, there, observer, member)) count++
-  return count
-}

@@ -3,7 +3,6 @@
 import { type CSSProperties, useMemo, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
-import { countDifferingBeliefs } from '../../model/simulated/belief-diff.ts'
 import { useChanges } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
@@ -118,12 +117,11 @@ interface SideProps extends Pick<Props, 'run' | 'view'> {
   readonly style?: CSSProperties | undefined
 }
 
-/** One half of the comparison, with badges where the other run differs. */
+/** One half of the comparison, which marks the messages that the other run lacks. */
 export function Side({ heading, view, run, other, linked, style }: SideProps) {
   // The other run may reach the cursor later.
   useChanges(other ?? run)
-  const { sign } = useMessages().compare
-  const compared = useMemo(() => (other ? createComparedRun(run, other, sign) : null), [run, other, sign])
+  const compared = useMemo(() => (other ? createComparedRun(run, other) : null), [run, other])
   return (
     <section className="compare-side" aria-label={heading}>
       <h2>{heading}</h2>
@@ -169,14 +167,10 @@ function Picture({ heading, view, run, linked, hasCaption }: PictureProps) {
   )
 }
 
-/** Describes `other` relative to `run`. `formatBadge` formats the number of differing beliefs. */
-function createComparedRun(run: Run, other: Run, formatBadge: (count: number) => string): ComparedRun {
+/** Describes `other` relative to `run`. */
+function createComparedRun(run: Run, other: Run): ComparedRun {
   return {
     run: other,
-    badgeOf(node) {
-      const count = areInSync(run, other) ? countDifferingBeliefs(run.frame, other.frame, node) : 0
-      return count === 0 ? null : formatBadge(count)
-    },
     lacks(message) {
       const { trace } = other
       const isKnown =

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { beliefDiffers, countDifferingBeliefs } from '../../../src/model/simulated/belief-diff.ts'
+import { beliefDiffers } from '../../../src/model/simulated/belief-diff.ts'
 import { DEAD, LIVE, SUSPECT } from '../../../src/sim/core/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 
@@ -10,6 +10,9 @@ const frameOf = (nodes: number) => {
   frame.beliefs.fill(LIVE)
   return frame
 }
+
+const countDifferingBeliefs = (here, there, member) =>
+  [...here.up.keys()].filter((observer) => beliefDiffers(here, there, observer, member)).length
 
 test('two runs differ where an observer that runs in both holds different beliefs', () => {
   const [here, there] = [frameOf(4), frameOf(5)]

@@ -235,11 +235,9 @@ const ICONS = { clock: addClockSymbol, slow: addSlowSymbol }
  * text.
  */
 export function badgeShapes(input: SceneInput, node: number): Shape[] {
-  const { cluster, compared, labelSides, level, viewport } = input
+  const { cluster, labelSides, level, viewport } = input
   const radius = radiusOf(input, node)
   const badges: Badge[] = [...cluster.badges(node)]
-  const difference = compared?.badgeOf(node)
-  if (difference) badges.push({ icon: null, text: difference })
   if (cluster.state(node) === 'paused' && (level === 'table' || level === 'strip'))
     badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
   const hasText = radius >= NAMED_RADIUS && level !== 'dot'

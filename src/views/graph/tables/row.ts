@@ -80,8 +80,9 @@ export function drawSingleRow(
     if (muted.beliefs.has(row.belief)) return
     const box = { x, y: topOf(line), width: right - x, height }
     // A plain word follows the name, as in a sentence.
-    const isPlain = form === 'explained' && label.left == null && !isSuspectedOrFailed(row.belief)
-    if (isPlain) write(label.texts[0] ?? '', x, box.y + height / 2)
+    const isPlain = form !== 'stacked' && label.left == null && !isSuspectedOrFailed(row.belief)
+    const word = label.texts.find((text) => pen.measure(text, labelSize) <= box.width) ?? label.texts.at(-1)
+    if (isPlain) write(word ?? '', x, box.y + height / 2, { size: labelSize })
     else drawBeliefLabel(pen, box, label, labelSize)
   }
 
