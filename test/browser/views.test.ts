@@ -203,7 +203,7 @@ test('the cluster is shown from one node’s perspective, clearly marked as not 
     /^n3: n5 believes n3 is alive .*; actual state of n3: killed/,
   )
   await expect(page.getByRole('button', { name: 'View as n5' })).toHaveAttribute('aria-pressed', 'true')
-  await expect(page.locator('.stage-foot')).toContainText('body and ring: what n5 believes')
+  await expect(page.locator('.stage-foot')).toContainText('body: what n5 believes')
   await call(page, 'step', 40)
   await expect(banner).toContainText('All its beliefs are correct.')
   await call(page, 'act', { kind: 'kill', node: 5 })
