@@ -20,7 +20,7 @@ export const EMPTY_CELL = SELF_CELL + 1
 /** Added to the style of a belief that is a wrong verdict. */
 const WRONG = SELF_CELL + SHADES
 /** The opacity of the oldest live cell. */
-const FAINTEST = 0.2
+const FAINTEST = 0.1
 
 /** Returns a belief's style. `age` is a fraction of the time until the next state change. */
 export function cellStyle(belief: number, age: number, isWrong = false): number {
