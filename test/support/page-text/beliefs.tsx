@@ -139,7 +139,7 @@ const legend: TextCheck = {
     publishMarks(run, drawCluster(run, readTracedCluster(run, t), { t }).input)
     const texts = textsOf(<Legend run={run} />, t, /<li class="(?:state .*?|wall)">(.*?)<\/li>/g)
     // A wall stands for the links that it cuts.
-    return [...new Set(texts.map((text) => (text === t.picture.legend.wall ? t.legend.states.cut : text)))]
+    return [...new Set(texts.map((text) => (text === t.picture.wall ? t.legend.states.cut : text)))]
   },
   should(witness, run, t) {
     const { states } = t.legend

@@ -108,7 +108,7 @@ describe('when all survivors time out in one tick', () => {
   test('nor does the timeline', async () => {
     const { trace, events } = await runWithKill(450)
     const texts = timelineMarks(withTies(trace, events), en).map(({ text }) => text)
-    expect(texts).toContain('11 nodes mark n3 stale')
+    expect(texts).toContain('the first 11 mark n3 stale')
     expect(texts.join()).not.toContain('notices')
   })
 

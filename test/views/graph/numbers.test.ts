@@ -184,7 +184,9 @@ function checkFocusRow(picture, node, now) {
     .map(({ text }) => text)
   expect(name).toBe(`n${focus}`)
   const hasNumber = texts[0] === row.number
-  if (row.belief === LIVE && row.number !== '' && row.number.length <= 7) expect(hasNumber).toBe(true)
+  // A long number, or a timer of minutes, leaves room for only one of them.
+  const isShort = row.number.length <= 7 && !/\d{3}\.\d\ss/.test(texts.at(-1))
+  if (row.belief === LIVE && row.number !== '' && isShort) expect(hasNumber).toBe(true)
   const rest = texts.slice(Number(hasNumber))
   if (node === focus) expect(rest.join()).toMatch(/^(is )?running$/)
   else {
