@@ -20,7 +20,7 @@ const isPlayground = (id: string): boolean =>
 const CHUNKS = [
   { name: 'page', tags: ['$initial' as const] },
   // What the languages import. In a later chunk it would make the first words wait for all of that chunk.
-  { name: 'format', test: /src\/(locales\/(format|fault-labels)|sim\/core\/input-path)\.ts/ },
+  { name: 'format', test: /src\/(locales\/(format|fault-labels)|sim\/core\/input\/input-path)\.ts/ },
   { name: 'playground', test: isPlayground },
   { name: 'lessons', test: /src\/app\/lessons\/(?!exercises)/ },
   // Lessons and exercises come with their texts in every language, so they load only when one is opened.

@@ -10,4 +10,4 @@ export type {
 } from './library/protocol-definition.ts'
 export { registerProtocol } from './library/registry.ts'
 export { createSimulation, type Simulation, type SimulationFrame, simulate } from './library/simulation.ts'
-export type { Belief } from './sim/core/belief.ts'
+export type { Belief } from './sim/core/members/belief.ts'

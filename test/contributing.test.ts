@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { root } from '../scripts/project.mjs'
-import { LIVE, STALE } from '../src/sim/core/belief.ts'
-import type { Fault } from '../src/sim/core/fault.ts'
+import type { Fault } from '../src/sim/core/actions/fault.ts'
+import { LIVE, STALE } from '../src/sim/core/members/belief.ts'
 import type { Protocol } from '../src/sim/core/protocol.ts'
 import { readScenario } from '../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../src/sim/engine/registry.ts'
@@ -15,7 +15,7 @@ const asProtocolFile = (code: string) => code.replaceAll("from '.", "from '../..
 
 /** The fault is an item of a list in an existing file. */
 const asFaultFile = (code: string) => `
-import { FOR_TICKS, fault, NODE_FIELD } from '../../src/sim/core/fault.ts'
+import { FOR_TICKS, fault, NODE_FIELD } from '../../src/sim/core/actions/fault.ts'
 export const [mute] = [${code}]`
 
 mkdirSync(join(root, '.cache'), { recursive: true })

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { parameterReference } from '../scripts/docs/parameter-reference.ts'
 import { MERGE_LINE, NAMES, pathOf } from '../scripts/docs/pictures/list.mjs'
 import { inProject } from '../scripts/project.mjs'
-import { RULES_EDITION } from '../src/sim/core/digest.ts'
+import { RULES_EDITION } from '../src/sim/core/records/digest.ts'
 import { SKELETON_SCRIPT } from '../src/sim/script/templates.ts'
 
 const manual = readdirSync(inProject('docs')).filter((name) => name.endsWith('.md'))

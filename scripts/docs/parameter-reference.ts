@@ -2,14 +2,14 @@
 import { enProtocolNames } from '../../src/locales/en/protocol-names.ts'
 import { enParameters } from '../../src/locales/en/settings.ts'
 import { parameterHint } from '../../src/locales/label.ts'
-import { CLUSTER_PARAMETERS, parametersOf } from '../../src/sim/core/cluster-parameters.ts'
+import { CLUSTER_PARAMETERS, parametersOf } from '../../src/sim/core/parameters/cluster-parameters.ts'
 import {
   defaultOf,
   type Parameter,
   type ParameterValue,
   type Params,
   readParams,
-} from '../../src/sim/core/parameter.ts'
+} from '../../src/sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 

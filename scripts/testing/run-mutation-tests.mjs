@@ -10,7 +10,7 @@ const sources = firstOption < 0 ? args : args.slice(0, firstOption)
 const options = args.slice(sources.length)
 if (sources.length === 0)
   giveUp(
-    'Name the files or folders to mutate: npm run mutants -- src/sim/core/digest.ts --tests test/sim/core',
+    'Name the files or folders to mutate: npm run mutants -- src/sim/core/records/digest.ts --tests test/sim/core',
   )
 
 /**

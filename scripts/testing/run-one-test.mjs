@@ -8,7 +8,7 @@ import { playwright, vitest } from './runners.mjs'
 const [which, ...rest] = process.argv.slice(2)
 if (which === undefined)
   throw giveUp(
-    'Name a test: npm run test:one -- test/sim/core/rng.test.ts, or: npm run test:one -- "part of its name"',
+    'Name a test: npm run test:one -- test/sim/core/math/rng.test.ts, or: npm run test:one -- "part of its name"',
   )
 
 const path = which.replaceAll('\\', '/').replace(/^\.\//, '')

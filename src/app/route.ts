@@ -4,7 +4,7 @@
  */
 import { isRunFragment, linkKindOf } from '../session/share/link.ts'
 import { createStore, type Watched } from '../session/store.ts'
-import { digestOfText } from '../sim/core/digest.ts'
+import { digestOfText } from '../sim/core/records/digest.ts'
 
 export const PAGES = ['playground', 'lessons', 'experiments'] as const
 

@@ -1,7 +1,7 @@
 /** Checks that a scenario's script compiles. */
 import { describeDiagnostic } from '../formats/script-errors.ts'
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { compile } from '../sim/script/program.ts'
 

@@ -2,9 +2,9 @@
  * Builds command-line options from parameter declarations, so that flags are validated like scenario fields.
  */
 import { Option } from 'commander'
-import { MAXIMUM_MEMBERS } from '../sim/core/event.ts'
-import { fitsSpec, type NumberSpec, parseNumber } from '../sim/core/number-text.ts'
-import { type NumberParameter, number, type Parameter, readValue } from '../sim/core/parameter.ts'
+import { fitsSpec, type NumberSpec, parseNumber } from '../sim/core/input/number-text.ts'
+import { type NumberParameter, number, type Parameter, readValue } from '../sim/core/parameters/parameter.ts'
+import { MAXIMUM_MEMBERS } from '../sim/core/records/event.ts'
 import { unwrap } from './errors.ts'
 
 /** The option for a parameter: `tfailRounds` becomes `--tfail-rounds <n>`. */

@@ -1,6 +1,6 @@
 /** Formatting that the commands share. */
-import { showControls } from '../sim/core/control-characters.ts'
-import { RULES_EDITION } from '../sim/core/digest.ts'
+import { showControls } from '../sim/core/input/control-characters.ts'
+import { RULES_EDITION } from '../sim/core/records/digest.ts'
 import type { Context } from './context.ts'
 
 /** Escapes the control characters in all output, so that no command has to remember to. */

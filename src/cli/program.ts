@@ -1,6 +1,6 @@
 /** Assembles the subcommands into one program, and runs a command line. */
 import { Command, CommanderError } from 'commander'
-import { readStorm } from '../sim/core/message-storm.ts'
+import { readStorm } from '../sim/core/user-code/message-storm.ts'
 import { adviseCommand } from './commands/advise.ts'
 import { checkCommand } from './commands/check.ts'
 import { decodeCommand } from './commands/decode.ts'

@@ -4,8 +4,12 @@ import { readScenarioFile } from '../formats/reader.ts'
 import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
 import { TASK_PROTOCOL } from '../lessons/tasks.ts'
 import { readFragment } from '../session/share/link.ts'
-import { CUSTOM_PROTOCOL, EMPTY_DECLARATION, MAX_SCRIPT_LENGTH } from '../sim/core/custom-protocol.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
+import {
+  CUSTOM_PROTOCOL,
+  EMPTY_DECLARATION,
+  MAX_SCRIPT_LENGTH,
+} from '../sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { parses } from '../sim/script/parse.ts'
 import { compileErrorOf } from './compile-script.ts'

@@ -1,7 +1,7 @@
 /** The page's engine on Node's worker threads, with the same coordinator, shards and channels. */
 import { Worker, workerData } from 'node:worker_threads'
-import { stormError } from '../sim/core/message-storm.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
+import { stormError } from '../sim/core/user-code/message-storm.ts'
 import type { Crash, Engine } from '../sim/engine/engine.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createCoordinatedRun } from '../sim/engine/workers/coordinator/coordinated-run.ts'

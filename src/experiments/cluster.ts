@@ -1,5 +1,5 @@
 /** Sets up the clusters that experiments run on: no failures and minimal latency. */
-import type { Params } from '../sim/core/parameter.ts'
+import type { Params } from '../sim/core/parameters/parameter.ts'
 import type { Result } from '../sim/core/result.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import {

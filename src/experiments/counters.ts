@@ -1,5 +1,11 @@
 /** Counts traffic and changes of belief without recording a trace. */
-import { isDeadOrRemoved, isSuspectedOrFailed, LIVE, type Members, UNKNOWN } from '../sim/core/belief.ts'
+import {
+  isDeadOrRemoved,
+  isSuspectedOrFailed,
+  LIVE,
+  type Members,
+  UNKNOWN,
+} from '../sim/core/members/belief.ts'
 import type { NodeRecorder } from '../sim/engine/node/node-recorder.ts'
 
 /** Counts over a whole cluster. */

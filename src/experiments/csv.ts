@@ -1,5 +1,5 @@
 /** Writes text for spreadsheets. Names come from links and files, so none may become a formula. */
-import { showControls, unicodeEscape } from '../sim/core/control-characters.ts'
+import { showControls, unicodeEscape } from '../sim/core/input/control-characters.ts'
 
 export type CsvValue = string | number | boolean | null
 

@@ -1,10 +1,10 @@
 /** The `detect` experiment: failure detection time, network load and false positive rate. */
 
-import { isFailed } from '../sim/core/belief.ts'
-import type { Params } from '../sim/core/parameter.ts'
+import { createRng } from '../sim/core/math/rng.ts'
+import { isFailed } from '../sim/core/members/belief.ts'
+import type { Params } from '../sim/core/parameters/parameter.ts'
 import { detectsFailures, findProtocol, type NodeState, type Protocol } from '../sim/core/protocol.ts'
 import { ok, type Result } from '../sim/core/result.ts'
-import { createRng } from '../sim/core/rng.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { createLargeClusterEngine, hasCompactVariant } from '../sim/engine/fast/large-cluster.ts'

@@ -1,9 +1,9 @@
 /** Runs detection trials: kills one member of a cluster and times how the others detect it. */
 
-import { isDeadOrRemoved, isSuspectedOrFailed, LIVE, UNKNOWN } from '../sim/core/belief.ts'
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
-import { createRng, type Rng } from '../sim/core/rng.ts'
+import { createRng, type Rng } from '../sim/core/math/rng.ts'
+import { isDeadOrRemoved, isSuspectedOrFailed, LIVE, UNKNOWN } from '../sim/core/members/belief.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Checkpoint } from '../sim/engine/traced/checkpoint.ts'

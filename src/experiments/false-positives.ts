@@ -3,7 +3,7 @@
  * (`stale`), and bounded by the recursion of van Renesse, Minsky and Hayden (1998) (`mistake`).
  */
 
-import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../sim/core/false-positive.ts'
+import { falsePositiveBound, type GossipModel, gossipsNeeded } from '../sim/core/members/false-positive.ts'
 import { ok, type Result } from '../sim/core/result.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { createLargeClusterEngine } from '../sim/engine/fast/large-cluster.ts'

@@ -3,9 +3,9 @@
  * the `follow` command.
  */
 
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
+import { absentNodes } from '../sim/core/actions/schedule.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { absentNodes } from '../sim/core/schedule.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'
 import { compileProtocol } from '../sim/script/compile-protocol.ts'

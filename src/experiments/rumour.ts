@@ -3,9 +3,9 @@
  * (1987). Each trial runs a new cluster until the rumour dies out.
  */
 
-import type { Params } from '../sim/core/parameter.ts'
+import { createRng } from '../sim/core/math/rng.ts'
+import type { Params } from '../sim/core/parameters/parameter.ts'
 import { ok, type Result } from '../sim/core/result.ts'
-import { createRng } from '../sim/core/rng.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { LARGE_CLUSTER_REGISTRY } from '../sim/engine/registry.ts'

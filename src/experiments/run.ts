@@ -1,9 +1,10 @@
 /** Runs a scenario and summarises it: digest, message counts, failures and false positives. */
-import { clockAt, roundOf, type TimeBase } from '../sim/core/clock.ts'
-import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../sim/core/digest.ts'
-import { REASONS } from '../sim/core/event.ts'
+
+import { absentNodes } from '../sim/core/actions/schedule.ts'
+import { type Digest, digestHex, EMPTY_DIGEST, RULES_EDITION } from '../sim/core/records/digest.ts'
+import { REASONS } from '../sim/core/records/event.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { absentNodes } from '../sim/core/schedule.ts'
+import { clockAt, roundOf, type TimeBase } from '../sim/core/time/clock.ts'
 import type { Crash } from '../sim/engine/engine.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { createLocalEngine } from '../sim/engine/traced/local-engine.ts'

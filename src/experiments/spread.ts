@@ -3,11 +3,11 @@
  * cluster has converged beforehand, and T_fail is so long that no entry goes stale.
  */
 
-import type { Params } from '../sim/core/parameter.ts'
+import { createRng } from '../sim/core/math/rng.ts'
+import { type Exchange, spreadTheory } from '../sim/core/math/spread-theory.ts'
+import type { Params } from '../sim/core/parameters/parameter.ts'
 import { ok, type Result } from '../sim/core/result.ts'
-import { createRng } from '../sim/core/rng.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { type Exchange, spreadTheory } from '../sim/core/spread-theory.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { createLargeClusterEngine } from '../sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'

@@ -1,7 +1,8 @@
 /** Runs a cluster without a trace, and keeps the same failure record that the page builds from one. */
-import { LEFT, QUIT } from '../sim/core/event.ts'
+
+import { scheduleOf } from '../sim/core/actions/schedule.ts'
+import { LEFT, QUIT } from '../sim/core/records/event.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { scheduleOf } from '../sim/core/schedule.ts'
 import type { FastEngine } from '../sim/engine/fast/fast-engine.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import type { Checkpoint } from '../sim/engine/traced/checkpoint.ts'

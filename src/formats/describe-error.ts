@@ -4,8 +4,8 @@
  */
 import { enAdvice, enFileErrors } from '../locales/en/file-errors.ts'
 import { createFormat } from '../locales/format.ts'
-import { showControls } from '../sim/core/control-characters.ts'
-import { stepsOf } from '../sim/core/input-path.ts'
+import { showControls } from '../sim/core/input/control-characters.ts'
+import { stepsOf } from '../sim/core/input/input-path.ts'
 import type { FileKind, InputError, InputErrorCode } from '../sim/core/result.ts'
 
 type Values = InputError['values']

@@ -2,11 +2,11 @@
 import type { FailingCase } from '../experiments/grading/grade.ts'
 import type { Messages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
-import { ABSENT, beliefName } from '../sim/core/belief.ts'
-import { clockAt } from '../sim/core/clock.ts'
-import type { Action } from '../sim/core/fault.ts'
-import { inMemberSet } from '../sim/core/member-set.ts'
+import type { Action } from '../sim/core/actions/fault.ts'
+import { ABSENT, beliefName } from '../sim/core/members/belief.ts'
+import { inMemberSet } from '../sim/core/members/member-set.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
+import { clockAt } from '../sim/core/time/clock.ts'
 
 /** Says which cluster ran, and what went wrong in it. */
 export function describeFailingCase(failure: FailingCase, t: Messages): string {

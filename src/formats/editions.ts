@@ -2,13 +2,14 @@
  * The rules edition that a file names. Edition 7 shortened the ticks of the φ presets, and releases before and after
  * it read files that name none. Such a file gets the current edition, and a warning for each time that has changed.
  */
-import type { TimeBase } from '../sim/core/clock.ts'
-import { parametersOf, TICKS_PER_ROUND } from '../sim/core/cluster-parameters.ts'
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
-import { RULES_EDITION } from '../sim/core/digest.ts'
-import type { Parameter, Params } from '../sim/core/parameter.ts'
+
+import { parametersOf, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
+import type { Parameter, Params } from '../sim/core/parameters/parameter.ts'
+import { RULES_EDITION } from '../sim/core/records/digest.ts'
 import { type Registry, readAction, readEdition, type Scenario } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
+import type { TimeBase } from '../sim/core/time/clock.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { attempt, check, childOf, errorAt, type Field, MAX_WARNINGS } from './field.ts'
 import { cleanNumber } from './values.ts'
 

@@ -5,10 +5,10 @@
 import { readSpeed, writeSpeed } from '../session/player/player-state.ts'
 import { FURTHEST_TICK, withFormerPreset } from '../session/share/link.ts'
 import { readViewState, type ViewState } from '../session/view-state.ts'
-import type { TimeBase } from '../sim/core/clock.ts'
-import { RULES_EDITION } from '../sim/core/digest.ts'
+import { RULES_EDITION } from '../sim/core/records/digest.ts'
 import { abbreviateValue } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
+import type { TimeBase } from '../sim/core/time/clock.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import { type ChangedTime, readQuietly, readRules, ticksInMs, warnOfChangedTimes } from './editions.ts'
 import {

@@ -10,14 +10,14 @@ import {
   readPlan,
   type SweepPlan,
 } from '../experiments/sweep/plan.ts'
-import { CLUSTER_PARAMETERS, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/cluster-parameters.ts'
-import { customDeclarationOf, readCode } from '../sim/core/custom-protocol.ts'
-import type { Parameter } from '../sim/core/parameter.ts'
+import { LOSS } from '../sim/core/actions/steady-loss.ts'
+import { CLUSTER_PARAMETERS, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
+import type { Parameter } from '../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import type { Result } from '../sim/core/result.ts'
 import { isRecord, type Registry, type Scenario } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
-import { LOSS } from '../sim/core/steady-loss.ts'
+import { customDeclarationOf, readCode } from '../sim/core/user-code/custom-protocol.ts'
 import { declarationNamed } from '../sim/protocols/registry.ts'
 import {
   changedTimes,

@@ -3,19 +3,10 @@
  * `checkScenario` has the simulator validate that and finds the place of the error.
  */
 
-import { isCall } from '../sim/core/chosen-calls.ts'
-import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/cluster-parameters.ts'
-import {
-  CUSTOM_PROTOCOL,
-  customDeclarationOf,
-  MAX_KINDS,
-  MAX_SCRIPT_LENGTH,
-  MAX_SETTINGS,
-  readCode,
-  STAMPS,
-} from '../sim/core/custom-protocol.ts'
-import type { Fault } from '../sim/core/fault.ts'
-import { type Parameter, type Params, readParams, readValue } from '../sim/core/parameter.ts'
+import { isCall } from '../sim/core/actions/chosen-calls.ts'
+import type { Fault } from '../sim/core/actions/fault.ts'
+import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'
+import { type Parameter, type Params, readParams, readValue } from '../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import { abbreviateValue, type InputError } from '../sim/core/result.ts'
 import {
@@ -33,6 +24,15 @@ import {
   presetsOf,
   type RawScenario,
 } from '../sim/core/scenario-variation.ts'
+import {
+  CUSTOM_PROTOCOL,
+  customDeclarationOf,
+  MAX_KINDS,
+  MAX_SCRIPT_LENGTH,
+  MAX_SETTINGS,
+  readCode,
+  STAMPS,
+} from '../sim/core/user-code/custom-protocol.ts'
 import {
   type ChangedTime,
   changedTimes,

@@ -11,8 +11,14 @@ import { createFormat } from '../locales/format.ts'
 import { parameterHint } from '../locales/label.ts'
 import type { ParameterText } from '../locales/types.ts'
 import { FURTHEST_TICK } from '../session/share/link.ts'
-import { NEVER } from '../sim/core/clock.ts'
-import { parametersOf } from '../sim/core/cluster-parameters.ts'
+import type { Fault } from '../sim/core/actions/fault.ts'
+import { parametersOf } from '../sim/core/parameters/cluster-parameters.ts'
+import type { Parameter, Unit } from '../sim/core/parameters/parameter.ts'
+import { RULES_EDITION } from '../sim/core/records/digest.ts'
+import { MAXIMUM_MEMBERS } from '../sim/core/records/event.ts'
+import { DEFAULT_NODES, DEFAULT_SEED, isTargetField, MAXIMUM_ACTIONS } from '../sim/core/scenario.ts'
+import { presetsOf } from '../sim/core/scenario-variation.ts'
+import { NEVER } from '../sim/core/time/clock.ts'
 import {
   CUSTOM_PROTOCOL,
   MAX_KINDS,
@@ -20,13 +26,7 @@ import {
   MAX_SETTING_VALUE,
   MAX_SETTINGS,
   STAMPS,
-} from '../sim/core/custom-protocol.ts'
-import { RULES_EDITION } from '../sim/core/digest.ts'
-import { MAXIMUM_MEMBERS } from '../sim/core/event.ts'
-import type { Fault } from '../sim/core/fault.ts'
-import type { Parameter, Unit } from '../sim/core/parameter.ts'
-import { DEFAULT_NODES, DEFAULT_SEED, isTargetField, MAXIMUM_ACTIONS } from '../sim/core/scenario.ts'
-import { presetsOf } from '../sim/core/scenario-variation.ts'
+} from '../sim/core/user-code/custom-protocol.ts'
 import { FAULTS } from '../sim/faults/registry.ts'
 import { DECLARATIONS } from '../sim/protocols/registry.ts'
 import { LOGGED_DETAILS, LOGGED_SYSTEMS } from '../sim/trace/incident.ts'

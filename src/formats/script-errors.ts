@@ -2,9 +2,9 @@
 import type { RunReport } from '../experiments/run.ts'
 import { enCodeErrors } from '../locales/en/code-errors.ts'
 import { createFormat } from '../locales/format.ts'
-import { roundOf } from '../sim/core/clock.ts'
-import { unpackDiagnostic } from '../sim/core/diagnostic.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
+import { roundOf } from '../sim/core/time/clock.ts'
+import { unpackDiagnostic } from '../sim/core/user-code/diagnostic.ts'
 
 export const describeDiagnostic = enCodeErrors(createFormat('en')).diagnostic
 

@@ -1,8 +1,9 @@
 /** Converts the spellings of a value to its clean form: `"5s"` to 5000, `"n3"` to 3, `[0, 1, 2]` to `"0,1,2"`. */
-import type { TimeBase } from '../sim/core/clock.ts'
-import { type NumberSpec, normalizeNumberText, parseNumber } from '../sim/core/number-text.ts'
-import { type Parameter, readInteger } from '../sim/core/parameter.ts'
+
+import { type NumberSpec, normalizeNumberText, parseNumber } from '../sim/core/input/number-text.ts'
+import { type Parameter, readInteger } from '../sim/core/parameters/parameter.ts'
 import { abbreviateValue } from '../sim/core/result.ts'
+import type { TimeBase } from '../sim/core/time/clock.ts'
 import { alternativesTo, check, type Field, reject, required } from './field.ts'
 import { matchName } from './names.ts'
 

@@ -1,7 +1,7 @@
 /** Joins a real memberlist cluster: fetches its member list, opens the sockets and starts a node. */
 import { lookup } from 'node:dns/promises'
 import { hostname } from 'node:os'
-import type { Params } from '../sim/core/parameter.ts'
+import type { Params } from '../sim/core/parameters/parameter.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { swimDeclaration } from '../sim/protocols/swim.ts'

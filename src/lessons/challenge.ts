@@ -1,7 +1,7 @@
 /** A challenge is a goal that the student reaches with faults or settings. The goal is checked against the trace. */
-import type { ActiveFault } from '../sim/core/active-fault.ts'
-import type { Fault } from '../sim/core/fault.ts'
-import type { Params } from '../sim/core/parameter.ts'
+import type { ActiveFault } from '../sim/core/actions/active-fault.ts'
+import type { Fault } from '../sim/core/actions/fault.ts'
+import type { Params } from '../sim/core/parameters/parameter.ts'
 import type { Frame } from '../sim/trace/frame.ts'
 import type { Evidence, Figure, Figures, LessonSetup, ScenarioTrace } from './lesson.ts'
 

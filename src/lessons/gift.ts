@@ -1,5 +1,5 @@
 /** Writes questions in GIFT, a text format that Moodle imports. */
-import { showControls } from '../sim/core/control-characters.ts'
+import { showControls } from '../sim/core/input/control-characters.ts'
 
 export interface GiftQuestion {
   readonly title: string

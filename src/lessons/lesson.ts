@@ -4,7 +4,7 @@
  * more (Crouch, Fagen, Callan and Mazur 2004). Each question has a scenario, an answer form, and functions
  * that read the answer from the trace. The texts are in each lesson's folder.
  */
-import type { MainParameter } from '../sim/core/main-parameter.ts'
+import type { MainParameter } from '../sim/core/parameters/main-parameter.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import type { Incident } from '../sim/trace/incident.ts'
 import type { Trace } from '../sim/trace/trace.ts'

@@ -1,5 +1,5 @@
 /** Marks an answer to a closing exercise. Answers are stored as text, and a yes or no in English. */
-import { normalizeNumberText, parseNumber } from '../sim/core/number-text.ts'
+import { normalizeNumberText, parseNumber } from '../sim/core/input/number-text.ts'
 import { type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { Practice, PracticeCheck } from './lesson.ts'
 

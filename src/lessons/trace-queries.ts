@@ -2,8 +2,8 @@
  * Trace queries that lessons and challenges share: when an event happened, who suspects whom, and how far a
  * rumour has spread.
  */
-import { isSuspectedOrFailed } from '../sim/core/belief.ts'
-import { clockAt } from '../sim/core/clock.ts'
+import { isSuspectedOrFailed } from '../sim/core/members/belief.ts'
+import { clockAt } from '../sim/core/time/clock.ts'
 import { frameAt } from '../sim/trace/derived.ts'
 import { type Act, actsOf } from '../sim/trace/queries/acts.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'

@@ -1,12 +1,21 @@
 /** Adapts a public protocol definition to the engine's interface, which is larger and free to change. */
 
-import { ABSENT, BELIEFS, DEAD, LIVE, type Members, REMOVED, STALE, SUSPECT } from '../sim/core/belief.ts'
-import { CLUSTER_PARAMETERS } from '../sim/core/cluster-parameters.ts'
-import { MEMBER_LIST } from '../sim/core/holding.ts'
-import { number, type Parameter, readInteger } from '../sim/core/parameter.ts'
+import { createRng, type Rng } from '../sim/core/math/rng.ts'
+import {
+  ABSENT,
+  BELIEFS,
+  DEAD,
+  LIVE,
+  type Members,
+  REMOVED,
+  STALE,
+  SUSPECT,
+} from '../sim/core/members/belief.ts'
+import { MEMBER_LIST } from '../sim/core/members/holding.ts'
+import { CLUSTER_PARAMETERS } from '../sim/core/parameters/cluster-parameters.ts'
+import { number, type Parameter, readInteger } from '../sim/core/parameters/parameter.ts'
 import type { Env, NodeState, Outgoing, Protocol } from '../sim/core/protocol.ts'
 import { ok } from '../sim/core/result.ts'
-import { createRng, type Rng } from '../sim/core/rng.ts'
 import { orThrow } from './input.ts'
 import type { NodeContext, OutgoingMessage, ProtocolDefinition } from './protocol-definition.ts'
 

@@ -1,5 +1,5 @@
 /** The public types with which a library user defines a protocol. */
-import type { Belief } from '../sim/core/belief.ts'
+import type { Belief } from '../sim/core/members/belief.ts'
 
 /**
  * A membership protocol. Its functions change the node's state in place and return the messages to send. For

@@ -1,5 +1,5 @@
 /** The library's protocol registry: the built-in protocols and those that the user registers. */
-import { CUSTOM_PROTOCOL } from '../sim/core/custom-protocol.ts'
+import { CUSTOM_PROTOCOL } from '../sim/core/user-code/custom-protocol.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { type AnyDefinition, adaptProtocol } from './adapt-protocol.ts'
 import type { ProtocolDefinition } from './protocol-definition.ts'

@@ -1,8 +1,8 @@
 /** States how long a run waits before it gives a member up. Whatever compares two runs takes it from here. */
 
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
-import { TIMEOUTS } from '../sim/core/main-parameter.ts'
+import { TIMEOUTS } from '../sim/core/parameters/main-parameter.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import type { Messages } from './index.ts'
 import { lookUpLabel } from './label.ts'
 

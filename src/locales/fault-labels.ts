@@ -1,7 +1,7 @@
 /** Builds the labels of scheduled faults, such as "Kill n3", from a language's fault table. */
 
-import { clockAt } from '../sim/core/clock.ts'
-import type { Action } from '../sim/core/fault.ts'
+import type { Action } from '../sim/core/actions/fault.ts'
+import { clockAt } from '../sim/core/time/clock.ts'
 import type { Format } from './format.ts'
 import { nodeName } from './node-name.ts'
 import type { ByName, FaultEntry, FaultText } from './types.ts'

@@ -1,9 +1,10 @@
 /** Looks up the display names of parameters, protocols, message kinds and faults, with fallbacks for unknown ones. */
-import type { TimeBase } from '../sim/core/clock.ts'
-import type { Parameter } from '../sim/core/parameter.ts'
+
+import type { Parameter } from '../sim/core/parameters/parameter.ts'
 import type { MessageKind } from '../sim/core/protocol.ts'
 import type { InputError } from '../sim/core/result.ts'
 import type { Action } from '../sim/core/scenario.ts'
+import type { TimeBase } from '../sim/core/time/clock.ts'
 import type { ErrorMessages, FaultText, ParameterText } from './types.ts'
 
 /** Untrusted names are truncated to this length. */

@@ -1,8 +1,8 @@
 /** Types that the message files of all languages share: the texts of a parameter, a protocol, a fault and so on. */
 
-import type { TimeBase } from '../sim/core/clock.ts'
-import type { Action } from '../sim/core/fault.ts'
+import type { Action } from '../sim/core/actions/fault.ts'
 import type { InputError, InputErrorCode } from '../sim/core/result.ts'
+import type { TimeBase } from '../sim/core/time/clock.ts'
 import type { Format } from './format.ts'
 
 /** Texts keyed by the name under which a thing is registered. */

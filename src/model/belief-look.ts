@@ -1,5 +1,5 @@
 /** How a belief looks. Every view, the panel, the legend and the exports read this one table. */
-import { isFailed, SUSPECT } from '../sim/core/belief.ts'
+import { isFailed, SUSPECT } from '../sim/core/members/belief.ts'
 import type { Ink } from '../ui/draw/shape.ts'
 
 /** A verdict is the belief that a member is stale, dead or removed. */

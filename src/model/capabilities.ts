@@ -5,7 +5,7 @@
  */
 
 import type { Run, Session } from '../session/session.ts'
-import { hasStamps, tableOf } from '../sim/core/holding.ts'
+import { hasStamps, tableOf } from '../sim/core/members/holding.ts'
 import { useRun } from './use-run.ts'
 
 export interface Capabilities {

@@ -5,7 +5,7 @@
  */
 
 import type { Pair } from '../session/view-state.ts'
-import { BELIEFS } from '../sim/core/belief.ts'
+import { BELIEFS } from '../sim/core/members/belief.ts'
 import type { MessageKind } from '../sim/core/protocol.ts'
 import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
 import type { Capabilities } from './capabilities.ts'

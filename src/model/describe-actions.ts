@@ -1,8 +1,8 @@
 import type { Messages } from '../locales/index.ts'
 import { actionLabel } from '../locales/label.ts'
-import { isCall } from '../sim/core/chosen-calls.ts'
-import type { TimeBase } from '../sim/core/clock.ts'
+import { isCall } from '../sim/core/actions/chosen-calls.ts'
 import type { Action } from '../sim/core/scenario.ts'
+import type { TimeBase } from '../sim/core/time/clock.ts'
 
 const MAX_NAMED = 2
 

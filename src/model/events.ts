@@ -1,5 +1,5 @@
 /** A recording's events, as the event log lists them and the timeline marks them. */
-import type { Belief } from '../sim/core/belief.ts'
+import type { Belief } from '../sim/core/members/belief.ts'
 import type { LogLine } from '../sim/trace/incident.ts'
 import type { IconName } from '../ui/icon.tsx'
 import type { TimelineMark } from './timeline-marks.ts'

@@ -1,7 +1,7 @@
 /** Finds out whether the detection of a crash was under way before the crash, which makes its time look too good. */
 import type { Run } from '../session/session.ts'
-import { STALE } from '../sim/core/belief.ts'
-import { clockAt } from '../sim/core/clock.ts'
+import { STALE } from '../sim/core/members/belief.ts'
+import { clockAt } from '../sim/core/time/clock.ts'
 import { createFrameReader } from '../sim/trace/derived.ts'
 import type { Outage } from '../sim/trace/queries/outages.ts'
 

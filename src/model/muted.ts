@@ -1,5 +1,5 @@
 /** Which beliefs and message kinds the user has hidden in the legend. */
-import { BELIEFS } from '../sim/core/belief.ts'
+import { BELIEFS } from '../sim/core/members/belief.ts'
 import type { MessageKind } from '../sim/core/protocol.ts'
 
 /** The name stored in the `muted` list when nodes that are down are hidden. */

@@ -4,14 +4,14 @@ import { nodeName } from '../locales/node-name.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'
 import type { Run, Session } from '../session/session.ts'
 import { type Pair, selectPair } from '../session/view-state.ts'
-import { ABSENT, LIVE } from '../sim/core/belief.ts'
+import { ABSENT, LIVE } from '../sim/core/members/belief.ts'
 import {
   type BeliefBlocks,
   BLOCK_KINDS,
   type BlockPosition,
   blockSide,
   OBSERVER_DOWN,
-} from '../sim/core/round-sample.ts'
+} from '../sim/core/records/round-sample.ts'
 import type { Cluster } from './cluster.ts'
 import type { MemberLists } from './lists/member-lists.ts'
 import { mutedOf } from './muted.ts'

@@ -1,5 +1,5 @@
 /** Counts the false positives that have not been taken back. They rise during a partition, and fall as it heals. */
-import { isFailed } from '../sim/core/belief.ts'
+import { isFailed } from '../sim/core/members/belief.ts'
 import type { Cluster } from './cluster.ts'
 
 /** Counts those about some members. A large cluster knows only those about its focus member. */

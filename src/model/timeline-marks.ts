@@ -4,8 +4,8 @@
  */
 
 import type { Messages } from '../locales/index.ts'
-import { beliefName, DEAD, STALE, SUSPECT } from '../sim/core/belief.ts'
-import { LEFT } from '../sim/core/event.ts'
+import { beliefName, DEAD, STALE, SUSPECT } from '../sim/core/members/belief.ts'
+import { LEFT } from '../sim/core/records/event.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import { groupEvents, type LogEvent } from '../sim/trace/queries/event-groups.ts'
 import type { IconName } from '../ui/icon.tsx'

@@ -4,9 +4,9 @@
  * but still listed as alive does not count, since that failure is merely undetected.
  */
 import type { Run } from '../session/session.ts'
-import { isSuspectedOrFailed } from '../sim/core/belief.ts'
+import { isSuspectedOrFailed } from '../sim/core/members/belief.ts'
+import { classifyBelief } from '../sim/core/members/truth.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
-import { classifyBelief } from '../sim/core/truth.ts'
 import { type Frame, truthOf } from '../sim/trace/frame.ts'
 import { outOfDateAt } from '../sim/trace/queries/verdicts.ts'
 import { unawareOfReturn } from './sampled/failures.ts'

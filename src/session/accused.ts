@@ -1,7 +1,8 @@
 /** Turns the page to a running member that is wrongly accused, as long as it has no other subject. */
-import { isFailed, SUSPECT } from '../sim/core/belief.ts'
+
+import type { FaultSchedule } from '../sim/core/actions/schedule.ts'
+import { isFailed, SUSPECT } from '../sim/core/members/belief.ts'
 import { type Declaration, detectsFailures } from '../sim/core/protocol.ts'
-import type { FaultSchedule } from '../sim/core/schedule.ts'
 import { type Frame, isRunning } from '../sim/trace/frame.ts'
 import type { PlayerState } from './player/player-state.ts'
 import type { RecordingKind } from './recording.ts'

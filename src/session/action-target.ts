@@ -1,9 +1,9 @@
 /** Works out what an action concerns. It reads the wanted schedule, because the recording may be behind. */
-import { isCall } from '../sim/core/chosen-calls.ts'
-import type { Action, Fault } from '../sim/core/fault.ts'
+import { isCall } from '../sim/core/actions/chosen-calls.ts'
+import type { Action, Fault } from '../sim/core/actions/fault.ts'
+import { scheduleOf } from '../sim/core/actions/schedule.ts'
+import type { Truth } from '../sim/core/members/truth.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
-import { scheduleOf } from '../sim/core/schedule.ts'
-import type { Truth } from '../sim/core/truth.ts'
 import { transitionsOf } from '../sim/trace/queries/process-events.ts'
 import type { Watched } from './store.ts'
 import type { Target } from './subject-reducer.ts'

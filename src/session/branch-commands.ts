@@ -1,8 +1,8 @@
 /** The commands that load a scenario or switch between branches. */
-import { carryOverActions } from '../sim/core/carry-over.ts'
-import { NEVER } from '../sim/core/clock.ts'
+import { carryOverActions } from '../sim/core/actions/carry-over.ts'
 import { err, ok, type Result } from '../sim/core/result.ts'
 import { checkSupported, readScenario, type Scenario } from '../sim/core/scenario.ts'
+import { NEVER } from '../sim/core/time/clock.ts'
 import {
   type Branch,
   checkBranchLimit,

@@ -1,12 +1,12 @@
 /** The page's cache of message contents and suspicion timers, fetched from the engine a round at a time. */
-import { MANUAL_COPY } from '../sim/core/event.ts'
+import { MANUAL_COPY } from '../sim/core/records/event.ts'
 import {
   type MessageEntry,
   type MessageVersion,
   type RoundDetails,
   type TimerVersion,
   unpackEntries,
-} from '../sim/core/round-details.ts'
+} from '../sim/core/records/round-details.ts'
 import { evictOldest } from '../sim/trace/derived.ts'
 import type { InFlightMessage } from '../sim/trace/queries/in-flight-message.ts'
 import { messageKey } from '../sim/trace/reader.ts'

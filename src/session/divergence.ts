@@ -1,10 +1,10 @@
 /** Finds the tick at which two scenarios diverge. What was computed before it is valid for both. */
 
-import { actionEndTick } from '../sim/core/active-fault.ts'
-import { NEVER } from '../sim/core/clock.ts'
-import { type Fault, hasDuration } from '../sim/core/fault.ts'
+import { actionEndTick } from '../sim/core/actions/active-fault.ts'
+import { type Fault, hasDuration } from '../sim/core/actions/fault.ts'
+import { absentNodes } from '../sim/core/actions/schedule.ts'
 import type { Action, Scenario } from '../sim/core/scenario.ts'
-import { absentNodes } from '../sim/core/schedule.ts'
+import { NEVER } from '../sim/core/time/clock.ts'
 import { recordKey } from './equality.ts'
 
 /**

@@ -1,7 +1,8 @@
 /** Persists script drafts and the user's own protocol. */
-import { type Code, CUSTOM_PROTOCOL, readCode } from '../sim/core/custom-protocol.ts'
-import { RULES_EDITION } from '../sim/core/digest.ts'
+
+import { RULES_EDITION } from '../sim/core/records/digest.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
+import { type Code, CUSTOM_PROTOCOL, readCode } from '../sim/core/user-code/custom-protocol.ts'
 import { type ReplacedText, replacedTexts, saveText } from './replaced-texts.ts'
 import { readJson, type StorageArea, type WorkFile } from './storage.ts'
 import { taskOfSource } from './task-sources.ts'

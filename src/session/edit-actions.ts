@@ -2,7 +2,8 @@
  * Adds, replaces and removes a scenario's scheduled actions. All edits are validated before any takes effect.
  */
 
-import type { Fault } from '../sim/core/fault.ts'
+import type { Fault } from '../sim/core/actions/fault.ts'
+import { absentNodes, canAddNode } from '../sim/core/actions/schedule.ts'
 import { err, ok, type Result } from '../sim/core/result.ts'
 import {
   type Action,
@@ -13,7 +14,6 @@ import {
   type Scenario,
   withAction,
 } from '../sim/core/scenario.ts'
-import { absentNodes, canAddNode } from '../sim/core/schedule.ts'
 import { recordKey } from './equality.ts'
 
 /** One edit. A null `next` removes `old`. */

@@ -1,5 +1,5 @@
 /** Decides which update is followed. */
-import { hasStamps } from '../sim/core/holding.ts'
+import { hasStamps } from '../sim/core/members/holding.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import type { Frame } from '../sim/trace/frame.ts'
 import type { Watched } from './store.ts'

@@ -1,7 +1,8 @@
 /** What another protocol or size opens: a cluster without faults, with that protocol's settings. */
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
-import type { Params } from '../sim/core/parameter.ts'
+
+import type { Params } from '../sim/core/parameters/parameter.ts'
 import { type Action, checkSupported, type Registry, type Scenario } from '../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { recordKey } from './equality.ts'
 import { spreadsRumour } from './followed.ts'
 import { runsOriginalRule } from './original-rule.ts'

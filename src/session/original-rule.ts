@@ -1,8 +1,8 @@
 /** The demonstration of the original's rule, whose messages multiply. It ends while its rounds are still quick. */
 
-import type { Code } from '../sim/core/custom-protocol.ts'
-import { digestOfText } from '../sim/core/digest.ts'
+import { digestOfText } from '../sim/core/records/digest.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
+import type { Code } from '../sim/core/user-code/custom-protocol.ts'
 import { roundStatsBefore } from '../sim/trace/queries/round-stats.ts'
 import type { Trace } from '../sim/trace/trace.ts'
 

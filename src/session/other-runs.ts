@@ -1,7 +1,8 @@
 /** Runs variants of a scenario, with other seeds or settings, in the background. */
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
+
+import { scheduleOf } from '../sim/core/actions/schedule.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
-import { scheduleOf } from '../sim/core/schedule.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
 import { startTrials } from '../sim/engine/workers/trials.ts'
 import { createTrace, type Trace } from '../sim/trace/trace.ts'
 

@@ -1,7 +1,8 @@
 /** Manages the current recording: starts a new one, or rewrites it from where the scenario changed. */
-import { NEVER } from '../sim/core/clock.ts'
+
 import type { InputError } from '../sim/core/result.ts'
 import { type Registry, type Scenario, withAction } from '../sim/core/scenario.ts'
+import { NEVER } from '../sim/core/time/clock.ts'
 import type { Crash } from '../sim/engine/engine.ts'
 import { divergence } from './divergence.ts'
 import { type Cursor, createCursor } from './player/cursor.ts'

@@ -4,10 +4,10 @@
  * trace; `samples/sample-recording.ts` has the round samples.
  */
 
-import { scenarioDeclaration } from '../sim/core/custom-protocol.ts'
-import type { MessageStorm } from '../sim/core/message-storm.ts'
+import { scheduleOf } from '../sim/core/actions/schedule.ts'
 import type { Registry, Scenario } from '../sim/core/scenario.ts'
-import { scheduleOf } from '../sim/core/schedule.ts'
+import { scenarioDeclaration } from '../sim/core/user-code/custom-protocol.ts'
+import type { MessageStorm } from '../sim/core/user-code/message-storm.ts'
 import type { Engine, EngineListener } from '../sim/engine/engine.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import { createRunEventReader } from '../sim/trace/queries/run-events.ts'

@@ -1,5 +1,5 @@
 /** Finds the first crash that a script caused. Later ones often follow from it. */
-import { type Diagnostic, unpackDiagnostic } from '../sim/core/diagnostic.ts'
+import { type Diagnostic, unpackDiagnostic } from '../sim/core/user-code/diagnostic.ts'
 import type { Crash } from '../sim/engine/engine.ts'
 
 export interface ScriptCrash {

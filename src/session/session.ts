@@ -3,11 +3,11 @@
  * user action goes through it.
  */
 
-import { scenarioDeclaration, withUndeclaredKinds } from '../sim/core/custom-protocol.ts'
+import { type FaultSchedule, scheduleOf } from '../sim/core/actions/schedule.ts'
 import type { Declaration } from '../sim/core/protocol.ts'
 import type { InputError, Result } from '../sim/core/result.ts'
 import { type Action, type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
-import { type FaultSchedule, scheduleOf } from '../sim/core/schedule.ts'
+import { scenarioDeclaration, withUndeclaredKinds } from '../sim/core/user-code/custom-protocol.ts'
 import type { Frame } from '../sim/trace/frame.ts'
 import type { Incident } from '../sim/trace/incident.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'

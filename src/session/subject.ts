@@ -1,6 +1,7 @@
 /** The subject: what the caption, the side panel, the figures and the highlighted member are all about. */
-import { NOT_YET } from '../sim/core/event.ts'
-import type { FaultSchedule } from '../sim/core/schedule.ts'
+
+import type { FaultSchedule } from '../sim/core/actions/schedule.ts'
+import { NOT_YET } from '../sim/core/records/event.ts'
 import { type Frame, isRunning } from '../sim/trace/frame.ts'
 import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
 import type { Trace } from '../sim/trace/trace.ts'

@@ -1,5 +1,5 @@
 /** Recognises a debugging task by the source that it starts with. */
-import { digestOfText } from '../sim/core/digest.ts'
+import { digestOfText } from '../sim/core/records/digest.ts'
 
 /**
  * By task: the digest of each source that it has ever started with. Earlier releases keyed drafts by these

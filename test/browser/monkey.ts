@@ -1,6 +1,6 @@
 /** A monkey tester: seeded random key presses, clicks, drags, scrolls and touches anywhere on the page. */
 import type { CDPSession, Page } from '@playwright/test'
-import { createRng, type Rng } from '../../src/sim/core/rng.ts'
+import { createRng, type Rng } from '../../src/sim/core/math/rng.ts'
 import { showPage } from './controls.ts'
 
 export interface Monkey {

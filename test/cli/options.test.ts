@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseValue } from '../../src/cli/options.ts'
-import { number, type Unit } from '../../src/sim/core/parameter.ts'
+import { number, type Unit } from '../../src/sim/core/parameters/parameter.ts'
 
 test.each<[Unit, string, unknown]>([
   ['count', '6.000', 6],

@@ -4,7 +4,13 @@
  * arrivals.
  */
 
-import { exceedsPhiThreshold, normalCdf, type PhiForm, type PhiRules, phiOf } from '../../src/sim/core/phi.ts'
+import {
+  exceedsPhiThreshold,
+  normalCdf,
+  type PhiForm,
+  type PhiRules,
+  phiOf,
+} from '../../src/sim/core/math/phi.ts'
 import {
   type Arrivals,
   addInterval,

@@ -3,7 +3,7 @@
  * indexes. A counter is a bare number, or `hb` with the time it last grew and whether it has timed out. If a
  * vector names no other member, one is added as a gossip partner.
  */
-import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/members/belief.ts'
 import { heartbeats } from '../../src/sim/protocols/heartbeats.ts'
 import type { HeartbeatState } from '../../src/sim/protocols/parts/counters.ts'
 import { type IsolatedNode, isolatedNode } from '../support/isolated-node.ts'

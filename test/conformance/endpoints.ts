@@ -3,7 +3,7 @@
  * (its process's start time) and a version within it. Here they are one number, so the generation is taken in
  * ms and only the order of the versions matters.
  */
-import { ABSENT, LIVE, STALE } from '../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, STALE } from '../../src/sim/core/members/belief.ts'
 import { ECHO, ECHO_REPLY, REPLY } from '../../src/sim/protocols/phi/messages.ts'
 import type { PhiState } from '../../src/sim/protocols/phi/state.ts'
 import { phi } from '../../src/sim/protocols/phi.ts'

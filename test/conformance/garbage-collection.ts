@@ -1,5 +1,5 @@
 /** Adapts the vectors for chitchat's garbage collection of dead members. */
-import { ABSENT, REMOVED, STALE } from '../../src/sim/core/belief.ts'
+import { ABSENT, REMOVED, STALE } from '../../src/sim/core/members/belief.ts'
 import { REQUEST } from '../../src/sim/protocols/phi/messages.ts'
 import { phi } from '../../src/sim/protocols/phi.ts'
 import { isolatedNode } from '../support/isolated-node.ts'

@@ -3,7 +3,7 @@
  * The original system had only T_fail and deleted older entries at once, so T_cleanup defaults to T_fail
  * here.
  */
-import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, STALE } from '../../src/sim/core/members/belief.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
 import { messageOf, type Observer, observer } from '../support/timestamps-node.ts'
 import { claim, clockOf, compareCalled, compareNames, compareSent, milliseconds, stepsOf } from './compare.ts'

@@ -1,7 +1,7 @@
 /** Adapts the vectors for probes and local health, using a real member. */
 
-import { NEVER } from '../../src/sim/core/clock.ts'
 import type { Outgoing } from '../../src/sim/core/protocol.ts'
+import { NEVER } from '../../src/sim/core/time/clock.ts'
 import { ACK, ANYWHERE, NACK, PING, PING_REQ, type SwimBody } from '../../src/sim/protocols/swim/messages.ts'
 import { scaleByHealth, scoreAfter } from '../../src/sim/protocols/swim/refutation.ts'
 import { STATUS_DEAD, SUSPECTED } from '../../src/sim/protocols/swim/state.ts'

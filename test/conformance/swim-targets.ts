@@ -3,7 +3,7 @@
  * forbidden ones. The choice is random, so it is repeated with many seeds and every allowed member must be
  * picked at least once.
  */
-import { createRng } from '../../src/sim/core/rng.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
 import { enqueue } from '../../src/sim/protocols/swim/broadcast-queue.ts'
 import { gossip } from '../../src/sim/protocols/swim/gossip.ts'
 import { pushPull } from '../../src/sim/protocols/swim/push-pull.ts'

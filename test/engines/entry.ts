@@ -1,5 +1,5 @@
 /** The bundle that other JavaScript engines run: the single-thread engine and our logarithms. */
-import { digestHex } from '../../src/sim/core/digest.ts'
+import { digestHex } from '../../src/sim/core/records/digest.ts'
 import { readScenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'

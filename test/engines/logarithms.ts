@@ -1,6 +1,6 @@
-import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/sim/core/digest.ts'
-import { exp, ln, log10 } from '../../src/sim/core/math.ts'
-import { createRng } from '../../src/sim/core/rng.ts'
+import { exp, ln, log10 } from '../../src/sim/core/math/math.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
+import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/sim/core/records/digest.ts'
 
 /** Returns a digest of the exact bits of `log` and `exp` for numbers with random bits. */
 export function logarithmDigest(seed: number, count: number): string {

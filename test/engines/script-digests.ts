@@ -1,7 +1,8 @@
 /** Short digests of what scripts do, which must be equal in every JavaScript engine. */
-import { unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
-import { digestHex } from '../../src/sim/core/digest.ts'
-import { createRng, hashString } from '../../src/sim/core/rng.ts'
+
+import { createRng, hashString } from '../../src/sim/core/math/rng.ts'
+import { digestHex } from '../../src/sim/core/records/digest.ts'
+import { unpackDiagnostic } from '../../src/sim/core/user-code/diagnostic.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { mistype } from '../sim/script/mutate.ts'

@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest'
 import { measureRumour } from '../../src/experiments/rumour.ts'
 import type { Summary } from '../../src/experiments/statistics.ts'
-import type { Params } from '../../src/sim/core/parameter.ts'
+import type { Params } from '../../src/sim/core/parameters/parameter.ts'
 import { nightly, share, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 

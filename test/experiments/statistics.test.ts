@@ -5,7 +5,7 @@ import { blocksOf } from '../../src/experiments/sweep/block.ts'
 import { readPlan } from '../../src/experiments/sweep/plan.ts'
 import { sweepRows } from '../../src/experiments/sweep/table.ts'
 import { runSweepBlock } from '../../src/experiments/sweep/task.ts'
-import { createRng } from '../../src/sim/core/rng.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { nightly, TIMEOUT_MS } from '../support/cases.ts'
 

@@ -11,9 +11,9 @@ import {
   spreadCurve,
 } from '../../src/model/simulated/spread-curve.ts'
 import { theoryForSpread } from '../../src/model/simulated/spread-theory.ts'
+import { scheduleOf } from '../../src/sim/core/actions/schedule.ts'
 import { findProtocol } from '../../src/sim/core/protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
-import { scheduleOf } from '../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
 import { roundStatsBefore } from '../../src/sim/trace/queries/round-stats.ts'

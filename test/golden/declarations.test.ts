@@ -1,7 +1,7 @@
 /** Pins the protocol declarations: links omit defaults, and forms, legends and validation derive from the rest. */
 import { expect, test } from 'vitest'
-import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
-import { type Params, readParams } from '../../src/sim/core/parameter.ts'
+import { parametersOf } from '../../src/sim/core/parameters/cluster-parameters.ts'
+import { type Params, readParams } from '../../src/sim/core/parameters/parameter.ts'
 import { type Declaration, kindsInUse } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { expectGolden } from './golden-file.ts'

@@ -1,6 +1,6 @@
 /** Golden belief changes of Redis Cluster and SWIM, the two protocols that gossip about failures. */
 import { test } from 'vitest'
-import { BELIEFS } from '../../src/sim/core/belief.ts'
+import { BELIEFS } from '../../src/sim/core/members/belief.ts'
 import { digestOf, hear, play, scenarioOf } from '../support/play.ts'
 import { expectGolden } from './golden-file.ts'
 

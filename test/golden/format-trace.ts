@@ -1,8 +1,8 @@
 /** Formats a trace as text: one line for each thing a node did, followed by its effects. */
 
-import { BELIEFS } from '../../src/sim/core/belief.ts'
-import { REASONS } from '../../src/sim/core/event.ts'
+import { BELIEFS } from '../../src/sim/core/members/belief.ts'
 import { findProtocol } from '../../src/sim/core/protocol.ts'
+import { REASONS } from '../../src/sim/core/records/event.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'

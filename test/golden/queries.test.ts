@@ -1,9 +1,9 @@
 /** Golden results of each trace query for two eventful runs, small enough to check by hand. */
 import { inspect } from 'node:util'
 import { test } from 'vitest'
+import { scheduleOf } from '../../src/sim/core/actions/schedule.ts'
 import { findProtocol } from '../../src/sim/core/protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
-import { scheduleOf } from '../../src/sim/core/schedule.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
 import { lastDeliveryTicks, longestUnacked } from '../../src/sim/trace/queries/acks.ts'

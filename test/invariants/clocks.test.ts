@@ -1,6 +1,6 @@
 /** Elapsed time is not the time of day: timeouts measured on a settable clock cause false positives. */
 import { describe, expect, test } from 'vitest'
-import { LIVE } from '../../src/sim/core/belief.ts'
+import { LIVE } from '../../src/sim/core/members/belief.ts'
 import { hear, play, scenarioOf } from '../support/play.ts'
 
 /** Counts the false positives after 40 rounds in which the only fault is a wall clock step. */

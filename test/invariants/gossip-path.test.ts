@@ -1,7 +1,7 @@
 /** Invariants of gossip paths, for every registered protocol. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ABSENT } from '../../src/sim/core/belief.ts'
+import { ABSENT } from '../../src/sim/core/members/belief.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
 import { type Path, pathIn, pathTo } from '../../src/sim/trace/queries/gossip-path.ts'

@@ -1,8 +1,8 @@
 /** What each protocol guarantees in a quiet cluster, and when a single process ends. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { isSuspectedOrFailed, UNKNOWN } from '../../src/sim/core/belief.ts'
-import { MEMBER_LIST } from '../../src/sim/core/holding.ts'
+import { isSuspectedOrFailed, UNKNOWN } from '../../src/sim/core/members/belief.ts'
+import { MEMBER_LIST } from '../../src/sim/core/members/holding.ts'
 import { withAction } from '../../src/sim/core/scenario.ts'
 import { PROTOCOLS } from '../../src/sim/protocols/registry.ts'
 import { emptyFrame } from '../../src/sim/trace/frame.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
-import { unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
+import { unpackDiagnostic } from '../../src/sim/core/user-code/diagnostic.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { inChinese } from '../support/diagnostics.ts'

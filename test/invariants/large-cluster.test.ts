@@ -1,6 +1,6 @@
 /** For any protocol and faults, a large cluster sends, decides and reports the same as the traced engine. */
 import { describe, expect, test } from 'vitest'
-import { ABSENT, UNKNOWN } from '../../src/sim/core/belief.ts'
+import { ABSENT, UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import type { Message } from '../../src/sim/core/protocol.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { type FastEngine, supportsFastEngine } from '../../src/sim/engine/fast/fast-engine.ts'

@@ -4,7 +4,7 @@
  * member was suspected.
  */
 import { describe, expect } from 'vitest'
-import { DEAD } from '../../src/sim/core/belief.ts'
+import { DEAD } from '../../src/sim/core/members/belief.ts'
 import { HEALTH } from '../../src/sim/protocols/swim/state.ts'
 import { IS_NIGHTLY, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readFragment } from '../../src/session/share/link.ts'
-import { createRng } from '../../src/sim/core/rng.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { mutateLink } from '../support/mutated-links.ts'

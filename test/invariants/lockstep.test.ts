@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { withEdits } from '../../src/session/edit-actions.ts'
-import { createRng } from '../../src/sim/core/rng.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'

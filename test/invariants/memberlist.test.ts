@@ -3,7 +3,7 @@
  * machine).
  */
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, SUSPECT } from '../../src/sim/core/belief.ts'
+import { DEAD, LIVE, SUSPECT } from '../../src/sim/core/members/belief.ts'
 import type { Protocol } from '../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { PlainState } from '../../src/sim/protocols/swim/state.ts'

@@ -1,7 +1,7 @@
 /** Merging lists by maximum is a join: order, grouping and repetition do not matter. */
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ABSENT, type Members } from '../../src/sim/core/belief.ts'
+import { ABSENT, type Members } from '../../src/sim/core/members/belief.ts'
 import { merge } from '../../src/sim/protocols/timestamps.ts'
 import { CASES } from '../support/cases.ts'
 import { observer } from '../support/timestamps-node.ts'

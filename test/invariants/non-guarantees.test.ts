@@ -3,7 +3,7 @@
  * it.
  */
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, STALE, UNKNOWN } from '../../src/sim/core/belief.ts'
+import { DEAD, LIVE, STALE, UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { endTick, hear, play, scenarioOf } from '../support/play.ts'

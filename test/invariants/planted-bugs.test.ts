@@ -7,12 +7,12 @@ import {
   generateFuzzCase,
   shrink,
 } from '../../src/experiments/fuzz/fuzz-case.ts'
-import { ABSENT, LIVE, STALE } from '../../src/sim/core/belief.ts'
-import { EVENT_WORDS, eventKind, JUDGE } from '../../src/sim/core/event.ts'
-import type { Fault } from '../../src/sim/core/fault.ts'
-import { inMemberSet } from '../../src/sim/core/member-set.ts'
+import type { Fault } from '../../src/sim/core/actions/fault.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
+import { ABSENT, LIVE, STALE } from '../../src/sim/core/members/belief.ts'
+import { inMemberSet } from '../../src/sim/core/members/member-set.ts'
 import type { Env, Message, NodeState, Protocol } from '../../src/sim/core/protocol.ts'
-import { createRng } from '../../src/sim/core/rng.ts'
+import { EVENT_WORDS, eventKind, JUDGE } from '../../src/sim/core/records/event.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { WindowReport } from '../../src/sim/engine/tick-window.ts'
 import { DATA_INVARIANTS } from '../../src/sim/invariants/data.ts'

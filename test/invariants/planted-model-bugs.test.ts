@@ -4,8 +4,8 @@
  */
 import { describe, expect, test } from 'vitest'
 import { checkFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../src/sim/core/belief.ts'
-import type { Fault } from '../../src/sim/core/fault.ts'
+import type { Fault } from '../../src/sim/core/actions/fault.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../src/sim/core/members/belief.ts'
 import type { Env, NodeState, Protocol } from '../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { NEIGHBOUR_INVARIANTS } from '../../src/sim/invariants/neighbours.ts'

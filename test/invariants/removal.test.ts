@@ -2,7 +2,7 @@
  * An operator's removal of a member, in each system that supports it. The rules come from their source code.
  */
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, REMOVED, STALE } from '../../src/sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, STALE } from '../../src/sim/core/members/belief.ts'
 import type { Action } from '../../src/sim/core/scenario.ts'
 import { scenarioOf } from '../support/play.ts'
 import { watch } from '../support/watch.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createRng } from '../../src/sim/core/rng.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
 import { share, TIMEOUT_MS } from '../support/cases.ts'
 import { frameDigest } from '../support/frame-digest.ts'
 import { endTick, play, scenarioOf, traceOf } from '../support/play.ts'

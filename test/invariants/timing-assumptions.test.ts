@@ -2,8 +2,8 @@
  * A protocol's timing assumptions hold for its defaults and presets; settings that break them get a warning.
  */
 import { describe, expect, test } from 'vitest'
-import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
-import { type Params, readParams } from '../../src/sim/core/parameter.ts'
+import { parametersOf } from '../../src/sim/core/parameters/cluster-parameters.ts'
+import { type Params, readParams } from '../../src/sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { IS_FULL } from '../support/cases.ts'

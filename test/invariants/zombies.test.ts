@@ -4,7 +4,7 @@
  * phases found 95 of 100). If failed entries are withheld, none does.
  */
 import { describe, expect } from 'vitest'
-import { ABSENT } from '../../src/sim/core/belief.ts'
+import { ABSENT } from '../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { nightly, share, slowTest } from '../support/cases.ts'

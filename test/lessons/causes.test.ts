@@ -12,7 +12,7 @@ import {
   informedByRound,
   tickAfterEvent,
 } from '../../src/lessons/trace-queries.ts'
-import { DEAD } from '../../src/sim/core/belief.ts'
+import { DEAD } from '../../src/sim/core/members/belief.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
 import { measureOverlay } from '../../src/sim/trace/queries/overlay.ts'

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { readCluster } from '../../src/model/read.ts'
-import { OBSERVER_DOWN } from '../../src/sim/core/round-sample.ts'
+import { OBSERVER_DOWN } from '../../src/sim/core/records/round-sample.ts'
 import { columnFrom, openLocalCluster } from '../support/local-cluster.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'

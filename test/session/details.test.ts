@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT, DEAD, SUSPECT } from '../../src/sim/core/belief.ts'
+import { ABSENT, DEAD, SUSPECT } from '../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { messagesSentBetween } from '../../src/sim/trace/queries/sent-messages.ts'
 import { readEvents } from '../../src/sim/trace/reader.ts'

@@ -1,8 +1,8 @@
 /** Acting on a run with every kind of fault: single actions, batches, and edits of scheduled ones. */
 import { describe, expect, test } from 'vitest'
 import type { Run } from '../../src/session/session.ts'
-import { NOT_YET } from '../../src/sim/core/event.ts'
-import { randomFaults } from '../../src/sim/core/random-faults.ts'
+import { randomFaults } from '../../src/sim/core/actions/random-faults.ts'
+import { NOT_YET } from '../../src/sim/core/records/event.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'

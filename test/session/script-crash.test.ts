@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { firstScriptCrash } from '../../src/session/script-crash.ts'
-import { packDiagnostic } from '../../src/sim/core/diagnostic.ts'
+import { packDiagnostic } from '../../src/sim/core/user-code/diagnostic.ts'
 
 const diagnosticOf = (node: number) =>
   ({ code: 'syntax', line: 10 + node, column: 1, length: 1, piece: '}', values: {} }) as const

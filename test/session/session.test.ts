@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { openRun } from '../../src/session/session.ts'
-import { BELIEFS } from '../../src/sim/core/belief.ts'
+import { BELIEFS } from '../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'

@@ -1,6 +1,6 @@
-import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
-import type { Fault } from '../../src/sim/core/fault.ts'
-import { type Parameter, type Params, readParams } from '../../src/sim/core/parameter.ts'
+import type { Fault } from '../../src/sim/core/actions/fault.ts'
+import { parametersOf } from '../../src/sim/core/parameters/cluster-parameters.ts'
+import { type Parameter, type Params, readParams } from '../../src/sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../src/sim/core/protocol.ts'
 
 /** Returns what links and files rely on, as plain data: a number's unit and bounds, or a choice's options. */

@@ -2,7 +2,7 @@
 
 import { en } from '../../src/locales/en.ts'
 import { zh } from '../../src/locales/zh.ts'
-import { type Diagnostic, unpackDiagnostic } from '../../src/sim/core/diagnostic.ts'
+import { type Diagnostic, unpackDiagnostic } from '../../src/sim/core/user-code/diagnostic.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
 import { compile } from '../../src/sim/script/program.ts'
 import { scriptProtocol } from '../../src/sim/script/script-protocol.ts'

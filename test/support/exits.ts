@@ -1,4 +1,4 @@
-import { QUIT } from '../../src/sim/core/event.ts'
+import { QUIT } from '../../src/sim/core/records/event.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { hear, play } from './play.ts'
 

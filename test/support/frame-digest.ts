@@ -1,4 +1,4 @@
-import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/sim/core/digest.ts'
+import { digestHex, EMPTY_DIGEST, foldDigest } from '../../src/sim/core/records/digest.ts'
 import type { Frame } from '../../src/sim/trace/frame.ts'
 
 /** Returns a short digest of a whole frame. */

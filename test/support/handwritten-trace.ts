@@ -1,5 +1,5 @@
 /** Hand-written traces, for cases that the engines do not produce or that need only a few events. */
-import { EMPTY_DIGEST } from '../../src/sim/core/digest.ts'
+import { EMPTY_DIGEST } from '../../src/sim/core/records/digest.ts'
 import {
   COPIED,
   createEventWriter,
@@ -22,7 +22,7 @@ import {
   TOUCH,
   UP,
   WAKE,
-} from '../../src/sim/core/event.ts'
+} from '../../src/sim/core/records/event.ts'
 import { createTrace, type Trace } from '../../src/sim/trace/trace.ts'
 
 /** The size of every message in these traces. */

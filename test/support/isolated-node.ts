@@ -1,8 +1,8 @@
-import { parametersOf, type SettingsOf } from '../../src/sim/core/cluster-parameters.ts'
-import { type Parameter, readParams } from '../../src/sim/core/parameter.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
+import { topologyOf } from '../../src/sim/core/network/topology.ts'
+import { parametersOf, type SettingsOf } from '../../src/sim/core/parameters/cluster-parameters.ts'
+import { type Parameter, readParams } from '../../src/sim/core/parameters/parameter.ts'
 import type { Env, Message, NodeState, Outgoing, Protocol } from '../../src/sim/core/protocol.ts'
-import { createRng } from '../../src/sim/core/rng.ts'
-import { topologyOf } from '../../src/sim/core/topology.ts'
 
 /** An isolated node of any protocol, with a manual clock. A tick is a millisecond. */
 export interface IsolatedNode<

@@ -1,5 +1,5 @@
 /** The workers of a large cluster, all on this thread, connected by real channels. */
-import type { RoundSample } from '../../src/sim/core/round-sample.ts'
+import type { RoundSample } from '../../src/sim/core/records/round-sample.ts'
 import {
   runLargeCluster,
   type SampleRequest,

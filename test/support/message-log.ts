@@ -1,4 +1,4 @@
-import { LINK_COPY } from '../../src/sim/core/event.ts'
+import { LINK_COPY } from '../../src/sim/core/records/event.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
 import { hear } from './play.ts'
 

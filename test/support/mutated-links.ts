@@ -1,5 +1,5 @@
 import { writeFragment } from '../../src/session/share/link.ts'
-import type { Rng } from '../../src/sim/core/rng.ts'
+import type { Rng } from '../../src/sim/core/math/rng.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { scenarioOf } from './play.ts'
 

@@ -1,5 +1,5 @@
-import { randomFaults } from '../../src/sim/core/random-faults.ts'
-import { createRng, pickSome, type Rng } from '../../src/sim/core/rng.ts'
+import { randomFaults } from '../../src/sim/core/actions/random-faults.ts'
+import { createRng, pickSome, type Rng } from '../../src/sim/core/math/rng.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
 import { scenarioOf } from './play.ts'

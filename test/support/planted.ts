@@ -4,7 +4,7 @@
  */
 
 import type { FuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
-import type { Fault } from '../../src/sim/core/fault.ts'
+import type { Fault } from '../../src/sim/core/actions/fault.ts'
 import { findProtocol, type Message, type NodeState, type Protocol } from '../../src/sim/core/protocol.ts'
 import { createHost, type Host } from '../../src/sim/engine/node/host.ts'
 import type { EngineRegistry } from '../../src/sim/engine/registry.ts'

@@ -1,6 +1,6 @@
-import { LIVE, SUSPECT } from '../../src/sim/core/belief.ts'
-import { NEVER } from '../../src/sim/core/clock.ts'
+import { LIVE, SUSPECT } from '../../src/sim/core/members/belief.ts'
 import type { Outgoing } from '../../src/sim/core/protocol.ts'
+import { NEVER } from '../../src/sim/core/time/clock.ts'
 import { PONG } from '../../src/sim/protocols/redis/messages.ts'
 import { redis } from '../../src/sim/protocols/redis.ts'
 import { type IsolatedNode, isolatedNode } from './isolated-node.ts'

@@ -1,10 +1,10 @@
 /** Writes clean JSON again as people and their editors do, without changing its meaning. */
 import { mergeParameters } from '../../src/formats/scenario.ts'
-import type { TimeBase } from '../../src/sim/core/clock.ts'
-import { parseMembers } from '../../src/sim/core/member-set.ts'
-import type { Parameter } from '../../src/sim/core/parameter.ts'
-import type { Rng } from '../../src/sim/core/rng.ts'
+import type { Rng } from '../../src/sim/core/math/rng.ts'
+import { parseMembers } from '../../src/sim/core/members/member-set.ts'
+import type { Parameter } from '../../src/sim/core/parameters/parameter.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
+import type { TimeBase } from '../../src/sim/core/time/clock.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 
 export const PARAMETERS = mergeParameters(LOCAL_REGISTRY.protocols)

@@ -2,11 +2,11 @@
  * Random scenarios generated from the declarations, so new protocols, parameters and faults are covered automatically.
  */
 import fc from 'fast-check'
-import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
-import { formatMembers } from '../../src/sim/core/member-set.ts'
-import type { Parameter } from '../../src/sim/core/parameter.ts'
+import { faultPool } from '../../src/sim/core/actions/random-faults.ts'
+import { formatMembers } from '../../src/sim/core/members/member-set.ts'
+import { parametersOf } from '../../src/sim/core/parameters/cluster-parameters.ts'
+import type { Parameter } from '../../src/sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../src/sim/core/protocol.ts'
-import { faultPool } from '../../src/sim/core/random-faults.ts'
 import { type Action, readAction, readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 

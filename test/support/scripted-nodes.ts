@@ -1,7 +1,8 @@
 /** Scripted nodes that act at given ticks and record every call they receive. */
-import { NEVER } from '../../src/sim/core/clock.ts'
-import { REASONS } from '../../src/sim/core/event.ts'
+
 import type { Declaration, Env, NodeState, Outgoing, Protocol } from '../../src/sim/core/protocol.ts'
+import { REASONS } from '../../src/sim/core/records/event.ts'
+import { NEVER } from '../../src/sim/core/time/clock.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
 import { timestampsDeclaration } from '../../src/sim/protocols/timestamps.ts'

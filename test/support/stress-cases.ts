@@ -1,5 +1,5 @@
 /** Short runs with few nodes, short timeouts and many faults, which exercise rare rules. */
-import { createRng } from '../../src/sim/core/rng.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { scenarioOf } from './play.ts'
 

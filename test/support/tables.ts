@@ -1,4 +1,4 @@
-import { MAX_CELLS } from '../../src/sim/core/node-table.ts'
+import { MAX_CELLS } from '../../src/sim/core/members/node-table.ts'
 import { play, scenarioOf, traceOf } from './play.ts'
 
 /** Runs a scenario and returns a reader of every node's cells at a tick. */

@@ -1,9 +1,9 @@
-import { LIVE, STALE } from '../../src/sim/core/belief.ts'
-import { parametersOf } from '../../src/sim/core/cluster-parameters.ts'
-import { readParams } from '../../src/sim/core/parameter.ts'
+import { createRng } from '../../src/sim/core/math/rng.ts'
+import { LIVE, STALE } from '../../src/sim/core/members/belief.ts'
+import { topologyOf } from '../../src/sim/core/network/topology.ts'
+import { parametersOf } from '../../src/sim/core/parameters/cluster-parameters.ts'
+import { readParams } from '../../src/sim/core/parameters/parameter.ts'
 import type { Env, Message } from '../../src/sim/core/protocol.ts'
-import { createRng } from '../../src/sim/core/rng.ts'
-import { topologyOf } from '../../src/sim/core/topology.ts'
 import {
   type TimestampsSettings,
   type TimestampsState,

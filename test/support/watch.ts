@@ -1,4 +1,4 @@
-import { LIVE } from '../../src/sim/core/belief.ts'
+import { LIVE } from '../../src/sim/core/members/belief.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import type { Frame } from '../../src/sim/trace/frame.ts'
 import { endTick, play, traceOf } from './play.ts'

@@ -1,5 +1,5 @@
 /** Finds the partitions by brute force: each link is tested under every random outcome. */
-import type { FaultSchedule } from '../../src/sim/core/schedule.ts'
+import type { FaultSchedule } from '../../src/sim/core/actions/schedule.ts'
 
 /** No fault has more random outcomes than this. */
 const FACES = 100

@@ -1,6 +1,7 @@
 /** Measures a memberlist cluster that is cut in halves, which no command does. */
-import { DEAD, REMOVED, UNKNOWN } from '../../../src/sim/core/belief.ts'
-import { createRng } from '../../../src/sim/core/rng.ts'
+
+import { createRng } from '../../../src/sim/core/math/rng.ts'
+import { DEAD, REMOVED, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { withPreset, withValue } from '../../../src/sim/core/scenario-variation.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'

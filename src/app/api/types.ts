@@ -1,6 +1,7 @@
 /** The types of `window.playground`, which the custom element shares. */
+
+import type { Truth } from '../../sim/core/members/truth.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
-import type { Truth } from '../../sim/core/truth.ts'
 import type { PlainFrame } from '../../sim/trace/plain-frame.ts'
 
 /**

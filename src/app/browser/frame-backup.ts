@@ -7,7 +7,7 @@ import type { Session } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage.ts'
 import { createStore } from '../../session/store.ts'
-import { digestOfText } from '../../sim/core/digest.ts'
+import { digestOfText } from '../../sim/core/records/digest.ts'
 import { waitForLessonToClose } from '../lessons/student-run.ts'
 import { firstLinkDigest, navigate, type Route, route, routeUrl } from '../route.ts'
 

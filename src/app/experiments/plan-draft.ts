@@ -5,14 +5,20 @@ import { MEASURES } from '../../experiments/sweep/measures.ts'
 import { readPlan } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/edit-actions.ts'
 import { timeoutRoundsOf, withTimeoutRounds } from '../../session/samples/scale-up.ts'
-import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/cluster-parameters.ts'
-import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import { safeTimeoutRounds } from '../../sim/core/main-parameter.ts'
-import { parseNumberList } from '../../sim/core/number-list.ts'
-import { number, type Parameter, type ParameterValue, readValue, valueIn } from '../../sim/core/parameter.ts'
+import { LOSS, steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
+import { parseNumberList } from '../../sim/core/input/number-list.ts'
+import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
+import { safeTimeoutRounds } from '../../sim/core/parameters/main-parameter.ts'
+import {
+  number,
+  type Parameter,
+  type ParameterValue,
+  readValue,
+  valueIn,
+} from '../../sim/core/parameters/parameter.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { checkSupported, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
-import { LOSS, steadyLoss, withLoss } from '../../sim/core/steady-loss.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
 

@@ -2,7 +2,7 @@
 import { planText } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
 import type { Messages } from '../../locales/index.ts'
-import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 
 export interface Question {
   readonly name: keyof Messages['experiments']['questions']

@@ -2,7 +2,7 @@
 
 import { spreadsheetCsv } from '../../experiments/csv.ts'
 import { asCsv, asJson, editionOf, sweepRows } from '../../experiments/sweep/table.ts'
-import { showControls } from '../../sim/core/control-characters.ts'
+import { showControls } from '../../sim/core/input/control-characters.ts'
 import { wrapText } from '../../ui/draw/pen.ts'
 import { withTypeface } from '../../ui/draw/typeface.ts'
 import { useMessages } from '../../ui/messages.ts'

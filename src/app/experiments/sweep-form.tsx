@@ -2,7 +2,7 @@
 
 import { type ReactNode, useId, useState } from 'react'
 import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
-import type { NumberSpec } from '../../sim/core/number-text.ts'
+import type { NumberSpec } from '../../sim/core/input/number-text.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useStore } from '../../ui/use-store.ts'

@@ -5,7 +5,7 @@ import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { type Row, sweepRows } from '../../experiments/sweep/table.ts'
 import { isEpidemic } from '../../model/presenters/registry.ts'
 import { type TheoryMismatch, theoryForScenario } from '../../model/simulated/spread-theory.ts'
-import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
+import { topologyNameOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { declarationNamed } from '../../sim/protocols/registry.ts'
 

@@ -6,7 +6,7 @@ import { fillFigures, type LessonText, type QuestionText } from '../../lessons/l
 import { isYesOrNo } from '../../lessons/practice.ts'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { showControls } from '../../sim/core/control-characters.ts'
+import { showControls } from '../../sim/core/input/control-characters.ts'
 import {
   type EarlierPractice,
   hasPractised,

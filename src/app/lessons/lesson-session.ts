@@ -5,7 +5,7 @@
 import { type Answer, type Lesson, PHASES, type QuestionPhase } from '../../lessons/lesson.ts'
 import type { Run } from '../../session/session.ts'
 import type { Watched } from '../../session/store.ts'
-import { NEVER } from '../../sim/core/clock.ts'
+import { NEVER } from '../../sim/core/time/clock.ts'
 import { showEvidence } from './lesson-evidence.ts'
 import { createLessonNavigator, type LessonNavigator } from './lesson-navigator.ts'
 import { createLessonContext, type LessonContext, type LessonState, phasesOf } from './lesson-state.ts'

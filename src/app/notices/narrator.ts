@@ -5,7 +5,7 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import type { EventFeed } from '../../model/simulated/event-feed.ts'
 import type { PlayerState } from '../../session/player/player-state.ts'
 import type { Run } from '../../session/session.ts'
-import { clockAt, roundOf } from '../../sim/core/clock.ts'
+import { clockAt, roundOf } from '../../sim/core/time/clock.ts'
 import { describeEvents, isInCaption, withoutImplied } from './spoken-events.ts'
 import { NO_PROMPT, type Prompt } from './spoken-prompt.ts'
 

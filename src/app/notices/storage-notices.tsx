@@ -11,7 +11,7 @@ import {
   type WorkFile,
   writeTabValue,
 } from '../../session/storage.ts'
-import { digestOfText } from '../../sim/core/digest.ts'
+import { digestOfText } from '../../sim/core/records/digest.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/notice.tsx'
 import { useStore } from '../../ui/use-store.ts'

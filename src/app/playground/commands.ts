@@ -4,8 +4,8 @@ import { capabilitiesOf } from '../../model/capabilities.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run, Session } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
-import { isCall } from '../../sim/core/chosen-calls.ts'
-import { tableOf } from '../../sim/core/holding.ts'
+import { isCall } from '../../sim/core/actions/chosen-calls.ts'
+import { tableOf } from '../../sim/core/members/holding.ts'
 import {
   DEFAULT_VIEW,
   secondaryViewOf,

@@ -1,7 +1,7 @@
 /** The `spread` command: measures the rounds until all nodes have one new timestamp. */
 import { Command } from 'commander'
 import { measureSpread } from '../../experiments/spread.ts'
-import { STAGGER } from '../../sim/core/cluster-parameters.ts'
+import { STAGGER } from '../../sim/core/parameters/cluster-parameters.ts'
 import { EXCHANGE, FANOUT, SNAPSHOT, SPREAD } from '../../sim/protocols/timestamps.ts'
 import type { Context } from '../context.ts'
 import { unwrap } from '../errors.ts'

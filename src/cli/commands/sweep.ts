@@ -6,7 +6,7 @@ import { areCurrent, type BlockResult, blocksOf } from '../../experiments/sweep/
 import { formatBlockLine, formatPlanLine, type Results } from '../../experiments/sweep/results.ts'
 import { asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
 import { type ContentOf, readFile } from '../../formats/reader.ts'
-import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { LARGE_CLUSTER_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_INTERRUPTED, reasonOf, unwrap } from '../errors.ts'

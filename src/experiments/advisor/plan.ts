@@ -1,10 +1,10 @@
 /** Builds the sweep that compares a system's current settings with a few alternatives, and reads it back. */
 
-import type { Params } from '../../sim/core/parameter.ts'
+import { steadyLoss } from '../../sim/core/actions/steady-loss.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { type Declaration, findProtocol } from '../../sim/core/protocol.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { RawScenario } from '../../sim/core/scenario-variation.ts'
-import { steadyLoss } from '../../sim/core/steady-loss.ts'
 import { PAUSE_ROUND } from '../sweep/measures.ts'
 import type { SweepPlan } from '../sweep/plan.ts'
 import {

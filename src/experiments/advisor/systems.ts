@@ -2,8 +2,8 @@
  * The real systems that the timeout advisor knows: the preset that models each, the settings that it exposes,
  * and the alternatives worth trying. Defaults come from the presets.
  */
-import { parametersOf } from '../../sim/core/cluster-parameters.ts'
-import { type Params, readParams } from '../../sim/core/parameter.ts'
+import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
+import { type Params, readParams } from '../../sim/core/parameters/parameter.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 
 /** The values of a system's settings, by the simulator's parameter names. */

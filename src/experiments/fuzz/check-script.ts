@@ -3,11 +3,11 @@
  * line behind each violation.
  */
 
-import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import { CRASHED } from '../../sim/core/event.ts'
-import { LATER_PARAMETERS } from '../../sim/core/later-parameters.ts'
-import { readStorm } from '../../sim/core/message-storm.ts'
+import { LATER_PARAMETERS } from '../../sim/core/parameters/later-parameters.ts'
+import { CRASHED } from '../../sim/core/records/event.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { readStorm } from '../../sim/core/user-code/message-storm.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { followRun } from '../../sim/engine/traced/call-replay.ts'
 import {

@@ -1,12 +1,12 @@
 /** Generates, runs and shrinks a single fuzz case. */
 
-import { parametersOf } from '../../sim/core/cluster-parameters.ts'
-import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import { readStorm } from '../../sim/core/message-storm.ts'
-import { defaultOf, type Parameter, type ParameterValue } from '../../sim/core/parameter.ts'
-import { randomFaults } from '../../sim/core/random-faults.ts'
-import { createRng, type Rng } from '../../sim/core/rng.ts'
+import { randomFaults } from '../../sim/core/actions/random-faults.ts'
+import { createRng, type Rng } from '../../sim/core/math/rng.ts'
+import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
+import { defaultOf, type Parameter, type ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import { type Registry, readScenario, type Scenario } from '../../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { readStorm } from '../../sim/core/user-code/message-storm.ts'
 import type { EngineRegistry } from '../../sim/engine/registry.ts'
 import { createLocalEngine } from '../../sim/engine/traced/local-engine.ts'
 import { type FinishedRun, type Invariant, InvariantViolation } from '../../sim/invariants/invariant.ts'

@@ -3,11 +3,17 @@
  * shrinks each violation and reports it as a link.
  */
 
-import type { ActiveFault } from '../../sim/core/active-fault.ts'
-import { isSuspectedOrFailed, LIVE, REMOVED } from '../../sim/core/belief.ts'
-import { type Digest, digestHex, EMPTY_DIGEST, foldDigest, RULES_EDITION } from '../../sim/core/digest.ts'
-import { faultReasonCode, LINK_COPY } from '../../sim/core/event.ts'
-import { inMemberSet } from '../../sim/core/member-set.ts'
+import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
+import { isSuspectedOrFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
+import { inMemberSet } from '../../sim/core/members/member-set.ts'
+import {
+  type Digest,
+  digestHex,
+  EMPTY_DIGEST,
+  foldDigest,
+  RULES_EDITION,
+} from '../../sim/core/records/digest.ts'
+import { faultReasonCode, LINK_COPY } from '../../sim/core/records/event.ts'
 import { type Action, withoutDefaults } from '../../sim/core/scenario.ts'
 import { type EngineRegistry, LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import {

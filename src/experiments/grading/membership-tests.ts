@@ -1,6 +1,7 @@
 /** The tests that any membership protocol should pass, whatever its messages and its rule. */
-import { isFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
-import { drawOnce } from '../../sim/core/rng.ts'
+
+import { drawOnce } from '../../sim/core/math/rng.ts'
+import { isFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { expectSettled, SETTLED_SECONDS } from './settled.ts'
 import {
   DEFAULT_SEED,

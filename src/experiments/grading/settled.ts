@@ -1,5 +1,5 @@
 /** The rule that judges every membership test: after the faults, the lists settle on the truth. */
-import { LIVE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { type Entry, forbid, isKilled, type Setup, type TestRun, TICKS_PER_SECOND } from './test-run.ts'
 
 /** The truth must last, or a member that gossip keeps bringing back would pass. */

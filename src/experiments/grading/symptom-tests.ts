@@ -2,9 +2,9 @@
  * The tests of the coding tasks. Each provokes one symptom in timestamp gossip, and also rejects the opposite mistake.
  * None depends on which peers a script draws.
  */
-import { ABSENT, LIVE } from '../../sim/core/belief.ts'
-import { clockAt } from '../../sim/core/clock.ts'
-import type { Params } from '../../sim/core/parameter.ts'
+import { ABSENT, LIVE } from '../../sim/core/members/belief.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { accuracy, CALM, join } from './membership-tests.ts'
 import {
   type Entry,

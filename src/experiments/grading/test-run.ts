@@ -2,14 +2,14 @@
  * Runs a script for a test, and records what can be seen from outside it: the member lists and the messages. A trace
  * would not do, because it has neither the bodies of messages nor the stamps of removed members.
  */
-import { ABSENT, type Members } from '../../sim/core/belief.ts'
-import { clockAt } from '../../sim/core/clock.ts'
-import { ROUND_MS, TICKS_PER_ROUND } from '../../sim/core/cluster-parameters.ts'
-import { type Diagnostic, unpackDiagnostic } from '../../sim/core/diagnostic.ts'
-import { readStorm } from '../../sim/core/message-storm.ts'
-import type { Params } from '../../sim/core/parameter.ts'
+import { ABSENT, type Members } from '../../sim/core/members/belief.ts'
+import { ROUND_MS, TICKS_PER_ROUND } from '../../sim/core/parameters/cluster-parameters.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
 import type { Message } from '../../sim/core/protocol.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
+import { type Diagnostic, unpackDiagnostic } from '../../sim/core/user-code/diagnostic.ts'
+import { readStorm } from '../../sim/core/user-code/message-storm.ts'
 import { type MemoryBudget, MIN_LIMIT_BYTES, THREAD_BUDGET } from '../../sim/engine/memory-budget.ts'
 import { createNodeRecorder, type NodeRecorder } from '../../sim/engine/node/node-recorder.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'

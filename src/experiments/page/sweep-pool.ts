@@ -1,5 +1,5 @@
 /** Runs a sweep in the browser on a pool of workers, leaving one core for the page. */
-import type { MessageStorm } from '../../sim/core/message-storm.ts'
+import type { MessageStorm } from '../../sim/core/user-code/message-storm.ts'
 import { connectWorker, type WorkerClient } from '../../sim/engine/workers/rpc.ts'
 import { startWorker } from '../../sim/engine/workers/start-worker.ts'
 import type { SweepCalls, TrialBatch, TrialResult } from '../sweep/batches.ts'

@@ -1,6 +1,6 @@
 /** Worker entry: runs a batch of sweep trials and posts each result as it finishes. */
 import '../../sim/engine/workers/sandbox.ts'
-import { catchStorm } from '../../sim/core/message-storm.ts'
+import { catchStorm } from '../../sim/core/user-code/message-storm.ts'
 import { THREAD_BUDGET } from '../../sim/engine/memory-budget.ts'
 import { emitEvent, serveCalls } from '../../sim/engine/workers/rpc.ts'
 import type { SweepCalls, TrialResult } from '../sweep/batches.ts'

@@ -1,5 +1,5 @@
 /** Splits a sweep into batches for the page's workers, and collects their trials into blocks. */
-import type { MessageStorm } from '../../sim/core/message-storm.ts'
+import type { MessageStorm } from '../../sim/core/user-code/message-storm.ts'
 import {
   type BlockResult,
   blocksInCell,

@@ -3,8 +3,8 @@
  * the trial's number, so blocks are independent and can run anywhere, in any order.
  */
 
-import { RULES_EDITION } from '../../sim/core/digest.ts'
-import { createRng } from '../../sim/core/rng.ts'
+import { createRng } from '../../sim/core/math/rng.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { isFigure, type SweepTrial } from './measure.ts'
 import type { SweepPlan } from './plan.ts'
 

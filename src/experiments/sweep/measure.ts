@@ -1,6 +1,7 @@
 /** The types and durations shared by all measures of a sweep. */
+
+import type { Rng } from '../../sim/core/math/rng.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
-import type { Rng } from '../../sim/core/rng.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
 /** One trial. It is a complete scenario, so that it can be opened on the page. */

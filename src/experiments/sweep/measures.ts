@@ -1,9 +1,9 @@
 /** The measures that a sweep plan can name: their outcomes, and how each sets up a trial. */
 
-import type { Action } from '../../sim/core/fault.ts'
-import { hasStamps } from '../../sim/core/holding.ts'
+import type { Action } from '../../sim/core/actions/fault.ts'
+import type { Rng } from '../../sim/core/math/rng.ts'
+import { hasStamps } from '../../sim/core/members/holding.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
-import type { Rng } from '../../sim/core/rng.ts'
 import { type Scenario, withAction } from '../../sim/core/scenario.ts'
 import { HEALTHY_ROUNDS, type Measure, SETTLED_ROUNDS } from './measure.ts'
 import { overlay } from './overlay.ts'

@@ -1,5 +1,5 @@
 /** The measure of partial views: the overlay's shape once it has mixed, and after half of the nodes have died. */
-import { pickSome } from '../../sim/core/rng.ts'
+import { pickSome } from '../../sim/core/math/rng.ts'
 import { withAction } from '../../sim/core/scenario.ts'
 import type { FastEngine } from '../../sim/engine/fast/fast-engine.ts'
 import { measureOverlay, type Overlay } from '../../sim/trace/queries/overlay.ts'

@@ -3,13 +3,13 @@
  * the only input, so it gives the same numbers on any machine with any number of threads.
  */
 
-import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import { digestOfText, RULES_EDITION } from '../../sim/core/digest.ts'
-import { LATER_PARAMETERS } from '../../sim/core/later-parameters.ts'
-import { type ParameterValue, readInteger } from '../../sim/core/parameter.ts'
+import { LATER_PARAMETERS } from '../../sim/core/parameters/later-parameters.ts'
+import { type ParameterValue, readInteger } from '../../sim/core/parameters/parameter.ts'
+import { digestOfText, RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
 import { isRecord, type Registry, readEdition, readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
+import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import type { Measure } from './measure.ts'
 import { MEASURES } from './measures.ts'
 

@@ -1,5 +1,5 @@
 /** Reads and writes a sweep's results file: the plan on the first line, then one line per finished block. */
-import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { isRecord, type Registry, readEdition, type Scenario } from '../../sim/core/scenario.ts'
 import { type BlockResult, blocksInCell, TRIALS_PER_BLOCK } from './block.ts'

@@ -1,6 +1,7 @@
 /** Aggregates a sweep's results into a table with one row per cell and outcome, in comparable units. */
-import { RULES_EDITION } from '../../sim/core/digest.ts'
-import type { ParameterValue } from '../../sim/core/parameter.ts'
+
+import type { ParameterValue } from '../../sim/core/parameters/parameter.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { scriptCsv } from '../csv.ts'

@@ -1,6 +1,6 @@
 /** Turns a finding or an outage into a scenario with the same system and cluster size. */
-import { parametersOf } from '../../sim/core/cluster-parameters.ts'
-import { readParams } from '../../sim/core/parameter.ts'
+import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
+import { readParams } from '../../sim/core/parameters/parameter.ts'
 import { type Registry, readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import type { Incident } from '../../sim/trace/incident.ts'
 import type { Finding } from './findings.ts'

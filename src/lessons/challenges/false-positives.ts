@@ -1,6 +1,7 @@
 /** Challenges in which the student causes false positives. */
-import { DEAD, isFailed, LIVE } from '../../sim/core/belief.ts'
-import type { Fault } from '../../sim/core/fault.ts'
+
+import type { Fault } from '../../sim/core/actions/fault.ts'
+import { DEAD, isFailed, LIVE } from '../../sim/core/members/belief.ts'
 import {
   type Attempt,
   type Challenge,

@@ -1,7 +1,7 @@
 /** The verdict on an attempt: the rules that all challenges share, and then the challenge's own goal. */
-import { activeFaultsOf } from '../../sim/core/active-fault.ts'
-import { UNKNOWN } from '../../sim/core/belief.ts'
-import type { Fault } from '../../sim/core/fault.ts'
+import { activeFaultsOf } from '../../sim/core/actions/active-fault.ts'
+import type { Fault } from '../../sim/core/actions/fault.ts'
+import { UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import {

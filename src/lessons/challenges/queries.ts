@@ -1,5 +1,5 @@
 /** What the challenges' goals read from an attempt. */
-import { clockAt } from '../../sim/core/clock.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { readEvents } from '../../sim/trace/reader.ts'

@@ -1,9 +1,9 @@
 /** Challenges about what happens after a partition heals or a dead member is removed. */
-import type { ActiveFault } from '../../sim/core/active-fault.ts'
-import { isFailed, LIVE, REMOVED } from '../../sim/core/belief.ts'
-import { NEVER } from '../../sim/core/clock.ts'
-import type { Fault } from '../../sim/core/fault.ts'
-import { inMemberSet } from '../../sim/core/member-set.ts'
+import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
+import type { Fault } from '../../sim/core/actions/fault.ts'
+import { isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
+import { inMemberSet } from '../../sim/core/members/member-set.ts'
+import { NEVER } from '../../sim/core/time/clock.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import {
   type Attempt,

@@ -1,6 +1,6 @@
 /** Challenges in which the student finds settings that avoid false positives. */
-import { isFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
-import { inMemberSet } from '../../sim/core/member-set.ts'
+import { isFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { inMemberSet } from '../../sim/core/members/member-set.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'

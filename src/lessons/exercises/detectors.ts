@@ -1,8 +1,8 @@
 /** Exercises about failure detectors: what they guarantee, what they cost, and how often they are wrong. */
 
 import type { ExerciseText } from '../../locales/en/problems.ts'
-import { probeFailureProbability } from '../../sim/core/false-positive.ts'
-import { pickSome } from '../../sim/core/rng.ts'
+import { pickSome } from '../../sim/core/math/rng.ts'
+import { probeFailureProbability } from '../../sim/core/members/false-positive.ts'
 import { quorumOf } from '../../sim/protocols/redis/failure-detection.ts'
 import { nearest } from '../../sim/protocols/ring.ts'
 import {

@@ -1,8 +1,8 @@
 /** Exercises about spreading information and computing with it. */
 import type { ExerciseText } from '../../locales/en/problems.ts'
-import { exp } from '../../sim/core/math.ts'
-import type { Share } from '../../sim/core/node-table.ts'
-import { uninformedAfterRound } from '../../sim/core/spread-theory.ts'
+import { exp } from '../../sim/core/math/math.ts'
+import { uninformedAfterRound } from '../../sim/core/math/spread-theory.ts'
+import type { Share } from '../../sim/core/members/node-table.ts'
 import { addShare, splitShare } from '../../sim/protocols/push-sum.ts'
 import { between, type Exercise, numberBlank, oneOf, type ProblemTable } from './exercise.ts'
 

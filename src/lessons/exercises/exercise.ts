@@ -4,8 +4,8 @@
  */
 
 import type { ExerciseText } from '../../locales/en/problems.ts'
-import { parseNumber } from '../../sim/core/number-text.ts'
-import type { Rng } from '../../sim/core/rng.ts'
+import { parseNumber } from '../../sim/core/input/number-text.ts'
+import type { Rng } from '../../sim/core/math/rng.ts'
 import type { LessonSetup, ScenarioTrace } from '../lesson.ts'
 
 export interface Exercise<Given> {

@@ -3,7 +3,7 @@
 import { type ExerciseText, enProblems } from '../../locales/en/problems.ts'
 import type { Language } from '../../locales/language.ts'
 import { zhProblems } from '../../locales/zh/problems.ts'
-import { createRng, hashString, type Rng } from '../../sim/core/rng.ts'
+import { createRng, hashString, type Rng } from '../../sim/core/math/rng.ts'
 import { complete, design, probes, quorum, tradeoffs } from './detectors.ts'
 import { endgame, pushSum } from './dissemination.ts'
 import type { Demo, Exercise, Problem, Simulate } from './exercise.ts'

@@ -4,9 +4,9 @@
  */
 
 import type { ExerciseText } from '../../locales/en/problems.ts'
-import { ABSENT, LIVE } from '../../sim/core/belief.ts'
+import type { Rng } from '../../sim/core/math/rng.ts'
+import { ABSENT, LIVE } from '../../sim/core/members/belief.ts'
 import type { Env } from '../../sim/core/protocol.ts'
-import type { Rng } from '../../sim/core/rng.ts'
 import { freshCounters, mergeCounter, sweepCounters } from '../../sim/protocols/parts/counters.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import { arrivalsOf, messagesSentBetween, sendingStep } from '../../sim/trace/queries/sent-messages.ts'

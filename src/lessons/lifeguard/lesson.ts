@@ -3,7 +3,7 @@
  * members. With Lifeguard (Dadgar, Phillips and Currey 2018), a suspicion that no other node
  * confirms lasts longer, so the refutation arrives in time.
  */
-import { DEAD } from '../../sim/core/belief.ts'
+import { DEAD } from '../../sim/core/members/belief.ts'
 import { clusterEventsOf } from '../../sim/trace/queries/event-log.ts'
 import type { Evidence, Lesson, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'

@@ -3,7 +3,7 @@
  * the partition heals. Nodes that stop contacting dead members stay split, although the network works again.
  */
 
-import { LIVE } from '../../sim/core/belief.ts'
+import { LIVE } from '../../sim/core/members/belief.ts'
 import type { Lesson, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
 import { durationBetween, firstStep, tickAfterConvergence } from '../trace-queries.ts'

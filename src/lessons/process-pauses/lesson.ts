@@ -3,7 +3,7 @@
  * it resumes, its member list is out of date, and by its clock all the others have timed out.
  */
 
-import { isSuspectedOrFailed } from '../../sim/core/belief.ts'
+import { isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import type { Act } from '../../sim/trace/queries/acts.ts'
 import type { Lesson } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'

@@ -2,7 +2,7 @@
  * Lesson: timeouts and false positives. Gossiped timestamps are already old when they arrive, and older in a
  * larger cluster. A timeout that suits a small cluster therefore marks healthy members of a large one stale.
  */
-import { isSuspectedOrFailed } from '../../sim/core/belief.ts'
+import { isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import type { Lesson, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'

@@ -3,7 +3,7 @@
  * a line and √n on a grid, against log n on the full graph (Feige, Peleg, Raghavan and Upfal 1990).
  */
 
-import type { TopologyName } from '../../sim/core/cluster-parameters.ts'
+import type { TopologyName } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Lesson, LessonSetup, Question } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'
 import { tickWhenAllInformed } from '../trace-queries.ts'

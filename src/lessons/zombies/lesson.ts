@@ -3,7 +3,7 @@
  * lists it as alive. So van Renesse, Minsky and Hayden (1998) remove it only after 2 × T_fail, and stale
  * entries must not be gossiped.
  */
-import { LIVE, STALE } from '../../sim/core/belief.ts'
+import { LIVE, STALE } from '../../sim/core/members/belief.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import type { KeyStep, Lesson, Question, ScenarioTrace } from '../lesson.ts'
 import type { LessonTranslations } from '../lesson-text.ts'

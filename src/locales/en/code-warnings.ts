@@ -1,5 +1,5 @@
 /** Warnings about likely mistakes in a script, in English. Backticks enclose code. */
-import type { Warning, WarningCode } from '../../sim/core/warning.ts'
+import type { Warning, WarningCode } from '../../sim/core/user-code/warning.ts'
 import type { Format } from '../format.ts'
 
 const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = {

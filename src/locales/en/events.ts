@@ -1,5 +1,5 @@
 /** The event log, in English. */
-import type { Belief } from '../../sim/core/belief.ts'
+import type { Belief } from '../../sim/core/members/belief.ts'
 import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 import { type Believes, enBelieves } from './views.ts'

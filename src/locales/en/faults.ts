@@ -1,5 +1,5 @@
 /** Names, descriptions and fields of the faults, in English. */
-import type { Action } from '../../sim/core/fault.ts'
+import type { Action } from '../../sim/core/actions/fault.ts'
 import { nodeLabel, withLabels } from '../fault-labels.ts'
 import type { Format } from '../format.ts'
 import { linkEndpoints, nodeName } from '../node-name.ts'

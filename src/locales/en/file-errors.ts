@@ -1,5 +1,5 @@
 /** The file reader's errors and warnings, and the place that precedes an error, in English. */
-import { stepsOf } from '../../sim/core/input-path.ts'
+import { stepsOf } from '../../sim/core/input/input-path.ts'
 import type { FileErrorCode, FileKind, InputError, SyntaxCause } from '../../sim/core/result.ts'
 import type { Format } from '../format.ts'
 

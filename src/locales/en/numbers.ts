@@ -1,5 +1,5 @@
 /** The notes under number fields, in English. */
-import type { NumberUnit } from '../../sim/core/number-text.ts'
+import type { NumberUnit } from '../../sim/core/input/number-text.ts'
 
 type ByUnit = Readonly<Partial<Record<NumberUnit, string>>>
 

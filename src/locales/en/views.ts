@@ -1,5 +1,5 @@
 /** View names and table cells, in English. Loaded with the opening page. */
-import type { Belief } from '../../sim/core/belief.ts'
+import type { Belief } from '../../sim/core/members/belief.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { nodeName } from '../node-name.ts'
 import type { ByName } from '../types.ts'

@@ -1,5 +1,5 @@
 /** Diagnostics of the teaching language, worded for beginners, in Chinese. */
-import type { Diagnostic, DiagnosticCode } from '../../sim/core/diagnostic.ts'
+import type { Diagnostic, DiagnosticCode } from '../../sim/core/user-code/diagnostic.ts'
 import type { Format } from '../format.ts'
 
 type Values = Diagnostic['values']

@@ -1,5 +1,5 @@
 /** The event log, in Chinese. */
-import type { Belief } from '../../sim/core/belief.ts'
+import type { Belief } from '../../sim/core/members/belief.ts'
 import type { enEvents } from '../en/events.ts'
 import type { Believes } from '../en/views.ts'
 import type { Format } from '../format.ts'

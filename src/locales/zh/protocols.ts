@@ -1,5 +1,5 @@
 /** How each protocol works, for the settings dialog and the side panel, in Chinese. */
-import type { Params } from '../../sim/core/parameter.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
 import type { enIntro } from '../en/protocols.ts'
 import type { Format } from '../format.ts'
 import type { ByName, ProtocolText } from '../types.ts'

@@ -2,9 +2,9 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT, UNKNOWN } from '../../sim/core/belief.ts'
-import { hasStamps } from '../../sim/core/holding.ts'
-import type { MessageEntry } from '../../sim/core/round-details.ts'
+import { ABSENT, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { hasStamps } from '../../sim/core/members/holding.ts'
+import type { MessageEntry } from '../../sim/core/records/round-details.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import type { MemberListRow, MemberLists, MessageRow, RowChanges } from './member-lists.ts'

@@ -1,5 +1,5 @@
 /** Member lists as rows of text and bars. The graph and the panel share them. */
-import type { MessageEntry } from '../../sim/core/round-details.ts'
+import type { MessageEntry } from '../../sim/core/records/round-details.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import type { VerdictCheck } from '../verdicts.ts'

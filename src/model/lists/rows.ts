@@ -2,8 +2,8 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT, beliefName, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
-import type { MessageEntry } from '../../sim/core/round-details.ts'
+import { ABSENT, beliefName, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
+import type { MessageEntry } from '../../sim/core/records/round-details.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { NO_TIMEOUT, type Timeout } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'

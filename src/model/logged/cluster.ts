@@ -2,7 +2,7 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
 import { LOGGED } from '../capabilities.ts'
 import { type Accusation, type ActualState, type Cluster, WHOLE_NETWORK } from '../cluster.ts'

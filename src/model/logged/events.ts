@@ -5,7 +5,7 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
 import { countUpTo } from '../../session/incident/time-axis.ts'
-import { beliefName } from '../../sim/core/belief.ts'
+import { beliefName } from '../../sim/core/members/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
 import type { EventFilter, EventLine, EventSign, Events, StrokeKind } from '../events.ts'
 import { gapPlaces } from './axis.ts'

@@ -4,7 +4,7 @@
  */
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import { LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { History, HistoryWindow, Lane } from '../history.ts'
 import { lastValue } from '../last-value.ts'
 import { axisLabels, gapPlaces } from './axis.ts'

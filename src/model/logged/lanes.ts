@@ -1,6 +1,6 @@
 /** Computes the lanes of real logs: how the beliefs about each member, or each host's about one member, changed. */
 import { stopsObserver } from '../../session/incident/logged-frame.ts'
-import { BELIEFS, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { BELIEFS, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { type Incident, isLoggedBelief } from '../../sim/trace/incident.ts'
 import { drawnBelief } from './text.ts'
 

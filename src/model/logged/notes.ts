@@ -2,7 +2,7 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import { DEAD, LIVE, SUSPECT } from '../../sim/core/belief.ts'
+import { DEAD, LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
 import type { LineNote, LoggedNotes, Period } from '../logged-notes.ts'
 import type { LoggedLane } from './lanes.ts'

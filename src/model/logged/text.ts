@@ -1,7 +1,7 @@
 /** Formats the events, beliefs and times in a real cluster's logs for display. */
 import type { Messages } from '../../locales/index.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import {
   isLoggedBelief,
   LOGGED_BELIEFS,

@@ -2,7 +2,7 @@
  * Presenters for the three baseline protocols without gossip: all-to-all, central monitor and ring. Their
  * nodes know every address that they need from the start.
  */
-import { DEAD, LIVE } from '../../sim/core/belief.ts'
+import { DEAD, LIVE } from '../../sim/core/members/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { MemberListRow } from '../lists/member-lists.ts'
 import { DEFAULT_PRESENTER, timeoutColumns } from './defaults.ts'

@@ -3,12 +3,12 @@
  * it.
  */
 
-import { ABSENT, isFailed, LIVE, REMOVED } from '../../sim/core/belief.ts'
-import { clockAt } from '../../sim/core/clock.ts'
-import { topologyNameOf } from '../../sim/core/cluster-parameters.ts'
-import { seedsOf } from '../../sim/core/node-schedule.ts'
+import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
+import { ABSENT, isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
+import { neighboursOf, topologyOf } from '../../sim/core/network/topology.ts'
+import { topologyNameOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
-import { neighboursOf, topologyOf } from '../../sim/core/topology.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { countdownMetric, stateMetric } from './metrics.ts'
 import { type Columns, NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
 import { hasMeaningfulAge, isTimestamp, stampAges, stampName } from './stamps.ts'

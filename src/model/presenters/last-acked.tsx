@@ -1,7 +1,7 @@
 /** The row of the cluster summary that shows the oldest ack, for SWIM and Redis Cluster. */
 import { nodeName } from '../../locales/node-name.ts'
 import type { RunProps } from '../../session/session.ts'
-import { clockAt } from '../../sim/core/clock.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { longestUnacked } from '../../sim/trace/queries/acks.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'

@@ -3,7 +3,7 @@
  * distance.
  */
 import { nodeName } from '../../locales/node-name.ts'
-import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import {
   type DialCircle,
   type FocusEntries,

@@ -1,8 +1,8 @@
 /** Reconstructs φ between heartbeats from the arrival times and interval statistics in the trace. */
 
-import type { NodeClock } from '../../sim/core/node-clock.ts'
-import { type Params, satisfiesParameters } from '../../sim/core/parameter.ts'
-import { normalPhi, PHI_PARAMETERS, type PhiRules, phiOf, scaledPhi } from '../../sim/core/phi.ts'
+import { normalPhi, PHI_PARAMETERS, type PhiRules, phiOf, scaledPhi } from '../../sim/core/math/phi.ts'
+import { type Params, satisfiesParameters } from '../../sim/core/parameters/parameter.ts'
+import type { NodeClock } from '../../sim/core/time/node-clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { entryIn, type HeldEntry } from '../../sim/trace/queries/silences.ts'
 import { bisect } from '../../ui/draw/geometry.ts'

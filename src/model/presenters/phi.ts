@@ -1,7 +1,7 @@
 /** The presenter for the φ accrual detector. An entry's bar shows the time until φ reaches the threshold. */
 
-import { ABSENT, LIVE, REMOVED, STALE } from '../../sim/core/belief.ts'
-import type { PhiRules } from '../../sim/core/phi.ts'
+import type { PhiRules } from '../../sim/core/math/phi.ts'
+import { ABSENT, LIVE, REMOVED, STALE } from '../../sim/core/members/belief.ts'
 import { entryIn } from '../../sim/trace/queries/silences.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { DEFAULT_PRESENTER } from './defaults.ts'

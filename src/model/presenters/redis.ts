@@ -3,8 +3,8 @@
  * column shows the failure reports instead, against the majority that they must reach.
  */
 
-import { ABSENT, DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
-import { clockAt } from '../../sim/core/clock.ts'
+import { ABSENT, DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { NOT_LISTED } from '../lists/member-lists.ts'
 import { LastAcked } from './last-acked.tsx'
 import { noteOf } from './notes.ts'

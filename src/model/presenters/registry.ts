@@ -4,8 +4,8 @@
  */
 
 import { createElement } from 'react'
-import { REMOVED, STALE } from '../../sim/core/belief.ts'
-import type { Holding } from '../../sim/core/holding.ts'
+import { REMOVED, STALE } from '../../sim/core/members/belief.ts'
+import type { Holding } from '../../sim/core/members/holding.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { allToAll, central, ring } from './baselines.ts'
 import { DEFAULT_PRESENTER } from './defaults.ts'

@@ -5,7 +5,7 @@
 
 import { RUMOUR } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
-import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
 import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'

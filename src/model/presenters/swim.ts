@@ -5,8 +5,16 @@
 
 import type { Happening } from '../../session/steps/happenings.ts'
 import { wasPausedDuring } from '../../session/steps/probes.ts'
-import { ABSENT, DEAD, isFailed, isSuspectedOrFailed, LIVE, REMOVED, SUSPECT } from '../../sim/core/belief.ts'
-import { clockAt } from '../../sim/core/clock.ts'
+import {
+  ABSENT,
+  DEAD,
+  isFailed,
+  isSuspectedOrFailed,
+  LIVE,
+  REMOVED,
+  SUSPECT,
+} from '../../sim/core/members/belief.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
 import { idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'

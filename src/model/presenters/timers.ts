@@ -1,9 +1,9 @@
 /** Reads a node's running timer for a member, where the trace alone cannot tell when that runs out. */
 import type { Messages } from '../../locales/index.ts'
-import { LIVE } from '../../sim/core/belief.ts'
-import { clockAt } from '../../sim/core/clock.ts'
-import { scriptForNode } from '../../sim/core/custom-protocol.ts'
-import type { SuspicionTimer } from '../../sim/core/round-details.ts'
+import { LIVE } from '../../sim/core/members/belief.ts'
+import type { SuspicionTimer } from '../../sim/core/records/round-details.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
+import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { NO_TIMEOUT, type Source, type Timeout } from './presenter.ts'
 

@@ -1,7 +1,7 @@
 /** Counts the beliefs, stamps and messages in a large cluster's round sample. */
 
-import { ABSENT, BELIEFS } from '../../sim/core/belief.ts'
-import type { RoundSample } from '../../sim/core/round-sample.ts'
+import { ABSENT, BELIEFS } from '../../sim/core/members/belief.ts'
+import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import { type DetectionCounts, detectionFromCounts } from '../../sim/trace/queries/detection.ts'
 
 /** Caches of the counts per sample, because the charts count every sample on each redraw. */

@@ -1,8 +1,8 @@
 /** Counts a large cluster's false positives. Its samples show one member once a round, so a count is a lower bound. */
 
-import { isFailed, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
-import { LEFT } from '../../sim/core/event.ts'
-import type { RoundSample } from '../../sim/core/round-sample.ts'
+import { isFailed, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { LEFT } from '../../sim/core/records/event.ts'
+import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import type { FalsePositives } from '../../sim/trace/queries/failure-record.ts'
 import { eventsBefore, pausedBefore, perSample, type SampledRun, storedUpTo, tickOf } from './failures.ts'
 

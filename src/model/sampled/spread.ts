@@ -2,9 +2,9 @@ import { spreadsRumour } from '../../session/followed.ts'
 import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/round-samples.ts'
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/subject-reducer.ts'
-import { ABSENT } from '../../sim/core/belief.ts'
-import type { RoundSample } from '../../sim/core/round-sample.ts'
-import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
+import { ABSENT } from '../../sim/core/members/belief.ts'
+import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import type { Spread } from '../cluster.ts'
 import {
   gossipModeMismatch,

@@ -1,7 +1,7 @@
 /** How old the timestamps are that running nodes hold for each other, and how many of them are marked stale. */
 
 import type { Run } from '../../session/session.ts'
-import { LIVE, STALE } from '../../sim/core/belief.ts'
+import { LIVE, STALE } from '../../sim/core/members/belief.ts'
 import { createFrameReader, perTrace } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { lastValue, traceKey } from '../last-value.ts'

@@ -1,6 +1,7 @@
 /** The data of the age chart: how old each observer's entry for one member has been, and the verdicts that followed. */
-import { clockAt } from '../../sim/core/clock.ts'
+
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { perTrace } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { type Outage, outagesAt } from '../../sim/trace/queries/outages.ts'

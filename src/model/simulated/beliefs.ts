@@ -3,7 +3,7 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Pair } from '../../session/view-state.ts'
-import { ABSENT, beliefName, UNKNOWN } from '../../sim/core/belief.ts'
+import { ABSENT, beliefName, UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { describeStamp, stampAges } from '../presenters/stamps.ts'

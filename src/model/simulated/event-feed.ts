@@ -6,7 +6,7 @@ import { areSame } from '../../session/equality.ts'
 import { MAX_NODES } from '../../session/samples/limits.ts'
 import { scheduledEventsOf } from '../../session/samples/process-events.ts'
 import type { Run } from '../../session/session.ts'
-import { beliefName, isFailed } from '../../sim/core/belief.ts'
+import { beliefName, isFailed } from '../../sim/core/members/belief.ts'
 import type { ClusterEvent, Judged, Tied } from '../../sim/trace/queries/cluster-event.ts'
 import {
   type EventGroup,

@@ -1,7 +1,7 @@
 /** Categorises events, picks their icons, and filters them for the event log. */
 
 import type { Messages } from '../../locales/index.ts'
-import { beliefName, SUSPECT } from '../../sim/core/belief.ts'
+import { beliefName, SUSPECT } from '../../sim/core/members/belief.ts'
 import { type EventGroup, groupEvents, type LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { faultAffects } from '../../sim/trace/queries/fault-events.ts'
 import type { IconName } from '../../ui/icon.tsx'

@@ -1,5 +1,5 @@
 /** Maps faults to icons. */
-import type { Fault } from '../../sim/core/fault.ts'
+import type { Fault } from '../../sim/core/actions/fault.ts'
 import type { IconName } from '../../ui/icon.tsx'
 
 const BY_KIND: Readonly<Record<string, IconName>> = {

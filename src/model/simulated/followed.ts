@@ -2,7 +2,7 @@
 
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/subject-reducer.ts'
-import { ABSENT } from '../../sim/core/belief.ts'
+import { ABSENT } from '../../sim/core/members/belief.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import { messageKey } from '../../sim/trace/reader.ts'

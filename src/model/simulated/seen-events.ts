@@ -4,7 +4,7 @@
  */
 
 import type { Run } from '../../session/session.ts'
-import { isFailed } from '../../sim/core/belief.ts'
+import { isFailed } from '../../sim/core/members/belief.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { BeliefEvent } from '../../sim/trace/queries/event-groups.ts'
 import { withTies } from '../../sim/trace/queries/event-log.ts'

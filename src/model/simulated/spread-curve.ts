@@ -2,7 +2,7 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Followed } from '../../session/subject-reducer.ts'
-import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
+import type { SpreadTheory } from '../../sim/core/math/spread-theory.ts'
 import {
   type Infection,
   type InfectionInterval,

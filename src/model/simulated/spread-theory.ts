@@ -4,10 +4,15 @@
  * an assumption, the chart does not draw the model's band.
  */
 
-import type { ActiveFault } from '../../sim/core/active-fault.ts'
-import { chosenCallsOf, isCall } from '../../sim/core/chosen-calls.ts'
+import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
+import { chosenCallsOf, isCall } from '../../sim/core/actions/chosen-calls.ts'
+import {
+  EXCHANGES,
+  type GossipMode,
+  type SpreadTheory,
+  spreadTheory,
+} from '../../sim/core/math/spread-theory.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { EXCHANGES, type GossipMode, type SpreadTheory, spreadTheory } from '../../sim/core/spread-theory.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { convergedCountAt } from '../../sim/trace/queries/convergence.ts'
 import type { Trace } from '../../sim/trace/trace.ts'

@@ -6,10 +6,10 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject.ts'
-import { ABSENT, LIVE } from '../../sim/core/belief.ts'
-import { LEFT } from '../../sim/core/event.ts'
-import { tableOf } from '../../sim/core/holding.ts'
+import { ABSENT, LIVE } from '../../sim/core/members/belief.ts'
+import { tableOf } from '../../sim/core/members/holding.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import { LEFT } from '../../sim/core/records/event.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import {

@@ -5,8 +5,8 @@
 import { range } from 'd3'
 import { followedIn } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
-import { GONE } from '../../sim/core/event.ts'
-import { hasStamps } from '../../sim/core/holding.ts'
+import { hasStamps } from '../../sim/core/members/holding.ts'
+import { GONE } from '../../sim/core/records/event.ts'
 import { createRoundIndex, perKey } from '../../sim/trace/derived.ts'
 import {
   dueAt,

@@ -1,7 +1,7 @@
 /** Tells a relayed list from one that a node gossips in its round. */
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
-import { scriptForNode } from '../../sim/core/custom-protocol.ts'
+import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 

@@ -1,9 +1,9 @@
 /** Finds the calls to members that the caller has given up. Unexplained, they look like a fault of the detector. */
 import type { Run } from '../../session/session.ts'
-import { REMOVED } from '../../sim/core/belief.ts'
-import { scriptForNode } from '../../sim/core/custom-protocol.ts'
-import { seedsOf } from '../../sim/core/node-schedule.ts'
+import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
+import { REMOVED } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { createFrameReader, createRoundIndex, perTrace } from '../../sim/trace/derived.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'

@@ -2,8 +2,9 @@
  * The comparison run: a second cluster with its own workers, which shares the main run's cursor and
  * selection.
  */
-import { NEVER } from '../../sim/core/clock.ts'
+
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
+import { NEVER } from '../../sim/core/time/clock.ts'
 import { recordKey, sameScenario, subtractActions } from '../equality.ts'
 import type { StartEngine } from '../recording.ts'
 import { openSecondRun } from '../second-run.ts'

@@ -3,6 +3,7 @@
  * run, including later edits, at the same simulated time even if the tick length differs.
  */
 
+import { isSteady } from '../../sim/core/actions/steady-loss.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import {
   type Action,
@@ -23,7 +24,6 @@ import {
   withPreset,
   withValue,
 } from '../../sim/core/scenario-variation.ts'
-import { isSteady } from '../../sim/core/steady-loss.ts'
 import { type ActionEdit, pruneLateJoiners } from '../edit-actions.ts'
 import { recordKey, sameScenario, subtractActions } from '../equality.ts'
 

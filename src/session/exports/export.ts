@@ -1,8 +1,8 @@
 /** The interface of an export format, and the function that writes a recording in one. */
-import type { Fault } from '../../sim/core/fault.ts'
+import type { Fault } from '../../sim/core/actions/fault.ts'
+import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import type { FaultSchedule } from '../../sim/core/schedule.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { wordsBefore } from '../../sim/trace/position.ts'
 import type { Recording } from '../recording.ts'

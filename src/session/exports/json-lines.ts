@@ -1,8 +1,8 @@
 /** Exports the trace as JSON Lines. */
 
-import { BELIEFS } from '../../sim/core/belief.ts'
-import { RULES_EDITION } from '../../sim/core/digest.ts'
-import { reasonName } from '../../sim/core/event.ts'
+import { BELIEFS } from '../../sim/core/members/belief.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
+import { reasonName } from '../../sim/core/records/event.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { ExportFormat } from './export.ts'
 

@@ -1,6 +1,6 @@
 /** Exports the member lists over time as CSV. */
-import { ABSENT, BELIEFS, UNKNOWN } from '../../sim/core/belief.ts'
-import { clockAt } from '../../sim/core/clock.ts'
+import { ABSENT, BELIEFS, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import type { ExportFormat } from './export.ts'
 
 /**

@@ -3,8 +3,8 @@
  * vector clock, then the event. This matches ShiViz's default parser expression. A host increments its clock
  * on each event, and a delivery merges the sender's clock at the time of sending.
  */
-import { BELIEFS } from '../../sim/core/belief.ts'
-import { MANUAL_COPY, REASONS } from '../../sim/core/event.ts'
+import { BELIEFS } from '../../sim/core/members/belief.ts'
+import { MANUAL_COPY, REASONS } from '../../sim/core/records/event.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { ExportFormat } from './export.ts'
 

@@ -2,7 +2,7 @@
  * The cursor over a recording, and the drawn frame that animates towards it. Both survive a change of
  * recording. Also tracks slow moves for the busy indicator.
  */
-import { digestHex } from '../../sim/core/digest.ts'
+import { digestHex } from '../../sim/core/records/digest.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { Recording } from '../recording.ts'

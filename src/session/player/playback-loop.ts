@@ -2,7 +2,7 @@
  * Advances playback on each animation frame, prefetches the coming rounds and measures the speed achieved.
  */
 
-import { NEVER } from '../../sim/core/clock.ts'
+import { NEVER } from '../../sim/core/time/clock.ts'
 import { createRoundIndex, perTrace } from '../../sim/trace/derived.ts'
 import { readEvents } from '../../sim/trace/reader.ts'
 import type { Trace } from '../../sim/trace/trace.ts'

@@ -1,6 +1,6 @@
 /** The player's state, and the encoding of its speed in links and files. */
 
-import { NEVER } from '../../sim/core/clock.ts'
+import { NEVER } from '../../sim/core/time/clock.ts'
 import type { SubjectState } from '../subject-reducer.ts'
 
 /** A position, and the subject and the selection there. */

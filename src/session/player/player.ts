@@ -1,8 +1,8 @@
 /** The player moves the cursor: by steps, to a position, to the next event, or continuously. */
 
-import { NEVER } from '../../sim/core/clock.ts'
-import type { MessageStorm } from '../../sim/core/message-storm.ts'
 import type { InputError } from '../../sim/core/result.ts'
+import { NEVER } from '../../sim/core/time/clock.ts'
+import type { MessageStorm } from '../../sim/core/user-code/message-storm.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { CommandContext } from '../reconciler.ts'
 import { nextChosenStep } from '../steps/chosen-exchanges.ts'

@@ -2,7 +2,7 @@
  * An engine that begins as a preview, on one thread, and hands over to the real mesh of workers once that has
  * reached the same round with the same digest.
  */
-import { digestHex } from '../../sim/core/digest.ts'
+import { digestHex } from '../../sim/core/records/digest.ts'
 import type { Engine } from '../../sim/engine/engine.ts'
 import { createCommandQueue } from '../command-queue.ts'
 import { BATCH_ROUNDS, type StartEngine } from '../recording.ts'

@@ -8,11 +8,11 @@ import {
   LATENCY_MIN_TICKS,
   TICKS_PER_ROUND,
   TOPOLOGY,
-} from '../../sim/core/cluster-parameters.ts'
-import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import { type Params, valueIn } from '../../sim/core/parameter.ts'
+} from '../../sim/core/parameters/cluster-parameters.ts'
+import { type Params, valueIn } from '../../sim/core/parameters/parameter.ts'
 import { detectsFailures, findProtocol } from '../../sim/core/protocol.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 
 /** The parameters that together set the latency. */
 export const LATENCY: readonly string[] = [

@@ -1,6 +1,6 @@
 /** Which scenarios can run as a large cluster, and estimates of their memory use. */
 
-import type { Params } from '../../sim/core/parameter.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
 import type { AtScale } from '../../sim/core/protocol.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'

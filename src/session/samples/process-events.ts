@@ -2,9 +2,9 @@
  * What follows from the schedule alone: which writes a node takes, and the actual state of a large cluster's
  * nodes. A sample says only who is up; the schedule says since when.
  */
-import type { ActiveFault } from '../../sim/core/active-fault.ts'
-import { NOT_YET, QUIT } from '../../sim/core/event.ts'
-import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
+import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
+import { NOT_YET, QUIT } from '../../sim/core/records/event.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import { type FaultEvent, faultEventsOf, mergeFaultEvents } from '../../sim/trace/queries/fault-events.ts'

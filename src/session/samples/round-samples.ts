@@ -1,7 +1,8 @@
 /** What the views read of a large cluster: one sample per round, of all beliefs about the focus member. */
+
+import type { GossipMode, SpreadTheory } from '../../sim/core/math/spread-theory.ts'
+import type { BlockPosition, RoundSample } from '../../sim/core/records/round-sample.ts'
 import type { Result } from '../../sim/core/result.ts'
-import type { BlockPosition, RoundSample } from '../../sim/core/round-sample.ts'
-import type { GossipMode, SpreadTheory } from '../../sim/core/spread-theory.ts'
 
 /** Above this live fraction the nodes know each other, and the remaining suspicions hardly affect a spread. */
 export const CONVERGED_FRACTION = 0.99

@@ -1,9 +1,9 @@
 /** One copy of a large cluster in its workers. It has no checkpoints, so it can only run forward. */
 
+import { scheduleOf } from '../../sim/core/actions/schedule.ts'
+import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import type { InputError } from '../../sim/core/result.ts'
-import type { RoundSample } from '../../sim/core/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { scheduleOf } from '../../sim/core/schedule.ts'
 import { shardName } from '../../sim/core/shards.ts'
 import { isFastEngineFault, supportsFastEngine } from '../../sim/engine/fast/fast-engine.ts'
 import { loadWithRetry, NOT_DOWNLOADED } from '../../sim/engine/workers/downloads.ts'

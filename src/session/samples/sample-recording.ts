@@ -3,7 +3,7 @@
  * samples to the cursor as a trace without events, whose frames have no entries for pairs of nodes.
  */
 
-import { EMPTY_DIGEST } from '../../sim/core/digest.ts'
+import { EMPTY_DIGEST } from '../../sim/core/records/digest.ts'
 import { err } from '../../sim/core/result.ts'
 import { loadWithRetry } from '../../sim/engine/workers/downloads.ts'
 import { emptyFrame, type Frame } from '../../sim/trace/frame.ts'

@@ -1,6 +1,6 @@
 /** The stored samples of a large cluster, by round. */
 
-import type { RoundSample } from '../../sim/core/round-sample.ts'
+import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { sameScenario } from '../equality.ts'
 

@@ -3,11 +3,12 @@
  * starts again only when its past changes. Anything else about an earlier round, such as another member or a
  * node's list, comes from a second cluster that replays the scenario and is then discarded.
  */
+
+import { scheduleOf } from '../../sim/core/actions/schedule.ts'
+import type { GossipMode, SpreadTheory } from '../../sim/core/math/spread-theory.ts'
+import type { BlockPosition, RoundSample } from '../../sim/core/records/round-sample.ts'
 import { err, type InputError, ok, type Result } from '../../sim/core/result.ts'
-import type { BlockPosition, RoundSample } from '../../sim/core/round-sample.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { scheduleOf } from '../../sim/core/schedule.ts'
-import type { GossipMode, SpreadTheory } from '../../sim/core/spread-theory.ts'
 import { startClusterWorkers } from '../../sim/engine/workers/large-cluster/start-cluster.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
 import type { Frame } from '../../sim/trace/frame.ts'

@@ -3,7 +3,7 @@
  * the whole scenario, so that the reader computes the same run, and the digest, so that a mismatch is
  * detected. Links are untrusted input.
  */
-import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import {
   isRecord,

@@ -1,11 +1,11 @@
 /** The commands for links, files and exports. */
 
-import { ABSENT } from '../../sim/core/belief.ts'
-import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import { RULES_EDITION } from '../../sim/core/digest.ts'
+import { scheduleOf } from '../../sim/core/actions/schedule.ts'
+import { ABSENT } from '../../sim/core/members/belief.ts'
+import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { scheduleOf } from '../../sim/core/schedule.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
 import { openBranches } from '../branch-commands.ts'
 import { rootBranch } from '../branches.ts'

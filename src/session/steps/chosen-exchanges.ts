@@ -1,6 +1,6 @@
 /** Reads from the trace what came of a chosen call, and leads Next step to its messages. */
-import type { ChosenCall } from '../../sim/core/chosen-calls.ts'
-import { roundOf } from '../../sim/core/clock.ts'
+import type { ChosenCall } from '../../sim/core/actions/chosen-calls.ts'
+import { roundOf } from '../../sim/core/time/clock.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'

@@ -1,8 +1,9 @@
 /** Lists what a viewer can step to in a round: the messages that arrive, and the timers that have an effect. */
-import { LIVE, REMOVED } from '../../sim/core/belief.ts'
+
+import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
+import { LIVE, REMOVED } from '../../sim/core/members/belief.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
-import { roundPhaseOf } from '../../sim/core/round-phase.ts'
-import type { FaultSchedule } from '../../sim/core/schedule.ts'
+import { roundPhaseOf } from '../../sim/core/time/round-phase.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { type Act, actsOf, type BeliefChange } from '../../sim/trace/queries/acts.ts'

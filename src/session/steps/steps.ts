@@ -3,7 +3,7 @@
  * a belief or makes a node send. While a member that is in trouble is followed, only what concerns it is a step,
  * and messages that belong together are one.
  */
-import { isSuspectedOrFailed, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { isSuspectedOrFailed, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import { type Act, actsOf } from '../../sim/trace/queries/acts.ts'

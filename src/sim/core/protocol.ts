@@ -1,14 +1,14 @@
 /** The interface that every protocol implements, and the environment and messages that it works with. */
 
-import { isSuspectedOrFailed, LIVE, type Members } from './belief.ts'
-import type { ScenarioParams, SettingsOf } from './cluster-parameters.ts'
-import type { Holding } from './holding.ts'
-import type { MainParameter } from './main-parameter.ts'
-import type { Parameter, Params } from './parameter.ts'
+import type { Rng } from './math/rng.ts'
+import { isSuspectedOrFailed, LIVE, type Members } from './members/belief.ts'
+import type { Holding } from './members/holding.ts'
+import type { Topology } from './network/topology.ts'
+import type { ScenarioParams, SettingsOf } from './parameters/cluster-parameters.ts'
+import type { MainParameter } from './parameters/main-parameter.ts'
+import type { Parameter, Params } from './parameters/parameter.ts'
+import type { MessageEntry, SuspicionTimer } from './records/round-details.ts'
 import type { InputError, Result } from './result.ts'
-import type { Rng } from './rng.ts'
-import type { MessageEntry, SuspicionTimer } from './round-details.ts'
-import type { Topology } from './topology.ts'
 
 type AnyParameters = readonly Parameter[]
 

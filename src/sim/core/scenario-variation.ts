@@ -1,11 +1,11 @@
 /** Derives a scenario from another by changing one setting, for comparison runs and sweeps. */
 
-import { CLUSTER_PARAMETERS } from './cluster-parameters.ts'
-import type { Action, Fault } from './fault.ts'
-import type { ParameterValue, Params } from './parameter.ts'
+import type { Action, Fault } from './actions/fault.ts'
+import { LOSS, withLoss } from './actions/steady-loss.ts'
+import { CLUSTER_PARAMETERS } from './parameters/cluster-parameters.ts'
+import type { ParameterValue, Params } from './parameters/parameter.ts'
 import type { Declaration, Preset } from './protocol.ts'
 import type { Registry } from './scenario.ts'
-import { LOSS, withLoss } from './steady-loss.ts'
 
 /** The one setting in which two runs differ. */
 export interface Variation {

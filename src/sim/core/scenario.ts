@@ -1,17 +1,23 @@
 /** The scenario type, and its validation from untrusted input. */
 
-import { checkCall, isCall } from './chosen-calls.ts'
-import { NEVER } from './clock.ts'
-import { parametersOf, type ScenarioParams } from './cluster-parameters.ts'
-import { type Code, CUSTOM_PROTOCOL, customDeclarationOf, readCode } from './custom-protocol.ts'
-import { RULES_EDITION } from './digest.ts'
-import { MAXIMUM_MEMBERS } from './event.ts'
-import type { Action, Fault } from './fault.ts'
-import { defaultOf, type Parameter, type ParameterValue, readInteger, readParams } from './parameter.ts'
+import { checkCall, isCall } from './actions/chosen-calls.ts'
+import type { Action, Fault } from './actions/fault.ts'
+import { parametersOf, type ScenarioParams } from './parameters/cluster-parameters.ts'
+import {
+  defaultOf,
+  type Parameter,
+  type ParameterValue,
+  readInteger,
+  readParams,
+} from './parameters/parameter.ts'
 import type { Declaration } from './protocol.ts'
+import { RULES_EDITION } from './records/digest.ts'
+import { MAXIMUM_MEMBERS } from './records/event.ts'
 import { abbreviateValue, err, ok, type Result } from './result.ts'
+import { NEVER } from './time/clock.ts'
+import { type Code, CUSTOM_PROTOCOL, customDeclarationOf, readCode } from './user-code/custom-protocol.ts'
 
-export type { Action } from './fault.ts'
+export type { Action } from './actions/fault.ts'
 
 /** A scenario is the only input of a run: the same scenario gives the same trace, event for event. */
 export interface Scenario {

@@ -1,8 +1,8 @@
 /** The interface through which a session drives the traced engine. */
 
-import type { MessageStorm } from '../core/message-storm.ts'
-import type { RoundDetails } from '../core/round-details.ts'
+import type { RoundDetails } from '../core/records/round-details.ts'
 import type { Scenario } from '../core/scenario.ts'
+import type { MessageStorm } from '../core/user-code/message-storm.ts'
 import type { Chunk } from './traced/trace-writer.ts'
 
 /** Runs the nodes of one scenario. The trace is the same in workers and on one thread. */

@@ -3,8 +3,9 @@
  * estimated bytes, from release 1.4.0, and a node's on messages in flight, from 1.3.0. So whatever either release
  * admitted still runs, unless it nearly exhausts the memory. That counts as breaking the second limit.
  */
-import type { MessageStorm } from '../core/message-storm.ts'
+
 import type { Scenario } from '../core/scenario.ts'
+import type { MessageStorm } from '../core/user-code/message-storm.ts'
 import { MB, type MemoryBudget } from './memory-budget.ts'
 import { type FlightCount, flightLimit } from './node/flight-limit.ts'
 import {

@@ -1,6 +1,6 @@
 /** The protocols, faults and script compiler available to a single-threaded engine. */
 
-import { MAXIMUM_MEMBERS } from '../core/event.ts'
+import { MAXIMUM_MEMBERS } from '../core/records/event.ts'
 import type { Registry } from '../core/scenario.ts'
 import { FAULTS } from '../faults/registry.ts'
 import { PROTOCOLS } from '../protocols/registry.ts'

@@ -1,5 +1,5 @@
 /** The plain data that the coordinator and the nodes exchange: windows and reports. */
-import type { ClaimedIdentity, KeyWrite } from '../core/fault.ts'
+import type { ClaimedIdentity, KeyWrite } from '../core/actions/fault.ts'
 
 /** One window. `downs`, `starts` and `opens` are carried out in that order. */
 export interface TickWindow {

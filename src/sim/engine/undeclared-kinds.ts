@@ -13,7 +13,7 @@ import {
   KIND_CHARACTER,
   SEND,
   UNDECLARED,
-} from '../core/event.ts'
+} from '../core/records/event.ts'
 
 /** These limits apply to what is shown. The receiver always gets the whole kind. */
 const MAX_NAME_LENGTH = 30

@@ -1,6 +1,6 @@
 /** Declares the `call` action. Its effect is in core/chosen-calls.ts. */
-import { type Fault, fault, memberField, NODE_FIELD } from '../core/fault.ts'
-import { onOrOff } from '../core/parameter.ts'
+import { type Fault, fault, memberField, NODE_FIELD } from '../core/actions/fault.ts'
+import { onOrOff } from '../core/parameters/parameter.ts'
 
 export const CALL: Fault = fault({
   kind: 'call',

@@ -1,6 +1,6 @@
 /** Clock faults. A node has a wall clock, which can be set, and a monotonic clock, which can only drift. */
-import { type Fault, FOR_TICKS, fault, NODE_FIELD } from '../core/fault.ts'
-import { number } from '../core/parameter.ts'
+import { type Fault, FOR_TICKS, fault, NODE_FIELD } from '../core/actions/fault.ts'
+import { number } from '../core/parameters/parameter.ts'
 
 const MAX_OFFSET_MS = 1_000_000_000
 

@@ -1,7 +1,7 @@
 /** A client's writes and deletes. A node that is down or paused does not take them. */
-import { type Fault, fault, NODE_FIELD } from '../core/fault.ts'
-import { KEYS, MAX_VALUE } from '../core/node-table.ts'
-import { choice, number } from '../core/parameter.ts'
+import { type Fault, fault, NODE_FIELD } from '../core/actions/fault.ts'
+import { KEYS, MAX_VALUE } from '../core/members/node-table.ts'
+import { choice, number } from '../core/parameters/parameter.ts'
 
 const KEY = choice('key', KEYS, { default: 'a' })
 

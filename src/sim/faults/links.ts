@@ -11,10 +11,15 @@ import {
   NODE_FIELD,
   type SentMessage,
   transportField,
-} from '../core/fault.ts'
-import { inMemberSet } from '../core/member-set.ts'
-import { memberSet, type NumberParameter, number, type ParameterValues } from '../core/parameter.ts'
-import type { Rng } from '../core/rng.ts'
+} from '../core/actions/fault.ts'
+import type { Rng } from '../core/math/rng.ts'
+import { inMemberSet } from '../core/members/member-set.ts'
+import {
+  memberSet,
+  type NumberParameter,
+  number,
+  type ParameterValues,
+} from '../core/parameters/parameter.ts'
 
 // Fields shared by the network faults, and tests for the messages that they affect.
 

@@ -1,6 +1,6 @@
 /** Faults on one in-flight message, identified by its sender and sequence number. */
-import { type Fault, fault, memberField } from '../core/fault.ts'
-import { number } from '../core/parameter.ts'
+import { type Fault, fault, memberField } from '../core/actions/fault.ts'
+import { number } from '../core/parameters/parameter.ts'
 import { ticksField } from './links.ts'
 
 const MESSAGE_FIELDS = [

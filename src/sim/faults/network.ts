@@ -1,7 +1,7 @@
 /** Cluster-wide network faults, and the heal that ends all network faults. */
 
-import { type Fault, FOR_TICKS, fault, transportField } from '../core/fault.ts'
-import { createRng } from '../core/rng.ts'
+import { type Fault, FOR_TICKS, fault, transportField } from '../core/actions/fault.ts'
+import { createRng } from '../core/math/rng.ts'
 import { crossesBoundary, percentField, SIDE_FIELD, ticksField, ticksWithin } from './links.ts'
 
 /** The fault types that `heal` ends. */

@@ -1,6 +1,6 @@
 /** Process faults: kill, restart, crash, freeze, slow, leave, join, conflict and remove. */
-import { type Action, type Fault, FOR_TICKS, fault, memberField, NODE_FIELD } from '../core/fault.ts'
-import { choice, number, onOrOff } from '../core/parameter.ts'
+import { type Action, type Fault, FOR_TICKS, fault, memberField, NODE_FIELD } from '../core/actions/fault.ts'
+import { choice, number, onOrOff } from '../core/parameters/parameter.ts'
 
 export const PROCESS_FAULTS: readonly Fault[] = [
   // Ends the process at once: its worker is terminated and messages in flight to it are lost.

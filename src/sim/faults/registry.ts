@@ -1,5 +1,5 @@
 /** The fault registry. */
-import type { Fault } from '../core/fault.ts'
+import type { Fault } from '../core/actions/fault.ts'
 import { CALL } from './call.ts'
 import { CLOCK_FAULTS } from './clocks.ts'
 import { DATA_FAULTS } from './data.ts'

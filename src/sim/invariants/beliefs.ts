@@ -1,5 +1,5 @@
 /** Invariants on beliefs and stamps that hold for every protocol under any faults. */
-import { DEAD, LIVE, REMOVED } from '../core/belief.ts'
+import { DEAD, LIVE, REMOVED } from '../core/members/belief.ts'
 import {
   assertAt,
   type FinishedRun,

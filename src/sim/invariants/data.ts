@@ -1,7 +1,7 @@
 /** Invariants of the protocols that spread data: anti-entropy and push-sum. They hold under any faults. */
-import { ABSENT } from '../core/belief.ts'
-import { LINK_COPY, MANUAL_COPY } from '../core/event.ts'
-import { entryIn, KEYS, MAX_CELLS, startingValue, TOMBSTONE } from '../core/node-table.ts'
+import { ABSENT } from '../core/members/belief.ts'
+import { entryIn, KEYS, MAX_CELLS, startingValue, TOMBSTONE } from '../core/members/node-table.ts'
+import { LINK_COPY, MANUAL_COPY } from '../core/records/event.ts'
 import type { EventListener } from '../trace/reader.ts'
 import { assertAt, type FinishedRun, faultScheduleOf, type Invariant, visitEvents } from './invariant.ts'
 

@@ -1,8 +1,8 @@
 /** The invariant interface, and helpers for checking a finished run. */
-import type { ClaimedIdentity, Fault } from '../core/fault.ts'
+import type { ClaimedIdentity, Fault } from '../core/actions/fault.ts'
+import { type FaultSchedule, scheduleOf } from '../core/actions/schedule.ts'
 import type { Declaration } from '../core/protocol.ts'
 import type { Scenario } from '../core/scenario.ts'
-import { type FaultSchedule, scheduleOf } from '../core/schedule.ts'
 import type { Chunk } from '../engine/traced/trace-writer.ts'
 import { emptyFrame, type Frame } from '../trace/frame.ts'
 import { type EventListener, readEvents } from '../trace/reader.ts'

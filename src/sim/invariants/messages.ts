@@ -1,11 +1,11 @@
 /** Invariants on sending, delivering and dropping messages that hold under any faults. */
 
-import type { ActiveFault } from '../core/active-fault.ts'
-import { faultReasonCode, GONE, LINK_COPY, MANUAL_COPY, reasonName } from '../core/event.ts'
-import { affectsTransport } from '../core/fault.ts'
-import { latencyBounds } from '../core/latency.ts'
-import { faultRng, HANDSHAKE, streamRetransmissions } from '../core/network.ts'
+import type { ActiveFault } from '../core/actions/active-fault.ts'
+import { affectsTransport } from '../core/actions/fault.ts'
+import { latencyBounds } from '../core/network/latency.ts'
+import { faultRng, HANDSHAKE, streamRetransmissions } from '../core/network/network.ts'
 import { isSolicited } from '../core/protocol.ts'
+import { faultReasonCode, GONE, LINK_COPY, MANUAL_COPY, reasonName } from '../core/records/event.ts'
 import { assertAt, endTickOf, faultScheduleOf, type Invariant, visitEvents } from './invariant.ts'
 
 interface InFlightMessage {

@@ -1,7 +1,7 @@
 /** Invariants of who may contact or judge whom: topologies, and the ring's watchers. */
-import { DEAD } from '../core/belief.ts'
-import { topologyNameOf } from '../core/cluster-parameters.ts'
-import { neighboursOf, topologyOf } from '../core/topology.ts'
+import { DEAD } from '../core/members/belief.ts'
+import { neighboursOf, topologyOf } from '../core/network/topology.ts'
+import { topologyNameOf } from '../core/parameters/cluster-parameters.ts'
 import { assertAt, type Invariant, visitEvents } from './invariant.ts'
 
 const linked: Invariant = {

@@ -1,7 +1,7 @@
 /** Invariants of partial views. */
 
-import { LIVE } from '../core/belief.ts'
-import { viewSizeOf } from '../core/holding.ts'
+import { LIVE } from '../core/members/belief.ts'
+import { viewSizeOf } from '../core/members/holding.ts'
 import { assertAt, type Invariant, visitEvents } from './invariant.ts'
 
 const partial: Invariant = {

@@ -2,8 +2,8 @@
  * Invariants of the real systems (memberlist, Cassandra, Redis Cluster) and the heartbeat detectors that a
  * simulation can easily miss.
  */
-import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
-import { LINK_COPY } from '../core/event.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/members/belief.ts'
+import { LINK_COPY } from '../core/records/event.ts'
 import {
   assertAt,
   type FinishedRun,

@@ -2,13 +2,13 @@
  * Invariants of the timestamps protocol: a belief follows from the timestamp's age on the observer's clock.
  */
 
-import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
-import { chosenCallsOf, hasOnlyChosenCalls } from '../core/chosen-calls.ts'
-import { LINK_COPY } from '../core/event.ts'
-import type { NodeClock } from '../core/node-clock.ts'
-import { type ParameterValues, satisfiesParameters } from '../core/parameter.ts'
-import type { Slowdown } from '../core/schedule.ts'
-import { neighboursOf, topologyOf } from '../core/topology.ts'
+import { chosenCallsOf, hasOnlyChosenCalls } from '../core/actions/chosen-calls.ts'
+import type { Slowdown } from '../core/actions/schedule.ts'
+import { ABSENT, LIVE, REMOVED, STALE } from '../core/members/belief.ts'
+import { neighboursOf, topologyOf } from '../core/network/topology.ts'
+import { type ParameterValues, satisfiesParameters } from '../core/parameters/parameter.ts'
+import { LINK_COPY } from '../core/records/event.ts'
+import type { NodeClock } from '../core/time/node-clock.ts'
 import { PUSH, timestamps } from '../protocols/timestamps.ts'
 import { type Frame, foldFrame, isRunning } from '../trace/frame.ts'
 import type { EventListener } from '../trace/reader.ts'

@@ -14,10 +14,10 @@
  * other stale, and so do the two ends of a cut link, even if all other nodes see both.
  */
 
-import { LIVE, STALE } from '../core/belief.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
-import { checkTimeoutAssumption } from '../core/latency.ts'
-import { heartbeatTimeout } from '../core/main-parameter.ts'
+import { LIVE, STALE } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
+import { checkTimeoutAssumption } from '../core/network/latency.ts'
+import { heartbeatTimeout } from '../core/parameters/main-parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
 import {

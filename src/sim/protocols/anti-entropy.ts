@@ -13,10 +13,10 @@
  * Not guaranteed: that a deleted key stays deleted, because a replica that missed the tombstone brings the
  * old value back. Of two concurrent writes one is silently lost. There is no failure detection.
  */
-import { ABSENT } from '../core/belief.ts'
-import { TOPOLOGY } from '../core/cluster-parameters.ts'
-import { KEYS, TOMBSTONE, WANTED, withCells } from '../core/node-table.ts'
-import { choice, number } from '../core/parameter.ts'
+import { ABSENT } from '../core/members/belief.ts'
+import { KEYS, TOMBSTONE, WANTED, withCells } from '../core/members/node-table.ts'
+import { TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
+import { choice, number } from '../core/parameters/parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
 import { pickNeighbours } from './parts/partners.ts'

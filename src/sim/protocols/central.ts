@@ -12,13 +12,13 @@
  * all.
  */
 
-import { ABSENT, DEAD, LIVE, STALE } from '../core/belief.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
-import { checkTimeoutAssumption } from '../core/latency.ts'
-import { heartbeatTimeout } from '../core/main-parameter.ts'
+import { ABSENT, DEAD, LIVE, STALE } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
+import { checkTimeoutAssumption } from '../core/network/latency.ts'
+import { heartbeatTimeout } from '../core/parameters/main-parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
+import { stampEntries } from '../core/records/round-details.ts'
 import { ok } from '../core/result.ts'
-import { stampEntries } from '../core/round-details.ts'
 import {
   BASELINE_PARAMETERS,
   type BaselineEnv,

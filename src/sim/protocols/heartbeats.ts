@@ -20,13 +20,13 @@
  * at its clock's reading instead, as Cassandra's generations do.
  */
 
-import { ABSENT, LIVE, REMOVED, STALE } from '../core/belief.ts'
-import { gossipCandidates } from '../core/candidates.ts'
-import { type SettingsOf, TOPOLOGY } from '../core/cluster-parameters.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
-import { checkTimeoutAssumption } from '../core/latency.ts'
-import { gossipTimeout } from '../core/main-parameter.ts'
-import { number, onOrOff, type Params, valueIn } from '../core/parameter.ts'
+import { ABSENT, LIVE, REMOVED, STALE } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
+import { gossipCandidates } from '../core/network/candidates.ts'
+import { checkTimeoutAssumption } from '../core/network/latency.ts'
+import { type SettingsOf, TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
+import { gossipTimeout } from '../core/parameters/main-parameter.ts'
+import { number, onOrOff, type Params, valueIn } from '../core/parameters/parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
 import {

@@ -9,20 +9,21 @@
  * Not guaranteed: that the overlay stays connected. Nothing but an operator's join reconnects two parts that have
  * forgotten each other. There is no failure detection: a member that is missing from a view is merely unknown.
  */
-import { ABSENT, LIVE, type Members, UNKNOWN } from '../core/belief.ts'
+
+import { pickSome } from '../core/math/rng.ts'
+import { ABSENT, LIVE, type Members, UNKNOWN } from '../core/members/belief.ts'
+import { isMember } from '../core/members/member-set.ts'
 import {
   LATENCY_MAX_TICKS,
   LATENCY_MIN_TICKS,
   type SettingsOf,
   STAGGER,
   TICKS_PER_ROUND,
-} from '../core/cluster-parameters.ts'
-import { flipBit } from '../core/event.ts'
-import { isMember } from '../core/member-set.ts'
-import { choice, number, type Params, valueIn } from '../core/parameter.ts'
+} from '../core/parameters/cluster-parameters.ts'
+import { choice, number, type Params, valueIn } from '../core/parameters/parameter.ts'
 import type { Declaration, Env, Outgoing, Protocol } from '../core/protocol.ts'
+import { flipBit } from '../core/records/event.ts'
 import { ok } from '../core/result.ts'
-import { pickSome } from '../core/rng.ts'
 import { beginsRound, firstRound, type RoundState } from './parts/rounds.ts'
 
 interface ViewEntry {

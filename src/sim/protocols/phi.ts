@@ -24,15 +24,15 @@
  * Not guaranteed: a bound on detection time, or no false positives. The threshold trades one for the other.
  */
 
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
-import { gossipCandidates } from '../core/candidates.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
-import { before, type Params } from '../core/parameter.ts'
-import { exceedsPhiThreshold } from '../core/phi.ts'
+import { exceedsPhiThreshold } from '../core/math/phi.ts'
+import { pickSome } from '../core/math/rng.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
+import { gossipCandidates } from '../core/network/candidates.ts'
+import { before, type Params } from '../core/parameters/parameter.ts'
 import type { Declaration, Message, Outgoing, Preset, Protocol } from '../core/protocol.ts'
+import { stampEntries } from '../core/records/round-details.ts'
 import { err, ok } from '../core/result.ts'
-import { pickSome } from '../core/rng.ts'
-import { stampEntries } from '../core/round-details.ts'
 import { maxAcceptedStamp } from './parts/max-skew.ts'
 import { pickPartners } from './parts/partners.ts'
 import { type Arrivals, clearIntervals, mayConvict, phiAt, recordArrival } from './phi/arrivals.ts'

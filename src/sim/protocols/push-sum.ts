@@ -8,8 +8,9 @@
  * a duplicate or a restarted node adds one. The estimates still agree, on a wrong value. There is no failure
  * detection, and no node can tell when to stop.
  */
-import { TOPOLOGY } from '../core/cluster-parameters.ts'
-import { type Share, shareIn, startingValue, withCells } from '../core/node-table.ts'
+
+import { type Share, shareIn, startingValue, withCells } from '../core/members/node-table.ts'
+import { TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
 import type { Declaration, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
 import { pickNeighbours } from './parts/partners.ts'

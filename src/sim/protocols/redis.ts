@@ -23,8 +23,8 @@
  * timeouts of its FAIL; that a node that reached no one within its first timeout ever retries.
  */
 
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
 import type { Declaration, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
 import {

@@ -23,12 +23,12 @@
  * an operator rejoins it.
  */
 
-import { ABSENT, DEAD, LIVE } from '../core/belief.ts'
-import type { SettingsOf } from '../core/cluster-parameters.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
-import { checkTimeoutAssumption } from '../core/latency.ts'
-import { heartbeatTimeout } from '../core/main-parameter.ts'
-import { number, onOrOff } from '../core/parameter.ts'
+import { ABSENT, DEAD, LIVE } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
+import { checkTimeoutAssumption } from '../core/network/latency.ts'
+import type { SettingsOf } from '../core/parameters/cluster-parameters.ts'
+import { heartbeatTimeout } from '../core/parameters/main-parameter.ts'
+import { number, onOrOff } from '../core/parameters/parameter.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
 import {

@@ -16,13 +16,13 @@
  * detection: all members are always believed live.
  */
 
-import { ABSENT, LIVE, type Members } from '../core/belief.ts'
-import { NEVER } from '../core/clock.ts'
-import { type SettingsOf, TOPOLOGY } from '../core/cluster-parameters.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
-import { choice, number, onOrOff } from '../core/parameter.ts'
+import { ABSENT, LIVE, type Members } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
+import { type SettingsOf, TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
+import { choice, number, onOrOff } from '../core/parameters/parameter.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { ok } from '../core/result.ts'
+import { NEVER } from '../core/time/clock.ts'
 import { pickNeighbours } from './parts/partners.ts'
 
 export interface RumourState extends NodeState {

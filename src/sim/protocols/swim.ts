@@ -30,11 +30,11 @@
  * process may reuse its name. swim/precedence.ts lists memberlist's known gaps.
  */
 
-import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/belief.ts'
-import { durationTicks, NEVER, tickIn } from '../core/clock.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
 import type { Declaration, Env, Message, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
+import { durationTicks, NEVER, tickIn } from '../core/time/clock.ts'
 import { applyUpdate } from './swim/apply-update.ts'
 import { at } from './swim/by-member.ts'
 import { gossip, nextTickerTick } from './swim/gossip.ts'

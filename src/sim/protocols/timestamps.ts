@@ -23,16 +23,16 @@
  * since a member's timestamp is trusted unless `maxFutureMs` rejects it.
  */
 
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
-import { gossipCandidates } from '../core/candidates.ts'
-import { type SettingsOf, TOPOLOGY } from '../core/cluster-parameters.ts'
-import { MEMBER_LIST } from '../core/holding.ts'
-import { checkTimeoutAssumption } from '../core/latency.ts'
-import { gossipTimeout } from '../core/main-parameter.ts'
-import { choice, number, onOrOff, valueIn } from '../core/parameter.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../core/members/belief.ts'
+import { MEMBER_LIST } from '../core/members/holding.ts'
+import { gossipCandidates } from '../core/network/candidates.ts'
+import { checkTimeoutAssumption } from '../core/network/latency.ts'
+import { neighboursOf } from '../core/network/topology.ts'
+import { type SettingsOf, TOPOLOGY } from '../core/parameters/cluster-parameters.ts'
+import { gossipTimeout } from '../core/parameters/main-parameter.ts'
+import { choice, number, onOrOff, valueIn } from '../core/parameters/parameter.ts'
 import type { Declaration, Env, Message, NodeState, Outgoing, Protocol } from '../core/protocol.ts'
 import { err, ok } from '../core/result.ts'
-import { neighboursOf } from '../core/topology.ts'
 import { MAX_FUTURE, maxAcceptedStamp } from './parts/max-skew.ts'
 import { pickNeighbours, pickPartners } from './parts/partners.ts'
 

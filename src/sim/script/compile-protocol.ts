@@ -1,6 +1,6 @@
 /** The entry point for running a script as a protocol. */
 
-import { packDiagnostic } from '../core/diagnostic.ts'
+import { packDiagnostic } from '../core/user-code/diagnostic.ts'
 import type { LineListener } from './compile-context.ts'
 import { compile } from './program.ts'
 import { type BaseProtocol, scriptProtocol } from './script-protocol.ts'

@@ -1,8 +1,17 @@
 /** Calls a script's hooks for a node, then reads its wake-up times and member list from its globals. */
-import { ABSENT, beliefName, DEAD, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../core/belief.ts'
-import { NEVER } from '../core/clock.ts'
-import { withCells } from '../core/node-table.ts'
+import {
+  ABSENT,
+  beliefName,
+  DEAD,
+  LIVE,
+  type Members,
+  REMOVED,
+  STALE,
+  UNKNOWN,
+} from '../core/members/belief.ts'
+import { withCells } from '../core/members/node-table.ts'
 import type { Declaration, Env, NodeState, Outgoing } from '../core/protocol.ts'
+import { NEVER } from '../core/time/clock.ts'
 import { memberOf } from './machine.ts'
 import type { Program } from './program.ts'
 import { type Hook, SPECIAL_GLOBALS } from './script-api.ts'

@@ -1,6 +1,7 @@
 /** Records the lines of a program as they run, with the effects of each. */
+
+import type { Rng } from '../core/math/rng.ts'
 import type { Env, Outgoing } from '../core/protocol.ts'
-import type { Rng } from '../core/rng.ts'
 import { type Binding, type LineListener, type LineMoment, outerFrame } from './compile-context.ts'
 import { lineAndColumn, NO_RANGE, type SourceRange } from './script-error.ts'
 import {

@@ -1,8 +1,8 @@
 /** The interpreter's state during one call: the node's globals, its environment and the remaining fuel. */
 
-import { isMember } from '../core/member-set.ts'
+import type { Rng } from '../core/math/rng.ts'
+import { isMember } from '../core/members/member-set.ts'
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
-import type { Rng } from '../core/rng.ts'
 import { fuelFor, MAX_LEVELS, MAX_LIST_LENGTH, MAX_STRING_LENGTH } from './limits.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import { toIndex, type Value } from './value.ts'

@@ -1,5 +1,5 @@
 /** The functions of Math that only scripts need. Like those in `core/math.ts`, they give the same bits in every engine. */
-import { exp, ln } from '../core/math.ts'
+import { exp, ln } from '../core/math/math.ts'
 
 // biome-ignore lint/nursery/noJsRestrictedProperties: constants are the same in every engine.
 const PI = Math.PI

@@ -1,5 +1,5 @@
 /** Finds a `memberList` or `beliefs` that holds valid numbers, but means something else than the views will show. */
-import { BELIEFS, beliefName } from '../core/belief.ts'
+import { BELIEFS, beliefName } from '../core/members/belief.ts'
 import type { AnyNode } from './parse.ts'
 import { SPECIAL_GLOBALS } from './script-api.ts'
 import { type Finding, isNamed, type Script } from './warning-check.ts'

@@ -1,5 +1,5 @@
 /** The operators. They are JavaScript's, except that NaN is an error, and that objects are not converted to numbers. */
-import { pow } from '../core/math.ts'
+import { pow } from '../core/math/math.ts'
 import { checkStringLength, type Machine } from './machine.ts'
 import { hasEntry } from './member-access.ts'
 import type { SourceRange } from './script-error.ts'

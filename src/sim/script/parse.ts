@@ -1,7 +1,7 @@
 /** Parses a script into a syntax tree. The source is never passed to `eval`. */
 import { type AnyNode, type Program, parse, type Token } from 'acorn'
-import { MAX_SCRIPT_LENGTH } from '../core/custom-protocol.ts'
-import type { DiagnosticCode } from '../core/diagnostic.ts'
+import { MAX_SCRIPT_LENGTH } from '../core/user-code/custom-protocol.ts'
+import type { DiagnosticCode } from '../core/user-code/diagnostic.ts'
 import { invisibleIn, lookalikeAt, syntaxHintAt } from './hints.ts'
 import { MAX_TREE_DEPTH } from './limits.ts'
 import { fail, NO_RANGE, ScriptError } from './script-error.ts'

@@ -4,9 +4,9 @@
  */
 
 import type { Identifier, Program as Tree } from 'acorn'
-import { type Diagnostic, type DiagnosticCode, packDiagnostic } from '../core/diagnostic.ts'
-import { tableOf } from '../core/holding.ts'
+import { tableOf } from '../core/members/holding.ts'
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
+import { type Diagnostic, type DiagnosticCode, packDiagnostic } from '../core/user-code/diagnostic.ts'
 import {
   type Binding,
   type CompileContext,

@@ -2,10 +2,11 @@
  * Replays one hook call line by line. Nothing is recorded while the cluster runs: the caller supplies the
  * node's state before the call and its environment.
  */
-import type { CallId } from '../core/call-id.ts'
-import { type Diagnostic, unpackDiagnostic } from '../core/diagnostic.ts'
-import type { KeyWrite } from '../core/fault.ts'
+
+import type { KeyWrite } from '../core/actions/fault.ts'
 import type { Env, Message, Protocol } from '../core/protocol.ts'
+import type { CallId } from '../core/user-code/call-id.ts'
+import { type Diagnostic, unpackDiagnostic } from '../core/user-code/diagnostic.ts'
 import {
   createLineRecorder,
   type LineStep,

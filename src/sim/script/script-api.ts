@@ -2,8 +2,8 @@
  * The names through which a script and the simulator communicate: hooks, special globals and predefined
  * names.
  */
-import { ABSENT, BELIEFS, UNKNOWN } from '../core/belief.ts'
-import { parametersOf } from '../core/cluster-parameters.ts'
+import { ABSENT, BELIEFS, UNKNOWN } from '../core/members/belief.ts'
+import { parametersOf } from '../core/parameters/cluster-parameters.ts'
 import type { Declaration } from '../core/protocol.ts'
 import type { Machine } from './machine.ts'
 import type { Value } from './value.ts'

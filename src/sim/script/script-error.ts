@@ -1,5 +1,5 @@
 /** Compile-time and run-time errors in a script, and their conversion to diagnostics. */
-import type { Diagnostic, DiagnosticCode } from '../core/diagnostic.ts'
+import type { Diagnostic, DiagnosticCode } from '../core/user-code/diagnostic.ts'
 
 /** A source range, as character offsets. */
 export interface SourceRange {

@@ -2,8 +2,9 @@
  * Adapts a compiled script to the Protocol interface, so that the engine, trace, checkpoints, faults and
  * invariants treat it like any other. The declaration comes from the protocol that the script implements.
  */
-import { NEVER } from '../core/clock.ts'
+
 import type { Declaration, Env, Protocol } from '../core/protocol.ts'
+import { NEVER } from '../core/time/clock.ts'
 import { createDriver, createSpecialGlobals, type ScriptState } from './driver.ts'
 import type { Program } from './program.ts'
 import { SPECIAL_GLOBALS } from './script-api.ts'

@@ -1,5 +1,5 @@
-import type { CustomSetting } from '../core/custom-protocol.ts'
-import type { Params } from '../core/parameter.ts'
+import type { Params } from '../core/parameters/parameter.ts'
+import type { CustomSetting } from '../core/user-code/custom-protocol.ts'
 import { parses } from './parse.ts'
 
 /** Makes a script run without its declaration, as a `.js` file must. A name that it defines itself is left alone. */

@@ -1,5 +1,5 @@
 /** The functions and constants of JavaScript that scripts can use, by the name under which they are written. */
-import { cbrt, cos, exp, ln, log2, log10, pow, sin } from '../core/math.ts'
+import { cbrt, cos, exp, ln, log2, log10, pow, sin } from '../core/math/math.ts'
 import { type Builtin, COPY, NOW } from './builtins.ts'
 import { allocate, checkStringLength, type Machine, randomFraction, spend } from './machine.ts'
 import { acos, acosh, asin, asinh, atan, atan2, atanh, cosh, expm1, log1p, sinh, tanh } from './math.ts'

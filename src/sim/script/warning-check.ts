@@ -1,7 +1,7 @@
 /** What the checks for likely mistakes read and return. */
 import type { Identifier } from 'acorn'
 import type { Declaration } from '../core/protocol.ts'
-import type { WarningCode } from '../core/warning.ts'
+import type { WarningCode } from '../core/user-code/warning.ts'
 import type { AnyNode, FunctionNode } from './parse.ts'
 
 export interface Finding {

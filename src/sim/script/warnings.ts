@@ -1,9 +1,9 @@
 /** Finds likely mistakes in a script that compiles. A warning never keeps a script from running. */
 import type { Identifier } from 'acorn'
-import { CUSTOM_PROTOCOL } from '../core/custom-protocol.ts'
-import { tableOf } from '../core/holding.ts'
+import { tableOf } from '../core/members/holding.ts'
 import type { Declaration } from '../core/protocol.ts'
-import type { Warning } from '../core/warning.ts'
+import { CUSTOM_PROTOCOL } from '../core/user-code/custom-protocol.ts'
+import type { Warning } from '../core/user-code/warning.ts'
 import { declaredNames } from './functions.ts'
 import { similarName } from './hints.ts'
 import { isLegacyScript } from './legacy.ts'

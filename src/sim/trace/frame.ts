@@ -2,10 +2,10 @@
  * A frame is the cluster's state at the cursor: each node's actual state and its beliefs. The cursor lies
  * between ticks, so the frame at tick t includes everything before t and nothing of t.
  */
-import { ABSENT, REMOVED, UNKNOWN } from '../core/belief.ts'
-import { NOT_YET } from '../core/event.ts'
-import { MAX_CELLS } from '../core/node-table.ts'
-import type { Truth } from '../core/truth.ts'
+import { ABSENT, REMOVED, UNKNOWN } from '../core/members/belief.ts'
+import { MAX_CELLS } from '../core/members/node-table.ts'
+import type { Truth } from '../core/members/truth.ts'
+import { NOT_YET } from '../core/records/event.ts'
 import { wordsBefore } from './position.ts'
 import { type EventListener, readEvents } from './reader.ts'
 

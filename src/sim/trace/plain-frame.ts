@@ -1,6 +1,6 @@
 /** Converts a frame into the plain arrays of the scripting API. */
-import { ABSENT, BELIEFS, type Belief } from '../core/belief.ts'
-import { MAX_CELLS, type NodeTable } from '../core/node-table.ts'
+import { ABSENT, BELIEFS, type Belief } from '../core/members/belief.ts'
+import { MAX_CELLS, type NodeTable } from '../core/members/node-table.ts'
 import type { Frame } from './frame.ts'
 
 /** A frame as scripts read it: plain arrays, indexed by observer and then by member. */

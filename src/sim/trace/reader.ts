@@ -24,7 +24,7 @@ import {
   TOUCH,
   UP,
   WAKE,
-} from '../core/event.ts'
+} from '../core/records/event.ts'
 
 /**
  * Callbacks for trace events. The first argument is the tick; the last, `at`, is the index of the event's

@@ -2,7 +2,7 @@
  * Stores the events of each round within a memory budget, evicting the oldest and accepting replayed ones
  * back.
  */
-import type { Digest } from '../core/digest.ts'
+import type { Digest } from '../core/records/digest.ts'
 
 /** One round of the trace, as the engine delivers it. */
 export interface TraceChunk {

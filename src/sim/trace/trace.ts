@@ -2,8 +2,8 @@
  * The trace of one run: its rounds, with keyframes for fast seeking. It stays within a memory budget by
  * evicting the oldest rounds, which can be replayed on demand.
  */
-import type { Digest } from '../core/digest.ts'
-import { EMPTY_DIGEST, foldDigest } from '../core/digest.ts'
+import type { Digest } from '../core/records/digest.ts'
+import { EMPTY_DIGEST, foldDigest } from '../core/records/digest.ts'
 import { copyFrame, emptyFrame, type Frame, foldFrame } from './frame.ts'
 import { createKeyframes } from './keyframes.ts'
 import { wordsBefore } from './position.ts'

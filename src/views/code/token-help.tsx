@@ -3,7 +3,7 @@
 import { type PointerEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import type { ReferenceEntry } from '../../locales/types.ts'
-import type { Params } from '../../sim/core/parameter.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { showTooltip } from '../../ui/tooltip.ts'
 import { tokenizeLine } from './tokens.ts'

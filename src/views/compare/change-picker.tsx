@@ -3,14 +3,14 @@
 import { useId, useMemo, useState } from 'react'
 import { useRun } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
+import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import {
   type NumberParameter,
   number,
   type Parameter,
   type ParameterValue,
   valueIn,
-} from '../../sim/core/parameter.ts'
-import { LOSS } from '../../sim/core/steady-loss.ts'
+} from '../../sim/core/parameters/parameter.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../fields/number-field.tsx'

@@ -5,7 +5,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
-import { BELIEFS, beliefName } from '../../sim/core/belief.ts'
+import { BELIEFS, beliefName } from '../../sim/core/members/belief.ts'
 import {
   findTraceDivergence,
   type PlainEvent,

@@ -1,7 +1,7 @@
 /** The page's number fields. They join the parser to the input, which may not import the simulator. */
 import type { Messages } from '../../locales/index.ts'
-import { parseNumberList } from '../../sim/core/number-list.ts'
-import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/number-text.ts'
+import { parseNumberList } from '../../sim/core/input/number-list.ts'
+import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/input/number-text.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { type InputAttributes, NumberInput, type Verdict } from '../../ui/number-input.tsx'
 import { formatRounds, nearestTick } from './rounds-input.ts'

@@ -1,5 +1,5 @@
 /** The page shows times in seconds and shares in percent. Scenarios store them as whole milliseconds and thousandths. */
-import type { NumberSpec, NumberUnit } from '../../sim/core/number-text.ts'
+import type { NumberSpec, NumberUnit } from '../../sim/core/input/number-text.ts'
 
 const SHOWN: Partial<Record<NumberUnit, { readonly symbol: string; readonly size: number }>> = {
   ms: { symbol: 's', size: 1000 },

@@ -1,7 +1,7 @@
 /** The small symbol that stands for a belief. */
 import './belief-mark.css'
 import { lookOf } from '../../model/belief-look.ts'
-import { BELIEFS, type Belief } from '../../sim/core/belief.ts'
+import { BELIEFS, type Belief } from '../../sim/core/members/belief.ts'
 import { THEME_INKS } from '../../ui/draw/palette.ts'
 
 interface Props {

@@ -1,7 +1,7 @@
 /** The legend's symbols, drawn with the graph's own shapes. */
 
 import { BELIEF_LOOKS } from '../../model/belief-look.ts'
-import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'

@@ -1,7 +1,7 @@
 /** Draws a large cluster's matrix as two squares: all pairs in blocks, and one block pair by pair. */
 import type { Messages } from '../../locales/index.ts'
 import { type Blocks, blockRange } from '../../model/pairs.ts'
-import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../sim/core/round-sample.ts'
+import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../sim/core/records/round-sample.ts'
 import { createPen } from '../../ui/draw/pen.ts'
 import { outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Surface } from '../../ui/draw/use-surface.ts'

@@ -5,7 +5,7 @@
  */
 
 import { type BeliefLook, DRAIN_OPACITY, lookOf } from '../../model/belief-look.ts'
-import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { createPen } from '../../ui/draw/pen.ts'
 import { filledRect, type Ink, line, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { drawWrongSign } from '../beliefs/label.ts'

@@ -2,7 +2,7 @@
 
 import { type Cluster, isDown } from '../../model/cluster.ts'
 import type { MemberListRow, MemberLists } from '../../model/lists/member-lists.ts'
-import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { type Size, scaled } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen, textWidth } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'

@@ -1,5 +1,5 @@
 /** The matrix as data, and its two renderings: pixels for the canvas, and shapes for an export. */
-import { UNKNOWN } from '../../sim/core/belief.ts'
+import { UNKNOWN } from '../../sim/core/members/belief.ts'
 import { paintScene } from '../../ui/draw/canvas.ts'
 import type { Box } from '../../ui/draw/geometry.ts'
 import type { Palette } from '../../ui/draw/palette.ts'

@@ -4,7 +4,7 @@
  */
 
 import { isDown, markedMember } from '../../model/cluster.ts'
-import { LIVE } from '../../sim/core/belief.ts'
+import { LIVE } from '../../sim/core/members/belief.ts'
 import { centreOf } from '../../ui/draw/geometry.ts'
 import { filledRect, line, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'

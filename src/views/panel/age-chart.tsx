@@ -5,7 +5,7 @@ import { type AgePoint, type Ages, readAges } from '../../model/simulated/ages.t
 import { observerInStep } from '../../model/simulated/current-step.ts'
 import type { NodeProps } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
-import { clockAt } from '../../sim/core/clock.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'

@@ -12,8 +12,8 @@ import { useChanges, useViewState } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { selectPair } from '../../session/view-state.ts'
-import { LEFT } from '../../sim/core/event.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import { LEFT } from '../../sim/core/records/event.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import {
   countGivenUp,

@@ -3,9 +3,9 @@ import type { Messages } from '../../locales/index.ts'
 import { protocolName } from '../../locales/label.ts'
 import { describeActions } from '../../model/describe-actions.ts'
 import type { Branch } from '../../session/branches.ts'
-import { scenarioDeclaration } from '../../sim/core/custom-protocol.ts'
-import type { Params } from '../../sim/core/parameter.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { describeSetting } from '../compare/describe-change.ts'
 
 /** Returns, by branch id, the size, protocol and faults, and how the settings differ from that protocol's first run. */

@@ -4,7 +4,7 @@ import type { Headings, MemberListRow } from '../../model/lists/member-lists.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { WrongVerdict } from '../../model/verdicts.ts'
 import type { Run } from '../../session/session.ts'
-import { beliefName, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/belief.ts'
+import { beliefName, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { BeliefLabel } from '../beliefs/belief-label.tsx'
 

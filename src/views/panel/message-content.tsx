@@ -1,5 +1,5 @@
 /** The table of an in-flight message's entries. */
-import { scriptForNode } from '../../sim/core/custom-protocol.ts'
+import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import '../../ui/table.css'
 import './message-content.css'
 import { kindName } from '../../locales/label.ts'
@@ -10,7 +10,7 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { recentFlights } from '../../model/simulated/messages-in-flight.ts'
 import { useChanges } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
-import { clockAt } from '../../sim/core/clock.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 
 interface Props {

@@ -1,7 +1,7 @@
 /** Places the diagram's words and numbers. The most telling go first, and one that finds no free place is left out. */
 import { group, range, sort } from 'd3'
 import type { Arrow, Bracket, Note } from '../../model/history.ts'
-import { REMOVED } from '../../sim/core/belief.ts'
+import { REMOVED } from '../../sim/core/members/belief.ts'
 import { type Box, between, clamp, contains, type Point } from '../../ui/draw/geometry.ts'
 import { boxOfLabel, createPen, textWidth } from '../../ui/draw/pen.ts'
 import { firstClear } from '../../ui/draw/placement.ts'

@@ -2,7 +2,7 @@
 import { sort } from 'd3'
 import { lookOf } from '../../model/belief-look.ts'
 import type { LineNote, Period } from '../../model/logged-notes.ts'
-import { DEAD, isSuspectedOrFailed } from '../../sim/core/belief.ts'
+import { DEAD, isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { filledRect, type Ink, line, type Scene } from '../../ui/draw/shape.ts'
 import { disc } from '../graph/layers/body.ts'

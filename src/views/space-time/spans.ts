@@ -2,7 +2,7 @@
 
 import { lookOf } from '../../model/belief-look.ts'
 import type { Lane, SpanState } from '../../model/history.ts'
-import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import type { Ink, Scene } from '../../ui/draw/shape.ts'
 import type { DiagramLayout } from './layout.ts'

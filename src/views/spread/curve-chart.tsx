@@ -2,7 +2,7 @@
 import type { Messages } from '../../locales/index.ts'
 import type { MissedCalls } from '../../model/simulated/missed-calls.ts'
 import { roundsToReach, type SpreadCurve } from '../../model/simulated/spread-curve.ts'
-import type { SpreadTheory } from '../../sim/core/spread-theory.ts'
+import type { SpreadTheory } from '../../sim/core/math/spread-theory.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'

@@ -2,8 +2,8 @@
 import { groups } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
-import type { ActiveFault } from '../../sim/core/active-fault.ts'
-import type { TimeBase } from '../../sim/core/clock.ts'
+import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
+import type { TimeBase } from '../../sim/core/time/clock.ts'
 
 const MAX_LISTED = 3
 

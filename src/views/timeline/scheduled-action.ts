@@ -2,11 +2,11 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
-import type { ActiveFault } from '../../sim/core/active-fault.ts'
-import { NEVER, type TimeBase } from '../../sim/core/clock.ts'
-import { FOR_TICKS } from '../../sim/core/fault.ts'
-import { valueIn } from '../../sim/core/parameter.ts'
+import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
+import { FOR_TICKS } from '../../sim/core/actions/fault.ts'
+import { valueIn } from '../../sim/core/parameters/parameter.ts'
 import type { Action } from '../../sim/core/scenario.ts'
+import { NEVER, type TimeBase } from '../../sim/core/time/clock.ts'
 
 /** The part of a bar that is dragged. */
 export type Grip = 'whole' | 'start' | 'end'

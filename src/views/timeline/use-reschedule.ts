@@ -1,6 +1,6 @@
 /** Dragging and keyboard editing of the bars on the timeline's lanes. */
 import { type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
-import type { ActiveFault } from '../../sim/core/active-fault.ts'
+import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
 import type { Action } from '../../sim/core/scenario.ts'
 import type { LaneEdits } from './lane-edits.ts'
 import { type Grip, rescheduledAction } from './scheduled-action.ts'

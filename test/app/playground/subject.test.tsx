@@ -18,7 +18,7 @@ import { pendingCalls, possiblePartners } from '../../../src/model/traced/chosen
 import { tradeOffOf } from '../../../src/model/trade-off.ts'
 import { defaultScenario, type Run } from '../../../src/session/session.ts'
 import { subjectOf } from '../../../src/session/subject.ts'
-import { checkCallable } from '../../../src/sim/core/chosen-calls.ts'
+import { checkCallable } from '../../../src/sim/core/actions/chosen-calls.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { ReturnButton } from '../../../src/views/caption/return-button.tsx'

@@ -5,7 +5,7 @@
  */
 
 import type { SweepTrial } from '../../../src/experiments/sweep/measure.ts'
-import { createRng } from '../../../src/sim/core/rng.ts'
+import { createRng } from '../../../src/sim/core/math/rng.ts'
 
 /** Returns the round by which all nodes know the entry that the trial's node has after its tick. */
 export function spreadBarely({ scenario, tick: settled, node }: SweepTrial): number {

@@ -2,7 +2,7 @@
  * Compares rounds of a large cluster with loops that do only a round's unavoidable work. It measures CPU time
  * and alternates between the two in one process, so that the ratios hold on a busy machine.
  */
-import { createRng } from '../../../src/sim/core/rng.ts'
+import { createRng } from '../../../src/sim/core/math/rng.ts'
 import { createListMemory, createListOps } from '../../../src/sim/engine/fast/wasm-lists.ts'
 import { PAGE } from '../../../src/sim/protocols/compact/lists.ts'
 import type { SwimBody } from '../../../src/sim/protocols/swim/messages.ts'

@@ -1,4 +1,4 @@
-import type { Params } from '../../../src/sim/core/parameter.ts'
+import type { Params } from '../../../src/sim/core/parameters/parameter.ts'
 import type { Message } from '../../../src/sim/core/protocol.ts'
 import { type Action, readScenario } from '../../../src/sim/core/scenario.ts'
 import { createLargeClusterEngine } from '../../../src/sim/engine/fast/large-cluster.ts'

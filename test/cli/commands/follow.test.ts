@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { simulate } from '../../../src/index.ts'
-import { parametersOf } from '../../../src/sim/core/cluster-parameters.ts'
+import { parametersOf } from '../../../src/sim/core/parameters/cluster-parameters.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { scriptOf } from '../../../src/sim/script/listings/registry.ts'
 import { cli } from '../../support/cli.ts'

@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers'
 import { setTimeout } from 'node:timers/promises'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { root } from '../../../scripts/project.mjs'
-import { RULES_EDITION } from '../../../src/sim/core/digest.ts'
+import { RULES_EDITION } from '../../../src/sim/core/records/digest.ts'
 import { slowTest } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 

@@ -14,7 +14,7 @@ import {
   TestFailure,
   type TestRun,
 } from '../../../src/experiments/grading/test-run.ts'
-import { BELIEFS, type Belief } from '../../../src/sim/core/belief.ts'
+import { BELIEFS, type Belief } from '../../../src/sim/core/members/belief.ts'
 
 const SECOND = 40
 

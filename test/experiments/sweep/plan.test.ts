@@ -5,8 +5,8 @@ import { runScenario } from '../../../src/experiments/run.ts'
 import { blocksOf, prepareTrial } from '../../../src/experiments/sweep/block.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
-import { roundOf } from '../../../src/sim/core/clock.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
+import { roundOf } from '../../../src/sim/core/time/clock.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 
 const PLAN = { measure: 'noticing', across: { name: 'nodes', values: [3, 4] }, trials: 12 }

@@ -3,7 +3,7 @@ import { blocksOf } from '../../../src/experiments/sweep/block.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { sweepRows } from '../../../src/experiments/sweep/table.ts'
 import { runSweepBlock, runSweepTrial } from '../../../src/experiments/sweep/task.ts'
-import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
+import { spreadTheory } from '../../../src/sim/core/math/spread-theory.ts'
 import { LARGE_CLUSTER_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { IS_FULL } from '../../support/cases.ts'
 

@@ -12,7 +12,7 @@ import {
   writePushPull,
 } from '../../../src/interop/codec/stream.ts'
 import { createSerfMember } from '../../../src/interop/serf.ts'
-import { createRng } from '../../../src/sim/core/rng.ts'
+import { createRng } from '../../../src/sim/core/math/rng.ts'
 import { CASES, share, TIMEOUT_MS } from '../../support/cases.ts'
 import { STREAMS } from '../support/capture.ts'
 import { addresses, profiles } from '../support/parts.ts'

@@ -1,5 +1,5 @@
 /** Runs incidents in the simulator, and writes the lines that Serf and Redis log at their default levels. */
-import { DEAD, LIVE, SUSPECT } from '../../../src/sim/core/belief.ts'
+import { DEAD, LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { FAIL } from '../../../src/sim/protocols/redis/messages.ts'

@@ -15,7 +15,7 @@ import {
 } from '../../../src/model/logged/text.ts'
 import { areSame } from '../../../src/session/equality.ts'
 import { createReplay, type Replay } from '../../../src/session/incident/replay.ts'
-import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { LOGGED_BELIEFS, LOGGED_SIGNALS } from '../../../src/sim/trace/incident.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { RING_REACH } from '../../../src/views/graph/layout/list-placement.ts'

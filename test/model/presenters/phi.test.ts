@@ -1,10 +1,10 @@
 /** The φ that is drawn equals the φ that the node would compute, at the cursor and along the whole curve. */
 import { describe, expect, test } from 'vitest'
 import { phiDuring, phiIn, phiRules } from '../../../src/model/presenters/phi-values.ts'
-import { ABSENT } from '../../../src/sim/core/belief.ts'
-import { clockAt, type TimeBase } from '../../../src/sim/core/clock.ts'
-import { type PhiRules, scaledPhi } from '../../../src/sim/core/phi.ts'
+import { type PhiRules, scaledPhi } from '../../../src/sim/core/math/phi.ts'
+import { ABSENT } from '../../../src/sim/core/members/belief.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
+import { clockAt, type TimeBase } from '../../../src/sim/core/time/clock.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { phiAt } from '../../../src/sim/protocols/phi/arrivals.ts'

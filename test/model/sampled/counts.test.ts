@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { contactsOf, countHolders, newestStamp, sampleCounts } from '../../../src/model/sampled/counts.ts'
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { sampleOf } from '../../support/samples.ts'
 
 test('a sample counts who has an update and who suspects the member, without the nodes that are down', () => {

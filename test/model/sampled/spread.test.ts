@@ -6,7 +6,7 @@ import {
   sampledSpread,
   theoryForSamples,
 } from '../../../src/model/sampled/spread.ts'
-import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
+import { spreadTheory } from '../../../src/sim/core/math/spread-theory.ts'
 import { sampleRounds } from '../../support/samples.ts'
 
 const NODES = 64

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { beliefDiffers } from '../../../src/model/simulated/belief-diff.ts'
-import { DEAD, LIVE, SUSPECT } from '../../../src/sim/core/belief.ts'
+import { DEAD, LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 
 /** All are up, and believe each other live. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { describeTransientEvents } from '../../../src/model/simulated/event-feed.ts'
-import { BELIEFS } from '../../../src/sim/core/belief.ts'
+import { BELIEFS } from '../../../src/sim/core/members/belief.ts'
 import type { MinorEvent } from '../../../src/sim/trace/queries/event-groups.ts'
 
 test('many successive suspicions do not read as if no node were believed alive now', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { actualSides } from '../../../src/model/simulated/sides.ts'
-import { scheduleOf } from '../../../src/sim/core/schedule.ts'
+import { scheduleOf } from '../../../src/sim/core/actions/schedule.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { cutSides } from '../../../src/sim/trace/queries/partitions.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { type TheoryApplicability, theoryForSpread } from '../../../src/model/simulated/spread-theory.ts'
-import { activeFaultsOf } from '../../../src/sim/core/active-fault.ts'
+import { activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { clusterEventsOf } from '../../../src/sim/trace/queries/event-log.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'

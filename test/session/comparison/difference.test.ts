@@ -6,7 +6,7 @@ import {
   msPerTick,
   NO_DIFFERENCE,
 } from '../../../src/session/comparison/comparison.ts'
-import type { ParameterValue } from '../../../src/sim/core/parameter.ts'
+import type { ParameterValue } from '../../../src/sim/core/parameters/parameter.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { CASES } from '../../support/cases.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { scheduledEventsOf } from '../../../src/session/samples/process-events.ts'
-import { scheduleOf } from '../../../src/sim/core/schedule.ts'
+import { scheduleOf } from '../../../src/sim/core/actions/schedule.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { scenarioOf } from '../../support/play.ts'
 

@@ -1,8 +1,8 @@
 /** A session of eight nodes on round samples, whose workers enforce the request protocol and respond on demand. */
 import { expect, vi } from 'vitest'
-import type { RoundSample } from '../../../src/sim/core/round-sample.ts'
+import { spreadTheory } from '../../../src/sim/core/math/spread-theory.ts'
+import type { RoundSample } from '../../../src/sim/core/records/round-sample.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
-import { spreadTheory } from '../../../src/sim/core/spread-theory.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import type { SampleRequest } from '../../../src/sim/engine/workers/large-cluster/cluster-thread.ts'
 import type { ClusterWorkers } from '../../../src/sim/engine/workers/large-cluster/cluster-workers.ts'

@@ -13,8 +13,8 @@ import {
   readLink,
   writeLink,
 } from '../../../src/session/share/link.ts'
+import { createRng } from '../../../src/sim/core/math/rng.ts'
 import type { Result } from '../../../src/sim/core/result.ts'
-import { createRng } from '../../../src/sim/core/rng.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { CASES } from '../../support/cases.ts'
 import { mutateLink } from '../../support/mutated-links.ts'

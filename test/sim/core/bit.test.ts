@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { flipBit } from '../../../src/sim/core/event.ts'
+import { flipBit } from '../../../src/sim/core/records/event.ts'
 import { CASES } from '../../support/cases.ts'
 
 test('flips one bit of a number, also above bit 31', () => {

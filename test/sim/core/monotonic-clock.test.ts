@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { activeFaultsOf } from '../../../src/sim/core/active-fault.ts'
-import { NEVER } from '../../../src/sim/core/clock.ts'
-import { createMonotonicClock } from '../../../src/sim/core/node-clock.ts'
+import { activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
+import { NEVER } from '../../../src/sim/core/time/clock.ts'
+import { createMonotonicClock } from '../../../src/sim/core/time/node-clock.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { CASES } from '../../support/cases.ts'
 

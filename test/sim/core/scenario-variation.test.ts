@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Fault } from '../../../src/sim/core/fault.ts'
+import type { Fault } from '../../../src/sim/core/actions/fault.ts'
 import { rescaleAction, withPreset, withValue } from '../../../src/sim/core/scenario-variation.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 

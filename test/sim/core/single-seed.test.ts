@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LIVE } from '../../../src/sim/core/belief.ts'
+import { LIVE } from '../../../src/sim/core/members/belief.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
 const NODES = 4

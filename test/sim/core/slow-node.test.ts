@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { activeFaultsOf } from '../../../src/sim/core/active-fault.ts'
-import { createSlowdown } from '../../../src/sim/core/schedule.ts'
+import { activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
+import { createSlowdown } from '../../../src/sim/core/actions/schedule.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { CASES } from '../../support/cases.ts'
 

@@ -1,6 +1,12 @@
 /** Code that must compile, and code that must not. `types.test.ts` runs the compiler on this file. */
-import { FOR_TICKS, fault, NODE_FIELD } from '../../../src/sim/core/fault.ts'
-import { choice, number, onOrOff, type ParameterValues, valueIn } from '../../../src/sim/core/parameter.ts'
+import { FOR_TICKS, fault, NODE_FIELD } from '../../../src/sim/core/actions/fault.ts'
+import {
+  choice,
+  number,
+  onOrOff,
+  type ParameterValues,
+  valueIn,
+} from '../../../src/sim/core/parameters/parameter.ts'
 import type { Env } from '../../../src/sim/core/protocol.ts'
 import { type TimestampsSettings, timestamps } from '../../../src/sim/protocols/timestamps.ts'
 

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { inProject } from '../../../scripts/project.mjs'
-import { readParams } from '../../../src/sim/core/parameter.ts'
+import { readParams } from '../../../src/sim/core/parameters/parameter.ts'
 import { PARAMETERS, readValues } from './type-cases.ts'
 
 const OPTIONS = '--ignoreConfig --noEmit --strict --skipLibCheck --allowImportingTsExtensions --target es2023'

@@ -1,7 +1,7 @@
 /** Nodes that run a script from the scenario, in workers and on one thread. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { unpackDiagnostic } from '../../../src/sim/core/diagnostic.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
+import { unpackDiagnostic } from '../../../src/sim/core/user-code/diagnostic.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'

@@ -1,6 +1,12 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { faultReasonCode, GONE, MAXIMUM_MEMBERS, REASONS, reasonName } from '../../../src/sim/core/event.ts'
+import {
+  faultReasonCode,
+  GONE,
+  MAXIMUM_MEMBERS,
+  REASONS,
+  reasonName,
+} from '../../../src/sim/core/records/event.ts'
 import {
   isDuplicatePosting,
   packPosting,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { readScenarioFile } from '../../../src/formats/reader.ts'
 import { jsonLines } from '../../../src/session/exports/json-lines.ts'
-import { UNDECLARED } from '../../../src/sim/core/event.ts'
+import { UNDECLARED } from '../../../src/sim/core/records/event.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'

@@ -1,6 +1,6 @@
 /** Link faults, as seen in the trace. */
 import { describe, expect, test } from 'vitest'
-import { faultReasonCode, LINK_COPY, reasonName } from '../../../src/sim/core/event.ts'
+import { faultReasonCode, LINK_COPY, reasonName } from '../../../src/sim/core/records/event.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'

@@ -1,6 +1,6 @@
 /** Manual scheduling: the faults on one in-flight message. */
 import { describe, expect, test } from 'vitest'
-import { flipBit, MANUAL_COPY, reasonName } from '../../../src/sim/core/event.ts'
+import { flipBit, MANUAL_COPY, reasonName } from '../../../src/sim/core/records/event.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { messagesSentBetween } from '../../../src/sim/trace/queries/sent-messages.ts'
 import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'

@@ -1,7 +1,7 @@
 /** A 100-round partition of 64 nodes: what each side believes, and convergence after the heal. */
 import { describe, expect, test } from 'vitest'
-import { LIVE, REMOVED } from '../../../src/sim/core/belief.ts'
-import { inMemberSet } from '../../../src/sim/core/member-set.ts'
+import { LIVE, REMOVED } from '../../../src/sim/core/members/belief.ts'
+import { inMemberSet } from '../../../src/sim/core/members/member-set.ts'
 import { isConverged } from '../../../src/sim/trace/queries/detection.ts'
 import { IS_FULL } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'

@@ -1,7 +1,7 @@
 /** Process faults: freezing, slowness, leaving, joining, and restarting with or without memory. */
 import { describe, expect, test } from 'vitest'
-import { LIVE, UNKNOWN } from '../../../src/sim/core/belief.ts'
-import { CRASHED, LEFT, NOT_YET } from '../../../src/sim/core/event.ts'
+import { LIVE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
+import { CRASHED, LEFT, NOT_YET } from '../../../src/sim/core/records/event.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { activeFaultsOf } from '../../../src/sim/core/active-fault.ts'
+import { activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
 import { FAULTS } from '../../../src/sim/faults/registry.ts'
 import { scenarioOf } from '../../support/play.ts'
 

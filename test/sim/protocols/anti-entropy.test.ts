@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT } from '../../../src/sim/core/belief.ts'
-import { TOMBSTONE } from '../../../src/sim/core/node-table.ts'
+import { ABSENT } from '../../../src/sim/core/members/belief.ts'
+import { TOMBSTONE } from '../../../src/sim/core/members/node-table.ts'
 import { digestOf, hear, play, scenarioOf } from '../../support/play.ts'
 import { playTables } from '../../support/tables.ts'
 

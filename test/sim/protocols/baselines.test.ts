@@ -1,6 +1,6 @@
 /** The baseline protocols (all-to-all, ring and central): behaviour and message cost. */
 import { describe, expect, test } from 'vitest'
-import { ABSENT, DEAD, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { ABSENT, DEAD, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { allToAll } from '../../../src/sim/protocols/all-to-all.ts'
 import { central } from '../../../src/sim/protocols/central.ts'
 import { type RingState, ring } from '../../../src/sim/protocols/ring.ts'

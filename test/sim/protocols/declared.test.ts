@@ -2,7 +2,7 @@
  * Checks that protocols behave as they declare. The legend, the coordinator and the experiments rely on that.
  */
 import { expect, test } from 'vitest'
-import { UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { type Declaration, kindsInUse } from '../../../src/sim/core/protocol.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
-import { falsePositiveAfterRounds } from '../../../src/sim/core/false-positive.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
+import { falsePositiveAfterRounds } from '../../../src/sim/core/members/false-positive.ts'
 import { heartbeats } from '../../../src/sim/protocols/heartbeats.ts'
 import type { HeartbeatState } from '../../../src/sim/protocols/parts/counters.ts'
 import { type IsolatedNode, type IsolatedNodeOptions, isolatedNode } from '../../support/isolated-node.ts'

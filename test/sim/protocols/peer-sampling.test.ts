@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createSimulation } from '../../../src/library/simulation.ts'
-import { unpackDiagnostic } from '../../../src/sim/core/diagnostic.ts'
+import { unpackDiagnostic } from '../../../src/sim/core/user-code/diagnostic.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { peerSampling as protocol } from '../../../src/sim/protocols/peer-sampling.ts'

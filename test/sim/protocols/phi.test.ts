@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { REMOVAL } from '../../../src/sim/protocols/phi/messages.ts'
 import type { PhiState } from '../../../src/sim/protocols/phi/state.ts'
 import { phi } from '../../../src/sim/protocols/phi.ts'

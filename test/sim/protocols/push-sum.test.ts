@@ -3,7 +3,7 @@ import { countNonLivePairs, createUntracedEngine } from '../../../src/experiment
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { lesson } from '../../../src/lessons/push-sum/lesson.ts'
 import { createSimulation } from '../../../src/library/simulation.ts'
-import { startingValue } from '../../../src/sim/core/node-table.ts'
+import { startingValue } from '../../../src/sim/core/members/node-table.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { pushSum as protocol } from '../../../src/sim/protocols/push-sum.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'

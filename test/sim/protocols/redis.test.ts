@@ -1,7 +1,7 @@
 /** Redis Cluster's PFAIL and FAIL flags: who sets them and how long they stay. */
 import { describe, expect, test } from 'vitest'
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
-import { NEVER } from '../../../src/sim/core/clock.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
+import { NEVER } from '../../../src/sim/core/time/clock.ts'
 import { clearFailureIfNeeded } from '../../../src/sim/protocols/redis/failure-detection.ts'
 import { FAIL, MEET, PING, PONG } from '../../../src/sim/protocols/redis/messages.ts'
 import { forgetNode } from '../../../src/sim/protocols/redis/state.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE } from '../../../src/sim/core/belief.ts'
-import { NEVER } from '../../../src/sim/core/clock.ts'
+import { ABSENT, LIVE } from '../../../src/sim/core/members/belief.ts'
 import type { Outgoing } from '../../../src/sim/core/protocol.ts'
+import { NEVER } from '../../../src/sim/core/time/clock.ts'
 import {
   INFECTIVE,
   LOST_INTEREST,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { defaultSettings, presetParams, SYSTEMS } from '../../../src/experiments/advisor/systems.ts'
-import type { Params } from '../../../src/sim/core/parameter.ts'
+import type { Params } from '../../../src/sim/core/parameters/parameter.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { presetsOf } from '../../../src/sim/core/scenario-variation.ts'
 import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { messageOf, type Observer, type ObserverOptions, observer } from '../../support/timestamps-node.ts'

@@ -1,6 +1,6 @@
 /** Generates programs from the supported syntax, by expanding each `#symbol` of a grammar at random. */
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are source code.
-import type { Rng } from '../../../src/sim/core/rng.ts'
+import type { Rng } from '../../../src/sim/core/math/rng.ts'
 
 const choices = (text: string) => text.trim().split(/\s*(?:¦|\n)\s*/)
 

@@ -1,8 +1,8 @@
 /** Scripts mean what they mean in JavaScript. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { unpackDiagnostic } from '../../../src/sim/core/diagnostic.ts'
-import { createRng } from '../../../src/sim/core/rng.ts'
+import { createRng } from '../../../src/sim/core/math/rng.ts'
+import { unpackDiagnostic } from '../../../src/sim/core/user-code/diagnostic.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { METHOD_NAMES } from '../../../src/sim/script/methods.ts'
 import { replayCall } from '../../../src/sim/script/replay-call.ts'

@@ -1,5 +1,5 @@
 /** Mutates scripts with typical mistakes. Most results still compile but behave differently. */
-import type { Rng } from '../../../src/sim/core/rng.ts'
+import type { Rng } from '../../../src/sim/core/math/rng.ts'
 
 const WORD = /\s+|\w+|'[^']*'|[=!]==|[<>+*/-]=|&&|\|\||\+\+|[^\w\s]/g
 const KEYWORDS = /^(const|let|function|for|of|if|else|return|continue|while)$/

@@ -3,12 +3,12 @@
  * with the interpreter.
  */
 import { type AnyNode, type Function as FunctionNode, parse } from 'acorn'
-import { BELIEFS } from '../../../src/sim/core/belief.ts'
-import { tickIn } from '../../../src/sim/core/clock.ts'
-import { exp, ln, log10 } from '../../../src/sim/core/math.ts'
+import { exp, ln, log10 } from '../../../src/sim/core/math/math.ts'
+import { pickSome, type Rng } from '../../../src/sim/core/math/rng.ts'
+import { BELIEFS } from '../../../src/sim/core/members/belief.ts'
+import { neighboursOf } from '../../../src/sim/core/network/topology.ts'
 import type { Env } from '../../../src/sim/core/protocol.ts'
-import { pickSome, type Rng } from '../../../src/sim/core/rng.ts'
-import { neighboursOf } from '../../../src/sim/core/topology.ts'
+import { tickIn } from '../../../src/sim/core/time/clock.ts'
 
 export type Globals = Record<string, unknown>
 

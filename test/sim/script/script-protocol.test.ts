@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { corruptStamp } from '../../../src/sim/engine/node/dispatch.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createOutputReader } from '../../../src/sim/engine/traced/script-output.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
-import { customDeclarationOf } from '../../../src/sim/core/custom-protocol.ts'
 import { findProtocol } from '../../../src/sim/core/protocol.ts'
+import { customDeclarationOf } from '../../../src/sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { PROTOCOL_LISTINGS } from '../../../src/sim/script/listings/registry.ts'
 import { TEMPLATES } from '../../../src/sim/script/templates.ts'

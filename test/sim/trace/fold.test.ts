@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { digestHex, EMPTY_DIGEST, foldDigest } from '../../../src/sim/core/digest.ts'
+import { digestHex, EMPTY_DIGEST, foldDigest } from '../../../src/sim/core/records/digest.ts'
 import { createFold, type Fold, type FoldRules } from '../../../src/sim/trace/fold.ts'
 import { CASES, TIMEOUT_MS } from '../../support/cases.ts'
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
-import { NOT_YET } from '../../../src/sim/core/event.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
+import { NOT_YET } from '../../../src/sim/core/records/event.ts'
 import { copyFrame, countUp, emptyFrame, type Frame, foldFrame } from '../../../src/sim/trace/frame.ts'
 import { wordsBy } from '../../support/handwritten-trace.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { BY_STREAM } from '../../../src/sim/core/event.ts'
+import { BY_STREAM } from '../../../src/sim/core/records/event.ts'
 import { type EventListener, readEvents } from '../../../src/sim/trace/reader.ts'
 import { WRITTEN_BYTES, wordsBy } from '../../support/handwritten-trace.ts'
 

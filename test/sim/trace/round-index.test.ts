@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { EMPTY_DIGEST } from '../../../src/sim/core/digest.ts'
+import { EMPTY_DIGEST } from '../../../src/sim/core/records/digest.ts'
 import { createRoundIndex } from '../../../src/sim/trace/derived.ts'
 import { createTrace } from '../../../src/sim/trace/trace.ts'
 import { CASES } from '../../support/cases.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Digest } from '../../../src/sim/core/digest.ts'
+import type { Digest } from '../../../src/sim/core/records/digest.ts'
 import { createRoundStore, type RoundStore } from '../../../src/sim/trace/rounds.ts'
 
 const WORDS = 10

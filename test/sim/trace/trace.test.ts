@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
-import { digestHex, EMPTY_DIGEST, foldDigest } from '../../../src/sim/core/digest.ts'
+import { digestHex, EMPTY_DIGEST, foldDigest } from '../../../src/sim/core/records/digest.ts'
 import { cloneFrame, emptyFrame, type Frame, foldFrame } from '../../../src/sim/trace/frame.ts'
 import type { Trace } from '../../../src/sim/trace/trace.ts'
 import { CASES } from '../../support/cases.ts'

@@ -4,7 +4,7 @@ import type { Messages } from '../../../src/locales/index.ts'
 import { actionLabel } from '../../../src/locales/label.ts'
 import { scheduledEventsOf } from '../../../src/session/samples/process-events.ts'
 import type { Run } from '../../../src/session/session.ts'
-import { beliefName, DEAD, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { beliefName, DEAD, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { endOf, type Fact, type Witness } from '../witness.ts'
 import { sidesByWitness } from '../witness-sides.ts'
 

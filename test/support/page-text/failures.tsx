@@ -3,7 +3,7 @@ import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-
 import { graphCaption } from '../../../src/model/traced/caption.ts'
 import { createVerdictCheck } from '../../../src/model/verdicts.ts'
 import { subjectOf } from '../../../src/session/subject.ts'
-import { REMOVED, STALE } from '../../../src/sim/core/belief.ts'
+import { REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
 import { DetectorProperties } from '../../../src/views/panel/detector-properties.tsx'
 import type { Witness } from '../witness.ts'

@@ -1,6 +1,6 @@
 import { loadMessages } from '../../../src/locales/index.ts'
 import type { Run } from '../../../src/session/session.ts'
-import { absentNodes } from '../../../src/sim/core/schedule.ts'
+import { absentNodes } from '../../../src/sim/core/actions/schedule.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { drawAt, openLocalRun } from '../open-run.ts'
 import type { Case } from '../scenarios.ts'

@@ -2,7 +2,7 @@
 
 import { presenterFor } from '../../../src/model/presenters/registry.ts'
 import { TableSummary } from '../../../src/model/presenters/tables/summary.tsx'
-import { tableOf } from '../../../src/sim/core/holding.ts'
+import { tableOf } from '../../../src/sim/core/members/holding.ts'
 import { TableView } from '../../../src/views/table/table-view.tsx'
 import type { Witness } from '../witness.ts'
 import { plain, type TextCheck, textsOf } from './render.tsx'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { enBuiltins, enKeywords } from '../../../src/locales/en/code-reference.ts'
 import { en } from '../../../src/locales/en.ts'
-import { BELIEFS } from '../../../src/sim/core/belief.ts'
+import { BELIEFS } from '../../../src/sim/core/members/belief.ts'
 import { findProtocol } from '../../../src/sim/core/protocol.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'

@@ -2,7 +2,7 @@
 import { min, range } from 'd3'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
-import { isFailed } from '../../../src/sim/core/belief.ts'
+import { isFailed } from '../../../src/sim/core/members/belief.ts'
 import { spreadOf } from '../../../src/sim/trace/queries/infection.ts'
 import { pointOn } from '../../../src/ui/draw/curve.ts'
 import { contains, distance } from '../../../src/ui/draw/geometry.ts'

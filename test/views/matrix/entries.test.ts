@@ -1,7 +1,7 @@
 /** What the matrix writes in its cells, and how it shows a step. */
 import { cross, range } from 'd3'
 import { expect, test } from 'vitest'
-import { LIVE } from '../../../src/sim/core/belief.ts'
+import { LIVE } from '../../../src/sim/core/members/belief.ts'
 import { centreOf, contains, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { cellStyle, opacityOfStyle } from '../../../src/views/matrix/cell-style.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { BELIEFS, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/belief.ts'
+import { BELIEFS, LIVE, STALE, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { believedSidesOf } from '../../../src/sim/trace/queries/sides.ts'
 import { centreOf } from '../../../src/ui/draw/geometry.ts'

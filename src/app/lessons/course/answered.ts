@@ -2,7 +2,7 @@
 import type { Answer, AnswerForm, Figure, Figures, FigureUnit, Lesson } from '../../../lessons/lesson.ts'
 import { readLink } from '../../../session/share/link.ts'
 import { readJson, type StorageArea, save } from '../../../session/storage.ts'
-import { digestOfText } from '../../../sim/core/digest.ts'
+import { digestOfText } from '../../../sim/core/records/digest.ts'
 import type { LessonState } from '../lesson-state.ts'
 import {
   type AnsweredVersion,

@@ -2,7 +2,7 @@
 
 import type { LessonJson, QuestionJson } from '../../../formats/lesson.ts'
 import { createStore, type Watched } from '../../../session/store.ts'
-import { RULES_EDITION } from '../../../sim/core/digest.ts'
+import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
 import { type InputError, ok, type Result } from '../../../sim/core/result.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { customLessonFragment, readCustomLessonFragment } from './custom-lesson.ts'

@@ -2,7 +2,7 @@
 
 import { paramsForProtocol } from '../../../session/rerun/other-protocol.ts'
 import { defaultScenario } from '../../../session/session.ts'
-import type { Params } from '../../../sim/core/parameter.ts'
+import type { Params } from '../../../sim/core/parameters/parameter.ts'
 import { type Registry, readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { type RawScenario, withValue } from '../../../sim/core/scenario-variation.ts'
 

@@ -3,9 +3,9 @@
 import { describeTimeout } from '../../../locales/describe-timeout.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { lookUpLabel, parameterLabel } from '../../../locales/label.ts'
-import { parametersOf } from '../../../sim/core/cluster-parameters.ts'
-import { scenarioDeclaration } from '../../../sim/core/custom-protocol.ts'
+import { parametersOf } from '../../../sim/core/parameters/cluster-parameters.ts'
 import type { Registry, Scenario } from '../../../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
 
 /** Returns null if the two scenarios have the same settings, or different protocols. */
 export function describeBaseline(

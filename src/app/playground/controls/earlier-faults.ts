@@ -4,8 +4,8 @@ import type { UndoStep } from '../../../session/branches.ts'
 import { subtractActions } from '../../../session/equality.ts'
 import { FIRST_WRITES } from '../../../session/new-cluster.ts'
 import type { Run } from '../../../session/session.ts'
-import { type CarriedActions, carryOverActions } from '../../../sim/core/carry-over.ts'
-import { isCall } from '../../../sim/core/chosen-calls.ts'
+import { type CarriedActions, carryOverActions } from '../../../sim/core/actions/carry-over.ts'
+import { isCall } from '../../../sim/core/actions/chosen-calls.ts'
 import type { Action, Scenario } from '../../../sim/core/scenario.ts'
 
 interface EarlierFaults extends CarriedActions {

@@ -1,9 +1,9 @@
 /** The Loss slider's view of the schedule: the loss faults that affect every link. */
 import type { ActionEdit } from '../../../session/edit-actions.ts'
 import type { Run } from '../../../session/session.ts'
+import { type FaultSchedule, scheduleOf } from '../../../sim/core/actions/schedule.ts'
+import { withLoss } from '../../../sim/core/actions/steady-loss.ts'
 import type { Action, Scenario } from '../../../sim/core/scenario.ts'
-import { type FaultSchedule, scheduleOf } from '../../../sim/core/schedule.ts'
-import { withLoss } from '../../../sim/core/steady-loss.ts'
 
 export function isClusterLoss({ kind, from, to, transport }: Action): boolean {
   return kind === 'loss' && from === '' && to === '' && transport !== 'streams'

@@ -2,8 +2,8 @@
 import { useEffect, useEffectEvent, useId, useRef, useState } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
-import type { MainParameter } from '../../../sim/core/main-parameter.ts'
-import { LOSS } from '../../../sim/core/steady-loss.ts'
+import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
+import type { MainParameter } from '../../../sim/core/parameters/main-parameter.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
 /** How long a slider says what it affects after its last use. */

@@ -1,9 +1,14 @@
 /** The fault form's state: its defaults, and injecting the finished draft. */
 
 import type { Run } from '../../../session/session.ts'
-import type { Fault } from '../../../sim/core/fault.ts'
-import { firstHalf } from '../../../sim/core/member-set.ts'
-import { defaultOf, type Parameter, type ParameterValue, type Params } from '../../../sim/core/parameter.ts'
+import type { Fault } from '../../../sim/core/actions/fault.ts'
+import { firstHalf } from '../../../sim/core/members/member-set.ts'
+import {
+  defaultOf,
+  type Parameter,
+  type ParameterValue,
+  type Params,
+} from '../../../sim/core/parameters/parameter.ts'
 import type { Result } from '../../../sim/core/result.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { type DraftValue, parseDraftValue } from '../settings/settings-draft.ts'

@@ -6,9 +6,9 @@ import { exitReasonKey, runTimeBase } from '../../../model/simulated/actual-stat
 import { actionTarget } from '../../../session/action-target.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
 import type { Run } from '../../../session/session.ts'
-import type { ActiveFault } from '../../../sim/core/active-fault.ts'
+import type { ActiveFault } from '../../../sim/core/actions/active-fault.ts'
+import { steadyLoss } from '../../../sim/core/actions/steady-loss.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
-import { steadyLoss } from '../../../sim/core/steady-loss.ts'
 import { NETWORK_CATEGORIES } from '../../../sim/faults/network.ts'
 import { hasNotJoined } from '../../../sim/trace/queries/detection.ts'
 

@@ -4,7 +4,7 @@ import { useLayoutEffect } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
-import { formatMembers } from '../../../sim/core/member-set.ts'
+import { formatMembers } from '../../../sim/core/members/member-set.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
 interface Props {

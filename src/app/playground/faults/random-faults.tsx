@@ -3,7 +3,7 @@
 import { type FormEvent, useId, useState } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
-import { randomFaults } from '../../../sim/core/random-faults.ts'
+import { randomFaults } from '../../../sim/core/actions/random-faults.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Choices } from '../../../ui/choices.tsx'

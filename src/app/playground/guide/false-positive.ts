@@ -4,7 +4,7 @@ import { stepAtCursor } from '../../../model/simulated/current-step.ts'
 import { accusedMember } from '../../../session/accused.ts'
 import type { Run } from '../../../session/session.ts'
 import { subjectOf } from '../../../session/subject.ts'
-import { isFailed } from '../../../sim/core/belief.ts'
+import { isFailed } from '../../../sim/core/members/belief.ts'
 import { falsePositivesAt, type Verdict, verdictsAbout } from '../../../sim/trace/queries/verdicts.ts'
 
 /** How many rounds before and after a position are read. */

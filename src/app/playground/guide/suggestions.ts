@@ -1,7 +1,7 @@
 /** What each protocol suggests trying first, and the lesson that teaches it. */
 
 import type { Run } from '../../../session/session.ts'
-import { entryIn, MAX_VALUE } from '../../../sim/core/node-table.ts'
+import { entryIn, MAX_VALUE } from '../../../sim/core/members/node-table.ts'
 import { cellsOf } from '../../../sim/trace/queries/node-tables.ts'
 import { faultContextOf } from '../faults/fault-choices.ts'
 

@@ -2,7 +2,7 @@
 import './quoted-lines.css'
 import { useEffect, useState } from 'react'
 import type { Quote, QuoteScope } from '../../../interop/logs/quotes.ts'
-import { showControls } from '../../../sim/core/control-characters.ts'
+import { showControls } from '../../../sim/core/input/control-characters.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { importOf } from './imported-logs.ts'

@@ -4,7 +4,7 @@ import { pendingCalls, possiblePartners } from '../../../model/traced/chosen-cal
 import { type NodeProps, useChanges, usePlayer } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
-import { allowsOnlyCalls, checkCallable } from '../../../sim/core/chosen-calls.ts'
+import { allowsOnlyCalls, checkCallable } from '../../../sim/core/actions/chosen-calls.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
 import { useMessages } from '../../../ui/messages.ts'
 

@@ -3,7 +3,7 @@
 import { useEffect } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import type { Session } from '../../../session/session.ts'
-import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
+import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/use-store.ts'
 import { savedOrStarterScript } from '../../../views/code/editor/custom-script.ts'
 import { openedScript, openScriptEditor, scriptEditor } from '../../../views/requests/script-editor.ts'

@@ -1,10 +1,15 @@
 /** The hints next to the settings fields: the value in other units, and its consequences. */
 
 import type { Messages } from '../../../locales/index.ts'
-import { parametersOf, ROUND_MS, topologyNameOf } from '../../../sim/core/cluster-parameters.ts'
-import { falsePositiveAfterRounds, MIN_FALSE_POSITIVE } from '../../../sim/core/false-positive.ts'
-import { safeTimeoutRounds } from '../../../sim/core/main-parameter.ts'
-import { type Parameter, type Params, satisfiesParameters, valueIn } from '../../../sim/core/parameter.ts'
+import { falsePositiveAfterRounds, MIN_FALSE_POSITIVE } from '../../../sim/core/members/false-positive.ts'
+import { parametersOf, ROUND_MS, topologyNameOf } from '../../../sim/core/parameters/cluster-parameters.ts'
+import { safeTimeoutRounds } from '../../../sim/core/parameters/main-parameter.ts'
+import {
+  type Parameter,
+  type Params,
+  satisfiesParameters,
+  valueIn,
+} from '../../../sim/core/parameters/parameter.ts'
 import { declarationNamed } from '../../../sim/protocols/registry.ts'
 import { retransmitLimit, suspicionBounds } from '../../../sim/protocols/swim/limits.ts'
 import { SWIM_PARAMETERS, type SwimSettings } from '../../../sim/protocols/swim/settings.ts'

@@ -1,7 +1,7 @@
 /** What the settings form adds for a large cluster: its memory, and settings that suit its size. */
 import { type Device, estimateMegabytes, hasSparseLists, workersOn } from '../../../session/samples/limits.ts'
 import { scaleUp, timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
-import { safeTimeoutRounds } from '../../../sim/core/main-parameter.ts'
+import { safeTimeoutRounds } from '../../../sim/core/parameters/main-parameter.ts'
 import type { Result } from '../../../sim/core/result.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { Icon } from '../../../ui/icon.tsx'

@@ -1,9 +1,8 @@
 /** The settings form's state before it becomes a scenario. Numbers are kept as typed. */
 
-import { type CarriedActions, carryOverActions } from '../../../sim/core/carry-over.ts'
-import type { TimeBase } from '../../../sim/core/clock.ts'
-import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../../sim/core/cluster-parameters.ts'
-import { type Code, CUSTOM_PROTOCOL, customDeclarationOf } from '../../../sim/core/custom-protocol.ts'
+import { type CarriedActions, carryOverActions } from '../../../sim/core/actions/carry-over.ts'
+import { isSteady, LOSS, steadyLoss, withLoss } from '../../../sim/core/actions/steady-loss.ts'
+import { parametersOf, ROUND_MS, TICKS_PER_ROUND } from '../../../sim/core/parameters/cluster-parameters.ts'
 import {
   defaultOf,
   type NumberParameter,
@@ -14,11 +13,16 @@ import {
   readValue,
   satisfiesParameters,
   valueIn,
-} from '../../../sim/core/parameter.ts'
+} from '../../../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { DEFAULT_NODES, DEFAULT_SEED, type Scenario } from '../../../sim/core/scenario.ts'
-import { isSteady, LOSS, steadyLoss, withLoss } from '../../../sim/core/steady-loss.ts'
+import type { TimeBase } from '../../../sim/core/time/clock.ts'
+import {
+  type Code,
+  CUSTOM_PROTOCOL,
+  customDeclarationOf,
+} from '../../../sim/core/user-code/custom-protocol.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { DECLARATIONS } from '../../../sim/protocols/registry.ts'
 import { isClusterLoss } from '../controls/loss.ts'

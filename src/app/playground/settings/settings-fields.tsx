@@ -3,14 +3,14 @@
 import type { ReactNode } from 'react'
 import { lookUpLabel, protocolName } from '../../../locales/label.ts'
 import type { ProtocolText } from '../../../locales/types.ts'
+import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
 import {
   CLUSTER_PARAMETERS,
   LATENCY_MAX_TICKS,
   LATENCY_MIN_TICKS,
-} from '../../../sim/core/cluster-parameters.ts'
-import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
-import { type Parameter, type Params, valueIn } from '../../../sim/core/parameter.ts'
-import { LOSS } from '../../../sim/core/steady-loss.ts'
+} from '../../../sim/core/parameters/cluster-parameters.ts'
+import { type Parameter, type Params, valueIn } from '../../../sim/core/parameters/parameter.ts'
+import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { DECLARATIONS, declarationNamed } from '../../../sim/protocols/registry.ts'
 import { Explained } from '../../../ui/explained.tsx'
 import { Icon } from '../../../ui/icon.tsx'

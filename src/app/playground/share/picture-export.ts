@@ -2,7 +2,7 @@
 import type { Messages } from '../../../locales/index.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import type { Run } from '../../../session/session.ts'
-import { showControls } from '../../../sim/core/control-characters.ts'
+import { showControls } from '../../../sim/core/input/control-characters.ts'
 import { paintScene } from '../../../ui/draw/canvas.ts'
 import { paintOnPaper } from '../../../ui/draw/picture-source.ts'
 import { sceneSvg } from '../../../ui/draw/svg.ts'

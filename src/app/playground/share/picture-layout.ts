@@ -2,7 +2,7 @@
 import type { Messages } from '../../../locales/index.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
-import { clockAt, roundOf } from '../../../sim/core/clock.ts'
+import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
 import type { Point, Size } from '../../../ui/draw/geometry.ts'
 import type { Palette } from '../../../ui/draw/palette.ts'
 import { createPen, textWidth, wrapText } from '../../../ui/draw/pen.ts'

@@ -1,6 +1,6 @@
 /** The lazily loaded entries of the playback controls' More menu. */
 import { useCapabilities } from '../../../model/capabilities.ts'
-import { isCall } from '../../../sim/core/chosen-calls.ts'
+import { isCall } from '../../../sim/core/actions/chosen-calls.ts'
 import '../../../ui/kbd.css'
 import './more-menu-items.css'
 import { type MouseEvent, useId } from 'react'

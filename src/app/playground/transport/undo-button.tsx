@@ -6,7 +6,7 @@ import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
-import type { TimeBase } from '../../../sim/core/clock.ts'
+import type { TimeBase } from '../../../sim/core/time/clock.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'
 

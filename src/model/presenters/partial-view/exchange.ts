@@ -2,7 +2,7 @@
  * Adapts a merge for peer sampling. It labels each entry of the receiver's view as added, kept or dropped as
  * a result of the entries that the message offered.
  */
-import { LIVE } from '../../../sim/core/belief.ts'
+import { LIVE } from '../../../sim/core/members/belief.ts'
 import type { MemberLists, Merge } from '../../lists/member-lists.ts'
 import type { Source } from '../presenter.ts'
 

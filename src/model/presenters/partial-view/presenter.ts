@@ -4,8 +4,8 @@
  */
 
 import { sum } from 'd3'
-import { UNKNOWN } from '../../../sim/core/belief.ts'
-import { viewSizeOf } from '../../../sim/core/holding.ts'
+import { UNKNOWN } from '../../../sim/core/members/belief.ts'
+import { viewSizeOf } from '../../../sim/core/members/holding.ts'
 import { inDegreesOf, measureOverlay, partsOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { noteOf } from '../notes.ts'

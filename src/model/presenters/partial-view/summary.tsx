@@ -2,7 +2,7 @@
  * The side panel's summary of a peer-sampling overlay. It shows each measure next to its value in a random
  * graph.
  */
-import { viewSizeOf } from '../../../sim/core/holding.ts'
+import { viewSizeOf } from '../../../sim/core/members/holding.ts'
 import '../../../ui/table.css'
 import './summary.css'
 import type { RunProps } from '../../../session/session.ts'

@@ -1,7 +1,7 @@
 /** Presents anti-entropy's table: each key's value and version. */
 import { max, sort } from 'd3'
-import { ABSENT } from '../../../sim/core/belief.ts'
-import { type Entry, entryIn, KEYS, TOMBSTONE, WANTED } from '../../../sim/core/node-table.ts'
+import { ABSENT } from '../../../sim/core/members/belief.ts'
+import { type Entry, entryIn, KEYS, TOMBSTONE, WANTED } from '../../../sim/core/members/node-table.ts'
 import { cellsOf, newestEntry, nodesUp } from '../../../sim/trace/queries/node-tables.ts'
 import { type Point, seriesStyle } from '../../../ui/chart/series.tsx'
 import type { MessageRow } from '../../lists/member-lists.ts'

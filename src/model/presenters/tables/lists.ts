@@ -1,6 +1,6 @@
 /** Wraps node tables in the `MemberLists` interface, so that the views can draw them like member lists. */
-import { ABSENT, UNKNOWN } from '../../../sim/core/belief.ts'
-import { MAX_CELLS } from '../../../sim/core/node-table.ts'
+import { ABSENT, UNKNOWN } from '../../../sim/core/members/belief.ts'
+import { MAX_CELLS } from '../../../sim/core/members/node-table.ts'
 import type { MemberLists } from '../../lists/member-lists.ts'
 import { describeNodeState } from '../../simulated/actual-state.ts'
 import { NO_VERDICTS } from '../../verdicts.ts'

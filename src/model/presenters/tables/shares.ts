@@ -1,7 +1,7 @@
 /** Presents push-sum's table: a node's sum, weight and estimate, and the totals. */
 import { cumsum } from 'd3'
-import { ABSENT } from '../../../sim/core/belief.ts'
-import { MAX_CELLS, type Share, shareIn, startingValue } from '../../../sim/core/node-table.ts'
+import { ABSENT } from '../../../sim/core/members/belief.ts'
+import { MAX_CELLS, type Share, shareIn, startingValue } from '../../../sim/core/members/node-table.ts'
 import type { Frame } from '../../../sim/trace/frame.ts'
 import {
   cellsOf,

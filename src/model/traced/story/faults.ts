@@ -3,9 +3,9 @@ import { range } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel } from '../../../locales/label.ts'
 import type { Run } from '../../../session/session.ts'
-import type { ActiveFault } from '../../../sim/core/active-fault.ts'
-import { clockAt } from '../../../sim/core/clock.ts'
-import { inMemberSet } from '../../../sim/core/member-set.ts'
+import type { ActiveFault } from '../../../sim/core/actions/active-fault.ts'
+import { inMemberSet } from '../../../sim/core/members/member-set.ts'
+import { clockAt } from '../../../sim/core/time/clock.ts'
 import type { FaultSpan } from '../../history.ts'
 
 /** A longer list of names is harder to read than the fault's own label, which has ranges. */

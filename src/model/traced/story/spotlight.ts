@@ -2,7 +2,7 @@
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
 import { isMessage, type Step } from '../../../session/steps/steps.ts'
-import { LIVE, REMOVED, SUSPECT } from '../../../sim/core/belief.ts'
+import { LIVE, REMOVED, SUSPECT } from '../../../sim/core/members/belief.ts'
 import { type EntryChange, entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'
 import type { DrawnStep, Note, Spotlight } from '../../history.ts'
 import { lastValue, traceKey } from '../../last-value.ts'

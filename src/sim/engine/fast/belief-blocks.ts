@@ -5,7 +5,7 @@ import {
   type BlockPosition,
   blockSide,
   OBSERVER_DOWN,
-} from '../../core/round-sample.ts'
+} from '../../core/records/round-sample.ts'
 import type { SampledNodes } from './round-sample.ts'
 
 /** Reading all pairs of 10,000 nodes would take seconds. */

@@ -3,17 +3,17 @@
  * next. It reaches the same states as the traced engine.
  */
 
-import type { ActiveFault } from '../../core/active-fault.ts'
-import type { ProcessChange } from '../../core/fault.ts'
-import { findProtocol, type Message } from '../../core/protocol.ts'
-import type { Scenario } from '../../core/scenario.ts'
-import { scheduleOf } from '../../core/schedule.ts'
+import type { ActiveFault } from '../../core/actions/active-fault.ts'
+import type { ProcessChange } from '../../core/actions/fault.ts'
+import { scheduleOf } from '../../core/actions/schedule.ts'
 import {
   createEventQueue,
   type EventQueue,
   type ScheduledEvent,
   scheduledEventsOf,
-} from '../../core/scheduled-events.ts'
+} from '../../core/actions/scheduled-events.ts'
+import { findProtocol, type Message } from '../../core/protocol.ts'
+import type { Scenario } from '../../core/scenario.ts'
 import type { NodeRange } from '../../core/shards.ts'
 import type { Crash } from '../engine.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'

@@ -1,9 +1,10 @@
 /** Runs the protocol's handlers for all processes of the fast engine. */
-import type { Members } from '../../core/belief.ts'
-import type { ClaimedIdentity } from '../../core/fault.ts'
-import { nodeScheduleOf, seedsOf } from '../../core/node-schedule.ts'
+
+import type { ClaimedIdentity } from '../../core/actions/fault.ts'
+import { nodeScheduleOf, seedsOf } from '../../core/actions/node-schedule.ts'
+import type { FaultSchedule } from '../../core/actions/schedule.ts'
+import type { Members } from '../../core/members/belief.ts'
 import type { MemberSummary, Message, NodeState, Outgoing, Protocol } from '../../core/protocol.ts'
-import type { FaultSchedule } from '../../core/schedule.ts'
 import { createDispatch } from '../node/dispatch.ts'
 import { createNodeEnvironment } from '../node/environment.ts'
 import type { HostSnapshot } from '../node/host.ts'

@@ -1,7 +1,8 @@
 /** The fast engine's nodes: which are up or paused, and when each next has work. */
-import { NEVER } from '../../core/clock.ts'
-import type { ProcessChange } from '../../core/fault.ts'
+
+import type { ProcessChange } from '../../core/actions/fault.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import type { Host } from '../node/host.ts'
 import type { FastHost, FastProcess } from './fast-host.ts'
 

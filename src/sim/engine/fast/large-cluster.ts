@@ -1,10 +1,10 @@
 /** Sets up an engine for thousands of nodes, using protocol variants with compact member lists. */
 
-import { isCall } from '../../core/chosen-calls.ts'
-import { clockAt } from '../../core/clock.ts'
-import { roundPhaseOf } from '../../core/round-phase.ts'
+import { isCall } from '../../core/actions/chosen-calls.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { NodeRange } from '../../core/shards.ts'
+import { clockAt } from '../../core/time/clock.ts'
+import { roundPhaseOf } from '../../core/time/round-phase.ts'
 import { createLists, pagesFor } from '../../protocols/compact/lists.ts'
 import { createCompactSwim } from '../../protocols/compact/swim.ts'
 import { createRanks, type RegularTimes, regularTimes } from '../../protocols/compact/timestamp-ranks.ts'

@@ -1,6 +1,7 @@
 /** The fast engine's in-flight messages, batched by due tick. */
-import { NEVER } from '../../core/clock.ts'
+
 import type { Message } from '../../core/protocol.ts'
+import { NEVER } from '../../core/time/clock.ts'
 
 /** In-flight messages by due tick. */
 export interface MessageQueue {

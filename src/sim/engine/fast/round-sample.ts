@@ -1,7 +1,7 @@
 /** Round samples: what every node of a large cluster believes about one member at the end of a round. */
-import { ABSENT, UNKNOWN } from '../../core/belief.ts'
-import type { RoundSample } from '../../core/round-sample.ts'
-import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../core/round-sample.ts'
+import { ABSENT, UNKNOWN } from '../../core/members/belief.ts'
+import type { RoundSample } from '../../core/records/round-sample.ts'
+import { type BeliefBlocks, BLOCK_KINDS, OBSERVER_DOWN } from '../../core/records/round-sample.ts'
 import { shardRange } from '../../core/shards.ts'
 import type { FastNodeReader } from './fast-roster.ts'
 

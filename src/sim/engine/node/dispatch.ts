@@ -3,10 +3,10 @@
  * corrupt them.
  */
 
-import { flipBit, LINK_COPY } from '../../core/event.ts'
+import type { Rng } from '../../core/math/rng.ts'
 import { isSolicited, type Message, type Outgoing, type Protocol } from '../../core/protocol.ts'
-import type { Rng } from '../../core/rng.ts'
-import { entryFor } from '../../core/round-details.ts'
+import { flipBit, LINK_COPY } from '../../core/records/event.ts'
+import { entryFor } from '../../core/records/round-details.ts'
 import type { NodeEnvironment } from './environment.ts'
 
 /**

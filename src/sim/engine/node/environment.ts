@@ -1,13 +1,13 @@
 /** Builds the `Env` that a protocol sees (identity, clocks and RNG) and lets the host advance it. */
 
-import { type ChosenCall, hasOnlyChosenCalls } from '../../core/chosen-calls.ts'
-import type { ClaimedIdentity } from '../../core/fault.ts'
-import type { NodeSchedule } from '../../core/node-schedule.ts'
+import { type ChosenCall, hasOnlyChosenCalls } from '../../core/actions/chosen-calls.ts'
+import type { ClaimedIdentity } from '../../core/actions/fault.ts'
+import type { NodeSchedule } from '../../core/actions/node-schedule.ts'
+import { createRng } from '../../core/math/rng.ts'
+import { topologyOf } from '../../core/network/topology.ts'
 import type { Env } from '../../core/protocol.ts'
-import { createRng } from '../../core/rng.ts'
-import { roundPhaseOf } from '../../core/round-phase.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { topologyOf } from '../../core/topology.ts'
+import { roundPhaseOf } from '../../core/time/round-phase.ts'
 
 /** The environment of one node at a time. */
 export interface NodeEnvironment {

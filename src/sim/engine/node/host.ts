@@ -2,14 +2,15 @@
  * The host runs one node: it buffers incoming messages, runs the windows that the coordinator opens, and
  * reports what the node learned, decided and sent. It is the same in a worker and on a single thread.
  */
-import type { Members } from '../../core/belief.ts'
-import { NEVER } from '../../core/clock.ts'
-import { LINK_COPY } from '../../core/event.ts'
-import type { ClaimedIdentity, Fault } from '../../core/fault.ts'
-import { nodeScheduleOf } from '../../core/node-schedule.ts'
+
+import type { ClaimedIdentity, Fault } from '../../core/actions/fault.ts'
+import { nodeScheduleOf } from '../../core/actions/node-schedule.ts'
+import { scheduleOf } from '../../core/actions/schedule.ts'
+import type { Members } from '../../core/members/belief.ts'
 import type { MemberSummary, Message, NodeState, Protocol } from '../../core/protocol.ts'
+import { LINK_COPY } from '../../core/records/event.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { scheduleOf } from '../../core/schedule.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import type { MemoryBudget } from '../memory-budget.ts'
 import type { NodeOpening, StartOrder, WindowBounds, WindowReport } from '../tick-window.ts'
 import { createNodeEnvironment } from './environment.ts'

@@ -1,6 +1,7 @@
 /** A node's inbox and outbox. */
-import { LINK_COPY, MANUAL_COPY } from '../../core/event.ts'
+
 import type { Message, Outgoing } from '../../core/protocol.ts'
+import { LINK_COPY, MANUAL_COPY } from '../../core/records/event.ts'
 import { type InboxEdit, packPosting } from '../tick-window.ts'
 import { createDispatch, type DispatchOptions } from './dispatch.ts'
 import type { NodeRecorder } from './node-recorder.ts'

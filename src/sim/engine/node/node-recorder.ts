@@ -1,5 +1,6 @@
 /** Records what one node does as trace events. */
-import { ABSENT, type Members, UNKNOWN } from '../../core/belief.ts'
+import { ABSENT, type Members, UNKNOWN } from '../../core/members/belief.ts'
+import type { Message } from '../../core/protocol.ts'
 import {
   BY_STREAM,
   CELL,
@@ -20,8 +21,7 @@ import {
   TOUCH,
   UP,
   WAKE,
-} from '../../core/event.ts'
-import type { Message } from '../../core/protocol.ts'
+} from '../../core/records/event.ts'
 import { spellKind } from '../undeclared-kinds.ts'
 
 export interface NodeRecorder {

@@ -3,10 +3,10 @@
  * carries.
  */
 
-import { scenarioDeclaration, scriptForNode } from '../../core/custom-protocol.ts'
-import { packDiagnostic, unpackDiagnostic } from '../../core/diagnostic.ts'
 import { findProtocol, type Protocol } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
+import { scenarioDeclaration, scriptForNode } from '../../core/user-code/custom-protocol.ts'
+import { packDiagnostic, unpackDiagnostic } from '../../core/user-code/diagnostic.ts'
 import { type MemoryBudget, THREAD_BUDGET } from '../memory-budget.ts'
 import type { EngineRegistry } from '../registry.ts'
 

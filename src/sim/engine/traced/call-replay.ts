@@ -3,11 +3,11 @@
  * by line. Nothing is recorded in advance: the node's state is read just before the call.
  */
 
-import type { CallId } from '../../core/call-id.ts'
-import { scenarioDeclaration } from '../../core/custom-protocol.ts'
-import { catchStorm } from '../../core/message-storm.ts'
 import type { Env } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
+import type { CallId } from '../../core/user-code/call-id.ts'
+import { scenarioDeclaration } from '../../core/user-code/custom-protocol.ts'
+import { catchStorm } from '../../core/user-code/message-storm.ts'
 import {
   type CallListener,
   type Invocation,

@@ -4,14 +4,15 @@
  * a fixed order. It counts messages but never carries one. It uses no threads or clocks, so a worker and a
  * plain loop can both drive it.
  */
-import { NEVER } from '../../core/clock.ts'
-import type { Digest } from '../../core/digest.ts'
-import { CRASHED, DROP, GONE, headWord, LINK_COPY } from '../../core/event.ts'
-import type { Fault } from '../../core/fault.ts'
-import type { MessageStorm } from '../../core/message-storm.ts'
+
+import type { Fault } from '../../core/actions/fault.ts'
+import { scheduleOf } from '../../core/actions/schedule.ts'
+import { thawTick } from '../../core/actions/scheduled-events.ts'
+import type { Digest } from '../../core/records/digest.ts'
+import { CRASHED, DROP, GONE, headWord, LINK_COPY } from '../../core/records/event.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { scheduleOf } from '../../core/schedule.ts'
-import { thawTick } from '../../core/scheduled-events.ts'
+import { NEVER } from '../../core/time/clock.ts'
+import type { MessageStorm } from '../../core/user-code/message-storm.ts'
 import { createRoundLoad } from '../message-load.ts'
 import {
   isDuplicatePosting,

@@ -1,8 +1,9 @@
 /** The traced engine on one thread: for tests, the command line and runtimes without workers. */
-import { unpackDiagnostic } from '../../core/diagnostic.ts'
-import { stormError } from '../../core/message-storm.ts'
+
 import type { NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
+import { unpackDiagnostic } from '../../core/user-code/diagnostic.ts'
+import { stormError } from '../../core/user-code/message-storm.ts'
 import type { Crash } from '../engine.ts'
 import type { Host, HostReport } from '../node/host.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'

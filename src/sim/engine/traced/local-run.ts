@@ -1,7 +1,7 @@
 /** Wraps the single-threaded engine in the same asynchronous interface as the worker engine. */
 
-import { catchStorm, type MessageStorm } from '../../core/message-storm.ts'
 import type { Scenario } from '../../core/scenario.ts'
+import { catchStorm, type MessageStorm } from '../../core/user-code/message-storm.ts'
 import type { Engine } from '../engine.ts'
 import type { EngineRegistry } from '../registry.ts'
 import { CHECKPOINT_ROUNDS, createCheckpoints } from './checkpoint.ts'

@@ -1,6 +1,7 @@
 /** Computes how far the next window may extend and which nodes have work in it. */
-import { NEVER } from '../../core/clock.ts'
-import type { FaultSchedule } from '../../core/schedule.ts'
+
+import type { FaultSchedule } from '../../core/actions/schedule.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import type { NodeOpening } from '../tick-window.ts'
 import type { Roster } from './roster.ts'
 import type { Traffic } from './traffic.ts'

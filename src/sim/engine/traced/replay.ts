@@ -3,9 +3,8 @@
  * details that the trace leaves out.
  */
 
-import { scriptForNode } from '../../core/custom-protocol.ts'
-import { tableOf } from '../../core/holding.ts'
-import { catchStorm } from '../../core/message-storm.ts'
+import { type FaultSchedule, scheduleOf } from '../../core/actions/schedule.ts'
+import { tableOf } from '../../core/members/holding.ts'
 import type { Message, NodeState } from '../../core/protocol.ts'
 import {
   entryFor,
@@ -16,9 +15,10 @@ import {
   type RoundDetails,
   stampEntries,
   type TimerVersion,
-} from '../../core/round-details.ts'
+} from '../../core/records/round-details.ts'
 import type { Scenario } from '../../core/scenario.ts'
-import { type FaultSchedule, scheduleOf } from '../../core/schedule.ts'
+import { scriptForNode } from '../../core/user-code/custom-protocol.ts'
+import { catchStorm } from '../../core/user-code/message-storm.ts'
 import { corruptStamp } from '../node/dispatch.ts'
 import type { EngineRegistry } from '../registry.ts'
 import type { Checkpoint, Checkpoints } from './checkpoint.ts'

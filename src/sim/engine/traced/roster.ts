@@ -1,7 +1,19 @@
 /** The coordinator's record of every node, and how processes start, pause and end. */
-import { NEVER } from '../../core/clock.ts'
-import { CRASHED, DOWN, DROP, FROZE, GONE, headWord, PAUSE, QUIT, RESUMED, UP } from '../../core/event.ts'
-import type { ClaimedIdentity } from '../../core/fault.ts'
+
+import type { ClaimedIdentity } from '../../core/actions/fault.ts'
+import {
+  CRASHED,
+  DOWN,
+  DROP,
+  FROZE,
+  GONE,
+  headWord,
+  PAUSE,
+  QUIT,
+  RESUMED,
+  UP,
+} from '../../core/records/event.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import type { InboxEdit, NodeOpening, ProcessEnd, StartOrder } from '../tick-window.ts'
 import type { TraceWriter } from './trace-writer.ts'
 import type { Traffic } from './traffic.ts'

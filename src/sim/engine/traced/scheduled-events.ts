@@ -2,7 +2,10 @@
  * Applies the events that end a window: injected faults, operator commands, clock changes, the ends of pauses
  * and nodes that quit.
  */
-import { NEVER } from '../../core/clock.ts'
+
+import type { MessageOperation, ProcessChange } from '../../core/actions/fault.ts'
+import type { FaultSchedule } from '../../core/actions/schedule.ts'
+import { clockChangesOf, createEventQueue, scheduledEventsOf } from '../../core/actions/scheduled-events.ts'
 import {
   COPIED,
   CRASHED,
@@ -14,10 +17,8 @@ import {
   MANUAL_COPY,
   MOVED,
   TOUCH,
-} from '../../core/event.ts'
-import type { MessageOperation, ProcessChange } from '../../core/fault.ts'
-import type { FaultSchedule } from '../../core/schedule.ts'
-import { clockChangesOf, createEventQueue, scheduledEventsOf } from '../../core/scheduled-events.ts'
+} from '../../core/records/event.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import type { InboxChange, NodeOpening } from '../tick-window.ts'
 import type { NodeStatus, Roster } from './roster.ts'
 import type { TraceWriter } from './trace-writer.ts'

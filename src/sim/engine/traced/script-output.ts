@@ -1,6 +1,7 @@
 /** Collects what a script prints by replaying its run, so that the output is no part of the trace or its digest. */
-import { catchStorm } from '../../core/message-storm.ts'
+
 import type { Scenario } from '../../core/scenario.ts'
+import { catchStorm } from '../../core/user-code/message-storm.ts'
 import type { LineListener } from '../../script/compile-context.ts'
 import { compileProtocol } from '../../script/compile-protocol.ts'
 import { lineAndColumn } from '../../script/script-error.ts'

@@ -2,9 +2,10 @@
  * A shard is the set of nodes that share a thread: all of them, some, or one. This file itself uses no
  * threads.
  */
-import { scriptForNode } from '../../core/custom-protocol.ts'
+
 import type { Message, NodeState } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
+import { scriptForNode } from '../../core/user-code/custom-protocol.ts'
 import { createHost, type Host, type HostOptions, type HostReport, type HostSnapshot } from '../node/host.ts'
 import type { NodeRecorder } from '../node/node-recorder.ts'
 import { budgetFor, protocolForNode } from '../node/select-protocol.ts'

@@ -1,8 +1,8 @@
 /**
  * Merges the events of the coordinator and the nodes into the trace, in a fixed order, one chunk per round.
  */
-import { type Digest, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
-import { createEventWriter, EVENT_WORDS, eventKind, headWord, TICK } from '../../core/event.ts'
+import { type Digest, EMPTY_DIGEST, foldDigest } from '../../core/records/digest.ts'
+import { createEventWriter, EVENT_WORDS, eventKind, headWord, TICK } from '../../core/records/event.ts'
 import type { WindowReport } from '../tick-window.ts'
 import { numberKinds } from '../undeclared-kinds.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import type { NodeState } from '../../core/protocol.ts'
-import type { RoundDetails } from '../../core/round-details.ts'
+import type { RoundDetails } from '../../core/records/round-details.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Engine } from '../engine.ts'
 import type { HostSnapshot } from '../node/host.ts'

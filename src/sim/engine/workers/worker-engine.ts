@@ -2,7 +2,7 @@
  * The page's client for the traced engine in workers. It only forwards calls; the coordinator's worker does
  * the work.
  */
-import { NO_DETAILS } from '../../core/round-details.ts'
+import { NO_DETAILS } from '../../core/records/round-details.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Crash, Engine, EngineListener } from '../engine.ts'
 import coordinatorScript from './coordinator/coordinator.worker.ts?worker&url'

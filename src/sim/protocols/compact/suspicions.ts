@@ -1,5 +1,5 @@
 /** SWIM suspicion timers for large clusters. */
-import { NEVER } from '../../core/clock.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import { at, type ByMember, put } from '../swim/by-member.ts'
 import type { SuspicionBounds } from '../swim/limits.ts'
 import type { PackedSuspicions, Suspicion } from '../swim/suspicion.ts'

@@ -1,5 +1,5 @@
 /** SWIM for large clusters: the rules of `../swim.ts` with compact storage for the lists. */
-import { ABSENT, type Members, UNKNOWN } from '../../core/belief.ts'
+import { ABSENT, type Members, UNKNOWN } from '../../core/members/belief.ts'
 import {
   type Env,
   type NodeState,

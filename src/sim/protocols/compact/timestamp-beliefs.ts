@@ -1,5 +1,5 @@
 /** Derives a node's beliefs from the stamps in its compact list and its clock, in large clusters. */
-import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
+import { ABSENT, LIVE, type Members, REMOVED, STALE, UNKNOWN } from '../../core/members/belief.ts'
 import type { Env, MemberSummary, NodeState } from '../../core/protocol.ts'
 import type { TimestampsSettings } from '../timestamps.ts'
 import type { Lists } from './lists.ts'

@@ -1,8 +1,9 @@
 /** Sends and merges the compact timestamp lists of large clusters. */
-import { REMOVED, UNKNOWN } from '../../core/belief.ts'
-import { flipBit } from '../../core/event.ts'
+
+import { pickIndexes, pickSome } from '../../core/math/rng.ts'
+import { REMOVED, UNKNOWN } from '../../core/members/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
-import { pickIndexes, pickSome } from '../../core/rng.ts'
+import { flipBit } from '../../core/records/event.ts'
 import { BYTES_PER_ENTRY, neighboursToCall, PUSH, REPLY, REQUEST } from '../timestamps.ts'
 import type { Lists } from './lists.ts'
 import type { Beliefs, CompactEnv, CompactState } from './timestamp-beliefs.ts'

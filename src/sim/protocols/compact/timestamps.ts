@@ -3,7 +3,7 @@
  * ranks. Beliefs are derived from the stamp and the clock instead of stored, so no sweep is needed when an
  * entry goes stale.
  */
-import { LIVE } from '../../core/belief.ts'
+import { LIVE } from '../../core/members/belief.ts'
 import type { Message, Protocol } from '../../core/protocol.ts'
 import { REQUEST, timestampsDeclaration } from '../timestamps.ts'
 import type { Lists } from './lists.ts'

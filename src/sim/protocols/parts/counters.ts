@@ -3,9 +3,9 @@
  * An observer keeps each member's highest counter and the monotonic time at which it last grew. A member goes
  * stale after T_fail and is removed after T_cleanup.
  */
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
-import type { SettingsOf } from '../../core/cluster-parameters.ts'
-import { number } from '../../core/parameter.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/members/belief.ts'
+import type { SettingsOf } from '../../core/parameters/cluster-parameters.ts'
+import { number } from '../../core/parameters/parameter.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { MAX_FUTURE, maxAcceptedStamp } from './max-skew.ts'
 

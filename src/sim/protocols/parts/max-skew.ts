@@ -3,7 +3,7 @@
  * override every correct one until then, so a receiver may reject it (Cassandra's Gossiper does beyond a
  * year).
  */
-import { number } from '../../core/parameter.ts'
+import { number } from '../../core/parameters/parameter.ts'
 import type { Env } from '../../core/protocol.ts'
 
 /** Zero accepts any stamp, however far ahead of the receiver's wall clock it is. */

@@ -1,9 +1,9 @@
 /** Chooses gossip partners. */
 
-import { withChosenPartner } from '../../core/chosen-calls.ts'
+import { withChosenPartner } from '../../core/actions/chosen-calls.ts'
+import { pickIndexes, pickSome } from '../../core/math/rng.ts'
+import { neighboursOf } from '../../core/network/topology.ts'
 import type { Env } from '../../core/protocol.ts'
-import { pickIndexes, pickSome } from '../../core/rng.ts'
-import { neighboursOf } from '../../core/topology.ts'
 
 /** Picks `count` of the candidates, or one seed if there are none. */
 export function pickPartners(candidates: readonly number[], count: number, env: Env): readonly number[] {

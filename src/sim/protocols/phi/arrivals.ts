@@ -2,7 +2,7 @@
  * The sampling window of heartbeat intervals for φ accrual, with each system's rules for filling it, and
  * local pause detection.
  */
-import { exceedsPhiThreshold, type PhiRules, phiOf } from '../../core/phi.ts'
+import { exceedsPhiThreshold, type PhiRules, phiOf } from '../../core/math/phi.ts'
 
 /** One member's heartbeat history, as plain data. */
 export interface Arrivals {

@@ -7,9 +7,10 @@
  * not heard either. chitchat takes its arrivals from the digests themselves, and its acknowledgement carries
  * only application state, of which there is none here.
  */
-import { ABSENT, LIVE } from '../../core/belief.ts'
+
+import { pickSome } from '../../core/math/rng.ts'
+import { ABSENT, LIVE } from '../../core/members/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
-import { pickSome } from '../../core/rng.ts'
 import { countIn, listFor, REPLY, REPLY_ACK, REQUEST } from './messages.ts'
 import { isRemoved, type PhiEnv, type PhiState } from './state.ts'
 

@@ -2,7 +2,7 @@
  * The φ accrual protocol's messages. Bodies are arrays by member index: all counters, the sender's own, or
  * tombstones.
  */
-import { ABSENT } from '../../core/belief.ts'
+import { ABSENT } from '../../core/members/belief.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
 import { isShared, type PhiEnv, type PhiState } from './state.ts'
 

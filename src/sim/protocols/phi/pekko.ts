@@ -12,9 +12,10 @@
  * record of a crashed observer stays until it restarts, as it does without a downing provider. Counters stand
  * in for the vector clock.
  */
-import { ABSENT, LIVE, STALE, UNKNOWN } from '../../core/belief.ts'
-import { gossipCandidates } from '../../core/candidates.ts'
-import { exceedsPhiThreshold } from '../../core/phi.ts'
+
+import { exceedsPhiThreshold } from '../../core/math/phi.ts'
+import { ABSENT, LIVE, STALE, UNKNOWN } from '../../core/members/belief.ts'
+import { gossipCandidates } from '../../core/network/candidates.ts'
 import type { Message, Outgoing } from '../../core/protocol.ts'
 import { maxAcceptedStamp } from '../parts/max-skew.ts'
 import { pickPartners } from '../parts/partners.ts'

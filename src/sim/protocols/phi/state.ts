@@ -2,10 +2,11 @@
  * The parameters and node state of the φ accrual protocol, and the removal of failed members. Arrays are by
  * member index; times are monotonic ms.
  */
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/belief.ts'
-import type { SettingsOf } from '../../core/cluster-parameters.ts'
-import { before, choice, number, onOrOff, type Params, valueIn } from '../../core/parameter.ts'
-import { FORM, PHI_BOUNDS } from '../../core/phi.ts'
+
+import { FORM, PHI_BOUNDS } from '../../core/math/phi.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../core/members/belief.ts'
+import type { SettingsOf } from '../../core/parameters/cluster-parameters.ts'
+import { before, choice, number, onOrOff, type Params, valueIn } from '../../core/parameters/parameter.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 import { MAX_FUTURE } from '../parts/max-skew.ts'
 import { type Arrivals, emptyArrivals, type LocalPause, meanMs, sdMs } from './arrivals.ts'

@@ -2,9 +2,10 @@
  * Redis Cluster's failure detection: the cron that pings members and flags them PFAIL, and the majority vote
  * that promotes PFAIL to FAIL. The cron runs ten times per round, as Redis's does per second.
  */
-import { ABSENT, DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
+
+import { pickSome } from '../../core/math/rng.ts'
+import { ABSENT, DEAD, LIVE, SUSPECT } from '../../core/members/belief.ts'
 import type { Outgoing } from '../../core/protocol.ts'
-import { pickSome } from '../../core/rng.ts'
 import { failBroadcast, heartbeatMessage, MEET, PING } from './messages.ts'
 import {
   CALLED,

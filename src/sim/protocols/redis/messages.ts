@@ -1,7 +1,8 @@
 /** Redis Cluster's bus messages and their sizes. */
-import { REMOVED, SUSPECT } from '../../core/belief.ts'
+
+import { pickSome } from '../../core/math/rng.ts'
+import { REMOVED, SUSPECT } from '../../core/members/belief.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
-import { pickSome } from '../../core/rng.ts'
 import { blacklistTtlMs, listedPeers, type RedisEnv, type RedisState } from './state.ts'
 
 export const MEET = 0

@@ -1,12 +1,12 @@
 /** The parameters and node state of Redis Cluster, and the operations that add and forget members. */
-import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../core/belief.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../core/members/belief.ts'
 import {
   LATENCY_MAX_TICKS,
   LATENCY_MIN_TICKS,
   ROUND_MS,
   type SettingsOf,
-} from '../../core/cluster-parameters.ts'
-import { before, choice, number, type Params, valueIn } from '../../core/parameter.ts'
+} from '../../core/parameters/cluster-parameters.ts'
+import { before, choice, number, type Params, valueIn } from '../../core/parameters/parameter.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
 
 export const REDIS_PARAMETERS = [

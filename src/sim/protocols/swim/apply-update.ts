@@ -1,7 +1,7 @@
 /** Applies a membership update by carrying out the verdict of the precedence table. */
 
-import { durationTicks } from '../../core/clock.ts'
 import type { Env } from '../../core/protocol.ts'
+import { durationTicks } from '../../core/time/clock.ts'
 import { enqueue } from './broadcast-queue.ts'
 import { at, put } from './by-member.ts'
 import { suspicionBounds } from './limits.ts'

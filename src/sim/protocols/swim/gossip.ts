@@ -1,7 +1,7 @@
 /** Dedicated gossip: sends queued updates to a few random members, several times per protocol period. */
 
-import { durationTicks } from '../../core/clock.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
+import { durationTicks } from '../../core/time/clock.ts'
 import { at } from './by-member.ts'
 import { isAliveOrSuspect, pickRandomMembers, type StatusFilter } from './member-list.ts'
 import { GOSSIP, NO_MESSAGES, withPiggyback } from './messages.ts'

@@ -3,9 +3,9 @@
  * which scale with log n, and the latency that a probe tolerates.
  */
 
-import { maxLatencyMs } from '../../core/latency.ts'
-import { ln, log10 } from '../../core/math.ts'
-import { HANDSHAKE } from '../../core/network.ts'
+import { ln, log10 } from '../../core/math/math.ts'
+import { maxLatencyMs } from '../../core/network/latency.ts'
+import { HANDSHAKE } from '../../core/network/network.ts'
 import { err, type InputError } from '../../core/result.ts'
 import { type SwimSettings, usesTcpPackets } from './settings.ts'
 

@@ -1,7 +1,8 @@
 /** Operations on a SWIM node's member list: setting a status, removing, and picking at random. */
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
+
+import { pickIndexes } from '../../core/math/rng.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/members/belief.ts'
 import type { Env } from '../../core/protocol.ts'
-import { pickIndexes } from '../../core/rng.ts'
 import { at, type ProbeOrder, put } from './by-member.ts'
 import { nameHolder } from './name-conflicts.ts'
 import { ALIVE, NOT_LISTED, STATUS_DEAD, STATUS_LEFT, SUSPECTED, type SwimState } from './state.ts'

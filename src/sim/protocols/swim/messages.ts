@@ -1,8 +1,8 @@
 /** SWIM's messages: their fields, piggybacking and sizes. */
-import { DEAD, LIVE, SUSPECT } from '../../core/belief.ts'
-import { flipBit } from '../../core/event.ts'
+import { DEAD, LIVE, SUSPECT } from '../../core/members/belief.ts'
 import type { MessageKind, Outgoing } from '../../core/protocol.ts'
-import type { MessageEntry } from '../../core/round-details.ts'
+import { flipBit } from '../../core/records/event.ts'
+import type { MessageEntry } from '../../core/records/round-details.ts'
 import { type PiggybackBudget, takeBroadcasts } from './broadcast-queue.ts'
 import { at } from './by-member.ts'
 import { retransmitLimit } from './limits.ts'

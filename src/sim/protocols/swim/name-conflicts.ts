@@ -7,7 +7,7 @@
  * unknown, however healthy, until the first has left, been reaped or been dead for longer than
  * `deadReclaimMs`.
  */
-import { ABSENT, LIVE, type Members, REMOVED, UNKNOWN } from '../../core/belief.ts'
+import { ABSENT, LIVE, type Members, REMOVED, UNKNOWN } from '../../core/members/belief.ts'
 import type { Env } from '../../core/protocol.ts'
 import { at, type ByMember } from './by-member.ts'
 

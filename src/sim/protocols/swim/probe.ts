@@ -2,8 +2,9 @@
  * The probe cycle: a direct ping, then indirect pings, then a verdict at the end of the period. Only one
  * probe runs at a time; if the health score stretches it beyond a period, the next one waits.
  */
-import { NEVER, tickIn } from '../../core/clock.ts'
+
 import type { Env, Outgoing } from '../../core/protocol.ts'
+import { NEVER, tickIn } from '../../core/time/clock.ts'
 import { applyUpdate } from './apply-update.ts'
 import { at } from './by-member.ts'
 import { nackMs } from './limits.ts'

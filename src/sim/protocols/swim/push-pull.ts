@@ -1,9 +1,9 @@
 /** Push-pull: two members exchange their full lists, to join, to reconnect and as anti-entropy. */
 
-import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/belief.ts'
-import { durationTicks, tickIn } from '../../core/clock.ts'
+import { pickSome } from '../../core/math/rng.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, SUSPECT } from '../../core/members/belief.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
-import { pickSome } from '../../core/rng.ts'
+import { durationTicks, tickIn } from '../../core/time/clock.ts'
 import { applyUpdate } from './apply-update.ts'
 import { at, put } from './by-member.ts'
 import { isAliveOrSuspect, pickRandomMembers } from './member-list.ts'

@@ -1,8 +1,9 @@
 /** Serf's additions to memberlist: force-leave and name conflict resolution. */
-import { ABSENT, DEAD, REMOVED, UNKNOWN } from '../../core/belief.ts'
-import { tickIn } from '../../core/clock.ts'
-import { log10 } from '../../core/math.ts'
+
+import { log10 } from '../../core/math/math.ts'
+import { ABSENT, DEAD, REMOVED, UNKNOWN } from '../../core/members/belief.ts'
 import type { Env, Outgoing } from '../../core/protocol.ts'
+import { tickIn } from '../../core/time/clock.ts'
 import { enqueue } from './broadcast-queue.ts'
 import { at, put } from './by-member.ts'
 import { isAliveOrSuspect } from './member-list.ts'

@@ -5,7 +5,7 @@ import {
   ROUND_MS,
   type SettingsOf,
   TICKS_PER_ROUND,
-} from '../../core/cluster-parameters.ts'
+} from '../../core/parameters/cluster-parameters.ts'
 import {
   before,
   choice,
@@ -14,7 +14,7 @@ import {
   onOrOff,
   type Params,
   valueIn,
-} from '../../core/parameter.ts'
+} from '../../core/parameters/parameter.ts'
 
 const LONGEST_MS = 1_000_000_000
 

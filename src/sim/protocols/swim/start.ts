@@ -1,8 +1,8 @@
 /** Starts a SWIM process: alone, in a converged cluster, or from a previous process's memory. */
 
-import { ABSENT, LIVE, UNKNOWN } from '../../core/belief.ts'
-import { tickIn } from '../../core/clock.ts'
+import { ABSENT, LIVE, UNKNOWN } from '../../core/members/belief.ts'
 import type { Env } from '../../core/protocol.ts'
+import { tickIn } from '../../core/time/clock.ts'
 import { at, fill, type ProbeOrder, put } from './by-member.ts'
 import { pushPullScale } from './limits.ts'
 import { setStatus } from './member-list.ts'

@@ -1,7 +1,7 @@
 /** The state of a SWIM node: plain data, with arrays by member index. */
-import { ABSENT, UNKNOWN } from '../../core/belief.ts'
-import { NEVER } from '../../core/clock.ts'
+import { ABSENT, UNKNOWN } from '../../core/members/belief.ts'
 import type { Env, NodeState } from '../../core/protocol.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import { type BroadcastQueue, emptyQueue } from './broadcast-queue.ts'
 import type { ByMember, ProbeOrder } from './by-member.ts'
 import type { NameConflicts } from './name-conflicts.ts'

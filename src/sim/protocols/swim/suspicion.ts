@@ -3,9 +3,10 @@
  * (Lifeguard, section IV; memberlist, suspicion.go). If no confirmations are expected, it starts at the
  * minimum.
  */
-import { durationTicks, NEVER, tickIn } from '../../core/clock.ts'
-import { ln } from '../../core/math.ts'
+
+import { ln } from '../../core/math/math.ts'
 import type { Env } from '../../core/protocol.ts'
+import { durationTicks, NEVER, tickIn } from '../../core/time/clock.ts'
 import type { SuspicionBounds } from './limits.ts'
 
 export interface Suspicion {

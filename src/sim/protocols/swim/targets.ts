@@ -2,11 +2,12 @@
  * Probe target selection: at random, or round-robin with a reshuffle after each pass (the paper's section
  * 4.3), so that every member is probed within two passes. Suspects remain targets.
  */
-import { DEAD } from '../../core/belief.ts'
-import { withChosenPartner } from '../../core/chosen-calls.ts'
-import { durationTicks } from '../../core/clock.ts'
+
+import { withChosenPartner } from '../../core/actions/chosen-calls.ts'
+import { pickSome } from '../../core/math/rng.ts'
+import { DEAD } from '../../core/members/belief.ts'
 import type { Env } from '../../core/protocol.ts'
-import { pickSome } from '../../core/rng.ts'
+import { durationTicks } from '../../core/time/clock.ts'
 import { at, type ProbeOrder, put } from './by-member.ts'
 import { isAliveOrSuspect, pickRandomMembers, reapKeepingFailed, removeMember } from './member-list.ts'
 import type { SwimSettings } from './settings.ts'

@@ -2,7 +2,7 @@
  * The protocol listings. Each is a script in the teaching language that produces the same trace as the
  * built-in protocol. A function's comment is on its first line, which stays visible when the function is folded.
  */
-import type { Params } from '../../core/parameter.ts'
+import type { Params } from '../../core/parameters/parameter.ts'
 import type { Scenario } from '../../core/scenario.ts'
 import type { Variation } from '../../core/scenario-variation.ts'
 import { ALL_TO_ALL } from './all-to-all.ts'

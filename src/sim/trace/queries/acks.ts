@@ -1,5 +1,5 @@
 /** Finds when each member last acknowledged a probe. For SWIM this takes the place of a heartbeat's age. */
-import { LIVE } from '../../core/belief.ts'
+import { LIVE } from '../../core/members/belief.ts'
 import { createRoundIndex, perTrace } from '../derived.ts'
 import { eventOffsetAt, isOffsetBefore } from '../event-offset.ts'
 import type { Frame } from '../frame.ts'

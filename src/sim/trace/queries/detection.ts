@@ -3,9 +3,16 @@
  * observer either has never known the node, believes it live, suspects it, or has declared it dead or removed
  * it. The last two count as detection if the node is in fact down or paused.
  */
-import { BELIEFS, isDeadOrRemoved, isSuspectedOrFailed, LIVE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
-import { NOT_YET } from '../../core/event.ts'
-import { type Correctness, classifyBelief, type Truth } from '../../core/truth.ts'
+import {
+  BELIEFS,
+  isDeadOrRemoved,
+  isSuspectedOrFailed,
+  LIVE,
+  SUSPECT,
+  UNKNOWN,
+} from '../../core/members/belief.ts'
+import { type Correctness, classifyBelief, type Truth } from '../../core/members/truth.ts'
+import { NOT_YET } from '../../core/records/event.ts'
 import { type Frame, isRunning, truthOf } from '../frame.ts'
 
 /** Counts of the other running nodes' beliefs about one node. */

@@ -1,5 +1,5 @@
 /** Finds the first event at which two runs diverge. */
-import { type Digest, digestHex, EMPTY_DIGEST, foldDigest } from '../../core/digest.ts'
+import { type Digest, digestHex, EMPTY_DIGEST, foldDigest } from '../../core/records/digest.ts'
 import { createRoundIndex, perTrace } from '../derived.ts'
 import { type StepKind, stepListener } from '../position.ts'
 import { type EventListener, readEvents } from '../reader.ts'

@@ -2,7 +2,7 @@
  * Finds echoes of a verdict. An observer has taken a dead member back, and then a message makes it declare the member
  * dead again, although no node has reached a new verdict in between.
  */
-import { DEAD, LIVE } from '../../core/belief.ts'
+import { DEAD, LIVE } from '../../core/members/belief.ts'
 import { createRoundIndex, perTrace } from '../derived.ts'
 import { eventOffsetAt } from '../event-offset.ts'
 import { stepListener } from '../position.ts'

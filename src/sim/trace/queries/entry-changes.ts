@@ -1,5 +1,5 @@
 /** Lists how every node's entry for one member changed over a range of rounds. */
-import { ABSENT, REMOVED, UNKNOWN } from '../../core/belief.ts'
+import { ABSENT, REMOVED, UNKNOWN } from '../../core/members/belief.ts'
 import { createFrameReader, createRoundIndex, perKey } from '../derived.ts'
 import { type StepKind, stepListener } from '../position.ts'
 import { readEvents } from '../reader.ts'

@@ -2,9 +2,9 @@
  * Builds the event log from a trace, round by round: failures, their detection, false positives and
  * convergence.
  */
-import { BELIEFS, isDeadOrRemoved, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../core/belief.ts'
-import { NEVER } from '../../core/clock.ts'
-import { classifyBelief } from '../../core/truth.ts'
+import { BELIEFS, isDeadOrRemoved, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../core/members/belief.ts'
+import { classifyBelief } from '../../core/members/truth.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import { frameAt, perTrace } from '../derived.ts'
 import { createFold } from '../fold.ts'
 import { type Frame, isRunning, truthOf } from '../frame.ts'

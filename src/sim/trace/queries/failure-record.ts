@@ -5,8 +5,8 @@
  * A run can have millions of false positives, so the record stores only their totals by round. Single verdicts are
  * decoded from the trace on demand, by the rule that counted them.
  */
-import { isFailed, isSuspectedOrFailed, LIVE, SUSPECT, UNKNOWN } from '../../core/belief.ts'
-import { LEFT, NOT_YET } from '../../core/event.ts'
+import { isFailed, isSuspectedOrFailed, LIVE, SUSPECT, UNKNOWN } from '../../core/members/belief.ts'
+import { LEFT, NOT_YET } from '../../core/records/event.ts'
 import { frameAt, perTrace } from '../derived.ts'
 import { type EventOffset, isOffsetBefore } from '../event-offset.ts'
 import { createFold } from '../fold.ts'

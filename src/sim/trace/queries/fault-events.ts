@@ -3,10 +3,10 @@
  * link faults.
  */
 
-import { type ActiveFault, actionEndTick } from '../../core/active-fault.ts'
-import { NEVER } from '../../core/clock.ts'
-import type { Fault } from '../../core/fault.ts'
-import { inMemberSet } from '../../core/member-set.ts'
+import { type ActiveFault, actionEndTick } from '../../core/actions/active-fault.ts'
+import type { Fault } from '../../core/actions/fault.ts'
+import { inMemberSet } from '../../core/members/member-set.ts'
+import { NEVER } from '../../core/time/clock.ts'
 
 export interface FaultEvent {
   readonly kind: 'fault-begun' | 'fault-over'

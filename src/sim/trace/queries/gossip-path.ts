@@ -1,5 +1,5 @@
 /** Traces the chain of messages that carried a stamp from a member to an observer. */
-import { ABSENT } from '../../core/belief.ts'
+import { ABSENT } from '../../core/members/belief.ts'
 import { frameAt } from '../derived.ts'
 import { type EventOffset, eventOffsetAt } from '../event-offset.ts'
 import type { Frame } from '../frame.ts'

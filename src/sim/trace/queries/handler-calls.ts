@@ -1,6 +1,7 @@
 /** Lists the calls of the protocol's handlers: a node starts, wakes, reads a message or crashes. */
-import type { CallId } from '../../core/call-id.ts'
-import { CRASHED } from '../../core/event.ts'
+
+import { CRASHED } from '../../core/records/event.ts'
+import type { CallId } from '../../core/user-code/call-id.ts'
 import { createRoundIndex, perTrace } from '../derived.ts'
 import { stepListener } from '../position.ts'
 import { readEvents } from '../reader.ts'

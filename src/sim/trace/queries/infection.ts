@@ -4,8 +4,8 @@
  * older stamp.
  */
 
-import { REMOVED } from '../../core/belief.ts'
-import { NEVER } from '../../core/clock.ts'
+import { REMOVED } from '../../core/members/belief.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import { frameAt, perKey } from '../derived.ts'
 import { type EventOffset, eventOffsetAt, isOffsetBefore } from '../event-offset.ts'
 import { createFold, type FoldRules } from '../fold.ts'

@@ -1,7 +1,7 @@
 /** Measures how accurate the nodes' beliefs are, over all pairs of a running observer and another node. */
-import { ABSENT, BELIEFS, LIVE, UNKNOWN } from '../../core/belief.ts'
-import { LEFT } from '../../core/event.ts'
-import { type Correctness, classifyBelief } from '../../core/truth.ts'
+import { ABSENT, BELIEFS, LIVE, UNKNOWN } from '../../core/members/belief.ts'
+import { type Correctness, classifyBelief } from '../../core/members/truth.ts'
+import { LEFT } from '../../core/records/event.ts'
 import { type Frame, isRunning, truthOf } from '../frame.ts'
 import {
   beliefCountsOf,

@@ -1,8 +1,16 @@
 /** What the nodes' tables add up to: how far each key has spread, and where push-sum's sum and weight are. */
-import { ABSENT } from '../../core/belief.ts'
-import { MANUAL_COPY, NOT_YET } from '../../core/event.ts'
-import { type Entry, entryIn, MAX_CELLS, type Share, shareIn, startingValue } from '../../core/node-table.ts'
-import type { FaultSchedule } from '../../core/schedule.ts'
+
+import type { FaultSchedule } from '../../core/actions/schedule.ts'
+import { ABSENT } from '../../core/members/belief.ts'
+import {
+  type Entry,
+  entryIn,
+  MAX_CELLS,
+  type Share,
+  shareIn,
+  startingValue,
+} from '../../core/members/node-table.ts'
+import { MANUAL_COPY, NOT_YET } from '../../core/records/event.ts'
 import { createFrameReader } from '../derived.ts'
 import type { Frame } from '../frame.ts'
 import { wordsBefore } from '../position.ts'

@@ -1,5 +1,5 @@
 /** Queries the failure record for the periods in which nodes were down or paused, and for their detection. */
-import type { Truth } from '../../core/truth.ts'
+import type { Truth } from '../../core/members/truth.ts'
 import { frameAt } from '../derived.ts'
 import { type EventOffset, eventOffsetAt, isOffsetBefore } from '../event-offset.ts'
 import type { Trace } from '../trace.ts'

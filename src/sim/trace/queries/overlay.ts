@@ -2,8 +2,9 @@
  * Measures an overlay: the graph in which each node links to the members of its partial view. As in Jelasity et al.
  * (2007), connectivity, clustering and path length ignore the links' direction. Only nodes that are up count.
  */
-import { LIVE } from '../../core/belief.ts'
-import { exp, ln } from '../../core/math.ts'
+
+import { exp, ln } from '../../core/math/math.ts'
+import { LIVE } from '../../core/members/belief.ts'
 import type { Frame } from '../frame.ts'
 
 export type OverlayState = Pick<Frame, 'nodes' | 'up' | 'beliefs'>

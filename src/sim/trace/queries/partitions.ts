@@ -1,10 +1,10 @@
 /** Derives from the schedule which links are cut and how that partitions the cluster. */
 
-import type { ActiveFault } from '../../core/active-fault.ts'
-import { affectsTransport, type SentMessage } from '../../core/fault.ts'
-import { inMemberSet } from '../../core/member-set.ts'
-import type { Rng } from '../../core/rng.ts'
-import type { FaultSchedule } from '../../core/schedule.ts'
+import type { ActiveFault } from '../../core/actions/active-fault.ts'
+import { affectsTransport, type SentMessage } from '../../core/actions/fault.ts'
+import type { FaultSchedule } from '../../core/actions/schedule.ts'
+import type { Rng } from '../../core/math/rng.ts'
+import { inMemberSet } from '../../core/members/member-set.ts'
 import { NO_SIDE } from './sides.ts'
 
 /** Cached results for one schedule. */

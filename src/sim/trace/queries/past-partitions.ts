@@ -1,5 +1,5 @@
 /** Finds the sides into which cut links partitioned the cluster at a past tick. */
-import type { FaultSchedule } from '../../core/schedule.ts'
+import type { FaultSchedule } from '../../core/actions/schedule.ts'
 import type { ClusterEvent } from './cluster-event.ts'
 import { cutSides } from './partitions.ts'
 

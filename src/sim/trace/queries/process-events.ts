@@ -1,10 +1,10 @@
 /** The starts, ends and pauses of processes, as far as they follow from the schedule. */
-import { actionEndTick } from '../../core/active-fault.ts'
-import { NEVER } from '../../core/clock.ts'
-import { CRASHED, KILLED, LEFT } from '../../core/event.ts'
-import type { ProcessChange } from '../../core/fault.ts'
-import type { FaultSchedule } from '../../core/schedule.ts'
-import { type Truth, truthAfter } from '../../core/truth.ts'
+import { actionEndTick } from '../../core/actions/active-fault.ts'
+import type { ProcessChange } from '../../core/actions/fault.ts'
+import type { FaultSchedule } from '../../core/actions/schedule.ts'
+import { type Truth, truthAfter } from '../../core/members/truth.ts'
+import { CRASHED, KILLED, LEFT } from '../../core/records/event.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import type { ClusterEvent } from './cluster-event.ts'
 
 const REASONS: Readonly<Record<string, number>> = { crash: CRASHED, leave: LEFT }

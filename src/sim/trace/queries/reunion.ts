@@ -1,5 +1,5 @@
 /** Follows the wrong beliefs that a partition leaves between its sides, until the last of them ends. */
-import { isSuspectedOrFailed, LIVE } from '../../core/belief.ts'
+import { isSuspectedOrFailed, LIVE } from '../../core/members/belief.ts'
 import { frameAt, perTrace } from '../derived.ts'
 import { type Frame, isRunning } from '../frame.ts'
 import { readEvents } from '../reader.ts'

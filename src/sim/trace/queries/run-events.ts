@@ -1,9 +1,9 @@
 /** Adjusts the event log for what the trace alone does not know: cut links and the protocol's purpose. */
 
-import { DEAD, REMOVED, STALE } from '../../core/belief.ts'
-import { NEVER } from '../../core/clock.ts'
+import type { FaultSchedule } from '../../core/actions/schedule.ts'
+import { DEAD, REMOVED, STALE } from '../../core/members/belief.ts'
 import { type Declaration, detectsFailures } from '../../core/protocol.ts'
-import type { FaultSchedule } from '../../core/schedule.ts'
+import { NEVER } from '../../core/time/clock.ts'
 import type { Trace } from '../trace.ts'
 import type { ClusterEvent } from './cluster-event.ts'
 import { isDetectedByAll } from './detection.ts'

@@ -1,5 +1,5 @@
 /** Lists the messages sent in a range of rounds, with their later delays, duplicates and losses. */
-import { MANUAL_COPY } from '../../core/event.ts'
+import { MANUAL_COPY } from '../../core/records/event.ts'
 import { createRoundIndex, perTrace } from '../derived.ts'
 import { type Arrival, arrivalsIn, stepListener } from '../position.ts'
 import { messageKey, readEvents } from '../reader.ts'

@@ -1,5 +1,5 @@
 /** Partitions the cluster into sides according to the nodes' own beliefs. */
-import { isSuspectedOrFailed } from '../../core/belief.ts'
+import { isSuspectedOrFailed } from '../../core/members/belief.ts'
 import type { Frame } from '../frame.ts'
 
 /** The side of a node that is down. */

@@ -1,5 +1,5 @@
 /** Finds the intervals between a member's heartbeats at each observer, for plotting an entry's age or φ. */
-import { ABSENT, REMOVED } from '../../core/belief.ts'
+import { ABSENT, REMOVED } from '../../core/members/belief.ts'
 import { createFrameReader, createRoundIndex, perKey } from '../derived.ts'
 import type { Frame } from '../frame.ts'
 import { wordsBefore } from '../position.ts'

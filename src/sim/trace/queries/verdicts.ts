@@ -3,7 +3,7 @@
  * stale, declares it dead or removes it. That is a detection if the member is down, and otherwise a false positive. A
  * verdict that is still held after the member has come back is out of date.
  */
-import { isFailed, isSuspectedOrFailed, UNKNOWN } from '../../core/belief.ts'
+import { isFailed, isSuspectedOrFailed, UNKNOWN } from '../../core/members/belief.ts'
 import { createRoundIndex, perKey } from '../derived.ts'
 import { eventOffsetAt, isOffsetBefore } from '../event-offset.ts'
 import { readEvents } from '../reader.ts'

@@ -1,7 +1,7 @@
 /** Formats handler calls and script values for the debugger. */
 
 import type { Messages } from '../../../locales/index.ts'
-import { ABSENT, BELIEFS } from '../../../sim/core/belief.ts'
+import { ABSENT, BELIEFS } from '../../../sim/core/members/belief.ts'
 import type { Value } from '../../../sim/script/value.ts'
 import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 

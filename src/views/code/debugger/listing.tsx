@@ -10,7 +10,7 @@ import {
   useMemo,
   useState,
 } from 'react'
-import type { Params } from '../../../sim/core/parameter.ts'
+import type { Params } from '../../../sim/core/parameters/parameter.ts'
 import type { LineStep } from '../../../sim/script/line-recorder.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { useTokenTooltip } from '../token-help.tsx'

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import type { Run } from '../../../session/session.ts'
-import { clockAt, roundOf } from '../../../sim/core/clock.ts'
+import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
 import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { RoundButton } from '../../../ui/round-button.tsx'

@@ -1,7 +1,7 @@
 /** The debugger's variables panel: locals, node state and per-member lists. */
 
 import { nodeName } from '../../../locales/node-name.ts'
-import { entryFor } from '../../../sim/core/round-details.ts'
+import { entryFor } from '../../../sim/core/records/round-details.ts'
 import type { LineStep, NamedValue } from '../../../sim/script/line-recorder.ts'
 import type { ReplayedCall } from '../../../sim/script/replay-call.ts'
 import { SPECIAL_GLOBALS } from '../../../sim/script/script-api.ts'

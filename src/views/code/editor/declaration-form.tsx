@@ -1,6 +1,7 @@
 /** The form that declares a custom protocol's settings, and what its member list holds. */
 import { useId, useState } from 'react'
 import type { Run } from '../../../session/session.ts'
+import type { Declaration } from '../../../sim/core/protocol.ts'
 import {
   type CustomDeclaration,
   type CustomSetting,
@@ -9,8 +10,7 @@ import {
   readCustomDeclaration,
   STAMPS,
   scenarioDeclaration,
-} from '../../../sim/core/custom-protocol.ts'
-import type { Declaration } from '../../../sim/core/protocol.ts'
+} from '../../../sim/core/user-code/custom-protocol.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Select } from '../../../ui/select.tsx'
 import { NumberField } from '../../fields/number-field.tsx'

@@ -1,9 +1,9 @@
 /** The editor's Language reference: what the views read, and then every name that this script can use. */
-import { SUSPECT } from '../../../sim/core/belief.ts'
-import { CUSTOM_PROTOCOL } from '../../../sim/core/custom-protocol.ts'
-import { tableOf } from '../../../sim/core/holding.ts'
-import type { Params } from '../../../sim/core/parameter.ts'
+import { SUSPECT } from '../../../sim/core/members/belief.ts'
+import { tableOf } from '../../../sim/core/members/holding.ts'
+import type { Params } from '../../../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
+import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { HOOKS, isHook, predefinedNames } from '../../../sim/script/script-api.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../inline-code.tsx'

@@ -2,10 +2,14 @@
 import { draftKeyOf, readDraft, readOwnCode, settleDraft } from '../../../session/drafts.ts'
 import type { Run } from '../../../session/session.ts'
 import { createStore } from '../../../session/store.ts'
-import { parametersOf } from '../../../sim/core/cluster-parameters.ts'
-import { type Code, type CustomDeclaration, customDeclarationOf } from '../../../sim/core/custom-protocol.ts'
-import { type Params, readValue } from '../../../sim/core/parameter.ts'
+import { parametersOf } from '../../../sim/core/parameters/cluster-parameters.ts'
+import { type Params, readValue } from '../../../sim/core/parameters/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
+import {
+  type Code,
+  type CustomDeclaration,
+  customDeclarationOf,
+} from '../../../sim/core/user-code/custom-protocol.ts'
 
 /** What the editor shows. Null while it is closed. */
 export const editorContents = createStore<{ readonly code: Omit<Code, 'members'> | null }>({ code: null })

@@ -4,7 +4,7 @@ import { nodeName } from '../../../locales/node-name.ts'
 import { useViewState } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
-import type { Code } from '../../../sim/core/custom-protocol.ts'
+import type { Code } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { runDraft } from './run-draft.ts'
 

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { readDraft, saveDraft, saveOwnCode } from '../../../session/drafts.ts'
 import { countOpenEditor } from '../../../session/replaced-texts.ts'
 import { storageChanges } from '../../../session/storage.ts'
-import type { Code, CustomDeclaration } from '../../../sim/core/custom-protocol.ts'
+import type { Code, CustomDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/use-store.ts'
 
 interface Options {

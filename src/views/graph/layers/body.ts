@@ -4,7 +4,7 @@
  */
 
 import type { ActualState } from '../../../model/cluster.ts'
-import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/belief.ts'
+import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/members/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import { MIN_TEXT_PX } from '../../../ui/draw/pen.ts'
 import type { Circle, Ink, Label, Shape } from '../../../ui/draw/shape.ts'

@@ -4,7 +4,7 @@
  */
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
-import { secondSubnet } from '../../../sim/core/topology.ts'
+import { secondSubnet } from '../../../sim/core/network/topology.ts'
 import { type Curve, coordinatesOf, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, distance } from '../../../ui/draw/geometry.ts'
 import type { Curves, Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'

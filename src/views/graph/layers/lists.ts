@@ -2,7 +2,7 @@
 
 import type { Badge } from '../../../model/cluster.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
-import { LIVE } from '../../../sim/core/belief.ts'
+import { LIVE } from '../../../sim/core/members/belief.ts'
 import {
   type Box,
   clamp,

@@ -5,7 +5,7 @@
 
 import { lookOf } from '../../../model/belief-look.ts'
 import { type Cluster, perMoment } from '../../../model/cluster.ts'
-import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
+import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../sim/core/members/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { RING_REACH } from '../layout/list-placement.ts'

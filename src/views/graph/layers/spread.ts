@@ -2,7 +2,7 @@
 import { cross, range } from 'd3'
 import { isDown, isNewHolder, type Spread } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
-import { REMOVED } from '../../../sim/core/belief.ts'
+import { REMOVED } from '../../../sim/core/members/belief.ts'
 import { type Curve, coordinatesOf, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../../ui/draw/pen.ts'

@@ -1,7 +1,7 @@
 /** Draws a node's entry for the focus member as a tag: one line without a card, which names that member. */
 import { lookOf } from '../../../model/belief-look.ts'
 import { type Cluster, perMoment, wrongVerdict } from '../../../model/cluster.ts'
-import { beliefName, isFailed, LIVE, UNKNOWN } from '../../../sim/core/belief.ts'
+import { beliefName, isFailed, LIVE, UNKNOWN } from '../../../sim/core/members/belief.ts'
 import type { Box, Size } from '../../../ui/draw/geometry.ts'
 import { createPen, MIN_TEXT_PX, textWidth } from '../../../ui/draw/pen.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'

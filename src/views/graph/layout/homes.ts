@@ -7,7 +7,7 @@
 import { max } from 'd3'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Topology } from '../../../model/presenters/presenter.ts'
-import { gridColumns, secondSubnet } from '../../../sim/core/topology.ts'
+import { gridColumns, secondSubnet } from '../../../sim/core/network/topology.ts'
 import { centroid, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { honeycomb, isHoneycomb, sideExit } from './honeycomb.ts'
 import { MAX_FULLY_LINKED } from './links.ts'

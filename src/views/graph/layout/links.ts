@@ -2,7 +2,7 @@
 import { cross } from 'd3'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
-import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../sim/core/belief.ts'
+import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../sim/core/members/belief.ts'
 
 /** The state of one end of a link, which shows the entry that the node at that end holds for the other. */
 export type LinkState = 'alive' | 'overdue' | 'suspect' | 'broken' | 'removed'

@@ -1,7 +1,7 @@
 /** Words an entry's belief as a label. Tables, single rows and tags share it. */
 import type { Messages } from '../../../locales/index.ts'
 import type { MemberListRow, MemberLists } from '../../../model/lists/member-lists.ts'
-import { LIVE } from '../../../sim/core/belief.ts'
+import { LIVE } from '../../../sim/core/members/belief.ts'
 import type { BeliefLabel } from '../../beliefs/label.ts'
 
 /** Returns the label of an observer's entry. `timer` holds the ways to word its running timer, longest first. */

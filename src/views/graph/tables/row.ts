@@ -1,7 +1,7 @@
 /** Draws one row of a member list on its own, in the place of the table. Lengths are in pixels at scale 1. */
 import { nodeName } from '../../../locales/node-name.ts'
 import type { MemberListRow } from '../../../model/lists/member-lists.ts'
-import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../../sim/core/belief.ts'
+import { isSuspectedOrFailed, LIVE, UNKNOWN } from '../../../sim/core/members/belief.ts'
 import type { Box, Size } from '../../../ui/draw/geometry.ts'
 import type { Pen } from '../../../ui/draw/pen.ts'
 import { type BeliefLabel, drawBeliefLabel, labelWidthOf } from '../../beliefs/label.ts'

@@ -2,7 +2,7 @@
 
 import { BELIEF_LOOKS, lookOf, type Tone } from '../../../model/belief-look.ts'
 import type { MemberLists, TableParts } from '../../../model/lists/member-lists.ts'
-import { LIVE, UNKNOWN } from '../../../sim/core/belief.ts'
+import { LIVE, UNKNOWN } from '../../../sim/core/members/belief.ts'
 import type { Point, Size } from '../../../ui/draw/geometry.ts'
 import type { Pen } from '../../../ui/draw/pen.ts'
 import { drawWrongSign } from '../../beliefs/label.ts'

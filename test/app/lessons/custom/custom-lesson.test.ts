@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type LessonJson, readCustomLesson } from '../../../../src/app/lessons/custom/custom-lesson.ts'
 import { loadMessages } from '../../../../src/locales/index.ts'
-import { createRng, type Rng } from '../../../../src/sim/core/rng.ts'
+import { createRng, type Rng } from '../../../../src/sim/core/math/rng.ts'
 import { PAGE_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { share, TIMEOUT_MS } from '../../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'

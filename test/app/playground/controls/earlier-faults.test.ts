@@ -6,7 +6,7 @@ import { earlierFaults, repeatFaults } from '../../../../src/app/playground/cont
 import { startOver } from '../../../../src/app/playground/start-over.ts'
 import { tradeOffOf } from '../../../../src/model/trade-off.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
-import { LIVE } from '../../../../src/sim/core/belief.ts'
+import { LIVE } from '../../../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { BELIEFS, LIVE, STALE } from '../../../../src/sim/core/belief.ts'
-import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../../src/sim/core/round-sample.ts'
+import { BELIEFS, LIVE, STALE } from '../../../../src/sim/core/members/belief.ts'
+import { BLOCK_KINDS, OBSERVER_DOWN } from '../../../../src/sim/core/records/round-sample.ts'
 import { sampleBeliefBlocks } from '../../../../src/sim/engine/fast/belief-blocks.ts'
 import { createLargeClusterEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
+import { scheduleOf } from '../../../../src/sim/core/actions/schedule.ts'
 import type { Message } from '../../../../src/sim/core/protocol.ts'
-import { scheduleOf } from '../../../../src/sim/core/schedule.ts'
 import { createFastHost } from '../../../../src/sim/engine/fast/fast-host.ts'
 import { act, type Scene, stage } from '../../../support/scripted-nodes.ts'
 

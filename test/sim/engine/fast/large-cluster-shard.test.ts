@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
 import type { NodeState, Protocol } from '../../../../src/sim/core/protocol.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { createLargeClusterShard } from '../../../../src/sim/engine/fast/large-cluster-shard.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
-import { LINK_COPY } from '../../../../src/sim/core/event.ts'
 import type { Message, Transport } from '../../../../src/sim/core/protocol.ts'
+import { LINK_COPY } from '../../../../src/sim/core/records/event.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { createMessageQueue, type MessageQueue } from '../../../../src/sim/engine/fast/message-queue.ts'
 
 const sent = (from: number, to: number, seq: number, transport: Transport = 'datagram'): Message => ({

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { generateFuzzCase } from '../../../../src/experiments/fuzz/fuzz-case.ts'
+import { scheduleOf } from '../../../../src/sim/core/actions/schedule.ts'
 import type { Scenario } from '../../../../src/sim/core/scenario.ts'
-import { scheduleOf } from '../../../../src/sim/core/schedule.ts'
 import { createLargeClusterEngine } from '../../../../src/sim/engine/fast/large-cluster.ts'
 import { readRoundSample } from '../../../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { MANUAL_COPY } from '../../../../src/sim/core/event.ts'
+import { createEventQueue } from '../../../../src/sim/core/actions/scheduled-events.ts'
 import type { Message } from '../../../../src/sim/core/protocol.ts'
-import { createEventQueue } from '../../../../src/sim/core/scheduled-events.ts'
+import { MANUAL_COPY } from '../../../../src/sim/core/records/event.ts'
 import { createInbox } from '../../../../src/sim/engine/node/mailbox.ts'
 
 const message = (dueTick: number, from: number, seq: number): Message => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, STALE, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import {
   EVENT_WORDS,
   eventDetail,
@@ -9,7 +9,7 @@ import {
   JUDGE,
   LEARN,
   NOTE,
-} from '../../../../src/sim/core/event.ts'
+} from '../../../../src/sim/core/records/event.ts'
 import { createMemberDiff } from '../../../../src/sim/engine/node/node-recorder.ts'
 import { wordsBy } from '../../../support/handwritten-trace.ts'
 

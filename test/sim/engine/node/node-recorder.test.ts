@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ABSENT, LIVE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import { createNodeRecorder } from '../../../../src/sim/engine/node/node-recorder.ts'
 import { readEvents } from '../../../../src/sim/trace/reader.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LIVE, REMOVED, STALE } from '../../../../src/sim/core/belief.ts'
+import { LIVE, REMOVED, STALE } from '../../../../src/sim/core/members/belief.ts'
 import type { Env } from '../../../../src/sim/core/protocol.ts'
 import { summarizeState } from '../../../../src/sim/engine/node/protocol-defaults.ts'
 

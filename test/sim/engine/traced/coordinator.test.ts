@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
-import { headWord, TICK, WAKE } from '../../../../src/sim/core/event.ts'
+import { headWord, TICK, WAKE } from '../../../../src/sim/core/records/event.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { packPosting } from '../../../../src/sim/engine/tick-window.ts'
 import { createCoordinator, type WindowReport } from '../../../../src/sim/engine/traced/coordinator.ts'

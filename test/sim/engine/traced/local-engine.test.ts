@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { packDiagnostic, unpackDiagnostic } from '../../../../src/sim/core/diagnostic.ts'
+import { packDiagnostic, unpackDiagnostic } from '../../../../src/sim/core/user-code/diagnostic.ts'
 import { canReplyIn } from '../../../../src/sim/engine/node/select-protocol.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
 import { wordsBy } from '../../../support/handwritten-trace.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { faultReasonCode, GONE, LINK_COPY } from '../../../../src/sim/core/event.ts'
+import { faultReasonCode, GONE, LINK_COPY } from '../../../../src/sim/core/records/event.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
 import { hear } from '../../../support/play.ts'
 import { act, at, type Scene, stage } from '../../../support/scripted-nodes.ts'

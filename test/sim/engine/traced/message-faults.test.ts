@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { MANUAL_COPY } from '../../../../src/sim/core/event.ts'
+import { MANUAL_COPY } from '../../../../src/sim/core/records/event.ts'
 import { act, at, type Scene } from '../../../support/scripted-nodes.ts'
 
 /** Applied at tick 3 to the message that is due at tick 4, or at tick 6 if it is a stream. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import {
   createNodeOrders,
   createPauses,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
-import { CRASHED, GONE, KILLED, QUIT } from '../../../../src/sim/core/event.ts'
+import { CRASHED, GONE, KILLED, QUIT } from '../../../../src/sim/core/records/event.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { createRoster } from '../../../../src/sim/engine/traced/roster.ts'
 import { applyProcessChange } from '../../../../src/sim/engine/traced/scheduled-events.ts'
 import { createTraceWriter } from '../../../../src/sim/engine/traced/trace-writer.ts'

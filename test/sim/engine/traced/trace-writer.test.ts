@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { headWord, JUDGE, LEARN, SEND, TICK, WAKE } from '../../../../src/sim/core/event.ts'
+import { headWord, JUDGE, LEARN, SEND, TICK, WAKE } from '../../../../src/sim/core/records/event.ts'
 import { byTickAndNode, segmentsOf } from '../../../../src/sim/engine/traced/trace-writer.ts'
 
 const tick = (at: number) => [headWord(TICK, 0, 0), at]

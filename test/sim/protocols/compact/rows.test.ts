@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createRng } from '../../../../src/sim/core/rng.ts'
+import { createRng } from '../../../../src/sim/core/math/rng.ts'
 import { createOrders } from '../../../../src/sim/protocols/compact/probe-order.ts'
 import { createRows, createTupleTable } from '../../../../src/sim/protocols/compact/rows.ts'
 import { share } from '../../../support/cases.ts'

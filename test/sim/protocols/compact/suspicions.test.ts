@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
-import { createRng } from '../../../../src/sim/core/rng.ts'
+import { createRng } from '../../../../src/sim/core/math/rng.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { createSuspicions } from '../../../../src/sim/protocols/compact/suspicions.ts'
 import {
   dueAt,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LIVE, REMOVED, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { LIVE, REMOVED, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import { createListMemory } from '../../../../src/sim/engine/fast/wasm-lists.ts'
 import { createLists, createPlainListOps, pagesFor } from '../../../../src/sim/protocols/compact/lists.ts'
 import { createRanks, regularTimes } from '../../../../src/sim/protocols/compact/timestamp-ranks.ts'

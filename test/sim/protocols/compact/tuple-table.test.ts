@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createRng } from '../../../../src/sim/core/rng.ts'
+import { createRng } from '../../../../src/sim/core/math/rng.ts'
 import { createTupleTable } from '../../../../src/sim/protocols/compact/rows.ts'
 
 test('a tuple has one id, however it was derived', () => {

@@ -1,6 +1,6 @@
 /** The gossip round, as in Cassandra's Gossiper.java and chitchat's server.rs and lib.rs. */
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, STALE } from '../../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, STALE } from '../../../../src/sim/core/members/belief.ts'
 import { pickContacts } from '../../../../src/sim/protocols/phi/gossiper.ts'
 import { ECHO, REPLY, REPLY_ACK, REQUEST } from '../../../../src/sim/protocols/phi/messages.ts'
 import { phi } from '../../../../src/sim/protocols/phi.ts'

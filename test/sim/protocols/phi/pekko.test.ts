@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { LIVE, STALE } from '../../../../src/sim/core/belief.ts'
+import { LIVE, STALE } from '../../../../src/sim/core/members/belief.ts'
 import { ringReceivers } from '../../../../src/sim/protocols/phi/pekko.ts'
 import { phi } from '../../../../src/sim/protocols/phi.ts'
 import { emptyFrame, foldFrame } from '../../../../src/sim/trace/frame.ts'

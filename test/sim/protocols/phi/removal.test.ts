@@ -1,6 +1,6 @@
 /** How chitchat removes dead members, and how they come back. */
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, REMOVED, STALE } from '../../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, STALE } from '../../../../src/sim/core/members/belief.ts'
 import { REQUEST } from '../../../../src/sim/protocols/phi/messages.ts'
 import { phi } from '../../../../src/sim/protocols/phi.ts'
 import { isolatedNode } from '../../../support/isolated-node.ts'

@@ -1,8 +1,8 @@
 /** Redis Cluster's cron: whom a node pings, whom it flags PFAIL, and which handshakes it abandons. */
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, SUSPECT } from '../../../../src/sim/core/belief.ts'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
+import { DEAD, LIVE, SUSPECT } from '../../../../src/sim/core/members/belief.ts'
 import type { Outgoing } from '../../../../src/sim/core/protocol.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { cronTicks } from '../../../../src/sim/protocols/redis/failure-detection.ts'
 import { MEET, PING } from '../../../../src/sim/protocols/redis/messages.ts'
 import { redis } from '../../../../src/sim/protocols/redis.ts'

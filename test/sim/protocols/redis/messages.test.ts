@@ -1,6 +1,6 @@
 /** Redis Cluster's bus messages, as in Redis's cluster_legacy.c. */
 import { describe, expect, test } from 'vitest'
-import { DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import {
   FAIL,
   failBroadcast,

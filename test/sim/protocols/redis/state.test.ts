@@ -1,6 +1,6 @@
 /** CLUSTER FORGET: removal from one node's list, with a one-minute blacklist. */
 import { describe, expect, test } from 'vitest'
-import { ABSENT, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/members/belief.ts'
 import { MEET, PING } from '../../../../src/sim/protocols/redis/messages.ts'
 import { CALLED } from '../../../../src/sim/protocols/redis/state.ts'
 import { redis } from '../../../../src/sim/protocols/redis.ts'

@@ -1,8 +1,8 @@
 /** Whole SWIM clusters: dissemination, slow members and partitions. */
 import { describe, expect, test } from 'vitest'
 import { warmUp } from '../../../../src/experiments/detection-trial.ts'
-import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.ts'
-import { createRng } from '../../../../src/sim/core/rng.ts'
+import { createRng } from '../../../../src/sim/core/math/rng.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
 import { enqueue } from '../../../../src/sim/protocols/swim/broadcast-queue.ts'

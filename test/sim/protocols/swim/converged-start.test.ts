@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ABSENT, LIVE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { ABSENT, LIVE, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import { createOrders } from '../../../../src/sim/protocols/compact/probe-order.ts'
 import { startConverged, startMember } from '../../../../src/sim/protocols/swim/start.ts'
 import { ALIVE, initialSwimState, NOT_LISTED } from '../../../../src/sim/protocols/swim/state.ts'

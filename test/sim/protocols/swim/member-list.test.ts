@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { pickSome } from '../../../../src/sim/core/rng.ts'
+import { pickSome } from '../../../../src/sim/core/math/rng.ts'
 import {
   dropFromOrder,
   isAliveOrSuspect,

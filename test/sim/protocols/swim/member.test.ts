@@ -1,8 +1,8 @@
 /** One SWIM member in isolation: its messages, admission and timers. A tick is a millisecond. */
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.ts'
-import { clockAt, tickIn } from '../../../../src/sim/core/clock.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/members/belief.ts'
 import type { Env, Outgoing } from '../../../../src/sim/core/protocol.ts'
+import { clockAt, tickIn } from '../../../../src/sim/core/time/clock.ts'
 import { nextTickerTick } from '../../../../src/sim/protocols/swim/gossip.ts'
 import {
   ACK,

@@ -3,7 +3,7 @@
  * on one machine, with the settings below; test/interop/live/names.test.ts checks against Serf itself.
  */
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, SUSPECT } from '../../../../src/sim/core/belief.ts'
+import { DEAD, LIVE, SUSPECT } from '../../../../src/sim/core/members/belief.ts'
 import { findProtocol } from '../../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { slowTest } from '../../../support/cases.ts'

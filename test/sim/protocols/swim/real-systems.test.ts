@@ -1,7 +1,7 @@
 /** Compares the presets with measurements of the real systems and with their bug reports. */
 import { describe, expect, test } from 'vitest'
 import { measureSplit } from '../../../../scripts/docs/figures/split.ts'
-import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/belief.ts'
+import { DEAD, LIVE, REMOVED, SUSPECT } from '../../../../src/sim/core/members/belief.ts'
 import { swim } from '../../../../src/sim/protocols/swim.ts'
 import { readEvents } from '../../../../src/sim/trace/reader.ts'
 import { nightly, slowTest, TIMEOUT_MS } from '../../../support/cases.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { ABSENT, DEAD, REMOVED } from '../../../../src/sim/core/belief.ts'
-import { createRng } from '../../../../src/sim/core/rng.ts'
+import { createRng } from '../../../../src/sim/core/math/rng.ts'
+import { ABSENT, DEAD, REMOVED } from '../../../../src/sim/core/members/belief.ts'
 import { reconnect } from '../../../../src/sim/protocols/swim/push-pull.ts'
 import { NOT_LISTED, STATUS_DEAD } from '../../../../src/sim/protocols/swim/state.ts'
 import { knows, memberOf } from '../../../support/member.ts'

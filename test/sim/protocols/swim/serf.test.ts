@@ -1,6 +1,6 @@
 /** Force-leave, as in `serf force-leave`. */
 import { describe, expect, test } from 'vitest'
-import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { ABSENT, DEAD, LIVE, REMOVED, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import { applyUpdate } from '../../../../src/sim/protocols/swim/apply-update.ts'
 import { ANYWHERE, GOSSIP, type SwimBody } from '../../../../src/sim/protocols/swim/messages.ts'
 import { applyLeaveIntent } from '../../../../src/sim/protocols/swim/serf.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Parameter } from '../../../../src/sim/core/parameter.ts'
+import type { Parameter } from '../../../../src/sim/core/parameters/parameter.ts'
 import { SWIM_PARAMETERS, type SwimSettings } from '../../../../src/sim/protocols/swim/settings.ts'
 import { memberOf } from '../../../support/member.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { memberOf } from '../../../support/member.ts'
 
 test('a timer is set for the shortest interval, and none for zero', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEAD, REMOVED } from '../../../../src/sim/core/belief.ts'
+import { DEAD, REMOVED } from '../../../../src/sim/core/members/belief.ts'
 import {
   ALIVE,
   NOT_LISTED,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DEAD, LIVE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { DEAD, LIVE, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import { emptyFrame } from '../../../../src/sim/trace/frame.ts'
 import {
   noteBelief,

@@ -1,9 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { createDeathWatch } from '../../../../src/experiments/run.ts'
-import { BELIEFS, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
-import { EMPTY_DIGEST } from '../../../../src/sim/core/digest.ts'
-import { createEventWriter, DOWN, headWord, JUDGE, TICK, WAKE } from '../../../../src/sim/core/event.ts'
+import { BELIEFS, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
+import { EMPTY_DIGEST } from '../../../../src/sim/core/records/digest.ts'
+import {
+  createEventWriter,
+  DOWN,
+  headWord,
+  JUDGE,
+  TICK,
+  WAKE,
+} from '../../../../src/sim/core/records/event.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { emptyFrame } from '../../../../src/sim/trace/frame.ts'
 import type { ClusterEvent } from '../../../../src/sim/trace/queries/cluster-event.ts'
 import { isConverged } from '../../../../src/sim/trace/queries/detection.ts'

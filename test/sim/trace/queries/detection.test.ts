@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
-import { NOT_YET } from '../../../../src/sim/core/event.ts'
+import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
+import { NOT_YET } from '../../../../src/sim/core/records/event.ts'
 import { emptyFrame, type Frame } from '../../../../src/sim/trace/frame.ts'
 import {
   beliefCountsOf,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { EMPTY_DIGEST, foldDigest } from '../../../../src/sim/core/digest.ts'
+import { EMPTY_DIGEST, foldDigest } from '../../../../src/sim/core/records/digest.ts'
 import { type Scenario, withoutDefaults } from '../../../../src/sim/core/scenario.ts'
 import { withValue } from '../../../../src/sim/core/scenario-variation.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'

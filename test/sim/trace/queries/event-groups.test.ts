@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { SUSPECT } from '../../../../src/sim/core/belief.ts'
+import { SUSPECT } from '../../../../src/sim/core/members/belief.ts'
 import type { ClusterEvent } from '../../../../src/sim/trace/queries/cluster-event.ts'
 import { groupEvents } from '../../../../src/sim/trace/queries/event-groups.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type ActiveFault, activeFaultsOf } from '../../../../src/sim/core/active-fault.ts'
+import { type ActiveFault, activeFaultsOf } from '../../../../src/sim/core/actions/active-fault.ts'
 import type { Action } from '../../../../src/sim/core/scenario.ts'
 import { FAULTS } from '../../../../src/sim/faults/registry.ts'
 import {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { CRASHED } from '../../../../src/sim/core/event.ts'
+import { CRASHED } from '../../../../src/sim/core/records/event.ts'
 import {
   type Call,
   callBefore,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { faultReasonCode } from '../../../../src/sim/core/event.ts'
+import { faultReasonCode } from '../../../../src/sim/core/records/event.ts'
 import type { Action, Scenario } from '../../../../src/sim/core/scenario.ts'
 import {
   dueAt,

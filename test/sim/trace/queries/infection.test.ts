@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { LIVE, REMOVED } from '../../../../src/sim/core/belief.ts'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
+import { LIVE, REMOVED } from '../../../../src/sim/core/members/belief.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import type { FoldStart } from '../../../../src/sim/trace/fold.ts'
 import { type InfectionIntervals, infectionFoldRules } from '../../../../src/sim/trace/queries/infection.ts'
 import { type Pen, traceBy } from '../../../support/handwritten-trace.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { DEAD, LIVE, UNKNOWN } from '../../../../src/sim/core/belief.ts'
-import { LINK_COPY, MANUAL_COPY } from '../../../../src/sim/core/event.ts'
+import { DEAD, LIVE, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
+import { LINK_COPY, MANUAL_COPY } from '../../../../src/sim/core/records/event.ts'
 import { lanesOf } from '../../../../src/sim/trace/queries/lanes.ts'
 import { traceBy, WRITTEN_BYTES } from '../../../support/handwritten-trace.ts'
 

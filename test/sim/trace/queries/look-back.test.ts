@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { LINK_COPY } from '../../../../src/sim/core/event.ts'
+import { LINK_COPY } from '../../../../src/sim/core/records/event.ts'
 import { isOffsetBefore } from '../../../../src/sim/trace/event-offset.ts'
 import { findLearned, findSent, nodeStepsOf } from '../../../../src/sim/trace/queries/look-back.ts'
 import { traceBy } from '../../../support/handwritten-trace.ts'

@@ -1,6 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { ABSENT, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import {
+  ABSENT,
+  DEAD,
+  LIVE,
+  REMOVED,
+  STALE,
+  SUSPECT,
+  UNKNOWN,
+} from '../../../../src/sim/core/members/belief.ts'
 import { emptyFrame, type Frame } from '../../../../src/sim/trace/frame.ts'
 import { clusterEventsOf } from '../../../../src/sim/trace/queries/event-log.ts'
 import { lastUnknownPair, metricsOf, oldestTrusted } from '../../../../src/sim/trace/queries/metrics.ts'

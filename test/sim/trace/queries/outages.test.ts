@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
-import { EMPTY_DIGEST } from '../../../../src/sim/core/digest.ts'
+import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
+import { EMPTY_DIGEST } from '../../../../src/sim/core/records/digest.ts'
 import { frameAt } from '../../../../src/sim/trace/derived.ts'
 import { outagesAt } from '../../../../src/sim/trace/queries/outages.ts'
 import { roundStatsBefore } from '../../../../src/sim/trace/queries/round-stats.ts'

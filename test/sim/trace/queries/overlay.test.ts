@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createRng, pickSome } from '../../../../src/sim/core/rng.ts'
+import { createRng, pickSome } from '../../../../src/sim/core/math/rng.ts'
 import { inDegreesOf, measureOverlay } from '../../../../src/sim/trace/queries/overlay.ts'
 
 /** A node without a view is down. */

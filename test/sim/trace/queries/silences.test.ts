@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { ABSENT } from '../../../../src/sim/core/belief.ts'
+import { ABSENT } from '../../../../src/sim/core/members/belief.ts'
 import { frameAt } from '../../../../src/sim/trace/derived.ts'
 import { isRunning } from '../../../../src/sim/trace/frame.ts'
 import { entryIn, silencesOf } from '../../../../src/sim/trace/queries/silences.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runScenario } from '../../../../src/experiments/run.ts'
-import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/belief.ts'
+import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../../src/sim/core/members/belief.ts'
 import { summarizeRun } from '../../../../src/sim/trace/queries/summary.ts'
 import { traceBy } from '../../../support/handwritten-trace.ts'
 import { endTick, hear, play, scenarioOf, traceOf } from '../../../support/play.ts'

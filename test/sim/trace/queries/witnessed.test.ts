@@ -2,10 +2,10 @@
  * Derived data matches an independent word-by-word reader (the witness) after every round of eventful runs.
  */
 import { describe, expect, test } from 'vitest'
-import { NEVER } from '../../../../src/sim/core/clock.ts'
+import { randomFaults } from '../../../../src/sim/core/actions/random-faults.ts'
+import { absentNodes, scheduleOf } from '../../../../src/sim/core/actions/schedule.ts'
 import { findProtocol } from '../../../../src/sim/core/protocol.ts'
-import { randomFaults } from '../../../../src/sim/core/random-faults.ts'
-import { absentNodes, scheduleOf } from '../../../../src/sim/core/schedule.ts'
+import { NEVER } from '../../../../src/sim/core/time/clock.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { FAULTS } from '../../../../src/sim/faults/registry.ts'
 import { lastDeliveryTicks } from '../../../../src/sim/trace/queries/acks.ts'

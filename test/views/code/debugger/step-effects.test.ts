@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ABSENT } from '../../../../src/sim/core/belief.ts'
+import { ABSENT } from '../../../../src/sim/core/members/belief.ts'
 import { findProtocol } from '../../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { TIMESTAMPS } from '../../../../src/sim/script/listings/timestamps.ts'

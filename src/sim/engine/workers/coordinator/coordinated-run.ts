@@ -1,6 +1,7 @@
 /** A run whose nodes live in workers: advances it, forks it and recovers from lost workers. */
-import { unpackDiagnostic } from '../../../core/diagnostic.ts'
+
 import { type Scenario, withAction } from '../../../core/scenario.ts'
+import { unpackDiagnostic } from '../../../core/user-code/diagnostic.ts'
 import type { Crash, Engine } from '../../engine.ts'
 import { isHeavy } from '../../message-load.ts'
 import { budgetFor, canReplyIn, declaredKindsIn } from '../../node/select-protocol.ts'

@@ -3,8 +3,8 @@
  * cluster.
  */
 
-import type { CallId } from '../../../core/call-id.ts'
 import type { Scenario } from '../../../core/scenario.ts'
+import type { CallId } from '../../../core/user-code/call-id.ts'
 import { compileProtocol } from '../../../script/compile-protocol.ts'
 import type { FollowedCall } from '../../../script/replay-call.ts'
 import { WORKER_REGISTRY } from '../../browser-registry.ts'

@@ -3,12 +3,12 @@
  * request with a round sample.
  */
 
+import { scheduleOf } from '../../../core/actions/schedule.ts'
+import { type ScheduledEvent, scheduledEventsOf } from '../../../core/actions/scheduled-events.ts'
+import { type GossipMode, type SpreadTheory, spreadTheory } from '../../../core/math/spread-theory.ts'
 import type { Message } from '../../../core/protocol.ts'
-import type { BlockPosition, RoundSample } from '../../../core/round-sample.ts'
+import type { BlockPosition, RoundSample } from '../../../core/records/round-sample.ts'
 import { isRecord, type Scenario } from '../../../core/scenario.ts'
-import { scheduleOf } from '../../../core/schedule.ts'
-import { type ScheduledEvent, scheduledEventsOf } from '../../../core/scheduled-events.ts'
-import { type GossipMode, type SpreadTheory, spreadTheory } from '../../../core/spread-theory.ts'
 import { PUSH_PULL, PUSH_PULL_REPLY } from '../../../protocols/swim/messages.ts'
 import { WORKER_REGISTRY } from '../../browser-registry.ts'
 import { sampleBeliefBlocks } from '../../fast/belief-blocks.ts'

@@ -3,8 +3,8 @@
  * responses.
  */
 
-import type { RoundSample } from '../../../core/round-sample.ts'
-import type { GossipMode, SpreadTheory } from '../../../core/spread-theory.ts'
+import type { GossipMode, SpreadTheory } from '../../../core/math/spread-theory.ts'
+import type { RoundSample } from '../../../core/records/round-sample.ts'
 import { joinRoundSamples } from '../../fast/round-sample.ts'
 import type { Thread } from '../thread-messages.ts'
 import { connectShards } from './channels.ts'

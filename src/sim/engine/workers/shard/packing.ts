@@ -2,8 +2,9 @@
  * Packs message blocks, reports and work orders into flat arrays, which threads post and read much faster
  * than objects.
  */
-import { UNDECLARED } from '../../../core/event.ts'
+
 import type { Message, NodeState } from '../../../core/protocol.ts'
+import { UNDECLARED } from '../../../core/records/event.ts'
 import type { NodeOpening, StartOrder, TickWindow, WindowReport } from '../../tick-window.ts'
 import { boxStrings, unboxStrings } from './shared-strings.ts'
 

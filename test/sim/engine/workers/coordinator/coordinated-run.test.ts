@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
-import { packDiagnostic } from '../../../../../src/sim/core/diagnostic.ts'
+import { packDiagnostic } from '../../../../../src/sim/core/user-code/diagnostic.ts'
 import { createLocalEngine } from '../../../../../src/sim/engine/traced/local-engine.ts'
 import { createLocalRun } from '../../../../../src/sim/engine/traced/local-run.ts'
 import { createCoordinatedRun } from '../../../../../src/sim/engine/workers/coordinator/coordinated-run.ts'

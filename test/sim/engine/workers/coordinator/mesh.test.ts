@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { NEVER } from '../../../../../src/sim/core/clock.ts'
+import { NEVER } from '../../../../../src/sim/core/time/clock.ts'
 import type { HostSnapshot } from '../../../../../src/sim/engine/node/host.ts'
 import type { TickWindow } from '../../../../../src/sim/engine/tick-window.ts'
 import { shardLauncher } from '../../../../../src/sim/engine/workers/coordinator/coordinator-thread.ts'

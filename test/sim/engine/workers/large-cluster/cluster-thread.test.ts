@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import { spreadTheory } from '../../../../../src/sim/core/math/spread-theory.ts'
 import type { Scenario } from '../../../../../src/sim/core/scenario.ts'
-import { spreadTheory } from '../../../../../src/sim/core/spread-theory.ts'
 import { compactVariantOf, hasCompactVariant } from '../../../../../src/sim/engine/fast/large-cluster.ts'
 import { pagesFor } from '../../../../../src/sim/protocols/compact/lists.ts'
 import { columnFrom, openLocalCluster } from '../../../../support/local-cluster.ts'
