@@ -1,20 +1,20 @@
 /** What the `logs` command prints, as text and as JSON. */
 import { createDescriber, type Describer, describeInversion, type Note } from '../interop/logs/describe.ts'
-import type { Diagnosis } from '../interop/logs/findings.ts'
-import { redisHostNames } from '../interop/logs/identify.ts'
-import { type Corrections, correctedEvents, type Summary } from '../interop/logs/incident.ts'
-import { longestFew, longestOf, type Row, tableOf } from '../interop/logs/outage-table.ts'
+import type { Diagnosis } from '../interop/logs/findings/findings.ts'
+import { longestFew, longestOf, type Row, tableOf } from '../interop/logs/findings/outage-table.ts'
 import {
   type Occasion,
   occasionOf,
   type PlacedLine,
   type Quote,
   quotesAround,
-} from '../interop/logs/quotes.ts'
+} from '../interop/logs/findings/quotes.ts'
+import { type Corrections, correctedEvents, type Summary } from '../interop/logs/incident.ts'
+import { redisHostNames } from '../interop/logs/members/identify.ts'
+import { unmatchedHosts } from '../interop/logs/members/unmatched.ts'
+import { LOG_SYSTEMS, poolName } from '../interop/logs/parsing/systems.ts'
 import type { Logs } from '../interop/logs/read.ts'
-import { LOG_SYSTEMS, poolName } from '../interop/logs/systems.ts'
-import { isoOf } from '../interop/logs/time.ts'
-import { unmatchedHosts } from '../interop/logs/unmatched.ts'
+import { isoOf } from '../interop/logs/time/time.ts'
 import { enLogFindings } from '../locales/en/log-findings.ts'
 import { enLogs } from '../locales/en/logs.ts'
 import { createFormat } from '../locales/format.ts'

@@ -2,15 +2,15 @@
 import type { enLogFindings } from '../../locales/en/log-findings.ts'
 import type { Incident, LoggedEvent } from '../../sim/trace/incident.ts'
 import type { LogRefusal } from './errors.ts'
-import { type Finding, SHOWN_KINDS } from './finding.ts'
-import type { Inversion } from './inversions.ts'
+import { type Finding, SHOWN_KINDS } from './findings/finding.ts'
+import { type Observation, observationsOf } from './findings/observations.ts'
+import { longestOf, type Row } from './findings/outage-table.ts'
+import { hasKnownLength, type Outage } from './findings/outages.ts'
+import type { Occasion } from './findings/quotes.ts'
 import { distinct, groupBy, largest } from './lists.ts'
-import { type Observation, observationsOf } from './observations.ts'
-import { longestOf, type Row } from './outage-table.ts'
-import { hasKnownLength, type Outage } from './outages.ts'
-import type { Occasion } from './quotes.ts'
-import { LOG_SYSTEMS, usesUdp } from './systems.ts'
-import { isoOf } from './time.ts'
+import { LOG_SYSTEMS, usesUdp } from './parsing/systems.ts'
+import type { Inversion } from './time/inversions.ts'
+import { isoOf } from './time/time.ts'
 
 type Messages = ReturnType<typeof enLogFindings>
 

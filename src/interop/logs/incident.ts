@@ -1,7 +1,9 @@
 /** Builds the incident of one pool from the logs and the user's corrections, with a summary of the import. */
 import type { Incident, LoggedEvent, LoggedMember, LoggedSystem } from '../../sim/trace/incident.ts'
-import { isAccusation } from './accusations.ts'
-import { hostIdOf, type LogEvent } from './attribute.ts'
+import { isAccusation } from './findings/accusations.ts'
+import type { PlacedLine } from './findings/quotes.ts'
+import { groupBy } from './lists.ts'
+import { hostIdOf, type LogEvent } from './members/attribute.ts'
 import {
   canonicalNames,
   inferWriters,
@@ -9,13 +11,11 @@ import {
   namesInFileName,
   podProcesses,
   redisHostNames,
-} from './identify.ts'
-import { type Inversion, inversionsOf } from './inversions.ts'
-import { groupBy } from './lists.ts'
-import type { PlacedLine } from './quotes.ts'
+} from './members/identify.ts'
+import { LOG_SYSTEMS } from './parsing/systems.ts'
 import type { Logs } from './read.ts'
-import { LOG_SYSTEMS } from './systems.ts'
-import { completeTime, type DateOrder, missingParts, type TimePart } from './time.ts'
+import { type Inversion, inversionsOf } from './time/inversions.ts'
+import { completeTime, type DateOrder, missingParts, type TimePart } from './time/time.ts'
 
 /** The user's answers to what the logs leave open. `writers` and `offsetsMs` are keyed by a host's `id`. */
 export interface Corrections {

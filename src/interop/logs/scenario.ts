@@ -3,9 +3,9 @@ import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { readParams } from '../../sim/core/parameters/parameter.ts'
 import { type Registry, readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import type { Incident } from '../../sim/trace/incident.ts'
-import type { Finding } from './findings.ts'
-import type { Outage } from './outages.ts'
-import { type Family, LOG_SYSTEMS } from './systems.ts'
+import type { Finding } from './findings/findings.ts'
+import type { Outage } from './findings/outages.ts'
+import { type Family, LOG_SYSTEMS } from './parsing/systems.ts'
 
 const MIN_NODES = 3
 /** The largest cluster that has a full trace. */

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { poolName } from '../../../src/interop/logs/systems.ts'
+import { poolName } from '../../../src/interop/logs/parsing/systems.ts'
 import { cli } from '../../support/cli.ts'
 
 const input = (name) => readFileSync(new URL(`./deployments/${name}`, import.meta.url), 'utf8')

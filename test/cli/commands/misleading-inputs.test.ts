@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { diagnose } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { hypothesisFor, scenarioFor } from '../../../src/interop/logs/scenario.ts'
 import { DEAD, SUSPECT } from '../../../src/sim/core/members/belief.ts'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { readConfig } from '../../../src/interop/config/read.ts'
-import { parseEntry } from '../../../src/interop/logs/parse.ts'
+import { parseEntry } from '../../../src/interop/logs/parsing/parse.ts'
 import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
 import { cli } from '../../support/cli.ts'
 

@@ -1,6 +1,6 @@
 /** Checks findings against an incident's cause and against the raw lines, which it reads without the product's parser. */
-import type { Cause } from '../../../src/interop/logs/finding.ts'
-import { diagnose } from '../../../src/interop/logs/findings.ts'
+import type { Cause } from '../../../src/interop/logs/findings/finding.ts'
+import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
 import { ACCUSATION, type Excerpt, faultyHosts, type KnownIncident, SYMPTOM, timeOf } from './incidents.ts'

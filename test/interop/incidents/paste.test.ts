@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { outagesOf } from '../../../src/interop/logs/findings/outages.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
-import { outagesOf } from '../../../src/interop/logs/outages.ts'
 import { logsOf } from '../logs/support.ts'
 import { EXCERPTS, recordedIncidents } from './incidents.ts'
 

@@ -1,9 +1,9 @@
 /** Simulates days with several outages for each member, writes each host's log, and reads them back. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { diagnose } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
+import { tableOf } from '../../../src/interop/logs/findings/outage-table.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
-import { tableOf } from '../../../src/interop/logs/outage-table.ts'
 import { CASES, TIMEOUT_MS } from '../../support/cases.ts'
 import { logsOf } from './support.ts'
 

@@ -1,9 +1,9 @@
 /** Pastes of several hosts' lines, under headings that name no host. */
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { observationsOf } from '../../../src/interop/logs/findings/observations.ts'
+import { outagesOf } from '../../../src/interop/logs/findings/outages.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
-import { observationsOf } from '../../../src/interop/logs/observations.ts'
-import { outagesOf } from '../../../src/interop/logs/outages.ts'
 import { logsOf } from './support.ts'
 
 const input = (name) => readFileSync(new URL(`./outages/${name}`, import.meta.url), 'utf8')

@@ -1,5 +1,5 @@
 /** Lines that repeat one piece, to make a pattern start or backtrack at every position. */
-import { MESSAGES } from '../../../src/interop/logs/messages.ts'
+import { MESSAGES } from '../../../src/interop/logs/parsing/messages.ts'
 
 const STARTS = ['', 'msg=', '12:00:00 Marking node as UNREACHABLE [', 'Suspect 12:00:00 ']
 const PIECES = [

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { diagnose } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { buildIncident, correctedEvents } from '../../../src/interop/logs/incident.ts'
 import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
 import { isLoggedBelief } from '../../../src/sim/trace/incident.ts'

@@ -1,7 +1,7 @@
 /** A writer that is in doubt is unknown, and no time is shortened without a warning. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { diagnose } from '../../../src/interop/logs/findings.ts'
+import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
 import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
 import { beliefsIn, logsOf } from './support.ts'

@@ -2,7 +2,7 @@
 import './incident-panel.css'
 import { useMemo, useState } from 'react'
 import { createDescriber, type Note } from '../../../interop/logs/describe.ts'
-import { diagnose } from '../../../interop/logs/findings.ts'
+import { diagnose } from '../../../interop/logs/findings/findings.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { SessionProps } from '../../../session/session.ts'

@@ -1,9 +1,9 @@
 /** The table of outages. A row moves the replay to its outage, or opens if it has several. */
 import { useMemo, useState } from 'react'
 import type { Describer } from '../../../interop/logs/describe.ts'
-import { type Row, tableOf } from '../../../interop/logs/outage-table.ts'
-import type { Outage } from '../../../interop/logs/outages.ts'
-import { occasionOf } from '../../../interop/logs/quotes.ts'
+import { type Row, tableOf } from '../../../interop/logs/findings/outage-table.ts'
+import type { Outage } from '../../../interop/logs/findings/outages.ts'
+import { occasionOf } from '../../../interop/logs/findings/quotes.ts'
 import { hypothesisFor } from '../../../interop/logs/scenario.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { SessionProps } from '../../../session/session.ts'

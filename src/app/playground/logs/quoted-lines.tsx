@@ -1,7 +1,7 @@
 /** Log lines that the reader does not understand, shown as plain text. */
 import './quoted-lines.css'
 import { useEffect, useState } from 'react'
-import type { Quote, QuoteScope } from '../../../interop/logs/quotes.ts'
+import type { Quote, QuoteScope } from '../../../interop/logs/findings/quotes.ts'
 import { showControls } from '../../../sim/core/input/control-characters.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'

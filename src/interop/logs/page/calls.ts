@@ -1,9 +1,9 @@
 /** The calls and events between the page and the worker that reads logs. */
 import type { Incident, LoggedEvent } from '../../../sim/trace/incident.ts'
-import type { Diagnosis, Finding } from '../findings.ts'
+import type { Diagnosis, Finding } from '../findings/findings.ts'
+import type { Outage } from '../findings/outages.ts'
+import type { Quote, QuoteScope } from '../findings/quotes.ts'
 import type { Corrections, Summary } from '../incident.ts'
-import type { Outage } from '../outages.ts'
-import type { Quote, QuoteScope } from '../quotes.ts'
 import type { FileSummary, Refused } from '../read.ts'
 
 export interface Analysis extends Diagnosis {

@@ -5,9 +5,9 @@
 import '../../../sim/engine/workers/sandbox.ts'
 import { emitEvent, serveCalls } from '../../../sim/engine/workers/rpc.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { diagnose } from '../findings.ts'
+import { diagnose } from '../findings/findings.ts'
+import { type PlacedLine, quotesAround } from '../findings/quotes.ts'
 import { buildIncident, correctIncident } from '../incident.ts'
-import { type PlacedLine, quotesAround } from '../quotes.ts'
 import { type Logs, readLogs } from '../read.ts'
 import { type ReaderCalls, type ReaderEvent, SLICE_EVENTS } from './calls.ts'
 

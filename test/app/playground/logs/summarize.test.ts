@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { withoutRepeats } from '../../../../src/app/playground/logs/summarize.ts'
-import { unmatchedHosts } from '../../../../src/interop/logs/unmatched.ts'
+import { unmatchedHosts } from '../../../../src/interop/logs/members/unmatched.ts'
 import { createFormat } from '../../../../src/locales/format.ts'
 import type { Incident, LoggedEvent } from '../../../../src/sim/trace/incident.ts'
 
