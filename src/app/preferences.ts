@@ -4,7 +4,7 @@ import { createContext, useContext } from 'react'
 import { LANGUAGES, type Language, pickLanguage } from '../locales/language.ts'
 import { readJson, save } from '../session/storage.ts'
 import { createStore, type Store } from '../session/store.ts'
-import { useStore } from '../ui/use-store.ts'
+import { useStore } from '../ui/hooks/use-store.ts'
 
 export const THEMES = ['system', 'light', 'dark', 'projector'] as const
 

@@ -6,7 +6,7 @@ import type { QuestionPhase } from '../lessons/lesson.ts'
 import { isEmbedded } from '../session/page-parts.ts'
 import type { Run } from '../session/session.ts'
 import { createStore } from '../session/store.ts'
-import { useStore } from '../ui/use-store.ts'
+import { useStore } from '../ui/hooks/use-store.ts'
 import { type Route, route } from './route.ts'
 
 type Mode = Route['page'] | 'lesson' | 'exercise'

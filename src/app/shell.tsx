@@ -1,8 +1,8 @@
 /** The outermost component, which wraps the page in its context providers. */
 import type { Run } from '../session/session.ts'
 import type { Store } from '../session/store.ts'
+import { useStore } from '../ui/hooks/use-store.ts'
 import { MessagesContext } from '../ui/messages.ts'
-import { useStore } from '../ui/use-store.ts'
 import { App } from './app.tsx'
 import type { PageLanguage } from './page-language.ts'
 import { type Preferences, PreferencesContext } from './preferences.ts'

@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react'
 import type { Session } from '../session/session.ts'
+import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
-import { useStore } from '../ui/use-store.ts'
 import type { Events } from './events.ts'
 import { loggedEvents } from './logged/events.ts'
 import { useCluster } from './read.ts'

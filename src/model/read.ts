@@ -1,8 +1,8 @@
 /** Reads the cluster from the recording that is shown, using the adapter for its kind. */
 import type { Messages } from '../locales/index.ts'
 import type { Session } from '../session/session.ts'
+import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
-import { useStore } from '../ui/use-store.ts'
 import type { Cluster } from './cluster.ts'
 import { lastValue } from './last-value.ts'
 import { readLoggedCluster } from './logged/cluster.ts'

@@ -8,8 +8,8 @@ import type { Run, Session } from '../session/session.ts'
 import type { RunState } from '../session/state.ts'
 import type { ViewState } from '../session/view-state.ts'
 import type { FaultSchedule } from '../sim/core/actions/schedule.ts'
+import { useStore } from '../ui/hooks/use-store.ts'
 import { useVisible } from '../ui/painters.ts'
-import { useStore } from '../ui/use-store.ts'
 import { throttledChanges } from './throttle.ts'
 
 export interface NodeProps {

@@ -1,5 +1,5 @@
 import { beforeAll, vi } from 'vitest'
-import * as hooks from '../../src/ui/use-width.ts'
+import * as hooks from '../../src/ui/hooks/use-width.ts'
 
 /** Gives charts a width in this file's tests. Without a browser they measure 0, and draw nothing. */
 export function stubWidth(width: number): void {

@@ -1,8 +1,8 @@
 /** Connects the running page to the browser: URL, session restore, printing and embedding. */
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
+import { ignoreSwipesOverSliders } from '../../ui/controls/slider-swipes.ts'
 import { keepFocusInPage } from '../../ui/focus.ts'
-import { ignoreSwipesOverSliders } from '../../ui/slider-swipes.ts'
 import { listenToHost } from '../embed/host.ts'
 import { setUpPrinting } from './printing.ts'
 import { setUpSessionRestore } from './session-restore.ts'

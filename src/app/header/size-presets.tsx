@@ -2,10 +2,10 @@
 
 import { useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
+import { useMedia } from '../../ui/hooks/use-media.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useMedia } from '../../ui/use-media.ts'
 import { addNode } from '../playground/commands.ts'
 import { MANY_NODES, offerSuggestion } from '../playground/guide/guide-state.ts'
 

@@ -1,10 +1,10 @@
 /** The help dialog's content. */
-import '../../ui/kbd.css'
+import '../../ui/controls/kbd.css'
 import './help-text.css'
 import { version } from '../../../package.json'
 import type { Messages } from '../../locales/index.ts'
-import { Explained } from '../../ui/explained.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { Explained } from '../../ui/overlays/explained.tsx'
 
 type KeyMeaning = keyof Messages['help']['does']
 

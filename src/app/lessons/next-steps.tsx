@@ -2,8 +2,8 @@
 import './next-steps.css'
 import type { ReactNode } from 'react'
 import { storageChanges } from '../../session/storage.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useStore } from '../../ui/use-store.ts'
 import { suggestNext, titleOf } from './course/outline.ts'
 import { completedLessons, lastCompleted } from './progress.ts'
 

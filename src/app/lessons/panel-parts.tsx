@@ -3,8 +3,8 @@
 import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { RoundButton } from '../../ui/round-button.tsx'
 import { NodeList, NodePanel } from '../playground/node/node-panel.tsx'
 
 export interface LessonPanelProps {

@@ -1,9 +1,9 @@
 /** The one notice for all of the page's files that failed to download. */
 import { useEffect } from 'react'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { Notice } from '../../ui/notice.tsx'
-import { useStore } from '../../ui/use-store.ts'
+import { Notice } from '../../ui/overlays/notice.tsx'
 import './notices.css'
 
 /** Says what is missing. A modal dialog that starts downloads needs its own copy, because it blocks the page's. */

@@ -5,7 +5,7 @@ import type { MemoryQuestion } from '../../session/state.ts'
 import { showView } from '../../session/view-state.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { Notice } from '../../ui/notice.tsx'
+import { Notice } from '../../ui/overlays/notice.tsx'
 
 interface Props {
   readonly error: InputError

@@ -12,9 +12,9 @@ import {
   writeTabValue,
 } from '../../session/storage.ts'
 import { digestOfText } from '../../sim/core/records/digest.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { Notice } from '../../ui/notice.tsx'
-import { useStore } from '../../ui/use-store.ts'
+import { Notice } from '../../ui/overlays/notice.tsx'
 import { discardBackups, offeredBackups, restoreBackups } from '../browser/frame-backup.ts'
 import { download } from '../playground/share/download.ts'
 import './notices.css'

@@ -8,9 +8,9 @@ import {
   useContext,
   useState,
 } from 'react'
+import { useHeight } from '../hooks/use-width.ts'
 import { useMessages } from '../messages.ts'
 import { oneDecimal } from '../round-off.ts'
-import { useHeight } from '../use-width.ts'
 import { type ChartLayout, type ChartSpec, layoutChart } from './layout.ts'
 import { type Target, targetAfterKey, targetAt } from './navigation.ts'
 import { Legend, positionOf, type Series, SeriesMarks } from './series.tsx'

@@ -2,10 +2,10 @@
 import { useLayoutEffect, useRef } from 'react'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { useMedia } from '../../ui/use-media.ts'
 import { hasKeyRow, keyRow, pictureKey } from '../graph/picture-key.ts'
 
 /** The key of a cluster with many nodes, between the picture and the caption. */

@@ -1,13 +1,13 @@
 /** A view's own controls, which stand beside the caption. */
-import '../../ui/menu.css'
+import '../../ui/overlays/menu.css'
 import { createContext, type ReactNode, useContext, useId } from 'react'
 import { createPortal } from 'react-dom'
 import { useViewState } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { RoundButton } from '../../ui/controls/round-button.tsx'
+import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_WIDTH_MD } from '../../ui/layouts.ts'
-import { RoundButton } from '../../ui/round-button.tsx'
-import { useMedia } from '../../ui/use-media.ts'
 
 /** The element that takes the tools; null for a view that is not selected. */
 export const ToolSlotContext = createContext<HTMLElement | null>(null)

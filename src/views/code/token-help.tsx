@@ -5,9 +5,9 @@ import type { Messages } from '../../locales/index.ts'
 import type { ReferenceEntry } from '../../locales/types.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { showTooltip } from '../../ui/tooltip.ts'
+import { showTooltip } from '../../ui/overlays/tooltip.ts'
 import { tokenizeLine } from './tokens.ts'
-import '../../ui/explained.css'
+import '../../ui/overlays/explained.css'
 
 interface Props {
   readonly line: string

@@ -11,8 +11,8 @@ import {
   type ParameterValue,
   valueIn,
 } from '../../sim/core/parameters/parameter.ts'
+import { Select } from '../../ui/controls/select.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../fields/number-field.tsx'
 import { isTickDuration, nearestTick, roundsSpec } from '../fields/rounds-input.ts'
 import { inShownUnit } from '../fields/shown-units.ts'

@@ -4,7 +4,7 @@
  */
 import { createContext, useContext, useEffect, useMemo } from 'react'
 import { createStore, type Store } from '../../session/store.ts'
-import { useStore } from '../../ui/use-store.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
 import type { MatrixSort } from '../matrix/axes.ts'
 
 export interface ViewOptions {

@@ -2,8 +2,8 @@
 import type { Messages } from '../../locales/index.ts'
 import { parseNumberList } from '../../sim/core/input/number-list.ts'
 import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/input/number-text.ts'
+import { type InputAttributes, NumberInput, type Verdict } from '../../ui/controls/number-input.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { type InputAttributes, NumberInput, type Verdict } from '../../ui/number-input.tsx'
 import { formatRounds, nearestTick } from './rounds-input.ts'
 import { shownSize } from './shown-units.ts'
 

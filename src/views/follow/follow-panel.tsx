@@ -5,9 +5,9 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { roundsToReach } from '../../model/simulated/spread-curve.ts'
 import { useChanges } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
+import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useStore } from '../../ui/use-store.ts'
-import { useWidth } from '../../ui/use-width.ts'
 import { CurveChart } from '../spread/curve-chart.tsx'
 
 const CHART_HEIGHT_PX = 160

@@ -5,8 +5,8 @@ import { presenterFor } from '../../model/presenters/registry.ts'
 import type { NodeProps } from '../../model/use-run.ts'
 import { KEYS, MAX_VALUE } from '../../sim/core/members/node-table.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { Select } from '../../ui/controls/select.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { Select } from '../../ui/select.tsx'
 import { NumberField } from '../fields/number-field.tsx'
 
 export function TablePanel({ run, node, level }: NodeProps & { readonly level: number }) {

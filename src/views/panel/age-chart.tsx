@@ -10,9 +10,9 @@ import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'
 import { fontScale } from '../../ui/draw/text-width.ts'
+import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { useWidth } from '../../ui/use-width.ts'
 
 const HEIGHT_PX = 164
 /** A presentation has larger type, and shares its column with a node's actions. */

@@ -1,5 +1,5 @@
 /** The table of the other nodes' entries for one member. */
-import '../../ui/kbd.css'
+import '../../ui/controls/kbd.css'
 import '../../ui/table.css'
 import './member-list.css'
 import { useState } from 'react'
@@ -10,10 +10,10 @@ import type { Run } from '../../session/session.ts'
 import { LIVE, SUSPECT } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { Explained } from '../../ui/explained.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { Explained } from '../../ui/overlays/explained.tsx'
 import { EntryHeadings, EntryRow, useFirstRows } from './entry-cells.tsx'
 import { FoldContent } from './fold-content.tsx'
 

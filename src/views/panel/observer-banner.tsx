@@ -1,14 +1,14 @@
 /** The banner shown while the views display one observer's beliefs. */
-import '../../ui/banner.css'
+import '../../ui/overlays/banner.css'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { useChanges } from '../../model/use-run.ts'
 import { createVerdictCheck } from '../../model/verdicts.ts'
 import type { Run } from '../../session/session.ts'
 import { LIVE } from '../../sim/core/members/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { RoundButton } from '../../ui/round-button.tsx'
 
 interface Props {
   readonly run: Run

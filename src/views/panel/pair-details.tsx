@@ -9,8 +9,8 @@ import { type Pair, selectPair } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { type Hop, pathIn } from '../../sim/trace/queries/gossip-path.ts'
+import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { RoundButton } from '../../ui/round-button.tsx'
 
 interface Props {
   readonly run: Run

@@ -5,8 +5,8 @@ import { useChanges } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { Chart, ChartFillsContext } from '../../ui/chart/chart.tsx'
 import { fontScale } from '../../ui/draw/text-width.ts'
+import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { useWidth } from '../../ui/use-width.ts'
 
 /** More bars would leave no room for their counts. */
 const ROUNDS = 4

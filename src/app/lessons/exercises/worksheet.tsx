@@ -11,8 +11,8 @@ import {
   readSeed,
 } from '../../../lessons/exercises/registry.ts'
 import type { RunProps } from '../../../session/session.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { useStore } from '../../../ui/use-store.ts'
 import { ContentPage } from '../../content-page.tsx'
 import { download } from '../../playground/share/download.ts'
 import { route, updateRoute } from '../../route.ts'

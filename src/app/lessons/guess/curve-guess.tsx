@@ -7,10 +7,10 @@ import { type ChartLayout, type ChartSpec, layoutChart } from '../../../ui/chart
 import type { Series } from '../../../ui/chart/series.tsx'
 import { clamp } from '../../../ui/draw/geometry.ts'
 import { fontScale } from '../../../ui/draw/text-width.ts'
+import { useMedia } from '../../../ui/hooks/use-media.ts'
+import { useWidth } from '../../../ui/hooks/use-width.ts'
 import { PHONE_SMALL } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { useMedia } from '../../../ui/use-media.ts'
-import { useWidth } from '../../../ui/use-width.ts'
 import type { GuessProps } from './guess-props.ts'
 import './guess.css'
 

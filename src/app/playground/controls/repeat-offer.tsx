@@ -1,8 +1,8 @@
 import { describeActions } from '../../../model/describe-actions.ts'
 import type { RunProps } from '../../../session/session.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { Toast } from '../../../ui/toast.tsx'
-import { useStore } from '../../../ui/use-store.ts'
+import { Toast } from '../../../ui/overlays/toast.tsx'
 import { guideState } from '../guide/guide-state.ts'
 import { earlierFaults, repeatFaults } from './earlier-faults.ts'
 

@@ -11,7 +11,7 @@ import { NumberField } from '../../../views/fields/number-field.tsx'
 import { isTickDuration } from '../../../views/fields/rounds-input.ts'
 import { ParameterField, RoundsField } from '../settings/parameter-field.tsx'
 import { type DraftValue, parseDraftNumber } from '../settings/settings-draft.ts'
-import '../../../ui/form.css'
+import '../../../ui/controls/form.css'
 import './fault-form.css'
 
 interface Props {

@@ -1,5 +1,5 @@
 /** The form for one fault. */
-import '../../../ui/form.css'
+import '../../../ui/controls/form.css'
 import './expected-effect.css'
 import './fault-form.css'
 import { type FormEvent, type ReactNode, useId, useState } from 'react'

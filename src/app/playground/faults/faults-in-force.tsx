@@ -1,17 +1,17 @@
 /** The faults in force, each with the button that ends it, and the button that splits the cluster. */
 import { isEmbedded } from '../../../session/page-parts.ts'
-import '../../../ui/menu.css'
+import '../../../ui/overlays/menu.css'
 import './faults-in-force.css'
 import { type MouseEvent, useId } from 'react'
 import { useChanges, useViewState } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { firstHalf } from '../../../sim/core/members/member-set.ts'
+import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
 import { labelWidth } from '../../../ui/draw/text-width.ts'
+import { useWidth } from '../../../ui/hooks/use-width.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
-import { ignoreSecondClick } from '../../../ui/slips.ts'
-import { useWidth } from '../../../ui/use-width.ts'
 import { faultsInForce } from './in-force.ts'
 
 /** As wide as the padding and the gaps of a chip or a button, at any font size. */

@@ -8,7 +8,7 @@ import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts
 import { useChanges } from '../../../model/use-run.ts'
 import type { Run } from '../../../session/session.ts'
 import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
-import { Choices } from '../../../ui/choices.tsx'
+import { Choices } from '../../../ui/controls/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { type FaultContext, type InjectionTarget, nodeToBreak } from './fault-choices.ts'

@@ -1,6 +1,6 @@
 import './guide-action.css'
 import type { ReactNode } from 'react'
-import { ignoreSecondClick } from '../../../ui/slips.ts'
+import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
 
 interface Props {
   readonly children: ReactNode

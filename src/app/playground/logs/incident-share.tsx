@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { writeIncident } from '../../../formats/incident.ts'
 import { anonymize } from '../../../interop/logs/incident.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import '../../../ui/form.css'
+import '../../../ui/controls/form.css'
 import { useMessages } from '../../../ui/messages.ts'
 import { download } from '../share/download.ts'
 

@@ -1,6 +1,6 @@
 /** The side panel of an incident: its findings, or its events with the selected member. */
 import type { SessionProps } from '../../../session/session.ts'
-import { Choices } from '../../../ui/choices.tsx'
+import { Choices } from '../../../ui/controls/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { EventLog } from '../../../views/events/event-log.tsx'
 import { IncidentPanel } from '../logs/incident-panel.tsx'

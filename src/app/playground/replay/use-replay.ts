@@ -1,5 +1,5 @@
 import type { Replay, ReplayState } from '../../../session/incident/replay.ts'
-import { useStore } from '../../../ui/use-store.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 
 export interface ReplayProps {
   readonly replay: Replay

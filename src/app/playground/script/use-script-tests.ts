@@ -10,7 +10,7 @@ import type { Scenario } from '../../../sim/core/scenario.ts'
 import { customDeclarationOf } from '../../../sim/core/user-code/custom-protocol.ts'
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
-import { useStore } from '../../../ui/use-store.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { draftCode, editorContents, runDraft } from '../../../views/code/editor/run-draft.ts'
 
 /** Returns what the results depend on: the script, and the values of the settings that it declares. */

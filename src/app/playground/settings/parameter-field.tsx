@@ -7,14 +7,14 @@ import type { NumberSpec } from '../../../sim/core/input/number-text.ts'
 import type { NumberParameter, Parameter } from '../../../sim/core/parameters/parameter.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import type { TimeBase } from '../../../sim/core/time/clock.ts'
-import { Choices } from '../../../ui/choices.tsx'
-import { Explained } from '../../../ui/explained.tsx'
+import { Choices } from '../../../ui/controls/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { Explained } from '../../../ui/overlays/explained.tsx'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { nearestTick, roundsSpec } from '../../../views/fields/rounds-input.ts'
 import { inShownUnit } from '../../../views/fields/shown-units.ts'
 import { type DraftValue, parseDraftNumber } from './settings-draft.ts'
-import '../../../ui/form.css'
+import '../../../ui/controls/form.css'
 
 interface Props {
   readonly parameter: Parameter

@@ -1,5 +1,5 @@
 /** A line of text with a copy button. */
-import { CopyButton } from '../../../ui/copy-button.tsx'
+import { CopyButton } from '../../../ui/controls/copy-button.tsx'
 
 interface Props {
   readonly label: string

@@ -1,8 +1,8 @@
 /** The share dialog's buttons that save what the stage shows. */
 import { useId, useState } from 'react'
 import type { RunProps } from '../../../session/session.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { useStore } from '../../../ui/use-store.ts'
 import { shownPictures, stagePictures } from '../../../views/canvas/stage-pictures.tsx'
 import { download, runFileName } from './download.ts'
 import { layOutStage, pictureCanvas, pictureSvg } from './picture-export.ts'

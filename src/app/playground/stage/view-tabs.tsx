@@ -1,5 +1,5 @@
 /** The tabs and the menu that select a view. */
-import '../../../ui/menu.css'
+import '../../../ui/overlays/menu.css'
 import './view-tabs.css'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { flushSync } from 'react-dom'

@@ -2,9 +2,9 @@
 import { useState } from 'react'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { Dialog } from '../../../ui/dialog.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { Dialog } from '../../../ui/overlays/dialog.tsx'
 import { BranchTree } from '../../../views/panel/branch-tree.tsx'
 
 /** Opens the branch tree. The count means nothing to a newcomer, so it is only in the button's name. */

@@ -5,8 +5,8 @@ import { memberInTrouble } from '../../../model/traced/step.ts'
 import { usePlayer } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { useStore } from '../../../ui/use-store.ts'
 
 export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: boolean }) {
   const { steps, picture } = useMessages()

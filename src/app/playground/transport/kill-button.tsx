@@ -3,8 +3,8 @@
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { targetNode } from '../../../session/subject.ts'
+import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { ignoreSecondClick } from '../../../ui/slips.ts'
 import { killOrRestart } from '../commands.ts'
 import { faultContextOf } from '../faults/fault-choices.ts'
 

@@ -7,8 +7,8 @@ import { useRun } from '../../../model/use-run.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
 import type { TimeBase } from '../../../sim/core/time/clock.ts'
+import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { RoundButton } from '../../../ui/round-button.tsx'
 
 /** Redo appears after an undo. Undo then stays in its place, even if there is nothing more to undo. */
 export function UndoButtons({ run }: RunProps) {

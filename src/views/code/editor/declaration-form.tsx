@@ -11,8 +11,8 @@ import {
   STAMPS,
   scenarioDeclaration,
 } from '../../../sim/core/user-code/custom-protocol.ts'
+import { Select } from '../../../ui/controls/select.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { Select } from '../../../ui/select.tsx'
 import { NumberField } from '../../fields/number-field.tsx'
 import { savedCode } from './run-draft.ts'
 

@@ -4,7 +4,7 @@ import { readDraft, saveDraft, saveOwnCode } from '../../../session/drafts.ts'
 import { countOpenEditor } from '../../../session/replaced-texts.ts'
 import { storageChanges } from '../../../session/storage.ts'
 import type { Code, CustomDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
-import { useStore } from '../../../ui/use-store.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 
 interface Options {
   readonly draftKey: string

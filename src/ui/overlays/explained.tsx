@@ -1,8 +1,8 @@
 /** Text whose glossary terms show their definitions in tooltips. */
 import './explained.css'
 import { type SyntheticEvent, useId, useRef } from 'react'
-import type { GlossaryEntry } from '../locales/types.ts'
-import { useMessages } from './messages.ts'
+import type { GlossaryEntry } from '../../locales/types.ts'
+import { useMessages } from '../messages.ts'
 import { showTooltip } from './tooltip.ts'
 
 interface Props {

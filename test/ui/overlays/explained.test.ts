@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { loadMessages } from '../../src/locales/index.ts'
-import { LANGUAGES } from '../../src/locales/language.ts'
-import { splitAtTerms } from '../../src/ui/explained.tsx'
+import { loadMessages } from '../../../src/locales/index.ts'
+import { LANGUAGES } from '../../../src/locales/language.ts'
+import { splitAtTerms } from '../../../src/ui/overlays/explained.tsx'
 
 const explained = async (text: string) => {
   const { glossary } = await loadMessages('en')

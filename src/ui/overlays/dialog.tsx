@@ -8,8 +8,8 @@ import {
   useLayoutEffect,
   useRef,
 } from 'react'
-import { useMessages } from './messages.ts'
-import { RoundButton } from './round-button.tsx'
+import { RoundButton } from '../controls/round-button.tsx'
+import { useMessages } from '../messages.ts'
 import './dialog.css'
 
 interface Props {

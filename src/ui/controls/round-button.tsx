@@ -1,6 +1,6 @@
 /** The shared icon button. */
 import type { ComponentProps } from 'react'
-import { Icon, type IconName } from './icon.tsx'
+import { Icon, type IconName } from '../icon.tsx'
 
 interface Props extends Omit<ComponentProps<'button'>, 'type' | 'aria-label' | 'children'> {
   readonly icon: IconName

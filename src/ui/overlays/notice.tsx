@@ -1,7 +1,7 @@
 /** The alert component that the page's notices share. */
 import './notice.css'
 import type { ReactNode } from 'react'
-import { Icon } from './icon.tsx'
+import { Icon } from '../icon.tsx'
 
 interface Props {
   readonly text: string

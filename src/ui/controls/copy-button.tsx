@@ -1,8 +1,8 @@
 /** The button that all copying goes through. */
 import { useState } from 'react'
-import { Announcement } from './announcement.tsx'
-import { Dialog } from './dialog.tsx'
-import { useMessages } from './messages.ts'
+import { Announcement } from '../announcement.tsx'
+import { useMessages } from '../messages.ts'
+import { Dialog } from '../overlays/dialog.tsx'
 import './copy-button.css'
 
 interface Props {

@@ -1,7 +1,7 @@
 import './notice.css'
 import { useState } from 'react'
-import { useMessages } from './messages.ts'
-import { RoundButton } from './round-button.tsx'
+import { RoundButton } from '../controls/round-button.tsx'
+import { useMessages } from '../messages.ts'
 
 interface Props {
   /** A dismissed toast returns when this changes. */
