@@ -2,7 +2,7 @@
 
 import { createContext, useContext } from 'react'
 import { LANGUAGES, type Language, pickLanguage } from '../locales/language.ts'
-import { readJson, save } from '../session/storage.ts'
+import { readJson, save } from '../session/storage/storage.ts'
 import { createStore, type Store } from '../session/store.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
 

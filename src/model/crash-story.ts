@@ -1,7 +1,7 @@
 /** Chooses a crash, and the stretch of Space–time that shows its detection. */
 
 import type { Run } from '../session/session.ts'
-import { subjectOf } from '../session/subject.ts'
+import { subjectOf } from '../session/subject/subject.ts'
 import type { StoryOptions } from '../session/view-state.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
 import { clockAt } from '../sim/core/time/clock.ts'

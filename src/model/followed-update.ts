@@ -5,10 +5,10 @@
 
 import { max } from 'd3'
 import type { Messages } from '../locales/index.ts'
-import { followedIn, spreadsRumour } from '../session/followed.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'
 import type { Run } from '../session/session.ts'
-import type { Followed } from '../session/subject-reducer.ts'
+import { followedIn, spreadsRumour } from '../session/subject/followed.ts'
+import type { Followed } from '../session/subject/subject-reducer.ts'
 import { countUp } from '../sim/trace/frame.ts'
 import { type Infection, spreadOf } from '../sim/trace/queries/infection.ts'
 import { sampledSpread, spreadInSamples, theoryForSamples } from './sampled/spread.ts'

@@ -1,6 +1,6 @@
 /** What the page says about a run whose messages multiply. */
 import type { Messages } from '../locales/index.ts'
-import { runsOriginalRule } from '../session/original-rule.ts'
+import { runsOriginalRule } from '../session/script/original-rule.ts'
 import type { Run } from '../session/session.ts'
 import { type RoundStats, roundStatsBefore } from '../sim/trace/queries/round-stats.ts'
 

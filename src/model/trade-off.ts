@@ -2,7 +2,7 @@
 
 import type { RoundSamples } from '../session/samples/round-samples.ts'
 import type { Run } from '../session/session.ts'
-import { subjectOf } from '../session/subject.ts'
+import { subjectOf } from '../session/subject/subject.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { clockAt } from '../sim/core/time/clock.ts'

@@ -6,7 +6,7 @@
 import { err, ok, type Result } from '../sim/core/result.ts'
 import type { Action, Scenario } from '../sim/core/scenario.ts'
 import type { Place } from './player/player-state.ts'
-import type { SubjectState } from './subject-reducer.ts'
+import type { SubjectState } from './subject/subject-reducer.ts'
 import type { ViewState } from './view-state.ts'
 
 /** How an action created a branch: it was added, replaced another, or was removed. */

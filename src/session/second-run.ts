@@ -2,7 +2,7 @@
 import type { Scenario } from '../sim/core/scenario.ts'
 import type { Engine } from '../sim/engine/engine.ts'
 import { createWorkerEngine } from '../sim/engine/workers/worker-engine.ts'
-import type { StartEngine } from './recording.ts'
+import type { StartEngine } from './recording/recording.ts'
 import { createRun, type Run } from './session.ts'
 
 interface SecondRun {

@@ -3,9 +3,9 @@ import type { InputError } from '../sim/core/result.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import type { Crash } from '../sim/engine/engine.ts'
 import { type Branch, rootBranch, type UndoStep } from './branches.ts'
+import type { ProtocolSettings } from './commands/new-cluster.ts'
 import type { Replay } from './incident/replay.ts'
-import type { ProtocolSettings } from './new-cluster.ts'
-import type { RecordingKind } from './recording.ts'
+import type { RecordingKind } from './recording/recording.ts'
 
 /** A link or file that waits for the user's consent, because its cluster needs much memory. */
 export interface MemoryQuestion {

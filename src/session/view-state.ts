@@ -12,7 +12,7 @@ import {
   subjectStateOf,
   TOPICS,
   type Topic,
-} from './subject-reducer.ts'
+} from './subject/subject-reducer.ts'
 
 /** What one node believes of another: a cell of the matrix. */
 export interface Pair {

@@ -1,5 +1,5 @@
 import { generateFuzzCase, withRandomCalls } from '../../src/experiments/fuzz/fuzz-case.ts'
-import { withEdits } from '../../src/session/edit-actions.ts'
+import { withEdits } from '../../src/session/commands/edit-actions.ts'
 import { randomFaults } from '../../src/sim/core/actions/random-faults.ts'
 import { createRng } from '../../src/sim/core/math/rng.ts'
 import type { Action, Scenario } from '../../src/sim/core/scenario.ts'

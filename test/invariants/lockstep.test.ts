@@ -1,7 +1,7 @@
 /** A scenario gives the same run however it is split into calls and whichever thread is faster. */
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
-import { withEdits } from '../../src/session/edit-actions.ts'
+import { withEdits } from '../../src/session/commands/edit-actions.ts'
 import { createRng } from '../../src/sim/core/math/rng.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'

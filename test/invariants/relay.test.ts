@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { withRelay } from '../../src/experiments/fuzz/fuzz.ts'
 import { checkFuzzCase } from '../../src/experiments/fuzz/fuzz-case.ts'
-import { withEdits } from '../../src/session/edit-actions.ts'
+import { withEdits } from '../../src/session/commands/edit-actions.ts'
 import { readScenario } from '../../src/sim/core/scenario.ts'
 import { createLargeClusterEngine } from '../../src/sim/engine/fast/large-cluster.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'

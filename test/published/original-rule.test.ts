@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { runsOriginalRule } from '../../src/session/original-rule.ts'
+import { runsOriginalRule } from '../../src/session/script/original-rule.ts'
 import { scenarioOf } from '../support/play.ts'
 import scripts from './upgrade/original-rule.json' with { type: 'json' }
 

@@ -1,7 +1,7 @@
 /** A playlist of 1.3.0 that read a detection off Spread still leads to it. The browser suite presses the button. */
 import { expect, test } from 'vitest'
 import { crashToShow } from '../../src/model/crash-story.ts'
-import { subjectOf } from '../../src/session/subject.ts'
+import { subjectOf } from '../../src/session/subject/subject.ts'
 import { showDetection } from '../../src/views/spread/detection-offer.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'

@@ -7,7 +7,7 @@ import {
   rootBranch,
   updateBranch,
 } from '../../src/session/branches.ts'
-import { divergence } from '../../src/session/divergence.ts'
+import { divergence } from '../../src/session/recording/divergence.ts'
 import { withAction } from '../../src/sim/core/scenario.ts'
 import { FAULTS } from '../../src/sim/faults/registry.ts'
 import { scenarioOf } from '../support/play.ts'

@@ -8,9 +8,9 @@ afterEach(() => vi.unstubAllGlobals())
 async function openTab() {
   vi.resetModules()
   return {
-    ...(await import('../../src/session/drafts.ts')),
-    ...(await import('../../src/session/storage.ts')),
-    ...(await import('../../src/session/replaced-texts.ts')),
+    ...(await import('../../src/session/storage/drafts.ts')),
+    ...(await import('../../src/session/storage/storage.ts')),
+    ...(await import('../../src/session/storage/replaced-texts.ts')),
   }
 }
 

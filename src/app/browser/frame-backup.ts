@@ -5,7 +5,7 @@
  */
 import type { Session } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
-import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage.ts'
+import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage/storage.ts'
 import { createStore } from '../../session/store.ts'
 import { digestOfText } from '../../sim/core/records/digest.ts'
 import { waitForLessonToClose } from '../lessons/student-run.ts'

@@ -1,5 +1,5 @@
 /** Stores a snapshot of the tab's run in sessionStorage. */
-import { readTabValue, writeTabValue } from '../../session/storage.ts'
+import { readTabValue, writeTabValue } from '../../session/storage/storage.ts'
 import type { GuideState } from '../playground/guide/guide-state.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** Turns a comparison of two runs into an experiment over many seeds. */
 import { planText, readPlan } from '../../experiments/sweep/plan.ts'
-import { withoutActions } from '../../session/edit-actions.ts'
+import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
 import type { Run } from '../../session/session.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'

@@ -3,7 +3,7 @@
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { MEASURES } from '../../experiments/sweep/measures.ts'
 import { readPlan } from '../../experiments/sweep/plan.ts'
-import { withoutActions } from '../../session/edit-actions.ts'
+import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { timeoutRoundsOf, withTimeoutRounds } from '../../session/samples/scale-up.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
 import { parseNumberList } from '../../sim/core/input/number-list.ts'

@@ -7,7 +7,7 @@ import {
   type Results,
   readResults,
 } from '../../experiments/sweep/results.ts'
-import { readTabValue, writeTabValue } from '../../session/storage.ts'
+import { readTabValue, writeTabValue } from '../../session/storage/storage.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 
 const KEY = 'gossip-playground-measured'

@@ -1,7 +1,7 @@
 /** The Lessons page: the course, or the page of it that `at` names. */
 import { PLANS } from '../../lessons/plans.ts'
 import { TASKS } from '../../lessons/tasks.ts'
-import { storageChanges } from '../../session/storage.ts'
+import { storageChanges } from '../../session/storage/storage.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../content-page.tsx'

@@ -1,7 +1,7 @@
 /** Suggests a lesson's challenge, the next unfinished lesson, and practice for a finished one. */
 import './next-steps.css'
 import type { ReactNode } from 'react'
-import { storageChanges } from '../../session/storage.ts'
+import { storageChanges } from '../../session/storage/storage.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { suggestNext, titleOf } from './course/outline.ts'

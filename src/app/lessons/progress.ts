@@ -1,5 +1,5 @@
 /** Records which lessons, challenges and tasks are completed. The record is reported only to an embedding page. */
-import { readJson, type StorageArea, save } from '../../session/storage.ts'
+import { readJson, type StorageArea, save } from '../../session/storage/storage.ts'
 import { createStore } from '../../session/store.ts'
 
 const KEY = 'gossip-playground-lessons'

@@ -1,5 +1,5 @@
 /** The notices for an input error, a message storm, a large cluster that has stopped, and one that needs much memory. */
-import { runsOriginalRule } from '../../session/original-rule.ts'
+import { runsOriginalRule } from '../../session/script/original-rule.ts'
 import type { Run, SessionProps } from '../../session/session.ts'
 import type { MemoryQuestion } from '../../session/state.ts'
 import { showView } from '../../session/view-state.ts'

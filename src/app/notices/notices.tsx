@@ -2,7 +2,7 @@
 
 import { useState } from 'react'
 import { useRun, useViewState } from '../../model/use-run.ts'
-import { runsOriginalRule } from '../../session/original-rule.ts'
+import { runsOriginalRule } from '../../session/script/original-rule.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'

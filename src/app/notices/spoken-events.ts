@@ -3,7 +3,7 @@ import type { Messages } from '../../locales/index.ts'
 import { stepAtCursor } from '../../model/simulated/current-step.ts'
 import type { EventFeed } from '../../model/simulated/event-feed.ts'
 import type { Run } from '../../session/session.ts'
-import { subjectOf } from '../../session/subject.ts'
+import { subjectOf } from '../../session/subject/subject.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 

@@ -1,8 +1,8 @@
 /** The notices about stored work: what the browser refused to save, what an edit replaced, and a frame's earlier runs. */
 import { useEffect, useState } from 'react'
-import { fileOfText } from '../../session/drafts.ts'
-import { discardReplaced, openEditors, replacedTexts } from '../../session/replaced-texts.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { fileOfText } from '../../session/storage/drafts.ts'
+import { discardReplaced, openEditors, replacedTexts } from '../../session/storage/replaced-texts.ts'
 import {
   readTabValue,
   retryPending,
@@ -10,7 +10,7 @@ import {
   unsavedWork,
   type WorkFile,
   writeTabValue,
-} from '../../session/storage.ts'
+} from '../../session/storage/storage.ts'
 import { digestOfText } from '../../sim/core/records/digest.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'

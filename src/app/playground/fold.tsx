@@ -1,7 +1,7 @@
 /** A section of the side panel that folds under its heading, and remembers it. */
 import { type MouseEvent, type ReactNode, useState } from 'react'
 import type { RunProps } from '../../session/session.ts'
-import { readJson, save } from '../../session/storage.ts'
+import { readJson, save } from '../../session/storage/storage.ts'
 import { FoldContent } from '../../views/panel/fold-content.tsx'
 
 const KEY = 'gossip-playground-folds'

@@ -3,8 +3,8 @@
  * has a single row. It shows the node's phase: susceptible, infected or removed.
  */
 
-import { RUMOUR } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
+import { RUMOUR } from '../../session/subject/followed.ts'
 import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
 import { stateMetric } from './metrics.ts'

@@ -2,8 +2,8 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { followedIn, spreadsRumour } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
+import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
 import { ABSENT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import { isRunning } from '../../sim/trace/frame.ts'

@@ -2,10 +2,10 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { spreadsRumour } from '../../session/followed.ts'
 import { CONVERGED_FRACTION, type RoundSamples } from '../../session/samples/round-samples.ts'
 import { timeoutRoundsOf } from '../../session/samples/scale-up.ts'
 import type { Run } from '../../session/session.ts'
+import { spreadsRumour } from '../../session/subject/followed.ts'
 import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
 import { affectsTransport } from '../../sim/core/actions/fault.ts'
 import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'

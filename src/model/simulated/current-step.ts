@@ -4,7 +4,7 @@ import type { Run } from '../../session/session.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { type Step, stepAt } from '../../session/steps/steps.ts'
-import { subjectOf } from '../../session/subject.ts'
+import { subjectOf } from '../../session/subject/subject.ts'
 import { isSteppingMessages } from '../lists/merge.ts'
 
 /** Returns the step that ends at the cursor; null unless the cursor got there by single-stepping. */

@@ -1,7 +1,7 @@
 /** The sentence with which a caption begins while the network is the subject. */
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { subjectOf } from '../../session/subject.ts'
+import { subjectOf } from '../../session/subject/subject.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { actualSides } from './sides.ts'
 

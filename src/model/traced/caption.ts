@@ -5,7 +5,7 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { subjectOf } from '../../session/subject.ts'
+import { subjectOf } from '../../session/subject/subject.ts'
 import { ABSENT, LIVE } from '../../sim/core/members/belief.ts'
 import { tableOf } from '../../sim/core/members/holding.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'

@@ -1,11 +1,11 @@
 /** The partners that the user can choose or has chosen, and the sentences about them. */
 
 import type { Messages } from '../../locales/index.ts'
-import { followedIn, spreadsRumour } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { callsUnderWay, openingMessage } from '../../session/steps/chosen-exchanges.ts'
 import type { Step } from '../../session/steps/steps.ts'
-import { subjectOf } from '../../session/subject.ts'
+import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
+import { subjectOf } from '../../session/subject/subject.ts'
 import { allowsOnlyCalls, type ChosenCall, isCall } from '../../sim/core/actions/chosen-calls.ts'
 import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
 import { LIVE, STALE, SUSPECT } from '../../sim/core/members/belief.ts'

@@ -2,10 +2,10 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { followedIn } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt, spreadingUpdate } from '../../session/steps/deliveries.ts'
-import { isAboutFailure, subjectOf } from '../../session/subject.ts'
+import { followedIn } from '../../session/subject/followed.ts'
+import { isAboutFailure, subjectOf } from '../../session/subject/subject.ts'
 import { ABSENT, beliefName } from '../../sim/core/members/belief.ts'
 import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'

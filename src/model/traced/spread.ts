@@ -1,10 +1,10 @@
 /** Reads from a full trace how far the followed update has spread. */
 import type { Messages } from '../../locales/index.ts'
-import { followedIn, spreadsRumour } from '../../session/followed.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
 import type { Step } from '../../session/steps/steps.ts'
-import type { Followed } from '../../session/subject-reducer.ts'
+import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
+import type { Followed } from '../../session/subject/subject-reducer.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { type Infection, spreadOf, withinRounds } from '../../sim/trace/queries/infection.ts'
 import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'

@@ -2,9 +2,9 @@
 
 import { ok, type Result } from '../../sim/core/result.ts'
 import { type Action, readAction, type Scenario } from '../../sim/core/scenario.ts'
-import { actionTarget } from '../action-target.ts'
-import { type ActionEdit, repeatedAction, withEdits } from '../edit-actions.ts'
-import { NO_ACTION, type ScheduleCommands } from '../schedule-commands.ts'
+import { actionTarget } from '../commands/action-target.ts'
+import { type ActionEdit, repeatedAction, withEdits } from '../commands/edit-actions.ts'
+import { NO_ACTION, type ScheduleCommands } from '../commands/schedule-commands.ts'
 import type { Run } from '../session.ts'
 import {
   type Comparison,

@@ -6,7 +6,7 @@
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { NEVER } from '../../sim/core/time/clock.ts'
 import { recordKey, sameScenario, subtractActions } from '../equality.ts'
-import type { StartEngine } from '../recording.ts'
+import type { StartEngine } from '../recording/recording.ts'
 import { openSecondRun } from '../second-run.ts'
 import type { Run } from '../session.ts'
 import { readViewState } from '../view-state.ts'

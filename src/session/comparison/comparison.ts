@@ -24,7 +24,7 @@ import {
   withPreset,
   withValue,
 } from '../../sim/core/scenario-variation.ts'
-import { type ActionEdit, pruneLateJoiners } from '../edit-actions.ts'
+import { type ActionEdit, pruneLateJoiners } from '../commands/edit-actions.ts'
 import { recordKey, sameScenario, subtractActions } from '../equality.ts'
 
 export interface Comparison extends Difference {

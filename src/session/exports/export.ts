@@ -5,7 +5,7 @@ import type { Declaration } from '../../sim/core/protocol.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { wordsBefore } from '../../sim/trace/position.ts'
-import type { Recording } from '../recording.ts'
+import type { Recording } from '../recording/recording.ts'
 
 /** An export format: a text file, written round by round. */
 export interface ExportFormat {

@@ -1,7 +1,7 @@
 /** The commands that put a real cluster's logs in front of the simulated run, which waits unchanged. */
 import { loadWithRetry } from '../../sim/engine/workers/downloads.ts'
 import type { Incident } from '../../sim/trace/incident.ts'
-import type { CommandContext } from '../reconciler.ts'
+import type { CommandContext } from '../commands/reconciler.ts'
 import { closingIncident, type RunState } from '../state.ts'
 
 export interface IncidentCommands {

@@ -1,7 +1,7 @@
 /** What undo, redo and reset do about an incident. */
 import type { Scenario } from '../../sim/core/scenario.ts'
-import type { History } from '../history.ts'
-import type { CommandContext } from '../reconciler.ts'
+import type { History } from '../commands/history.ts'
+import type { CommandContext } from '../commands/reconciler.ts'
 import { closingIncident } from '../state.ts'
 import type { Replay } from './replay.ts'
 

@@ -5,7 +5,7 @@
 import { digestHex } from '../../sim/core/records/digest.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
-import type { Recording } from '../recording.ts'
+import type { Recording } from '../recording/recording.ts'
 import { createStore, type Store } from '../store.ts'
 import type { Playback } from './playback.ts'
 import { INITIAL_PLAYER_STATE, PLAYER_RESET, type PlayerState } from './player-state.ts'

@@ -1,7 +1,7 @@
 /** The player's state, and the encoding of its speed in links and files. */
 
 import { NEVER } from '../../sim/core/time/clock.ts'
-import type { SubjectState } from '../subject-reducer.ts'
+import type { SubjectState } from '../subject/subject-reducer.ts'
 
 /** A position, and the subject and the selection there. */
 export interface Place {

@@ -1,7 +1,7 @@
 /** Searches a recording for the next or previous event or step, settling more rounds as needed. */
 import type { InputError } from '../../sim/core/result.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
-import type { Recording } from '../recording.ts'
+import type { Recording } from '../recording/recording.ts'
 import type { StepSource } from '../steps/happenings.ts'
 import { stepsOf } from '../steps/steps.ts'
 import type { Cursor } from './cursor.ts'

@@ -3,8 +3,8 @@
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { checkBranchLimit, rootBranch, updateBranch } from '../branches.ts'
+import type { CommandContext } from '../commands/reconciler.ts'
 import { sameScenario } from '../equality.ts'
-import type { CommandContext } from '../reconciler.ts'
 
 /** Stands for one gesture, by its identity. */
 export type GestureKey = object

@@ -4,8 +4,8 @@
  */
 import { digestHex } from '../../sim/core/records/digest.ts'
 import type { Engine } from '../../sim/engine/engine.ts'
-import { createCommandQueue } from '../command-queue.ts'
-import { BATCH_ROUNDS, type StartEngine } from '../recording.ts'
+import { createCommandQueue } from '../commands/command-queue.ts'
+import { BATCH_ROUNDS, type StartEngine } from '../recording/recording.ts'
 
 /**
  * The mesh starts this long after the preview's first rounds or its last change. The picture is drawn by then, and a

@@ -8,7 +8,7 @@ import { err } from '../../sim/core/result.ts'
 import { loadWithRetry } from '../../sim/engine/workers/downloads.ts'
 import { emptyFrame, type Frame } from '../../sim/trace/frame.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
-import type { Recording } from '../recording.ts'
+import type { Recording } from '../recording/recording.ts'
 import type { RoundSamples } from './round-samples.ts'
 import type { Sampler, SamplerOptions } from './sampler.ts'
 

@@ -6,9 +6,9 @@ import type { Frame } from '../../sim/trace/frame.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { type Infection, infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
-import { type FollowedSource, followedIn } from '../followed.ts'
 import type { Cursor } from '../player/cursor.ts'
-import type { Followed } from '../subject-reducer.ts'
+import { type FollowedSource, followedIn } from '../subject/followed.ts'
+import type { Followed } from '../subject/subject-reducer.ts'
 
 /** An update may never reach another node. If it does not in this many rounds, the steps are the ordinary ones. */
 const MAX_SEARCH_ROUNDS = 32

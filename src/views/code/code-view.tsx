@@ -1,9 +1,9 @@
 /** The code view: shows the protocol's script, to step through or to edit. */
 import { parameterLabel, protocolName } from '../../locales/label.ts'
 import { useRun } from '../../model/use-run.ts'
-import { draftKeyOf, readDraft } from '../../session/drafts.ts'
 import type { RunProps } from '../../session/session.ts'
-import { storageChanges } from '../../session/storage.ts'
+import { draftKeyOf, readDraft } from '../../session/storage/drafts.ts'
+import { storageChanges } from '../../session/storage/storage.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { listingRequirements, scriptOf } from '../../sim/script/listings/registry.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'

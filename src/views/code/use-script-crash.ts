@@ -1,7 +1,7 @@
 /** The script's first crash, for the editor, the debugger and the notice. */
 import { useMemo } from 'react'
 import { usePlayer, useRun } from '../../model/use-run.ts'
-import { firstScriptCrash, type ScriptCrash } from '../../session/script-crash.ts'
+import { firstScriptCrash, type ScriptCrash } from '../../session/script/script-crash.ts'
 import type { Run } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import { closeScriptEditor } from '../requests/script-editor.ts'

@@ -1,7 +1,7 @@
 /** The button that stops following an update. */
 import { useShown, useViewState } from '../../model/use-run.ts'
-import { spreadsRumour } from '../../session/followed.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { spreadsRumour } from '../../session/subject/followed.ts'
 import { useMessages } from '../../ui/messages.ts'
 
 export function StopFollowing({ run }: SessionProps) {

@@ -2,7 +2,7 @@ import { describeCount } from '../../model/describe-trade-off.ts'
 import { useCluster } from '../../model/read.ts'
 import { countStandingFalsePositives } from '../../model/standing-false-positives.ts'
 import type { RunProps } from '../../session/session.ts'
-import { subjectOf } from '../../session/subject.ts'
+import { subjectOf } from '../../session/subject/subject.ts'
 import { useMessages } from '../../ui/messages.ts'
 
 /** The false positives about the subject that have not been taken back. */

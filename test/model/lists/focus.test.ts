@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { isNewTo } from '../../../src/model/lists/rows.ts'
-import { subjectOf } from '../../../src/session/subject.ts'
+import { subjectOf } from '../../../src/session/subject/subject.ts'
 import { ABSENT, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'

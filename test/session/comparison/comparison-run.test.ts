@@ -11,7 +11,7 @@ import {
 } from '../../../src/session/comparison/comparison.ts'
 import { type ComparisonRun, openComparisonRun } from '../../../src/session/comparison/comparison-run.ts'
 import type { Run } from '../../../src/session/session.ts'
-import { subjectOf } from '../../../src/session/subject.ts'
+import { subjectOf } from '../../../src/session/subject/subject.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { NEVER } from '../../../src/sim/core/time/clock.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'

@@ -2,7 +2,7 @@
 import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
 import { graphCaption } from '../../../src/model/traced/caption.ts'
 import { createVerdictCheck } from '../../../src/model/verdicts.ts'
-import { subjectOf } from '../../../src/session/subject.ts'
+import { subjectOf } from '../../../src/session/subject/subject.ts'
 import { REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
 import { DetectorProperties } from '../../../src/views/panel/detector-properties.tsx'

@@ -87,7 +87,7 @@ function expectedRow(run, frame, observer, member) {
       }
     }
     case 'swim': {
-      // test/session/details.test.ts holds these timers against the moments at which the trace declares members dead.
+      // test/session/recording/details.test.ts holds these timers against the moments at which the trace declares members dead.
       const timer = belief === SUSPECT && !isSelf ? run.details.timerOf(observer, member, frame.tick) : null
       const isRefuted = frame.stamps.some((held, at) => at % frame.nodes === member && held > 0)
       if (isRefuted && isListed) row.number = marked

@@ -4,7 +4,7 @@ import { type BlockResult, prepareTrial } from '../../../experiments/sweep/block
 import { SETTLED_ROUNDS } from '../../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../../experiments/sweep/plan.ts'
 import { type Row, sweepRows } from '../../../experiments/sweep/table.ts'
-import { withoutActions } from '../../../session/edit-actions.ts'
+import { withoutActions } from '../../../session/commands/edit-actions.ts'
 import { writeFragment } from '../../../session/share/link.ts'
 import { steadyLoss, withLoss } from '../../../sim/core/actions/steady-loss.ts'
 import { TIMEOUTS } from '../../../sim/core/parameters/main-parameter.ts'

@@ -1,7 +1,7 @@
 /** Stores the student's answers to lessons and playlists, so that a resumed one has them. */
 import type { Answer, AnswerForm, Figure, Figures, FigureUnit, Lesson } from '../../../lessons/lesson.ts'
 import { readLink } from '../../../session/share/link.ts'
-import { readJson, type StorageArea, save } from '../../../session/storage.ts'
+import { readJson, type StorageArea, save } from '../../../session/storage/storage.ts'
 import { digestOfText } from '../../../sim/core/records/digest.ts'
 import type { LessonState } from '../lesson-state.ts'
 import {

@@ -1,6 +1,6 @@
 /** The course as a student sees it: numbered lessons in chapters, each followed by its practice. */
 import { CHAPTERS, LESSONS, type LessonEntry } from '../../../lessons/registry.ts'
-import { storageChanges } from '../../../session/storage.ts'
+import { storageChanges } from '../../../session/storage/storage.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'

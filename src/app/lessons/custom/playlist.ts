@@ -3,7 +3,7 @@
 import type { LessonJson } from '../../../formats/lesson.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import type { Run } from '../../../session/session.ts'
-import { reportUnsaved, sharedStorage, storageChanges } from '../../../session/storage.ts'
+import { reportUnsaved, sharedStorage, storageChanges } from '../../../session/storage/storage.ts'
 import { navigate, PLAYLIST, route, updateRoute } from '../../route.ts'
 import { CUSTOM_LESSON, customLessonFragment } from './custom-lesson.ts'
 import { createPlaylistStore, PLAYLIST_KEY, type PlaylistStore, playlistToLesson } from './playlist-store.ts'

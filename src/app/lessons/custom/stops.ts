@@ -1,11 +1,11 @@
 /** The stops of a playlist: how a moment of a run becomes one, and how a stop that is half edited is completed. */
 
 import { type AnswerFormJson, DISPLAY_KEYS, type QuestionJson } from '../../../formats/lesson.ts'
-import { divergence } from '../../../session/divergence.ts'
 import { writeSpeed } from '../../../session/player/player-state.ts'
+import { divergence } from '../../../session/recording/divergence.ts'
 import type { Run } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject.ts'
-import { explicitMember } from '../../../session/subject-reducer.ts'
+import { subjectOf } from '../../../session/subject/subject.ts'
+import { explicitMember } from '../../../session/subject/subject-reducer.ts'
 import { COMPARE, compactViewState } from '../../../session/view-state.ts'
 import { readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { isSameScenario } from '../student-run.ts'

@@ -1,8 +1,9 @@
 /** The faults that another protocol or size has left behind, and the command that repeats them. */
-import { actionTarget } from '../../../session/action-target.ts'
+
 import type { UndoStep } from '../../../session/branches.ts'
+import { actionTarget } from '../../../session/commands/action-target.ts'
+import { FIRST_WRITES } from '../../../session/commands/new-cluster.ts'
 import { subtractActions } from '../../../session/equality.ts'
-import { FIRST_WRITES } from '../../../session/new-cluster.ts'
 import type { Run } from '../../../session/session.ts'
 import { type CarriedActions, carryOverActions } from '../../../sim/core/actions/carry-over.ts'
 import { isCall } from '../../../sim/core/actions/chosen-calls.ts'

@@ -1,6 +1,6 @@
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject.ts'
+import { subjectOf } from '../../../session/subject/subject.ts'
 import { FollowPanel } from '../../../views/follow/follow-panel.tsx'
 import { TradeOffFigures } from './trade-off-figures.tsx'
 

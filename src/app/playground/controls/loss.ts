@@ -1,5 +1,5 @@
 /** The Loss slider's view of the schedule: the loss faults that affect every link. */
-import type { ActionEdit } from '../../../session/edit-actions.ts'
+import type { ActionEdit } from '../../../session/commands/edit-actions.ts'
 import type { Run } from '../../../session/session.ts'
 import { type FaultSchedule, scheduleOf } from '../../../sim/core/actions/schedule.ts'
 import { withLoss } from '../../../sim/core/actions/steady-loss.ts'

@@ -1,8 +1,8 @@
 /** Works out which faults apply to a target at the cursor, and which of their fields the target fills in. */
 
-import { scheduledTruths } from '../../../session/action-target.ts'
+import { scheduledTruths } from '../../../session/commands/action-target.ts'
 import type { Run } from '../../../session/session.ts'
-import { targetNode } from '../../../session/subject.ts'
+import { targetNode } from '../../../session/subject/subject.ts'
 import type { ActiveFault } from '../../../sim/core/actions/active-fault.ts'
 import { type Fault, suitsProtocol } from '../../../sim/core/actions/fault.ts'
 import { hasStamps, tableOf } from '../../../sim/core/members/holding.ts'

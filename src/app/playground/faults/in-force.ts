@@ -3,7 +3,7 @@
 import type { Messages } from '../../../locales/index.ts'
 import { actionLabel, lookUpLabel } from '../../../locales/label.ts'
 import { exitReasonKey, runTimeBase } from '../../../model/simulated/actual-state.ts'
-import { actionTarget } from '../../../session/action-target.ts'
+import { actionTarget } from '../../../session/commands/action-target.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
 import type { Run } from '../../../session/session.ts'
 import type { ActiveFault } from '../../../sim/core/actions/active-fault.ts'

@@ -1,9 +1,9 @@
 /** Finds the false positive that the guide tells from its start to its end. */
 import { least, range, rollup } from 'd3'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
-import { accusedMember } from '../../../session/accused.ts'
 import type { Run } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject.ts'
+import { accusedMember } from '../../../session/subject/accused.ts'
+import { subjectOf } from '../../../session/subject/subject.ts'
 import { isFailed } from '../../../sim/core/members/belief.ts'
 import { falsePositivesAt, type Verdict, verdictsAbout } from '../../../sim/trace/queries/verdicts.ts'
 

@@ -1,6 +1,6 @@
 /** What the guide remembers. Its step is not part of this, because that follows from the run. */
 import { createStore } from '../../../session/store.ts'
-import type { SubjectState } from '../../../session/subject-reducer.ts'
+import type { SubjectState } from '../../../session/subject/subject-reducer.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 
 /** From this size on, the size is the subject, and a suggestion about it replaces the guide. */

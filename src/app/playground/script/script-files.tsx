@@ -1,7 +1,7 @@
 /** Opens and saves the editor's script as a `.js` file. */
 import './script-panel.css'
-import { draftKeyOf, readDraft } from '../../../session/drafts.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
+import { draftKeyOf, readDraft } from '../../../session/storage/drafts.ts'
 import { withSettingsAsConstants } from '../../../sim/script/settings-as-constants.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { draftCode, editorContents, settingsFor } from '../../../views/code/editor/run-draft.ts'

@@ -1,7 +1,7 @@
 /** The side panel's section for testing a custom script. */
 import './script-panel.css'
 import { useRun } from '../../../model/use-run.ts'
-import { runsOriginalRule } from '../../../session/original-rule.ts'
+import { runsOriginalRule } from '../../../session/script/original-rule.ts'
 import type { Run } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'

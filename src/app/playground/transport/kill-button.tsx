@@ -2,7 +2,7 @@
 
 import { useChanges } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { targetNode } from '../../../session/subject.ts'
+import { targetNode } from '../../../session/subject/subject.ts'
 import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { killOrRestart } from '../commands.ts'

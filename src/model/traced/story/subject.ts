@@ -1,8 +1,8 @@
 /** Reads from the view state whose story is told, and over which time. */
 import { msPerTick } from '../../../session/comparison/comparison.ts'
-import { followedIn } from '../../../session/followed.ts'
 import type { Run } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject.ts'
+import { followedIn } from '../../../session/subject/followed.ts'
+import { subjectOf } from '../../../session/subject/subject.ts'
 import type { Pair, StoryOptions } from '../../../session/view-state.ts'
 import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { clamp } from '../../../ui/draw/geometry.ts'

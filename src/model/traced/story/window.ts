@@ -1,8 +1,8 @@
 /** Assembles one member's story over a range of ticks. */
 import { sort } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
-import { followedIn } from '../../../session/followed.ts'
 import type { Run } from '../../../session/session.ts'
+import { followedIn } from '../../../session/subject/followed.ts'
 import { isSuspectedOrFailed, UNKNOWN } from '../../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { changesBelief, type EntryChange, entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'

@@ -4,7 +4,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
 import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
-import { type CallStepper, startCallStepper } from '../../../session/call-stepper.ts'
+import { type CallStepper, startCallStepper } from '../../../session/script/call-stepper.ts'
 import type { Run } from '../../../session/session.ts'
 import type { Step } from '../../../session/steps/steps.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'

@@ -1,5 +1,5 @@
 /** The starting point of a custom protocol. */
-import { readOwnCode } from '../../../session/drafts.ts'
+import { readOwnCode } from '../../../session/storage/drafts.ts'
 import { type Code, EMPTY_DECLARATION } from '../../../sim/core/user-code/custom-protocol.ts'
 import { SKELETON_SCRIPT } from '../../../sim/script/templates.ts'
 

@@ -1,10 +1,10 @@
 /** The script editor's column: the editor, its problems, the Run button and the panels below them. */
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useRun } from '../../../model/use-run.ts'
-import { draftKeyOf, readDraft, replacedDrafts } from '../../../session/drafts.ts'
-import { keepEarlierScript } from '../../../session/earlier-scripts.ts'
 import type { Run } from '../../../session/session.ts'
-import { unsavedWork } from '../../../session/storage.ts'
+import { draftKeyOf, readDraft, replacedDrafts } from '../../../session/storage/drafts.ts'
+import { keepEarlierScript } from '../../../session/storage/earlier-scripts.ts'
+import { unsavedWork } from '../../../session/storage/storage.ts'
 import { showView } from '../../../session/view-state.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { protocolListingOf } from '../../../sim/script/listings/registry.ts'

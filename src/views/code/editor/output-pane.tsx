@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import { useRun } from '../../../model/use-run.ts'
-import { type CallStepper, startCallStepper } from '../../../session/call-stepper.ts'
+import { type CallStepper, startCallStepper } from '../../../session/script/call-stepper.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 

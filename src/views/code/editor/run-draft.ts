@@ -1,6 +1,7 @@
 /** Runs the script as the user has edited it, from the editor or from the tests. */
-import { draftKeyOf, readDraft, readOwnCode, settleDraft } from '../../../session/drafts.ts'
+
 import type { Run } from '../../../session/session.ts'
+import { draftKeyOf, readDraft, readOwnCode, settleDraft } from '../../../session/storage/drafts.ts'
 import { createStore } from '../../../session/store.ts'
 import { parametersOf } from '../../../sim/core/parameters/cluster-parameters.ts'
 import { type Params, readValue } from '../../../sim/core/parameters/parameter.ts'

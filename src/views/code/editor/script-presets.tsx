@@ -1,7 +1,7 @@
 /** The editor's Drafts panel. */
 import { LANGUAGE_TAGS } from '../../../locales/language.ts'
-import { earlierScripts } from '../../../session/earlier-scripts.ts'
 import type { Run } from '../../../session/session.ts'
+import { earlierScripts } from '../../../session/storage/earlier-scripts.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { BLANK_SCRIPT, SKELETON_SCRIPT, STARTER_SCRIPT } from '../../../sim/script/templates.ts'
 import { useMessages } from '../../../ui/messages.ts'

@@ -1,8 +1,8 @@
 /** Connects the editor's text to its stored draft. */
 import { useEffect, useRef, useState } from 'react'
-import { readDraft, saveDraft, saveOwnCode } from '../../../session/drafts.ts'
-import { countOpenEditor } from '../../../session/replaced-texts.ts'
-import { storageChanges } from '../../../session/storage.ts'
+import { readDraft, saveDraft, saveOwnCode } from '../../../session/storage/drafts.ts'
+import { countOpenEditor } from '../../../session/storage/replaced-texts.ts'
+import { storageChanges } from '../../../session/storage/storage.ts'
 import type { Code, CustomDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 

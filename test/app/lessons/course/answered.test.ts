@@ -16,7 +16,7 @@ import type { Answer, AnswerForm, Lesson } from '../../../../src/lessons/lesson.
 import { LESSONS } from '../../../../src/lessons/registry.ts'
 import { en as t } from '../../../../src/locales/en.ts'
 import { writeLink } from '../../../../src/session/share/link.ts'
-import { retryPending, unsavedWork } from '../../../../src/session/storage.ts'
+import { retryPending, unsavedWork } from '../../../../src/session/storage/storage.ts'
 
 const CHOICE: AnswerForm = { kind: 'choice', choices: 3 }
 const lessonOf = (...forms: AnswerForm[]): Lesson =>

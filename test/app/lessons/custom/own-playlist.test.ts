@@ -1,8 +1,8 @@
 import { afterAll, afterEach, expect, test, vi } from 'vitest'
 import { ownPlaylist } from '../../../../src/app/lessons/custom/playlist.ts'
 import { PLAYLIST_KEY } from '../../../../src/app/lessons/custom/playlist-store.ts'
-import { saveDraft } from '../../../../src/session/drafts.ts'
-import { storageChanges } from '../../../../src/session/storage.ts'
+import { saveDraft } from '../../../../src/session/storage/drafts.ts'
+import { storageChanges } from '../../../../src/session/storage/storage.ts'
 import { openSmallRun } from '../../../support/small-run.ts'
 
 // Test files share their modules, so the mocks need fresh ones and must not outlive this file.
