@@ -13,7 +13,7 @@
  * Assumed: T_fail is longer than a round plus a message's latency.
  *
  * Not guaranteed: that a failure is detected within any fixed time, since the last heartbeat may reach a node
- * late; that there are no false positives, whose probability is in sim/core/false-positive.ts; that the sides
+ * late; that there are no false positives, whose probability is in sim/core/members/false-positive.ts; that the sides
  * of a healed partition merge soon, since failed members get no gossip and a seed is contacted again only
  * once it has been removed (the paper's recovery broadcast is not implemented). A restarted process counts
  * from zero and is ignored until it passes its old counter or has been removed; with `generation` it starts

@@ -1,6 +1,6 @@
 /**
  * The φ accrual failure detector (Hayashibara et al. 2004) as in Apache Pekko, Apache Cassandra and chitchat;
- * sim/core/phi.ts defines φ for each. A node increments its heartbeat each round, and the counter travels in
+ * sim/core/math/phi.ts defines φ for each. A node increments its heartbeat each round, and the counter travels in
  * one of two ways:
  * - By gossip (Cassandra, chitchat). Lists are exchanged with random members, and a counter that grew counts
  *   as an arrival, so φ learns gossip's irregular intervals. A round sometimes also contacts a failed
