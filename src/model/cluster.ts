@@ -131,10 +131,16 @@ export interface Cluster extends Capabilities {
   describe(node: number): string
   /** An observer's belief about a member and its evidence, in a sentence. */
   describePair(pair: Pair): string
-  /** What is happening at the cursor, in a sentence. */
-  caption(): string
-  /** While a round is stepped slowly, the phase of the round that the caption describes; otherwise null. */
-  phase?(): Phase | null
+  caption(): Caption
+}
+
+/** What is happening at the cursor, as `caption/rules.ts` words it. */
+export interface Caption {
+  readonly text: string
+  /** The name of the rule that applies, followed by those of the rules that it quotes. */
+  readonly rule: string
+  /** While a round is stepped slowly, the phase that is being drawn. */
+  readonly phase: Phase | null
 }
 
 export type Phase = 'pick' | 'send' | 'merge' | 'reply'

@@ -41,7 +41,7 @@ test('a followed timestamp goes along a chosen path', async () => {
   expect(readCluster(run, en).choices.pending).toEqual([])
   expect(readCluster(run, en).spread.infectionEdges).toEqual(expect.arrayContaining(path))
   await drawAt(run, 130)
-  expect(readCluster(run, en).caption()).toMatch(/^n7 got .* 2 of 8 .* n7 calls n4/)
+  expect(readCluster(run, en).caption().text).toMatch(/^n7 got .* 2 of 8 .* n7 calls n4/)
 })
 
 test('going back and making one call prevents a false positive', async () => {
@@ -64,20 +64,20 @@ test('going back and making one call prevents a false positive', async () => {
   await drawAt(run, 10 * Math.floor(tick / 10))
   await choose(run, observer, member)
   await drawAt(run, run.frame.tick + 10)
-  expect(readCluster(run, en).caption()).toContain(`n${observer} marked n${member} stale mid-call`)
+  expect(readCluster(run, en).caption().text).toContain(`n${observer} marked n${member} stale mid-call`)
 })
 
 test('a choice in mid-round says that it waits, and going back a round makes it in time', async () => {
   const run = await openAt({ params }, 12)
   await drawAt(run, 121)
   await choose(run, 0, 3)
-  expect(readCluster(run, en).caption()).toMatch(
+  expect(readCluster(run, en).caption().text).toMatch(
     /^Chosen for round 13: n0 calls n3.* already made.* Back one round/,
   )
   await run.player.step(-1)
   await drawAt(run, run.player.store.get().cursorTick)
   await choose(run, 0, 3)
-  expect(readCluster(run, en).caption()).toBe('Chosen for round 12, starting now: n0 calls n3.')
+  expect(readCluster(run, en).caption().text).toBe('Chosen for round 12, starting now: n0 calls n3.')
 })
 
 test('the caption says who brought the followed update before a chosen call', async () => {
@@ -88,16 +88,16 @@ test('the caption says who brought the followed update before a chosen call', as
   await choose(run, 2, 4)
   await choose(run, 7, 4)
   await drawAt(run, 132)
-  expect(readCluster(run, en).caption()).not.toContain('before')
+  expect(readCluster(run, en).caption().text).not.toContain('before')
   await drawAt(run, 140)
-  expect(readCluster(run, en).caption()).toMatch(/^n2 told n4 before n7 could\. n4 got/)
+  expect(readCluster(run, en).caption().text).toMatch(/^n2 told n4 before n7 could\. n4 got/)
 })
 
 test('Next step goes to the chosen exchanges and their replies', async () => {
   const run = await openAt({ params: { ...params, exchange: 'push-pull' } }, 12)
   await choose(run, 6, 3)
   await choose(run, 7, 5)
-  expect(readCluster(run, en).caption()).toContain('n6 calls n3, n7 calls n5')
+  expect(readCluster(run, en).caption().text).toContain('n6 calls n3, n7 calls n5')
   for (const caption of [/^You chose.* n6 .* n3/, /^You chose.* n7 .* n5/, /^n3 .* n6/, /^n5 .* n7/])
     expect(await pressStep(run)).toMatch(caption)
 })

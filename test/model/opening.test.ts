@@ -33,7 +33,7 @@ test.each(CASES)('$nodes nodes of $protocol with $fault', async ({ protocol, nod
     if (cluster?.size !== nodes) return
     for (const node of cluster.order)
       if (cluster.state(node) !== 'running') states.add(`n${node} ${cluster.state(node)}`)
-    captions.add(cluster.caption())
+    captions.add(cluster.caption().text)
   }
   run.changes.watch(look)
   const scenario = { protocol, nodes, actions: FAULTS[fault] }

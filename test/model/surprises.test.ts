@@ -1,7 +1,7 @@
 /** A result that is true but surprising says why, and only when that cause is at work. */
 import { expect, test } from 'vitest'
 import { en as t } from '../../src/locales/en.ts'
-import { graphCaption } from '../../src/model/traced/caption.ts'
+import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { FIGURES } from '../support/page-text/failures.tsx'
@@ -59,7 +59,7 @@ async function echoTicks(dialect, healTick) {
   const ticks = []
   for (let tick = 10; tick < 1000; tick += 20) {
     await drawAt(run, tick)
-    if (graphCaption(run, t).text.includes('Old news')) ticks.push(tick)
+    if (readTracedCluster(run, t).caption().text.includes('Old news')) ticks.push(tick)
   }
   return { ticks, falsePositives: tradeOffOf(run).falsePositives.givenUp }
 }

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { stepAtCursor } from '../../src/model/simulated/current-step.ts'
-import { graphCaption } from '../../src/model/traced/caption.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { stepsOf } from '../../src/session/steps/steps.ts'
 import { subjectOf } from '../../src/session/subject/subject.ts'
@@ -32,7 +31,7 @@ test.each(DECLARATIONS.filter(detectsFailures).map(({ name }) => name))(
       )
       expect(changers.map((each) => each.node)).toContainEqual(observer ?? expect.any(Number))
       expect(subjectOf(run).member).toBe(node)
-      expect(graphCaption(run, en).text).toContain(`n${node}`)
+      expect(readTracedCluster(run, en).caption().text).toContain(`n${node}`)
     }
   },
 )
@@ -56,7 +55,7 @@ test('the next event is shown as its step', async () => {
   await drawAt(run, 110)
   await run.controls.skip(1, 'event')
   run.player.draw(0, false)
-  expect(graphCaption(run, en).text).toMatch(/for n3 .* old, so .* it stale\.$/)
+  expect(readTracedCluster(run, en).caption().text).toMatch(/for n3 .* old, so .* it stale\.$/)
 })
 
 test('Resume does not pass over the refutation', async () => {
@@ -104,6 +103,10 @@ test('a step that changes several beliefs leads with the member that was asked f
     await run.player.showStep({ tick, node: member, observer })
     run.player.draw(0, false)
     expect(readTracedCluster(run, en).step.timeouts[0].member).toBe(member)
-    expect(graphCaption(run, en).text.match(/for n(\d+)/)[1]).toBe(String(member))
+    expect(
+      readTracedCluster(run, en)
+        .caption()
+        .text.match(/for n(\d+)/)[1],
+    ).toBe(String(member))
   }
 })

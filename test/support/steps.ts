@@ -1,6 +1,6 @@
 /** Presses Next step without a page. */
 import { en } from '../../src/locales/en.ts'
-import { graphCaption } from '../../src/model/traced/caption.ts'
+import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 
 /** Steps once, and returns the caption when the details that it needs have arrived. */
 export async function pressStep(run, direction = 1, t = en) {
@@ -8,7 +8,7 @@ export async function pressStep(run, direction = 1, t = en) {
   run.player.draw(0, false)
   for (;;) {
     const { version } = run.details
-    const { text } = graphCaption(run, t)
+    const { text } = readTracedCluster(run, t).caption()
     await run.details.idle()
     if (run.details.version === version) return text.replaceAll('\u00a0', ' ')
   }

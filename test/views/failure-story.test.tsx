@@ -4,7 +4,7 @@ import { watchRun } from '../../src/app/embed/watch-run.ts'
 import { en as t } from '../../src/locales/en.ts'
 import { describedEvents } from '../../src/model/simulated/seen-events.ts'
 import { timelineMarks } from '../../src/model/timeline-marks.ts'
-import { graphCaption } from '../../src/model/traced/caption.ts'
+import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
@@ -25,7 +25,7 @@ function open(raw, ...actions) {
 async function pageAt(run, tick) {
   await drawAt(run, tick)
   return {
-    caption: plain(graphCaption(run, t).text),
+    caption: plain(readTracedCluster(run, t).caption().text),
     figures: FIGURES.says(run, t).join(' | '),
     status: textsOf(<ClusterSummary run={run} />, t, /<p class="condition[^>]*>(.*?)<\/p>/g)[0],
     properties: PROPERTIES.says(run, t),
@@ -147,7 +147,7 @@ async function captionsOf(run, fromTick, toTick) {
   const captions = []
   for (let tick = fromTick; tick < toTick; tick += 5) {
     await drawAt(run, tick)
-    captions.push(plain(graphCaption(run, t).text))
+    captions.push(plain(readTracedCluster(run, t).caption().text))
   }
   return captions.join(' ')
 }

@@ -48,8 +48,8 @@ const kill = (node) => ({ kind: 'kill', node })
 
 test('a kill is told to its end, and every later call to the dead node is a seed retry', async () => {
   const run = await open('timestamps', kill(3))
-  expect(plain(readCluster(run, t).caption())).toMatch(/Next timeout in .* at the earliest/)
-  expect((await after(run, run.player.step(10))).caption()).toContain('4 of 4 nodes have detected it')
+  expect(plain(readCluster(run, t).caption().text)).toMatch(/Next timeout in .* at the earliest/)
+  expect((await after(run, run.player.step(10))).caption().text).toContain('4 of 4 nodes have detected it')
   expect(pictureKey(readCluster(run, t), 'links', t)).not.toContain(t.picture.seedRetries)
   const calls = []
   for (let round = 10; round < 30; round++) {
@@ -60,7 +60,7 @@ test('a kill is told to its end, and every later call to the dead node is a seed
   }
   expect(calls.filter(({ isSeedRetry }) => isSeedRetry)).toEqual(calls.filter(({ to }) => to === 3))
   expect(calls.some(({ to }) => to === 3)).toBe(true)
-  expect(readCluster(run, t).caption()).toBe('n3 is down. 4 of 4 nodes have removed its stale entry.')
+  expect(readCluster(run, t).caption().text).toBe('n3 is down. 4 of 4 nodes have removed its stale entry.')
   expect(readCluster(run, t).retriesSeeds()).toBe(true)
   const { nowTick, domain } = readAges({ run, frame: run.frame, t }, 3)
   expect(nowTick, 'the band “n3 down” reaches the chart’s edge').toBe(domain[1])
@@ -83,7 +83,7 @@ test('after a heal, the caption allows for the seed retries that are drawn', asy
   await run.player.step(9)
   await run.inject({ kind: 'heal' })
   const cluster = await after(run, run.player.step(1))
-  expect(cluster.caption()).toContain('Seed nodes are retried')
+  expect(cluster.caption().text).toContain('Seed nodes are retried')
   expect(cluster.calls()).toContainEqual(expect.objectContaining({ to: 3, isSeedRetry: true }))
 })
 
@@ -108,7 +108,7 @@ test.each([
   ['ring', false],
 ])('a leave in %s has no detection time, and is called silent: %s', async (protocol, isSilent) => {
   const run = await open(protocol, { kind: 'leave', node: 2 })
-  expect((await after(run, run.player.step(10))).caption().includes('no goodbye')).toBe(isSilent)
+  expect((await after(run, run.player.step(10))).caption().text.includes('no goodbye')).toBe(isSilent)
   expect(textOf(<Figures run={run} />)).toBe('False positives in total 0')
 })
 
@@ -119,13 +119,13 @@ test.each([
   const run = await open('timestamps', { kind: 'freeze', node: 3 })
   await run.player.step(rounds)
   await run.inject({ kind: 'thaw', node: 3 })
-  expect((await after(run, run.player.step(1))).caption()).toMatch(caption)
+  expect((await after(run, run.player.step(1))).caption().text).toMatch(caption)
 })
 
 test('a dead node’s message is said to be from before its death', async () => {
   const run = await open('redis', kill(3))
   const { caption } = await after(run, run.player.stepMessage(1))
-  expect(caption()).toMatch(/^n3 (pings|answers).* n3 sent this before it went down/)
+  expect(caption().text).toMatch(/^n3 (pings|answers).* n3 sent this before it went down/)
 })
 
 test.each([
@@ -171,7 +171,7 @@ test('the ring’s steps lead to the node that waits', async () => {
   const run = await open('ring', kill(3))
   const { step, caption } = await after(run, run.player.stepMessage(3))
   expect(step.nodes).toContain(4)
-  expect(caption()).toMatch(/n3 is down\. n4 waits another .* to hear from n3/)
+  expect(caption().text).toMatch(/n3 is down\. n4 waits another .* to hear from n3/)
 })
 
 test('a presented merge has its table instead of the chart', async () => {

@@ -74,7 +74,7 @@ test('a healed SWIM cluster says why it stays split, also after a kill', async (
   const actions = [KILL, { ...SPLIT, at: 400 }, { at: 1500, kind: 'heal' }]
   const run = openLocalRun(scenarioOf({ protocol: 'swim', nodes: 5, actions }))
   await drawAt(run, 1800)
-  expect((await drawGraph(run)).input.cluster.caption()).toBe(
+  expect((await drawGraph(run)).input.cluster.caption().text).toBe(
     'The network works, but the cluster is split: 2 + 2 nodes. SWIM stops contacting a member that it has declared dead.',
   )
 })
@@ -87,7 +87,7 @@ describe('with a short timeout', () => {
     expect(marked).toEqual([0])
     expect(textsOf(labelsAt(picture, 0)).join(' ')).toContain('n4 2.00 wrongly stale')
     expect(alarmMarks(picture)).toHaveLength(1)
-    expect(picture.input.cluster.caption()).toBe(
+    expect(picture.input.cluster.caption().text).toBe(
       'n3 is down. 4 of 4 nodes have removed its stale entry. n0 is wrong about n4, which has not failed.',
     )
     expect(markupOf(<MemberList run={run} observer={0} />, t).match(/title="wrong: it is up"/g)).toHaveLength(
@@ -134,7 +134,7 @@ describe('a paused node that is taken for dead', () => {
 
   test('is not called detected, and its return earns no tick', async () => {
     const run = await runAt(140, 1500, [{ ...PAUSE, forTicks: 85 }])
-    expect(readTracedCluster(run, t).caption()).toBe(
+    expect(readTracedCluster(run, t).caption().text).toBe(
       '4 of 4 nodes take n4 for dead, although it is only paused.',
     )
     await drawAt(run, 250)

@@ -38,7 +38,7 @@ export function createNarrator(run: Run): (shown: Shown) => string {
       const passed = withoutImplied(feed.items.filter((item) => item.tick >= last.tick && item.tick < tick))
       const events = hasStepped ? passed.filter((event) => !isInCaption(run, event)) : passed
       sentences.push(describeEvents(feed, events, t))
-      if (hasStepped) sentences.push(readCluster(run, t)?.caption() ?? '')
+      if (hasStepped) sentences.push(readCluster(run, t)?.caption().text ?? '')
     }
     if (isNewPrompt) sentences.push(prompt.text)
     if (isNewPrompt || prompt.action !== last.prompt.action) sentences.push(prompt.action)

@@ -5,6 +5,7 @@ import type { Replay } from '../../session/incident/replay.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { isLoggedBelief, type LoggedEvent } from '../../sim/trace/incident.ts'
 import { LOGGED } from '../capabilities.ts'
+import { captionOf } from '../caption/rules.ts'
 import { type Accusation, type ActualState, type Cluster, WHOLE_NETWORK } from '../cluster.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
 import { bandsOf } from '../presenters/metrics.ts'
@@ -86,7 +87,7 @@ export function readLoggedCluster(replay: Replay, t: Messages): Cluster {
     describeState: (member) => t.replay.states[states.get(member) ?? 'unknown'],
     describe: (member) => describeMember(replay, member, t),
     describePair: ({ observer, subject }) => describeLoggedCell(replay, observer, subject, t),
-    caption: () => (accusationsOf(replay).isPartial ? graph.fewArrows : ''),
+    caption: () => captionOf({ logs: { hasAllArrows: !accusationsOf(replay).isPartial } }, t),
   }
 }
 

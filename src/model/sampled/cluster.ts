@@ -6,9 +6,9 @@ import type { Run } from '../../session/session.ts'
 import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
 import { ABSENT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
-import { isRunning } from '../../sim/trace/frame.ts'
-import { countAware, type DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import { SAMPLED } from '../capabilities.ts'
+import { sampleFacts } from '../caption/facts.ts'
+import { captionOf } from '../caption/rules.ts'
 import { type Cluster, LOST_AT, type Overview, type ShownMessage } from '../cluster.ts'
 import { NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
@@ -17,9 +17,7 @@ import { describeStamp } from '../presenters/stamps.ts'
 import { memberListsOf } from '../read-lists.ts'
 import { describeNodeState } from '../simulated/actual-state.ts'
 import { describeVerdict } from '../simulated/beliefs.ts'
-import { describeTrouble, followingMetric, simulatedParts } from '../simulated/cluster.ts'
-import { withNetwork } from '../simulated/describe-network.ts'
-import { describeSpread } from '../simulated/describe-spread.ts'
+import { followingMetric, simulatedParts } from '../simulated/cluster.ts'
 import { newestStamp, stampIndexIn } from './counts.ts'
 import { observerCounts, type SampledRun } from './failures.ts'
 import { spreadInSamples } from './spread.ts'
@@ -77,32 +75,8 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
     },
     describe: (node) => describeNode(run, sample, lists, node, t),
     describePair: (pair) => describeVerdict(lists, pair, t),
-    caption: () =>
-      spread
-        ? describeSpread(run, spread, t)
-        : withNetwork(run, t, describeFocus(run, sample, counts, lists, t)),
+    caption: () => captionOf(sampleFacts({ run, lists, spread, reading: null }, sample, counts), t),
   }
-}
-
-/**
- * Returns the caption about the focus member. Between two rounds it still describes the earlier round's
- * sample.
- */
-function describeFocus(
-  { frame }: Run,
-  sample: RoundSample,
-  counts: DetectionCounts,
-  { checkVerdict }: MemberLists,
-  t: Messages,
-): string {
-  const { node, believers, observers, detected } = counts
-  if (detected > 0 && isRunning(frame, node)) {
-    const behind = sample.beliefs.filter(
-      (belief, observer) => isRunning(frame, observer) && checkVerdict(observer, node, belief) === 'back',
-    )
-    if (behind.length === detected) return t.narration.back(node, detected, countAware(counts))
-  }
-  return describeTrouble(counts, frame, null, t) ?? t.narration.listed(node, believers, observers)
 }
 
 function countsIn(run: SampledRun, sample: RoundSample): Overview['counts'] {

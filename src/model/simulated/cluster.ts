@@ -12,7 +12,6 @@ import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
-import { countAware, type DetectionCounts } from '../../sim/trace/queries/detection.ts'
 import { createCuts, cutSides } from '../../sim/trace/queries/partitions.ts'
 import {
   type ActualState,
@@ -101,28 +100,6 @@ function networkAt(schedule: FaultSchedule, tick: number): Network {
   }
   networks.set(schedule, { tick, network })
   return network
-}
-
-/**
- * Returns a caption for a member that is down, paused or wrongly suspected, with how many nodes have detected
- * that. Null if the member is healthy and unsuspected. `nextMs` is the time until the next observer's
- * timeout, if known.
- */
-export function describeTrouble(
-  counts: DetectionCounts,
-  { reason, frozen }: Frame,
-  nextMs: number | null,
-  { narration }: Messages,
-): string | null {
-  const { node, truth, believers, detected, suspicious } = counts
-  const observers = countAware(counts)
-  const isDown = truth === 'down'
-  if (isDown && reason[node] === NOT_YET) return narration.notJoined(node)
-  if (isDown && reason[node] === LEFT) return narration.left(node, believers, observers)
-  const isFrozen = !isDown && frozen[node] === 1
-  if (isDown || isFrozen)
-    return narration.failed({ node, isFrozen, believers, noticed: detected, suspicious, observers, nextMs })
-  return detected > 0 ? narration.falsePositive(node, detected, observers) : null
 }
 
 /** While an update is followed, the dial's radius covers a multiple of this many rounds. */

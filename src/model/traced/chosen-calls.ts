@@ -5,7 +5,6 @@ import type { Run } from '../../session/session.ts'
 import { callsUnderWay, openingMessage } from '../../session/steps/chosen-exchanges.ts'
 import type { Step } from '../../session/steps/steps.ts'
 import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
-import { subjectOf } from '../../session/subject/subject.ts'
 import { allowsOnlyCalls, type ChosenCall, isCall } from '../../sim/core/actions/chosen-calls.ts'
 import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
 import { LIVE, STALE, SUSPECT } from '../../sim/core/members/belief.ts'
@@ -85,20 +84,27 @@ export function choosingParts(run: Run): Pick<Cluster, 'choices'> & Partial<Pick
   }
 }
 
-/** Says in which round each call will be made. The rounds can differ if the nodes do not start theirs together. */
-function describePlan(run: Run, pending: readonly ChosenCall[], { calls }: Messages['steps']): string[] {
+/** Reads the pending calls, and says in which round each will be made: nodes need not start their rounds together. */
+export function readPlan(run: Run, { steps }: Messages) {
+  const { tick } = run.frame
+  const calls = pendingCalls(run)
   const roundOfCall = ({ from }: ChosenCall): number => roundOf(from, run.schedule.timeBase)
-  return [...new Set(pending.map(roundOfCall))].map((round) =>
-    calls.pending(
-      pending.filter((call) => roundOfCall(call) === round),
+  const sentences = [...new Set(calls.map(roundOfCall))].map((round) =>
+    steps.calls.pending(
+      calls.filter((call) => roundOfCall(call) === round),
       round,
-      run.frame.tick === round * run.trace.ticksPerRound,
+      tick === round * run.trace.ticksPerRound,
     ),
   )
+  if (calls.some(({ action }) => action.only)) sentences.push(steps.calls.nobodyElse)
+  // A fault in the same tick takes over from the choices that were made before it.
+  const latest = run.schedule.scenario.actions.findLast(({ at }) => at <= Math.ceil(tick))
+  const justChosen = latest && isCall(latest) ? calls.filter(({ action }) => action.at >= tick) : []
+  return { calls, justChosen, sentences }
 }
 
 /** Whether a choice has to wait because its node has already called in the round at the cursor. */
-function missesThisRound(run: Run, call: ChosenCall): boolean {
+export function missesThisRound(run: Run, call: ChosenCall): boolean {
   const { frame, schedule, trace } = run
   if (roundOf(call.from, schedule.timeBase) === roundOf(frame.tick, schedule.timeBase)) return false
   const from = call.from - trace.ticksPerRound
@@ -129,22 +135,9 @@ function timedOutMeanwhile({ frame, trace, schedule }: Run, message: InFlightMes
     .some(({ changes }) => changes.some((change) => change.member === to && change.to === STALE))
 }
 
-/** Replaces a caption with what the user is choosing, or adds what came of the choice. */
-export function withChoices(run: Run, { steps }: Messages, caption: string, step?: Step): string {
-  const { calls, space } = steps
-  const { caller } = run.player.store.get()
-  if (caller !== null)
-    return possiblePartners(run, caller).length > 0 ? calls.pick(caller) : calls.nobody(caller)
+/** Says what came of the chosen calls, in the step or else in the round. */
+export function describeOutcomes(run: Run, { steps: { calls } }: Messages, step?: Step): string[] {
   const { tick } = run.frame
-  const pending = pendingCalls(run)
-  const plan = describePlan(run, pending, steps)
-  if (pending.some(({ action }) => action.only)) plan.push(calls.nobodyElse)
-  // A fault in the same tick takes over from the choices that were made before it.
-  const latest = run.schedule.scenario.actions.findLast(({ at }) => at <= Math.ceil(tick))
-  const justChosen = latest && isCall(latest) ? pending.filter(({ action }) => action.at >= tick) : []
-  if (justChosen.some((call) => missesThisRound(run, call))) return [...plan, calls.late].join(space)
-  // A step has its own story, which gives way only to a choice that is made during it.
-  if (step && justChosen.length > 0) return plan.join(space)
   const outcomes = callsUnderWay(run, tick).flatMap((call) => {
     if (tick <= call.from || (!step && tick > call.until)) return []
     const message = openingMessage(run, call)
@@ -159,11 +152,5 @@ export function withChoices(run: Run, { steps }: Messages, caption: string, step
     if (timedOutMeanwhile(run, message)) return calls.timedOut(call.node, call.to)
     return step ? calls.chosen : []
   })
-  if (step) return [...new Set(outcomes), caption].join(space)
-  // The plan takes the place of a routine caption, but not of the subject that the calls steer.
-  const { kind, member } = subjectOf(run)
-  const isInPlan = pending.some(({ node, to }) => node === member || to === member)
-  const isRoutine = kind === 'run' || (kind === 'member' && isInPlan)
-  const story = plan.length === 0 || !isRoutine ? [caption] : []
-  return [...new Set(outcomes), ...story, ...plan].join(space)
+  return [...new Set(outcomes)]
 }

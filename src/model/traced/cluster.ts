@@ -9,6 +9,8 @@ import { isAboutFailure, subjectOf } from '../../session/subject/subject.ts'
 import { ABSENT, beliefName } from '../../sim/core/members/belief.ts'
 import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'
+import { traceFacts } from '../caption/facts.ts'
+import { captionOf } from '../caption/rules.ts'
 import type { Cluster } from '../cluster.ts'
 import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
@@ -18,7 +20,6 @@ import { presenterFor } from '../presenters/registry.ts'
 import { describeNodeState } from '../simulated/actual-state.ts'
 import { beliefsShown, describeCell } from '../simulated/beliefs.ts'
 import { followingMetric, simulatedParts } from '../simulated/cluster.ts'
-import { graphCaption } from './caption.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { focusProbe } from './focus-probe.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
@@ -93,8 +94,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     step,
     merge: reading && !step?.isDelivery ? reading.merge : null,
     describePair: (pair) => describeCell(run, pair, t),
-    caption: () => graphCaption(run, t).text,
-    phase: () => graphCaption(run, t).phase,
+    caption: () => captionOf(traceFacts({ run, lists, spread, reading }, t), t),
   }
 }
 

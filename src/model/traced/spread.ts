@@ -1,9 +1,6 @@
 /** Reads from a full trace how far the followed update has spread. */
-import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { deliveryAt } from '../../session/steps/deliveries.ts'
-import type { Step } from '../../session/steps/steps.ts'
-import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
+import { spreadsRumour } from '../../session/subject/followed.ts'
 import type { Followed } from '../../session/subject/subject-reducer.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { type Infection, spreadOf, withinRounds } from '../../sim/trace/queries/infection.ts'
@@ -11,7 +8,6 @@ import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { messageKey } from '../../sim/trace/reader.ts'
 import type { Spread } from '../cluster.ts'
 import type { NodePair } from '../presenters/presenter.ts'
-import { describeDelivery, describeSpread } from '../simulated/describe-spread.ts'
 import { isChoosing } from './chosen-calls.ts'
 
 type Infections = readonly (Infection | null)[]
@@ -36,24 +32,6 @@ export function tracedSpread(run: Run, { member, stamp, next }: Followed): Sprea
     isByReply: (node) => run.protocol.messageKinds[kinds.get(node) ?? -1]?.shape === 'answer',
     wastedCalls: () => (isChoosing(run) ? [] : wastedCalls(run, infections)),
   }
-}
-
-/** Returns the caption about the followed update; null if none is followed, or the step does not deliver it. */
-export function spreadCaption(run: Run, t: Messages, step: Step | undefined): string | null {
-  const followed = followedIn(run)
-  if (followed === null || run.store.get().status === 'starting') return null
-  const spread = tracedSpread(run, followed)
-  if (spread.isRumour && run.frame.tick === 0) return t.steps.rumourStart(spread.origin)
-  if (!step) return describeSpread(run, spread, t)
-  const delivery = deliveryAt(run, step.after)
-  return delivery && describeDelivery(run, spread, delivery, t)
-}
-
-/** Begins a step's caption with the followed update if that has yet to be written, so that following shows at once. */
-export function withAwaitedUpdate(run: Run, t: Messages, caption: string): string {
-  const followed = followedIn(run)
-  const spread = followed && tracedSpread(run, followed)
-  return spread?.stamp === null ? describeSpread(run, spread, t) + t.steps.space + caption : caption
 }
 
 function inTimeOrder(infections: Infections): Infection[] {

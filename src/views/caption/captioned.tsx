@@ -5,6 +5,7 @@ import { ReturnButton } from './return-button.tsx'
 import './captioned.css'
 import { type ReactNode, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
+import { captionOf } from '../../model/caption/rules.ts'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -49,13 +50,13 @@ function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean 
   const { hasRounds } = useCapabilities(run)
   // Without rounds to narrate, the caption is only a note on the graph's arrows.
   if (!hasRounds && !hasGraph) return null
-  const phase = cluster?.phase?.()
+  const { text, rule, phase } = cluster?.caption() ?? captionOf({ nothing: null }, t)
   return (
     <div className={cluster?.step || cluster?.spread ? 'caption-words long' : 'caption-words'}>
-      <p className="stage-caption">
+      <p className="stage-caption" data-rule={rule}>
         {phase && <b>{t.narration.phases[phase]}</b>}
         {phase && ' '}
-        <Names>{cluster?.caption() ?? t.later.loading}</Names>
+        <Names>{text}</Names>
       </p>
       {hasGraph && cluster && !hasKeyRow(cluster) && (
         <p className="caption-hint">

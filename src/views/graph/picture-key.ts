@@ -73,5 +73,5 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): str
 /** Returns the caption of an exported graph, with the key if the stage shows one. */
 export function exportedCaption(cluster: Cluster, arrange: Arrangement, t: Messages): string {
   const key = hasKeyRow(cluster) ? keyRow(cluster, arrange, t) : ''
-  return [cluster.caption(), key].filter(Boolean).join(t.steps.space)
+  return [cluster.caption().text, key].filter(Boolean).join(t.steps.space)
 }

@@ -125,7 +125,7 @@ function Matrix({ run, other, cluster, pairs }: Props) {
   usePictureSource(canvas, () => {
     if (!painted.current || !surface) return null
     const { picture, cluster } = painted.current
-    const caption = [cluster?.caption(), lead].filter(Boolean).join(t.steps.space)
+    const caption = [cluster?.caption().text, lead].filter(Boolean).join(t.steps.space)
     return { scene: matrixScene(picture), palette: surface.palette, size: surface, caption }
   })
 

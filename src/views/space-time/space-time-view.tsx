@@ -67,7 +67,7 @@ function SpaceTime({ run, cluster, history, display, setDisplay }: Props) {
   })
   const picture = () => {
     const painted = renderer.painted()
-    return painted && story ? { ...painted, caption: cluster.caption() } : painted
+    return painted && story ? { ...painted, caption: cluster.caption().text } : painted
   }
   usePictureSource(stage, asTable ? null : picture)
 

@@ -4,7 +4,7 @@ import { startLesson } from '../../../src/app/lessons/lesson-session.ts'
 import { LESSONS } from '../../../src/lessons/registry.ts'
 import { loadMessages } from '../../../src/locales/index.ts'
 import { stepAtCursor } from '../../../src/model/simulated/current-step.ts'
-import { graphCaption } from '../../../src/model/traced/caption.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { slowTest } from '../../support/cases.ts'
 import { openSmallRun } from '../../support/small-run.ts'
 
@@ -21,9 +21,9 @@ async function rest(run) {
     run.player.draw(100, true)
   }
   // The first reading requests the message's contents.
-  graphCaption(run, en)
+  readTracedCluster(run, en).caption()
   await run.details.idle()
-  return stepAtCursor(run) && graphCaption(run, en).text
+  return stepAtCursor(run) && readTracedCluster(run, en).caption().text
 }
 
 async function open(name, question, phase = 'ask') {

@@ -51,7 +51,7 @@ test.each(['step', 'stepMessage'])('after %s, only the caption tells a detection
   const { run, hear } = await beforeDetection()
   await run.player[move](1)
   const heard = hear().replace(/^round .*? s\. /, '')
-  expect(heard).toBe(plain(readCluster(run, t).caption()))
+  expect(heard).toBe(plain(readCluster(run, t).caption().text))
   expect(heard).toMatch(/stale|detected/)
 })
 

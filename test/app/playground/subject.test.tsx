@@ -57,7 +57,7 @@ async function pageOf(run: Run) {
   const panel = markupOf(<RunPanel run={run} />, t)
   return {
     panel: plain(panel),
-    caption: cluster.caption(),
+    caption: cluster.caption().text,
     highlighted: cluster.focus,
     figures: textOf(<Figures run={run} />),
     headings: [...panel.matchAll(/<h2.*?<\/h2>|<hr/g)].map(([tag]) => (tag === '<hr' ? RULE : plain(tag))),

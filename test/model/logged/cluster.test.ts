@@ -120,6 +120,11 @@ describe('the graph', () => {
     replay.select(4)
     const { drawn, isPartial } = accusationsOf(replay)
     expect([isPartial, drawn.length]).toEqual([true, 22])
+    expect(readLoggedCluster(replay, en).caption()).toMatchObject({
+      rule: 'few-arrows',
+      text: en.replay.graph.fewArrows,
+    })
+    expect(readLoggedCluster(replayAt(3), en).caption()).toMatchObject({ rule: 'all-arrows', text: '' })
     expect(drawn.filter(({ from, to }) => from !== 4 && to !== 4)).toEqual([])
   })
 

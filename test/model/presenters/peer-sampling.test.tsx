@@ -138,7 +138,7 @@ slowTest('parts that have forgotten each other stand apart, and the caption says
   }
   const xs = input.positions.map(({ x }) => x)
   expect(Math.max(...xs.slice(0, 16))).toBeLessThan(Math.min(...xs.slice(16)))
-  expect(input.cluster.caption()).toBe(
+  expect(input.cluster.caption().text).toBe(
     'The network is split: 16 + 16 nodes. The overlay has split into 2 parts. No node knows a member of another part.',
   )
 })
@@ -154,7 +154,7 @@ test('the caption, the dashed arrows and the panel count the same links to dead 
       .filter((member) => member % 2).length
     const dashed = scene.shapes.find(({ shape, ink }) => shape === 'strokes' && ink === 'alarm')
     expect((dashed?.points.length ?? 0) / 4).toBe(dead)
-    expect(input.cluster.caption()).toMatch(dead > 0 ? `${dead} of 96 links` : 'Each running node')
+    expect(input.cluster.caption().text).toMatch(dead > 0 ? `${dead} of 96 links` : 'Each running node')
     const cells = textsIn(<OverlaySummary run={run} />, en, /<td>(.+?)<\/td>/g)
     expect(cells).toContain(en.format.percent(dead / 96))
     counts.push(dead)
@@ -216,7 +216,7 @@ test('nothing speaks of failure detection, rumours or followed updates', async (
     ...legendItems(run, en).map(({ text }) => text),
     ...scene.groups.flatMap(({ label, shapes }) => [label, ...textsOf(shapes)]),
     ...textsIn(<OverlaySummary run={run} />, en, />([^<]+)</g),
-    input.cluster.caption(),
+    input.cluster.caption().text,
   ]
   expect(texts.filter((text) => /stale|suspect|detect|positive|rumour|told|news/i.test(text))).toEqual([])
   expect(input.cluster.spread).toBeNull()

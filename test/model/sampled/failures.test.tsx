@@ -47,10 +47,20 @@ async function pageAt(run, tick) {
   const cluster = readSampledCluster(run, t)
   return {
     figures: FIGURES.says(run, t).join(' | '),
-    caption: plain(cluster.caption()),
+    caption: plain(cluster.caption().text),
     status: cluster.overview.status().join(' '),
   }
 }
+
+test('the caption follows the same rules as that of a trace', async () => {
+  const run = openSampled({ nodes: 12, actions: [act('kill', 100)] })
+  const rules = []
+  for (const tick of [90, 110]) {
+    await drawAt(run, tick)
+    rules.push(readSampledCluster(run, t).caption().rule)
+  }
+  expect(rules).toEqual(['member-listed', 'member-failed'])
+})
 
 slowTest('at 257 nodes, false positives still add up, also across a change of the focus', async () => {
   const run = openSampled({ nodes: 257, params: { exchange: 'push-pull', tFailMs: 1750 } })

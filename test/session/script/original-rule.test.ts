@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { en as t } from '../../../src/locales/en.ts'
 import { isStorm, stormRounds } from '../../../src/model/storm.ts'
-import { graphCaption } from '../../../src/model/traced/caption.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { STORM_DEMONSTRATION } from '../../../src/sim/script/listings/always-relay.ts'
@@ -34,7 +34,9 @@ test.each([5, 12, 64])(
     const gossip = open({ nodes, params: STORM_DEMONSTRATION.params })
     await drawAt(gossip, run.shownTick)
     expect(isStorm(gossip)).toBe(false)
-    expect(graphCaption(run, t).text).toBe(t.spread.storm.sent(messages, stormRounds(gossip).at(-1).messages))
+    expect(readTracedCluster(run, t).caption().text).toBe(
+      t.spread.storm.sent(messages, stormRounds(gossip).at(-1).messages),
+    )
   },
 )
 

@@ -1,6 +1,6 @@
 /** What the figures, the properties, the marks and the caption say about failures, against the witness's count. */
 import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
-import { graphCaption } from '../../../src/model/traced/caption.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { createVerdictCheck } from '../../../src/model/verdicts.ts'
 import { subjectOf } from '../../../src/session/subject/subject.ts'
 import { REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
@@ -139,7 +139,7 @@ const outOfDate: TextCheck = {
 
 const caption: TextCheck = {
   name: 'the caption',
-  says: (run, t) => [graphCaption(run, t).text],
+  says: (run, t) => [readTracedCluster(run, t).caption().text],
   // The caption chooses what to tell, so this puts the witness's numbers into whatever it has chosen.
   should(witness, run, t) {
     const focus = subjectOf(run).member

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { messagesInFlight } from '../../../src/model/simulated/messages-in-flight.ts'
-import { graphCaption } from '../../../src/model/traced/caption.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { openRun } from '../../../src/session/session.ts'
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
@@ -27,7 +27,7 @@ describe('a round of the opening run', () => {
     await run.player.nextRound()
     const phases = []
     while (run.shownTick < 90) {
-      const { phase } = graphCaption(run, en)
+      const { phase } = readTracedCluster(run, en).caption()
       if (phases.at(-1)?.phase !== phase) phases.push({ phase, ms: 0 })
       phases.at(-1).ms += 20
       run.player.draw(20, true)
@@ -90,7 +90,7 @@ describe('a step by message', () => {
       const columns = groups
         .filter(({ kind }) => /^merge (sender|receiver|message)/.test(kind))
         .map(({ shapes }) => textsOf(shapes).join(' '))
-      return [...columns, graphCaption(run, en).text]
+      return [...columns, readTracedCluster(run, en).caption().text]
     }
     const first = await step(1)
     expect(first).toEqual([
@@ -141,7 +141,7 @@ describe('a step by message', () => {
     for (let steps = 0; steps < 4; steps++) {
       await run.player.stepMessage(1)
       run.player.draw(0, false)
-      captions.push((await drawGraph(run)).input.cluster.caption())
+      captions.push((await drawGraph(run)).input.cluster.caption().text)
     }
     expect(captions).toContain('n1 and n2 receive a newer timestamp for n3 from n0 and n4.')
   })
@@ -151,7 +151,7 @@ describe('a step by message', () => {
     await run.act({ at: 82, kind: 'kill', node: 0 })
     await drawAt(run, 80)
     await run.player.stepMessage(1)
-    expect(graphCaption(run, en).text).toBe('n1 offers to swap lists with n0, but n0 is down.')
+    expect(readTracedCluster(run, en).caption().text).toBe('n1 offers to swap lists with n0, but n0 is down.')
   })
 })
 
@@ -159,11 +159,11 @@ test('after a kill the caption counts down, and then says who has detected it', 
   const run = await opening()
   await run.act({ at: 80, kind: 'kill', node: 3 })
   await drawAt(run, 130)
-  expect(graphCaption(run, en).text).toBe(
+  expect(readTracedCluster(run, en).caption().text).toBe(
     'n3 is down, but 11 nodes still list it as alive. Next timeout in 0.50\u00a0s at the earliest.',
   )
   await drawAt(run, 160)
-  expect(graphCaption(run, en).text).toBe('n3 is down. 11 of 11 nodes have detected it.')
+  expect(readTracedCluster(run, en).caption().text).toBe('n3 is down. 11 of 11 nodes have detected it.')
 })
 
 test('a pull request with newer entries is not called a merge', async () => {
@@ -174,7 +174,7 @@ test('a pull request with newer entries is not called a merge', async () => {
   for (let i = 0; i < 10; i++) {
     await run.player.stepMessage(1)
     await drawGraph(run)
-    captions.push(graphCaption(run, en).text)
+    captions.push(readTracedCluster(run, en).caption().text)
   }
   expect(captions).toContainEqual(
     expect.stringMatching(
@@ -189,18 +189,20 @@ test('a counter that starts again after a restart has not spread', async () => {
   await run.act({ at: 200, kind: 'kill', node: 3 })
   await run.act({ at: 210, kind: 'restart', node: 3 })
   await drawAt(run, 220)
-  expect(graphCaption(run, en).text).toMatch(/^5 of 5 other nodes hold a higher value than n3’s own/)
+  expect(readTracedCluster(run, en).caption().text).toMatch(
+    /^5 of 5 other nodes hold a higher value than n3’s own/,
+  )
 })
 
 test('a node that has left, or has yet to join, is not called down', async () => {
   const run = await opening(5)
   await run.act({ at: 80, kind: 'leave', node: 3 })
   await drawAt(run, 90)
-  expect(graphCaption(run, en).text).toMatch(/^n3 has left/)
+  expect(readTracedCluster(run, en).caption().text).toMatch(/^n3 has left/)
   await run.load({ nodes: 6, actions: [{ at: 200, kind: 'join', node: 5, through: 0 }] })
   run.viewState.dispatch({ type: 'highlight', member: 5 })
   await drawAt(run, 90)
-  expect(graphCaption(run, en).text).toBe('n5 has not joined yet.')
+  expect(readTracedCluster(run, en).caption().text).toBe('n5 has not joined yet.')
 })
 
 describe.each(WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name))(
@@ -233,13 +235,15 @@ describe.each(WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) =
       ]
       for (let tick = 5; tick < 600; tick += 5) {
         await drawAt(run, tick)
-        const { text } = graphCaption(run, en)
+        const { text } = readTracedCluster(run, en).caption()
         const [pattern, expected] = sentences.find(([one]) => one.test(text)) ?? []
         expect(pattern, text).toBeDefined()
         expect(pattern?.exec(text)?.slice(1).map(Number), text).toEqual(expected?.())
       }
       expect(count(STALE, DEAD, REMOVED)).toBe(5)
-      expect(graphCaption(run, en).text).toMatch(/have (detected it|removed its stale entry)\.$/)
+      expect(readTracedCluster(run, en).caption().text).toMatch(
+        /have (detected it|removed its stale entry)\.$/,
+      )
     })
   },
 )
@@ -248,7 +252,9 @@ test('the caption counts those that suspect a dead node while others still list 
   const run = await opening()
   await run.load({ protocol: 'swim', nodes: 12, actions: [{ at: 200, kind: 'kill', node: 3 }] })
   await drawAt(run, 255)
-  expect(graphCaption(run, en).text).toBe('n3 is down. 7 nodes suspect it, but 4 still list it as alive.')
+  expect(readTracedCluster(run, en).caption().text).toBe(
+    'n3 is down. 7 nodes suspect it, but 4 still list it as alive.',
+  )
 })
 
 test('the caption announces no timeout that is due in no time', () => {
@@ -269,7 +275,7 @@ test('during a partition the caption is about the split', async () => {
   await run.act({ at: 80, kind: 'partition', members: '0-3', forTicks: 200 })
   const captionAt = async (tick: number): Promise<string> => {
     await drawAt(run, tick)
-    return graphCaption(run, en).text
+    return readTracedCluster(run, en).caption().text
   }
   expect(await captionAt(90)).toBe('The network is split: 4 + 8 nodes. No node has detected that yet.')
   expect(await captionAt(150)).toMatch(

@@ -67,14 +67,14 @@ describe.each([
       const lines = spreadLines(picture.input)
       expect(lines.latest.toSorted()).toEqual(latest.toSorted())
       expect(lines.earlier.toSorted()).toEqual(earlier.toSorted())
-      const named = caption().split(' got ')[0].match(/n\d+/g) ?? []
+      const named = caption().text.split(' got ')[0].match(/n\d+/g) ?? []
       if (latest.length <= 6)
         expect(named.toSorted()).toEqual(latest.map(([, node]) => `n${node}`).toSorted())
       const reach =
         counts.at(-1) < nodes
           ? `${counts.at(-1)} of ${nodes} ha\\w+ it after`
           : `All ${nodes} have it. It took`
-      expect(caption()).toMatch(new RegExp(` ${reach} ${rounds} round`))
+      expect(caption().text).toMatch(new RegExp(` ${reach} ${rounds} round`))
       expect(readFollowedUpdate(run, en).curve()).toMatchObject({ counts, nodes })
       earlier.push(...latest)
     }
@@ -105,7 +105,7 @@ test('a step explains a node that gets the update and passes it on in one round'
 
 test('an update that never comes leaves the ordinary steps', async () => {
   const run = await following({ protocol: 'swim', nodes: 4 })
-  expect(readTracedCluster(run, en).caption()).toBe(
+  expect(readTracedCluster(run, en).caption().text).toBe(
     'Following n2’s next incarnation number. It comes when n2 refutes a suspicion.',
   )
   await pressStep(run)
@@ -163,5 +163,5 @@ test.each([
 ])('the caption stays true if %s', async (_, actions, caption) => {
   const run = await following({ nodes: 8, actions })
   await drawAt(run, 900)
-  expect(readTracedCluster(run, en).caption()).toMatch(caption)
+  expect(readTracedCluster(run, en).caption().text).toMatch(caption)
 })

@@ -105,7 +105,7 @@ test('the infection tree names its source, and tells replies from calls', async 
   )
   const hollowHeads = spreadShapes(input).flatMap(({ hollow, points }) => (hollow ? points : []))
   expect(hollowHeads).toHaveLength(6 * replies.length)
-  expect(input.cluster.caption()).toContain(
+  expect(input.cluster.caption().text).toContain(
     `Replies told ${replies.filter(({ tick }) => tick >= 100).length} of them.`,
   )
 })

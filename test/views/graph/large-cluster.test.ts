@@ -51,7 +51,7 @@ test('a rumour’s rounds and its caption match the samples', () => {
     for (const node of order)
       if (sample.stamps[sample.has[node]] === 1 && !gotIn.has(node)) gotIn.set(node, round)
     expect(order.map(spread.round)).toEqual(order.map((node) => gotIn.get(node) ?? null))
-    expect(caption()).toContain(`${gotIn.size} of 600 have it after ${round} round`)
+    expect(caption().text).toContain(`${gotIn.size} of 600 have it after ${round} round`)
   }
 })
 

@@ -389,7 +389,7 @@ test('a square marks each possible partner, and not the dead node', async () => 
   )
   const marked = input.positions.flatMap((at, node) => (squares.some((box) => contains(box, at)) ? node : []))
   expect(marked).toEqual([1, 2, 3, 4, 6, 7, 8, 9, 10, 11])
-  expect(input.cluster.caption()).toContain('Pick a dashed square')
+  expect(input.cluster.caption().text).toContain('Pick a dashed square')
 })
 
 test('each row names the member, and only where there are no rows does a doubted node have a ring', async () => {

@@ -3,7 +3,6 @@
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { capabilitiesOf } from '../../../src/model/capabilities.ts'
-import { graphCaption } from '../../../src/model/traced/caption.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
 import { isUnsupported, viewsFor, whyUnsupported } from '../../../src/views/registry.ts'
@@ -50,9 +49,11 @@ test('a push-sum node shows its sum, weight and estimate, and a message the half
     'share n0 → n1|sum|5.00|weight|0.50',
     'share n1 → n0|sum|1.00|weight|0.50',
   ])
-  expect(graphCaption(run, en).text).toBe('Estimates range from 2.00 to 10.00. The true mean is 6.00.')
+  expect(readTracedCluster(run, en).caption().text).toBe(
+    'Estimates range from 2.00 to 10.00. The true mean is 6.00.',
+  )
   await drawAt(run, 3)
-  expect(graphCaption(run, en).text).toBe('Every estimate is 6.00. The true mean is 6.00.')
+  expect(readTracedCluster(run, en).caption().text).toBe('Every estimate is 6.00. The true mean is 6.00.')
 })
 
 test('a replica shows each key’s value and version, and what has just changed', async () => {
@@ -66,7 +67,9 @@ test('a replica shows each key’s value and version, and what has just changed'
     strip: 'a|b|c|†|7|–',
     number: '† 7 –',
   })
-  expect(graphCaption(run, en).text).toBe('Stored: a’s tombstone at 1 of 2 nodes; b = 7 at 1 of 2 nodes.')
+  expect(readTracedCluster(run, en).caption().text).toBe(
+    'Stored: a’s tombstone at 1 of 2 nodes; b = 7 at 1 of 2 nodes.',
+  )
   expect(readTracedCluster(run, en).describe(1)).toMatch(
     /; a: tombstone \(deleted at n1, 0.53.s\); b: 7 .*; c: no entry$/,
   )
@@ -98,7 +101,7 @@ test.each(['anti-entropy', 'push-sum'])(
       ...legendItems(run, en).map(({ text }) => text),
       ...scene.groups.flatMap(({ label, shapes }) => [label, ...textsOf(shapes)]),
       ...[0, 2].map(input.cluster.describe),
-      graphCaption(run, en).text,
+      readTracedCluster(run, en).caption().text,
     ]
     expect(said.filter((text) => /member|alive|stale|believe|unknown|know|rumour/.test(text))).toEqual([])
     expect(scene.shapes.filter(({ shape, ink }) => shape === 'arc' || ink === 'live')).toEqual([])

@@ -3,7 +3,7 @@
  * it is and no frame is dropped on a slow machine. The page draws the frames, and a worker encodes them.
  */
 import type { Messages } from '../../../locales/index.ts'
-import { graphCaption } from '../../../model/traced/caption.ts'
+import { readTracedCluster } from '../../../model/traced/cluster.ts'
 import { startEncoder } from '../../../session/exports/animation/encoder.ts'
 import { openSecondRun } from '../../../session/second-run.ts'
 import type { Run } from '../../../session/session.ts'
@@ -86,7 +86,7 @@ async function encodeFrames(
       scene,
       palette,
       size: LAYOUT,
-      caption: caption ?? graphCaption(run, t).text,
+      caption: caption ?? readTracedCluster(run, t).caption().text,
     })
     const frames = index === positions.length - 1 ? END_SECONDS * framesPerSecond : 1
     // Waiting for the worker also lets the page respond between frames.

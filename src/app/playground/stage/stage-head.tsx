@@ -96,7 +96,7 @@ export function StageHead({ run, openBreaking }: Props) {
       ref={publishInset}
     >
       {hasCaption && (
-        <p className="caption" data-over-stage>
+        <p className="caption" data-rule="presenter-caption" data-over-stage>
           {caption}
         </p>
       )}

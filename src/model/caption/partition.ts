@@ -1,6 +1,5 @@
-/** The caption's sentences about a partition: while it lasts, while its sides wait for each other, and when they meet. */
+/** The caption's facts about a partition: while it lasts, while its sides wait for each other, and when they meet. */
 import { least } from 'd3'
-import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { topologyNameOf } from '../../sim/core/parameters/cluster-parameters.ts'
@@ -13,18 +12,37 @@ import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { believedSidesOf, NO_SIDE, sideSizes } from '../../sim/trace/queries/sides.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
+import { actualSides } from '../simulated/sides.ts'
 
 /** For how long the caption tells of a reunion. */
 const REUNION_ROUNDS = 4
 
-export function acrossInWords(frame: Frame, sides: Int32Array, { narration }: Messages): string {
-  const entries = entriesAcross(frame, sides)
-  const count = (belief: number): number => entries.filter((pair) => frame.beliefs[pair] === belief).length
-  return narration.across(count(LIVE), count(SUSPECT), entries.length)
+/** What it takes for sides that have given each other up to meet. */
+type Needed = 'nothing' | 'message' | 'seed' | 'removal'
+
+/** How the sides stand to each other in a network that is whole. */
+type Sides =
+  | { readonly stage: 'apart'; readonly sizes: readonly number[]; readonly awaited: Needed | null }
+  | { readonly stage: 'meeting'; readonly alive: number; readonly entries: number }
+  | { readonly stage: 'reunited'; readonly ms: number; readonly seedCall: InFlightMessage | null }
+
+export function countAcross(run: Run) {
+  const entries = entriesAcross(run.frame, actualSides(run))
+  const count = (belief: number): number =>
+    entries.filter((pair) => run.frame.beliefs[pair] === belief).length
+  return { alive: count(LIVE), suspected: count(SUSPECT), entries: entries.length }
 }
 
-/** Describes the time from the end of the last partition until just after its sides have met; otherwise null. */
-export function healingInWords(run: Run, t: Messages): string | null {
+/** Whether the network's latest fault was a partition that has ended. */
+export function hasPartitionEnded({ schedule, frame: { tick } }: Run): boolean {
+  const latest = schedule.activeFaults.findLast(
+    ({ fault, from }) => fault.category === 'omission' && from < tick,
+  )
+  return latest?.fault.kind === 'partition' && latest.until <= tick
+}
+
+/** Covers the time from the end of the last partition until just after its sides have met; otherwise null. */
+export function readHealing(run: Run): Sides | null {
   const { frame, trace } = run
   const healed = lastHealing(run)
   if (healed === null) return null
@@ -38,30 +56,27 @@ export function healingInWords(run: Run, t: Messages): string | null {
   if (settlement) {
     const ms = clockAt(settlement.tick, runTimeBase(run)) - clockAt(healed.tick, runTimeBase(run))
     if (ms <= 0 || lost.length > 0) return null
-    const call = firstSeedCall(run, healed, settlement.tick)
-    return t.narration.reunited(ms) + (call ? t.steps.space + t.narration.calledSeed(call.from, call.to) : '')
+    return { stage: 'reunited', ms, seedCall: firstSeedCall(run, healed, settlement.tick) }
   }
   // The settlement's rounds may have been evicted, but convergence proves that there was one.
   if (run.events.some(({ kind, tick }) => kind === 'agreed' && healed.tick <= tick && tick < frame.tick))
     return null
   // A member that was heard of since and then given up again is not the partition's doing.
   if (!lost.some((pair) => (frame.learnedTicks[pair] as number) < healed.tick)) return null
-  if (lost.length < entries.length) return t.narration.healing(entries.length - lost.length, entries.length)
+  if (lost.length < entries.length)
+    return { stage: 'meeting', alive: entries.length - lost.length, entries: entries.length }
   const sizes = sideSizes(healed.sides)
   const beliefs = new Set(lost.map((pair) => frame.beliefs[pair]))
   // A node that is alone has nobody to call but the seed nodes.
   const callsSeeds = beliefs.has(REMOVED) || sizes.includes(1)
-  return t.narration.apart(sizes, beliefs.has(SUSPECT) ? 'message' : awaitedBy(run, callsSeeds))
+  return { stage: 'apart', sizes, awaited: beliefs.has(SUSPECT) ? 'message' : awaitedBy(run, callsSeeds) }
 }
 
-/**
- * Describes groups that have given each other up although the network is whole; null if there are none. A single node
- * does not count as a group.
- */
-export function apartInWords(run: Run, { narration }: Messages): string | null {
-  const groups = sideSizes(believedSidesOf(run.frame))
-  if (groups.filter((size) => size > 1).length < 2) return null
-  return narration.apart(groups, ignoresDead(run) ? 'nothing' : null)
+/** Finds groups that have given each other up, for whatever reason. A single node does not count as a group. */
+export function separateGroups(run: Run): Sides | null {
+  const sizes = sideSizes(believedSidesOf(run.frame))
+  if (sizes.filter((size) => size > 1).length < 2) return null
+  return { stage: 'apart', sizes, awaited: ignoresDead(run) ? 'nothing' : null }
 }
 
 /** The caption is read often, so it looks for the first contact only in a reunion that took no longer. */
@@ -85,8 +100,7 @@ function ignoresDead({ protocol, schedule }: Run): boolean {
   return presenterFor(protocol).ignoresDead?.(schedule.scenario.params) ?? false
 }
 
-/** What it takes for sides that have given each other up to meet. */
-function awaitedBy(run: Run, callsSeeds: boolean): 'nothing' | 'message' | 'seed' | 'removal' {
+function awaitedBy(run: Run, callsSeeds: boolean): Needed {
   const { protocol, schedule } = run
   const { params, code } = schedule.scenario
   if (ignoresDead(run)) return 'nothing'

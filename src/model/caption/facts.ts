@@ -1,0 +1,262 @@
+/** What the caption's rules read. A fact that is a function is computed only if a rule gets as far as asking for it. */
+
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { type Subject, subjectOf } from '../../session/subject/subject.ts'
+import { ABSENT, LIVE } from '../../sim/core/members/belief.ts'
+import { tableOf } from '../../sim/core/members/holding.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { RoundSample } from '../../sim/core/records/round-sample.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { actsOf } from '../../sim/trace/queries/acts.ts'
+import {
+  countAware,
+  countGivenUp,
+  type DetectionCounts,
+  detectionCountsOf,
+  isDetectedByAll,
+} from '../../sim/trace/queries/detection.ts'
+import { echoedMembersAt } from '../../sim/trace/queries/echoes.ts'
+import { transitionsOf } from '../../sim/trace/queries/process-events.ts'
+import { sideSizes } from '../../sim/trace/queries/sides.ts'
+import { readEvents } from '../../sim/trace/reader.ts'
+import type { Phase, Spread } from '../cluster.ts'
+import type { MemberLists } from '../lists/member-lists.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { describeStamp, hasMeaningfulAge } from '../presenters/stamps.ts'
+import { messagesInFlight } from '../simulated/messages-in-flight.ts'
+import { actualSides } from '../simulated/sides.ts'
+import { readPlan } from '../traced/chosen-calls.ts'
+import type { StepReading } from '../traced/step.ts'
+import { createVerdictCheck } from '../verdicts.ts'
+import { readHealing } from './partition.ts'
+
+/** The facts of each kind of recording. `simulated` is what a trace and samples have in common. */
+export interface Recordings {
+  readonly trace: ReturnType<typeof readTrace>
+  readonly samples: Simulated
+  readonly simulated: Simulated
+  readonly logs: { readonly hasAllArrows: boolean }
+  readonly nothing: null
+}
+
+export type Facts = Partial<Recordings>
+
+/** What an adapter has read already. */
+interface Source {
+  readonly run: Run
+  readonly lists: MemberLists
+  readonly spread: Spread | null
+  readonly reading: StepReading | null
+}
+
+interface Simulated extends Source, ReturnType<typeof readCommon> {
+  /** A member that runs again, and how many of its observers have yet to hear of that. */
+  comeback(): { readonly member: number; readonly behind: number; readonly observers: number } | null
+  /** The time until the next entry for the focus member times out, if that is known. */
+  nextTimeoutMs(): number | null
+}
+
+export function traceFacts(source: Source, t: Messages): Facts {
+  const trace = readTrace(source, t)
+  return { trace, simulated: trace }
+}
+
+/** Between two rounds, the facts are still those of the earlier round's sample. */
+export function sampleFacts(source: Source, sample: RoundSample, counts: DetectionCounts): Facts {
+  const { run, lists } = source
+  const { node, detected } = counts
+  const isBehind = (belief: number, observer: number): boolean =>
+    isRunning(run.frame, observer) && lists.checkVerdict(observer, node, belief) === 'back'
+  const samples: Simulated = {
+    ...source,
+    ...readCommon(run, counts),
+    comeback: () =>
+      detected > 0 && isRunning(run.frame, node) && sample.beliefs.filter(isBehind).length === detected
+        ? { member: node, behind: detected, observers: countAware(counts) }
+        : null,
+    nextTimeoutMs: () => null,
+  }
+  return { samples, simulated: samples }
+}
+
+function readCommon(run: Run, counts: DetectionCounts) {
+  const sizes = once(() => sideSizes(actualSides(run)))
+  return {
+    subject: subjectOf(run),
+    /** The beliefs about the focus member. */
+    counts,
+    downReason: counts.truth === 'down' ? run.frame.reason[counts.node] : null,
+    /** The sizes of the network's sides. */
+    sizes,
+    isSplit: () => sizes().length > 1,
+  }
+}
+
+function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
+  const { frame } = run
+  const common = readCommon(run, detectionCountsOf(frame, subjectOf(run).member))
+  const { subject, counts, isSplit } = common
+  const focus = subject.member
+  const { caller, lastMove, cursorTick } = run.player.store.get()
+  const followed = run.store.get().status === 'starting' ? null : spread
+  const isSlowRound = !followed && !reading && lastMove === 'slow-round' && run.shownTick < cursorTick
+  const others = [...frame.up.keys()].filter((node) => node !== focus && isRunning(frame, node))
+  const verdicts = once(() => readWrongVerdicts(run, focus))
+  const echoed = once(() => (isSplit() ? null : echoedMember(run, focus)))
+  // While the focus member's failure is still being detected, that is more urgent than the sides of a whole network.
+  const isAboutSides = (): boolean =>
+    !isSplit() &&
+    subject.kind !== 'member' &&
+    detectsFailures(run.protocol) &&
+    (counts.truth === 'up' || isDetectedByAll(counts)) &&
+    echoed() === null
+  return {
+    ...common,
+    run,
+    lists,
+    reading,
+    spread: followed,
+    caller,
+    plan: readPlan(run, t),
+    phase: isSlowRound ? readPhase(run) : null,
+    /** The running nodes, apart from the focus member. */
+    others,
+    isAboutMember: subject.kind === 'member' || !isRunning(frame, focus),
+    isAboutSides,
+    healing: once(() => (isAboutSides() ? readHealing(run) : null)),
+    verdicts,
+    echoed,
+    comeback: () => (isSplit() ? null : readComeback(run, subject, verdicts())),
+    nextTimeoutMs() {
+      const believers = others.filter((node) => frame.beliefs[node * frame.nodes + focus] === LIVE)
+      const waitsMs = believers.flatMap((node) => lists.row(node, focus).leftMs ?? [])
+      return waitsMs.length > 0 ? Math.min(...waitsMs) : null
+    },
+    /** The focus member's own stamp and those that the others hold of it; null unless all have one. */
+    stamps: once(() => {
+      const stampAt = (node: number): number => frame.stamps[node * frame.nodes + focus] as number
+      const [own, held] = [stampAt(focus), others.map(stampAt)]
+      if (!hasMeaningfulAge(run.protocol) || [own, ...held].includes(ABSENT)) return null
+      return {
+        own: describeStamp(run.protocol, own, t),
+        higher: held.filter((stamp) => stamp > own).length,
+        lowest: lists.stampText(Math.min(...held)),
+        highest: lists.stampText(Math.max(...held)),
+      }
+    }),
+  }
+}
+
+function once<Value>(compute: () => Value): () => Value {
+  let known: { readonly value: Value } | undefined
+  return () => {
+    known ??= { value: compute() }
+    return known.value
+  }
+}
+
+/** Returns the phase of the tick being drawn; null if nothing is sent, delivered or in flight. */
+function readPhase(
+  run: Run,
+): { readonly name: Phase; readonly count: number; readonly updated: number } | null {
+  const { trace, shownTick, protocol } = run
+  const now = Math.floor(shownTick)
+  const senders = new Set<number>()
+  const updated = new Set<string>()
+  let deliveries = 0
+  let isDelivery = false
+  const update = (tick: number, observer: number, member: number): void => {
+    if (tick === now && isDelivery) updated.add(`${observer} ${member}`)
+  }
+  const actAlone = (): void => {
+    isDelivery = false
+  }
+  readEvents(trace.wordsOf(Math.floor(now / trace.ticksPerRound)), {
+    tick: (tick) => tick <= now,
+    up: actAlone,
+    wake: actAlone,
+    deliver(tick) {
+      isDelivery = true
+      if (tick === now) deliveries++
+    },
+    send(tick, from) {
+      if (tick === now && !isDelivery) senders.add(from)
+    },
+    learn: update,
+    judge: update,
+    cell: (tick, node, cell) => update(tick, node, cell % (tableOf(protocol)?.rows ?? 1)),
+  })
+  if (deliveries > 0) return { name: 'merge', count: deliveries, updated: updated.size }
+  if (senders.size > 0) return { name: 'pick', count: senders.size, updated: 0 }
+  const flights = messagesInFlight(run)
+  const areReplies = flights.every(({ kind }) => protocol.messageKinds[kind]?.shape === 'answer')
+  return flights.length > 0
+    ? { name: areReplies ? 'reply' : 'send', count: flights.length, updated: 0 }
+    : null
+}
+
+/** Finds the false positives' observers and members, leaving out a focus member that has stopped. */
+function readWrongVerdicts(run: Run, focus: number) {
+  const { frame } = run
+  const checkVerdict = createVerdictCheck(run, frame)
+  const observers = new Set<number>()
+  const members = new Set<number>()
+  /** The member of each verdict that is out of date. */
+  const returned: number[] = []
+  for (let member = 0; member < frame.nodes; member++) {
+    if (member === focus && !isRunning(frame, focus)) continue
+    for (let observer = 0; observer < frame.nodes; observer++) {
+      const belief = frame.beliefs[observer * frame.nodes + member] as number
+      const wrong = isRunning(frame, observer) ? checkVerdict(observer, member, belief) : null
+      if (wrong === 'back') returned.push(member)
+      if (wrong === null || wrong === 'back') continue
+      observers.add(observer)
+      members.add(member)
+    }
+  }
+  return { observers: [...observers].sort((a, b) => a - b), members: [...members], returned }
+}
+
+/** A member's comeback is news only while there is no false positive. */
+function readComeback(
+  { frame }: Run,
+  { kind, member: focus }: Subject,
+  { members, returned }: ReturnType<typeof readWrongVerdicts>,
+) {
+  const [other] = kind === 'run' ? returned : []
+  const member = returned.includes(focus) ? focus : other
+  if (member === undefined || !isRunning(frame, focus) || members.length > 0) return null
+  const behind = returned.filter((one) => one === member).length
+  return { member, behind, observers: countAware(detectionCountsOf(frame, member)) }
+}
+
+/** For how long the caption tells what a resumed node concluded. */
+const RESUME_ROUNDS = 2
+
+/** A resumed node may take its verdicts back at once, so that only the count of false positives shows them. */
+export function countExpiredOnResume({ trace, frame, protocol, schedule }: Run, member: number): number {
+  if (!protocol.bySilence || schedule.scenario.code) return 0
+  const last = transitionsOf(schedule).findLast(
+    ({ tick, change }) => change.node === member && tick < frame.tick,
+  )
+  if (last?.before !== 'frozen' || last.after !== 'up') return 0
+  const round = Math.floor(last.tick / trace.ticksPerRound)
+  if (frame.tick - last.tick > RESUME_ROUNDS * trace.ticksPerRound || !trace.holds(round)) return 0
+  return actsOf(trace, round)
+    .filter(
+      (act) =>
+        act.kind === 'wake' && act.node === member && act.tick === last.tick && act.after <= frame.tick,
+    )
+    .flatMap(({ changes }) => changes.filter(({ from }) => from === LIVE)).length
+}
+
+/** Returns a running member that is declared dead over and over, preferably the focus member. */
+function echoedMember({ trace, frame, protocol, schedule }: Run, focus: number): number | null {
+  const { params, code } = schedule.scenario
+  if (code || !presenterFor(protocol).echoesVerdicts?.(params)) return null
+  const members = echoedMembersAt(trace, frame.tick).filter(
+    (member) => isRunning(frame, member) && countGivenUp(detectionCountsOf(frame, member)) > 0,
+  )
+  return members.includes(focus) ? focus : (members[0] ?? null)
+}

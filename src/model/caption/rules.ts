@@ -1,0 +1,239 @@
+/**
+ * The caption below every view, as an ordered list of rules. The first rule that returns a text wins, and the caption's
+ * element carries its name as `data-rule`. A rule that only adds a sentence calls `rest()` for the text of the rules
+ * below it, and `data-rule` then lists the next winner too.
+ *
+ * The text that a presenter, a link or a playlist gives a run replaces none of these. It stands above the stage, as
+ * `presenter-caption`.
+ */
+
+import type { Messages } from '../../locales/index.ts'
+import { deliveryAt } from '../../session/steps/deliveries.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { countAware } from '../../sim/trace/queries/detection.ts'
+import type { Caption } from '../cluster.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { describeDelivery, describeSpread } from '../simulated/describe-spread.ts'
+import { describeStorm } from '../storm.ts'
+import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
+import { stepCaption } from '../traced/step-caption.ts'
+import { countExpiredOnResume, type Facts, type Recordings } from './facts.ts'
+import { countAcross, hasPartitionEnded, separateGroups } from './partition.ts'
+
+const RULES = [
+  // Partners that the user chooses
+  rule('pick-partner', 'trace', ({ run, caller }, t) => {
+    return caller !== null && possiblePartners(run, caller).length > 0 && t.steps.calls.pick(caller)
+  }),
+  rule('no-partner', 'trace', ({ caller }, t) => caller !== null && t.steps.calls.nobody(caller)),
+  rule('call-too-late', 'trace', ({ run, plan }, t) => {
+    const isLate = plan.justChosen.some((call) => missesThisRound(run, call))
+    return isLate && join(t, ...plan.sentences, t.steps.calls.late)
+  }),
+  rule('call-chosen-in-step', 'trace', ({ reading, plan }, t) => {
+    return reading && plan.justChosen.length > 0 && join(t, ...plan.sentences)
+  }),
+  rule('call-outcomes', 'trace', ({ run, reading }, t, rest) => {
+    const outcomes = describeOutcomes(run, t, reading?.step)
+    return outcomes.length > 0 && join(t, ...outcomes, rest())
+  }),
+  rule('calls-planned', 'trace', ({ reading, plan, subject: { kind, member } }, t, rest) => {
+    if (reading || plan.calls.length === 0) return null
+    // The plan takes the place of a routine caption, but not of the subject that the calls steer.
+    const isInPlan = plan.calls.some(({ node, to }) => node === member || to === member)
+    const isRoutine = kind === 'run' || (kind === 'member' && isInPlan)
+    return isRoutine ? join(t, ...plan.sentences) : join(t, rest(), ...plan.sentences)
+  }),
+
+  // The followed update
+  rule('rumour-start', 'trace', ({ run, spread }, t) => {
+    return spread?.isRumour && run.frame.tick === 0 && t.steps.rumourStart(spread.origin)
+  }),
+  rule('update-spreading', 'simulated', ({ run, spread, reading }, t) => {
+    return spread && !reading && describeSpread(run, spread, t)
+  }),
+  rule('update-delivered', 'trace', ({ run, spread, reading }, t) => {
+    const delivery = spread && reading && deliveryAt(run, reading.step.after)
+    return delivery && describeDelivery(run, spread, delivery, t)
+  }),
+  rule('update-awaited', 'trace', ({ run, spread }, t, rest) => {
+    return spread?.stamp === null && join(t, describeSpread(run, spread, t), rest())
+  }),
+
+  // A single step, or a round that is stepped slowly
+  rule('single-step', 'trace', ({ run, reading }, t) => reading && stepCaption(run, t, reading)),
+  rule('phase-merge', 'trace', ({ phase }, t) => {
+    return phase?.name === 'merge' && t.narration.merging(phase.count, phase.updated)
+  }),
+  rule('phase-pick', 'trace', ({ phase }, t) => phase?.name === 'pick' && t.narration.picking(phase.count)),
+  rule('phase-send', 'trace', ({ phase }, t) => phase?.name === 'send' && t.narration.sending(phase.count)),
+  rule(
+    'phase-reply',
+    'trace',
+    ({ phase }, t) => phase?.name === 'reply' && t.narration.replying(phase.count),
+  ),
+
+  // The run as a whole
+  rule('nodes-starting', 'trace', ({ run }, t) => {
+    const { status, scenario } = run.store.get()
+    return status === 'starting' && t.narration.starting(scenario.nodes)
+  }),
+  rule('nothing-sent', 'trace', ({ run }, t) => run.frame.tick === 0 && t.narration.start),
+  rule('nobody-up', 'trace', ({ run }, t) => !run.frame.up.includes(1) && t.views.nobody),
+  rule('message-storm', 'trace', ({ run }, t) => {
+    // A fault takes over the caption, and the storm keeps its chart.
+    const hasFault = run.store.get().scenario.actions.some(({ at }) => at < run.frame.tick)
+    return !hasFault && describeStorm(run, t)
+  }),
+
+  // A partition. It does not explain a member that has stopped, so that member is still described.
+  rule('split-sides', 'trace', ({ run, subject, isSplit, sizes }, t) => {
+    if (!isSplit() || subject.kind === 'member') return null
+    if (!detectsFailures(run.protocol) || !isRunning(run.frame, subject.member)) return null
+    const { alive, suspected, entries } = countAcross(run)
+    return `${t.narration.partitioned(sizes())} ${t.narration.across(alive, suspected, entries)}`
+  }),
+  rule('split-member', 'trace', ({ isSplit, sizes }, t, rest) => {
+    return isSplit() && `${t.narration.partitioned(sizes())} ${rest()}`
+  }),
+  rule('split-large-cluster', 'samples', ({ subject, isSplit, sizes }, t, rest) => {
+    return subject.kind === 'network' && isSplit() && join(t, t.narration.partitioned(sizes()), rest())
+  }),
+
+  // What a pause or a partition has left behind
+  rule('member-resumed', 'trace', ({ run, subject, isSplit }, t) => {
+    const expired = isSplit() || subject.kind === 'network' ? 0 : countExpiredOnResume(run, subject.member)
+    return expired > 0 && t.narration.resumed(subject.member, expired)
+  }),
+  rule('sides-reunited', 'trace', ({ healing }, t) => {
+    const sides = healing()
+    if (sides?.stage !== 'reunited') return null
+    const how = sides.seedCall ? [t.narration.calledSeed(sides.seedCall.from, sides.seedCall.to)] : []
+    return join(t, t.narration.reunited(sides.ms), ...how)
+  }),
+  rule('sides-meeting', 'trace', ({ healing }, t) => {
+    const sides = healing()
+    return sides?.stage === 'meeting' && t.narration.healing(sides.alive, sides.entries)
+  }),
+  rule('sides-apart', 'trace', ({ run, counts, healing, isAboutSides }, t) => {
+    const sides = healing() ?? (isAboutSides() && counts.detected > 0 ? separateGroups(run) : null)
+    return sides?.stage === 'apart' && t.narration.apart(sides.sizes, sides.awaited)
+  }),
+  rule('partition-ended', 'simulated', ({ run, subject, isSplit }, t, rest) => {
+    const hasEnded = subject.kind === 'network' && !isSplit() && hasPartitionEnded(run)
+    return hasEnded && join(t, t.narration.whole, rest())
+  }),
+
+  // Wrong verdicts. They replace the caption of a running focus member, unless that is the subject.
+  rule('member-back', 'simulated', ({ comeback }, t) => {
+    const back = comeback()
+    return back && t.narration.back(back.member, back.behind, back.observers)
+  }),
+  rule('verdict-echo', 'trace', ({ echoed, isAboutMember }, t, rest) => {
+    const member = echoed()
+    if (member === null) return null
+    return isAboutMember ? `${rest()} ${t.verdicts.echo(member)}` : t.verdicts.echo(member)
+  }),
+  rule('others-accused', 'trace', ({ subject, isSplit, echoed, verdicts, isAboutMember }, t, rest) => {
+    if (isSplit() || echoed() !== null) return null
+    const { observers, members } = verdicts()
+    if (members.every((member) => member === subject.member)) return null
+    const summary = t.verdicts.summary(observers, members)
+    return isAboutMember ? `${rest()} ${summary}` : summary
+  }),
+
+  // The focus member
+  rule('protocol-status', 'trace', ({ run }, t) => {
+    return presenterFor(run.protocol).describeStatus?.({ run, frame: run.frame, t })
+  }),
+  rule('left-silently', 'trace', ({ run, downReason }, t, rest) => {
+    const isSilent = presenterFor(run.protocol).leavesSilently && !run.schedule.scenario.code
+    return downReason === LEFT && isSilent && join(t, rest(), t.narration.noGoodbye)
+  }),
+  rule('member-left', 'simulated', ({ counts, downReason }, t) => {
+    return downReason === LEFT && t.narration.left(counts.node, counts.believers, countAware(counts))
+  }),
+  rule('member-removed', 'trace', ({ run, counts }, t) => {
+    if (!run.protocol.bySilence || run.schedule.scenario.code) return null
+    const isRemoved = counts.truth === 'down' && counts.believers === 0 && counts.declaredDead > 0
+    return isRemoved && t.narration.removed(counts.node, counts.declaredDead, countAware(counts))
+  }),
+  rule('member-not-joined', 'simulated', ({ counts, downReason }, t) => {
+    return downReason === NOT_YET && t.narration.notJoined(counts.node)
+  }),
+  rule('member-failed', 'simulated', ({ run, counts, nextTimeoutMs }, t) => {
+    const isFrozen = counts.truth !== 'down' && run.frame.frozen[counts.node] === 1
+    if (counts.truth !== 'down' && !isFrozen) return null
+    const observers = countAware(counts)
+    return t.narration.failed({
+      ...counts,
+      isFrozen,
+      noticed: counts.detected,
+      observers,
+      nextMs: nextTimeoutMs(),
+    })
+  }),
+  rule('member-accused', 'simulated', ({ counts }, t) => {
+    return counts.detected > 0 && t.narration.falsePositive(counts.node, counts.detected, countAware(counts))
+  }),
+  rule(
+    'member-alone',
+    'trace',
+    ({ counts, others }, t) => others.length === 0 && t.narration.alone(counts.node),
+  ),
+  // Others can hold a higher stamp than the member itself after a restart, a clock jump or a flipped bit.
+  rule('stamp-outdone', 'trace', ({ counts, stamps }, t) => {
+    const held = stamps()
+    return (
+      held && held.higher > 0 && t.narration.outdone(counts.node, held.own, held.higher, counts.observers)
+    )
+  }),
+  rule('stamps-held', 'trace', ({ counts, stamps }, t) => {
+    const held = stamps()
+    return held && t.narration.held(counts.node, held.own, held.lowest, held.highest)
+  }),
+  rule('member-listed', 'simulated', ({ counts }, t) => {
+    return t.narration.listed(counts.node, counts.believers, counts.observers)
+  }),
+
+  // Real logs have no rounds to narrate, so their caption is only a note on the graph's arrows.
+  rule('few-arrows', 'logs', ({ hasAllArrows }, t) => !hasAllArrows && t.replay.graph.fewArrows),
+  rule('all-arrows', 'logs', () => ''),
+
+  rule('still-loading', 'nothing', (_, t) => t.later.loading),
+]
+
+export const RULE_NAMES = RULES.map(({ name }) => name)
+
+export function captionOf(facts: Facts, t: Messages): Caption {
+  const rules: string[] = []
+  const firstFrom = (start: number): string => {
+    for (const [index, { name, apply }] of RULES.entries()) {
+      if (index < start) continue
+      const position = rules.length
+      const text = apply(facts, t, () => firstFrom(index + 1))
+      if (typeof text !== 'string') continue
+      rules.splice(position, 0, name)
+      return text
+    }
+    return ''
+  }
+  return { text: firstFrom(0), rule: rules.join(' '), phase: facts.trace?.phase?.name ?? null }
+}
+
+type Say<From> = (facts: From, t: Messages, rest: () => string) => string | false | null | undefined
+
+/** A rule is skipped unless the recording has the facts that it `needs`. */
+function rule<Kind extends keyof Recordings>(name: string, needs: Kind, say: Say<Recordings[Kind]>) {
+  const apply: Say<Facts> = (facts, t, rest) => {
+    const own: Recordings[Kind] | undefined = facts[needs]
+    return own === undefined ? null : say(own, t, rest)
+  }
+  return { name, apply }
+}
+
+function join({ steps }: Messages, ...sentences: readonly string[]): string {
+  return sentences.join(steps.space)
+}
