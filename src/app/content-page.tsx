@@ -2,7 +2,8 @@
 import './content-page.css'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { useMessages } from '../ui/messages.ts'
-import { type PAGES, type Route, route } from './route.ts'
+import { usePage } from './page.ts'
+import type { PAGES, Route } from './route.ts'
 import { RouteLink } from './route-link.tsx'
 
 /** Puts a name in the document's title while the component is mounted. */
@@ -25,12 +26,13 @@ interface Props {
 
 /** A scrolling page of text. After a navigation the focus moves to its heading, so that it is announced. */
 export function ContentPage({ heading, parent, children }: Props) {
+  const page = usePage()
   const { pages } = useMessages()
   const start = useRef<HTMLHeadingElement>(null)
   useDocumentTitle(heading)
   useEffect(() => {
-    if (route.get().navigations > 0) start.current?.focus({ preventScroll: true })
-  }, [])
+    if (page.route.get().navigations > 0) start.current?.focus({ preventScroll: true })
+  }, [page])
   return (
     <div className="content">
       <p className="content-back">

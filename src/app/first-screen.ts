@@ -1,20 +1,11 @@
 /** Tells when the first screen has loaded. Until then, nothing that can wait competes with it for the network. */
 import type { Run } from '../session/session.ts'
-import { createStore } from '../session/store.ts'
-
-export const firstScreen = createStore({ isLoaded: false })
 
 /** The dialogs must load even if the workers never answer. */
 const MAX_WAIT_MS = 3000
 
-/** Resolves once the cluster's workers have loaded, or failed to. */
-export async function waitForFirstScreen(run: Run): Promise<void> {
-  await clusterStarted(run)
-  firstScreen.set({ isLoaded: true })
-}
-
-/** Also resolves if the run has a question or an error, which only the notices can show. */
-function clusterStarted({ store }: Run): Promise<void> {
+/** Resolves once the cluster's workers have loaded, or the run has a question or an error for the notices. */
+export function waitForFirstScreen({ store }: Run): Promise<void> {
   return new Promise((resolve) => {
     const check = (): void => {
       const { status, question, error } = store.get()

@@ -3,32 +3,38 @@
  * written against twelve nodes at tick 0, so one gets that run instead unless the person has used the five.
  */
 import { defaultScenario, type Run } from '../session/session.ts'
-import { route } from './route.ts'
+import type { Router } from './route.ts'
 
 /** At this tick every list is full, and the next message has rows that win and rows that lose. */
 export const OPENING = { nodes: 5, tick: 40 } as const
 
-/** The five-node run, until a person or a program has claimed it. */
-let offered: Run | null = null
-let handover: Promise<unknown> | null = null
-
-/** Keeps the five-node run replaceable until someone steps, plays or changes it. */
-export function offerOpening(run: Run): void {
-  offered = run
-  handover = null
+export interface Opening {
+  /** Keeps the five-node run replaceable until someone steps, plays or changes it. */
+  offer(): void
+  /** Whether the run may still be replaced. It must not be stored then, or a reload would take it for a link. */
+  isUnclaimed(): boolean
+  /** Makes the opening a program's, be it the five-node run or a link. Returns what its calls have to wait for. */
+  claimForProgram(): Promise<unknown> | null
 }
 
-/** Whether the run may still be replaced. It must not be stored then, or a reload would take it for a link. */
-export function isUnclaimed(run: Run): boolean {
-  // A caption is the person's own text, which must be stored.
-  if (run.store.get().isUsed || run.viewState.get().caption !== null) offered = null
-  return offered === run && route.get().lesson === null && !run.replay
-}
-
-/** Makes the page's opening a program's, be it the five-node run or a link. Returns what its calls have to wait for. */
-export function claimForProgram(run: Run): Promise<unknown> | null {
-  handover = run.memoryGuard.claimLink() ?? handover
-  if (isUnclaimed(run)) handover = run.inWorkers(run.load(defaultScenario(run.registry), { instead: true }))
-  offered = null
-  return handover
+export function createOpening(run: Run, route: Router): Opening {
+  let isOffered = false
+  let handover: Promise<unknown> | null = null
+  const isUnclaimed = (): boolean => {
+    // A caption is the person's own text, which must be stored.
+    if (run.store.get().isUsed || run.viewState.get().caption !== null) isOffered = false
+    return isOffered && route.get().lesson === null && !run.replay
+  }
+  return {
+    offer() {
+      isOffered = true
+    },
+    isUnclaimed,
+    claimForProgram() {
+      handover = run.memoryGuard.claimLink() ?? handover
+      if (isUnclaimed()) handover = run.inWorkers(run.load(defaultScenario(run.registry), { instead: true }))
+      isOffered = false
+      return handover
+    },
+  }
 }

@@ -1,10 +1,8 @@
 /** The user's language and theme, which all tabs share. */
 
-import { createContext, useContext } from 'react'
 import { LANGUAGES, type Language, pickLanguage } from '../locales/language.ts'
 import { readJson, save } from '../session/storage/storage.ts'
 import { createStore, type Store } from '../session/store.ts'
-import { useStore } from '../ui/hooks/use-store.ts'
 
 export const THEMES = ['system', 'light', 'dark', 'projector'] as const
 
@@ -51,13 +49,4 @@ function readPreferences(themeOverride: Theme | undefined): Preferences {
     language: LANGUAGES.find((language) => language === stored.language) ?? pickLanguage(navigator.languages),
     theme: themeOverride ?? THEMES.find((theme) => theme === stored.theme) ?? 'system',
   }
-}
-
-export const PreferencesContext = createContext<Store<Preferences> | null>(null)
-
-/** Returns the current preferences and a function that changes them. */
-export function usePreferences(): readonly [Preferences, (change: Partial<Preferences>) => void] {
-  const store = useContext(PreferencesContext)
-  if (store === null) throw new Error('there are no preferences here')
-  return [useStore(store), store.set]
 }

@@ -1,6 +1,7 @@
 /** A link to a page, a lesson or an experiment. */
 import type { ComponentProps } from 'react'
-import { navigate, type Route, routeUrl } from './route.ts'
+import { usePage } from './page.ts'
+import { type Route, routeUrl } from './route.ts'
 
 interface Props extends ComponentProps<'a'> {
   readonly to: Partial<Route>
@@ -8,6 +9,7 @@ interface Props extends ComponentProps<'a'> {
 
 /** Navigates without reloading. A click with a modifier key is left to the browser, which opens a new tab. */
 export function RouteLink({ to, ...attributes }: Props) {
+  const page = usePage()
   return (
     <a
       {...attributes}
@@ -15,7 +17,7 @@ export function RouteLink({ to, ...attributes }: Props) {
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return
         event.preventDefault()
-        navigate(to)
+        page.route.navigate(to)
       }}
     />
   )

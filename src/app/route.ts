@@ -17,6 +17,9 @@ export const PLAYLIST = 'playlist'
 /** The value of `at` that opens the lab. The address then names the lab's run instead. */
 export const LAB = 'lab'
 
+/** The value of `at` that opens the dialog for logs. */
+export const LOGS = 'logs'
+
 export interface Route {
   readonly page: (typeof ALL_PAGES)[number]
   /** The lesson, challenge or task that is open in the playground. */
@@ -33,35 +36,11 @@ interface Entry {
   readonly session: number
   /** The run's fragment, for addresses that do not contain it. */
   readonly run: string
-  /** See `firstLinkDigest`. Missing from the entries of earlier releases. */
+  /** See `Router`. Missing from the entries of earlier releases. */
   readonly firstLink?: string
 }
 
 const PLAYGROUND: Route = { page: 'playground', lesson: null, at: null, fragment: '' }
-
-const store = createStore({ ...PLAYGROUND, navigations: 0 })
-
-/** The current route, and the number of navigations since the page loaded. */
-export const route: Watched<Route & { readonly navigations: number }> = store
-
-let session = 0
-let firstLink = ''
-
-/** Reads the route from the address, and follows Back and Forward. */
-export function startRouting(): void {
-  session = currentEntry()?.session ?? performance.timeOrigin
-  const first = readRoute(location)
-  firstLink =
-    currentEntry()?.firstLink ?? digestOfText(JSON.stringify([location.pathname, first, location.hash]))
-  store.set(first)
-  writeEntry(location.href, runFragment())
-  addEventListener('popstate', () => arrive(readRoute(location)))
-}
-
-/** Identifies the link with which the page was opened, also after its address has changed and it has reloaded. */
-export function firstLinkDigest(): string {
-  return firstLink
-}
 
 /** Parses an address. An unknown page is the playground. */
 export function readRoute({ search, hash }: Pick<URL, 'search' | 'hash'>): Route {
@@ -88,75 +67,95 @@ export function routeUrl(target: Partial<Route>, base: string = location.href): 
   return url
 }
 
-/** Goes to a route. With `replace`, Back skips the current one. */
-export function navigate(target: Partial<Route>, { replace = false } = {}): void {
-  const next = { ...PLAYGROUND, ...target }
-  if (routeUrl(next).href === routeUrl(store.get()).href) return
-  // A frame shares its history with the host, whose Back button should leave the host's page.
-  writeRoute(next, replace || parent !== window ? 'replaceState' : 'pushState')
-  arrive(next)
-}
-
-/** Updates the address of what is already showing, such as the position in a lesson. */
-export function updateRoute(change: Partial<Route>): void {
-  writeRoute({ ...store.get(), ...change }, 'replaceState')
-  store.set(change)
-}
-
-/** Opens a lesson, or returns to the user's own run if `lesson` is null. */
-export function openLesson(lesson: string | null): void {
-  navigate({ lesson })
-}
-
-/** Returns the fragment of the run that belongs to the current history entry; empty if there is none. */
-export function runFragment(): string {
-  const isContent = location.hash === store.get().fragment && !showsOwnRun(store.get())
-  return (isContent ? '' : location.hash) || (currentEntry()?.run ?? '')
-}
-
-/** Stores the run's fragment in the current history entry. Only the playground shows it in the address. */
-export function storeRunFragment(fragment: string, address = fragment): void {
-  writeEntry(showsOwnRun(store.get()) ? address : location.href, fragment)
-}
-
-/** Whether the current history entry comes from this session, rather than from a link that was pasted. */
-export function isSessionEntry(): boolean {
-  return currentEntry()?.session === session
-}
-
-/** Starts a new session at an entry that a link has made. Back to an earlier entry then opens that entry's run. */
-export function adoptEntry(): void {
-  session = performance.timeOrigin + performance.now()
-  writeEntry(location.href, location.hash)
-}
-
 export function showsOwnRun({ page, lesson }: Route): boolean {
   return page === 'playground' && lesson === null
 }
 
-function currentEntry(): Entry | null {
-  return history.state ?? null
+export function asksForLogs(route: Route): boolean {
+  return showsOwnRun(route) && route.at === LOGS
 }
 
-function arrive(next: Route): void {
-  // On a phone the whole document scrolls.
-  scrollTo(0, 0)
-  store.set({ ...next, navigations: store.get().navigations + 1 })
+/** The current route, and the number of navigations since the page loaded. */
+export interface Router extends Watched<Route & { readonly navigations: number }> {
+  /** Identifies the link with which the page was opened, also after its address has changed and it has reloaded. */
+  readonly firstLink: string
+  /** Goes to a route. With `replace`, Back skips the current one. */
+  navigate(target: Partial<Route>, options?: { readonly replace?: boolean }): void
+  /** Updates the address of what is already showing, such as the position in a lesson. */
+  update(change: Partial<Route>): void
+  /** Returns the fragment of the run that belongs to the current history entry; empty if there is none. */
+  runFragment(): string
+  /** Stores the run's fragment in the current history entry. Only the playground shows it in the address. */
+  storeRunFragment(fragment: string, address?: string): void
+  /** Whether the current history entry comes from this session, rather than from a link that was pasted. */
+  isSessionEntry(): boolean
+  /** Starts a new session at an entry that a link has made. Back to an earlier entry then opens that entry's run. */
+  adoptEntry(): void
+}
+
+/** Reads the route from a window's address, and follows its Back and Forward. */
+export function createRouter(browser: Window): Router {
+  const { location, history } = browser
+  const currentEntry = (): Entry | null => history.state ?? null
+  const first = readRoute(location)
+  const store = createStore({ ...first, navigations: 0 })
+  let session = currentEntry()?.session ?? performance.timeOrigin
+  const firstLink =
+    currentEntry()?.firstLink ?? digestOfText(JSON.stringify([location.pathname, first, location.hash]))
+
+  function runFragment(): string {
+    const isContent = location.hash === store.get().fragment && !showsOwnRun(store.get())
+    return (isContent ? '' : location.hash) || (currentEntry()?.run ?? '')
+  }
+
+  function arrive(next: Route): void {
+    // On a phone the whole document scrolls.
+    browser.scrollTo(0, 0)
+    store.set({ ...next, navigations: store.get().navigations + 1 })
+  }
+
+  function writeRoute(next: Route, method: HistoryMethod): void {
+    const run = runFragment()
+    const url = routeUrl(next, location.href)
+    if (showsOwnRun(next) && next.fragment === '') url.hash = run
+    writeEntry(url.href, run, method)
+  }
+
+  function writeEntry(url: string, run: string, method: HistoryMethod = 'replaceState'): void {
+    try {
+      history[method]({ session, run, firstLink } satisfies Entry, '', url)
+    } catch {
+      // Some frames may not change their address, and Safari limits how often. The pages work without it.
+    }
+  }
+
+  writeEntry(location.href, runFragment())
+  browser.addEventListener('popstate', () => arrive(readRoute(location)))
+  return {
+    get: store.get,
+    watch: store.watch,
+    firstLink,
+    navigate(target, { replace = false } = {}) {
+      const next = { ...PLAYGROUND, ...target }
+      if (routeUrl(next, location.href).href === routeUrl(store.get(), location.href).href) return
+      // A frame shares its history with the host, whose Back button should leave the host's page.
+      writeRoute(next, replace || browser.parent !== browser ? 'replaceState' : 'pushState')
+      arrive(next)
+    },
+    update(change) {
+      writeRoute({ ...store.get(), ...change }, 'replaceState')
+      store.set(change)
+    },
+    runFragment,
+    storeRunFragment(fragment, address = fragment) {
+      writeEntry(showsOwnRun(store.get()) ? address : location.href, fragment)
+    },
+    isSessionEntry: () => currentEntry()?.session === session,
+    adoptEntry() {
+      session = performance.timeOrigin + performance.now()
+      writeEntry(location.href, location.hash)
+    },
+  }
 }
 
 type HistoryMethod = 'pushState' | 'replaceState'
-
-function writeRoute(next: Route, method: HistoryMethod): void {
-  const run = runFragment()
-  const url = routeUrl(next)
-  if (showsOwnRun(next) && next.fragment === '') url.hash = run
-  writeEntry(url.href, run, method)
-}
-
-function writeEntry(url: string, run: string, method: HistoryMethod = 'replaceState'): void {
-  try {
-    history[method]({ session, run, firstLink } satisfies Entry, '', url)
-  } catch {
-    // Some frames may not change their address, and Safari limits how often. The pages work without it.
-  }
-}

@@ -5,23 +5,12 @@ import { EXERCISE_PREFIX } from '../lessons/exercises/list.ts'
 import type { QuestionPhase } from '../lessons/lesson.ts'
 import { isEmbedded } from '../session/page-parts.ts'
 import type { Run } from '../session/session.ts'
-import { createStore } from '../session/store.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
-import { type Route, route } from './route.ts'
+import type { LayoutStep } from './page.ts'
+import { usePage } from './page.ts'
+import type { Route } from './route.ts'
 
 type Mode = Route['page'] | 'lesson' | 'exercise'
-
-/**
- * What a lesson or an exercise shows: a question, a playlist's stop, the closing practice, a form in the panel, a
- * table to fill in on the stage, or a worked table in place of a run.
- */
-type Step = 'question' | 'stop' | 'practice' | 'form' | 'table' | 'worked'
-
-const current = createStore<{
-  readonly step?: Step
-  readonly phase?: QuestionPhase
-  readonly isPreparing?: boolean
-}>({})
 
 function modeOf({ page, lesson }: Route): Mode {
   if (lesson === null) return page
@@ -29,24 +18,27 @@ function modeOf({ page, lesson }: Route): Mode {
 }
 
 export function useShellMode() {
-  return { mode: useStore(route, modeOf), ...useStore(current) }
+  const page = usePage()
+  return { mode: useStore(page.route, modeOf), ...useStore(page.layout) }
 }
 
 /** Tells the shell which step is showing, for as long as the caller is mounted. */
-export function useShellStep(step: Step, phase?: QuestionPhase): void {
+export function useShellStep(step: LayoutStep, phase?: QuestionPhase): void {
+  const page = usePage()
   useLayoutEffect(() => {
-    current.set({ step, phase })
-    return () => current.set({ step: undefined, phase: undefined })
-  }, [step, phase])
+    page.layout.set({ step, phase })
+    return () => page.layout.set({ step: undefined, phase: undefined })
+  }, [page, step, phase])
 }
 
 /** Keeps the views covered while they would show something other than what a lesson's text describes. */
 export function useShellPreparing(isPreparing: boolean): void {
+  const page = usePage()
   useLayoutEffect(() => {
     if (!isPreparing) return
-    current.set({ isPreparing: true })
-    return () => current.set({ isPreparing: false })
-  }, [isPreparing])
+    page.layout.set({ isPreparing: true })
+    return () => page.layout.set({ isPreparing: false })
+  }, [page, isPreparing])
 }
 
 /** Presenting and embedding combine with any mode. They go on the root, because presenting scales the rem. */

@@ -17,18 +17,19 @@ import { requestPaint, startPainting } from '../ui/painters.ts'
 import { prefetchLazyComponents } from '../views/lazy.tsx'
 import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createApi } from './api/api.ts'
+import { App } from './app.tsx'
 import { repairPageUrl } from './browser/forwarded-url.ts'
 import { hasServiceWorker, registerServiceWorker } from './browser/offline.ts'
 import { readTabSnapshot } from './browser/session-snapshot.ts'
 import { setUpBrowser } from './browser/setup.ts'
 import { surviveTranslation } from './browser/translation.ts'
+import { createPage } from './create-page.ts'
 import { waitForFirstScreen } from './first-screen.ts'
-import { OPENING, offerOpening } from './opening.ts'
+import { OPENING } from './opening.ts'
 import { openPageLanguage } from './page-language.ts'
-import { guideState } from './playground/guide/guide-state.ts'
+import { PageProvider } from './page-provider.tsx'
 import { openPreferences } from './preferences.ts'
-import { runFragment, startRouting } from './route.ts'
-import { Shell } from './shell.tsx'
+import { createRouter } from './route.ts'
 import { syncRootMode } from './shell-mode.ts'
 import { readUrlOptions } from './url-options.ts'
 // This comes last, because it overrides the shell's layout within the same cascade layer.
@@ -47,9 +48,9 @@ export interface Runtime extends Required<Pick<RunOptions, 'registry' | 'startEn
 export async function startPage(root: Element, { trusted, ...cluster }: Runtime): Promise<void> {
   repairPageUrl()
   const { theme, viewState, budgetBytes, workers, isEmbedded } = readUrlOptions(location.search)
-  startRouting()
+  const route = createRouter(window)
   const snapshot = readTabSnapshot()
-  const fragment = snapshot?.fragment ?? runFragment()
+  const fragment = snapshot?.fragment ?? route.runFragment()
   const isOpening = !isEmbedded && !isRunFragment(fragment)
   const run = openRun(fragment, {
     ...cluster,
@@ -62,22 +63,26 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
     // Dozens of starting threads would delay the first paint. The opening has only five, and its guide waits for them.
     after: isOpening ? undefined : afterFirstPaint(root),
   })
-  if (isOpening) offerOpening(run)
-  // A visitor who follows a link came for that run and gets no guide.
-  guideState.set(snapshot?.guide ?? { isOpen: !isRunFragment(fragment) })
   syncRootMode(run)
   const preferences = openPreferences(theme)
-  const pageLanguage = await openPageLanguage(preferences, run.viewState)
-  const getMessages = () => pageLanguage.get().t
-  window.playground = createApi(run, getMessages)
+  const language = await openPageLanguage(preferences, run.viewState)
+  const page = createPage({ run, route, preferences, language })
+  if (isOpening) page.opening.offer()
+  // A visitor who follows a link came for that run and gets no guide.
+  page.guide.set(snapshot?.guide ?? { isOpen: !isRunFragment(fragment) })
+  window.playground = createApi(page)
   startDrawing(run)
   surviveTranslation(root)
-  createRoot(root).render(<Shell run={run} preferences={preferences} pageLanguage={pageLanguage} />)
-  setUpBrowser(run, { getMessages, snapshot })
+  createRoot(root).render(
+    <PageProvider page={page}>
+      <App run={run} />
+    </PageProvider>,
+  )
+  setUpBrowser(page, snapshot)
   // A page that is cached already must listen at once, because the browser is checking for a new version.
   const isCached = hasServiceWorker()
   if (isCached) void registerServiceWorker(trusted)
-  const firstScreen = waitForFirstScreen(run)
+  const firstScreen = waitForFirstScreen(run).then(() => page.layout.set({ hasFirstScreen: true }))
   // Over the network, the typeface would compete with the workers.
   void (isCached ? loadTypeface() : firstScreen.then(loadTypeface))
   await firstScreen

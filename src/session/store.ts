@@ -32,6 +32,20 @@ export function createStore<T extends object>(initial: T): Store<T> {
   }
 }
 
+/** Calls `watcher` after each change of one field. Returns a function that unsubscribes. */
+export function watchPart<T, Key extends keyof T>(
+  store: Watched<T>,
+  key: Key,
+  watcher: (part: T[Key]) => void,
+): () => void {
+  let last = store.get()[key]
+  return store.watch(() => {
+    if (Object.is(store.get()[key], last)) return
+    last = store.get()[key]
+    watcher(last)
+  })
+}
+
 /** Counts the changes of something that is mutated in place, so that it can be watched. */
 export function createCounter(): Watched<number> & { increment(): void } {
   const { get, set, watch } = createStore({ count: 0 })

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { createApi } from '../../src/app/api/api.ts'
-import { en } from '../../src/locales/en.ts'
 import { openLocalRun } from '../support/open-run.ts'
+import { openPage } from '../support/page.ts'
 import { scenarioOf } from '../support/play.ts'
 
-const openApi = () => createApi(openLocalRun(scenarioOf({ nodes: 4 })), () => en)
+const openApi = () => createApi(openPage(openLocalRun(scenarioOf({ nodes: 4 }))))
 
 test.each([
   ['step', 3],

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { claimForProgram, OPENING, offerOpening } from '../../src/app/opening.ts'
+import { OPENING } from '../../src/app/opening.ts'
 import { defaultScenario, type Run } from '../../src/session/session.ts'
 import { stepAt } from '../../src/session/steps/steps.ts'
 import { ABSENT } from '../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { frameAt } from '../../src/sim/trace/derived.ts'
 import { openLocalRun } from '../support/open-run.ts'
+import { openPage } from '../support/page.ts'
 
 test('the page opens on full lists, before a message with a row that wins and a row that loses', async () => {
   const { nodes, tick } = OPENING
@@ -32,9 +33,10 @@ describe('a program that calls while the cluster is still starting', () => {
     const scenario = defaultScenario(WORKER_REGISTRY, OPENING.nodes)
     const shared = { scenario, tick: OPENING.tick, viewState: {}, digest: null }
     const run = openLocalRun(scenario, { after, shared })
-    offerOpening(run)
+    const { opening } = openPage(run)
+    opening.offer()
     const done = command(run)
-    const claimed = claimForProgram(run)
+    const claimed = opening.claimForProgram()
     start()
     await Promise.all([done, claimed])
     const { nodes, actions } = run.store.get().scenario

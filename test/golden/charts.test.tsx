@@ -1,7 +1,6 @@
 /** Golden pictures of the space-time and spread views, for five scenarios. */
 
 import type { ReactNode } from 'react'
-import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import type { Scope } from '../../src/model/history.ts'
@@ -18,10 +17,10 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { clusterEventsOf } from '../../src/sim/trace/queries/event-log.ts'
 import { roundStatsBefore } from '../../src/sim/trace/queries/round-stats.ts'
 import { sceneSvg } from '../../src/ui/draw/svg.ts'
-import { MessagesContext } from '../../src/ui/messages.ts'
 import { CurveChart } from '../../src/views/spread/curve-chart.tsx'
 import { TrafficSection } from '../../src/views/spread/traffic-section.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
+import { markupOf } from '../support/page-text/render.tsx'
 import { play, scenarioOf, traceOf } from '../support/play.ts'
 import { drawSpaceTime, LAPTOP } from '../support/space-time.ts'
 import { expectGolden } from './golden-file.ts'
@@ -116,7 +115,7 @@ async function spaceTimeOf({ scenario, cursorTick, member, stamp }: Sight): Prom
 
 /** Renders a component in English. */
 function inEnglish(part: ReactNode): string {
-  return renderToStaticMarkup(<MessagesContext value={en}>{part}</MessagesContext>)
+  return markupOf(part, en)
 }
 
 function spreadOf(sight: Sight): string {

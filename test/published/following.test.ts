@@ -1,11 +1,11 @@
 /** As in 1.3.0, a program's calls leave the followed update alone, even one from a link. */
 import { expect, onTestFinished, test } from 'vitest'
 import { createApi } from '../../src/app/api/api.ts'
-import { en } from '../../src/locales/en.ts'
 import { openComparisonRun } from '../../src/session/comparison/comparison-run.ts'
 import { openRun } from '../../src/session/session.ts'
 import { WORKER_REGISTRY as registry } from '../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
+import { openPage } from '../support/page.ts'
 
 const LINK =
   '#run=eyJzY2VuYXJpbyI6eyJub2RlcyI6OH0sInRpY2siOjUwLCJydWxlcyI6NywiZm9sbG93ZWQiOnsibWVtYmVyIjoyLCJzdGFtcCI6NzUwfX0'
@@ -18,7 +18,7 @@ async function openLink() {
   await run.opened
   const followed = () =>
     JSON.parse(Buffer.from(run.fragment().value.slice('#run='.length), 'base64url')).followed
-  return { run, playground: createApi(run, () => en), followed }
+  return { run, playground: createApi(openPage(run)), followed }
 }
 
 test.each([

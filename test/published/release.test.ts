@@ -25,6 +25,7 @@ import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { slowTest } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
+import { openPage } from '../support/page.ts'
 import { release } from '../support/release.ts'
 
 afterEach(() => vi.unstubAllGlobals())
@@ -257,7 +258,7 @@ describe('commands', () => {
 })
 
 test('window.playground has its methods', () => {
-  const methods = Object.keys(createApi(null as never, null as never))
+  const methods = Object.keys(createApi(openPage(null)))
   expect(methods).toEqual(expect.arrayContaining(release.playgroundMethods))
 })
 

@@ -1,7 +1,6 @@
 /** Implements `window.playground`, the API that scripts, lessons, embedding pages and tests call. */
 
 import type * as Reader from '../../formats/reader.ts'
-import type { Messages } from '../../locales/index.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { NO_ACTION } from '../../session/commands/schedule-commands.ts'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
@@ -10,7 +9,7 @@ import type { Run } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
 import { readInteger } from '../../sim/core/parameters/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
-import { claimForProgram } from '../opening.ts'
+import type { Page } from '../page.ts'
 import { pageUrl } from '../page-url.ts'
 import { createCallOrder } from './call-order.ts'
 import { playgroundStateOf, readFollowedStamp, readFrame } from './state.ts'
@@ -47,8 +46,7 @@ function drivesRun(name: keyof Playground, [argument]: readonly unknown[]): bool
 
 const lacksWorkers = (): boolean => failedDownloads.get().some(({ kind }) => kind === 'cluster')
 
-/** Creates the API. `getMessages` returns the messages in the page's current language. */
-export function createApi(run: Run, getMessages: () => Messages): Playground {
+export function createApi({ run, language, opening }: Page): Playground {
   let reader: typeof Reader
   let readerLoad: Promise<void> | null = null
   const loadReader = async (): Promise<void> => {
@@ -59,7 +57,7 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
   }
   const unwrap = async <T>(result: Result<T>): Promise<T> => {
     if (result.ok) return result.value
-    const { errors } = getMessages()
+    const { errors } = language.get().t
     throw new Error(errors[result.error.code](result.error.values))
   }
   /** Rejects a call that needs the cluster if the cluster has failed. */
@@ -161,7 +159,7 @@ export function createApi(run: Run, getMessages: () => Messages): Playground {
   ): Promise<unknown> => {
     if (READING.includes(name)) readerLoad ??= loadReader()
     // Every later call waits for the same promises, so the calls keep their order.
-    const pending = [claimForProgram(run), readerLoad]
+    const pending = [opening.claimForProgram(), readerLoad]
     for (const promise of pending) if (promise) await promise
     const method = run.replay ? forIncident(run.replay)[name] : forRun
     if (!method) return unwrap(err('incident-open'))

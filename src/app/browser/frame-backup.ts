@@ -6,10 +6,10 @@
 import type { Session } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage/storage.ts'
-import { createStore } from '../../session/store.ts'
 import { digestOfText } from '../../sim/core/records/digest.ts'
 import { waitForLessonToClose } from '../lessons/student-run.ts'
-import { firstLinkDigest, navigate, type Route, route, routeUrl } from '../route.ts'
+import type { Page } from '../page.ts'
+import { type Route, routeUrl } from '../route.ts'
 
 interface FrameBackup {
   readonly key: string
@@ -22,55 +22,32 @@ interface StoredBackup {
   readonly file: string
 }
 
-/** The keys of the backups that earlier frames with this link have left, oldest first. */
-export const offeredBackups = createStore<{ readonly keys: readonly string[] }>({ keys: [] })
-
-/** The backups that this frame's run includes. They stay stored until its own has been written. */
-const restoredKeys: string[] = []
-/** Tells the other frames with this link which backups they should not offer. */
-let channel: BroadcastChannel | null = null
-
 const ROLL_CALL = 'roll-call'
 /** A frame that answers later still withdraws the offer of its backup. */
 const ROLL_CALL_MS = 500
 
 /** Starts this frame's backup, and offers the others. `restoredKey` is that of a run which the snapshot has restored. */
-export function setUpFrameBackup(run: Session, restoredKey: string | undefined): FrameBackup {
+export function setUpFrameBackup(page: Page, restoredKey: string | undefined): FrameBackup {
   // The element names its frame, because the frame's link changes with the element's attributes.
-  const link = window.name.startsWith('gossip-playground ') ? digestOfText(window.name) : firstLinkDigest()
+  const link = window.name.startsWith('gossip-playground ') ? digestOfText(window.name) : page.route.firstLink
   const prefix = `gossip-playground-backup-${link}-`
   const key = `${prefix}${Date.now()}-${crypto.getRandomValues(new Uint32Array(1))}`
-  if (restoredKey && listTabKeys(prefix).includes(restoredKey)) restoredKeys.push(restoredKey)
-  offerAbandonedBackups(prefix, key)
+  /** The backups that this frame's run includes. They stay stored until its own has been written. */
+  const restoredKeys = listTabKeys(prefix).filter((stored) => stored === restoredKey)
+  offerAbandonedBackups(page, prefix, key, restoredKeys)
 
-  const isChanged = watchForChanges(run)
+  const isChanged = watchForChanges(page.run)
   return {
     key,
     save(saved) {
       if (restoredKeys.length === 0 && !isChanged()) return
       const file = serializeRunFile(saved)
       if (!file.ok) return
-      const backup: StoredBackup = { place: route.get(), file: file.value }
+      const backup: StoredBackup = { place: page.route.get(), file: file.value }
       if (!writeTabValue(key, JSON.stringify(backup))) return
       for (const old of restoredKeys) writeTabValue(old, null)
     },
   }
-}
-
-/** Opens the offered backups beside the current run. Any that fails, or that the user declines, is offered again. */
-export async function restoreBackups(run: Session): Promise<void> {
-  const { keys } = offeredBackups.get()
-  offeredBackups.set({ keys: [] })
-  for (const key of keys) if (await restoreBackup(run, key)) restoredKeys.push(key)
-  channel?.postMessage(restoredKeys)
-  offeredBackups.set({ keys: keys.filter((key) => !restoredKeys.includes(key)) })
-}
-
-export function discardBackups(): void {
-  const { keys } = offeredBackups.get()
-  for (const key of keys) writeTabValue(key, null)
-  channel?.postMessage(keys)
-  offeredBackups.set({ keys: [] })
 }
 
 /** Returns a test for whether the run has changed since a person first touched the page. Moving the cursor is no change. */
@@ -90,19 +67,41 @@ function watchForChanges(run: Session): () => boolean {
 }
 
 /** A host may show the same link twice, so the frames that still run answer a roll call with their keys. */
-function offerAbandonedBackups(prefix: string, ownKey: string): void {
+function offerAbandonedBackups(page: Page, prefix: string, ownKey: string, restoredKeys: string[]): void {
+  /** Tells the other frames with this link which backups they should not offer. */
+  let channel: BroadcastChannel | null
   try {
     channel = new BroadcastChannel(prefix)
   } catch {
     // A browser that denies the frame its storage may deny this too.
     return
   }
+  /** The keys on offer, oldest first. */
+  let offered: readonly string[] = []
+  const offer = (keys: readonly string[]): void => {
+    offered = keys
+    page.backups.set({ offer: keys.length === 0 ? null : { count: keys.length, restore, discard } })
+  }
+  /** Opens the backups beside the current run. Any that fails, or that the user declines, is offered again. */
+  const restore = async (): Promise<void> => {
+    const keys = offered
+    offer([])
+    for (const key of keys) if (await restoreBackup(page, key)) restoredKeys.push(key)
+    channel?.postMessage(restoredKeys)
+    offer(keys.filter((key) => !restoredKeys.includes(key)))
+  }
+  const discard = (): void => {
+    for (const key of offered) writeTabValue(key, null)
+    channel?.postMessage(offered)
+    offer([])
+  }
+
   let abandoned = listTabKeys(prefix).filter((key) => !restoredKeys.includes(key))
   channel.onmessage = ({ data }: MessageEvent<typeof ROLL_CALL | readonly string[]>) => {
     if (data === ROLL_CALL) return channel?.postMessage([ownKey, ...restoredKeys])
     const isLeft = (key: string): boolean => !data.includes(key)
     abandoned = abandoned.filter(isLeft)
-    offeredBackups.set({ keys: offeredBackups.get().keys.filter(isLeft) })
+    offer(offered.filter(isLeft))
   }
   addEventListener('pagehide', () => {
     channel?.close()
@@ -111,11 +110,11 @@ function offerAbandonedBackups(prefix: string, ownKey: string): void {
   if (restoredKeys.length > 0) channel.postMessage(restoredKeys)
   if (abandoned.length === 0) return
   channel.postMessage(ROLL_CALL)
-  setTimeout(() => offeredBackups.set({ keys: abandoned.toSorted() }), ROLL_CALL_MS)
+  setTimeout(() => offer(abandoned.toSorted()), ROLL_CALL_MS)
 }
 
 /** Resolves to whether nothing is left to restore. */
-async function restoreBackup(run: Session, key: string): Promise<boolean> {
+async function restoreBackup({ run, route }: Page, key: string): Promise<boolean> {
   const stored = readTabValue(key)
   // Another frame with this link has taken it.
   if (stored === null) return true
@@ -124,13 +123,13 @@ async function restoreBackup(run: Session, key: string): Promise<boolean> {
   if (!saved.ok) return false
   // As after a reload, the branches come first, and a lesson then finds its own among them.
   if (routeUrl(place).href !== routeUrl(route.get()).href) {
-    navigate({})
+    route.navigate({})
     await waitForLessonToClose(run)
   }
   // The backup may come from a frame with other controls or another language.
   const { hide, language, present } = run.viewState.get()
   const viewState = { ...saved.value.viewState, hide, language, present }
   const opened = await run.openSaved({ ...saved.value, viewState })
-  if (opened.ok) navigate(place)
+  if (opened.ok) route.navigate(place)
   return opened.ok
 }

@@ -1,24 +1,23 @@
-/** Links that reach a page that is already open, through the address bar or the clipboard. */
-import type { Run } from '../../session/session.ts'
 import { isRunFragment, linkKindOf, readFragment, readLink, writeLink } from '../../session/share/link.ts'
-import { adoptEntry, isSessionEntry, navigate, readRoute, route, showsOwnRun } from '../route.ts'
+import type { Page } from '../page.ts'
+import { readRoute, showsOwnRun } from '../route.ts'
 
 /**
  * Opens links beside the current run, which stays as a branch. A link that cannot be read is reported instead.
  * A frame calls `reload` when its address changes, because its host waits for it to load and to say that it is ready.
  */
-export function openPastedLinks(run: Run, reload: () => void): void {
+export function openPastedLinks({ run, route }: Page, reload: () => void): void {
   const openAddress = (formerUrl: string): void => {
     const fragment = location.hash
     // The router opens plans and lessons.
-    if (isSessionEntry() || !isRunFragment(fragment)) return
+    if (route.isSessionEntry() || !isRunFragment(fragment)) return
     const link = run.reportError(readFragment(fragment, run.loadRegistry))
     if (!link.ok) history.replaceState(history.state, '', formerUrl)
     else if (parent !== window) reload()
     else {
-      adoptEntry()
+      route.adoptEntry()
       if (showsOwnRun(route.get())) void run.openLink(link.value)
-      else navigate({ fragment }, { replace: true })
+      else route.navigate({ fragment }, { replace: true })
     }
   }
   addEventListener('hashchange', ({ oldURL }) => openAddress(oldURL))
@@ -32,6 +31,6 @@ export function openPastedLinks(run: Run, reload: () => void): void {
     const link = run.reportError(readLink(text))
     if (!link.ok) return
     const fragment = writeLink(kind, JSON.stringify(link.value))
-    navigate({ ...readRoute({ search: '', hash: fragment }), fragment })
+    route.navigate({ ...readRoute({ search: '', hash: fragment }), fragment })
   })
 }

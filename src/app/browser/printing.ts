@@ -2,10 +2,11 @@
 import { paintOnPaper } from '../../ui/draw/picture-source.ts'
 import { paintAll } from '../../ui/painters.ts'
 import { shownPictures } from '../../views/canvas/stage-pictures.tsx'
+import type { Page } from '../page.ts'
 
 const PRINT_PIXEL_RATIO = 3
 
-export function setUpPrinting(): void {
+export function setUpPrinting(page: Page): void {
   const { dataset } = document.documentElement
   let { theme } = dataset
   window.addEventListener('beforeprint', () => {
@@ -13,7 +14,7 @@ export function setUpPrinting(): void {
     dataset.theme = 'light'
   })
   // By the next listener, the views have picked up the new theme.
-  window.addEventListener('beforeprint', addCopies)
+  window.addEventListener('beforeprint', () => addCopies(page))
   window.addEventListener('afterprint', () => {
     removeCopies()
     if (theme) dataset.theme = theme
@@ -21,10 +22,10 @@ export function setUpPrinting(): void {
 }
 
 /** Each picture prints as one opaque copy, because Chromium loses the lower of the graph's two canvases. */
-function addCopies(): void {
+function addCopies(page: Page): void {
   removeCopies()
   paintAll()
-  for (const { element, settled } of shownPictures()) {
+  for (const { element, settled } of shownPictures(page.pictures.get())) {
     const painted = settled()
     if (!painted) continue
     const copy = document.createElement('canvas')

@@ -5,10 +5,7 @@ import { megabytesToConfirm } from '../../session/samples/limits.ts'
 import { defaultScenario, type Run } from '../../session/session.ts'
 import { type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { openFile } from '../../session/share/saving.ts'
-import { scriptEditor } from '../../views/requests/script-editor.ts'
-import { isUnclaimed } from '../opening.ts'
-import { guideState } from '../playground/guide/guide-state.ts'
-import { route, storeRunFragment } from '../route.ts'
+import type { Page } from '../page.ts'
 import { setUpFrameBackup } from './frame-backup.ts'
 import { openPastedLinks } from './pasted-link.ts'
 import { clearTabSnapshot, type TabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
@@ -27,18 +24,19 @@ export interface SessionRestore {
 }
 
 /** Restores the saved branches and the editor, and saves the session whenever the page is left. */
-export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): SessionRestore {
+export function setUpSessionRestore(page: Page, snapshot: TabSnapshot | null): SessionRestore {
+  const { run, route } = page
   let isBack = false
   let former: readonly string[] = []
-  if (snapshot?.isEditing) scriptEditor.set({ request: { line: 1 } })
+  if (snapshot?.isEditing) page.editor.set({ line: 1 })
   // The file also contains the run that the URL has already opened.
   void (snapshot?.file ? openFile(run, snapshot.file, true) : run.opened).finally(() => {
     isBack = true
   })
-  const backup = parent === window ? null : setUpFrameBackup(run, snapshot?.backupKey)
+  const backup = parent === window ? null : setUpFrameBackup(page, snapshot?.backupKey)
   let isOpeningAnotherLink = false
   let attemptsToLeave = 0
-  openPastedLinks(run, () => {
+  openPastedLinks(page, () => {
     isOpeningAnotherLink = true
     attemptsToLeave = 0
     location.reload()
@@ -49,11 +47,11 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
   })
   addEventListener('pagehide', () => {
     const backupKey = backup?.key
-    if (isOpeningAnotherLink || isUnclaimed(run)) clearTabSnapshot()
-    else if (isBack) saveSession(run, { former, backupKey })
+    if (isOpeningAnotherLink || page.opening.isUnclaimed()) clearTabSnapshot()
+    else if (isBack) saveSession(page, { former, backupKey })
     // Left again before the restore finished: keep the earlier snapshot, or else just the link.
     else if (snapshot !== null)
-      writeTabSnapshot({ ...snapshot, address: location.hash, guide: guideState.get(), backupKey })
+      writeTabSnapshot({ ...snapshot, address: location.hash, guide: page.guide.get(), backupKey })
     else clearTabSnapshot()
     backup?.save({ ...run.saved(), tick: reachedTick(run) })
   })
@@ -61,7 +59,8 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
     if (!persisted) return
     // The page came from the back/forward cache, but its workers were stopped when it was left.
     const fragment = run.fragment()
-    if (fragment.ok && route.get().lesson === null && !isUnclaimed(run)) storeRunFragment(fragment.value)
+    if (fragment.ok && route.get().lesson === null && !page.opening.isUnclaimed())
+      route.storeRunFragment(fragment.value)
     location.reload()
   })
   return {
@@ -75,8 +74,8 @@ export function setUpSessionRestore(run: Run, snapshot: TabSnapshot | null): Ses
       if (backup) {
         const place = isLarge && branches.length > 1 ? smallCluster(run) : null
         backup.save({ ...run.saved(), tick: reachedTick(run), ...place })
-      } else if (isLarge) saveLargeCluster(run, former)
-      else if (isBack) saveSession(run, { former }, { tick: reachedTick(run) })
+      } else if (isLarge) saveLargeCluster(page, former)
+      else if (isBack) saveSession(page, { former }, { tick: reachedTick(run) })
     },
   }
 }
@@ -107,18 +106,20 @@ function smallCluster(run: Run): Partial<SavedRun> | null {
  * A link asks before it starts a cluster that needs much memory, but a snapshot does not. So this leaves the run to the
  * URL, or else saves its branches behind a small cluster.
  */
-function saveLargeCluster(run: Run, former: readonly string[]): void {
+function saveLargeCluster(page: Page, former: readonly string[]): void {
+  const { run } = page
   const needsFile = run.store.get().branches.length > 1 || !run.fragment().ok
   const place = needsFile ? smallCluster(run) : null
-  if (!place || !saveSession(run, { former }, place)) clearTabSnapshot()
+  if (!place || !saveSession(page, { former }, place)) clearTabSnapshot()
 }
 
 /** Saves all branches, at the current place unless another is given. Returns whether their file was stored. */
 function saveSession(
-  run: Run,
+  page: Page,
   extras: Pick<TabSnapshot, 'former' | 'backupKey'>,
   place: Partial<SavedRun> = {},
 ): boolean {
+  const { run, route } = page
   const fragment = run.fragment(place)
   const saved = { ...run.saved(), ...place }
   const written = saved.branches.length > 1 || !fragment.ok ? serializeRunFile(saved) : null
@@ -127,7 +128,7 @@ function saveSession(
     address: location.hash,
     fragment: fragment.ok ? fragment.value : location.hash,
     file: written?.ok ? written.value : null,
-    guide: guideState.get(),
-    isEditing: route.get().lesson === null && scriptEditor.get().request !== null,
+    guide: page.guide.get(),
+    isEditing: route.get().lesson === null && page.editor.get().line !== null,
   })
 }

@@ -1,9 +1,6 @@
-/** Keeps the page's URL in step with the run. */
-import type { Run } from '../../session/session.ts'
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
 import { waitForRestore } from '../lessons/student-run.ts'
-import { isUnclaimed } from '../opening.ts'
-import { isSessionEntry, route, runFragment, storeRunFragment, updateRoute } from '../route.ts'
+import type { Page } from '../page.ts'
 import type { SessionRestore } from './session-restore.ts'
 
 /** The URL is updated after this much quiet, because browsers reject more than a few changes a second. */
@@ -13,21 +10,25 @@ export const URL_DEBOUNCE_MS = 400
  * Keeps the URL and the tab's snapshot in step with the run, without adding history entries. Returns a function that
  * stops.
  */
-export function syncUrl(run: Run, { isRestored, recordFormerUrl, saveForCrash }: SessionRestore): () => void {
+export function syncUrl(
+  { run, route, opening }: Page,
+  { isRestored, recordFormerUrl, saveForCrash }: SessionRestore,
+): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   const writeUrl = (): void => {
     const fragment = run.fragment()
     // If the run is too long for a link, keep the last URL that a reload can read.
-    const stored = fragment.ok ? fragment.value : runFragment()
+    const stored = fragment.ok ? fragment.value : route.runFragment()
     // Someone who copies the address during an incident must not take it for a link to the logs. The history
     // entry keeps the run for a reload.
     const shown = run.replay ? '' : stored
-    if (runFragment() === stored && (route.get().page !== 'playground' || location.hash === shown)) return
+    if (route.runFragment() === stored && (route.get().page !== 'playground' || location.hash === shown))
+      return
     recordFormerUrl(location.hash)
-    storeRunFragment(stored, shown || location.pathname + location.search)
+    route.storeRunFragment(stored, shown || location.pathname + location.search)
   }
   const write = (): void => {
-    if (isUnclaimed(run)) return
+    if (opening.isUnclaimed()) return
     // Until the run is restored, only the URL knows its destination.
     if (!isRestored()) schedule()
     // The history entry keeps the run to return to after a lesson.
@@ -43,7 +44,7 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl, saveForCrash }:
   // Playback moves the cursor all the time, which would keep a fault from ever being written.
   stops.push(run.player.store.watch(() => run.player.store.get().playing || schedule()))
   // A pasted link must stay in the address until it has been opened.
-  stops.push(route.watch(() => isSessionEntry() && schedule()))
+  stops.push(route.watch(() => route.isSessionEntry() && schedule()))
   // A large cluster that is being restored may crash the tab before it changes anything.
   schedule()
   return () => {
@@ -53,7 +54,7 @@ export function syncUrl(run: Run, { isRestored, recordFormerUrl, saveForCrash }:
 }
 
 /** Opens the run of a link within the page, such as an experiment's trial. The user's run stays as a branch. */
-export function openLinkedRuns(run: Run): void {
+export function openLinkedRuns({ run, route }: Page): void {
   const open = async (fragment: string): Promise<void> => {
     await waitForRestore(run)
     const read = run.reportError(readFragment(fragment, run.loadRegistry))
@@ -64,7 +65,7 @@ export function openLinkedRuns(run: Run): void {
   route.watch(() => {
     const { fragment } = route.get()
     if (!isRunFragment(fragment)) return
-    updateRoute({ fragment: '' })
+    route.update({ fragment: '' })
     // Deferred, so that an open lesson has closed and begun to restore the user's run.
     setTimeout(() => void open(fragment))
   })

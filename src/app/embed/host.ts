@@ -1,13 +1,7 @@
-/**
- * The embedding protocol. The host posts `PING` until it receives `PONG` with a port. Over that port it calls
- * the methods of `window.playground` and receives events. Only the parent window and the opener are accepted.
- */
-import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../session/session.ts'
+import { watchPart } from '../../session/store.ts'
 import type { Playground } from '../api/api.ts'
 import { playgroundStateOf } from '../api/state.ts'
-import { lastCompleted } from '../lessons/progress.ts'
-import { claimForProgram } from '../opening.ts'
+import type { Page } from '../page.ts'
 import { embedHeightFor, requestEmbedHeight } from './height.ts'
 import { returnKeysOnEscape } from './return-keys.ts'
 import { watchRun } from './watch-run.ts'
@@ -18,7 +12,8 @@ const MAX_LISTENERS = 8
 const RETRY_WINDOW_MS = 2000
 
 /** Starts listening for a host page. */
-export function listenToHost(run: Run, api: Playground, getMessages: () => Messages): void {
+export function listenToHost(page: Page, api: Playground): void {
+  const { run } = page
   const listeners: MessagePort[] = []
   // A busy page answers a whole backlog of retries at once, and a host keeps the first or the last of those
   // ports. The ones in between are spare.
@@ -39,14 +34,14 @@ export function listenToHost(run: Run, api: Playground, getMessages: () => Messa
   }
   requestEmbedHeight(emit)
   returnKeysOnEscape()
-  lastCompleted.watch(() => emit({ event: 'lesson', lesson: lastCompleted.get().name }))
+  watchPart(page.course, 'completed', (completed) => emit({ event: 'lesson', lesson: completed?.name }))
 
   const handleRequest = async (port: MessagePort, raw: unknown): Promise<void> => {
     const request = readHostRequest(raw)
     if (request === null) return
     const { id, command, args } = request
     try {
-      if (!Object.hasOwn(api, command)) throw new Error(getMessages().embed.noCommand(command))
+      if (!Object.hasOwn(api, command)) throw new Error(page.language.get().t.embed.noCommand(command))
       const call = api[command as keyof Playground] as (...all: readonly unknown[]) => Promise<unknown>
       port.postMessage({ id, answer: await call(...args) })
     } catch (error) {
@@ -58,7 +53,7 @@ export function listenToHost(run: Run, api: Playground, getMessages: () => Messa
     const isHost = source !== null && source !== window && (source === parent || source === opener)
     if (!isHost || data !== 'PING') return
     // A host may only listen, and never make a call.
-    const claimed = claimForProgram(run)
+    const claimed = page.opening.claimForProgram()
     // A report is no call by the host, so it must not claim the run again.
     const state = async () => {
       await claimed

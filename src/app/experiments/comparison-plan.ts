@@ -2,30 +2,28 @@
 import { planText, readPlan } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
-import type { Run } from '../../session/session.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
 import type { ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
-import type { ExperimentRequest } from '../../views/requests/experiment-request.ts'
+import type { Page } from '../page.ts'
 import { lossAtCursor, withSteadyLoss } from '../playground/controls/loss.ts'
-import { navigate } from '../route.ts'
-import { formState } from './form-state.ts'
 import { formRoute, planRoute } from './links.ts'
 import { applicableMeasures } from './plan-draft.ts'
 
 const TRIALS = 100
 
 /** Opens the experiment. If the comparison cannot be expressed as a plan, the user fills in the form. */
-export function openComparisonExperiment(run: Run, { change }: ExperimentRequest): void {
+export function openComparisonExperiment({ run, route, forms }: Page, change: Variation | null): void {
+  if (!run.simulation) return
   const { registry } = run
   const scenario = withSteadyLoss(run.store.get().scenario, lossAtCursor(run))
   const raw = comparisonPlan(scenario, change, registry)
   if (readPlan(raw, registry).ok) {
     // The form is filled in from the new plan.
-    formState.set({ draft: null })
-    navigate(planRoute(planText(raw)))
-  } else navigate(formRoute('custom'))
+    forms.set({ draft: null })
+    route.navigate(planRoute(planText(raw)))
+  } else route.navigate(formRoute('custom'))
 }
 
 /** Returns the plan, not validated, that measures a scenario with and without a change. */

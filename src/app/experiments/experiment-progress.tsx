@@ -2,11 +2,10 @@
 import { type ReactNode, useState } from 'react'
 import { missingOutcomes } from '../../experiments/sweep/block.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { shareRequest } from '../playground/share/share-request.ts'
-import { updateRoute } from '../route.ts'
+import { usePage } from '../page.ts'
 import { formOf } from './form-state.ts'
 import { formRoute } from './links.ts'
-import { canResume, type MeasurementProgress, measurement, runsOf } from './measurement.ts'
+import { canResume, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
 import { questionOf } from './questions.ts'
 
 interface Props {
@@ -15,13 +14,15 @@ interface Props {
 
 /** Shows the progress and the time left. Every button keeps its place from the first run to the last. */
 export function ExperimentProgress({ progress }: Props) {
+  const page = usePage()
+  const measurement = measurementOf(page)
   const { plan, text, done, state, storm, leftMs } = progress
   const { measure, errors, spread } = useMessages()
   const all = runsOf(plan)
   const isRunning = state === 'running'
   const count = state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)
   const clear = (): void => {
-    updateRoute(formRoute(formOf(plan)))
+    page.route.update(formRoute(formOf(plan)))
     measurement.clear()
   }
   return (
@@ -50,7 +51,11 @@ export function ExperimentProgress({ progress }: Props) {
           </button>
         </>
       )}
-      <button type="button" aria-haspopup="dialog" onClick={() => shareRequest.set({ subject: 'page' })}>
+      <button
+        type="button"
+        aria-haspopup="dialog"
+        onClick={() => page.open({ kind: 'share', subject: 'page' })}
+      >
         {measure.share}
       </button>
       {state === 'failed' && (
@@ -79,6 +84,7 @@ const LABEL_TAKEN_FROM: Readonly<Record<string, string>> = {
 
 /** Says how the results of an earlier version differ, and offers to bring them up to date. */
 export function OlderResultsNotice({ progress }: Props) {
+  const measurement = measurementOf(usePage())
   const { measure, format } = useMessages()
   const { plan, found, state, done } = progress
   const missing = missingOutcomes(plan, found)
@@ -104,6 +110,7 @@ export function OlderResultsNotice({ progress }: Props) {
 
 /** Asks first, because this version cannot reproduce the runs of an earlier rules edition. */
 function RunAgain({ runs }: { readonly runs: number }) {
+  const measurement = measurementOf(usePage())
   const { measure } = useMessages()
   const [isAsking, setAsking] = useState(false)
   return (

@@ -14,11 +14,11 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { ContentPage, LinkCard } from '../content-page.tsx'
+import { usePage } from '../page.ts'
 import { lossAtCursor, withSteadyLoss } from '../playground/controls/loss.ts'
-import { route, updateRoute } from '../route.ts'
-import { type FormName, fillFormsFromPlan, formDiffersFromPlan, formOf, formState } from './form-state.ts'
+import { type FormName, fillFormsFromPlan, formDiffersFromPlan, formOf } from './form-state.ts'
 import { formRoute, planRoute } from './links.ts'
-import { MAX_PAGE_BLOCKS, type MeasurementProgress, measurement, runsOf } from './measurement.ts'
+import { MAX_PAGE_BLOCKS, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
 import { answerOf, QUESTIONS, type Question, questionOf } from './questions.ts'
 import { SweepForm } from './sweep-form.tsx'
 import { SweepResults } from './sweep-results.tsx'
@@ -34,9 +34,11 @@ const TimeoutForm = lazy(async () => (await import('./timeout/timeout-form.tsx')
 
 /** Shows what the address names, and runs the plan in it. */
 export function ExperimentsPage({ run }: RunProps) {
+  const page = usePage()
+  const measurement = measurementOf(page)
   const { registry } = run
-  const at = useStore(route, (state) => state.at)
-  const fragment = useStore(route, (state) => state.fragment)
+  const at = useStore(page.route, (state) => state.at)
+  const fragment = useStore(page.route, (state) => state.fragment)
   const { linked, error } = useMemo(() => readLinkedPlan(fragment, registry), [fragment, registry])
   const latest = useStore(measurement, (state) => state.progress)
   const progress = linked && latest?.text === linked.text ? latest : null
@@ -48,11 +50,11 @@ export function ExperimentsPage({ run }: RunProps) {
     if (linked.text !== restored?.text) {
       // An earlier version left a link that names no edition, and its results do.
       if (restored && planText(linked.raw, restored.plan.rules) === restored.text)
-        return updateRoute(planRoute(restored.text))
+        return page.route.update(planRoute(restored.text))
       measurement.start(linked.text, linked.plan)
     }
-    if (!question) fillFormsFromPlan(linked.plan, registry)
-  }, [registry, linked, question])
+    if (!question) fillFormsFromPlan(page.forms, linked.plan, registry)
+  }, [page, measurement, registry, linked, question])
   if (question) return <AnsweredQuestion run={run} question={question} progress={progress} />
   const form = linked ? formOf(linked.plan) : at
   if (form === 'custom' || form === 'timeout')
@@ -137,6 +139,8 @@ interface ExperimentProps extends ResultsProps {
 
 /** One of the two forms, with its results above it. */
 function Experiment({ run, form, progress, warning }: ExperimentProps) {
+  const page = usePage()
+  const measurement = measurementOf(page)
   const { errors, experiments, measure, timeout } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const loss = useStore(run.changes, () => lossAtCursor(run))
@@ -146,7 +150,7 @@ function Experiment({ run, form, progress, warning }: ExperimentProps) {
     const nodes = Math.min(scenario.nodes, registry.maximumNodes)
     return { scenario: withSteadyLoss({ ...scenario, nodes }, loss), registry }
   }, [scenario, loss, run])
-  const typed = useStore(formState, (state) => state)
+  const typed = useStore(page.forms, (state) => state)
   const measured = progress?.plan ?? null
   // Memoised, because this parses a plan and progress arrives several times a second.
   const isOutdated = useMemo(
@@ -158,7 +162,7 @@ function Experiment({ run, form, progress, warning }: ExperimentProps) {
   const top = useRef<HTMLDivElement>(null)
   const start = (text: string, plan: SweepPlan): void => {
     measurement.start(text, plan)
-    updateRoute(planRoute(text))
+    page.route.update(planRoute(text))
     // The results appear above the form.
     top.current?.focus({ preventScroll: true })
     top.current?.parentElement?.scrollIntoView()

@@ -6,12 +6,12 @@
 import { type TimeoutQuestion, timeoutPlanOf, timeoutQuestionOf } from '../../experiments/advisor/plan.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Config } from '../../interop/config/read.ts'
-import { createStore } from '../../session/store.ts'
+import type { Store } from '../../session/store.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { type PageCluster, type PlanDraft, planOfDraft } from './plan-draft.ts'
 import { isClusterTimeoutPlan } from './timeout/cluster-timeout.ts'
 
-interface FormState {
+export interface FormState {
   /** Null until the user types or something is measured. */
   readonly draft: PlanDraft | null
   readonly question: TimeoutQuestion | null
@@ -24,8 +24,8 @@ interface PastedConfig {
   readonly config: Config
   /** The system that the user chose for a text that identified none. */
   readonly chosenId?: string
-  /** Whether `config` is still that of the previous text. */
-  readonly isReading: boolean
+  /** Set while a long text is being read, and `config` is still that of the previous text. */
+  readonly reading?: AbortController
 }
 
 export type FormName = 'custom' | 'timeout'
@@ -35,13 +35,11 @@ export function formOf({ measure }: SweepPlan): FormName {
   return measure.name === 'weighing' ? 'timeout' : 'custom'
 }
 
-export const formState = createStore<FormState>({ draft: null, question: null, pasted: null })
-
 /** Fills in the forms from a plan, unless the user has already typed in them. */
-export function fillFormsFromPlan(plan: SweepPlan, registry: Registry): void {
-  const { draft, question } = formState.get()
-  if (formOf(plan) === 'timeout') formState.set({ question: question ?? timeoutQuestionOf(plan, registry) })
-  else formState.set({ draft: draft ?? planDraftOf(plan) })
+export function fillFormsFromPlan(forms: Store<FormState>, plan: SweepPlan, registry: Registry): void {
+  const { draft, question } = forms.get()
+  if (formOf(plan) === 'timeout') forms.set({ question: question ?? timeoutQuestionOf(plan, registry) })
+  else forms.set({ draft: draft ?? planDraftOf(plan) })
 }
 
 /** Returns a key that is equal for plans that differ only in their number of trials. */

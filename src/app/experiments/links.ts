@@ -9,7 +9,7 @@ import type { Registry } from '../../sim/core/scenario.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { pageUrl } from '../page-url.ts'
-import { navigate, type Route } from '../route.ts'
+import type { Route } from '../route.ts'
 import type { FormName } from './form-state.ts'
 
 /** Returns the route that runs a plan, given as JSON. */
@@ -25,11 +25,6 @@ export function formRoute(form: FormName): Partial<Route> {
 /** Returns the route that opens a trial's link in the playground. */
 export function runRoute(url: string): Partial<Route> {
   return { fragment: new URL(url).hash }
-}
-
-/** Opens a trial's link in the playground. Back returns to the results. */
-export function openRun(url: string): void {
-  navigate(runRoute(url))
 }
 
 /** Returns the link to one trial, at the tick it measures and following the update it measures. */

@@ -17,7 +17,7 @@ import { createStore, type Watched } from '../../session/store.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import type { MessageStorm } from '../../sim/core/user-code/message-storm.ts'
-import { updateRoute } from '../route.ts'
+import type { Page } from '../page.ts'
 import { planRoute } from './links.ts'
 import { readStoredResults, storeResults } from './stored-results.ts'
 import { createTimeLeft, type TimeLeft } from './time-left.ts'
@@ -77,7 +77,11 @@ export function canResume({ found }: MeasurementProgress): boolean {
   return editionOf(found) === RULES_EDITION
 }
 
-function createMeasurement(): Measurement {
+export function measurementOf(page: Page): Measurement {
+  return page.feature(createMeasurement)
+}
+
+function createMeasurement({ route }: Page): Measurement {
   const store = createStore<{ readonly progress: MeasurementProgress | null }>({ progress: null })
   let measuring: SweepPool | null = null
   let gathered: TrialCollector | null = null
@@ -175,7 +179,7 @@ function createMeasurement(): Measurement {
       if (!plan.ok) return
       open(JSON.stringify(raw), plan.value, foundIn(gathered))
       resume()
-      updateRoute(planRoute(JSON.stringify(raw)))
+      route.update(planRoute(JSON.stringify(raw)))
     },
     restore(registry) {
       const stored = store.get().progress === null ? readStoredResults(registry) : null
@@ -210,5 +214,3 @@ function createMeasurement(): Measurement {
     },
   }
 }
-
-export const measurement = createMeasurement()

@@ -8,8 +8,8 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { NumberListField } from '../../views/fields/number-field.tsx'
 import { inShownUnit } from '../../views/fields/shown-units.ts'
+import { usePage } from '../page.ts'
 import { axisLabel } from './axis-labels.ts'
-import { formState } from './form-state.ts'
 import {
   applicableMeasures,
   defaultPlanDraft,
@@ -32,16 +32,17 @@ const TRIALS = [20, 100, 400, 1000]
 
 /** The form for a sweep: the measure, the axes and the number of trials. */
 export function SweepForm({ cluster, start }: Props) {
+  const page = usePage()
   const t = useMessages()
   const { measure } = t
   const axes = sweepAxesOf(cluster)
   const measures = applicableMeasures(cluster)
-  const typed = useStore(formState, ({ draft }) => draft)
+  const typed = useStore(page.forms, ({ draft }) => draft)
   const draft = typed !== null && draftFitsCluster(typed, cluster) ? typed : defaultPlanDraft(cluster)
   const [error, setError] = useState<InputError | 'wrong-values' | null>(null)
   const change = (part: Partial<PlanDraft>): void => {
     setError(null)
-    formState.set({ draft: { ...draft, ...part } })
+    page.forms.set({ draft: { ...draft, ...part } })
   }
   const firstOf = (name: string): string => {
     const parameter = axes.find((one) => one.name === name)

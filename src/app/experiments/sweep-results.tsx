@@ -9,10 +9,11 @@ import type { Registry } from '../../sim/core/scenario.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { usePage } from '../page.ts'
 import { RouteLink } from '../route-link.tsx'
 import { axisTitle, axisValueLabel, cellLabel, describeConditions, formatOutcome } from './axis-labels.ts'
 import { Answer, ExperimentProgress, OlderResultsNotice } from './experiment-progress.tsx'
-import { openRun, runRoute, trialUrl } from './links.ts'
+import { runRoute, trialUrl } from './links.ts'
 import type { MeasurementProgress } from './measurement.ts'
 import { FORMER_QUESTIONS, questionOf } from './questions.ts'
 import { SweepChart, showsDistributions } from './sweep-chart.tsx'
@@ -34,6 +35,7 @@ const MAX_DOTS = 3000
 
 /** Shows the results so far. */
 export function SweepResults({ progress, registry, first = '', answer }: Props) {
+  const page = usePage()
   const t = useMessages()
   const { measure } = t
   const { plan, found } = progress
@@ -78,7 +80,7 @@ export function SweepResults({ progress, registry, first = '', answer }: Props) 
           rows={rows}
           centre={centre}
           width={width}
-          open={(dot) => openRun(addressOf(dot))}
+          open={(dot) => page.route.navigate(runRoute(addressOf(dot)))}
           expected={
             expected.theory
               ? {

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useId } from 'react'
 import { LANGUAGE_NAMES, LANGUAGE_TAGS, LANGUAGES } from '../../locales/language.ts'
 import { useShown } from '../../model/use-run.ts'
 import { retryDownloads } from '../../session/downloads.ts'
-import type { Session, SessionProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { ignoreSecondClick } from '../../ui/controls/slips.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
@@ -14,31 +14,26 @@ import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { waitForLessonToClose } from '../lessons/student-run.ts'
+import { usePage } from '../page.ts'
 import { ControlBar } from '../playground/controls/control-bar.tsx'
 import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
-import { shareRequest } from '../playground/share/share-request.ts'
 import { startOver } from '../playground/start-over.ts'
-import { THEMES, usePreferences } from '../preferences.ts'
-import { navigate, PAGES, route } from '../route.ts'
+import { THEMES } from '../preferences.ts'
+import { PAGES } from '../route.ts'
 import { RouteLink } from '../route-link.tsx'
 import '../../ui/overlays/menu.css'
 import './header.css'
 
 const ReplayHeader = lazy(async () => (await import('../playground/replay/replay-bars.tsx')).ReplayHeader)
 
-interface Props {
-  readonly run: Session
-  openSettings(): void
-  openHelp(): void
-}
-
 /** The header of every page. Only the playground has the controls of the run. */
-export function Header({ run, openSettings, openHelp }: Props) {
+export function Header({ run }: SessionProps) {
+  const page = usePage()
   const t = useMessages()
   const isCompact = useMedia(PHONE)
   const { replay, simulation } = useShown(run)
-  const isPlayground = useStore(route, ({ page }) => page === 'playground')
-  const isLesson = useStore(route, ({ lesson }) => lesson !== null)
+  const isPlayground = useStore(page.route, ({ page }) => page === 'playground')
+  const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
   // A phone's header has room for all the links, or for the settings and one link.
   const hasLinks = !isCompact || !isPlayground || isLesson
   // Beside a lesson or an experiment, Start over would seem to restart that, so only the menu has it.
@@ -47,11 +42,9 @@ export function Header({ run, openSettings, openHelp }: Props) {
     <header className={isPlayground ? 'run-header' : undefined}>
       <h1 translate="no">{t.title}</h1>
       {isPlayground && replay && <ReplayHeader run={run} replay={replay} />}
-      {isPlayground && simulation && (
-        <ControlBar run={simulation} folds={!hasLinks} openSettings={openSettings} />
-      )}
+      {isPlayground && simulation && <ControlBar run={simulation} folds={!hasLinks} />}
       <span className="gap" />
-      {showsStartOver && <StartOver run={run} />}
+      {showsStartOver && <StartOver />}
       {hasLinks ? (
         <Navigation />
       ) : (
@@ -63,13 +56,13 @@ export function Header({ run, openSettings, openHelp }: Props) {
         type="button"
         className="share"
         title={isPlayground ? t.header.shareTitle : undefined}
-        onClick={() => shareRequest.set({ subject: isPlayground ? 'run' : 'page' })}
+        onClick={() => page.open({ kind: 'share', subject: isPlayground ? 'run' : 'page' })}
       >
         <Icon name="share" />
         <span className="word">{t.header.share}</span>
       </button>
-      <PageMenu run={run} openHelp={openHelp}>
-        <StartOver run={run} />
+      <PageMenu>
+        <StartOver />
         {!hasLinks && <Navigation />}
       </PageMenu>
       {/* On a phone, a toast would cover the panel. */}
@@ -80,16 +73,17 @@ export function Header({ run, openSettings, openHelp }: Props) {
   )
 }
 
-function StartOver({ run }: SessionProps) {
+function StartOver() {
+  const page = usePage()
   const { header } = useMessages()
   const press = async (button: HTMLElement): Promise<void> => {
     button.closest<HTMLElement>('[popover]')?.hidePopover()
-    const wasInLesson = route.get().lesson !== null
+    const wasInLesson = page.route.get().lesson !== null
     // This also closes the playlist editor, which takes the guide's place.
-    navigate({})
+    page.route.navigate({})
     // Undo should return to the user's run, not to the lesson's.
-    if (wasInLesson) await waitForLessonToClose(run)
-    startOver(run)
+    if (wasInLesson) await waitForLessonToClose(page.run)
+    startOver(page)
   }
   return (
     <button
@@ -108,7 +102,7 @@ function StartOver({ run }: SessionProps) {
 /** The links to the three pages. A lesson runs in the playground but belongs to Lessons. */
 function Navigation() {
   const { pages, header } = useMessages()
-  const current = useStore(route, ({ page, lesson }) => (lesson === null ? page : 'lessons'))
+  const current = useStore(usePage().route, ({ page, lesson }) => (lesson === null ? page : 'lessons'))
   return (
     <nav className="navigation" aria-label={header.pages}>
       {PAGES.map((page) =>
@@ -127,18 +121,13 @@ function Navigation() {
   )
 }
 
-interface PageMenuProps {
-  readonly children: ReactNode
-  readonly run: Session
-  openHelp(): void
-}
-
 /** The menu for language, theme and help. */
-function PageMenu({ run, openHelp, children }: PageMenuProps) {
+function PageMenu({ children }: { readonly children: ReactNode }) {
+  const page = usePage()
   const { language, header } = useMessages()
-  const [{ theme }, prefer] = usePreferences()
+  const { theme } = useStore(page.preferences)
   const id = useId()
-  useEffect(() => route.watch(() => document.getElementById(id)?.hidePopover()), [id])
+  useEffect(() => page.route.watch(() => document.getElementById(id)?.hidePopover()), [page, id])
   return (
     <>
       <RoundButton icon="more" label={header.menu} className="page-menu-button" popoverTarget={id} />
@@ -157,8 +146,8 @@ function PageMenu({ run, openHelp, children }: PageMenuProps) {
               popoverTarget={id}
               onClick={() => {
                 // The reader's choice overrides the language that a link asked for.
-                run.viewState.set({ language: null })
-                prefer({ language: each })
+                page.run.viewState.set({ language: null })
+                page.preferences.set({ language: each })
                 // It may be the same choice as before, whose messages did not arrive.
                 if (each !== language) retryDownloads()
               }}
@@ -175,7 +164,7 @@ function PageMenu({ run, openHelp, children }: PageMenuProps) {
                 name={id}
                 value={each}
                 checked={each === theme}
-                onChange={() => prefer({ theme: each })}
+                onChange={() => page.preferences.set({ theme: each })}
               />
               {header.themes[each]}
             </label>
@@ -187,7 +176,7 @@ function PageMenu({ run, openHelp, children }: PageMenuProps) {
           className="bare logs-button"
           popoverTarget={id}
           popoverTargetAction="hide"
-          onClick={() => navigate({ at: 'logs' })}
+          onClick={() => page.open({ kind: 'logs' })}
         >
           {header.logs}
         </button>
@@ -196,7 +185,7 @@ function PageMenu({ run, openHelp, children }: PageMenuProps) {
           className="bare help-button"
           popoverTarget={id}
           popoverTargetAction="hide"
-          onClick={openHelp}
+          onClick={() => page.open({ kind: 'help' })}
         >
           {header.help}
         </button>

@@ -6,8 +6,9 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { usePage } from '../page.ts'
 import { addNode } from '../playground/commands.ts'
-import { MANY_NODES, offerSuggestion } from '../playground/guide/guide-state.ts'
+import { MANY_NODES } from '../playground/guide/guide-state.ts'
 
 /** One size for each level of detail: tables, strips, tags and dots. A phone has less memory. */
 const SIZES = [5, 12, 64, 4096]
@@ -15,6 +16,7 @@ const PHONE_SIZES = [5, 12, 64, 1024]
 
 /** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
 export function SizePresets({ run, onChoose }: RunProps & { onChoose(): void }) {
+  const page = usePage()
   const t = useMessages()
   const nodes = useRun(run, (state) => state.wantedScenario.nodes)
   const sizes = useMedia(MAX_WIDTH_MD) ? PHONE_SIZES : SIZES
@@ -32,7 +34,7 @@ export function SizePresets({ run, onChoose }: RunProps & { onChoose(): void }) 
           aria-pressed={size === nodes}
           onClick={() => {
             if (size !== nodes) void run.resize(size)
-            if (size >= MANY_NODES) offerSuggestion()
+            if (size >= MANY_NODES) page.guide.set({ isSuggesting: true })
             onChoose()
           }}
         >

@@ -3,8 +3,9 @@
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import type { Run, Session } from '../../session/session.ts'
 import { err } from '../../sim/core/result.ts'
-import { requestZoom, ZOOM_STEP } from '../../views/graph/zoom-requests.ts'
+import { ZOOM_STEP } from '../../views/graph/use-zoom.ts'
 import { addMoment } from '../lessons/custom/playlist.ts'
+import type { Page } from '../page.ts'
 import {
   changeSpeed,
   killOrRestart,
@@ -16,16 +17,9 @@ import {
   togglePresenting,
   toggleSplitView,
 } from '../playground/commands.ts'
-import { route } from '../route.ts'
 import { addKeyListener, isForPage, isLeftToPage } from './key-listener.ts'
 
-/** Callbacks for the shortcuts that open dialogs. */
-interface KeyboardListener {
-  openHelp(): void
-  openBreaking(): void
-}
-
-type KeyCommands<Target> = Readonly<Record<string, (run: Target, listener: KeyboardListener) => void>>
+type KeyCommands<Target> = Readonly<Record<string, (run: Target, page: Page) => void>>
 
 const COMMANDS: KeyCommands<Session> = {
   ' ': (run) => togglePlay(run),
@@ -48,8 +42,8 @@ const COMMANDS: KeyCommands<Session> = {
   v: showNextView,
   b: toggleSplitView,
   p: togglePresenting,
-  i: () => requestZoom(ZOOM_STEP),
-  o: () => requestZoom(1 / ZOOM_STEP),
+  i: (_run, page) => page.graph.set({ zoom: { factor: ZOOM_STEP } }),
+  o: (_run, page) => page.graph.set({ zoom: { factor: 1 / ZOOM_STEP } }),
   '+': (run) => changeSpeed(run, 1),
   '=': (run) => changeSpeed(run, 1),
   '-': (run) => changeSpeed(run, -1),
@@ -60,7 +54,7 @@ const COMMANDS: KeyCommands<Session> = {
     } else if (replay) replay.select(null)
     else viewState.dispatch({ type: 'select', node: null })
   },
-  '?': (_run, listener) => listener.openHelp(),
+  '?': (_run, page) => page.open({ kind: 'help' }),
 }
 
 /** Keys that do not auto-repeat. */
@@ -68,10 +62,10 @@ const NO_REPEAT: ReadonlySet<string> = new Set([...' .rjklnvebfpax?', 'Delete', 
 
 /** Keys that act on a simulated run. In a real cluster's logs they say why they cannot. */
 const SIMULATION_COMMANDS: KeyCommands<Run> = {
-  a: addMoment,
+  a: (_run, page) => addMoment(page),
   e: toggleObserver,
   f: followSelected,
-  x: (_run, listener) => listener.openBreaking(),
+  x: (_run, page) => page.open({ kind: 'faults', target: 'anything' }),
   Delete: killOrRestartSelected,
   Backspace: killOrRestartSelected,
 }
@@ -83,12 +77,13 @@ const ON_EVERY_PAGE: ReadonlySet<string> = new Set('p?')
 const OWN_UNDO = '[data-own-undo]'
 
 /** Installs the page's shortcuts. Returns a function that removes them. */
-export function installShortcuts(run: Session, listener: KeyboardListener): () => void {
+export function installShortcuts(page: Page): () => void {
+  const { run } = page
   return addKeyListener({
     takesFirst: isForPage,
     takesUnhandled: isLeftToPage,
     commandOf({ ctrlKey, metaKey, shiftKey, repeat, target }, key) {
-      if (route.get().page !== 'playground' && !ON_EVERY_PAGE.has(key)) return null
+      if (page.route.get().page !== 'playground' && !ON_EVERY_PAGE.has(key)) return null
       const hasOwnUndo = target instanceof Element && target.closest(OWN_UNDO) !== null
       if (ctrlKey || metaKey)
         return key === 'z' && !hasOwnUndo ? () => void (shiftKey ? run.redo() : run.undo()) : null
@@ -102,8 +97,8 @@ export function installShortcuts(run: Session, listener: KeyboardListener): () =
           !capabilitiesOf(run).hasTrace &&
           simulation.player.store.get().destinationTick !== null
         if (repeat && (NO_REPEAT.has(key) || isBehind)) return
-        if (isCommon) COMMANDS[key]?.(run, listener)
-        else if (simulation) SIMULATION_COMMANDS[key]?.(simulation, listener)
+        if (isCommon) COMMANDS[key]?.(run, page)
+        else if (simulation) SIMULATION_COMMANDS[key]?.(simulation, page)
         else run.reportError(err('incident-open'))
       }
     },

@@ -8,8 +8,7 @@ import { useRun, useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { shareRequest } from '../playground/share/share-request.ts'
-import { navigate } from '../route.ts'
+import { usePage } from '../page.ts'
 import { useShellPreparing } from '../shell-mode.ts'
 import { bringIntoView } from './in-sight.tsx'
 import { applyEvidence } from './lesson-evidence.ts'
@@ -21,19 +20,21 @@ import { useGoal } from './use-goal.ts'
 import './lesson-panel.css'
 
 /** Opens the named challenge, or closes the panel if there is none. */
-export function ChallengePanel({ run, name, learn }: LessonPanelProps) {
+export function ChallengePanel({ run, name }: LessonPanelProps) {
+  const page = usePage()
   const challenge = CHALLENGES.find((one) => one.name === name)
   useEffect(() => {
-    if (!challenge) navigate({}, { replace: true })
-  }, [challenge])
-  return challenge ? <OpenChallenge run={run} challenge={challenge} learn={learn} /> : null
+    if (!challenge) page.route.navigate({}, { replace: true })
+  }, [page, challenge])
+  return challenge ? <OpenChallenge run={run} challenge={challenge} /> : null
 }
 
 interface OpenProps extends Omit<LessonPanelProps, 'name'> {
   readonly challenge: Challenge
 }
 
-function OpenChallenge({ run, challenge, learn }: OpenProps) {
+function OpenChallenge({ run, challenge }: OpenProps) {
+  const page = usePage()
   const messages = useMessages()
   const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const { lessons, challengeMessages } = messages
@@ -51,7 +52,7 @@ function OpenChallenge({ run, challenge, learn }: OpenProps) {
   const miss = goal?.miss?.isFinal || isUnderWay ? goal?.miss : undefined
   const isLost = miss?.isFinal === true || (reachedTick !== null && withstands === false)
   const onWin = useEffectEvent(() => {
-    markCompleted(CHALLENGE_PREFIX + challenge.name)
+    markCompleted(page, CHALLENGE_PREFIX + challenge.name)
     run.viewState.dispatch({ type: 'select', node: null })
     if (goal?.evidence) void applyEvidence(run, goal.evidence)
     // An action can leave the cursor within the tick that reaches the goal.
@@ -80,7 +81,7 @@ function OpenChallenge({ run, challenge, learn }: OpenProps) {
   const unwonClass = isLost ? 'lesson-away' : 'note'
   return (
     <section className="lesson" aria-label={title}>
-      <LessonHeader title={t.one} leave={t.leave} close={() => learn(null)} />
+      <LessonHeader title={t.one} leave={t.leave} close={() => page.route.navigate({})} />
       <div className="lesson-place" data-node-actions={hasSelection} ref={place}>
         <h2>{title}</h2>
         <p>{text?.goal}</p>
@@ -98,8 +99,8 @@ function OpenChallenge({ run, challenge, learn }: OpenProps) {
         {figures && text?.soFar && <p>{fillFigures(text.soFar, figures, messages)}</p>}
         {isWon ? (
           <>
-            <NextSteps after={CHALLENGE_PREFIX + challenge.name} learn={learn} />
-            <button type="button" onClick={() => shareRequest.set({ subject: 'run' })}>
+            <NextSteps after={CHALLENGE_PREFIX + challenge.name} />
+            <button type="button" onClick={() => page.open({ kind: 'share', subject: 'run' })}>
               {messages.dialogs.share}
             </button>
           </>

@@ -10,14 +10,14 @@ import type { LessonText, LessonTranslations } from '../../lessons/lesson-text.t
 import { LECTURE, loadLecture } from '../../lessons/plans.ts'
 import { LESSONS } from '../../lessons/registry.ts'
 import { loadWithRetry } from '../../session/downloads.ts'
-import type { Run } from '../../session/session.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { useDocumentTitle } from '../content-page.tsx'
 import { ErrorNotice } from '../notices/error-notice.tsx'
-import { navigate, route } from '../route.ts'
+import type { Page } from '../page.ts'
+import { usePage } from '../page.ts'
 import { useShellPreparing } from '../shell-mode.ts'
 import { formatAnswers } from './answers.ts'
 import {
@@ -66,12 +66,13 @@ interface OpenLesson {
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
 export function LessonPanel(props: LessonPanelProps) {
+  const page = usePage()
   // Two history entries can hold the same name with another position or another custom lesson.
-  const navigations = useStore(route, (state) => state.navigations)
+  const navigations = useStore(page.route, (state) => state.navigations)
   return <NamedLesson key={navigations} {...props} />
 }
 
-function NamedLesson({ run, name, learn }: LessonPanelProps) {
+function NamedLesson({ run, name }: LessonPanelProps) {
   const { pages, lessonTitles, challengeMessages, taskMessages, exerciseTitles } = useMessages()
   const heading =
     lessonTitles[name] ??
@@ -80,23 +81,20 @@ function NamedLesson({ run, name, learn }: LessonPanelProps) {
     taskMessages[name.slice(TASK_PREFIX.length)]
   useDocumentTitle(heading?.title ?? pages.lessons)
   if (name.startsWith(EXERCISE_PREFIX))
-    return <ExercisePanel run={run} name={name.slice(EXERCISE_PREFIX.length)} learn={learn} />
-  if (name.startsWith(TASK_PREFIX))
-    return <TaskPanel run={run} name={name.slice(TASK_PREFIX.length)} learn={learn} />
+    return <ExercisePanel run={run} name={name.slice(EXERCISE_PREFIX.length)} />
+  if (name.startsWith(TASK_PREFIX)) return <TaskPanel run={run} name={name.slice(TASK_PREFIX.length)} />
   if (name.startsWith(CHALLENGE_PREFIX))
-    return <ChallengePanel run={run} name={name.slice(CHALLENGE_PREFIX.length)} learn={learn} />
-  return <ActiveLesson run={run} name={name} learn={learn} />
+    return <ChallengePanel run={run} name={name.slice(CHALLENGE_PREFIX.length)} />
+  return <ActiveLesson run={run} name={name} />
 }
 
 /** The end of a lesson: what it taught, and what comes next. The lesson's final picture is beside it. */
-function LessonEnding({
-  learnt,
-  learn,
-}: Pick<LessonPanelProps, 'learn'> & { readonly learnt: string | undefined }) {
+function LessonEnding({ learnt }: { readonly learnt: string | undefined }) {
+  const page = usePage()
   const { lessons } = useMessages()
   return (
     <>
-      <NextSteps learn={learn}>
+      <NextSteps>
         {learnt && (
           <div className="lesson-why">
             <h3>{lessons.learnt}</h3>
@@ -104,7 +102,7 @@ function LessonEnding({
           </div>
         )}
       </NextSteps>
-      <button type="button" onClick={() => learn(null)}>
+      <button type="button" onClick={() => page.route.navigate({})}>
         {lessons.toYourRun}
       </button>
     </>
@@ -112,14 +110,15 @@ function LessonEnding({
 }
 
 /** Loads a lesson and runs its session while mounted. */
-function ActiveLesson({ run, name, learn }: LessonPanelProps) {
+function ActiveLesson({ run, name }: LessonPanelProps) {
+  const page = usePage()
   const messages = useMessages()
   const { lessons, later: sentences, language } = messages
   const [open, setOpen] = useState<OpenLesson | null>(null)
   const [failed, setFailed] = useState(false)
   const [dismissed, setDismissed] = useState(0)
   useShellPreparing(open === null && !failed)
-  const close = (): void => learn(null)
+  const close = (): void => page.route.navigate({})
   const texts = open && inLanguage(open.texts, language)
   const written = open?.written
   const warning = open?.warnings?.[dismissed]
@@ -136,18 +135,18 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
     let session: LessonSession | null = null
     let isMounted = true
     const start = async (): Promise<void> => {
-      const found = await findLesson(run, name)
+      const found = await findLesson(page, name)
       await waitForRestore(run)
       if (!isMounted) return
-      if (found === null) return navigate({}, { replace: true })
-      const at = readLessonPosition(route.get().at, found.lesson)
-      const storedAs = answersName(name, name === CUSTOM_LESSON ? route.get().fragment : '')
+      if (found === null) return page.route.navigate({}, { replace: true })
+      const at = readLessonPosition(page.route.get().at, found.lesson)
+      const storedAs = answersName(name, name === CUSTOM_LESSON ? page.route.get().fragment : '')
       const guesses = storedAnswers(storedAs, found.lesson).map((answer) => answer?.guess ?? null)
       const started = startLesson(run, found.lesson, {
         ...branchNames(found.title),
         at,
         guesses,
-        onFinish: () => markCompleted(name),
+        onFinish: () => markCompleted(page, name),
       })
       session = started
       const toText = (): string => {
@@ -167,10 +166,10 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
       }
       const sheet = { name: storedAs, lesson: found.lesson, toText }
       started.watch(() => {
-        writeLessonPosition(name, started.get())
+        writeLessonPosition(page.route, name, started.get())
         recordAnswer(sheet, started.get())
       })
-      writeLessonPosition(name, started.get())
+      writeLessonPosition(page.route, name, started.get())
       setOpen({ ...found, session, sheet })
     }
     start().catch(() => setFailed(true))
@@ -178,7 +177,7 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
       isMounted = false
       void session?.leave()
     }
-  }, [run, name])
+  }, [page, run, name])
   return (
     <section className="lesson" aria-label={title}>
       <LessonHeader title={titleOf(name, messages) || title} leave={lessons.leave} close={close} />
@@ -192,9 +191,7 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
           session={open.session}
           sheet={open.sheet}
           finish={written && isPlaylist(open.lesson) ? close : open.session.finish}
-          ending={
-            <LessonEnding learnt={texts.notes?.aim ?? messages.lessonTitles[name]?.goal} learn={learn} />
-          }
+          ending={<LessonEnding learnt={texts.notes?.aim ?? messages.lessonTitles[name]?.goal} />}
         />
       )}
       {written && (
@@ -202,7 +199,7 @@ function ActiveLesson({ run, name, learn }: LessonPanelProps) {
           type="button"
           className="quiet lesson-edit"
           title={messages.playlist.editCopyTitle}
-          onClick={() => editLesson(run, written)}
+          onClick={() => editLesson(page, written)}
         >
           {messages.playlist.editCopy}
         </button>
@@ -219,10 +216,17 @@ function inLanguage(texts: OpenLesson['texts'], language: keyof LessonTranslatio
  * Loads a built-in lesson by name, or the custom lesson in the URL. Returns null if the name is unknown or
  * the custom lesson is invalid; the page reports the latter.
  */
-async function findLesson(run: Run, name: string): Promise<Omit<OpenLesson, 'session' | 'sheet'> | null> {
+async function findLesson(
+  { run, route, course }: Page,
+  name: string,
+): Promise<Omit<OpenLesson, 'session' | 'sheet'> | null> {
   if (name === CUSTOM_LESSON) {
-    const read = run.reportError(readCustomLessonFragment(route.get().fragment, run.registry))
-    return read.ok ? read.value : null
+    const { fragment } = route.get()
+    const read = run.reportError(readCustomLessonFragment(fragment, run.registry))
+    if (!read.ok) return null
+    const { fileWarning } = course.get()
+    const warning = fileWarning?.fragment === fragment ? fileWarning.warning : undefined
+    return warning ? { ...read.value, warnings: [warning, ...read.value.warnings] } : read.value
   }
   const load = name === LECTURE.name ? loadLecture : LESSONS.find((one) => one.name === name)?.load
   if (!load) return null

@@ -1,6 +1,6 @@
 /** Stores a lesson's question and phase in the address, so that links and reloads return to them. */
 import { type Lesson, PHASES } from '../../lessons/lesson.ts'
-import { route, updateRoute } from '../route.ts'
+import type { Router } from '../route.ts'
 import type { LessonState } from './lesson-state.ts'
 
 type Position = Pick<LessonState, 'question' | 'phase'>
@@ -15,7 +15,7 @@ export function readLessonPosition(at: string | null, { questions }: Lesson): Po
 }
 
 /** Writes the position to the address, unless the user has left the lesson meanwhile. */
-export function writeLessonPosition(lesson: string, { question, phase }: Position): void {
+export function writeLessonPosition(route: Router, lesson: string, { question, phase }: Position): void {
   const at = `${question + 1}-${phase}`
-  if (route.get().lesson === lesson && route.get().at !== at) updateRoute({ at })
+  if (route.get().lesson === lesson && route.get().at !== at) route.update({ at })
 }

@@ -5,7 +5,7 @@ import { storageChanges } from '../../session/storage/storage.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../content-page.tsx'
-import { route } from '../route.ts'
+import { usePage } from '../page.ts'
 import { GlossaryPage } from './course/glossary-page.tsx'
 import { PlanPage } from './course/plan-page.tsx'
 import { Syllabus } from './course/syllabus.tsx'
@@ -13,7 +13,7 @@ import { TeacherPage } from './course/teacher-page.tsx'
 import { completedLessons, TASK_PREFIX } from './progress.ts'
 
 export function LessonsPage() {
-  const [page] = (route.get().at ?? '').split('-')
+  const [page] = (useStore(usePage().route, ({ at }) => at) ?? '').split('-')
   const plan = PLANS.find(({ name }) => name === page)
   if (plan) return <PlanPage plan={plan} />
   if (page === 'glossary') return <GlossaryPage />

@@ -4,39 +4,45 @@ import type { ReactNode } from 'react'
 import { storageChanges } from '../../session/storage/storage.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { usePage } from '../page.ts'
 import { suggestNext, titleOf } from './course/outline.ts'
-import { completedLessons, lastCompleted } from './progress.ts'
+import { completedLessons } from './progress.ts'
 
 interface Props {
   /** What has just been solved, if that may not be on record. */
   readonly after?: string
   /** Goes below a challenge, which must be in view on a phone, and above the other suggestions. */
   readonly children?: ReactNode
-  learn(name: string): void
 }
 
-export function NextSteps({ after, learn, children }: Props) {
+export function NextSteps({ after, children }: Props) {
+  const page = usePage()
   const messages = useMessages()
   useStore(storageChanges)
+  const lastCompleted = useStore(usePage().course, ({ completed }) => completed?.name ?? null)
   const done = after ? new Set([...completedLessons(), after]) : completedLessons()
-  const { lesson, challenge, practice } = suggestNext(done, after ?? lastCompleted.get().name)
+  const { lesson, challenge, practice } = suggestNext(done, after ?? lastCompleted)
   return (
     <div className="next-steps">
       {challenge && (
-        <button type="button" className="prime" onClick={() => learn(challenge.name)}>
+        <button
+          type="button"
+          className="prime"
+          onClick={() => page.route.navigate({ lesson: challenge.name })}
+        >
           <span>{messages.lessons.challenges.next}</span>
           <strong>{titleOf(challenge.name, messages)}</strong>
         </button>
       )}
       {children}
       {lesson && (
-        <button type="button" onClick={() => learn(lesson.name)}>
+        <button type="button" onClick={() => page.route.navigate({ lesson: lesson.name })}>
           <span>{messages.lessons.nextLesson}</span>
           <strong>{titleOf(lesson.name, messages)}</strong>
         </button>
       )}
       {practice && (
-        <button type="button" onClick={() => learn(practice.name)}>
+        <button type="button" onClick={() => page.route.navigate({ lesson: practice.name })}>
           <span>{messages.course.practice[practice.kind](1)}</span>
           <strong>{titleOf(practice.name, messages)}</strong>
         </button>

@@ -11,8 +11,6 @@ export interface LessonPanelProps {
   readonly run: Run
   /** The name of a lesson, challenge or task. It may come from a link, and so be unknown. */
   readonly name: string
-  /** Opens another lesson, or closes this one if `name` is null. */
-  learn(name: string | null): void
 }
 
 interface HeaderProps {

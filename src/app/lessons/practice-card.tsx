@@ -7,7 +7,7 @@ import { countsFor, isAccepted, isYesOrNo, overshoots } from '../../lessons/prac
 import { useChanges, useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { taskSlider } from '../playground/controls/task-slider.tsx'
+import { usePage } from '../page.ts'
 import { hasPractised, type PracticeResult } from './course/answered.ts'
 import type { AnsweredVersion } from './course/practice-versions.ts'
 import { readFrom } from './in-sight.tsx'
@@ -28,6 +28,7 @@ interface Props {
 }
 
 export function PracticeCard(props: Props) {
+  const page = usePage()
   const { run, practice, texts, isPreparing, result, record } = props
   useChanges(run)
   const { lessons } = useMessages()
@@ -43,9 +44,9 @@ export function PracticeCard(props: Props) {
   const isJustDone = showsEffect && !isOvershot
   useEffect(() => {
     if (isPreparing) return
-    taskSlider.set({ slider: practice.slider })
-    return () => taskSlider.set({ slider: undefined })
-  }, [practice, isPreparing])
+    page.layout.set({ taskSlider: practice.slider })
+    return () => page.layout.set({ taskSlider: undefined })
+  }, [page, practice, isPreparing])
   useEffect(() => {
     if (isJustDone) record(true)
   }, [isJustDone, record])

@@ -1,21 +1,21 @@
 /** Prints a question as a worksheet. It needs the question's graph, so the lesson opens first. */
 import { useEffect } from 'react'
-import { navigate, type Route, route } from '../route.ts'
+import type { Page } from '../page.ts'
+import { usePage } from '../page.ts'
+import type { Route } from '../route.ts'
 
-/** The number of the navigation that is to end in printing. */
-let requested: number | null = null
-
-export function printQuestion(question: Partial<Route>): void {
-  navigate(question)
-  requested = route.get().navigations
+export function printQuestion({ route, course }: Page, question: Partial<Route>): void {
+  route.navigate(question)
+  course.set({ printNavigation: route.get().navigations })
 }
 
 /** Opens the print dialog once the picture is ready, if that was asked for. */
 export function useRequestedPrint(isReady: boolean): void {
+  const { route, course } = usePage()
   useEffect(() => {
-    if (!isReady || requested !== route.get().navigations) return
+    if (!isReady || course.get().printNavigation !== route.get().navigations) return
     const print = (): void => {
-      requested = null
+      course.set({ printNavigation: null })
       window.print()
     }
     // The first frame draws the picture.
@@ -23,5 +23,5 @@ export function useRequestedPrint(isReady: boolean): void {
       frame = requestAnimationFrame(print)
     })
     return () => cancelAnimationFrame(frame)
-  }, [isReady])
+  }, [route, course, isReady])
 }

@@ -1,6 +1,6 @@
 /** Records which lessons, challenges and tasks are completed. The record is reported only to an embedding page. */
 import { readJson, type StorageArea, save } from '../../session/storage/storage.ts'
-import { createStore } from '../../session/store.ts'
+import type { Page } from '../page.ts'
 
 const KEY = 'gossip-playground-lessons'
 
@@ -10,12 +10,6 @@ export const CHALLENGE_PREFIX = 'challenge-'
 /** The prefix of a debugging task's name. A task is a kind of challenge. */
 export const TASK_PREFIX = `${CHALLENGE_PREFIX}text-`
 
-/** The latest completion since the page was opened, and the number of completions. */
-export const lastCompleted = createStore<{ readonly name: string | null; readonly count: number }>({
-  name: null,
-  count: 0,
-})
-
 /** Returns the names of the completed lessons and challenges. */
 export function completedLessons(storage?: StorageArea): ReadonlySet<string> {
   const stored = readJson(KEY, storage)
@@ -23,8 +17,8 @@ export function completedLessons(storage?: StorageArea): ReadonlySet<string> {
 }
 
 /** Marks a lesson or a challenge as completed. */
-export function markCompleted(name: string): void {
-  lastCompleted.set({ name, count: lastCompleted.get().count + 1 })
+export function markCompleted(page: Page, name: string): void {
+  page.course.set({ completed: { name } })
   save(
     `${KEY} ${name}`,
     (storage) => storage.setItem(KEY, JSON.stringify([...new Set([...completedLessons(storage), name])])),

@@ -8,27 +8,29 @@ import { useRun } from '../../model/use-run.ts'
 import { protocolListingOf } from '../../sim/script/listings/registry.ts'
 import { MIN_WIDTH_3XL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { usePage } from '../page.ts'
 import { ScriptResults } from '../playground/script/script-results.tsx'
 import { useScriptTests } from '../playground/script/use-script-tests.ts'
-import { navigate } from '../route.ts'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { completedLessons, markCompleted, TASK_PREFIX } from './progress.ts'
 import { useChallengeRun } from './use-challenge-run.ts'
 
 /** Opens the named task, or closes the panel if there is none. */
-export function TaskPanel({ run, name, learn }: LessonPanelProps) {
+export function TaskPanel({ run, name }: LessonPanelProps) {
+  const page = usePage()
   const task = TASKS.find((one) => one.name === name)
   useEffect(() => {
-    if (!task) navigate({}, { replace: true })
-  }, [task])
-  return task ? <OpenTask run={run} task={task} learn={learn} /> : null
+    if (!task) page.route.navigate({}, { replace: true })
+  }, [page, task])
+  return task ? <OpenTask run={run} task={task} /> : null
 }
 
 interface OpenProps extends Omit<LessonPanelProps, 'name'> {
   readonly task: Task
 }
 
-function OpenTask({ run, task, learn }: OpenProps) {
+function OpenTask({ run, task }: OpenProps) {
+  const page = usePage()
   const { lessons, ownText, taskMessages } = useMessages()
   const taskText = taskMessages[task.name]
   const title = taskText?.title ?? ''
@@ -38,11 +40,15 @@ function OpenTask({ run, task, learn }: OpenProps) {
   const tests = useScriptTests(run, task.name)
   const isFixed = tests.grade?.passed === true
   useEffect(() => {
-    if (isFixed) markCompleted(TASK_PREFIX + task.name)
-  }, [task, isFixed])
+    if (isFixed) markCompleted(page, TASK_PREFIX + task.name)
+  }, [page, task, isFixed])
   return (
     <section className="lesson" aria-label={title}>
-      <LessonHeader title={ownText.task} leave={lessons.challenges.leave} close={() => learn(null)} />
+      <LessonHeader
+        title={ownText.task}
+        leave={lessons.challenges.leave}
+        close={() => page.route.navigate({})}
+      />
       <div className="lesson-place own-text">
         <h2>{title}</h2>
         <p>{taskText?.seen}</p>
@@ -52,7 +58,7 @@ function OpenTask({ run, task, learn }: OpenProps) {
             <p role="status" className="lesson-happened">
               {ownText.fixed}
             </p>
-            <NextTask after={task} learn={learn} />
+            <NextTask after={task} />
           </>
         ) : (
           <button
@@ -78,7 +84,8 @@ function OpenTask({ run, task, learn }: OpenProps) {
 }
 
 /** Links to the next unsolved task, wrapping around to the first. */
-function NextTask({ after, learn }: { readonly after: Task; readonly learn: LessonPanelProps['learn'] }) {
+function NextTask({ after }: { readonly after: Task }) {
+  const page = usePage()
   const { ownText, taskMessages } = useMessages()
   const done = completedLessons()
   const index = TASKS.indexOf(after)
@@ -87,7 +94,11 @@ function NextTask({ after, learn }: { readonly after: Task; readonly learn: Less
   )
   if (!next) return <p>{ownText.allFixed}</p>
   return (
-    <button type="button" className="prime" onClick={() => learn(TASK_PREFIX + next.name)}>
+    <button
+      type="button"
+      className="prime"
+      onClick={() => page.route.navigate({ lesson: TASK_PREFIX + next.name })}
+    >
       {ownText.nextTask(taskMessages[next.name]?.title ?? next.name)}
     </button>
   )

@@ -8,8 +8,8 @@ import { Announcement } from '../../ui/announcement.tsx'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { usePage } from '../page.ts'
 import { createNarrator, motionOf } from './narrator.ts'
-import { spokenPrompt } from './spoken-prompt.ts'
 
 /** Speech takes time, so during playback the events within this interval are announced together. */
 const PAUSE_MS = 2500
@@ -25,7 +25,7 @@ export function LiveRegion({ run }: RunProps) {
   const feed = useEventFeed(run)
   const [{ text, serial }, setAnnouncement] = useState({ text: '', serial: 0 })
   const narrate = useMemo(() => createNarrator(run), [run])
-  const prompt = useStore(spokenPrompt)
+  const prompt = useStore(usePage().prompt)
   const motion = usePlayer(run, motionOf)
   const isPlaying = typeof motion !== 'number'
   // The feed and the prompt belong to this tick and scenario, which the run may have left.

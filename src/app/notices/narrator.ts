@@ -6,8 +6,8 @@ import type { EventFeed } from '../../model/simulated/event-feed.ts'
 import type { PlayerState } from '../../session/player/player-state.ts'
 import type { Run } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/time/clock.ts'
+import { NO_PROMPT, type Prompt } from '../page.ts'
 import { describeEvents, isInCaption, withoutImplied } from './spoken-events.ts'
-import { NO_PROMPT, type Prompt } from './spoken-prompt.ts'
 
 /** The tick at which the cursor comes to rest, or the direction of playback. */
 export function motionOf({ playing, backward, cursorTick }: PlayerState): number | 'forward' | 'backward' {

@@ -9,7 +9,7 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/overlays/notice.tsx'
 import { debugCrash, useScriptCrash } from '../../views/code/use-script-crash.ts'
-import { scriptEditor } from '../../views/requests/script-editor.ts'
+import { usePage } from '../page.ts'
 import { ErrorNotice, FailureNotice, MemoryNotice, StormNotice } from './error-notice.tsx'
 import './notices.css'
 
@@ -49,12 +49,13 @@ export function Notices({ run }: SessionProps) {
 
 /** Points out that the run uses a custom script, or that the script has crashed, until the user has viewed it. */
 function ScriptNotice({ run, isHidden }: RunProps & { readonly isHidden: boolean }) {
+  const page = usePage()
   const { code, codeView, dismiss } = useMessages()
   // The original's rule is the page's own script.
   const text = useRun(run, ({ scenario }) => (runsOriginalRule(scenario) ? undefined : scenario.code?.text))
   const crash = useScriptCrash(run)
   const crashText = crash && codeView.crashedBecause(crash.node, code.diagnostic(crash.diagnostic))
-  const isEditing = useStore(scriptEditor, ({ request }) => request !== null)
+  const isEditing = useStore(page.editor, ({ line }) => line !== null)
   const isShown = useViewState(run, ({ view, beside }) => view === 'code' || beside === 'code') || isEditing
   const [seen, setSeen] = useState<{ readonly text?: string; readonly crashText?: string | null }>({})
   const isSeen = seen.text === text && (crashText === null || seen.crashText === crashText)
@@ -63,7 +64,7 @@ function ScriptNotice({ run, isHidden }: RunProps & { readonly isHidden: boolean
   if (text === undefined || isHidden || isShown || isSeen) return null
   if (crash && crashText)
     return (
-      <Notice text={crashText} label={codeView.showCrash} act={() => debugCrash(run, crash)}>
+      <Notice text={crashText} label={codeView.showCrash} act={() => debugCrash(page, run, crash)}>
         <button type="button" className="quiet" onClick={markSeen}>
           {dismiss}
         </button>

@@ -1,8 +1,7 @@
 /** The notices about stored work: what the browser refused to save, what an edit replaced, and a frame's earlier runs. */
 import { useEffect, useState } from 'react'
-import type { SessionProps } from '../../session/session.ts'
 import { fileOfText } from '../../session/storage/drafts.ts'
-import { discardReplaced, openEditors, replacedTexts } from '../../session/storage/replaced-texts.ts'
+import { discardReplaced, replacedTexts } from '../../session/storage/replaced-texts.ts'
 import {
   readTabValue,
   retryPending,
@@ -15,7 +14,7 @@ import { digestOfText } from '../../sim/core/records/digest.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/overlays/notice.tsx'
-import { discardBackups, offeredBackups, restoreBackups } from '../browser/frame-backup.ts'
+import { usePage } from '../page.ts'
 import { download } from '../playground/share/download.ts'
 import './notices.css'
 
@@ -25,12 +24,12 @@ const DISMISSED_KEY = 'gossip-playground-dismissed-replacement'
 const downloaded = new Set<string>()
 
 /** These notices can last for the whole visit, so they get a row of the page and cover nothing. */
-export function StorageNotices({ run }: SessionProps) {
+export function StorageNotices() {
   return (
     <div className="storage-notices">
       <UnsavedNotice />
       <ReplacedNotice />
-      <BackupNotice run={run} />
+      <BackupNotice />
     </div>
   )
 }
@@ -61,7 +60,7 @@ function ReplacedNotice() {
   const { storage } = codeView
   const [dismissed, setDismissed] = useState(() => readTabValue(DISMISSED_KEY))
   useStore(storageChanges)
-  const isEditing = useStore(openEditors, ({ count }) => count > 0)
+  const isEditing = useStore(usePage().editor, ({ code }) => code !== null)
   const replaced = isEditing ? replacedTexts().at(-1) : undefined
   if (!replaced) return null
   const digest = digestOfText(replaced.text)
@@ -83,13 +82,13 @@ function ReplacedNotice() {
 }
 
 /** Offers what the user had done in an embedded page before it crashed or its host reloaded it. */
-function BackupNotice({ run }: SessionProps) {
+function BackupNotice() {
   const { backups } = useMessages().codeView.storage
-  const count = useStore(offeredBackups, ({ keys }) => keys.length)
-  if (count === 0) return null
+  const { offer } = useStore(usePage().backups)
+  if (offer === null) return null
   return (
-    <Notice text={backups.saved(count)} label={backups.restore} act={() => void restoreBackups(run)}>
-      <button type="button" className="quiet" onClick={discardBackups}>
+    <Notice text={backups.saved(offer.count)} label={backups.restore} act={() => void offer.restore()}>
+      <button type="button" className="quiet" onClick={offer.discard}>
         {backups.discard}
       </button>
     </Notice>

@@ -7,15 +7,15 @@ import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Toast } from '../../ui/overlays/toast.tsx'
 import { newVersion } from '../browser/offline.ts'
+import { usePage } from '../page.ts'
 import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
-import { navigate, route } from '../route.ts'
-import { returnToLogs, simulatedFinding } from './simulated-finding.ts'
+import { returnToLogs } from './simulated-finding.ts'
 import './notices.css'
 
 /** During a presentation or a lesson, only what concerns the run on the stage is shown. */
 export function Toasts({ run }: SessionProps) {
   const isPresenting = useViewState(run, (viewState) => viewState.present)
-  const { page, lesson } = useStore(route)
+  const { page, lesson } = useStore(usePage().route)
   const isPhone = useMedia(PHONE)
   const { simulation } = useShown(run)
   return (
@@ -32,21 +32,22 @@ export function Toasts({ run }: SessionProps) {
 /** The title of the finding whose hypothesis is showing, if any. */
 function useSimulatedTitle(run: Session): string | null {
   const caption = useViewState(run, (viewState) => viewState.caption)
-  const finding = useStore(simulatedFinding)
+  const finding = useStore(usePage().hypothesis)
   return caption !== null && caption === finding.caption ? finding.title : null
 }
 
 /** Offers to reopen the logs. It stays until dismissed; the dialog for logs has the same button. */
 function ClosedIncident({ run }: SessionProps) {
+  const page = usePage()
   const t = useMessages()
   const closed = useRun(run, ({ replay, closedReplay }) => (replay ? null : closedReplay))
   // Leaving a lesson restores the user's run, which would close the logs again.
-  const isLesson = useStore(route, ({ lesson }) => lesson !== null)
+  const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
   const title = useSimulatedTitle(run)
   if (closed === null || isLesson) return null
   const reopen = (): void => {
-    navigate({})
-    void returnToLogs(run)
+    page.route.navigate({})
+    void returnToLogs(page)
   }
   const text = title === null ? t.replay.closed : t.replay.simulating(title)
   return <Toast subject={closed} text={text} label={t.replay.reopen} act={reopen} />

@@ -25,10 +25,10 @@ import '../../views/panel/member-list.css'
 import { ClusterSummary } from '../../views/panel/cluster-summary.tsx'
 import { MergeTable } from '../../views/panel/merge-table.tsx'
 import { SampleStatus } from '../../views/panel/sample-summary.tsx'
-import { PLAYLIST, route } from '../route.ts'
+import { usePage } from '../page.ts'
+import { PLAYLIST } from '../route.ts'
 import { falsePositiveShown } from './guide/false-positive.ts'
 import { Guide } from './guide/guide.tsx'
-import { guideState } from './guide/guide-state.ts'
 import { Intro, LessonOffer } from './guide/intro.tsx'
 import { Suggestion } from './guide/suggestion.tsx'
 import { FocusEvidence } from './node/focus-evidence.tsx'
@@ -41,15 +41,16 @@ const PlaylistEditor = lazy(
 )
 
 export function RunPanel({ run }: RunProps) {
-  const guided = useStore(guideState, ({ isOpen }) => isOpen)
-  const isSuggesting = useStore(guideState, (state) => state.isSuggesting)
+  const page = usePage()
+  const guided = useStore(page.guide, ({ isOpen }) => isOpen)
+  const isSuggesting = useStore(page.guide, (state) => state.isSuggesting)
   const selected = useViewState(run, (viewState) => viewState.selected)
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const hasScript = useRun(run, ({ scenario }) => scenario.code !== undefined)
   // The prompts name the playback controls.
   const canGuide = useViewState(run, ({ hide }) => !hide.includes('playback'))
   const isPresenting = useViewState(run, ({ present }) => present)
-  const isEditing = useStore(route, ({ at }) => at === PLAYLIST)
+  const isEditing = useStore(page.route, ({ at }) => at === PLAYLIST)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
   const hasTwoParts = useStore(run.changes, () => differsFromSubject(run))

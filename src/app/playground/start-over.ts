@@ -4,27 +4,28 @@ import type { ViewState } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { DEFAULT_VIEW } from '../../views/registry.ts'
 import { OPENING } from '../opening.ts'
-import { closeGuide, guideState, restartGuide } from './guide/guide-state.ts'
+import type { Page } from '../page.ts'
+import { closeGuide, FRESH_GUIDE } from './guide/guide-state.ts'
 
 /** By this tick the default twelve nodes all know each other. */
 const JOINED_TICK = 80
 
 /** Returns to the opening run, and offers the guide from its start. */
-export function startOver(run: Session): void {
+export function startOver({ run, guide }: Page): void {
   openInGraph(run, defaultScenario(run.registry, OPENING.nodes), OPENING.tick)
   run.setProtocolSettings({})
-  restartGuide()
+  guide.set(FRESH_GUIDE)
 }
 
-export function returnToGuide(run: Session): void {
-  const { lastOnPath } = guideState.get()
-  if (lastOnPath) openInGraph(run, lastOnPath.scenario, lastOnPath.tick, lastOnPath.viewState)
-  else startOver(run)
+export function returnToGuide(page: Page): void {
+  const { lastOnPath } = page.guide.get()
+  if (lastOnPath) openInGraph(page.run, lastOnPath.scenario, lastOnPath.tick, lastOnPath.viewState)
+  else startOver(page)
 }
 
 /** Leaves the user with a cluster that has neither the guide's dead node nor its timeout. */
-export function finishGuide(run: Session): void {
-  closeGuide()
+export function finishGuide({ run, guide }: Page): void {
+  closeGuide(guide)
   openInGraph(run, defaultScenario(run.registry), JOINED_TICK)
 }
 

@@ -1,22 +1,11 @@
 /** Saves texts so that an edit never destroys a version that its author has not seen, such as another tab's. */
 
-import { createStore } from '../store.ts'
 import { isPending, readJson, type StorageArea, save, type WorkFile } from './storage.ts'
 
 const KEY = 'gossip-playground-replaced-texts'
 
 /** The limit on replaced versions of one text. The oldest is dropped. */
 const MAX_VERSIONS = 20
-
-/** Replaced versions are offered only while the user edits a script. */
-export const openEditors = createStore({ count: 0 })
-
-/** Counts an editor as open until the returned function is called. */
-export function countOpenEditor(): () => void {
-  const add = (step: number): void => openEditors.set({ count: openEditors.get().count + step })
-  add(1)
-  return () => add(-1)
-}
 
 /** A stored version that an edit overwrote. It is kept until the user discards it, or newer ones displace it. */
 export interface ReplacedText {

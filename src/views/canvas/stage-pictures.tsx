@@ -1,7 +1,6 @@
 /** The pictures that the stage shows. Saved pictures, videos and print all take them from here. */
 import { createContext, type ReactNode, useMemo } from 'react'
 import type { SessionProps } from '../../session/session.ts'
-import { createStore } from '../../session/store.ts'
 import type { PictureSource } from '../../ui/draw/picture-source.ts'
 
 /** The stage holds one view, two views of a run, or one view of two runs. */
@@ -17,10 +16,10 @@ interface Placement extends SessionProps {
 
 export type StagePicture = Placement & PictureSource
 
-export const stagePictures = createStore<Record<Place, StagePicture | null>>({ first: null, second: null })
+export type StagePictures = Readonly<Record<Place, StagePicture | null>>
 
 /** Lists the pictures from left to right. A view that consists of text has none. */
-export function shownPictures({ first, second } = stagePictures.get()): StagePicture[] {
+export function shownPictures({ first, second }: StagePictures): StagePicture[] {
   return [first, second].filter((picture) => picture !== null)
 }
 

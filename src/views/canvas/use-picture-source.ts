@@ -1,6 +1,7 @@
 import { type RefObject, useContext, useEffect, useEffectEvent } from 'react'
 import type { PictureSource } from '../../ui/draw/picture-source.ts'
-import { PlacementContext, stagePictures } from './stage-pictures.tsx'
+import { useShell } from '../shell.ts'
+import { PlacementContext } from './stage-pictures.tsx'
 
 /** Hands a view's picture to the stage while the view has a place there. Without `painted`, it has no picture. */
 export function usePictureSource(
@@ -8,6 +9,7 @@ export function usePictureSource(
   painted: PictureSource['painted'] | null,
   settled?: PictureSource['settled'],
 ): void {
+  const { pictures } = useShell()
   const placement = useContext(PlacementContext)
   const paintedNow = useEffectEvent(() => painted?.() ?? null)
   const settledNow = useEffectEvent(() => settled?.() ?? painted?.() ?? null)
@@ -15,9 +17,9 @@ export function usePictureSource(
   useEffect(() => {
     if (!placement?.place || !hasPicture || !element.current) return
     const { place } = placement
-    stagePictures.set({
+    pictures.set({
       [place]: { ...placement, element: element.current, painted: paintedNow, settled: settledNow },
     })
-    return () => stagePictures.set({ [place]: null })
-  }, [placement, hasPicture, element])
+    return () => pictures.set({ [place]: null })
+  }, [pictures, placement, hasPicture, element])
 }

@@ -9,7 +9,7 @@ import { listingRequirements, scriptOf } from '../../sim/script/listings/registr
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { formatSettingValue } from '../compare/describe-change.ts'
-import { openScriptEditor } from '../requests/script-editor.ts'
+import { useShell } from '../shell.ts'
 import { ScriptDebugger } from './debugger/debugger.tsx'
 import './code.css'
 
@@ -18,7 +18,8 @@ export function CodeView({ run }: RunProps) {
   const scenario = useRun(run, (state) => state.scenario)
   useStore(storageChanges)
   const text = scriptOf(scenario)
-  const edit = (line: number): void => openScriptEditor(run, line)
+  const { open } = useShell()
+  const edit = (line: number): void => open({ kind: 'editor', line })
   const draft = readDraft(draftKeyOf(scenario))
   return text === null ? (
     <NoListing scenario={scenario} edit={() => edit(1)} />

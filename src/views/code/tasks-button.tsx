@@ -1,14 +1,12 @@
-/** The code view's button for the coding exercises. */
-import { useContext } from 'react'
 import { useMessages } from '../../ui/messages.ts'
-import { TasksContext } from '../requests/tasks-context.ts'
+import { useShell } from '../shell.ts'
 
 /** The button that opens the coding exercises, in both the debugger and the editor. */
 export function TasksButton() {
   const { codeView } = useMessages()
-  const openTasks = useContext(TasksContext)
+  const { open } = useShell()
   return (
-    <button type="button" className="quiet" onClick={openTasks}>
+    <button type="button" className="quiet" onClick={() => open({ kind: 'tasks' })}>
       {codeView.tasks}
     </button>
   )

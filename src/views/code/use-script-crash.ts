@@ -4,7 +4,7 @@ import { usePlayer, useRun } from '../../model/use-run.ts'
 import { firstScriptCrash, type ScriptCrash } from '../../session/script/script-crash.ts'
 import type { Run } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
-import { closeScriptEditor } from '../requests/script-editor.ts'
+import type { Shell } from '../shell.ts'
 
 /** Returns null until the cursor has reached the crash, since the engine computes ahead. */
 export function useScriptCrash(run: Run): ScriptCrash | null {
@@ -14,8 +14,8 @@ export function useScriptCrash(run: Run): ScriptCrash | null {
 }
 
 /** Opens the call that crashed in the debugger, whose variables need the editor's room. */
-export function debugCrash(run: Run, { node, position }: ScriptCrash): void {
-  closeScriptEditor()
+export function debugCrash(shell: Shell, run: Run, { node, position }: ScriptCrash): void {
+  shell.close('editor')
   void run.player.seek(position)
   run.viewState.dispatch({ type: 'select', node })
   run.viewState.set({ step: null })

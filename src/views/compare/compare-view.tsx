@@ -7,7 +7,7 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { MIN_WIDTH_XL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { shownView } from '../registry.ts'
-import { extraMarks } from '../timeline/mark-layout.ts'
+import { useShell } from '../shell.ts'
 import { ChangePicker } from './change-picker.tsx'
 import { stopComparing } from './compare-button.tsx'
 import { comparisonManagerOf } from './comparison-manager.ts'
@@ -103,6 +103,7 @@ export function CompareView({ run }: RunProps) {
 
 /** Says when and how the runs diverge, and marks that point on the timeline. */
 function DivergenceSummary({ run, otherRun }: RunProps & { readonly otherRun: Run }) {
+  const shell = useShell()
   useChanges(run)
   useChanges(otherRun)
   const messages = useMessages()
@@ -114,11 +115,11 @@ function DivergenceSummary({ run, otherRun }: RunProps & { readonly otherRun: Ru
   useEffect(() => {
     if (tick === null || sentence === null) return
     const look = { look: 'plain', icon: 'split', rank: 0 } as const
-    extraMarks.set({
+    shell.timeline.set({
       marks: [{ key: 'divergence', tick, text: compare.diverged, more: [sentence], ...look }],
     })
-    return () => extraMarks.set({ marks: [] })
-  }, [tick, sentence, compare])
+    return () => shell.timeline.set({ marks: [] })
+  }, [shell, tick, sentence, compare])
   if (failed)
     return (
       <p className="refused" role="alert">

@@ -12,7 +12,7 @@ import { countUp } from '../../sim/trace/frame.ts'
 import { summarizeRun } from '../../sim/trace/queries/summary.ts'
 import { type Column, DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { experimentRequest } from '../requests/experiment-request.ts'
+import { useShell } from '../shell.ts'
 import type { RunNames } from './describe-change.ts'
 import { areInSync } from './divergence.ts'
 import { soleChange } from './protocol-change.ts'
@@ -33,6 +33,7 @@ const TIMES: readonly RunMetric[] = ['firstDetection', 'detection']
  * seeds.
  */
 export function MetricsTable({ run, otherRun, comparison, names }: Props) {
+  const shell = useShell()
   useChanges(run)
   useChanges(otherRun)
   const { compare, format, time } = useMessages()
@@ -73,7 +74,7 @@ export function MetricsTable({ run, otherRun, comparison, names }: Props) {
         <button
           type="button"
           className="small"
-          onClick={() => experimentRequest.set({ request: { change: singleChange(comparison, run) } })}
+          onClick={() => shell.open({ kind: 'experiment', change: singleChange(comparison, run) })}
         >
           {compare.measure}
         </button>

@@ -12,7 +12,6 @@ import { useMessages } from '../../ui/messages.ts'
 import { OnStage } from '../canvas/stage-pictures.tsx'
 import { Captioned } from '../caption/captioned.tsx'
 import { type View, whyUnsupported } from '../registry.ts'
-import { OpenMenuContext, useOpenMenu } from '../requests/context-menu.ts'
 import type { RunNames } from './describe-change.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from './linked-views.ts'
@@ -141,12 +140,6 @@ interface PictureProps extends Omit<SideProps, 'other' | 'style'> {
 
 function Picture({ heading, view, run, linked, hasCaption }: PictureProps) {
   const reason = whyUnsupported(view.name, useCapabilities(run), useMessages().views)
-  const openMenu = useOpenMenu()
-  // Actions chosen in the comparison run's view apply to the comparison run.
-  const openOwnMenu = useMemo<typeof openMenu>(
-    () => (linked?.side === 'there' ? (pointed) => openMenu({ ...pointed, run }) : openMenu),
-    [openMenu, linked, run],
-  )
   return (
     <LinkedViewContext value={linked ?? null}>
       <Captioned run={run} views={hasCaption ? [view.name] : []}>
@@ -157,9 +150,7 @@ function Picture({ heading, view, run, linked, hasCaption }: PictureProps) {
             place={linked?.side === 'there' ? 'second' : 'first'}
             heading={heading}
           >
-            <OpenMenuContext value={openOwnMenu}>
-              {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
-            </OpenMenuContext>
+            {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
           </OnStage>
         </div>
       </Captioned>

@@ -7,7 +7,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { ViewTools } from '../caption/view-tools.tsx'
 import { arrangeChoices } from './arrangements.ts'
 import type { GraphZoom } from './use-zoom.ts'
-import { ZOOM_STEP } from './zoom-requests.ts'
+import { ZOOM_STEP } from './use-zoom.ts'
 
 interface Props {
   readonly run: Session

@@ -21,13 +21,13 @@ import { contains } from '../../ui/draw/geometry.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { lazy } from '../lazy.tsx'
-import { usePartitionDraft } from '../requests/partition-draft.ts'
+import { useShell } from '../shell.ts'
 import { nodeInDirection } from './arrow-navigation.ts'
 import { GraphTools } from './graph-tools.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
 import { NodeButton } from './node-button.tsx'
-import { offerSlot } from './slot.ts'
+import { usePartitionDraft } from './partition-draft.ts'
 import { useGraphPointer } from './use-pointer.ts'
 import { placeButton, useRenderer } from './use-renderer.ts'
 import { useZoom } from './use-zoom.ts'
@@ -133,8 +133,23 @@ export function GraphView({ run }: SessionProps) {
         <GraphTooltip stage={stage} renderer={renderer} />
         {cutting && <PartitionLayer cutting={cutting} renderer={renderer} />}
       </div>
-      {useVisible() && <div className="graph-slot" ref={offerSlot} />}
+      {useVisible() && <GraphSlot />}
       <GraphTools run={run} cluster={cluster} zoom={zoom} />
     </div>
   )
+}
+
+/** Offers a panel the room over the graph, for as long as it is mounted. */
+function GraphSlot() {
+  const { graph } = useShell()
+  const offer = useCallback(
+    (slot: HTMLElement | null) => {
+      graph.set({ slot })
+      return () => {
+        if (graph.get().slot === slot) graph.set({ slot: null })
+      }
+    },
+    [graph],
+  )
+  return <div className="graph-slot" ref={offer} />
 }

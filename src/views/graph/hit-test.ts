@@ -2,7 +2,7 @@
 import { pairs as consecutive, least } from 'd3'
 import { pointOn } from '../../ui/draw/curve.ts'
 import { clamp, contains, distance, type Point } from '../../ui/draw/geometry.ts'
-import type { MenuTarget } from '../requests/context-menu.ts'
+import type { MenuTarget } from '../menu-request.ts'
 import type { PlacedCard } from './layers/cards.ts'
 import { cutLinks } from './layers/faults.ts'
 import { listBoxOf } from './layers/lists.ts'

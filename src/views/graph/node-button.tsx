@@ -2,8 +2,9 @@
 import { type D3DragEvent, drag, select } from 'd3'
 import { type KeyboardEvent, memo, type RefObject, useEffect, useEffectEvent, useRef } from 'react'
 import { distance, type Point } from '../../ui/draw/geometry.ts'
-import { elementCentre, useOpenMenu } from '../requests/context-menu.ts'
-import { toggleSide, usePartitionDraft } from '../requests/partition-draft.ts'
+import { elementCentre } from '../menu-request.ts'
+import { useOpenMenu } from '../use-open-menu.ts'
+import { toggleSide, usePartitionDraft } from './partition-draft.ts'
 import type { GraphRenderer } from './renderer.ts'
 import { CLICK_DISTANCE } from './use-zoom.ts'
 

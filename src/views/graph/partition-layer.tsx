@@ -3,7 +3,7 @@
 import { pairs, polygonContains, sum } from 'd3'
 import { type PointerEvent, type RefObject, useState } from 'react'
 import { centroid, directionOf, distance, moved, type Point } from '../../ui/draw/geometry.ts'
-import { type PartitionDraft, toggleSide } from '../requests/partition-draft.ts'
+import { type PartitionDraft, toggleSide } from './partition-draft.ts'
 import type { GraphRenderer } from './renderer.ts'
 import './partition-layer.css'
 

@@ -1,7 +1,8 @@
 /** Pointer handling on the graph: hover, selection and context menus. */
 import { type MouseEvent, type PointerEvent, type RefObject, useRef } from 'react'
 import type { Session } from '../../session/session.ts'
-import { elementCentre, type MenuTarget, useOpenMenu } from '../requests/context-menu.ts'
+import { elementCentre, type MenuTarget } from '../menu-request.ts'
+import { useOpenMenu } from '../use-open-menu.ts'
 import type { GraphRenderer } from './renderer.ts'
 
 /** The pointer handlers of the graph's container. */

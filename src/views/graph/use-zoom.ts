@@ -2,12 +2,16 @@
 
 import { zoom as createZoom, select, type ZoomTransform, zoomIdentity, zoomTransform } from 'd3'
 import { type RefObject, useEffect, useMemo, useState } from 'react'
+import { watchPart } from '../../session/store.ts'
 import { canScroll } from '../../ui/can-scroll.ts'
 import { clamp, type Point } from '../../ui/draw/geometry.ts'
 import { useVisible } from '../../ui/painters.ts'
+import { useShell } from '../shell.ts'
 import { NO_ZOOM } from './layout/projection.ts'
 import type { GraphRenderer } from './renderer.ts'
-import { onZoomRequest, ZOOM_STEP } from './zoom-requests.ts'
+
+/** One press of a key or button zooms by this factor. */
+export const ZOOM_STEP = 1.6
 
 export interface GraphZoom {
   readonly isZoomed: boolean
@@ -95,7 +99,11 @@ export function useZoom(
     }
   }, [stage, control, nodes])
   const visible = useVisible()
-  useEffect(() => (visible ? onZoomRequest(control.by) : undefined), [visible, control])
+  const { graph } = useShell()
+  useEffect(() => {
+    if (!visible) return
+    return watchPart(graph, 'zoom', (zoom) => zoom && control.by(zoom.factor))
+  }, [graph, visible, control])
   return { ...control, isZoomed }
 }
 

@@ -7,7 +7,7 @@ import type { TimeBase } from '../../sim/core/time/clock.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { elementCentre } from '../requests/context-menu.ts'
+import { elementCentre } from '../menu-request.ts'
 import type { PlacedBar } from './lane-layout.ts'
 import {
   describeScheduledAction,

@@ -1,6 +1,5 @@
 /** Places the timeline's marks so that they do not overlap. */
 import { FALSE_POSITIVE_RANK, type TimelineMark } from '../../model/timeline-marks.ts'
-import { createStore } from '../../session/store.ts'
 
 export interface PlacedMark extends TimelineMark {
   readonly x: number
@@ -75,5 +74,3 @@ function countNearest(placed: PlacedMark[], x: number): void {
   const place = placed[nearest]
   if (place) placed[nearest] = { ...place, hidden: place.hidden + 1 }
 }
-
-export const extraMarks = createStore<{ readonly marks: readonly TimelineMark[] }>({ marks: [] })

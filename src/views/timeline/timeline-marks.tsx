@@ -16,7 +16,8 @@ import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD, PHONE_SMALL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { extraMarks, layoutMarks } from './mark-layout.ts'
+import { useShell } from '../shell.ts'
+import { layoutMarks } from './mark-layout.ts'
 import './timeline-marks.css'
 
 /** Half a mark's width. On a phone, half a touch target's. */
@@ -30,7 +31,7 @@ const GOAL = { key: 'goal', look: 'target', icon: 'target', rank: -1 } as const
 export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) {
   const { eventLog, lessons } = useMessages()
   const events = useEvents(run)
-  const others = useStore(extraMarks, ({ marks }) => marks)
+  const others = useStore(useShell().timeline, ({ marks }) => marks)
   const isPresented = useViewState(run, ({ present }) => present)
   // Where there are lanes, they show the scheduled actions.
   const withScheduled = useMedia(PHONE_SMALL) || isPresented

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { createApi } from '../../../src/app/api/api.ts'
-import { en } from '../../../src/locales/en.ts'
 import { turn } from '../../support/dummy-worker.ts'
+import { openPage } from '../../support/page.ts'
 import { openSlowRun } from '../../support/slow-run.ts'
 import { digestFromStart, scenario } from '../../support/small-run.ts'
 
-const open = () => createApi(openSlowRun(scenario, turn).run, () => en)
+const open = () => createApi(openPage(openSlowRun(scenario, turn).run))
 
 test('each of several calls that were not awaited resolves when its own result can be read', async () => {
   const api = open()

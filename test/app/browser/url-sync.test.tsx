@@ -1,4 +1,3 @@
-import { renderToStaticMarkup } from 'react-dom/server'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { runLink } from '../../../src/app/api/api.ts'
 import { syncUrl } from '../../../src/app/browser/url-sync.ts'
@@ -7,8 +6,9 @@ import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { readFragment } from '../../../src/session/share/link.ts'
 import { PAGE_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
-import { MessagesContext } from '../../../src/ui/messages.ts'
 import { openLocalRun } from '../../support/open-run.ts'
+import { fakeWindow, openPage } from '../../support/page.ts'
+import { markupOf } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
 
 const REST_MS = 1000
@@ -16,17 +16,12 @@ const actions = (count: number) =>
   Array.from({ length: count }, (_, at) => ({ at, kind: 'freeze', node: 1, forTicks: 3 + (at % 7) }))
 
 describe('the URL', () => {
-  const page = { hash: '', href: 'https://page.test/' }
+  let browser: ReturnType<typeof fakeWindow>
 
   beforeEach(() => {
     vi.useFakeTimers()
-    page.hash = ''
-    vi.stubGlobal('location', page)
-    vi.stubGlobal('history', {
-      replaceState(_state: unknown, _title: string, to: string) {
-        page.hash = to
-      },
-    })
+    browser = fakeWindow()
+    vi.stubGlobal('location', browser.location)
   })
   afterEach(() => {
     vi.useRealTimers()
@@ -35,18 +30,22 @@ describe('the URL', () => {
 
   test('stays readable after a reload, even when the run is too long for a link', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 4 }))
-    const stop = syncUrl(run, { isRestored: () => true, recordFormerUrl: vi.fn(), saveForCrash: vi.fn() })
+    const stop = syncUrl(openPage(run, { browser }), {
+      isRestored: () => true,
+      recordFormerUrl: vi.fn(),
+      saveForCrash: vi.fn(),
+    })
     await run.player.seek(30)
     vi.advanceTimersByTime(REST_MS)
-    const before = page.hash
+    const before = location.hash
     expect(readFragment(before, PAGE_REGISTRY)).toMatchObject({ value: { tick: 30 } })
     await run.load({ nodes: 4, actions: actions(3300) })
     vi.advanceTimersByTime(REST_MS)
-    expect(page.hash).toBe(before)
+    expect(location.hash).toBe(before)
     await run.load({ nodes: 4, actions: actions(500) })
     vi.advanceTimersByTime(REST_MS)
-    expect(readFragment(page.hash, PAGE_REGISTRY)).toMatchObject({ value: { scenario: { nodes: 4 } } })
-    expect(page.hash).not.toBe(before)
+    expect(readFragment(location.hash, PAGE_REGISTRY)).toMatchObject({ value: { scenario: { nodes: 4 } } })
+    expect(location.hash).not.toBe(before)
     stop()
   })
 
@@ -60,14 +59,13 @@ describe('the URL', () => {
     'is not offered in the share panel for such a run, which suggests a file instead',
     (t) => {
       const panelOf = (count: number): string =>
-        renderToStaticMarkup(
-          <MessagesContext value={t}>
-            <SharePanel
-              run={openLocalRun(scenarioOf({ actions: actions(count) }))}
-              subject="run"
-              close={() => undefined}
-            />
-          </MessagesContext>,
+        markupOf(
+          <SharePanel
+            run={openLocalRun(scenarioOf({ actions: actions(count) }))}
+            subject="run"
+            close={() => undefined}
+          />,
+          t,
         )
       const reason = t.errors['too-long-for-link']({})
       const [short, long] = [panelOf(5), panelOf(3300)]

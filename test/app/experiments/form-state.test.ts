@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import {
   fillFormsFromPlan,
   formDiffersFromPlan,
-  formState,
   planDraftOf,
 } from '../../../src/app/experiments/form-state.ts'
 import { planOfDraft } from '../../../src/app/experiments/plan-draft.ts'
@@ -15,6 +14,7 @@ import {
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { readScenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { openPage } from '../../support/page.ts'
 
 const read = (raw: unknown) => {
   const plan = readPlan(raw, LOCAL_REGISTRY)
@@ -50,9 +50,10 @@ test('a timeout query from a link does too, and later input is kept', () => {
   }
   const plan = read(timeoutPlanOf(question, LOCAL_REGISTRY))
   expect(timeoutQuestionOf(plan, LOCAL_REGISTRY)).toEqual(question)
-  formState.set({ question: { ...question, latencyMs: 1 } })
-  fillFormsFromPlan(plan, LOCAL_REGISTRY)
-  expect(formState.get().question?.latencyMs).toBe(1)
+  const { forms } = openPage(null)
+  forms.set({ question: { ...question, latencyMs: 1 } })
+  fillFormsFromPlan(forms, plan, LOCAL_REGISTRY)
+  expect(forms.get().question?.latencyMs).toBe(1)
 })
 
 test('results are outdated when the fields change, but not when only the number of runs does', () => {

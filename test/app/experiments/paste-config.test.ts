@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { formState } from '../../../src/app/experiments/form-state.ts'
 import { pasteConfig } from '../../../src/app/experiments/timeout/paste-config.ts'
 import { packConfig } from '../../../src/interop/config/page/calls.ts'
 import { readConfig } from '../../../src/interop/config/read.ts'
 import { DummyWorker } from '../../support/dummy-worker.ts'
+import { openPage } from '../../support/page.ts'
 
 const long = (value) => `# ${'x'.repeat(50_000)}\nsuspicion_mult = ${value}`
 let workers = []
@@ -31,30 +31,33 @@ beforeEach(() => {
 afterEach(() => {
   vi.useRealTimers()
   vi.unstubAllGlobals()
-  formState.set({ question: null, pasted: null })
 })
 
 test('a long text is read once, when typing pauses', async () => {
-  for (const value of [5, 6, 7]) pasteConfig(long(value))
+  const { forms } = openPage(null)
+  for (const value of [5, 6, 7]) pasteConfig(forms, long(value))
   await vi.runAllTimersAsync()
   expect(workers).toHaveLength(1)
-  expect(formState.get().pasted).toMatchObject({ text: long(7), isReading: true })
+  expect(forms.get().pasted).toMatchObject({ text: long(7), reading: expect.any(AbortController) })
   workers[0].finish()
   await vi.runAllTimersAsync()
-  expect(formState.get()).toMatchObject({
-    pasted: { isReading: false },
+  expect(forms.get().pasted.reading).toBeUndefined()
+  expect(forms.get()).toMatchObject({
+    pasted: {},
     question: { settings: { suspicionMult: 7 } },
   })
 })
 
 test('a late result does not replace a newer text', async () => {
-  pasteConfig(long(5))
+  const { forms } = openPage(null)
+  pasteConfig(forms, long(5))
   await vi.runAllTimersAsync()
-  pasteConfig('suspicion_mult = 9')
+  pasteConfig(forms, 'suspicion_mult = 9')
   workers[0].finish()
   await vi.runAllTimersAsync()
-  expect(formState.get()).toMatchObject({
-    pasted: { text: 'suspicion_mult = 9', isReading: false },
+  expect(forms.get().pasted.reading).toBeUndefined()
+  expect(forms.get()).toMatchObject({
+    pasted: { text: 'suspicion_mult = 9' },
     question: { settings: { suspicionMult: 9 } },
   })
 })

@@ -1,6 +1,6 @@
 /** Commands that are given while the engine is busy. `any-pace.test.ts` tries random ones. */
 import { afterEach, expect, test, vi } from 'vitest'
-import { claimForProgram, OPENING, offerOpening } from '../../../src/app/opening.ts'
+import { OPENING } from '../../../src/app/opening.ts'
 import { faultContextOf } from '../../../src/app/playground/faults/fault-choices.ts'
 import { MAX_WAIT_MS } from '../../../src/session/commands/command-queue.ts'
 import { divergence } from '../../../src/session/recording/divergence.ts'
@@ -15,6 +15,7 @@ import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { BLANK_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { turn } from '../../support/dummy-worker.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
+import { openPage } from '../../support/page.ts'
 import { pickProtocol } from '../../support/pick-protocol.ts'
 import { savedText } from '../../support/saved.ts'
 import { openSlowRun } from '../../support/slow-run.ts'
@@ -134,9 +135,10 @@ test.each(['play', 'runToEvent'])(
   '%s while the cluster starts keeps the run from a program',
   async (command) => {
     const run = openFreshPage()
-    offerOpening(run)
+    const { opening } = openPage(run)
+    opening.offer()
     void run.player[command]()
-    await claimForProgram(run)
+    await opening.claimForProgram()
     await run.opened
     expect(stateOf(run).scenario.nodes).toBe(OPENING.nodes)
     run.player.pause()
@@ -145,8 +147,9 @@ test.each(['play', 'runToEvent'])(
 
 test('Play just after a program’s first call is not lost', async () => {
   const run = openFreshPage()
-  offerOpening(run)
-  const claimed = claimForProgram(run)
+  const { opening } = openPage(run)
+  opening.offer()
+  const claimed = opening.claimForProgram()
   run.player.play()
   await claimed
   expect(stateOf(run)).toMatchObject({ playing: true, scenario: { nodes: 12 } })

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { createApi } from '../../../src/app/api/api.ts'
 import { openScenarioBranch, saveStudentRun } from '../../../src/app/lessons/student-run.ts'
 import { openHypothesis, returnToLogs } from '../../../src/app/notices/simulated-finding.ts'
-import { en } from '../../../src/locales/en.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { OUTAGE } from '../../support/incidents.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
+import { openPage } from '../../support/page.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { openSmallRun } from '../../support/small-run.ts'
 
@@ -57,11 +57,12 @@ test.each([
   const shown = () => [stateOf(run).scenario, stateOf(run).cursorTick, run.viewState.get()]
   const before = shown()
   await run.openIncident(OUTAGE)
+  const page = openPage(run)
   for (const nodes of [4, 5]) {
-    await openHypothesis(run, scenarioOf({ nodes }))
+    await openHypothesis(page, scenarioOf({ nodes }))
     await run.player.step(3)
     await run.act({ kind: 'kill', node: 2, at: 1 })
-    await returnToLogs(run)
+    await returnToLogs(page)
     expect(run.incident).toBe(OUTAGE)
   }
   await run.closeIncident()
@@ -137,13 +138,13 @@ test('the API plays an incident in front of a run that has failed', async () => 
   await run.player.step(1)
   engines[0]?.listener.failed('boom')
   await run.openIncident(OUTAGE)
-  await createApi(run, () => en).play()
+  await createApi(openPage(run)).play()
   expect([run.replay?.store.get().playing, stateOf(run).status]).toEqual([true, 'failed'])
 })
 
 test('the API plays the incident, and refuses every call that would answer for the run behind it', async () => {
   const run = await startedRun()
-  const { load, undo, play, pause, ...others } = createApi(run, () => en)
+  const { load, undo, play, pause, ...others } = createApi(openPage(run))
   await run.openIncident(OUTAGE)
   for (const [name, call] of Object.entries(others))
     await expect((call as () => Promise<unknown>)(), name).rejects.toThrow('Close the logs')

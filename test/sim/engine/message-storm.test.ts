@@ -5,11 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { createApi } from '../../../src/app/api/api.ts'
-import { claimForProgram } from '../../../src/app/opening.ts'
 import { checkScriptInvariants } from '../../../src/experiments/fuzz/check-script.ts'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { createSimulation, registerProtocol, simulate } from '../../../src/index.ts'
-import { en } from '../../../src/locales/en.ts'
 import { openSecondRun } from '../../../src/session/second-run.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { workersFor } from '../../../src/sim/core/shards.ts'
@@ -32,6 +30,7 @@ import { cli } from '../../support/cli.ts'
 import { DUPLICATED_ECHO, FLOODS, fanOut, QUICK_STORM } from '../../support/floods.ts'
 import { stubLimit } from '../../support/message-limit.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
+import { openPage } from '../../support/page.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
 
@@ -325,14 +324,14 @@ describe('the page’s memory guard', () => {
     const run = openGuarded(finite)
     await run.player.seek(80)
     expect(stateOf(run)).toMatchObject(ASKED)
-    await createApi(run, () => en).seek(80)
+    await createApi(openPage(run)).seek(80)
     expect(stateOf(run)).toMatchObject(ARRIVED)
     expect(run.digest()).toBe(simulate(scenarioWith(finite), { rounds: 8 }).digest)
   })
 
   test('lets a program’s playback go on after its call has returned', async () => {
     const run = openGuarded(finite)
-    await createApi(run, () => en).play()
+    await createApi(openPage(run)).play()
     await playOn(run)
     expect(run.player.position).toBeGreaterThan(80)
     expect(stateOf(run).error).toBeNull()
@@ -350,7 +349,7 @@ describe('the page’s memory guard', () => {
     ],
   ])('stops a person’s %s in a run that a program has moved', async (_, move) => {
     const run = openGuarded(finite)
-    await createApi(run, () => en).seek(10)
+    await createApi(openPage(run)).seek(10)
     await move(run)
     expect(stateOf(run)).toMatchObject(ASKED)
   })
@@ -359,7 +358,7 @@ describe('the page’s memory guard', () => {
   test.each(WATCHING)('leaves the question to the person when a program calls %s', async (name, ...args) => {
     const run = openGuarded(finite)
     await run.player.seek(80)
-    await createApi(run, () => en)[name](...args)
+    await createApi(openPage(run))[name](...args)
     expect(stateOf(run)).toMatchObject(ASKED)
     expect(run.memoryGuard.isOn()).toBe(true)
   })
@@ -379,7 +378,7 @@ describe('the page’s memory guard', () => {
     const run = openGuarded(finite)
     const other = openLocalRun(scenarioWith(finite))
     await run.act(KILL)
-    await createApi(run, () => en)[name](...args)
+    await createApi(openPage(run))[name](...args)
     expect([run.memoryGuard.isOn(), other.memoryGuard.isOn()]).toEqual([false, true])
   })
 
@@ -389,7 +388,7 @@ describe('the page’s memory guard', () => {
     onTestFinished(dispose)
     await run.player.seek(80)
     expect(stateOf(run).cursorTick).toBeLessThan(80)
-    await createApi(first, () => en).step()
+    await createApi(openPage(first)).step()
     await run.player.seek(80)
     expect(stateOf(run).cursorTick).toBe(80)
   })
@@ -398,7 +397,7 @@ describe('the page’s memory guard', () => {
     const run = openLink()
     await run.opened
     expect(stateOf(run)).toMatchObject(ASKED)
-    await claimForProgram(run)
+    await openPage(run).opening.claimForProgram()
     expect(stateOf(run)).toMatchObject(ARRIVED)
   })
 
@@ -408,7 +407,7 @@ describe('the page’s memory guard', () => {
         const engine = createWorkerEngine(...options)
         const advance = (round, ...rest) => {
           const chunks = engine.advance(round, ...rest)
-          if (round > 1) claimForProgram(run)
+          if (round > 1) openPage(run).opening.claimForProgram()
           return chunks
         }
         return { ...engine, advance }

@@ -1,9 +1,10 @@
 /** Renders a component and extracts its text. */
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
+import { PageProvider } from '../../../src/app/page-provider.tsx'
 import type { Messages } from '../../../src/locales/index.ts'
 import type { Run } from '../../../src/session/session.ts'
-import { MessagesContext } from '../../../src/ui/messages.ts'
+import { openPage } from '../page.ts'
 import type { Witness } from '../witness.ts'
 
 /** One text on the page: the actual text, and the text that the witness expects. */
@@ -22,8 +23,9 @@ export function textsIn(markup: string, within: RegExp): string[] {
   return [...markup.matchAll(within)].map((found) => plain(found.slice(1).join(' = ')))
 }
 
-export function markupOf(part: ReactNode, t: Messages): string {
-  return withoutStacks(() => renderToStaticMarkup(<MessagesContext value={t}>{part}</MessagesContext>))
+/** Renders a component on a fresh page, unless one is given. */
+export function markupOf(part: ReactNode, t: Messages, page = openPage(part.props?.run, { t })): string {
+  return withoutStacks(() => renderToStaticMarkup(<PageProvider page={page}>{part}</PageProvider>))
 }
 
 /**

@@ -10,7 +10,7 @@ import { seriesStyle } from '../../../ui/chart/series.tsx'
 import { DataTable } from '../../../ui/data-table.tsx'
 import { useWidth } from '../../../ui/hooks/use-width.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { navigate } from '../../route.ts'
+import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { axisTitle, axisValueLabel, describeConditions, formatOutcome } from '../axis-labels.ts'
 import { Answer, ExperimentProgress, OlderResultsNotice } from '../experiment-progress.tsx'
@@ -72,6 +72,7 @@ interface ResultsProps {
 }
 
 export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
+  const page = usePage()
   const t = useMessages()
   const { measure, format } = t
   const { own } = t.timeout
@@ -103,7 +104,7 @@ export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
     text: width >= LABELLED_WIDTH_PX || one === best ? timeOf(one) : undefined,
     size: state === 'done' && one === best && one.falsePositives === 0 ? 1.8 : 1,
     label: own.point(settingOf(one), countOf(one), timeOf(one)),
-    onSelect: () => navigate(routeOf(one)),
+    onSelect: () => page.route.navigate(routeOf(one)),
   }))
   return (
     <section className="measure-results" ref={ref} aria-label={t.timeout.advice}>

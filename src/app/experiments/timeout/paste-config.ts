@@ -2,42 +2,45 @@
 import { DEFAULT_QUESTION } from '../../../experiments/advisor/plan.ts'
 import { readConfigInWorker } from '../../../interop/config/page/read-in-worker.ts'
 import { type Config, NO_CONFIG, readConfig, settingsOf } from '../../../interop/config/read.ts'
-import { formState } from '../form-state.ts'
+import type { Store } from '../../../session/store.ts'
+import type { FormState } from '../form-state.ts'
 
 /** A longer text is too slow to read at every key, so a worker reads it when typing pauses. */
 const LONG_TEXT = 20_000
 const TYPING_PAUSE_MS = 300
 
-let reading = new AbortController()
-
 /** A text that identifies no system is read as `chosenId`'s. That choice stays while the text is edited. */
-export function pasteConfig(text: string, chosenId = formState.get().pasted?.chosenId): void {
-  reading.abort()
+export function pasteConfig(
+  forms: Store<FormState>,
+  text: string,
+  chosenId = forms.get().pasted?.chosenId,
+): void {
+  forms.get().pasted?.reading?.abort()
   if (text.trim() === '') {
-    applyConfig(text, NO_CONFIG)
+    applyConfig(forms, text, NO_CONFIG)
     return
   }
   if (text.length <= LONG_TEXT) {
-    applyConfig(text, readConfig(text, chosenId), chosenId)
+    applyConfig(forms, text, readConfig(text, chosenId), chosenId)
     return
   }
-  const config = formState.get().pasted?.config ?? NO_CONFIG
-  formState.set({ pasted: { text, config, chosenId, isReading: true } })
-  reading = new AbortController()
+  const config = forms.get().pasted?.config ?? NO_CONFIG
+  const reading = new AbortController()
+  forms.set({ pasted: { text, config, chosenId, reading } })
   const { signal } = reading
   setTimeout(async () => {
-    if (!signal.aborted) applyConfig(text, await readConfigInWorker(text, signal, chosenId), chosenId)
+    if (!signal.aborted) applyConfig(forms, text, await readConfigInWorker(text, signal, chosenId), chosenId)
   }, TYPING_PAUSE_MS)
 }
 
-function applyConfig(text: string, config: Config, chosenId?: string): void {
-  const question = formState.get().question ?? DEFAULT_QUESTION
+function applyConfig(forms: Store<FormState>, text: string, config: Config, chosenId?: string): void {
+  const question = forms.get().question ?? DEFAULT_QUESTION
   const { system } =
     config.systems.find((one) => one.system === question.system) ?? config.systems[0] ?? question
   const identifiesSystem =
     config.systems.length > 0 && !config.warnings.some(({ code }) => code === 'assumed')
-  formState.set({
-    pasted: { text, config, chosenId: identifiesSystem ? undefined : chosenId, isReading: false },
+  forms.set({
+    pasted: { text, config, chosenId: identifiesSystem ? undefined : chosenId },
     question: { ...question, system, settings: settingsOf(config, system) },
   })
 }

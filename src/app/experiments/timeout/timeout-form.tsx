@@ -17,7 +17,7 @@ import type { Registry } from '../../../sim/core/scenario.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
-import { formState } from '../form-state.ts'
+import { usePage } from '../../page.ts'
 import type { PageCluster } from '../plan-draft.ts'
 import { pasteConfig } from './paste-config.ts'
 import './timeout.css'
@@ -32,21 +32,22 @@ const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
 
 /** Reads a pasted configuration, and asks for the cluster's size, loss, latency and pauses. */
 export function TimeoutForm({ cluster: { registry }, start }: Props) {
+  const page = usePage()
   const messages = useMessages()
   const { measure, timeout } = messages
   const id = useId()
-  const question = useStore(formState, (typed) => typed.question) ?? DEFAULT_QUESTION
-  const pasted = useStore(formState, (typed) => typed.pasted)
+  const question = useStore(page.forms, (typed) => typed.question) ?? DEFAULT_QUESTION
+  const pasted = useStore(page.forms, (typed) => typed.pasted)
   const config = pasted?.config ?? NO_CONFIG
   const [rejection, setRejection] = useState<string | null>(null)
-  const isReading = pasted?.isReading ?? false
+  const isReading = pasted?.reading !== undefined
   const change = (part: Partial<TimeoutQuestion>): void => {
     setRejection(null)
-    formState.set({ question: { ...question, ...part } })
+    page.forms.set({ question: { ...question, ...part } })
   }
   const paste = (text: string): void => {
     setRejection(null)
-    pasteConfig(text)
+    pasteConfig(page.forms, text)
   }
   const needsSystem = config.errors.some(({ code }) => code === 'unknown-system')
   const errors = config.errors.map((error) => describeConfigError(error, messages))
@@ -111,7 +112,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
             onChange={({ target }) => {
               const system = SYSTEMS.find((one) => one.id === target.value) as System
               change({ system, settings: settingsOf(config, system) })
-              if (pasted && (needsSystem || pasted.chosenId)) pasteConfig(pasted.text, system.id)
+              if (pasted && (needsSystem || pasted.chosenId)) pasteConfig(page.forms, pasted.text, system.id)
             }}
           >
             {/* Without a blank option, the system that is already selected could not be chosen. */}

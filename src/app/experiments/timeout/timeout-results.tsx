@@ -14,11 +14,11 @@ import { CopyButton } from '../../../ui/controls/copy-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useWidth } from '../../../ui/hooks/use-width.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { ExperimentProgress, OlderResultsNotice } from '../experiment-progress.tsx'
-import { formState } from '../form-state.ts'
-import { openRun, trialUrl } from '../links.ts'
-import { canResume, type MeasurementProgress, measurement } from '../measurement.ts'
+import { runRoute, trialUrl } from '../links.ts'
+import { canResume, type MeasurementProgress, measurementOf } from '../measurement.ts'
 import { compareFragment } from './compare-link.ts'
 import { TimeoutChart } from './timeout-chart.tsx'
 import '../../../ui/table.css'
@@ -31,6 +31,7 @@ interface Props {
 
 /** Shows the advice from the runs so far, and below it every setting that was tried. */
 export function TimeoutResults({ progress, registry }: Props) {
+  const page = usePage()
   const { timeout } = useMessages()
   const { plan, found, state } = progress
   const [ref, width] = useWidth<HTMLDivElement>()
@@ -52,7 +53,7 @@ export function TimeoutResults({ progress, registry }: Props) {
               <TimeoutChart
                 advice={advice}
                 width={width}
-                open={(cell) => openRun(trialUrl(plan, cell, 0, registry))}
+                open={(cell) => page.route.navigate(runRoute(trialUrl(plan, cell, 0, registry)))}
               />
             )}
           </Recommendation>
@@ -76,10 +77,12 @@ interface RecommendationProps {
 }
 
 function Recommendation({ advice, isDone, canExtend, registry, children }: RecommendationProps) {
+  const page = usePage()
+  const measurement = measurementOf(page)
   const messages = useMessages()
   const { timeout } = messages
   const { question, current, alternative, recommended, moreTrials } = advice
-  const config = useStore(formState, ({ pasted }) => pasted?.config)
+  const config = useStore(page.forms, ({ pasted }) => pasted?.config)
   const { sentence, labels, columns, notes, configuration, placement } = describeAdvice(
     advice,
     registry,

@@ -2,12 +2,13 @@
 import { LESSONS } from '../../../lessons/registry.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage } from '../../content-page.tsx'
-import { route } from '../../route.ts'
+import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { titleOf } from './outline.ts'
 import { place, useScrollToPlace } from './page-parts.tsx'
 
 export function GlossaryPage() {
+  const page = usePage()
   const messages = useMessages()
   const { help, glossary, language } = messages
   const { compare } = new Intl.Collator(language)
@@ -19,7 +20,7 @@ export function GlossaryPage() {
         {entries.map(([term, { word, means }]) => {
           const at = `glossary-${term}`
           return (
-            <div key={term} {...place(at)} className={route.get().at === at ? 'wanted' : undefined}>
+            <div key={term} {...place(at)} className={page.route.get().at === at ? 'wanted' : undefined}>
               <dt>{word}</dt>
               <dd>
                 {means}

@@ -3,7 +3,8 @@ import './course.css'
 import { type ReactNode, useEffect } from 'react'
 import { CHAPTERS, type Chapter } from '../../../lessons/registry.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { type Route, route } from '../../route.ts'
+import { usePage } from '../../page.ts'
+import type { Route } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
 
 /** Returns the route to a page of the course, or to a place in it: `teach-clock` is in the page `teach`. */
@@ -18,10 +19,11 @@ export function place(at: string): { readonly id: string; readonly tabIndex: num
 
 /** Scrolls to the place that the address names and focuses it, once the content is there. */
 export function useScrollToPlace(isReady = true): void {
+  const page = usePage()
   useEffect(() => {
-    const { at } = route.get()
+    const { at } = page.route.get()
     if (isReady && at !== null) scrollToPlace(at)
-  }, [isReady])
+  }, [page, isReady])
 }
 
 function scrollToPlace(at: string): void {

@@ -2,12 +2,13 @@
 import { LECTURE, minutesOf, type Plan, type PlanStop } from '../../../lessons/plans.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage } from '../../content-page.tsx'
-import { updateRoute } from '../../route.ts'
+import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { titleOf } from './outline.ts'
 import { courseRoute, PrintButton, place, useScrollToPlace } from './page-parts.tsx'
 
 export function PlanPage({ plan: { name, steps } }: { readonly plan: Plan }) {
+  const page = usePage()
   const { course } = useMessages()
   const { title, lead, steps: texts } = course.plans[name]
   useScrollToPlace()
@@ -29,7 +30,7 @@ export function PlanPage({ plan: { name, steps } }: { readonly plan: Plan }) {
             const at = `${name}-${step.name}`
             const from = minutesOf(steps.slice(0, i))
             return (
-              <li key={step.name} {...place(at)} onClickCapture={() => updateRoute({ at })}>
+              <li key={step.name} {...place(at)} onClickCapture={() => page.route.update({ at })}>
                 <small>{course.period(from, from + step.minutes)}</small>
                 <div>
                   <h3>{texts[step.name]?.title}</h3>

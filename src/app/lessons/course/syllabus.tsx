@@ -5,9 +5,10 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage } from '../../content-page.tsx'
-import { LAB, updateRoute } from '../../route.ts'
+import { usePage } from '../../page.ts'
+import { LAB } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
-import { completedLessons, lastCompleted } from '../progress.ts'
+import { completedLessons } from '../progress.ts'
 import { type Answered, answeredIn } from './answered.ts'
 import { lessonNumber, PRACTICE_KINDS, practiceOf, suggestNext, titleOf } from './outline.ts'
 import { Contents, courseRoute, place, useScrollToPlace } from './page-parts.tsx'
@@ -20,8 +21,9 @@ export function Syllabus() {
   const countDone = (lessons: readonly LessonEntry[]): number =>
     lessons.filter(({ name }) => done.has(name)).length
   const total = countDone(LESSONS)
+  const lastCompleted = useStore(usePage().course, ({ completed }) => completed?.name ?? null)
   const begun = lastBegun(done)
-  const next = begun ?? suggestNext(done, lastCompleted.get().name).lesson
+  const next = begun ?? suggestNext(done, lastCompleted).lesson
   const progress = total === 0 ? course.start : course.resume(total, LESSONS.length)
   useScrollToPlace()
   return (
@@ -84,6 +86,7 @@ interface RowProps {
 }
 
 function LessonRow({ lesson, done }: RowProps) {
+  const page = usePage()
   const messages = useMessages()
   const { course, lessons, lessonTitles, glossary } = messages
   const { name, minutes, terms } = lesson
@@ -91,7 +94,7 @@ function LessonRow({ lesson, done }: RowProps) {
   const answered = done.has(name) ? null : answeredIn(name)
   return (
     // Following a link first names this row in the address, so that Back returns to it.
-    <li className="course-lesson" {...place(name)} onClickCapture={() => updateRoute({ at: name })}>
+    <li className="course-lesson" {...place(name)} onClickCapture={() => page.route.update({ at: name })}>
       <b>{lessonNumber(name)}</b>
       <h4>
         <RouteLink to={resume(name, done)}>{lessonTitles[name]?.title}</RouteLink>

@@ -7,7 +7,8 @@ import { CHAPTERS, LESSONS } from '../../../lessons/registry.ts'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../../content-page.tsx'
-import { PLAYLIST, updateRoute } from '../../route.ts'
+import { usePage } from '../../page.ts'
+import { PLAYLIST } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { printQuestion } from '../print-question.ts'
 import { CHALLENGE_PREFIX } from '../progress.ts'
@@ -79,12 +80,13 @@ interface NotesProps {
 }
 
 function LessonNotes({ name, challenges, text: { questions, notes, practice, modelAnswer } }: NotesProps) {
+  const page = usePage()
   const messages = useMessages()
   const { teach } = messages.course
   const at = `teach-${name}`
   if (!notes) return null
   return (
-    <article className="course-notes" {...place(at)} onClickCapture={() => updateRoute({ at })}>
+    <article className="course-notes" {...place(at)} onClickCapture={() => page.route.update({ at })}>
       <h5>{titleOf(name, messages)}</h5>
       <dl>
         <dt>{teach.aim}</dt>
@@ -111,7 +113,7 @@ function LessonNotes({ name, challenges, text: { questions, notes, practice, mod
                   type="button"
                   className="quiet print-question"
                   title={messages.lessons.printTitle}
-                  onClick={() => printQuestion({ lesson: name, at: `${i + 1}-ask` })}
+                  onClick={() => printQuestion(page, { lesson: name, at: `${i + 1}-ask` })}
                 >
                   {messages.lessons.print}
                 </button>

@@ -20,7 +20,7 @@ import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
 import { LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
 import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
-import { type InputError, ok, type Result } from '../../../sim/core/result.ts'
+import type { InputError, Result } from '../../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
 import { pageUrl } from '../../page-url.ts'
@@ -144,19 +144,10 @@ export function customLessonFragment(lesson: object): string {
   return writeLink('ask', JSON.stringify({ rules: RULES_EDITION, ...lesson }))
 }
 
-let lastFile: { readonly fragment: string; readonly warning: InputError | undefined } | null = null
-
-/** Keeps a file's warning that it names no edition for the lesson's panel. The fragment cannot show it: it names one. */
-export function rememberFileWarning(fragment: string, warning: InputError | undefined): void {
-  lastFile = { fragment, warning }
-}
-
 /** Parses a lesson from a URL fragment. Never throws. */
 export function readCustomLessonFragment(fragment: string, registry: Registry): Result<CustomLesson> {
   const raw = readLink(fragment)
   if (!raw.ok) return raw
   // The right answers hold for the defaults that the lesson was made with.
-  const read = readCustomLesson(raw.value, registry, 'rules' in raw.value ? undefined : LAST_UNNAMED_EDITION)
-  const warning = lastFile?.fragment === fragment ? lastFile.warning : undefined
-  return read.ok && warning ? ok({ ...read.value, warnings: [warning, ...read.value.warnings] }) : read
+  return readCustomLesson(raw.value, registry, 'rules' in raw.value ? undefined : LAST_UNNAMED_EDITION)
 }

@@ -8,16 +8,16 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { ErrorNotice } from '../../notices/error-notice.tsx'
-import { shareRequest } from '../../playground/share/share-request.ts'
-import { updateRoute } from '../../route.ts'
+import { usePage } from '../../page.ts'
 import { addMoment, ownPlaylist, presentLesson } from './playlist.ts'
 import { playlistToLesson } from './playlist-store.ts'
 import { StopFields } from './stop-fields.tsx'
 import { endOf, type Stop, scenarioOfStop } from './stops.ts'
 
 export function PlaylistEditor({ run }: RunProps) {
+  const page = usePage()
   const { playlist: t } = useMessages()
-  const store = ownPlaylist(run)
+  const store = ownPlaylist(page)
   const { playlist, past, future, error, isStored } = useStore(store)
   const { title, stops } = playlist
   const [expanded, setExpanded] = useState<number | null>(null)
@@ -40,7 +40,7 @@ export function PlaylistEditor({ run }: RunProps) {
   }
   const close = (): void => {
     focusRun()
-    updateRoute({ at: null })
+    page.route.update({ at: null })
   }
   return (
     <section className="playlist" aria-label={t.heading} data-own-undo onKeyDown={undoKeys}>
@@ -83,18 +83,18 @@ export function PlaylistEditor({ run }: RunProps) {
         type="button"
         className="prime"
         title={t.addTitle}
-        onClick={() => addMoment(run)}
+        onClick={() => addMoment(page)}
       >
         {t.add}
       </button>
       {stops.length > 0 && (
         <div className="playlist-row">
-          <button type="button" onClick={() => presentLesson(run, playlistToLesson(playlist, t.heading))}>
+          <button type="button" onClick={() => presentLesson(page, playlistToLesson(playlist, t.heading))}>
             {t.present}
           </button>
           <button
             type="button"
-            onClick={() => shareRequest.set({ subject: playlistToLesson(playlist, t.heading) })}
+            onClick={() => page.open({ kind: 'share', subject: playlistToLesson(playlist, t.heading) })}
           >
             {t.share}
           </button>
@@ -124,8 +124,9 @@ interface RowProps {
 
 /** One line for a stop: its caption and its rounds, and a button for the rest. */
 function StopRow({ run, stop, place, isExpanded, toggle, remove }: RowProps) {
+  const page = usePage()
   const { playlist: t } = useMessages()
-  const store = ownPlaylist(run)
+  const store = ownPlaylist(page)
   const caption = useRef<HTMLInputElement>(null)
   const isAdded = useStore(store, ({ added }) => added === stop.id)
   const [announced, setAnnounced] = useState(false)

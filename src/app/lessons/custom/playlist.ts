@@ -2,23 +2,20 @@
 
 import type { LessonJson } from '../../../formats/lesson.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
-import type { Run } from '../../../session/session.ts'
 import { reportUnsaved, sharedStorage, storageChanges } from '../../../session/storage/storage.ts'
-import { navigate, PLAYLIST, route, updateRoute } from '../../route.ts'
+import type { Page } from '../../page.ts'
+import { PLAYLIST } from '../../route.ts'
 import { CUSTOM_LESSON, customLessonFragment } from './custom-lesson.ts'
 import { createPlaylistStore, PLAYLIST_KEY, type PlaylistStore, playlistToLesson } from './playlist-store.ts'
 import { captureMoment, type Moment } from './stops.ts'
 
-let store: PlaylistStore | null = null
-
 /** Returns the playlist that this browser keeps. All its tabs edit the same one. */
-export function ownPlaylist({ registry }: Run): PlaylistStore {
-  store ??= openPlaylist(registry)
-  return store
+export function ownPlaylist(page: Page): PlaylistStore {
+  return page.feature(openPlaylist)
 }
 
-function openPlaylist(registry: Run['registry']): PlaylistStore {
-  const opened = createPlaylistStore(registry, sharedStorage)
+function openPlaylist({ run }: Page): PlaylistStore {
+  const opened = createPlaylistStore(run.registry, sharedStorage)
   storageChanges.watch(opened.reload)
   opened.watch(() => {
     const { playlist, isStored } = opened.get()
@@ -29,9 +26,10 @@ function openPlaylist(registry: Run['registry']): PlaylistStore {
 }
 
 /** Pauses the run and records its moment. Returns null, and says why, if a lesson cannot hold this run. */
-export function takeMoment(run: Run, previous: Moment | undefined): Moment | null {
+export function takeMoment(page: Page, previous: Moment | undefined): Moment | null {
+  const { run } = page
   if (!capabilitiesOf(run).hasTrace) {
-    ownPlaylist(run).report({ code: run.simulation ? 'needs-trace' : 'incident-open', values: {} })
+    ownPlaylist(page).report({ code: run.simulation ? 'needs-trace' : 'incident-open', values: {} })
     return null
   }
   // A round that is being stepped has its cursor at the end already, and pausing would pull it back.
@@ -40,33 +38,35 @@ export function takeMoment(run: Run, previous: Moment | undefined): Moment | nul
 }
 
 /** Opens the editor and adds the moment at the cursor as the last stop. */
-export function addMoment(run: Run): void {
+export function addMoment(page: Page): void {
+  const { run, route } = page
   // The editor needs the panel, which a lesson takes and a link can hide.
   if (route.get().lesson !== null || run.viewState.get().hide.includes('panel')) return
   run.viewState.set({ present: false })
-  updateRoute({ at: PLAYLIST })
-  const playlist = ownPlaylist(run)
-  const moment = takeMoment(run, playlist.get().playlist.stops.at(-1))
+  route.update({ at: PLAYLIST })
+  const playlist = ownPlaylist(page)
+  const moment = takeMoment(page, playlist.get().playlist.stops.at(-1))
   if (moment) playlist.add(moment)
 }
 
 /** Presents a lesson, and returns to the editor when the lesson is closed. */
-export function presentLesson(run: Run, lesson: LessonJson): void {
+export function presentLesson({ run, route }: Page, lesson: LessonJson): void {
   run.viewState.set({ present: true })
-  navigate({ lesson: CUSTOM_LESSON, fragment: customLessonFragment(lesson) })
+  route.navigate({ lesson: CUSTOM_LESSON, fragment: customLessonFragment(lesson) })
   const unwatch = route.watch(() => {
     const { page, lesson: open } = route.get()
     if (open === CUSTOM_LESSON) return
     unwatch()
     run.viewState.set({ present: false })
-    if (page === 'playground' && open === null) updateRoute({ at: PLAYLIST })
+    if (page === 'playground' && open === null) route.update({ at: PLAYLIST })
   })
 }
 
 /** Makes a lesson the user's playlist and opens the editor. Undo brings the earlier playlist back. */
-export function editLesson(run: Run, lesson: LessonJson): void {
-  const playlist = ownPlaylist(run)
+export function editLesson(page: Page, lesson: LessonJson): void {
+  const { run, route } = page
+  const playlist = ownPlaylist(page)
   playlist.open(lesson)
   run.viewState.set({ present: false })
-  navigate({ at: PLAYLIST })
+  route.navigate({ at: PLAYLIST })
 }

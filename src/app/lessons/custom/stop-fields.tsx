@@ -16,6 +16,7 @@ import { Select } from '../../../ui/controls/select.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { roundsSpec } from '../../../views/fields/rounds-input.ts'
+import { usePage } from '../../page.ts'
 import { ownPlaylist, takeMoment } from './playlist.ts'
 import { completeForm, endOf, type Stop, showMoment } from './stops.ts'
 
@@ -28,13 +29,14 @@ interface Props {
 }
 
 export function StopFields({ run, stop, scenario, move, remove }: Props) {
+  const page = usePage()
   const { playlist: t } = useMessages()
   const id = useId()
-  const store = ownPlaylist(run)
+  const store = ownPlaylist(page)
   const edit = (change: Partial<QuestionJson>): void => store.edit(stop.id, change)
   const replace = (): void => {
     const { stops } = store.get().playlist
-    const moment = takeMoment(run, stops[stops.indexOf(stop) - 1])
+    const moment = takeMoment(page, stops[stops.indexOf(stop) - 1])
     if (moment) edit({ answered: undefined, ...moment })
   }
   const text = (key: 'question' | 'why') => (

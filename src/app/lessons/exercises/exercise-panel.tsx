@@ -11,8 +11,7 @@ import { showView } from '../../../session/view-state.ts'
 import { readScenario } from '../../../sim/core/scenario.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { graphSlot } from '../../../views/graph/slot.ts'
-import { navigate, route, updateRoute } from '../../route.ts'
+import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { useShellStep } from '../../shell-mode.ts'
 import { bringIntoView } from '../in-sight.tsx'
@@ -25,36 +24,39 @@ import { BlankCell, BlankField, BlankTable, type FieldProps, TableFeedback } fro
 import { useDrawn } from './use-drawn.ts'
 
 /** Opens the named exercise, or closes the panel if there is none. */
-export function ExercisePanel({ run, name, learn }: LessonPanelProps) {
+export function ExercisePanel({ run, name }: LessonPanelProps) {
+  const page = usePage()
   const entry = EXERCISES.find((one) => one.name === name)
   useEffect(() => {
-    if (!entry) navigate({}, { replace: true })
-  }, [entry])
-  return entry ? <SeededExercise run={run} name={entry.name} learn={learn} /> : null
+    if (!entry) page.route.navigate({}, { replace: true })
+  }, [page, entry])
+  return entry ? <SeededExercise run={run} name={entry.name} /> : null
 }
 
 /** Short enough to read out in class. */
 const MAX_RANDOM_SEED = 9999
 
-function SeededExercise({ run, name, learn }: LessonPanelProps & { readonly name: ExerciseName }) {
+function SeededExercise({ run, name }: LessonPanelProps & { readonly name: ExerciseName }) {
+  const page = usePage()
   const { exercises: t, exerciseTitles, later } = useMessages()
-  const [seed] = useState(() => readSeed(route.get().at))
-  useEffect(() => updateRoute({ at: seed }), [seed])
+  const [seed] = useState(() => readSeed(page.route.get().at))
+  useEffect(() => page.route.update({ at: seed }), [page, seed])
   const draw = useCallback((simulate: Simulate) => drawExercise(name, seed, simulate), [name, seed])
   const drawn = useDrawn(run, draw)
   const title = exerciseTitles[name]?.title ?? ''
   const drawAgain = (): void =>
-    navigate({ lesson: EXERCISE_PREFIX + name, at: String(Math.ceil(Math.random() * MAX_RANDOM_SEED)) })
+    page.route.navigate({
+      lesson: EXERCISE_PREFIX + name,
+      at: String(Math.ceil(Math.random() * MAX_RANDOM_SEED)),
+    })
   return (
     <section className="lesson" aria-label={title}>
-      <LessonHeader title={t.one(seed)} leave={t.leave} close={() => learn(null)} />
+      <LessonHeader title={t.one(seed)} leave={t.leave} close={() => page.route.navigate({})} />
       <div className="lesson-place">
         <h2>{title}</h2>
         {drawn === null && <p className="note">{t.drawing}</p>}
         {drawn === 'failed' && <p role="alert">{later.failed}</p>}
-        {drawn !== null && drawn !== 'failed' && (
-          <OpenExercise run={run} exercise={drawn} title={title} learn={learn} />
-        )}
+        {drawn !== null && drawn !== 'failed' && <OpenExercise run={run} exercise={drawn} title={title} />}
         <div className="exercise-links">
           <button type="button" className="quiet" onClick={drawAgain}>
             {t.another}
@@ -71,7 +73,8 @@ interface OpenProps extends Omit<LessonPanelProps, 'name'> {
   readonly title: string
 }
 
-function OpenExercise({ run, exercise, title, learn }: OpenProps) {
+function OpenExercise({ run, exercise, title }: OpenProps) {
+  const page = usePage()
   const messages = useMessages()
   const { exercises: t, language } = messages
   const { statement, blanks, table, worked, why, watch } = useMemo(
@@ -79,7 +82,7 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
     [exercise, language],
   )
   const demo = useDemo(run, exercise.demo, title)
-  const slot = useStore(graphSlot, ({ element }) => element)
+  const slot = useStore(page.graph, (state) => state.slot)
   const [written, setWritten] = useState(() => blanks.map(() => ''))
   /** The answers as they were last checked. An answer that has been edited since has no mark. */
   const [checked, setChecked] = useState<readonly string[] | null>(null)
@@ -88,8 +91,8 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
   const count = (kind: Mark['kind']): number => marks.filter((one) => one?.kind === kind).length
   const isSolved = count('right') === blanks.length
   useEffect(() => {
-    if (isSolved && !showsKey) markCompleted(EXERCISE_PREFIX + exercise.name)
-  }, [exercise, isSolved, showsKey])
+    if (isSolved && !showsKey) markCompleted(page, EXERCISE_PREFIX + exercise.name)
+  }, [page, exercise, isSolved, showsKey])
   const result = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (checked === null) return
@@ -169,7 +172,7 @@ function OpenExercise({ run, exercise, title, learn }: OpenProps) {
           {t.solution}
         </button>
       )}
-      {isSolved && <NextSteps after={EXERCISE_PREFIX + exercise.name} learn={learn} />}
+      {isSolved && <NextSteps after={EXERCISE_PREFIX + exercise.name} />}
       {demo.hasBegun && <SelectedList run={run} />}
     </>
   )

@@ -14,16 +14,17 @@ import type { RunProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage } from '../../content-page.tsx'
+import { usePage } from '../../page.ts'
 import { download } from '../../playground/share/download.ts'
-import { route, updateRoute } from '../../route.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { BlankTable } from './blanks.tsx'
 import { useDrawn } from './use-drawn.ts'
 
 export function Worksheet({ run }: RunProps) {
+  const page = usePage()
   const messages = useMessages()
   const { exercises: t, exerciseTitles, later } = messages
-  const wanted = useStore(route, ({ at }) => readSeed(at))
+  const wanted = useStore(page.route, ({ at }) => readSeed(at))
   // The seed comes back with the exercises, so that a sheet never shows one seed over another's numbers.
   const draw = useCallback(
     async (simulate: Simulate) => ({ seed: wanted, all: await drawWorksheet(wanted, simulate) }),
@@ -36,7 +37,7 @@ export function Worksheet({ run }: RunProps) {
   const exercises = sheet?.all.filter(({ name }) => !omitted.includes(name)) ?? []
   const applySeed = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    updateRoute({ at: readSeed(String(new FormData(event.currentTarget).get('seed'))) })
+    page.route.update({ at: readSeed(String(new FormData(event.currentTarget).get('seed'))) })
   }
   const saveGift = (): void => {
     if (sheet)

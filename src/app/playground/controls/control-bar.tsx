@@ -16,27 +16,27 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { SizePresets } from '../../header/size-presets.tsx'
-import { LAB, navigate, route } from '../../route.ts'
-import { offerSuggestion } from '../guide/guide-state.ts'
+import { usePage } from '../../page.ts'
+import { LAB } from '../../route.ts'
 import { rerunWithBaseline } from './baseline.ts'
 import { initialScenarioOf, withSetting } from './changes.ts'
 import { lossAtCursor, lossEdits } from './loss.ts'
 import { SettingSlider } from './setting-slider.tsx'
-import { TaskSlider, taskSlider } from './task-slider.tsx'
+import { TaskSlider } from './task-slider.tsx'
 
 const LOSS_RANGE = { name: LOSS.name, minimum: LOSS.minimum, maximum: LOSS.maximum, step: 5 }
 
 interface Props extends RunProps {
   /** Whether the settings wait behind one button, as on a phone. */
   readonly folds: boolean
-  openSettings(): void
 }
 
-export function ControlBar({ run, folds, openSettings }: Props) {
+export function ControlBar({ run, folds }: Props) {
+  const page = usePage()
   const t = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const progress = useRun(run, (state) => state.rerunProgress)
-  const { slider } = useStore(taskSlider)
+  const slider = useStore(page.layout, (layout) => layout.taskSlider)
   const [isOpen, setOpen] = useState(false)
   const toggle = useRef<HTMLButtonElement>(null)
   // A cluster of another size needs the room that the open settings take.
@@ -71,7 +71,12 @@ export function ControlBar({ run, folds, openSettings }: Props) {
         <SizePresets run={run} onChoose={fold} />
         {slider ? <TaskSlider run={run} slider={slider} /> : <MainSlider run={run} />}
         <LossSlider run={run} />
-        <button type="button" className="chip quiet" title={t.header.change} onClick={openSettings}>
+        <button
+          type="button"
+          className="chip quiet"
+          title={t.header.change}
+          onClick={() => page.open({ kind: 'settings' })}
+        >
           <Icon name="tune" />
           <span className="word">{t.controls.all}</span>
           {/* In print and during a question, this stands in for the controls. */}
@@ -84,6 +89,7 @@ export function ControlBar({ run, folds, openSettings }: Props) {
 }
 
 function ProtocolSelect({ run }: RunProps) {
+  const page = usePage()
   const t = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const system = systemOf(scenario)
@@ -94,10 +100,10 @@ function ProtocolSelect({ run }: RunProps) {
   }
   const choose = (protocol: string): void => {
     if (protocol === CUSTOM_PROTOCOL) {
-      navigate({ at: LAB }, { replace: route.get().lesson === null })
+      page.route.navigate({ at: LAB }, { replace: page.route.get().lesson === null })
       return
     }
-    offerSuggestion()
+    page.guide.set({ isSuggesting: true })
     void run.switchProtocol(initialScenarioOf(protocol, run.registry))
   }
   return (

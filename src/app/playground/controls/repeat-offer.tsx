@@ -3,15 +3,16 @@ import type { RunProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Toast } from '../../../ui/overlays/toast.tsx'
-import { guideState } from '../guide/guide-state.ts'
+import { usePage } from '../../page.ts'
 import { earlierFaults, repeatFaults } from './earlier-faults.ts'
 
 /** Offers the faults from before another protocol or size, except to someone whom the guide is leading on. */
 export function RepeatOffer({ run }: RunProps) {
+  const page = usePage()
   const t = useMessages()
   const { notice, except, repeat } = t.controls.earlierFaults
   useStore(run.store)
-  const isGuided = useStore(guideState, ({ isFollowed }) => isFollowed)
+  const isGuided = useStore(page.guide, ({ isFollowed }) => isFollowed)
   const faults = earlierFaults(run)
   if (!faults || isGuided) return null
   const { step, dropped } = faults

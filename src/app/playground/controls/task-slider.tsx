@@ -2,12 +2,9 @@
 import type { PracticeSlider } from '../../../lessons/lesson.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { createStore } from '../../../session/store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { rerunWithBaseline } from './baseline.ts'
 import { SettingSlider } from './setting-slider.tsx'
-
-export const taskSlider = createStore<{ readonly slider?: PracticeSlider | undefined }>({})
 
 export function TaskSlider({ run, slider }: RunProps & { readonly slider: PracticeSlider }) {
   const { format } = useMessages()

@@ -14,7 +14,7 @@ import type { Action } from '../../../sim/core/scenario.ts'
 import type { TimeBase } from '../../../sim/core/time/clock.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { truthOf } from '../../../sim/trace/frame.ts'
-import type { MenuTarget } from '../../../views/requests/context-menu.ts'
+import type { MenuTarget } from '../../../views/menu-request.ts'
 
 /** What a fault can be injected into. A scheduled action is edited instead. */
 export type InjectionTarget = Exclude<MenuTarget, { readonly kind: 'action' }>

@@ -6,7 +6,7 @@ import { nodeName } from '../../../locales/node-name.ts'
 import type { Run } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Dialog } from '../../../ui/overlays/dialog.tsx'
-import type { MenuRequest } from '../../../views/requests/context-menu.ts'
+import type { MenuRequest } from '../../../views/menu-request.ts'
 import { ActionEditor } from './action-editor.tsx'
 import type { InjectionTarget } from './fault-choices.ts'
 import { FaultMenu } from './fault-menu.tsx'
@@ -26,7 +26,7 @@ interface Props {
 export function FaultDialog({ run, breaking, cut, close }: Props) {
   const t = useMessages()
   const pointed = breaking === 'anything' ? null : breaking
-  const targetRun = pointed?.run ?? run
+  const targetRun = pointed?.run?.simulation ?? run
   // Keep the last heading while the dialog closes.
   const [last, setLast] = useState<FaultDialogTarget>('anything')
   if (breaking !== null && breaking !== last) setLast(breaking)

@@ -1,28 +1,25 @@
 /** The bar that confirms a partition drawn on the graph. */
 import './partition-bar.css'
-import { useLayoutEffect } from 'react'
+import { useCallback, useLayoutEffect } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import { useRun } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { formatMembers } from '../../../sim/core/members/member-set.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-
-interface Props {
-  readonly run: Run
-  readonly sideA: ReadonlySet<number> | null
-  /** Discards the line. */
-  again(): void
-  close(): void
-}
+import { usePage } from '../../page.ts'
 
 /** A larger side is shown as a count. */
 const MAX_NAMED = 6
 
 /** Lists the two sides of the drawn partition and asks for confirmation. */
-export function PartitionBar({ run, sideA, again, close }: Props) {
+export function PartitionBar({ run }: RunProps) {
   const t = useMessages()
   const { cutting } = t.acting
   const nodes = useRun(run, (state) => state.scenario.nodes)
+  const { graph } = usePage()
+  const sideA = useStore(graph, ({ partition }) => partition?.sideA ?? null)
+  const close = useCallback(() => graph.set({ partition: null }), [graph])
   // A layout effect, so that Escape works as soon as the bar is visible.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
@@ -60,7 +57,7 @@ export function PartitionBar({ run, sideA, again, close }: Props) {
         {cutting.partition}
       </button>
       {sideA !== null && (
-        <button type="button" onClick={again}>
+        <button type="button" onClick={() => graph.set({ partition: { sideA: null } })}>
           {cutting.again}
         </button>
       )}

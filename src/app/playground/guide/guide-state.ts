@@ -1,5 +1,4 @@
-/** What the guide remembers. Its step is not part of this, because that follows from the run. */
-import { createStore } from '../../../session/store.ts'
+import type { Store } from '../../../session/store.ts'
 import type { SubjectState } from '../../../session/subject/subject-reducer.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 
@@ -26,7 +25,7 @@ export interface GuideState {
   } | null
 }
 
-const FRESH: GuideState = {
+export const FRESH_GUIDE: GuideState = {
   isOpen: true,
   isFollowed: false,
   isSuggesting: false,
@@ -36,16 +35,6 @@ const FRESH: GuideState = {
   lastOnPath: null,
 }
 
-export const guideState = createStore(FRESH)
-
-export function restartGuide(): void {
-  guideState.set(FRESH)
-}
-
-export function closeGuide(): void {
-  guideState.set({ isOpen: false, isSuggesting: false })
-}
-
-export function offerSuggestion(): void {
-  guideState.set({ isSuggesting: true })
+export function closeGuide(guide: Store<GuideState>): void {
+  guide.set({ isOpen: false, isSuggesting: false })
 }

@@ -16,10 +16,12 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { OPENING } from '../../opening.ts'
+import type { Page } from '../../page.ts'
+import { usePage } from '../../page.ts'
 import { finishGuide } from '../start-over.ts'
 import { bringFalsePositiveIntoView, pickFalsePositive } from './false-positive.ts'
 import { type GuideAction, GuidePrompt } from './guide-prompt.tsx'
-import { closeGuide, guideState } from './guide-state.ts'
+import { closeGuide } from './guide-state.ts'
 import { type GuideStep, guideStepOf, NODE_TO_KILL, pendingDetectionOf, timeoutTickOf } from './next-step.ts'
 import { Suggestion } from './suggestion.tsx'
 
@@ -53,6 +55,7 @@ const STEPPED: readonly GuideStep[] = ['merge', 'join', 'choose', 'kill']
 
 /** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
 export function Guide({ run, children }: RunProps & { readonly children: ReactNode }) {
+  const page = usePage()
   useChanges(run)
   const { guide, dismiss, format } = useMessages()
   const isCompact = useMedia(PHONE)
@@ -61,16 +64,16 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   const isMoving = playing || (lastMove === 'slow-round' && run.shownTick < cursorTick)
   const { nodes, params } = run.store.get().scenario
   const timeoutMs = Number(params.tFailMs)
-  const tooShortMs = useStore(guideState, (state) => state.tooShortMs)
-  const hasConcluded = useStore(guideState, (state) => state.hasConcluded)
+  const tooShortMs = useStore(page.guide, (state) => state.tooShortMs)
+  const hasConcluded = useStore(page.guide, (state) => state.hasConcluded)
   const now = useGuideStep(run, tooShortMs)
   const verdict = now?.verdict
   useEffect(() => {
-    if (verdict) guideState.set({ tooShortMs: timeoutMs })
-    if (now?.step === 'price') guideState.set({ hasConcluded: true })
+    if (verdict) page.guide.set({ tooShortMs: timeoutMs })
+    if (now?.step === 'price') page.guide.set({ hasConcluded: true })
     // After the last step there is nothing to go back to.
-    if (now === null && hasConcluded) guideState.set({ isOpen: false })
-    rememberPlace(run)
+    if (now === null && hasConcluded) page.guide.set({ isOpen: false })
+    rememberPlace(page)
   })
   const step = now && (hasConcluded ? 'price' : now.step)
   const node = now?.node ?? 0
@@ -119,13 +122,13 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   }, [run, isShortened, timeoutMs])
   // Another timeout has another step at this position, so go back to the round in which the mistakes were counted.
   useEffect(() => {
-    if (isShortened) guideState.set({ countedTick: Math.max(guideState.get().countedTick, cursorTick) })
-  }, [isShortened, cursorTick])
+    if (isShortened) page.guide.set({ countedTick: Math.max(page.guide.get().countedTick, cursorTick) })
+  }, [page, isShortened, cursorTick])
   const isLengthened = step === 'lengthen' || step === 'price'
   useEffect(() => {
     if (isLengthened && isSteppingMessages(run))
-      void run.player.seek(Math.ceil(Math.max(guideState.get().countedTick, run.shownTick)))
-  }, [run, isLengthened])
+      void run.player.seek(Math.ceil(Math.max(page.guide.get().countedTick, run.shownTick)))
+  }, [page, run, isLengthened])
   // The last prompt is about the killed node, whichever was selected on the way.
   useEffect(() => {
     const [kill] = run.store.get().scenario.actions
@@ -148,7 +151,7 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
   const explanation = guide.explains[step](facts)
   const actionOf = (): GuideAction => {
     // This step redraws so much that Orca may drop its announcement, so the button carries the conclusion too.
-    if (step === 'price') return { ...lastAction(run, guide), description: explanation }
+    if (step === 'price') return { ...lastAction(page, guide), description: explanation }
     const label = next ? guide.asks[next](facts) : ''
     if (next !== 'example' && next !== 'recovery') return { label }
     const press = (): void => {
@@ -165,7 +168,9 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
           action={actionOf()}
           isNarration={NARRATED.includes(step)}
         />
-        {step !== 'start' && <RoundButton icon="close" label={dismiss} onClick={closeGuide} />}
+        {step !== 'start' && (
+          <RoundButton icon="close" label={dismiss} onClick={() => closeGuide(page.guide)} />
+        )}
       </div>
       {children}
     </>
@@ -174,12 +179,13 @@ export function Guide({ run, children }: RunProps & { readonly children: ReactNo
 
 /** A user follows the guide from its first Next step until they play unasked, leave its path or close it. */
 function useIsFollowed(step: GuideStep | null, playing: boolean): boolean {
+  const page = usePage()
   useEffect(() => {
-    if (step === null || (playing && STEPPED.includes(step))) guideState.set({ isFollowed: false })
-    else if (step === 'merge') guideState.set({ isFollowed: true })
-  }, [step, playing])
-  useEffect(() => () => guideState.set({ isFollowed: false }), [])
-  return useStore(guideState, (state) => state.isFollowed)
+    if (step === null || (playing && STEPPED.includes(step))) page.guide.set({ isFollowed: false })
+    else if (step === 'merge') page.guide.set({ isFollowed: true })
+  }, [page, step, playing])
+  useEffect(() => () => page.guide.set({ isFollowed: false }), [page])
+  return useStore(page.guide, (state) => state.isFollowed)
 }
 
 /** Keeps the step while a change is computed. The old run with the new subject would bring back an earlier prompt. */
@@ -192,10 +198,11 @@ function useGuideStep(run: Run, tooShortMs: number | null): ReturnType<typeof gu
 }
 
 /** Leads on to a measured detection time, with a kill if the run has none, and then out of the guide. */
-function lastAction(run: Run, guide: Messages['guide']): GuideAction {
+function lastAction(page: Page, guide: Messages['guide']): GuideAction {
+  const { run } = page
   const isHealthy = run.store.get().scenario.actions.length === 0
   if (!isHealthy && pendingDetectionOf(run) === null)
-    return { label: guide.healthy, press: () => finishGuide(run) }
+    return { label: guide.healthy, press: () => finishGuide(page) }
   const showDetection = async (): Promise<void> => {
     if (isHealthy) await run.inject({ kind: 'kill', node: NODE_TO_KILL })
     const pending = pendingDetectionOf(run)
@@ -215,11 +222,12 @@ function turnTo({ viewState }: Run, member: number): void {
   viewState.dispatch({ type: 'highlight', member })
 }
 
-function rememberPlace(run: Run): void {
+function rememberPlace(page: Page): void {
+  const { run } = page
   const { scenario, wantedScenario, status } = run.store.get()
   if (status === 'starting' || scenario !== wantedScenario || guideStepOf(run) === null) return
   const tick = run.player.store.get().cursorTick
-  guideState.set({ lastOnPath: { scenario, tick, viewState: subjectStateOf(run.viewState.get()) } })
+  page.guide.set({ lastOnPath: { scenario, tick, viewState: subjectStateOf(run.viewState.get()) } })
 }
 
 /** Shows the end of the false positive that is in the spotlight, or else the start of one. */

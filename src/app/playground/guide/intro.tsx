@@ -10,7 +10,7 @@ import { SWIM_PARAMETERS } from '../../../sim/protocols/swim/settings.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { lazy } from '../../../views/lazy.tsx'
 import { completedLessons } from '../../lessons/progress.ts'
-import { openLesson } from '../../route.ts'
+import { usePage } from '../../page.ts'
 
 const NextSteps = lazy(async () => (await import('../../lessons/next-steps.tsx')).NextSteps)
 
@@ -39,10 +39,15 @@ export function Intro({ run }: RunProps) {
 
 /** Offers the first lesson, or the next one to a user who has begun the course. */
 export function LessonOffer() {
+  const page = usePage()
   const { intro } = useMessages()
-  if (completedLessons().size > 0) return <NextSteps learn={openLesson} />
+  if (completedLessons().size > 0) return <NextSteps />
   return (
-    <button type="button" className="first-lesson" onClick={() => openLesson(FIRST_LESSON)}>
+    <button
+      type="button"
+      className="first-lesson"
+      onClick={() => page.route.navigate({ lesson: FIRST_LESSON })}
+    >
       <span>{intro.learnMore}</span>
       <strong>{intro.lesson}</strong>
     </button>

@@ -22,12 +22,13 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
+import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { baselineOf } from '../controls/baseline.ts'
 import { returnToGuide } from '../start-over.ts'
 import { whenOpen } from '../when-open.ts'
 import { GuideButton } from './guide-button.tsx'
-import { closeGuide, guideState, MANY_NODES } from './guide-state.ts'
+import { closeGuide, MANY_NODES } from './guide-state.ts'
 import { SUGGESTIONS, targetOf, trySuggestion } from './suggestions.ts'
 
 const SIZE_LESSON = 'growing'
@@ -38,10 +39,11 @@ function isAboutSize({ protocol, nodes, params: { topology, spread = 'gossip' } 
 }
 
 export function Suggestion({ run }: RunProps) {
+  const page = usePage()
   useChanges(run)
   const t = useMessages()
   const { guide, suggestions, lessonTitles, dismiss } = t
-  const canReturn = useStore(guideState, ({ isOpen }) => isOpen)
+  const canReturn = useStore(page.guide, ({ isOpen }) => isOpen)
   const { scenario } = run.store.get()
   // The host of an embedded page chooses its run, so nothing may lead away from that.
   if (isEmbedded(run.viewState.get())) return null
@@ -49,7 +51,7 @@ export function Suggestion({ run }: RunProps) {
     return (
       <div className="guide suggestion">
         <p>{suggestions.original}</p>
-        <RoundButton icon="close" label={dismiss} onClick={closeGuide} />
+        <RoundButton icon="close" label={dismiss} onClick={() => closeGuide(page.guide)} />
       </div>
     )
   // A script may do anything, so nothing is claimed about it.
@@ -82,13 +84,13 @@ export function Suggestion({ run }: RunProps) {
             </RouteLink>
           )}
           {canReturn && (
-            <button type="button" onClick={() => returnToGuide(run)}>
+            <button type="button" onClick={() => returnToGuide(page)}>
               {guide.back}
             </button>
           )}
         </div>
       </div>
-      <RoundButton icon="close" label={dismiss} onClick={closeGuide} />
+      <RoundButton icon="close" label={dismiss} onClick={() => closeGuide(page.guide)} />
     </div>
   )
 }

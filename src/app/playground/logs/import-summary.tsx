@@ -7,16 +7,15 @@ import { LOG_SYSTEMS, poolName } from '../../../interop/logs/parsing/systems.ts'
 import type { Inversion } from '../../../interop/logs/time/inversions.ts'
 import { DATE_ORDERS } from '../../../interop/logs/time/time.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
-import type { Session } from '../../../session/session.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { Select } from '../../../ui/controls/select.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { WholeNames } from '../../../views/events/event-row.tsx'
 import { NumberField } from '../../../views/fields/number-field.tsx'
+import { usePage } from '../../page.ts'
 import { LoggedEventItem } from '../replay/event-item.tsx'
 import { FilePicker } from '../share/file-picker.tsx'
 import { correctImport, type ImportedLogs, importOf } from './imported-logs.ts'
-import { logRequest } from './log-request.ts'
 
 /** Two days cover every pair of time zones. */
 const OFFSET = { unit: 'ms', minimum: -172_800_000, maximum: 172_800_000 } as const
@@ -29,7 +28,8 @@ interface PartProps {
   correct(change: Corrections): void
 }
 
-export function ImportSummary({ run, replay }: { readonly run: Session; readonly replay: Replay }) {
+export function ImportSummary({ replay }: { readonly replay: Replay }) {
+  const page = usePage()
   const { logs } = useMessages()
   const { system, members, events } = replay.incident
   const imported = importOf(replay.incident)
@@ -38,7 +38,7 @@ export function ImportSummary({ run, replay }: { readonly run: Session; readonly
   const parts = imported && {
     replay,
     imported,
-    correct: (change: Corrections) => void correctImport(run, imported.source, change),
+    correct: (change: Corrections) => void correctImport(page, imported.source, change),
   }
   return (
     <section className="import-summary" aria-label={logs.summary}>
@@ -226,6 +226,7 @@ function InversionNote({
 }
 
 function Hosts({ replay, imported, correct }: PartProps) {
+  const page = usePage()
   const { logs, format } = useMessages()
   const { summary, corrections, source } = imported
   const [isOpen, setOpen] = useState(false)
@@ -266,7 +267,7 @@ function Hosts({ replay, imported, correct }: PartProps) {
           {!source.saved && (
             <FilePicker
               label={logs.add}
-              pick={(more) => logRequest.set({ files: [...source.files, ...more] })}
+              pick={(more) => page.open({ kind: 'logs', files: [...source.files, ...more] })}
             />
           )}
         </>

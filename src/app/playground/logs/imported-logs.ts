@@ -3,9 +3,8 @@ import type { Corrections } from '../../../interop/logs/incident.ts'
 import type { Analysis } from '../../../interop/logs/page/calls.ts'
 import { type LogReader, startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
-import type { Session } from '../../../session/session.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { logRequest } from './log-request.ts'
+import type { Page } from '../../page.ts'
 import { showIncident } from './show-incident.ts'
 
 /** The files and the worker from which an incident is rebuilt after each correction. */
@@ -43,16 +42,16 @@ function isFrom(source: LogSource, replay: Replay | null): boolean {
 }
 
 /** Shows an incident, and keeps its worker for as long as it is open or can be reopened. */
-export async function showImport(run: Session, source: LogSource, incident: Incident): Promise<void> {
-  await showIncident(run, incident)
+export async function showImport(page: Page, source: LogSource, incident: Incident): Promise<void> {
+  await showIncident(page, incident)
   // Logs are neither stored nor in the address, so leaving the page drops them, even while they are closed.
   const warn = (event: Event): void => {
     const isInFile = source.saved !== undefined && source.corrections.offsetsMs === undefined
     if (!isInFile) event.preventDefault()
   }
   addEventListener('beforeunload', warn)
-  const unwatch = run.store.watch(() => {
-    const { replay, closedReplay } = run.store.get()
+  const unwatch = page.run.store.watch(() => {
+    const { replay, closedReplay } = page.run.store.get()
     if (isFrom(source, replay) || isFrom(source, closedReplay)) return
     unwatch()
     removeEventListener('beforeunload', warn)
@@ -61,15 +60,15 @@ export async function showImport(run: Session, source: LogSource, incident: Inci
 }
 
 /** Shows an incident from a file. A worker looks for its findings and corrects its clocks, as it does for logs. */
-export async function showSaved(run: Session, saved: Incident, corrections: Corrections = {}): Promise<void> {
+export async function showSaved(page: Page, saved: Incident, corrections: Corrections = {}): Promise<void> {
   const source = { files: [], saved, reader: startLogReader(), corrections }
   await source.reader.keep(saved)
   const incident = await incidentFrom(source)
-  await (incident ? showImport(run, source, incident) : showIncident(run, saved))
+  await (incident ? showImport(page, source, incident) : showIncident(page, saved))
 }
 
 /** Adds to the corrections, and replaces the open incident unless the user has moved on by then. */
-export async function correctImport(run: Session, source: LogSource, change: Corrections): Promise<void> {
+export async function correctImport(page: Page, source: LogSource, change: Corrections): Promise<void> {
   const old = source.corrections
   const corrections = {
     ...old,
@@ -79,9 +78,9 @@ export async function correctImport(run: Session, source: LogSource, change: Cor
   }
   source.corrections = corrections
   const incident = await incidentFrom(source)
-  if (source.corrections !== corrections || !isFrom(source, run.store.get().replay)) return
-  if (incident) await run.openIncident(incident, true)
+  if (source.corrections !== corrections || !isFrom(source, page.run.store.get().replay)) return
+  if (incident) await page.run.openIncident(incident, true)
   // The worker is lost, so a new one starts over.
-  else if (source.saved) await showSaved(run, source.saved, corrections)
-  else logRequest.set({ files: source.files })
+  else if (source.saved) await showSaved(page, source.saved, corrections)
+  else page.open({ kind: 'logs', files: source.files })
 }

@@ -38,7 +38,7 @@ function Diagnosis({ run, replay }: SessionProps & { readonly replay: Replay }) 
   const [shown, setShown] = useState(FINDINGS_PAGE)
   return (
     <div className="incident-panel">
-      <ImportSummary run={run} replay={replay} />
+      <ImportSummary replay={replay} />
       <OutageTable run={run} replay={replay} describe={describe} outages={outages} />
       {outages.length === 0 && !notes.some(({ occasion }) => occasion) ? (
         <OtherLines incident={incident} isOpen />

@@ -1,21 +1,5 @@
-/** Distinguishes logs from the page's own file formats, and hands them to the dialog that reads them. */
+/** Distinguishes logs from the page's own file formats. */
 import { linkKindOf } from '../../../session/share/link.ts'
-import { createStore } from '../../../session/store.ts'
-import { type Route, route, updateRoute } from '../../route.ts'
-
-/** The files that the dialog is reading, or has failed to read. */
-export const logRequest = createStore<{ readonly files: readonly File[] | null }>({ files: null })
-
-/** Whether the address opens the dialog, as the page's menu does. */
-export function asksForLogs({ page, lesson, at }: Route): boolean {
-  return page === 'playground' && lesson === null && at === 'logs'
-}
-
-/** Closes the dialog. That cancels any reading. */
-export function closeLogsDialog(): void {
-  logRequest.set({ files: null })
-  if (asksForLogs(route.get())) updateRoute({ at: null })
-}
 
 /** Only this many characters at the start of a text are used to detect its format. */
 const HEAD_LENGTH = 16_384

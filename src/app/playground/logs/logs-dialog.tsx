@@ -9,24 +9,26 @@ import type { Session, SessionProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { returnToLogs } from '../../notices/simulated-finding.ts'
-import { route } from '../../route.ts'
+import { usePage } from '../../page.ts'
+import { asksForLogs } from '../../route.ts'
 import { openAnyFiles } from '../share/file-opener.ts'
 import { FilePicker } from '../share/file-picker.tsx'
 import { importOf, incidentFrom, showImport } from './imported-logs.ts'
-import { asksForLogs, closeLogsDialog, logRequest, pastedFile } from './log-request.ts'
+import { pastedFile } from './log-request.ts'
 import { QuotedLines } from './quoted-lines.tsx'
 
 export function LogsForm({ run }: SessionProps) {
+  const page = usePage()
   const t = useMessages()
   const { logs } = t
-  const files = useStore(logRequest, (state) => state.files)
+  const files = useStore(page.dialogs, (open) => open.logs?.files ?? null)
   const { share, failure } = useReading(run, files)
   const [text, setText] = useState('')
   const hasClosed = useRun(run, ({ replay, closedReplay }) => replay === null && closedReplay !== null)
-  const isInPlayground = useStore(route, asksForLogs)
+  const isInPlayground = useStore(page.route, asksForLogs)
   const reopen = (): void => {
-    closeLogsDialog()
-    void returnToLogs(run)
+    page.close('logs')
+    void returnToLogs(page)
   }
   // A healthy cluster may log nothing about its members.
   const isQuiet = failure !== 'unreadable' && failure?.error.code === 'no-events'
@@ -36,7 +38,7 @@ export function LogsForm({ run }: SessionProps) {
         <p role="status">{logs.reading(files.length)}</p>
         <progress value={share} aria-label={logs.reading(files.length)} />
         <div className="row">
-          <button type="button" onClick={closeLogsDialog}>
+          <button type="button" onClick={() => page.close('logs')}>
             {logs.cancel}
           </button>
           <p className="hint">{logs.privacy}</p>
@@ -64,7 +66,11 @@ export function LogsForm({ run }: SessionProps) {
         </div>
       )}
       <div className="row">
-        <FilePicker label={logs.choose} className="prime" pick={(picked) => void openAnyFiles(run, picked)} />
+        <FilePicker
+          label={logs.choose}
+          className="prime"
+          pick={(picked) => void openAnyFiles(page, picked)}
+        />
         <p className="hint">{logs.chooseHelp}</p>
       </div>
       <label>
@@ -80,7 +86,7 @@ export function LogsForm({ run }: SessionProps) {
             const pasted = event.clipboardData.getData('text/plain')
             if (pasted.length <= MAX_SHOWN_LENGTH) return
             event.preventDefault()
-            logRequest.set({ files: [pastedFile(`${text && `${text}\n`}${pasted}`)] })
+            page.open({ kind: 'logs', files: [pastedFile(`${text && `${text}\n`}${pasted}`)] })
           }}
         />
       </label>
@@ -88,7 +94,7 @@ export function LogsForm({ run }: SessionProps) {
         <button
           type="button"
           disabled={text.trim() === ''}
-          onClick={() => logRequest.set({ files: [pastedFile(text)] })}
+          onClick={() => page.open({ kind: 'logs', files: [pastedFile(text)] })}
         >
           {logs.read}
         </button>
@@ -109,6 +115,7 @@ interface Reading {
 
 /** Reads the files while the dialog is open. The run is not touched unless they hold an incident. */
 function useReading(run: Session, files: readonly File[] | null): Reading {
+  const page = usePage()
   const fresh: Reading = { files, share: 0, failure: null }
   const [reading, setReading] = useState(fresh)
   useEffect(() => {
@@ -129,12 +136,12 @@ function useReading(run: Session, files: readonly File[] | null): Reading {
       const incident = await incidentFrom(source)
       if (incident === null) return fail('unreadable')
       isShown = true
-      closeLogsDialog()
-      await showImport(run, source, incident)
+      page.close('logs')
+      await showImport(page, source, incident)
     })
     return () => {
       if (!isShown) reader.dispose()
     }
-  }, [run, files])
+  }, [page, run, files])
   return reading.files === files ? reading : fresh
 }

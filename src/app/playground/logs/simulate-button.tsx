@@ -6,7 +6,8 @@ import type { Replay } from '../../../session/incident/replay.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { openHypothesis, simulatedFinding } from '../../notices/simulated-finding.ts'
+import { openHypothesis } from '../../notices/simulated-finding.ts'
+import { usePage } from '../../page.ts'
 
 interface Props extends SessionProps {
   readonly replay: Replay
@@ -17,16 +18,17 @@ interface Props extends SessionProps {
 
 /** Renders nothing if the simulator has no such fault. */
 export function SimulateButton({ run, replay: { incident, shortNames }, hypothesis, title }: Props) {
+  const page = usePage()
   const { logs } = useMessages()
   const scenario = useMemo(() => scenarioFor(incident, hypothesis, run.registry), [incident, hypothesis, run])
   const simulate = async (simulated: Scenario): Promise<void> => {
-    if (!(await openHypothesis(run, simulated))) return
+    if (!(await openHypothesis(page, simulated))) return
     const [member = 0] = hypothesis.members
     const isMapped = simulated.nodes >= incident.members.length
     const standsFor = isMapped ? logs.standsFor(nodeName(member), shortNames[member] ?? '') : ''
     run.viewState.set({ caption: `${logs.simulated}${standsFor}` })
     if (isMapped) run.viewState.dispatch({ type: 'highlight', member })
-    simulatedFinding.set({ title, caption: run.viewState.get().caption })
+    page.hypothesis.set({ title, caption: run.viewState.get().caption })
     // Start a round before the fault, since nothing happens until then.
     await run.controls.seek(Math.max(0, (simulated.actions[0]?.at ?? 0) - simulated.params.ticksPerRound))
     run.controls.play()

@@ -8,7 +8,7 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { EventMark, LogLineText } from '../../../views/events/event-row.tsx'
-import { route } from '../../route.ts'
+import { usePage } from '../../page.ts'
 import { ReplayLegend } from './replay-legend.tsx'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 
@@ -16,8 +16,9 @@ type PartProps = SessionProps & ReplayProps
 
 /** In place of the settings. A lesson has its own way out. */
 export function ReplayHeader({ run, replay }: PartProps) {
+  const page = usePage()
   const t = useMessages().replay
-  const isLesson = useStore(route, ({ lesson }) => lesson !== null)
+  const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
   return (
     <div className="replay-header">
       <span title={t.readOnly}>

@@ -2,46 +2,48 @@
 
 import { useEffect } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
-import type { Session } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { savedOrStarterScript } from '../../../views/code/editor/custom-script.ts'
-import { openedScript, openScriptEditor, scriptEditor } from '../../../views/requests/script-editor.ts'
 import { waitForLessonToClose } from '../../lessons/student-run.ts'
-import { LAB, navigate, route, showsOwnRun, updateRoute } from '../../route.ts'
+import type { Page } from '../../page.ts'
+import { usePage } from '../../page.ts'
+import { LAB, showsOwnRun } from '../../route.ts'
 import { closeGuide } from '../guide/guide-state.ts'
 
 /** As in the tests. */
 const NODES = 6
 
-export function useLabRoute(run: Session): void {
-  const isAsked = useStore(route, (current) => showsOwnRun(current) && current.at === LAB)
+export function useLabRoute(): void {
+  const page = usePage()
+  const isAsked = useStore(page.route, (current) => showsOwnRun(current) && current.at === LAB)
   useEffect(() => {
     if (!isAsked) return
-    updateRoute({ at: null })
-    void openLab(run)
-  }, [run, isAsked])
+    page.route.update({ at: null })
+    void openLab(page)
+  }, [page, isAsked])
 }
 
 /** Puts a file's text into the editor of the script that is shown, or else into the lab's. It does not run yet. */
-export async function openInEditor(run: Session, text: string): Promise<void> {
+export async function openInEditor(page: Page, text: string): Promise<void> {
+  const { run, route, editor } = page
   const isShown = route.get().page === 'playground' && capabilitiesOf(run).hasTrace
-  if (isShown && (scriptEditor.get().request || run.store.get().scenario.code)) openScriptEditor(run, 1)
-  else {
-    navigate({})
-    if (!(await openLab(run))) return
+  if (!isShown || (editor.get().line === null && !run.store.get().scenario.code)) {
+    route.navigate({})
+    if (!(await openLab(page))) return
   }
-  openedScript.set({ text })
+  page.open({ kind: 'editor', text })
 }
 
 /** Returns whether the lab has opened. Undo returns to the run before it. */
-async function openLab(run: Session): Promise<boolean> {
+async function openLab(page: Page): Promise<boolean> {
+  const { run } = page
   await waitForLessonToClose(run)
   if (run.simulation?.protocol.name !== CUSTOM_PROTOCOL) {
     const scenario = { protocol: CUSTOM_PROTOCOL, nodes: NODES, code: savedOrStarterScript() }
     if (!(await run.load(scenario, { isUndoable: true, viewState: { twin: null } })).ok) return false
   }
-  closeGuide()
-  openScriptEditor(run, 1)
+  closeGuide(page.guide)
+  page.open({ kind: 'editor' })
   return true
 }

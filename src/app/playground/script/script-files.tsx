@@ -1,20 +1,24 @@
 /** Opens and saves the editor's script as a `.js` file. */
 import './script-panel.css'
-import type { Run, RunProps } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { draftKeyOf, readDraft } from '../../../session/storage/drafts.ts'
 import { withSettingsAsConstants } from '../../../sim/script/settings-as-constants.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { draftCode, editorContents, settingsFor } from '../../../views/code/editor/run-draft.ts'
+import { draftCode, settingsFor } from '../../../views/code/editor/run-draft.ts'
+import type { Page } from '../../page.ts'
+import { usePage } from '../../page.ts'
 import { download } from '../share/download.ts'
 import { openAnyFiles } from '../share/file-opener.ts'
 import { FilePicker } from '../share/file-picker.tsx'
 
-export function ScriptFileButtons({ run }: RunProps) {
+export function ScriptFileButtons() {
+  const page = usePage()
   const { files } = useMessages().codeView
   return (
     <>
-      <FilePicker className="quiet" label={files.open} pick={(picked) => void openAnyFiles(run, picked)} />
-      <button type="button" className="quiet" onClick={() => saveScript(run)}>
+      <FilePicker className="quiet" label={files.open} pick={(picked) => void openAnyFiles(page, picked)} />
+      <button type="button" className="quiet" onClick={() => saveScript(page)}>
         {files.save}
       </button>
     </>
@@ -23,9 +27,11 @@ export function ScriptFileButtons({ run }: RunProps) {
 
 /** Says that what is shared lacks the edits that have not run yet. */
 export function UnrunEditsNote({ run }: RunProps) {
+  const page = usePage()
   const { files } = useMessages().codeView
   const { scenario } = run.store.get()
-  const edited = editorContents.get().code ?? draftCode(run)
+  const editor = useStore(page.editor)
+  const edited = editor.code ?? draftCode(run, editor)
   // An old draft of a listing is no concern of someone who shares the built-in protocol.
   if (!edited) return null
   const hasOtherSettings = JSON.stringify(edited.declares) !== JSON.stringify(scenario.code?.declares)
@@ -34,15 +40,15 @@ export function UnrunEditsNote({ run }: RunProps) {
   return (
     <div className="unrun-edits" role="status">
       <p>{files.notRun}</p>
-      <button type="button" onClick={() => saveScript(run)}>
+      <button type="button" onClick={() => saveScript(page)}>
         {files.saveEdited}
       </button>
     </div>
   )
 }
 
-function saveScript(run: Run): void {
-  const code = editorContents.get().code ?? draftCode(run)
+function saveScript({ run, editor }: Page): void {
+  const code = editor.get().code ?? draftCode(run, editor.get())
   if (!code) return
   const { text, declares } = code
   const values = declares ? settingsFor(declares, run.store.get().scenario, run.registry) : {}

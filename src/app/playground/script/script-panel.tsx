@@ -6,17 +6,18 @@ import type { Run } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { openScriptEditor, scriptEditor } from '../../../views/requests/script-editor.ts'
+import { usePage } from '../../page.ts'
 import { ScriptResults } from './script-results.tsx'
 import { useScriptTests } from './use-script-tests.ts'
 
 /** Tests the nodes' script, and links a failure to a run that shows it. */
 export function ScriptPanel({ run }: { readonly run: Run }) {
+  const page = usePage()
   const { ownText, lab } = useMessages()
   const tests = useScriptTests(run)
   const isOwn = run.protocol.name === CUSTOM_PROTOCOL
   const isOriginal = useRun(run, ({ scenario }) => runsOriginalRule(scenario))
-  const isEditing = useStore(scriptEditor, ({ request }) => request !== null)
+  const isEditing = useStore(page.editor, ({ line }) => line !== null)
   const removeScript = (): void => {
     const { code: _, ...scenario } = run.store.get().scenario
     void run.load(scenario)
@@ -28,7 +29,7 @@ export function ScriptPanel({ run }: { readonly run: Run }) {
           <h2>{isOwn ? lab.heading : ownText.heading}</h2>
           {isOwn && !tests.grade && <p>{lab.lead}</p>}
           {isOwn && !isEditing && (
-            <button type="button" onClick={() => openScriptEditor(run, 1)}>
+            <button type="button" onClick={() => page.open({ kind: 'editor' })}>
               {lab.openEditor}
             </button>
           )}

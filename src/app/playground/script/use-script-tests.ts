@@ -11,7 +11,9 @@ import { customDeclarationOf } from '../../../sim/core/user-code/custom-protocol
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
-import { draftCode, editorContents, runDraft } from '../../../views/code/editor/run-draft.ts'
+import { draftCode, runDraft } from '../../../views/code/editor/run-draft.ts'
+import type { Page } from '../../page.ts'
+import { usePage } from '../../page.ts'
 
 /** Returns what the results depend on: the script, and the values of the settings that it declares. */
 function subjectOf({ code, params }: Scenario): string {
@@ -19,8 +21,8 @@ function subjectOf({ code, params }: Scenario): string {
 }
 
 /** Identifies the script and its settings as they are in the editor. */
-function draftOf(run: Run): string {
-  const code = draftCode(run)
+function draftOf({ run, editor }: Page): string {
+  const code = draftCode(run, editor.get())
   return JSON.stringify([code?.text, code?.declares?.settings])
 }
 
@@ -43,6 +45,7 @@ export interface ScriptTests {
 
 /** Tests the page's script, as the fix for `task` if there is one. */
 export function useScriptTests(run: Run, task?: string): ScriptTests {
+  const page = usePage()
   const subject = useRun(run, ({ scenario }) => subjectOf(scenario))
   const example = useCounterexample(run)
   const [request, setRequest] = useState<{ readonly scenario: Scenario } | null>(null)
@@ -55,7 +58,7 @@ export function useScriptTests(run: Run, task?: string): ScriptTests {
   }, [request, task])
   const [testedDraft, setTestedDraft] = useState<string | null>(null)
   useStore(storageChanges)
-  const draft = useStore(editorContents, () => draftOf(run))
+  const draft = useStore(page.editor, () => draftOf(page))
   const isRunning = request !== null && subjectOf(request.scenario) === subject
   const isOutOfDate = testedDraft !== null && (testedDraft !== draft || (request !== null && !isRunning))
   const shown = result === 'lost' ? null : result
@@ -72,8 +75,8 @@ export function useScriptTests(run: Run, task?: string): ScriptTests {
     example,
     isLost: isRunning && result === 'lost',
     async start() {
-      const tested = draftOf(run)
-      const compileError = await loadScriptDraft(run, example.leave)
+      const tested = draftOf(page)
+      const compileError = await loadScriptDraft(page, example.leave)
       setTestedDraft(tested)
       setDiagnostic(compileError)
       const { scenario } = run.store.get()
@@ -89,8 +92,11 @@ export function useScriptTests(run: Run, task?: string): ScriptTests {
  * `leave` first to return from a counterexample to the user's own run. Returns the first compile error, or
  * null.
  */
-async function loadScriptDraft(run: Run, leave: () => Promise<void>): Promise<Diagnostic | null> {
-  const code = draftCode(run)
+async function loadScriptDraft(
+  { run, editor }: Page,
+  leave: () => Promise<void>,
+): Promise<Diagnostic | null> {
+  const code = draftCode(run, editor.get())
   if (!code) return null
   const compiled = compile(code.text, code.declares ? customDeclarationOf(code.declares) : run.protocol)
   if (!compiled.ok) return compiled.diagnostics[0] ?? null
@@ -120,6 +126,7 @@ interface Shown {
 
 /** Switches between the user's own run and a counterexample. */
 function useCounterexample(run: Run): CounterexampleState {
+  const page = usePage()
   const [shown, setShown] = useState<Shown | null>(null)
   const branch = useRun(run, (state) => state.branch)
   // Editing a counterexample creates a branch, which is still not the user's own run.
@@ -149,7 +156,7 @@ function useCounterexample(run: Run): CounterexampleState {
       if (away) {
         // The script may have been edited and run meanwhile, and must not turn back into the old one.
         const home = run.store.get().branches[away.home]?.scenario.code?.text
-        const text = draftCode(run)?.text
+        const text = draftCode(run, page.editor.get())?.text
         if (home !== undefined && text !== undefined && text !== home) saveDraft(home, text, home)
         await run.switchBranch(away.home)
       }

@@ -14,7 +14,7 @@ import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { compareWithScenario } from '../../../views/compare/commands.ts'
-import { openScriptEditor } from '../../../views/requests/script-editor.ts'
+import { usePage } from '../../page.ts'
 import { initialScenarioOf } from '../controls/changes.ts'
 import { LargeClusterFields } from './large-cluster-fields.tsx'
 import {
@@ -34,6 +34,7 @@ interface Props {
 
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
 export function SettingsForm({ run, close }: Props) {
+  const page = usePage()
   const t = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
   const [draft, setDraft] = useState(() => settingsDraftOf(scenario))
@@ -72,7 +73,7 @@ export function SettingsForm({ run, close }: Props) {
     const result = await run.load(next, { isSwitch })
     if (result.ok) {
       if (result.value.protocol === CUSTOM_PROTOCOL && scenario.protocol !== CUSTOM_PROTOCOL)
-        openScriptEditor(run, 1)
+        page.open({ kind: 'editor' })
       return close()
     }
     setStarting(false)

@@ -2,8 +2,8 @@
 import './file-drop.css'
 import { useEffect, useState } from 'react'
 import { loadWithRetry } from '../../../session/downloads.ts'
-import type { SessionProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { usePage } from '../../page.ts'
 import { isLogText, pastedFile } from '../logs/log-request.ts'
 
 declare global {
@@ -14,16 +14,17 @@ declare global {
 }
 
 /** Accepts files that are dropped anywhere on the page, and JSON or logs that are pasted outside a field. */
-export function FileDrop({ run }: SessionProps) {
+export function FileDrop() {
+  const page = usePage()
   const { dropHere } = useMessages()
   const [over, setOver] = useState(false)
   const [dropped, setDropped] = useState<readonly File[] | null>(null)
   useEffect(() => {
     if (dropped)
       void loadWithRetry(() => import('./file-opener.ts')).then(({ openAnyFiles }) =>
-        openAnyFiles(run, dropped),
+        openAnyFiles(page, dropped),
       )
-  }, [run, dropped])
+  }, [page, dropped])
   useEffect(() => {
     const hover = (event: DragEvent): void => {
       if (!event.dataTransfer?.types.includes('Files')) return

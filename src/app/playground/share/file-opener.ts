@@ -11,18 +11,17 @@ import {
   TOO_LONG,
 } from '../../../formats/reader.ts'
 import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../../../formats/script-file.ts'
-import type { Session } from '../../../session/session.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
 import { err, ok, type Result } from '../../../sim/core/result.ts'
 import { MAX_SCRIPT_LENGTH } from '../../../sim/core/user-code/custom-protocol.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
 import { planRoute } from '../../experiments/links.ts'
-import { MAX_PAGE_BLOCKS, measurement } from '../../experiments/measurement.ts'
-import { CUSTOM_LESSON, rememberFileWarning } from '../../lessons/custom/custom-lesson.ts'
+import { MAX_PAGE_BLOCKS, measurementOf } from '../../experiments/measurement.ts'
+import { CUSTOM_LESSON } from '../../lessons/custom/custom-lesson.ts'
 import { lessonFileFragment } from '../../lessons/custom/lesson-address.ts'
-import { navigate, route } from '../../route.ts'
+import type { Page } from '../../page.ts'
 import { showSaved } from '../logs/imported-logs.ts'
-import { closeLogsDialog, isLogFile, logRequest } from '../logs/log-request.ts'
+import { isLogFile } from '../logs/log-request.ts'
 import { openInEditor } from '../script/open-lab.ts'
 
 /** Lessons and plans live in the address, as if they came from a link. */
@@ -32,14 +31,15 @@ const TOO_LONG_FOR_ADDRESS = err('too-long', { maximum: Math.floor((MAXIMUM_CHAR
  * Opens the first file if it is a script or there are no logs, and otherwise all the logs. If a file is invalid,
  * the page shows why and nothing else changes.
  */
-export async function openAnyFiles(run: Session, files: readonly File[]): Promise<void> {
+export async function openAnyFiles(page: Page, files: readonly File[]): Promise<void> {
+  const { run } = page
   const [file] = files
   if (file === undefined) return
-  if (await isScriptFile(file)) return openScriptFile(run, file)
+  if (await isScriptFile(file)) return openScriptFile(page, file)
   const areLogs = await Promise.all(files.map(isLogFile))
   const logs = files.filter((_, at) => areLogs[at])
-  if (logs.length > 0) return logRequest.set({ files: logs })
-  closeLogsDialog()
+  if (logs.length > 0) return page.open({ kind: 'logs', files: logs })
+  page.close('logs')
   const input = run.reportError(await readBytes(file))
   if (!input.ok) return
   const options = {
@@ -50,7 +50,7 @@ export async function openAnyFiles(run: Session, files: readonly File[]): Promis
   const read = run.reportError(readFile(input.value, ALL_KINDS, options))
   if (!read.ok) return
   run.dismiss()
-  const opened = run.reportError(await open(run, read.value))
+  const opened = run.reportError(await open(page, read.value))
   const [error] = read.value.kind === 'lesson' ? [] : read.value.warnings
   if (opened.ok && error && run.store.get().error === null) run.reportError({ ok: false, error })
 }
@@ -62,12 +62,13 @@ async function isScriptFile(file: File): Promise<boolean> {
   return looksLikeScript(head) || (hasScriptName(file.name) && !/^\s*\{\s*"/m.test(head))
 }
 
-async function openScriptFile(run: Session, file: File): Promise<void> {
-  closeLogsDialog()
+async function openScriptFile(page: Page, file: File): Promise<void> {
+  const { run } = page
+  page.close('logs')
   const text = run.reportError(await readScript(file))
   if (!text.ok) return
   run.dismiss()
-  await openInEditor(run, text.value)
+  await openInEditor(page, text.value)
 }
 
 async function readScript(file: File): Promise<Result<string>> {
@@ -84,24 +85,23 @@ async function readBytes(file: Blob): Promise<Result<ArrayBuffer>> {
   return file.arrayBuffer().then(ok, () => err('not-text'))
 }
 
-async function open(run: Session, content: Content): Promise<Result<unknown>> {
-  if (content.kind === 'plan' || content.kind === 'results') return openExperiment(content)
-  if (content.kind === 'incident') return ok(await showSaved(run, content.incident))
+async function open(page: Page, content: Content): Promise<Result<unknown>> {
+  const { run, route } = page
+  if (content.kind === 'plan' || content.kind === 'results') return openExperiment(page, content)
+  if (content.kind === 'incident') return ok(await showSaved(page, content.incident))
   if (content.kind === 'lesson') {
     const fragment = lessonFileFragment(content)
     if (fragment.length > MAXIMUM_CHARACTERS) return TOO_LONG_FOR_ADDRESS
-    rememberFileWarning(
-      fragment,
-      content.warnings.find(({ code }) => code === 'two-editions'),
-    )
-    return ok(navigate({ lesson: CUSTOM_LESSON, fragment }))
+    const warning = content.warnings.find(({ code }) => code === 'two-editions')
+    page.course.set({ fileWarning: { fragment, warning } })
+    return ok(route.navigate({ lesson: CUSTOM_LESSON, fragment }))
   }
   const opened = await run.openSaved(content.run)
-  if (opened.ok && route.get().page !== 'playground') navigate({})
+  if (opened.ok && route.get().page !== 'playground') route.navigate({})
   return opened
 }
 
-function openExperiment(content: ContentOf<'plan' | 'results'>): Result<unknown> {
+function openExperiment(page: Page, content: ContentOf<'plan' | 'results'>): Result<unknown> {
   const { plan, text } = content
   if (plan.cells.length * blocksInCell(plan) > MAX_PAGE_BLOCKS)
     return err('too-many-trials-for-page', { maximum: MAX_PAGE_BLOCKS * TRIALS_PER_BLOCK })
@@ -109,7 +109,7 @@ function openExperiment(content: ContentOf<'plan' | 'results'>): Result<unknown>
   if (String(target.fragment).length > MAXIMUM_CHARACTERS) return TOO_LONG_FOR_ADDRESS
   const all = content.kind === 'results' ? content.found : []
   const found = all.filter((block) => block.rules === editionOf(all) && block.plan === plan.key)
-  if (content.kind === 'results') measurement.open(text, plan, found)
-  navigate(target)
+  if (content.kind === 'results') measurementOf(page).open(text, plan, found)
+  page.route.navigate(target)
   return found.length < all.length ? err('foreign-results') : ok(null)
 }

@@ -7,13 +7,18 @@ import { paintScene } from '../../../ui/draw/canvas.ts'
 import { paintOnPaper } from '../../../ui/draw/picture-source.ts'
 import { sceneSvg } from '../../../ui/draw/svg.ts'
 import { withTypeface } from '../../../ui/draw/typeface.ts'
+import type { StagePictures } from '../../../views/canvas/stage-pictures.tsx'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
 import { FOOTER_HEIGHT, layOutPicture, type Panel, type PictureLayout } from './picture-layout.ts'
 
 /** Returns null if the stage has no picture, or has not drawn all of it yet. */
-export function layOutStage(state: 'painted' | 'settled', t: Messages): PictureLayout | null {
+export function layOutStage(
+  pictures: StagePictures,
+  state: 'painted' | 'settled',
+  t: Messages,
+): PictureLayout | null {
   const panels: Panel[] = []
-  for (const picture of shownPictures()) {
+  for (const picture of shownPictures(pictures)) {
     const painted = picture[state]()
     // The footer names the round.
     if (!painted || !capabilitiesOf(picture.run).hasRounds) return null

@@ -8,6 +8,7 @@ import type { Run, RunProps } from '../../../session/session.ts'
 import { saveFile } from '../../../session/share/saving.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { usePage } from '../../page.ts'
 import { download, runFileName } from './download.ts'
 import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'
@@ -19,10 +20,11 @@ interface Props {
 
 /** Saves and opens run files. */
 export function ShareFiles({ run, close }: Props) {
+  const page = usePage()
   const { share } = useMessages().recording
   const open = async (files: readonly File[]): Promise<void> => {
     close()
-    await openAnyFiles(run, files)
+    await openAnyFiles(page, files)
   }
   const save = (): void => {
     const text = saveFile(run)

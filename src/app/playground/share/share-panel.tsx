@@ -8,11 +8,12 @@ import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { runLink } from '../../api/api.ts'
 import { embedHeightFor } from '../../embed/height.ts'
-import { measurement } from '../../experiments/measurement.ts'
+import { measurementOf } from '../../experiments/measurement.ts'
 import { ResultDownloads } from '../../experiments/result-downloads.tsx'
 import { customLessonLink, type LessonJson } from '../../lessons/custom/custom-lesson.ts'
+import type { ShareSubject } from '../../page.ts'
+import { usePage } from '../../page.ts'
 import { pageUrl } from '../../page-url.ts'
-import { route } from '../../route.ts'
 import { IncidentShare } from '../logs/incident-share.tsx'
 import { UnrunEditsNote } from '../script/script-files.tsx'
 import { CopyLine } from './copy-line.tsx'
@@ -21,7 +22,6 @@ import { ShareAnimation } from './share-animation.tsx'
 import { ShareFiles, ShareTrace } from './share-files.tsx'
 import { NoLink, ShareLink } from './share-link.tsx'
 import { SharePicture } from './share-picture.tsx'
-import type { ShareSubject } from './share-request.ts'
 import './share-panel.css'
 
 interface Props {
@@ -48,10 +48,12 @@ export function SharePanel({ run, subject, close }: Props) {
 
 /** The page that is showing. An experiment's link holds its plan, and its results can be saved. */
 function SharePage() {
+  const page = usePage()
+  const measurement = measurementOf(page)
   const { share } = useMessages().recording
   const progress = useStore(measurement, (state) => state.progress)
-  const isExperiment = progress !== null && linkKindOf(route.get().fragment) === 'plan'
-  const link = pageUrl(route.get()).href
+  const isExperiment = progress !== null && linkKindOf(page.route.get().fragment) === 'plan'
+  const link = pageUrl(page.route.get()).href
   return (
     <>
       {isExperiment && <ResultDownloads progress={progress} />}

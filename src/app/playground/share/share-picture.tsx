@@ -3,7 +3,8 @@ import { useId, useState } from 'react'
 import type { RunProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { shownPictures, stagePictures } from '../../../views/canvas/stage-pictures.tsx'
+import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
+import { usePage } from '../../page.ts'
 import { download, runFileName } from './download.ts'
 import { layOutStage, pictureCanvas, pictureSvg } from './picture-export.ts'
 
@@ -11,14 +12,15 @@ import { layOutStage, pictureCanvas, pictureSvg } from './picture-export.ts'
 const PNG_PIXEL_RATIO = 2
 
 export function SharePicture({ run }: RunProps) {
+  const page = usePage()
   const t = useMessages()
   const { share } = t.recording
   const hintId = useId()
   const [wasTooEarly, setTooEarly] = useState(false)
-  const views = new Set(shownPictures(useStore(stagePictures)).map(({ view }) => t.views.names[view] ?? view))
+  const views = new Set(shownPictures(useStore(page.pictures)).map(({ view }) => t.views.names[view] ?? view))
   const hint = views.size === 0 ? share.noPicture : share.pictureHelp([...views])
   const save = (format: 'svg' | 'png'): void => {
-    const layout = layOutStage('settled', t)
+    const layout = layOutStage(page.pictures.get(), 'settled', t)
     setTooEarly(layout === null)
     if (!layout) return
     const name = runFileName(run, format)

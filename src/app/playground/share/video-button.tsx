@@ -5,7 +5,8 @@ import type { Run } from '../../../session/session.ts'
 import { pixelRatio } from '../../../ui/draw/use-canvas-host.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { shownPictures, stagePictures } from '../../../views/canvas/stage-pictures.tsx'
+import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
+import { usePage } from '../../page.ts'
 import { download, runFileName } from './download.ts'
 import { layOutStage, paintPicture, pictureCanvas } from './picture-export.ts'
 
@@ -17,12 +18,13 @@ interface Props {
 
 /** Starts recording the view. A second press saves the video. */
 export function VideoButton({ run, onRecording }: Props) {
+  const page = usePage()
   const { share } = useMessages().recording
   const { recording, toggle } = useVideo((video) => {
     download(runFileName(run, video.type.includes('mp4') ? 'mp4' : 'webm'), [video], video.type)
   })
   useEffect(() => onRecording(recording), [recording, onRecording])
-  const hasPicture = shownPictures(useStore(stagePictures)).length > 0
+  const hasPicture = shownPictures(useStore(page.pictures)).length > 0
   if (!hasPicture && !recording) return <p className="hint">{share.nothingToRecord}</p>
   if (videoType() === null) return <p className="hint">{share.noVideo}</p>
   return (
@@ -48,6 +50,7 @@ function videoType(): string | null {
 
 /** Records the stage, also across a change of view. `saved` receives the video when recording stops. */
 function useVideo(saved: (video: Blob) => void): { readonly recording: boolean; toggle(): void } {
+  const page = usePage()
   const t = useMessages()
   const recorder = useRef<MediaRecorder | null>(null)
   const [recording, setRecording] = useState(false)
@@ -59,13 +62,13 @@ function useVideo(saved: (video: Blob) => void): { readonly recording: boolean; 
         recorder.current.stop()
         return
       }
-      const picture = layOutStage('painted', t)
+      const picture = layOutStage(page.pictures.get(), 'painted', t)
       const mimeType = videoType()
       if (picture === null || mimeType === null) return
       const parts: Blob[] = []
       const canvas = pictureCanvas(picture, pixelRatio())
       const frames = setInterval(() => {
-        const frame = layOutStage('painted', t)
+        const frame = layOutStage(page.pictures.get(), 'painted', t)
         if (frame) paintPicture(canvas, frame)
       }, 1000 / FRAMES_PER_SECOND)
       const current = new MediaRecorder(canvas.captureStream(FRAMES_PER_SECOND), { mimeType })

@@ -5,17 +5,15 @@ import { useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { usePage } from '../../page.ts'
 import { FaultsInForce } from '../faults/faults-in-force.tsx'
 import { BranchesButton } from '../transport/branches-button.tsx'
 import { UndoButtons } from '../transport/undo-button.tsx'
 import './run-tools.css'
 
-interface ToolsProps extends RunProps {
-  openBreaking(): void
-}
-
 /** Causes faults, and undoes those that are in force. */
-export function RunTools({ run, openBreaking }: ToolsProps) {
+export function RunTools({ run }: RunProps) {
+  const page = usePage()
   const { breaking } = useMessages()
   return (
     <div className="run-tools" data-over-stage>
@@ -25,7 +23,7 @@ export function RunTools({ run, openBreaking }: ToolsProps) {
         className="break-button"
         aria-haspopup="dialog"
         title={breaking.anythingTitle}
-        onClick={openBreaking}
+        onClick={() => page.open({ kind: 'faults', target: 'anything' })}
       >
         <Icon name="bolt" />
         <span>{breaking.anything}</span>
@@ -35,11 +33,11 @@ export function RunTools({ run, openBreaking }: ToolsProps) {
 }
 
 /** A presentation has no row of tools. It keeps those that cause and end faults, opposite its `children`. */
-export function PresenterTools({ children, ...tools }: ToolsProps & { readonly children: ReactNode }) {
+export function PresenterTools({ run, children }: RunProps & { readonly children: ReactNode }) {
   return (
     <div className="presenter-tools">
       {children && <div data-over-stage>{children}</div>}
-      <RunTools {...tools} />
+      <RunTools run={run} />
     </div>
   )
 }

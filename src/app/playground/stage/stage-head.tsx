@@ -5,7 +5,7 @@ import '../../../ui/overlays/banner.css'
 import { useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { useShown, useViewState } from '../../../model/use-run.ts'
-import type { Session } from '../../../session/session.ts'
+import type { SessionProps } from '../../../session/session.ts'
 import { COMPARE, showSecondaryView, showView } from '../../../session/view-state.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useMedia } from '../../../ui/hooks/use-media.ts'
@@ -23,16 +23,10 @@ import {
   useSupportedViews,
   whyUnsupported,
 } from '../../../views/registry.ts'
-import { scriptEditor } from '../../../views/requests/script-editor.ts'
-import { route } from '../../route.ts'
+import { usePage } from '../../page.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, PresenterTools, RunTools } from './run-tools.tsx'
 import { ViewTabs } from './view-tabs.tsx'
-
-interface Props {
-  readonly run: Session
-  openBreaking(): void
-}
 
 /** Tells the views how much of the stage's top is covered. */
 function publishInset(head: HTMLDivElement): () => void {
@@ -44,7 +38,8 @@ function publishInset(head: HTMLDivElement): () => void {
   return () => observer.disconnect()
 }
 
-export function StageHead({ run, openBreaking }: Props) {
+export function StageHead({ run }: SessionProps) {
+  const page = usePage()
   const { views, dismiss } = useMessages()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const comparing = useComparing(run)
@@ -59,7 +54,7 @@ export function StageHead({ run, openBreaking }: Props) {
   const hasTools = useViewState(run, ({ hide }) => !hide.includes('tools'))
   const compact = useMedia(PHONE)
   const short = useMedia(MAX_HEIGHT_XL)
-  const isEditing = useStore(scriptEditor, ({ request }) => request !== null)
+  const isEditing = useStore(page.editor, ({ line }) => line !== null)
   const foldsTabs = (!useViewState(run, isEmbedded) && compact && short) || isEditing
   const two = wide && beside !== null
   const has = useCapabilities(run)
@@ -68,7 +63,7 @@ export function StageHead({ run, openBreaking }: Props) {
   // The view to explain: a disabled tab that was pressed, or one that a link or a smaller cluster left open.
   const [pressed, setPressed] = useState<string | null>(null)
   // A lesson loads its run before its view, and the moment between needs no explanation.
-  const isLesson = useStore(route, ({ lesson }) => lesson !== null)
+  const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
   const unsupported = useViewState(run, (viewState) =>
     [pressed, ...(!simulation || isLesson ? [] : [viewState.view, viewState.beside])].find((name) =>
       isUnsupported(name, has),
@@ -85,7 +80,7 @@ export function StageHead({ run, openBreaking }: Props) {
   // The button leaves the menu while it is on, so that the mode is visible.
   const isInRow = comparing && !narrow
   const compareButton = <CompareButton run={run} explain={() => setPressed(COMPARE)} />
-  const runTools = simulation && !present && <RunTools run={simulation} openBreaking={openBreaking} />
+  const runTools = simulation && !present && <RunTools run={simulation} />
   const hasCaption = simulation !== null && caption !== null
   const hasObserver = simulation !== null && observer !== null
   const hasOnlyTools = !hasCaption && !hasObserver && !unsupported
@@ -109,7 +104,7 @@ export function StageHead({ run, openBreaking }: Props) {
         />
       )}
       {present && hasTools && simulation && (
-        <PresenterTools run={simulation} openBreaking={openBreaking}>
+        <PresenterTools run={simulation}>
           {!comparing && !isLesson && has.hasTrace && compareButton}
         </PresenterTools>
       )}

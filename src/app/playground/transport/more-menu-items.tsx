@@ -14,7 +14,7 @@ import { Select } from '../../../ui/controls/select.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { addMoment } from '../../lessons/custom/playlist.ts'
-import { route } from '../../route.ts'
+import { usePage } from '../../page.ts'
 import { clearSchedule, togglePresenting } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 import { FollowSwitch } from './follow-switch.tsx'
@@ -37,11 +37,12 @@ function closing(command: () => unknown): (event: MouseEvent) => void {
 
 /** The menu's entries: play backward, step back, run until an event, present, and record a video. */
 export function MoreMenuItems({ run, onRecording }: Props) {
+  const page = usePage()
   const t = useMessages()
   const { playlist, transport } = t
   const { more } = t.recording
   const id = useId()
-  const isInLesson = useStore(route, (state) => state.lesson !== null)
+  const isInLesson = useStore(page.route, (state) => state.lesson !== null)
   // A phone and a presentation have no room for the Undo button beside the tabs.
   const lastStep = useRun(run, (state) => state.history.at(-1))
   const canUndo = useViewState(run, ({ hide }) => !hide.includes('break')) && !isInLesson
@@ -110,7 +111,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
         <kbd translate="no">P</kbd>
       </button>
       {!isInLesson && (
-        <button type="button" className="bare" onClick={closing(() => addMoment(run))}>
+        <button type="button" className="bare" onClick={closing(() => addMoment(page))}>
           {playlist.addToPlaylist}
           <kbd translate="no">A</kbd>
         </button>

@@ -227,5 +227,11 @@ function MoreMenu({ run }: RunProps) {
 export function ProgressBar({ run }: RunProps) {
   const { computing: label } = useMessages().transport
   const computing = usePlayer(run, (state) => state.computing)
-  return computing ? <progress className="computing" aria-label={label} /> : null
+  if (!computing) return null
+  // It lies outside the page's landmarks, any of which a mode may hide, so it is a region of its own.
+  return (
+    <section className="computing" aria-label={label}>
+      <progress aria-label={label} />
+    </section>
+  )
 }

@@ -10,6 +10,7 @@ import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
 import type { ReplayedCall } from '../../../sim/script/replay-call.ts'
 import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { useShell } from '../../shell.ts'
 import { InlineCode } from '../inline-code.tsx'
 import { TasksButton } from '../tasks-button.tsx'
 import { LineGlossary } from '../token-help.tsx'
@@ -35,6 +36,7 @@ interface Props {
 
 /** Steps through the nodes' handler calls line by line. */
 export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
+  const shell = useShell()
   const { code, codeView } = useMessages()
   const crash = useScriptCrash(run)
   const calls = useCall(run)
@@ -87,7 +89,7 @@ export function ScriptDebugger({ run, text, hasDraft, edit }: Props) {
           {isCrashElsewhere && (
             <p>
               {codeView.crashedBecause(crash.node, code.diagnostic(crash.diagnostic))}
-              <button type="button" onClick={() => debugCrash(run, crash)}>
+              <button type="button" onClick={() => debugCrash(shell, run, crash)}>
                 {codeView.showCrash}
               </button>
             </p>

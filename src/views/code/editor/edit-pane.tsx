@@ -13,14 +13,15 @@ import { useMedia } from '../../../ui/hooks/use-media.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { closeScriptEditor, openedScript } from '../../requests/script-editor.ts'
+import type { EditorState } from '../../shell.ts'
+import { useShell } from '../../shell.ts'
 import { TasksButton } from '../tasks-button.tsx'
 import { CodeEditor, type EditorCommands } from './code-editor.tsx'
 import { DeclarationForm, useDeclarationEditor } from './declaration-form.tsx'
 import { LanguageReference } from './language-reference.tsx'
 import { mayLog, OutputPane } from './output-pane.tsx'
 import { ProblemList, useProblems } from './problems.tsx'
-import { editorContents, savedCode } from './run-draft.ts'
+import { savedCode } from './run-draft.ts'
 import { RunScriptForm } from './run-script-form.tsx'
 import { ScriptPresets } from './script-presets.tsx'
 import { useDraft, useSavedProtocol } from './use-draft.ts'
@@ -39,15 +40,16 @@ interface Props {
 
 /** Keeps the editor, with its cursor and undo history, when its script is run. Any other script gets a new one. */
 export function EditPane(props: Props) {
+  const shell = useShell()
   const scenario = useRun(props.run, (state) => state.scenario)
   const script = JSON.stringify([scenario.protocol, scenario.code])
   const [opened, setOpened] = useState({ script, count: 0 })
-  if (script !== opened.script) setOpened({ script, count: opened.count + (isInEditor(scenario) ? 0 : 1) })
+  if (script !== opened.script)
+    setOpened({ script, count: opened.count + (isInEditor(scenario, shell.editor.get()) ? 0 : 1) })
   return <ScriptEditor key={opened.count} {...props} line={opened.count === 0 ? props.line : 1} />
 }
 
-function isInEditor(scenario: Scenario): boolean {
-  const { code } = editorContents.get()
+function isInEditor(scenario: Scenario, { code }: EditorState): boolean {
   return (
     code?.text === (readDraft(draftKeyOf(scenario)) ?? originalOf(scenario)) &&
     JSON.stringify(code.declares) === JSON.stringify(savedCode(scenario)?.declares)
@@ -60,6 +62,7 @@ function originalOf({ code, protocol }: Scenario): string {
 
 /** Edits, checks and runs the protocol's script. The draft persists when the editor closes. */
 function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Props) {
+  const shell = useShell()
   const { codeView } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const editor = useRef<EditorCommands>(null)
@@ -75,8 +78,8 @@ function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Prop
   useSavedProtocol(text, declares, isFollowed)
   const code = { text, ...(declares && { declares }) }
   useLayoutEffect(() => {
-    editorContents.set({ code })
-    return () => editorContents.set({ code: null })
+    shell.editor.set({ code })
+    return () => shell.editor.set({ code: null })
   })
   const isSaved = useStore(unsavedWork, ({ files }) => files.size === 0)
   const problems = useProblems(run, text, protocol)
@@ -84,21 +87,21 @@ function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Prop
   useEffect(() => {
     if (crashLine) editor.current?.reveal(crashLine)
   }, [crashLine])
-  const openedText = useStore(openedScript, (state) => state.text)
+  const openedText = useStore(shell.editor, (state) => state.openedText)
   useEffect(() => {
     if (openedText === null) return
     editor.current?.replace(openedText)
     // What was said about the previous script's numbers may be false of the file's.
     form?.changeStamp('number')
-    openedScript.set({ text: null })
-  }, [openedText, form])
+    shell.editor.set({ openedText: null })
+  }, [shell, openedText, form])
   const keep = (source: string): void => {
     const provided = [...Object.values(TEMPLATES), protocolListingOf(scenario.protocol)?.text]
     if (source.trim() !== '' && !provided.includes(source))
       keepEarlierScript({ protocol: scenario.protocol, text: source, savedAt: Date.now() })
   }
   const close = (): void => {
-    closeScriptEditor()
+    shell.close('editor')
     showView(run.viewState, 'code')
   }
   return (

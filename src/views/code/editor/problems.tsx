@@ -7,6 +7,7 @@ import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
 import { findWarnings } from '../../../sim/script/warnings.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { useShell } from '../../shell.ts'
 import { InlineCode } from '../inline-code.tsx'
 import { debugCrash, useScriptCrash } from '../use-script-crash.ts'
 
@@ -48,6 +49,7 @@ interface Props {
 
 /** Clicking a problem jumps to its line. */
 export function ProblemList({ run, problems, declarationError, goTo }: Props) {
+  const shell = useShell()
   const { codeView } = useMessages()
   const crash = useScriptCrash(run)
   return (
@@ -64,7 +66,7 @@ export function ProblemList({ run, problems, declarationError, goTo }: Props) {
             <InlineCode>{problem.message}</InlineCode>
           </button>
           {problem.kind === 'crash' && crash && (
-            <button type="button" onClick={() => debugCrash(run, crash)}>
+            <button type="button" onClick={() => debugCrash(shell, run, crash)}>
               {codeView.showCrash}
             </button>
           )}

@@ -2,7 +2,6 @@
 
 import type { Run } from '../../../session/session.ts'
 import { draftKeyOf, readDraft, readOwnCode, settleDraft } from '../../../session/storage/drafts.ts'
-import { createStore } from '../../../session/store.ts'
 import { parametersOf } from '../../../sim/core/parameters/cluster-parameters.ts'
 import { type Params, readValue } from '../../../sim/core/parameters/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
@@ -11,14 +10,12 @@ import {
   type CustomDeclaration,
   customDeclarationOf,
 } from '../../../sim/core/user-code/custom-protocol.ts'
-
-/** What the editor shows. Null while it is closed. */
-export const editorContents = createStore<{ readonly code: Omit<Code, 'members'> | null }>({ code: null })
+import type { EditorState } from '../../shell.ts'
 
 /** Returns the run's script with the user's edits, or undefined if the run has no script. */
-export function draftCode(run: Run): Code | undefined {
+export function draftCode(run: Run, editor: EditorState): Code | undefined {
   const code = savedCode(run.store.get().scenario)
-  return code && { ...code, ...editorContents.get().code }
+  return code && { ...code, ...editor.code }
 }
 
 /** Returns the scenario's script with its stored draft, and the declaration that was saved with that draft. */

@@ -1,7 +1,6 @@
 /** Connects the editor's text to its stored draft. */
 import { useEffect, useRef, useState } from 'react'
 import { readDraft, saveDraft, saveOwnCode } from '../../../session/storage/drafts.ts'
-import { countOpenEditor } from '../../../session/storage/replaced-texts.ts'
 import { storageChanges } from '../../../session/storage/storage.ts'
 import type { Code, CustomDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
@@ -46,7 +45,6 @@ export function useDraft({ draftKey, original, show }: Options): Draft {
     show(next)
     isFollowing.current = false
   })
-  useEffect(countOpenEditor, [])
 
   const change = (text: string): void => {
     setShown({ text, isFollowed: isFollowing.current })

@@ -1,18 +1,10 @@
-import { afterAll, afterEach, expect, test, vi } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { ownPlaylist } from '../../../../src/app/lessons/custom/playlist.ts'
 import { PLAYLIST_KEY } from '../../../../src/app/lessons/custom/playlist-store.ts'
 import { saveDraft } from '../../../../src/session/storage/drafts.ts'
 import { storageChanges } from '../../../../src/session/storage/storage.ts'
+import { openPage } from '../../../support/page.ts'
 import { openSmallRun } from '../../../support/small-run.ts'
-
-// Test files share their modules, so the mocks need fresh ones and must not outlive this file.
-vi.hoisted(() => vi.resetModules())
-// The real one needs a window.
-vi.mock('../../../../src/app/route.ts', () => ({}))
-afterAll(() => {
-  vi.doUnmock('../../../../src/app/route.ts')
-  vi.resetModules()
-})
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -22,7 +14,7 @@ test('the playlist follows another tab’s edits, and no other change to storage
     getItem: (key: string) => stored.get(key) ?? null,
     setItem: (key: string, value: string) => stored.set(key, value),
   })
-  const playlist = ownPlaylist(openSmallRun().run)
+  const playlist = ownPlaylist(openPage(openSmallRun().run))
   playlist.add({ scenario: { nodes: 3 }, asked: 20 })
   const untitled = stored.get(PLAYLIST_KEY) ?? ''
   playlist.rename('Week 1')

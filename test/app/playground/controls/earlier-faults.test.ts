@@ -10,6 +10,7 @@ import { LIVE } from '../../../../src/sim/core/members/belief.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'
+import { openPage } from '../../../support/page.ts'
 import { pickProtocol } from '../../../support/pick-protocol.ts'
 
 async function open(...actions) {
@@ -110,7 +111,7 @@ test('each protocol has its own settings, in any order, and remembers what was s
   await pickProtocol(edited, 'ring')
   expect(paramsOf(edited).tFailMs).toBe(750)
 
-  startOver(edited)
+  startOver(openPage(edited))
   await pickProtocol(edited, 'ring')
   expect(paramsOf(edited)).toEqual(own.ring)
 })

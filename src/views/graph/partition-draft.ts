@@ -1,5 +1,8 @@
 /** The partition that the user is drawing on the graph, before it is confirmed. */
-import { createContext, useContext } from 'react'
+
+import { useMemo } from 'react'
+import { useStore } from '../../ui/hooks/use-store.ts'
+import { useShell } from '../shell.ts'
 
 export interface PartitionDraft {
   /** The nodes on side A, or null until a line has been drawn. */
@@ -7,11 +10,14 @@ export interface PartitionDraft {
   setSideA(sideA: ReadonlySet<number> | null): void
 }
 
-/** Null unless the user is drawing a partition. */
-export const PartitionDraftContext = createContext<PartitionDraft | null>(null)
-
+/** Returns null unless the user is drawing a partition. */
 export function usePartitionDraft(): PartitionDraft | null {
-  return useContext(PartitionDraftContext)
+  const { graph } = useShell()
+  const partition = useStore(graph, (state) => state.partition)
+  return useMemo(
+    () => partition && { ...partition, setSideA: (sideA) => graph.set({ partition: { sideA } }) },
+    [graph, partition],
+  )
 }
 
 /** Moves a node to the other side. With no sides yet, the node alone forms side A. */

@@ -1,7 +1,6 @@
-/** Lets a view open the page's context menu on a node, link, message or scheduled action. */
-import { createContext, useContext } from 'react'
-import type { Run } from '../../session/session.ts'
-import type { Action } from '../../sim/core/scenario.ts'
+/** Where a view opens the page's context menu: on a node, link, message or scheduled action. */
+import type { Session } from '../session/session.ts'
+import type { Action } from '../sim/core/scenario.ts'
 
 export type MenuTarget =
   | { readonly kind: 'node'; readonly node: number }
@@ -18,16 +17,8 @@ export interface MenuRequest {
   /** The position in viewport pixels. */
   readonly x: number
   readonly y: number
-  /** The target's run, if it is not the primary one. */
-  readonly run?: Run
-}
-
-/** Provided by the page. The default does nothing. */
-export const OpenMenuContext = createContext<(request: MenuRequest) => void>(() => undefined)
-
-/** Returns the function that opens the context menu. */
-export function useOpenMenu(): (request: MenuRequest) => void {
-  return useContext(OpenMenuContext)
+  /** The run of the view that asks, which may be a comparison's. */
+  readonly run?: Session
 }
 
 /** Returns an element's centre, where a menu opened by keyboard is anchored. */
