@@ -1,3 +1,4 @@
+/** Links that reach a page that is already open, through the address bar or the clipboard. */
 import { isRunFragment, linkKindOf, readFragment, readLink, writeLink } from '../../session/share/link.ts'
 import type { Page } from '../page.ts'
 import { readRoute, showsOwnRun } from '../route.ts'

@@ -1,3 +1,4 @@
+/** Connects the running page to the browser: URL, session restore, printing and embedding. */
 import { ignoreSwipesOverSliders } from '../../ui/controls/slider-swipes.ts'
 import { keepFocusInPage } from '../../ui/focus.ts'
 import { listenToHost } from '../embed/host.ts'
@@ -7,7 +8,7 @@ import { setUpSessionRestore } from './session-restore.ts'
 import type { TabSnapshot } from './session-snapshot.ts'
 import { openLinkedRuns, syncUrl } from './url-sync.ts'
 
-/** Starts focus, touch and print handling, URL sync, session restore and embedding. The snapshot is that of the page's address. */
+/** The snapshot is that of the address at which the page was loaded. */
 export function setUpBrowser(page: Page, snapshot: TabSnapshot | null): void {
   keepFocusInPage()
   ignoreSwipesOverSliders()

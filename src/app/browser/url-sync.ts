@@ -1,3 +1,4 @@
+/** Keeps the page's URL in step with the run. */
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
 import { waitForRestore } from '../lessons/student-run.ts'
 import type { Page } from '../page.ts'

@@ -1,3 +1,7 @@
+/**
+ * The embedding protocol. The host posts `PING` until it receives `PONG` with a port. Over that port it calls
+ * the methods of `window.playground` and receives events. Only the parent window and the opener are accepted.
+ */
 import { watchPart } from '../../session/store.ts'
 import type { Playground } from '../api/api.ts'
 import { playgroundStateOf } from '../api/state.ts'

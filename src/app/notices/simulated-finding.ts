@@ -1,3 +1,4 @@
+/** The way to a finding's simulated run, and back to the logs and to the user's own run. */
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { applyLessonView } from '../lessons/student-run.ts'
 import type { Page } from '../page.ts'

@@ -1,3 +1,4 @@
+/** The code view's button for the coding exercises. */
 import { useMessages } from '../../ui/messages.ts'
 import { useShell } from '../shell.ts'
 

@@ -1,3 +1,4 @@
+/** What the guide remembers. Its step is not part of this, because that follows from the run. */
 import type { Store } from '../../../session/store.ts'
 import type { SubjectState } from '../../../session/subject/subject-reducer.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'

@@ -1,3 +1,4 @@
+/** Brings an incident on screen, from whichever page is showing. */
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { waitForLessonToClose } from '../../lessons/student-run.ts'
 import { leaveHypothesis } from '../../notices/simulated-finding.ts'
