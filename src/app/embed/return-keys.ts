@@ -4,7 +4,7 @@
 export function returnKeysOnEscape(): void {
   if (parent === window) return
   addEventListener('keydown', ({ key, target, isComposing }) => {
-    if (key !== 'Escape' || isComposing || document.querySelector('dialog[open], :popover-open')) return
+    if (key !== 'Escape' || isComposing || document.querySelector('dialog[open], .menu:popover-open')) return
     // In the code editor, Escape frees the Tab key.
     if (target instanceof Element && target.closest('[data-text-input]')) return
     // The SCORM package's launch page has no use for keys.

@@ -12,6 +12,7 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { closeMenu, Menu } from '../../ui/overlays/menu.tsx'
 import { lazy } from '../../views/lazy.tsx'
 import { waitForLessonToClose } from '../lessons/student-run.ts'
 import { usePage } from '../page.ts'
@@ -21,7 +22,6 @@ import { startOver } from '../playground/start-over.ts'
 import { THEMES } from '../preferences.ts'
 import { PAGES } from '../route.ts'
 import { RouteLink } from '../route-link.tsx'
-import '../../ui/overlays/menu.css'
 import './header.css'
 
 const ReplayHeader = lazy(async () => (await import('../playground/replay/replay-bars.tsx')).ReplayHeader)
@@ -76,8 +76,8 @@ export function Header({ run }: SessionProps) {
 function StartOver() {
   const page = usePage()
   const { header } = useMessages()
-  const press = async (button: HTMLElement): Promise<void> => {
-    button.closest<HTMLElement>('[popover]')?.hidePopover()
+  const press = async (): Promise<void> => {
+    closeMenu()
     const wasInLesson = page.route.get().lesson !== null
     // This also closes the playlist editor, which takes the guide's place.
     page.route.navigate({})
@@ -91,7 +91,7 @@ function StartOver() {
       className="quiet start-over"
       title={header.startOverTitle}
       onClickCapture={ignoreSecondClick}
-      onClick={({ currentTarget }) => void press(currentTarget)}
+      onClick={() => void press()}
     >
       <Icon name="reset" />
       <span>{header.startOver}</span>
@@ -131,7 +131,7 @@ function PageMenu({ children }: { readonly children: ReactNode }) {
   return (
     <>
       <RoundButton icon="more" label={header.menu} className="page-menu-button" popoverTarget={id} />
-      <div id={id} popover="auto" className="menu page-menu">
+      <Menu id={id} placement="bottom-end" className="page-menu">
         {children}
         {/* biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields. */}
         <div className="languages" role="group" aria-label={header.language}>
@@ -189,7 +189,7 @@ function PageMenu({ children }: { readonly children: ReactNode }) {
         >
           {header.help}
         </button>
-      </div>
+      </Menu>
     </>
   )
 }

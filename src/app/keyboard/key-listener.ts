@@ -133,7 +133,7 @@ const PRESENT = 'p'
 export function isLeftToPage(event: KeyboardEvent, key: string): boolean {
   if (isDialogOpen() && key !== PRESENT) return false
   // Escape closes an open menu, wherever the focus is.
-  if (key === 'Escape' && document.querySelector(':popover-open')) return false
+  if (key === 'Escape' && document.querySelector('.menu:popover-open')) return false
   return !isHandledByFocus(event, key)
 }
 

@@ -6,6 +6,7 @@ import type { Run, Session } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
 import { isCall } from '../../sim/core/actions/chosen-calls.ts'
 import { tableOf } from '../../sim/core/members/holding.ts'
+import { closeMenu } from '../../ui/overlays/menu.tsx'
 import {
   DEFAULT_VIEW,
   secondaryViewOf,
@@ -25,7 +26,7 @@ export function togglePlay({ controls }: Session): void {
 
 /** Toggles presentation mode: only the view, in large type. An open menu would stay over the view, so it closes. */
 export function togglePresenting(run: Session): void {
-  document.querySelector<HTMLElement>('.menu:popover-open')?.hidePopover()
+  closeMenu()
   run.viewState.set({ present: !run.viewState.get().present })
 }
 

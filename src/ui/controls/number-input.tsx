@@ -1,5 +1,6 @@
 /** The text input behind every number field. A note floats under it, so that the form never moves. */
 import { type ComponentProps, useId, useLayoutEffect, useRef, useState } from 'react'
+import { keepBeside } from '../overlays/floating.ts'
 import './number-input.css'
 
 /** What a text means. */
@@ -46,7 +47,8 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
   }
   useLayoutEffect(() => {
     input.current?.setCustomValidity(isInvalid ? note : '')
-    if (note !== '' && box.current) keepVisible(box.current)
+    if (note === '' || !input.current || !box.current) return
+    return keepBeside(input.current, box.current, 'bottom-start')
   }, [note, isInvalid])
   const verdict = isInvalid ? 'wrong' : 'reads'
   return (
@@ -79,7 +81,7 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
           event.currentTarget.focus()
         }}
       />
-      <span ref={box} id={noteId} className="number-note" aria-live="polite">
+      <span ref={box} id={noteId} className="floating number-note" aria-live="polite">
         {note !== '' && (
           <span className={choices.length > 0 ? 'asks' : verdict}>
             <span>{note}</span>
@@ -93,16 +95,4 @@ export function NumberInput<T>({ value, text, judge, stepped, change, ...attribu
       </span>
     </span>
   )
-}
-
-/** Moves the note left or above its input if the nearest scrolling ancestor would cut it off. */
-function keepVisible(note: HTMLElement): void {
-  let frame = note.parentElement as HTMLElement
-  while (frame.parentElement && getComputedStyle(frame).overflowX === 'visible') frame = frame.parentElement
-  note.style.left = '0'
-  note.classList.remove('above')
-  const { right, bottom } = note.getBoundingClientRect()
-  const limits = frame.getBoundingClientRect()
-  note.style.left = `${Math.min(0, limits.left + frame.clientWidth - right)}px`
-  note.classList.toggle('above', bottom > limits.bottom)
 }

@@ -1,15 +1,8 @@
 /** A modal dialog, centred or anchored at a point, and its loading placeholder. */
-import {
-  type MouseEvent,
-  type ReactNode,
-  type RefObject,
-  useEffect,
-  useId,
-  useLayoutEffect,
-  useRef,
-} from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useId, useLayoutEffect, useRef } from 'react'
 import { RoundButton } from '../controls/round-button.tsx'
 import { useMessages } from '../messages.ts'
+import { keepBeside } from './floating.ts'
 import './dialog.css'
 
 interface Props {
@@ -38,11 +31,15 @@ export function Dialog({ heading, open, children, className, at = null, close }:
     if (open) dialog.showModal()
     else dialog.close()
   }, [open])
-  useAnchoredPosition(ref, at, open)
+  useLayoutEffect(() => {
+    if (!ref.current || !open || at === null) return
+    const point = { getBoundingClientRect: () => new DOMRect(at.x, at.y) }
+    return keepBeside(point, ref.current, 'right-start')
+  }, [at, open])
   const closeOnBackdropClick = (event: MouseEvent): void => {
     if (at !== null && event.target === ref.current) close()
   }
-  const classes = [className, at === null ? '' : 'placed'].filter(Boolean).join(' ')
+  const classes = [className, at === null ? '' : 'floating'].filter(Boolean).join(' ')
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes it, as it does any dialog.
     <dialog
@@ -70,40 +67,6 @@ export function Dialog({ heading, open, children, className, at = null, close }:
       )}
     </dialog>
   )
-}
-
-interface Point {
-  readonly x: number
-  readonly y: number
-}
-
-const MARGIN_PX = 8
-
-/**
- * Positions an open dialog next to a point and keeps it in the viewport as it resizes. Sets `--x` and `--y`;
- * the style sheet decides whether to use them. Without a point the dialog keeps its default position.
- */
-function useAnchoredPosition(ref: RefObject<HTMLElement | null>, at: Point | null, open: boolean): void {
-  useLayoutEffect(() => {
-    const dialog = ref.current
-    if (!dialog || !open) return
-    const position = (): void => {
-      const { style, offsetWidth, offsetHeight } = dialog
-      if (at === null) {
-        style.removeProperty('--x')
-        style.removeProperty('--y')
-        return
-      }
-      const clampToViewport = (anchor: number, size: number, available: number): number =>
-        Math.max(MARGIN_PX, Math.min(anchor + MARGIN_PX, available - size - MARGIN_PX))
-      style.setProperty('--x', `${clampToViewport(at.x, offsetWidth, innerWidth)}px`)
-      style.setProperty('--y', `${clampToViewport(at.y, offsetHeight, innerHeight)}px`)
-    }
-    const sizes = new ResizeObserver(position)
-    sizes.observe(dialog)
-    position()
-    return () => sizes.disconnect()
-  }, [ref, at, open])
 }
 
 /** The placeholder shown in a dialog while its content loads. */

@@ -1,9 +1,9 @@
 /** Text whose glossary terms show their definitions in tooltips. */
 import './explained.css'
-import { type SyntheticEvent, useId, useRef } from 'react'
+import { type SyntheticEvent, useId, useState } from 'react'
 import type { GlossaryEntry } from '../../locales/types.ts'
 import { useMessages } from '../messages.ts'
-import { showTooltip } from './tooltip.ts'
+import { Tooltip } from './tooltip.tsx'
 
 interface Props {
   readonly children: string
@@ -26,11 +26,9 @@ interface TermProps {
 /** A term that shows its definition on hover, touch or focus. */
 function Term({ term, piece }: TermProps) {
   const id = useId()
-  const tip = useRef<HTMLSpanElement>(null)
-  const show = ({ currentTarget }: SyntheticEvent<HTMLElement>): void => {
-    if (tip.current) showTooltip(tip.current, currentTarget.getBoundingClientRect())
-  }
-  const hide = (): void => void tip.current?.togglePopover(false)
+  const [anchor, setAnchor] = useState<Element | null>(null)
+  const show = ({ currentTarget }: SyntheticEvent): void => setAnchor(currentTarget)
+  const hide = (): void => setAnchor(null)
   return (
     <>
       <dfn
@@ -44,9 +42,9 @@ function Term({ term, piece }: TermProps) {
       >
         {piece}
       </dfn>
-      <span id={id} ref={tip} popover="manual" role="tooltip" className="meaning">
+      <Tooltip id={id} anchor={anchor}>
         {term.means}
-      </span>
+      </Tooltip>
     </>
   )
 }

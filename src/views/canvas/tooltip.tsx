@@ -1,6 +1,7 @@
 /** The tooltip of the canvas views. */
 import './tooltip.css'
-import { useLayoutEffect, useRef } from 'react'
+import { useState } from 'react'
+import { Tooltip } from '../../ui/overlays/tooltip.tsx'
 
 /** The tooltip's anchor, in the view's pixels. */
 export interface TooltipAnchor {
@@ -13,27 +14,20 @@ interface Props extends TooltipAnchor {
   readonly children: string
 }
 
-const GAP_PX = 6
-
 /**
  * Shows a line of text above the anchor, or below if it does not fit. Hidden from screen readers, which get
  * the same text from the target's accessible name.
  */
 export function ViewTooltip({ x, top, bottom, children: text }: Props) {
-  const tip = useRef<HTMLDivElement>(null)
-  // Whatever is rendered may have another size.
-  useLayoutEffect(() => {
-    const box = tip.current
-    const container = box?.offsetParent
-    if (!box || !container) return
-    // Both widths are rounded, so a pixel is kept free.
-    const left = Math.max(0, Math.min(x - box.offsetWidth / 2, container.clientWidth - box.offsetWidth - 1))
-    const above = top - box.offsetHeight - GAP_PX
-    box.style.transform = `translate(${Math.round(left)}px, ${Math.round(above < 0 ? bottom + GAP_PX : above)}px)`
-  })
+  const [anchor, setAnchor] = useState<Element | null>(null)
+  const style = { left: x, top, height: bottom - top }
   return (
-    <div className="tip" ref={tip} aria-hidden="true">
-      {text}
-    </div>
+    <>
+      {/* A new element for each position makes the tooltip follow at once. */}
+      <span key={`${x} ${top}`} ref={setAnchor} className="tip-anchor" style={style} />
+      <Tooltip anchor={anchor} placement="top" className="tip" aria-hidden="true">
+        {text}
+      </Tooltip>
+    </>
   )
 }

@@ -1,5 +1,4 @@
 /** A view's own controls, which stand beside the caption. */
-import '../../ui/overlays/menu.css'
 import { createContext, type ReactNode, useContext, useId } from 'react'
 import { createPortal } from 'react-dom'
 import { useViewState } from '../../model/use-run.ts'
@@ -8,6 +7,7 @@ import type { SessionProps } from '../../session/session.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_WIDTH_MD } from '../../ui/layouts.ts'
+import { Menu } from '../../ui/overlays/menu.tsx'
 
 /** The element that takes the tools; null for a view that is not selected. */
 export const ToolSlotContext = createContext<HTMLElement | null>(null)
@@ -29,9 +29,9 @@ export function ViewTools({ run, menuLabel, children }: Props) {
   return createPortal(
     <>
       <RoundButton icon="eye" label={menuLabel} popoverTarget={id} />
-      <div id={id} popover="auto" className="menu">
+      <Menu id={id} placement="top-end">
         {children}
-      </div>
+      </Menu>
     </>,
     slot,
   )

@@ -1,13 +1,12 @@
 /** Explains the built-in names and operators of a script, in a tooltip and in a list for the current line. */
 
-import { type PointerEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type PointerEvent, type ReactNode, useState } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import type { ReferenceEntry } from '../../locales/types.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { showTooltip } from '../../ui/overlays/tooltip.ts'
+import { Tooltip } from '../../ui/overlays/tooltip.tsx'
 import { tokenizeLine } from './tokens.ts'
-import '../../ui/overlays/explained.css'
 
 interface Props {
   readonly line: string
@@ -62,11 +61,6 @@ interface TokenTooltip {
 export function useTokenTooltip(params: Params): TokenTooltip {
   const messages = useMessages()
   const [hovered, setHovered] = useState<HoveredToken | null>(null)
-  const box = useRef<HTMLDivElement>(null)
-  useLayoutEffect(() => {
-    if (hovered && box.current) showTooltip(box.current, hovered.word.getBoundingClientRect())
-    else box.current?.togglePopover(false)
-  }, [hovered])
   const updateHover = ({ target }: PointerEvent): void => {
     const word = target instanceof Element && target.matches('code span') ? target : undefined
     if (word === hovered?.word) return
@@ -74,11 +68,11 @@ export function useTokenTooltip(params: Params): TokenTooltip {
     setHovered(word && meaning ? { word, meaning } : null)
   }
   const tip = (
-    <div ref={box} popover="manual" role="tooltip" className="meaning">
+    <Tooltip anchor={hovered?.word ?? null}>
       <code translate="no">{hovered?.meaning.written}</code>
       <br />
       {hovered?.meaning.means}
-    </div>
+    </Tooltip>
   )
   return {
     handlers: {

@@ -4,7 +4,6 @@ import { Names } from '../../ui/names.tsx'
 import { hasKeyRow, pictureKey } from '../graph/picture-key.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import './legend.css'
-import '../../ui/overlays/menu.css'
 import { memo, useId, useLayoutEffect, useRef, useState } from 'react'
 import { lastValue } from '../../model/last-value.ts'
 import { useCluster } from '../../model/read.ts'
@@ -18,6 +17,7 @@ import { useWidth } from '../../ui/hooks/use-width.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_HEIGHT_XL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Menu } from '../../ui/overlays/menu.tsx'
 import { marksOf } from '../graph/marks.ts'
 import type { LegendItem } from './item.ts'
 import { legendItems } from './items.ts'
@@ -119,7 +119,7 @@ const Row = memo(function Row({ run, entries, graphKey: key }: RowProps & { read
             <span>{count === 0 ? legend.label : views.more}</span>
             {count > 0 && <Icon name="up" />}
           </button>
-          <ul id={id} popover="auto" className="menu" aria-label={menuLabel}>
+          <Menu as="ul" id={id} placement="top-end" aria-label={menuLabel}>
             {isKeyInMenu && (
               <li className="graph-key">
                 <p>
@@ -128,7 +128,7 @@ const Row = memo(function Row({ run, entries, graphKey: key }: RowProps & { read
               </li>
             )}
             {items.slice(count)}
-          </ul>
+          </Menu>
         </>
       )}
     </div>

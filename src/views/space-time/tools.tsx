@@ -8,6 +8,7 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Menu } from '../../ui/overlays/menu.tsx'
 import { LinkedViewContext } from '../compare/linked-views.ts'
 import type { Commands } from './use-commands.ts'
 import type { Viewport } from './use-viewport.ts'
@@ -77,7 +78,7 @@ export function Tools({
       {hasRoomForOne && allMessages}
       {hasRoomForTwo && onePair}
       <RoundButton icon="eye" label={spaceTime.options} popoverTarget={id} />
-      <div id={id} popover="auto" className="menu space-time-tools">
+      <Menu id={id} placement="top-end" className="space-time-tools">
         <div>
           <RoundButton icon="back" label={spaceTime.earlier} onClick={() => pan((left - right) / 2, 0)} />
           <RoundButton icon="step" label={spaceTime.later} onClick={() => pan((right - left) / 2, 0)} />
@@ -125,7 +126,7 @@ export function Tools({
             press={() => setDisplay({ scope, asTable: !asTable })}
           />
         )}
-      </div>
+      </Menu>
     </>
   )
 }

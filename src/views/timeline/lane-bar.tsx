@@ -1,4 +1,5 @@
 /** A scheduled action's bar on the timeline's lanes. */
+
 import type { KeyboardEvent, MouseEvent } from 'react'
 import { actionLabel } from '../../locales/label.ts'
 import { faultIcon } from '../../model/simulated/fault-icon.ts'
@@ -7,6 +8,7 @@ import type { TimeBase } from '../../sim/core/time/clock.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { keepBeside } from '../../ui/overlays/floating.ts'
 import { elementCentre } from '../menu-request.ts'
 import type { PlacedBar } from './lane-layout.ts'
 import {
@@ -35,9 +37,9 @@ interface Props {
 
 /** With less space a label would show only a letter or two, so only the icon is drawn. */
 const MIN_LABEL_PX = 36
-/** The tooltip's approximate width. Closer to the left edge, it goes after the bar. */
-const TIP_PX = 190
 const ROUNDS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 }
+
+const keepBeforeBar = (tip: HTMLOutputElement) => keepBeside(tip.parentElement as Element, tip, 'left')
 
 /** A bar that can be moved, resized, opened and removed. */
 export function LaneBar(props: Props) {
@@ -115,7 +117,7 @@ export function LaneBar(props: Props) {
       {canResize && grip('start')}
       {canResize && grip('end')}
       {isMoving && (
-        <output className={bar.x < TIP_PX ? 'lane-tip behind' : 'lane-tip'}>
+        <output ref={keepBeforeBar} className="floating lane-tip">
           {describeTimeRange(activeFault, timeBase, t)}
         </output>
       )}

@@ -1,8 +1,7 @@
 /** The faults in force, each with the button that ends it, and the button that splits the cluster. */
 import { isEmbedded } from '../../../session/page-parts.ts'
-import '../../../ui/overlays/menu.css'
 import './faults-in-force.css'
-import { type MouseEvent, useId } from 'react'
+import { useId } from 'react'
 import { useChanges, useViewState } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { firstHalf } from '../../../sim/core/members/member-set.ts'
@@ -12,6 +11,7 @@ import { useWidth } from '../../../ui/hooks/use-width.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
+import { closeMenu, Menu } from '../../../ui/overlays/menu.tsx'
 import { faultsInForce } from './in-force.ts'
 
 /** As wide as the padding and the gaps of a chip or a button, at any font size. */
@@ -37,12 +37,10 @@ export function FaultsInForce({ run }: RunProps) {
     faults.length === 1 && wordings.find(({ text, remedy }) => labelWidth(text + remedy + PADDING) <= room)
   const listed = inRow ? [inRow] : faults
   const hasMenu = !inRow && faults.some((fault) => fault !== partition)
-  const perform =
-    (command: () => Promise<unknown>) =>
-    ({ currentTarget }: MouseEvent): void => {
-      currentTarget.closest<HTMLElement>('[popover]')?.hidePopover()
-      void command()
-    }
+  const perform = (command: () => Promise<unknown>) => (): void => {
+    closeMenu()
+    void command()
+  }
   const chips = listed.map((fault, at) => (
     <li key={fault.key}>
       <span id={`${id}-${at}`}>
@@ -65,9 +63,9 @@ export function FaultsInForce({ run }: RunProps) {
               {t.format.number(listed.length)}
             </span>
           </button>
-          <ul id={id} popover="auto" className="menu" aria-label={label}>
+          <Menu as="ul" id={id} placement="bottom-end" aria-label={label}>
             {chips}
-          </ul>
+          </Menu>
         </>
       )}
       {!inRow && partition && (

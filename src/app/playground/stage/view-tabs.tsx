@@ -1,11 +1,11 @@
 /** The tabs and the menu that select a view. */
-import '../../../ui/overlays/menu.css'
 import './view-tabs.css'
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import type { Capabilities } from '../../../model/capabilities.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { closeMenu, Menu } from '../../../ui/overlays/menu.tsx'
 import { COMPARED_VIEWS, isUnsupported, VIEWS, whyUnsupported } from '../../../views/registry.ts'
 
 interface Props {
@@ -109,13 +109,7 @@ export function ViewTabs({ place, view, comparing, isFolded, has, choose, childr
       >
         <span>{views.more}</span> <Icon name="down" />
       </button>
-      {/* biome-ignore lint/a11y: the click comes from one of the menu's buttons, by mouse or by key. */}
-      <div
-        id={id}
-        popover="auto"
-        className={`menu views-menu ${place}`}
-        onClick={({ currentTarget }) => currentTarget.hidePopover()}
-      >
+      <Menu id={id} placement="bottom-start" className="views-menu" onClick={closeMenu}>
         {names
           .filter((each) => !tabbed.includes(each))
           .map((each) => (
@@ -131,7 +125,7 @@ export function ViewTabs({ place, view, comparing, isFolded, has, choose, childr
             </button>
           ))}
         {children}
-      </div>
+      </Menu>
     </>
   )
 }

@@ -3,7 +3,7 @@ import { useCapabilities } from '../../../model/capabilities.ts'
 import { isCall } from '../../../sim/core/actions/chosen-calls.ts'
 import '../../../ui/controls/kbd.css'
 import './more-menu-items.css'
-import { type MouseEvent, useId } from 'react'
+import { useId } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { EventFilter } from '../../../session/player/player-state.ts'
@@ -13,6 +13,7 @@ import { Choices } from '../../../ui/controls/choices.tsx'
 import { Select } from '../../../ui/controls/select.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { closeMenu } from '../../../ui/overlays/menu.tsx'
 import { addMoment } from '../../lessons/custom/playlist.ts'
 import { usePage } from '../../page.ts'
 import { clearSchedule, togglePresenting } from '../commands.ts'
@@ -28,9 +29,9 @@ interface Props {
 const EVENT_FILTERS: readonly EventFilter[] = ['any', 'first-noticed', 'all-noticed', 'false-alarm', 'agreed']
 
 /** Returns a click handler that closes the menu first, because it covers the picture where the result appears. */
-function closing(command: () => unknown): (event: MouseEvent) => void {
-  return ({ currentTarget }) => {
-    currentTarget.closest<HTMLElement>('[popover]')?.hidePopover()
+function closing(command: () => unknown): () => void {
+  return () => {
+    closeMenu()
     command()
   }
 }

@@ -12,12 +12,12 @@ import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { Menu } from '../../../ui/overlays/menu.tsx'
 import { lazy } from '../../../views/lazy.tsx'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { togglePlay } from '../commands.ts'
 import { FollowSwitch } from './follow-switch.tsx'
 import { KillButton } from './kill-button.tsx'
-import '../../../ui/overlays/menu.css'
 import './transport.css'
 
 interface BarProps extends SessionProps {
@@ -216,9 +216,9 @@ function MoreMenu({ run }: RunProps) {
         className={recording ? 'ways recording' : 'ways'}
         popoverTarget={id}
       />
-      <div id={id} popover="auto" className="menu more-menu" onBeforeToggle={() => setOpened(true)}>
+      <Menu id={id} placement="top-start" className="more-menu" onOpen={() => setOpened(true)}>
         {opened && <MoreMenuItems run={run} onRecording={setRecording} />}
-      </div>
+      </Menu>
     </>
   )
 }
