@@ -15,7 +15,7 @@ interface Props {
 /** Shows an error and how to fix it. */
 export function ErrorNotice({ error, dismiss }: Props) {
   const t = useMessages()
-  return <Notice text={t.errors[error.code](error.values)} label={t.dismiss} act={dismiss} />
+  return <Notice text={t.errors[error.code](error.values)} subject={error} onDismiss={dismiss} />
 }
 
 /** Says that a script's messages have multiplied, and leads to the script. */
@@ -39,15 +39,14 @@ export function StormNotice({ run, storm }: SessionProps & { readonly storm: Inp
       text={canGoOn ? `${text} ${t.spread.storm.risk}` : text}
       label={t.codeView.showScript}
       act={showScript}
+      subject={storm}
+      onDismiss={run.dismiss}
     >
       {canGoOn && (
         <button type="button" className="quiet" onClick={goOn}>
           {t.spread.storm.goOn}
         </button>
       )}
-      <button type="button" className="quiet" onClick={() => run.dismiss()}>
-        {t.dismiss}
-      </button>
     </Notice>
   )
 }

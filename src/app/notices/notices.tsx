@@ -17,7 +17,6 @@ import './notices.css'
 export function Notices({ run }: SessionProps) {
   const t = useMessages()
   const { error, status, failure, question, crashes } = useStore(run.store)
-  const [read, setRead] = useState<(typeof crashes)[number]>()
   const crash = crashes.findLast(({ recurs }) => !recurs)
   const isStorm = error?.code === 'message-storm'
   return (
@@ -34,13 +33,7 @@ export function Notices({ run }: SessionProps) {
         {status === 'failed' && !failure && (
           <Notice text={t.news.failed} label={t.later.again} act={() => location.reload()} />
         )}
-        {crash && crash !== read && (
-          <Notice
-            text={t.acting.crashNotice(crash.nodes, crash.message)}
-            label={t.dismiss}
-            act={() => setRead(crash)}
-          />
-        )}
+        {crash && <Notice text={t.acting.crashNotice(crash.nodes, crash.message)} subject={crash} />}
         {error && !isStorm && <ErrorNotice error={error} dismiss={() => run.dismiss()} />}
       </div>
     </>
@@ -50,7 +43,7 @@ export function Notices({ run }: SessionProps) {
 /** Points out that the run uses a custom script, or that the script has crashed, until the user has viewed it. */
 function ScriptNotice({ run, isHidden }: RunProps & { readonly isHidden: boolean }) {
   const page = usePage()
-  const { code, codeView, dismiss } = useMessages()
+  const { code, codeView } = useMessages()
   // The original's rule is the page's own script.
   const text = useRun(run, ({ scenario }) => (runsOriginalRule(scenario) ? undefined : scenario.code?.text))
   const crash = useScriptCrash(run)
@@ -64,11 +57,13 @@ function ScriptNotice({ run, isHidden }: RunProps & { readonly isHidden: boolean
   if (text === undefined || isHidden || isShown || isSeen) return null
   if (crash && crashText)
     return (
-      <Notice text={crashText} label={codeView.showCrash} act={() => debugCrash(page, run, crash)}>
-        <button type="button" className="quiet" onClick={markSeen}>
-          {dismiss}
-        </button>
-      </Notice>
+      <Notice
+        text={crashText}
+        label={codeView.showCrash}
+        act={() => debugCrash(page, run, crash)}
+        subject={crashText}
+        onDismiss={markSeen}
+      />
     )
   return (
     <Notice

@@ -1,5 +1,5 @@
 /** The notices about stored work: what the browser refused to save, what an edit replaced, and a frame's earlier runs. */
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import { fileOfText } from '../../session/storage/drafts.ts'
 import { discardReplaced, replacedTexts } from '../../session/storage/replaced-texts.ts'
 import {
@@ -36,46 +36,42 @@ export function StorageNotices() {
 
 /** Says that work is not saved, offers it as files, and asks before the page is left. */
 function UnsavedNotice() {
-  const { codeView, dismiss } = useMessages()
+  const { codeView } = useMessages()
   const { files } = useStore(unsavedWork)
-  const [isDismissed, setIsDismissed] = useState(false)
   useEffect(() => {
     addEventListener('beforeunload', askIfUnsaved)
     return () => removeEventListener('beforeunload', askIfUnsaved)
   }, [])
-  if (files.size === 0 && isDismissed) setIsDismissed(false)
-  if (files.size === 0 || isDismissed) return null
+  if (files.size === 0) return null
   return (
-    <Notice text={codeView.storage.unsaved} label={codeView.storage.download} act={downloadUnsaved}>
-      <button type="button" className="quiet" onClick={() => setIsDismissed(true)}>
-        {dismiss}
-      </button>
-    </Notice>
+    <Notice
+      text={codeView.storage.unsaved}
+      label={codeView.storage.download}
+      act={downloadUnsaved}
+      subject="unsaved"
+    />
   )
 }
 
 /** Offers the latest version of a script that an edit overwrote. */
 function ReplacedNotice() {
-  const { codeView, dismiss } = useMessages()
-  const { storage } = codeView
-  const [dismissed, setDismissed] = useState(() => readTabValue(DISMISSED_KEY))
+  const { storage } = useMessages().codeView
   useStore(storageChanges)
   const isEditing = useStore(usePage().editor, ({ code }) => code !== null)
   const replaced = isEditing ? replacedTexts().at(-1) : undefined
   if (!replaced) return null
   const digest = digestOfText(replaced.text)
-  if (digest === dismissed) return null
-  const hide = (): void => {
-    writeTabValue(DISMISSED_KEY, digest)
-    setDismissed(digest)
-  }
+  if (digest === readTabValue(DISMISSED_KEY)) return null
   return (
-    <Notice text={storage.replaced} label={storage.download} act={() => downloadFile(fileOfText(replaced))}>
+    <Notice
+      text={storage.replaced}
+      label={storage.download}
+      act={() => downloadFile(fileOfText(replaced))}
+      subject={digest}
+      onDismiss={() => writeTabValue(DISMISSED_KEY, digest)}
+    >
       <button type="button" className="quiet" onClick={() => discardReplaced(replaced)}>
         {storage.discard}
-      </button>
-      <button type="button" className="quiet" onClick={hide}>
-        {dismiss}
       </button>
     </Notice>
   )

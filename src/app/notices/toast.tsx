@@ -5,7 +5,7 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { Toast } from '../../ui/overlays/toast.tsx'
+import { Notice } from '../../ui/overlays/notice.tsx'
 import { newVersion } from '../browser/offline.ts'
 import { usePage } from '../page.ts'
 import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
@@ -50,11 +50,13 @@ function ClosedIncident({ run }: SessionProps) {
     void returnToLogs(page)
   }
   const text = title === null ? t.replay.closed : t.replay.simulating(title)
-  return <Toast subject={closed} text={text} label={t.replay.reopen} act={reopen} />
+  return <Notice isToast subject={closed} text={text} label={t.replay.reopen} act={reopen} />
 }
 
 function NewVersion() {
   const { isThere: text, load } = useMessages().newVersion
   const isThere = useStore(newVersion, (version) => version.isThere)
-  return isThere && <Toast subject="version" text={text} label={load} act={() => location.reload()} />
+  return (
+    isThere && <Notice isToast subject="version" text={text} label={load} act={() => location.reload()} />
+  )
 }

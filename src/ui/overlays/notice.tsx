@@ -1,26 +1,43 @@
-/** The alert component that the page's notices share. */
+/** The page's one kind of temporary message. */
 import './notice.css'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
+import { RoundButton } from '../controls/round-button.tsx'
 import { Icon } from '../icon.tsx'
+import { useMessages } from '../messages.ts'
 
 interface Props {
   readonly text: string
-  readonly label: string
-  act(): void
+  /** A toast reports no problem, so it is not an alert. Put it in an element with the role `status`. */
+  readonly isToast?: boolean
+  /** A notice with a subject can be dismissed. It returns when the subject changes. */
+  readonly subject?: object | string
+  onDismiss?(): void
+  /** The main button's text. */
+  readonly label?: string
+  act?(): void
   /** Further buttons. */
   readonly children?: ReactNode
 }
 
-/** An alert with one action button. */
-export function Notice({ text, label, act, children }: Props) {
+export function Notice({ text, isToast, subject, onDismiss, label, act, children }: Props) {
+  const t = useMessages()
+  const [dismissed, setDismissed] = useState<Props['subject'] | null>(null)
+  if (dismissed === subject) return null
+  const dismiss = (): void => {
+    setDismissed(subject)
+    onDismiss?.()
+  }
   return (
-    <div className="notice" role="alert">
-      <Icon name="warning" />
+    <div className={isToast ? 'toast' : 'notice'} role={isToast ? undefined : 'alert'}>
+      {!isToast && <Icon name="warning" />}
       <p>{text}</p>
-      <button type="button" onClick={act}>
-        {label}
-      </button>
+      {act && (
+        <button type="button" onClick={act}>
+          {label}
+        </button>
+      )}
       {children}
+      {subject !== undefined && <RoundButton icon="close" label={t.dismiss} onClick={dismiss} />}
     </div>
   )
 }

@@ -1,5 +1,5 @@
 /** The banner shown while the views display one observer's beliefs. */
-import '../../ui/overlays/banner.css'
+import './observer-banner.css'
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { useChanges } from '../../model/use-run.ts'
 import { createVerdictCheck } from '../../model/verdicts.ts'

@@ -2,7 +2,7 @@ import { describeActions } from '../../../model/describe-actions.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { Toast } from '../../../ui/overlays/toast.tsx'
+import { Notice } from '../../../ui/overlays/notice.tsx'
 import { usePage } from '../../page.ts'
 import { earlierFaults, repeatFaults } from './earlier-faults.ts'
 
@@ -17,5 +17,5 @@ export function RepeatOffer({ run }: RunProps) {
   if (!faults || isGuided) return null
   const { step, dropped } = faults
   const text = dropped.length > 0 ? except(describeActions(dropped, step.scenario.params, t)) : notice
-  return <Toast subject={step} text={text} label={repeat} act={() => void repeatFaults(run)} />
+  return <Notice isToast subject={step} text={text} label={repeat} act={() => void repeatFaults(run)} />
 }

@@ -1,7 +1,6 @@
 /** The tabs, tools and banners that float over the top of the stage. */
 import { isEmbedded } from '../../../session/page-parts.ts'
 import './stage-head.css'
-import '../../../ui/overlays/banner.css'
 import { useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { useShown, useViewState } from '../../../model/use-run.ts'
@@ -13,6 +12,7 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD, MIN_WIDTH_XL, PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { Notice } from '../../../ui/overlays/notice.tsx'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
 import { ObserverBanner } from '../../../views/panel/observer-banner.tsx'
 import {
@@ -40,7 +40,7 @@ function publishInset(head: HTMLDivElement): () => void {
 
 export function StageHead({ run }: SessionProps) {
   const page = usePage()
-  const { views, dismiss } = useMessages()
+  const { views } = useMessages()
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const comparing = useComparing(run)
   const beside = useSupportedViews(run, (viewState) => secondaryViewOf(viewState)?.name ?? null)
@@ -69,6 +69,7 @@ export function StageHead({ run }: SessionProps) {
       isUnsupported(name, has),
     ),
   )
+  const reason = unsupported && whyUnsupported(unsupported, has, views)
   const chooseWith = (show: typeof showView) => (name: string) => {
     setPressed(isUnsupported(name, has) ? name : null)
     if (!isUnsupported(name, has)) show(run.viewState, name)
@@ -142,10 +143,9 @@ export function StageHead({ run }: SessionProps) {
           </div>
         )}
       </div>
-      {unsupported && (
-        <div className="banner stage-notice" role="status">
-          <p>{whyUnsupported(unsupported, has, views)}</p>
-          <RoundButton icon="close" label={dismiss} onClick={dismissReason} />
+      {reason && (
+        <div className="stage-notice" role="status">
+          <Notice isToast text={reason} subject={reason} onDismiss={dismissReason} />
         </div>
       )}
       {hasObserver && <ObserverBanner run={simulation} observer={observer} />}
