@@ -34,6 +34,18 @@ describe('a logger that quotes its arguments', () => {
   })
 })
 
+test.each(['19170,2226', '19170.2226', '"19170,2226"', '19169.9', '19170'])(
+  'Akka.NET’s pause of [%s] ms is read to the millisecond',
+  (duration) => {
+    const message = `Scheduled sending of heartbeat was delayed. Previous heartbeat was sent [${duration}] ms ago`
+    expect(parseEntry(message)).toMatchObject([{ kind: 'paused', durationMs: 19_170 }])
+  },
+)
+
+test('a pause with a decimal comma is reported with its member', async () => {
+  expect(await textOf(input('fractional-pause.log'))).toMatch(/10\.0\.0\.11.* paused for 19\.2 s/)
+})
+
 describe("Serf's attempt to reconnect", () => {
   const line = (time, message) => `db1 | 2025/02/11 ${time} [INFO] serf: ${message}\n`
   const reconnect = (time, member = 'db2') => line(time, `attempting reconnect to ${member} 192.0.2.2:7946`)

@@ -71,7 +71,8 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   alias: String.raw`(?<alias>[\w.:]{1,64})`,
   '(alias)': String.raw`(?: \((?<alias>[^()]{0,256})\))?`,
   '(name)': String.raw`(?: \([^()]{0,256}\))?`,
-  ms: String.raw`(?<ms>\d{1,12})`,
+  // Akka.NET writes a fraction, after the decimal point or comma of the host's culture.
+  ms: String.raw`(?<ms>\d{1,12}(?:[.,]\d{1,17})?)`,
   ns: String.raw`(?<ns>\d{1,18})`,
   members: String.raw`\[(?<members>)`,
   links: String.raw`\[(?<links>)`,
@@ -150,7 +151,11 @@ export function parseEntry(entry: string): Statement[] {
       own: table === 'memberlist' ? LOCAL_ADDRESS.exec(text)?.[1] : own,
       writerIs,
       detail,
-      durationMs: ms ? Number(ms) : ns ? Math.round(Number(ns) / 1e6) : undefined,
+      durationMs: ms
+        ? Math.round(Number(ms.replace(',', '.')))
+        : ns
+          ? Math.round(Number(ns) / 1e6)
+          : undefined,
     }
     if (members === undefined && links === undefined)
       return also ? [statement, { ...statement, kind: also }] : [statement]
