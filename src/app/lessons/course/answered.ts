@@ -91,7 +91,9 @@ export function earlierAnswers(name: string, lesson: Lesson): StoredAnswers {
 
 export function storedPractice(name: string): PracticeResult {
   const { practice, found } = read(name)
-  return isReplaced(name) ? (found ?? '') : practice
+  if (!isReplaced(name)) return practice
+  // An answer belongs to the task that was replaced, but whoever skipped that one has skipped the exercise.
+  return found ?? (practice === false ? false : '')
 }
 
 /** What the student made of a closing exercise that has since been replaced. */

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { formatAnswers } from '../../../../src/app/lessons/answers.ts'
+import { describePractice, formatAnswers } from '../../../../src/app/lessons/answers.ts'
 import {
   answeredIn,
   answersName,
@@ -172,5 +172,14 @@ test.each([
         quoted,
       )
     }
+  },
+)
+
+test.each(['pause', 'learning', 'replicas'])(
+  'in %s, a task that was skipped before it was replaced stays skipped',
+  (name) => {
+    stubStorage(JSON.stringify({ savedAt: 1, answers: [], practice: false }))
+    expect(describePractice(storedPractice(name), false, t)).toBe(t.lessons.practice.skipped)
+    expect(earlierPractice(name)).toBeNull()
   },
 )
