@@ -6,14 +6,16 @@ const GRAFANA_VALUE =
   /^((?:[\w-]+\.)*?)(loki|mimir)\.(?:(?:extraMemberlist|memberlist|structured|schema|common)Config|auth_enabled|limits_config|storage)(?:\.|$)/
 /** Minimal values of Loki's chart may set only this key. Other charts have it too, with other values. */
 const DEPLOYMENT_MODE = /^((?:[\w-]+\.)*)deploymentMode$/
-const LOKI_MODE = /^(SingleBinary|SimpleScalable|Distributed)\b/
+const SINGLE_BINARY = /^((?:[\w-]+\.)*)singleBinary\./
+const LOKI_MODE = /^(Monolithic|SingleBinary|SimpleScalable|Distributed)\b/
 /** The user's own template may pass the top-level block on. */
 const PASSES_MEMBERLIST = /\.Values\.memberlist\b(?!\.service)/
 
 /** Recognises the values of Loki's or Mimir's chart. `root` is the prefix that a parent chart or a release adds. */
 function grafanaChartIn(entries: readonly Entry[]) {
   for (const { path, text, document, within } of entries) {
-    const match = GRAFANA_VALUE.exec(path) ?? (LOKI_MODE.test(text) ? DEPLOYMENT_MODE.exec(path) : null)
+    const mode = LOKI_MODE.test(text) ? DEPLOYMENT_MODE.exec(path) : null
+    const match = GRAFANA_VALUE.exec(path) ?? mode ?? SINGLE_BINARY.exec(path)
     if (match === null) continue
     const [, root = '', name = 'loki'] = match
     const block = root + name
@@ -53,7 +55,10 @@ export function chartPathOf({ id }: System, entries: readonly Entry[], original:
     }
     case 'alertmanager': {
       const spec = isKind('Alertmanager') ? 'spec' : find(/(^|\.)alertmanagerSpec$/)
-      return spec && `${spec}.additionalArgs`
+      if (spec) return `${spec}.additionalArgs`
+      // Alertmanager's own chart takes its flags as a mapping.
+      const hasFlags = entries.some(({ path, within }) => path.startsWith('extraArgs.') && !within)
+      return hasFlags ? 'extraArgs' : undefined
     }
     case 'cassandra':
       return find(/(^|\.)(cassandraYaml|cassandra-yaml)$/)

@@ -53,7 +53,9 @@ export function describeConfigError(error: ConfigError, { timeout: { errors } }:
   }
 }
 
-export function describeConfigWarning(warning: ConfigWarning, { timeout }: AdviceMessages): string {
+export function describeConfigWarning(warning: ConfigWarning, messages: AdviceMessages): string {
+  const { timeout } = messages
+  if (warning.code === 'overruled') return describeConfigError({ code: warning.guess }, messages)
   if (warning.code === 'outside') return timeout.warnings.outside(warning.line, warning.wrapper)
   return timeout.warnings[warning.code](warning.line, 'setting' in warning ? warning.setting.key : '')
 }

@@ -136,6 +136,7 @@ function renamed(system: System, form: Form, from: string, to: string): Form | n
 }
 
 function formInChart({ id }: System, key: string, path: string, entries: readonly Entry[]): Form {
+  if (path === 'extraArgs') return { kind: 'yaml', parents: [path], name: `cluster.${key}`, isQuoted: false }
   if (id === 'alertmanager')
     return { kind: 'argument', name: `cluster.${key}`, ...NAME_AND_VALUE, within: path }
   if (id === 'consul' || id === 'consul-wan') {

@@ -44,9 +44,12 @@ interface AtSetting<Code> {
   readonly setting: Setting
 }
 
+/** What a text looks like, if that is something for which there is no advice. */
+type Guess = 'nomad' | 'scylla' | 'sentinel' | 'alertmanager-file'
+
 export type ConfigError =
   | { readonly code: 'too-long'; readonly maximum: number }
-  | { readonly code: 'unknown-system' | 'log' | 'nomad' | 'scylla' | 'sentinel' | 'alertmanager-file' }
+  | { readonly code: 'unknown-system' | 'log' | Guess }
   | { readonly code: 'syntax' | 'tabs'; readonly line: number }
   | AtSetting<'bad-value' | 'out-of-range' | 'placeholder'>
 
@@ -54,6 +57,7 @@ export type ConfigError =
 export type ConfigWarning =
   | { readonly code: 'include' | 'syntax' | 'tabs'; readonly line: number }
   | { readonly code: 'detector' | 'operator' | 'tempo' | 'assumed'; readonly line: number }
+  | { readonly code: 'overruled'; readonly line: number; readonly guess: Guess }
   | AtSetting<'overridden' | 'default' | 'ignored' | 'chart'>
   | { readonly code: 'outside'; readonly line: number; readonly wrapper: string }
 
@@ -79,7 +83,8 @@ const SCYLLA =
 /** The heading of its stock file, or the file's name above an excerpt. */
 const SCYLLA_HEADING = /^(#|\$ (sudo )?cat|==>) *(\S{0,200}scylla\.yaml\b|Scylla(DB)? storage config)/im
 const REDIS_NAME = /redis|valkey|sentinel/i
-const ALERTMANAGER_FILE = /^route:/m
+/** Keys of Alertmanager's routing tree. In a Helm chart's values, `route` configures a gateway instead. */
+const ALERT_ROUTE = /^route\.(receiver|routes|group_(by|wait|interval)|repeat_interval)\b/
 /** A gossip block's key as JSON writes it (escaped, in a Helm chart's string), or the start of a JSON file. */
 const JSON_KEY = /"gossip_[lw]an\\?"\s*:|^\s*\{\s*"/
 /** Valkey's own operator writes its timeout after the user's settings. */
@@ -102,7 +107,10 @@ function isLog(input: string): boolean {
   return lines.filter((line) => LOG_LINE.test(line)).length > unindented.length / 4
 }
 
-/** Detects the system and reads its settings. A text that identifies none is read as `chosenId`'s. Never throws. */
+/**
+ * Detects the system and reads its settings. A text that identifies none is read as `chosenId`'s, and a chosen system
+ * turns the refusal of a guess into a warning. Never throws.
+ */
 export function readConfig(input: string, chosenId?: string): Config {
   const fail = (error: ConfigError): Config => ({ ...NO_CONFIG, errors: [error] })
   const tooLong = (maximum: number): Config =>
@@ -120,25 +128,26 @@ export function readConfig(input: string, chosenId?: string): Config {
   if (written.length === 0) {
     if (isLog(input)) return fail({ code: 'log' })
     if (errorLine !== null) return fail(syntaxError(text, errorLine))
-    if (NOMAD.test(code)) return fail({ code: 'nomad' })
   }
   const detected = [...new Set(written.map(({ system }) => system))]
   if (detected.length === 0) detected.push(...SYSTEMS.filter(({ id }) => isMarked(id, code)).slice(0, 1))
-  if (detected.every(({ id }) => id === 'cassandra') && (SCYLLA.test(code) || SCYLLA_HEADING.test(input)))
-    return fail({ code: 'scylla' })
   const isUnknown = detected.length === 0
-  const isRedis = isUnknown
-    ? chosenId === 'redis' || REDIS_NAME.test(code)
-    : detected.every(({ id }) => id === 'redis')
-  if (isRedis && lacksClusterMode(code, written.length > 0)) return fail({ code: 'sentinel' })
-  if (isUnknown && ALERTMANAGER_FILE.test(code)) return fail({ code: 'alertmanager-file' })
+  const isOnly = (id: string): boolean => detected.every((system) => system.id === id)
+  const isRedis = isUnknown ? chosenId === 'redis' || REDIS_NAME.test(code) : isOnly('redis')
+  const source = { code, original, entries: all.length > 0 ? entries : parseOutline(code) }
+  let guess: Guess | null = null
+  if (written.length === 0 && NOMAD.test(code)) guess = 'nomad'
+  else if (isOnly('cassandra') && (SCYLLA.test(code) || SCYLLA_HEADING.test(input))) guess = 'scylla'
+  else if (isRedis && lacksClusterMode(code, written.length > 0)) guess = 'sentinel'
+  else if (isUnknown && source.entries.some(({ path }) => ALERT_ROUTE.test(path))) guess = 'alertmanager-file'
+  if (guess && chosenId === undefined) return fail({ code: guess })
   if (isUnknown) detected.push(...SYSTEMS.filter(({ id }) => id === chosenId))
   if (detected.length === 0) return fail({ code: 'unknown-system' })
 
   const errors: ConfigError[] = []
   const warnings: ConfigWarning[] = isUnknown ? [{ code: 'assumed', line: 1 }] : []
+  if (guess) warnings.push({ code: 'overruled', line: 1, guess })
   const inForce = written.flatMap((one) => withinWrapper(one, wrapper, warnings))
-  const source = { code, original, entries: all.length > 0 ? entries : parseOutline(code) }
   const systems = detected.map((system) => {
     const own = inForce.filter((one) => one.system === system)
     const found = own.flatMap((one) => readLast(one, errors, warnings))
@@ -165,6 +174,12 @@ export function readConfig(input: string, chosenId?: string): Config {
     wrapper,
     isValkey: namesValkey(code, original),
   }
+}
+
+/** Whether the user has to name the system, or has had to. */
+export function needsNaming({ errors, warnings }: Config): boolean {
+  const codes = ['unknown-system', 'nomad', 'scylla', 'sentinel', 'alertmanager-file', 'assumed', 'overruled']
+  return [...errors, ...warnings].some(({ code }) => codes.includes(code))
 }
 
 /** Valkey has the settings and the identifier of Redis. */

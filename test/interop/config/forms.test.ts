@@ -142,6 +142,7 @@ test.each([
   // These show no chart.
   ['loki', 'other:\n  deploymentMode: Serverless', 'memberlist:\n  retransmit_factor: 9'],
   ['alertmanager', 'replicaCount: 3', '--cluster.probe-interval=9s'],
+  ['alertmanager', 'extraArgs:\n  - --log.level=warn', '--cluster.probe-interval=9s'],
   ['cassandra', '', 'phi_convict_threshold: 9'],
 ])('if %s is chosen, %j is answered with %j', (id, input, expected) => {
   expect(readConfig(input).errors).toEqual([{ code: 'unknown-system' }])
@@ -150,13 +151,29 @@ test.each([
 })
 
 test.each([
-  ['redis', 'architecture: replication', 'sentinel'],
+  ['redis', 'redis:\n  architecture: replication', 'sentinel'],
   ['alertmanager', 'route:\n  receiver: team', 'alertmanager-file'],
   ['cassandra', 'developer_mode: true', 'scylla'],
   ['consul', 'client {\n  enabled = true\n}', 'nomad'],
-  ['consul', '2025-06-03T10:00:00.000Z [INFO] agent: started', 'log'],
-])('choosing %s does not let %j pass', (id, input, code) => {
-  expect(readConfig(input, id).errors).toEqual([{ code }])
+])('choosing %s overrides the guess about %j, which stays as a warning', (id, input, guess) => {
+  expect(readConfig(input).errors).toEqual([{ code: guess }])
+  const { errors, systems, warnings } = readConfig(input, id)
+  expect([errors, systems.map(({ system }) => system.id)]).toEqual([[], [id]])
+  expect(warnings).toContainEqual({ code: 'overruled', line: 1, guess })
+})
+
+test('a log is refused whichever system is chosen', () => {
+  expect(readConfig('2025-06-03T10:00:00.000Z [INFO] agent: started', 'consul').errors).toEqual([
+    { code: 'log' },
+  ])
+})
+
+test('a chart’s route to a gateway is not taken for alertmanager.yml', () => {
+  const input =
+    'replicaCount: 3\nextraArgs:\n  log.level: warn\nroute:\n  main:\n    enabled: true\n    hostnames: [alerts.example.test]'
+  expect(readConfig(input).errors).toEqual([{ code: 'unknown-system' }])
+  expect(readConfig(input, 'alertmanager')).toMatchObject({ errors: [], warnings: [{ code: 'assumed' }] })
+  expect(adviceFor(input, 'alertmanager')).toBe('extraArgs:\n  cluster.probe-interval: 9s')
 })
 
 const inComponents = (flag) =>
@@ -182,8 +199,13 @@ test.each([
   expect(applyChange(input).placement).toEqual(sentences.map((one) => expect.stringMatching(one)))
 })
 
-test('Loki’s chart ignores a top-level block, also if only its deployment mode shows the chart', () => {
-  const input = 'deploymentMode: SingleBinary\nmemberlist:\n  retransmit_factor: 7'
+test.each([
+  'deploymentMode: SingleBinary',
+  'deploymentMode: Monolithic',
+  'deploymentMode: "Monolithic<->SimpleScalable"',
+  'singleBinary: {replicas: 3}',
+])('Loki’s chart ignores a top-level block, also if only %j shows the chart', (sign) => {
+  const input = `${sign}\nmemberlist:\n  retransmit_factor: 7`
   const { systems, warnings } = readConfig(input)
   expect(warnings).toMatchObject([{ code: 'chart', line: 3 }])
   expect(systems[0].found).toEqual([])

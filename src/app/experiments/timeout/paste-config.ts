@@ -1,7 +1,7 @@
 /** Fills in the advisor's form from the text of a configuration. */
 import { DEFAULT_QUESTION } from '../../../experiments/advisor/plan.ts'
 import { readConfigInWorker } from '../../../interop/config/page/read-in-worker.ts'
-import { type Config, NO_CONFIG, readConfig, settingsOf } from '../../../interop/config/read.ts'
+import { type Config, NO_CONFIG, needsNaming, readConfig, settingsOf } from '../../../interop/config/read.ts'
 import type { Store } from '../../../session/store.ts'
 import type { FormState } from '../form-state.ts'
 
@@ -37,8 +37,7 @@ function applyConfig(forms: Store<FormState>, text: string, config: Config, chos
   const question = forms.get().question ?? DEFAULT_QUESTION
   const { system } =
     config.systems.find((one) => one.system === question.system) ?? config.systems[0] ?? question
-  const identifiesSystem =
-    config.systems.length > 0 && !config.warnings.some(({ code }) => code === 'assumed')
+  const identifiesSystem = config.systems.length > 0 && !needsNaming(config)
   forms.set({
     pasted: { text, config, chosenId: identifiesSystem ? undefined : chosenId },
     question: { ...question, system, settings: settingsOf(config, system) },

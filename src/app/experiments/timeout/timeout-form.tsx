@@ -11,7 +11,7 @@ import {
 import { defaultSettings, SYSTEMS, type System } from '../../../experiments/advisor/systems.ts'
 import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
-import { type Config, NO_CONFIG, productName, settingsOf } from '../../../interop/config/read.ts'
+import { type Config, NO_CONFIG, needsNaming, productName, settingsOf } from '../../../interop/config/read.ts'
 import { formatValue } from '../../../interop/config/write.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
@@ -49,7 +49,7 @@ export function TimeoutForm({ cluster: { registry }, start }: Props) {
     setRejection(null)
     pasteConfig(page.forms, text)
   }
-  const needsSystem = config.errors.some(({ code }) => code === 'unknown-system')
+  const needsSystem = config.systems.length === 0 && needsNaming(config)
   const errors = config.errors.map((error) => describeConfigError(error, messages))
   const warnings = new Set(config.warnings.map((warning) => describeConfigWarning(warning, messages)))
   if (probeOutlastsInterval({ ...defaultSettings(question.system, registry), ...question.settings }))
