@@ -4,6 +4,7 @@ import { MAXIMUM_BRANCHES } from '../session/branches.ts'
 import { readSavedRun, type SavedRun } from '../session/share/file.ts'
 import { editionIn } from '../session/share/link.ts'
 import { compactViewState, VIEW_STATE_KEYS } from '../session/view-state.ts'
+import { sameScenario } from '../sim/core/same-scenario.ts'
 import { type Registry, readAction } from '../sim/core/scenario.ts'
 import type { RawScenario } from '../sim/core/scenario-variation.ts'
 import type { TimeBase } from '../sim/core/time/clock.ts'
@@ -79,7 +80,8 @@ export function readWrittenRun(field: Field, registry: Registry, views?: readonl
     warnOfChanges(item, { parent, change, name, cursorTick, seenTick }, { ...run.branches[at] })
   }
   // The run that opens is the current branch, so an edit of the copy at the top has no effect.
-  if (JSON.stringify(run.scenario) !== JSON.stringify(run.branches[run.branch]?.scenario))
+  const current = run.branches[run.branch]
+  if (!current || !sameScenario(run.scenario, current.scenario))
     warn(entry('scenario'), 'other-branch', { branch: run.branch + 1 })
   return run
 }

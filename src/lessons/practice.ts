@@ -1,5 +1,6 @@
 /** Marks an answer to a closing exercise. Answers are stored as text, and a yes or no in English. */
 import { normalizeNumberText, parseNumber } from '../sim/core/input/number-text.ts'
+import { sameScenario } from '../sim/core/same-scenario.ts'
 import { type Registry, readScenario, type Scenario } from '../sim/core/scenario.ts'
 import type { Practice, PracticeCheck } from './lesson.ts'
 
@@ -32,7 +33,7 @@ export function markAnswer(check: PracticeCheck, answer: string, actual: number 
 export function countsFor({ slider }: Practice, scenario: Scenario, registry: Registry): boolean {
   if (!slider) return true
   const expected = readScenario(slider.scenarioWith(slider.valueIn(scenario)), registry)
-  return expected.ok && JSON.stringify(expected.value) === JSON.stringify(scenario)
+  return expected.ok && sameScenario(expected.value, scenario)
 }
 
 /** Whether the slider is more than one step above the value that the student has to find. */

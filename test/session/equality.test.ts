@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { recordKey, sameScenario, subtractActions } from '../../src/session/equality.ts'
+import { subtractActions } from '../../src/session/equality.ts'
+import { recordKey, sameScenario } from '../../src/sim/core/same-scenario.ts'
 import { scenarioOf } from '../support/play.ts'
 
 const kill = { at: 50, kind: 'kill', node: 3 }

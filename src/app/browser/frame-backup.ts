@@ -3,6 +3,8 @@
  * all frames share it, and a host opens each frame at its first link again. So every frame has a backup of its own.
  * The next frame with that link offers it, and does not open it unasked, because the host expects its own run.
  */
+
+import { pageSettings } from '../../session/page-parts.ts'
 import type { Session } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage/storage.ts'
@@ -127,8 +129,7 @@ async function restoreBackup({ run, route }: Page, key: string): Promise<boolean
     await waitForLessonToClose(run)
   }
   // The backup may come from a frame with other controls or another language.
-  const { hide, language, present } = run.viewState.get()
-  const viewState = { ...saved.value.viewState, hide, language, present }
+  const viewState = { ...saved.value.viewState, ...pageSettings(run.viewState.get()) }
   const opened = await run.openSaved({ ...saved.value, viewState })
   if (opened.ok) route.navigate(place)
   return opened.ok

@@ -1,6 +1,7 @@
 /** Saves the run for a reload or a return to the page, and restores it then. */
 
 import { checkBranchLimit, rootBranch } from '../../session/branches.ts'
+import { pageSettings } from '../../session/page-parts.ts'
 import { megabytesToConfirm } from '../../session/samples/limits.ts'
 import { defaultScenario, type Run } from '../../session/session.ts'
 import { type SavedRun, serializeRunFile } from '../../session/share/file.ts'
@@ -91,14 +92,14 @@ function smallCluster(run: Run): Partial<SavedRun> | null {
   const { branches } = run.saved()
   if (!checkBranchLimit(branches).ok) return null
   const small = rootBranch(branches.length, defaultScenario(run.registry))
-  const { caption, hide, language, present } = run.viewState.get()
+  const now = run.viewState.get()
   return {
     branches: [...branches, small],
     branch: small.id,
     scenario: small.scenario,
     tick: 0,
     digest: null,
-    viewState: { caption, hide, language, present },
+    viewState: { ...pageSettings(now), caption: now.caption },
   }
 }
 

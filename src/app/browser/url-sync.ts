@@ -1,4 +1,5 @@
 /** Keeps the page's URL in step with the run. */
+import { pageSettings } from '../../session/page-parts.ts'
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
 import { waitForRestore } from '../lessons/student-run.ts'
 import type { Page } from '../page.ts'
@@ -60,8 +61,10 @@ export function openLinkedRuns({ run, route }: Page): void {
     await waitForRestore(run)
     const read = run.reportError(readFragment(fragment, run.loadRegistry))
     if (!read.ok) return
-    const { hide, language, present } = run.viewState.get()
-    await run.openLink({ ...read.value, viewState: { hide, language, present, ...read.value.viewState } })
+    await run.openLink({
+      ...read.value,
+      viewState: { ...pageSettings(run.viewState.get()), ...read.value.viewState },
+    })
   }
   route.watch(() => {
     const { fragment } = route.get()

@@ -4,11 +4,12 @@
  */
 
 import type { KeyStep, Question } from '../../lessons/lesson.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { showEvidence } from './lesson-evidence.ts'
 import { showLogs } from './lesson-logs.ts'
 import { type LessonContext, readQuestionOutcome } from './lesson-state.ts'
-import { applyLessonView, isSameScenario, openScenarioBranch } from './student-run.ts'
+import { applyLessonView, openScenarioBranch } from './student-run.ts'
 
 export interface LessonNavigator {
   /** Returns whether a run is still being loaded. */
@@ -86,7 +87,7 @@ export function createLessonNavigator(
     if (phase !== 'run') endComparison()
     if (run.incident) await run.closeIncident(context.showsLogs())
     const scenario = scenarios[at] as Scenario
-    const name = nameOf(scenarios.findIndex((one) => isSameScenario(one, scenario)))
+    const name = nameOf(scenarios.findIndex((one) => sameScenario(one, scenario)))
     // A stop that plays on from the previous one must not show the empty cluster of round 0 first.
     const continues = viewed === at - 1 && viewed >= 0 && (context.currentQuestion()?.askedTick ?? 0) > 0
     if (!continues && !context.isRunLoaded()) store.set({ isPreparing: true })

@@ -14,8 +14,8 @@ import {
 } from '../../lessons/lesson.ts'
 import type { Run } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
-import { isSameScenario } from './student-run.ts'
 
 /** Returns the phases that a question goes through, in order. */
 export function phasesOf(question: Question | null | undefined): readonly QuestionPhase[] {
@@ -95,7 +95,7 @@ export function createLessonContext(
     scenarios,
     currentSetup: () => questions[shownIndex()] ?? practice,
     currentQuestion: () => questions[store.get().question] ?? null,
-    isRunLoaded: () => isSameScenario(run.store.get().scenario, scenarios[shownIndex()] as Scenario),
+    isRunLoaded: () => sameScenario(run.store.get().scenario, scenarios[shownIndex()] as Scenario),
     showsLogs: () =>
       questions.some(({ logs }) => logs?.asked === run.incident || logs?.answered === run.incident),
   }

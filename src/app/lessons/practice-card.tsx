@@ -6,6 +6,7 @@ import type { LessonText } from '../../lessons/lesson-text.ts'
 import { countsFor, isAccepted, isYesOrNo, overshoots } from '../../lessons/practice.ts'
 import { useChanges, useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
 import { hasPractised, type PracticeResult } from './course/answered.ts'
@@ -13,7 +14,6 @@ import type { AnsweredVersion } from './course/practice-versions.ts'
 import { readFrom } from './in-sight.tsx'
 import { parseScenario } from './lesson-state.ts'
 import { ModelAnswer, useVerdict, VerdictLine, VersionNote } from './practice-feedback.tsx'
-import { isSameScenario } from './student-run.ts'
 
 interface Props {
   readonly run: Run
@@ -156,7 +156,7 @@ function AnswerTask(props: Props) {
       <VersionNote version={props.version} />
       <div role="status" className="lesson-feedback" ref={feedback}>
         {isChecked && <VerdictLine verdict={verdict} hint={texts.practiceHint} />}
-        {isChecked && !isSameScenario(run.store.get().scenario, original) && (
+        {isChecked && !sameScenario(run.store.get().scenario, original) && (
           <p className="note">{lessons.practice.otherRun}</p>
         )}
         {isDone && <ModelAnswer text={texts.modelAnswer} />}

@@ -1,16 +1,15 @@
 /** Saves the student's own run when a lesson starts, and restores it afterwards. */
 
+import { pageSettings } from '../../session/page-parts.ts'
 import type { Run, Session } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
-/**
- * Replaces the view state, but keeps the page-level settings: hidden controls, language and presentation
- * mode.
- */
+/** Replaces the view state, but keeps the page's settings and what the clicker steps by. */
 export function applyLessonView({ viewState }: Session, changes: Partial<ViewState>): void {
-  const { hide, language, present, clicker } = viewState.get()
-  viewState.open({ ...changes, hide, language, present, clicker })
+  const now = viewState.get()
+  viewState.open({ ...changes, ...pageSettings(now), clicker: now.clicker })
 }
 
 /**
@@ -25,7 +24,7 @@ export async function openScenarioBranch(
   continues = false,
 ): Promise<boolean> {
   const { branches, branch } = run.saved()
-  const matches = branches.filter((one) => one.name === name && isSameScenario(one.scenario, scenario))
+  const matches = branches.filter((one) => one.name === name && sameScenario(one.scenario, scenario))
   if (matches.some(({ id }) => id === branch)) return false
   if (matches[0]) await run.switchBranch(matches[0].id)
   else if ((await (continues ? run.continueWith(scenario) : run.load(scenario))).ok)
@@ -60,7 +59,7 @@ export function saveStudentRun(
   name: string,
   lessons: readonly Scenario[],
 ): (after?: Promise<unknown>) => Promise<void> {
-  const isLesson = (scenario: Scenario): boolean => lessons.some((one) => isSameScenario(one, scenario))
+  const isLesson = (scenario: Scenario): boolean => lessons.some((one) => sameScenario(one, scenario))
   const { branch, branches, history, replay, protocolSettings } = run.store.get()
   if (replay) void run.closeIncident()
   const viewState = run.viewState.get()
@@ -92,9 +91,4 @@ export function saveStudentRun(
     pendingRestores.set(run, restoring)
     return restoring
   }
-}
-
-/** Returns whether two scenarios are equal. */
-export function isSameScenario(one: Scenario, other: Scenario): boolean {
-  return one === other || JSON.stringify(one) === JSON.stringify(other)
 }

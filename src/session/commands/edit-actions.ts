@@ -5,6 +5,7 @@
 import type { Fault } from '../../sim/core/actions/fault.ts'
 import { absentNodes, canAddNode } from '../../sim/core/actions/schedule.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
+import { recordKey } from '../../sim/core/same-scenario.ts'
 import {
   type Action,
   checkSupported,
@@ -14,7 +15,6 @@ import {
   type Scenario,
   withAction,
 } from '../../sim/core/scenario.ts'
-import { recordKey } from '../equality.ts'
 
 /** One edit. A null `next` removes `old`. */
 export interface ActionEdit {

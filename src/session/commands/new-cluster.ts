@@ -1,9 +1,9 @@
 /** What another protocol or size opens: a cluster without faults, with that protocol's settings. */
 
 import type { Params } from '../../sim/core/parameters/parameter.ts'
+import { recordKey } from '../../sim/core/same-scenario.ts'
 import { type Action, checkSupported, type Registry, type Scenario } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { recordKey } from '../equality.ts'
 import { scaleUp } from '../samples/scale-up.ts'
 import { runsOriginalRule } from '../script/original-rule.ts'
 import { spreadsRumour } from '../subject/followed.ts'

@@ -1,10 +1,10 @@
 /** The commands that change the schedule. Each forms one undo step. */
 
 import { err, ok, type Result } from '../../sim/core/result.ts'
+import { recordKey } from '../../sim/core/same-scenario.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { checkBranchLimit, rootBranch, type ScheduleChange } from '../branches.ts'
 import { afterRevision, readComparison } from '../comparison/comparison.ts'
-import { recordKey } from '../equality.ts'
 import { firstDifference } from '../recording/divergence.ts'
 import type { GestureKey } from '../rerun/commands.ts'
 import type { Actor } from '../subject/subject-reducer.ts'

@@ -3,9 +3,10 @@
  * selection.
  */
 
+import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { NEVER } from '../../sim/core/time/clock.ts'
-import { recordKey, sameScenario, subtractActions } from '../equality.ts'
+import { subtractActions } from '../equality.ts'
 import type { StartEngine } from '../recording/recording.ts'
 import { openSecondRun } from '../second-run.ts'
 import type { Run } from '../session.ts'

@@ -5,6 +5,7 @@
 
 import { isSteady } from '../../sim/core/actions/steady-loss.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
+import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
 import {
   type Action,
   checkSupported,
@@ -25,7 +26,7 @@ import {
   withValue,
 } from '../../sim/core/scenario-variation.ts'
 import { type ActionEdit, pruneLateJoiners } from '../commands/edit-actions.ts'
-import { recordKey, sameScenario, subtractActions } from '../equality.ts'
+import { subtractActions } from '../equality.ts'
 
 export interface Comparison extends Difference {
   /** Whether an action on one run applies to both. */

@@ -3,16 +3,16 @@
 import { actionEndTick } from '../../sim/core/actions/active-fault.ts'
 import { type Fault, hasDuration } from '../../sim/core/actions/fault.ts'
 import { absentNodes } from '../../sim/core/actions/schedule.ts'
+import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { NEVER } from '../../sim/core/time/clock.ts'
-import { recordKey } from '../equality.ts'
 
 /**
  * Returns the first tick at which two scenarios differ: null if they are equal, −1 if they share no
  * beginning.
  */
 export function divergence(a: Scenario, b: Scenario, faults: readonly Fault[]): number | null {
-  return baseOf(a) === baseOf(b) && a.nodes === b.nodes ? firstDifference(a, b, faults) : -1
+  return sameScenario({ ...a, actions: [] }, { ...b, actions: [] }) ? firstDifference(a, b, faults) : -1
 }
 
 /** Returns the first tick at which the actions of two otherwise equal scenarios differ, or null. */
@@ -45,9 +45,4 @@ function sameStart(a: Scenario, b: Scenario, faults: readonly Fault[]): boolean 
   for (let node = 0; node < Math.min(a.nodes, b.nodes); node++)
     if (inA.has(node) !== inB.has(node)) return false
   return true
-}
-
-/** A key for everything in a scenario except its node count and actions. */
-function baseOf({ nodes, actions, params, code, ...rest }: Scenario): string {
-  return [rest, params, code ?? {}].map(recordKey).join()
 }

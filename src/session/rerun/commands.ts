@@ -1,10 +1,10 @@
 /** Reruns the scenario with other settings, and shows the same instant of the new run. */
 
 import { err, ok, type Result } from '../../sim/core/result.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
 import { checkBranchLimit, rootBranch, updateBranch } from '../branches.ts'
 import type { CommandContext } from '../commands/reconciler.ts'
-import { sameScenario } from '../equality.ts'
 
 /** Stands for one gesture, by its identity. */
 export type GestureKey = object

@@ -3,6 +3,7 @@
 import { scheduleOf } from '../../sim/core/actions/schedule.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import type { InputError } from '../../sim/core/result.ts'
+import { recordKey } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { shardName } from '../../sim/core/shards.ts'
 import { isFastEngineFault, supportsFastEngine } from '../../sim/engine/fast/fast-engine.ts'
@@ -10,7 +11,6 @@ import { loadWithRetry, NOT_DOWNLOADED } from '../../sim/engine/workers/download
 import type { SampleRequest } from '../../sim/engine/workers/large-cluster/cluster-thread.ts'
 import type { ClusterWorkers } from '../../sim/engine/workers/large-cluster/cluster-workers.ts'
 import { FAULTS } from '../../sim/faults/registry.ts'
-import { recordKey } from '../equality.ts'
 import { atScaleOf } from './limits.ts'
 
 export type StartWorkers = (shards: number) => ClusterWorkers

@@ -1,8 +1,8 @@
 /** The stored samples of a large cluster, by round. */
 
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { sameScenario } from '../equality.ts'
 
 export interface SampleStore {
   /** The last round that has been computed. Its sample may have been evicted. */

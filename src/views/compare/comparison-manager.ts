@@ -6,10 +6,10 @@
 import { withComparisonCommands } from '../../session/comparison/commands.ts'
 import { type Comparison, comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
 import { type ComparisonRun, openComparisonRun } from '../../session/comparison/comparison-run.ts'
-import { recordKey, sameScenario } from '../../session/equality.ts'
 import type { Run } from '../../session/session.ts'
 import { createStore, type Watched } from '../../session/store.ts'
 import type { InputError } from '../../sim/core/result.ts'
+import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { addPainter, requestPaint } from '../../ui/painters.ts'
 

@@ -11,11 +11,12 @@ import {
   PRESET,
   unsharedActions,
 } from '../../session/comparison/comparison.ts'
-import { sameScenario, subtractActions } from '../../session/equality.ts'
+import { subtractActions } from '../../session/equality.ts'
 import type { Run } from '../../session/session.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter, ParameterValue, Params } from '../../sim/core/parameters/parameter.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'

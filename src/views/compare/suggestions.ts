@@ -2,12 +2,12 @@
 
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { comparisonScenario, type Difference, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
-import { sameScenario } from '../../session/equality.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import { type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameters/parameter.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { changesFor } from './protocol-change.ts'

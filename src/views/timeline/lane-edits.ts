@@ -1,6 +1,7 @@
 /** Applies edits to scheduled actions, identified by keys that survive each edit. */
 
 import type { Run } from '../../session/session.ts'
+import { recordKey } from '../../sim/core/same-scenario.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 
 /**
@@ -47,9 +48,8 @@ export function createLaneKeys(): LaneKeys {
   const keysByAction = new WeakMap<Action, number>()
   let next = 0
   let pending: { readonly key: number; readonly content: string } | null = null
-  const contentOf = (action: Action): string => JSON.stringify(Object.entries(action).sort())
   const keyFor = (action: Action): number => {
-    if (pending === null || pending.content !== contentOf(action)) return next++
+    if (pending === null || pending.content !== recordKey(action)) return next++
     const { key } = pending
     pending = null
     return key
@@ -62,7 +62,7 @@ export function createLaneKeys(): LaneKeys {
   return {
     of,
     handOver(from, to) {
-      pending = { key: of(from), content: contentOf(to) }
+      pending = { key: of(from), content: recordKey(to) }
     },
   }
 }

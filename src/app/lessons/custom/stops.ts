@@ -1,14 +1,15 @@
 /** The stops of a playlist: how a moment of a run becomes one, and how a stop that is half edited is completed. */
 
 import { type AnswerFormJson, DISPLAY_KEYS, type QuestionJson } from '../../../formats/lesson.ts'
+import { pageSettings } from '../../../session/page-parts.ts'
 import { writeSpeed } from '../../../session/player/player-state.ts'
 import { divergence } from '../../../session/recording/divergence.ts'
 import type { Run } from '../../../session/session.ts'
 import { subjectOf } from '../../../session/subject/subject.ts'
 import { explicitMember } from '../../../session/subject/subject-reducer.ts'
 import { COMPARE, compactViewState } from '../../../session/view-state.ts'
+import { sameScenario } from '../../../sim/core/same-scenario.ts'
 import { readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
-import { isSameScenario } from '../student-run.ts'
 
 /** A stop in the editor. Its texts and answers may be empty. */
 export interface Stop extends QuestionJson {
@@ -67,13 +68,15 @@ export function captureMoment(run: Run, previous: Moment | undefined): Moment {
 export async function showMoment(run: Run, stop: Moment): Promise<void> {
   const scenario = scenarioOfStop(stop, run)
   const { branches, branch } = run.saved()
-  const same = branches.filter((one) => isSameScenario(one.scenario, scenario))
+  const same = branches.filter((one) => sameScenario(one.scenario, scenario))
   const found = same.find(({ id }) => id === branch) ?? same[0]
   if (found) await run.switchBranch(found.id)
   else if (!(await run.load(scenario)).ok) return
   const { speed: _, ...display } = stop.display ?? {}
-  const { hide, language, clicker } = run.viewState.get()
-  run.viewState.open({ ...display, view: stop.view ?? 'graph', hide, language, clicker })
+  const now = run.viewState.get()
+  // A stop does not inherit presentation mode.
+  const { present: _present, ...page } = pageSettings(now)
+  run.viewState.open({ ...display, view: stop.view ?? 'graph', ...page, clicker: now.clicker })
   await run.player.seek(endOf(stop))
 }
 

@@ -8,6 +8,7 @@ import { type DrawnExercise, drawExercise, readSeed } from '../../../lessons/exe
 import { keepUnits } from '../../../lessons/lesson-text.ts'
 import type { Run } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
+import { sameScenario } from '../../../sim/core/same-scenario.ts'
 import { readScenario } from '../../../sim/core/scenario.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -18,7 +19,7 @@ import { bringIntoView } from '../in-sight.tsx'
 import { NextSteps } from '../next-steps.tsx'
 import { LessonHeader, type LessonPanelProps, SelectedList } from '../panel-parts.tsx'
 import { markCompleted } from '../progress.ts'
-import { isSameScenario, openScenarioBranch } from '../student-run.ts'
+import { openScenarioBranch } from '../student-run.ts'
 import { useChallengeRun } from '../use-challenge-run.ts'
 import { BlankCell, BlankField, BlankTable, type FieldProps, TableFeedback } from './blanks.tsx'
 import { useDrawn } from './use-drawn.ts'
@@ -208,7 +209,7 @@ function useDemo(run: Run, demo: Demo, title: string) {
     setBegun(true)
     // The student may have changed the run meanwhile.
     const read = readScenario(demo.scenario, run.registry)
-    if (read.ok && !isSameScenario(read.value, run.store.get().scenario))
+    if (read.ok && !sameScenario(read.value, run.store.get().scenario))
       await openScenarioBranch(run, read.value, title)
     if (current.current !== demo) return
     showView(run.viewState, demo.viewState.view)
