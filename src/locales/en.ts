@@ -28,7 +28,7 @@ import { enLogFindings } from './en/log-findings.ts'
 import { enLogs } from './en/logs.ts'
 import { enHeartbeats, enMatrix } from './en/matrix.ts'
 import { enMeasure } from './en/measure.ts'
-import { enMessageKinds, enStamps } from './en/message-kinds.ts'
+import { enMessageKinds, enShortKinds, enStamps } from './en/message-kinds.ts'
 import { enNarration } from './en/narration.ts'
 import { enNumbers } from './en/numbers.ts'
 import { enOverlay } from './en/overlay.ts'
@@ -65,6 +65,7 @@ export const en = {
   tables: enTables(format),
   overlay: enOverlay(format),
   messageKinds: enMessageKinds,
+  shortKinds: enShortKinds,
   stamps: enStamps(format),
   time: enTime(format),
   views: { ...enViews, names: enViewNames },

@@ -19,12 +19,12 @@ export function parameterLabel(t: Readonly<Record<string, ParameterText>>, name:
 export function parameterHint(
   t: Readonly<Record<string, ParameterText>>,
   parameter: Parameter,
+  space = ' ',
 ): string | undefined {
   const text = Object.hasOwn(t, parameter.name) ? t[parameter.name] : undefined
   if (!text?.choiceHints || parameter.kind !== 'choice') return text?.hint
   const sentences = parameter.choices.flatMap((choice) => text.choiceHints?.[choice] ?? [])
-  // Chinese sentences end in their own full stop, and have no space between them.
-  return sentences.reduce((hint, next) => `${hint}${hint.endsWith('.') ? ' ' : ''}${next}`, text.hint)
+  return [text.hint, ...sentences].join(space)
 }
 
 /** Returns the label of a choice, or its declared name if it has none. */
@@ -49,6 +49,13 @@ export function kindName(
 ): string {
   if (kind === undefined) return ''
   return kind.isOwn ? kind.name : lookUpLabel(t, kind.name)
+}
+
+export function shortKindName(
+  t: Readonly<Record<'messageKinds' | 'shortKinds', Readonly<Record<string, string>>>>,
+  kind: MessageKind | undefined,
+): string {
+  return kindName(kind && Object.hasOwn(t.shortKinds, kind.name) ? t.shortKinds : t.messageKinds, kind)
 }
 
 /** Returns the display names of the faults, by kind. */

@@ -31,7 +31,7 @@ import { zhLogFindings } from './zh/log-findings.ts'
 import { zhLogs } from './zh/logs.ts'
 import { zhHeartbeats, zhMatrix } from './zh/matrix.ts'
 import { zhMeasure } from './zh/measure.ts'
-import { zhMessageKinds, zhStamps } from './zh/message-kinds.ts'
+import { zhMessageKinds, zhShortKinds, zhStamps } from './zh/message-kinds.ts'
 import { zhNarration } from './zh/narration.ts'
 import { zhNumbers } from './zh/numbers.ts'
 import { zhOverlay } from './zh/overlay.ts'
@@ -65,6 +65,7 @@ export const zh: Messages = {
   tables: zhTables(format),
   overlay: zhOverlay(format),
   messageKinds: zhMessageKinds,
+  shortKinds: zhShortKinds,
   stamps: zhStamps(format),
   time: zhTime(format),
   views: { ...zhViews, names: zhViewNames },

@@ -225,6 +225,8 @@ export interface Call {
 export interface LabelledCall extends Call {
   /** Names the message's purpose. */
   readonly label: string | null
+  /** Replaces the label where room is short. */
+  readonly shortLabel?: string
 }
 
 /** What happened in a single step: either messages arrived or timers expired. */
@@ -243,7 +245,7 @@ export interface ShownStep {
   readonly retries: readonly Call[]
   readonly timeouts: readonly Timeout[]
   /** What the step's one message carries, and the lists when it was sent. Null if it carries no entries. */
-  readonly copy: Pick<Merge, 'kind' | 'rows' | 'sent'> | null
+  readonly copy: Pick<Merge, 'shortKind' | 'rows' | 'sent'> | null
   readonly changes: RowChanges
   /**
    * Returns the cluster as it was just before the step. The graph shows that until the step's animation takes

@@ -21,8 +21,8 @@ export interface TickRange {
 export interface History {
   /** The accessible name of the space–time diagram. */
   readonly label: string
-  /** How to read the diagram, in a few sentences. */
-  key(hidesLanes?: boolean): string
+  /** How to read the diagram, in a few sentences. Those about the marks in `without` are left out. */
+  key(hidesLanes?: boolean, without?: readonly KeyMark[]): string
   cursor(): number
   seek(tick: number): void
   /**
@@ -248,8 +248,6 @@ export interface Story {
   faults(): readonly FaultSpan[]
   /** The key's first sentence, if the view state has chosen a story. The plain diagram needs its whole key. */
   briefKey(): string | null
-  /** The key's sentences about one mark each, which are left out while that mark is not in view. */
-  markKeys(): Readonly<Record<'news' | 'lost' | 'wrong', string>>
   hasVerdicts(): boolean
   spotlight(): Spotlight
   cone(range: TickRange): Cone | null
@@ -258,3 +256,6 @@ export interface Story {
   time(tick: number): string
   kindName(arrow: Arrow): string
 }
+
+/** The marks that have a sentence of their own in the key. */
+export type KeyMark = 'news' | 'lost' | 'wrong'

@@ -15,6 +15,7 @@ import {
 import type { Cluster } from './cluster.ts'
 import type { MemberLists } from './lists/member-lists.ts'
 import { mutedOf } from './muted.ts'
+import { showsStamps } from './presenters/registry.ts'
 import { describeBeliefCounts } from './read-lists.ts'
 import { beliefDiffers } from './simulated/belief-diff.ts'
 import { describeBelief } from './simulated/beliefs.ts'
@@ -122,8 +123,7 @@ function tracedPairs(run: Run, cluster: Cluster, t: Messages, other?: Run): Pair
 /** Says what the number and the bar of an entry are. */
 function describeEntries({ protocol }: Run, { headings, drains }: MemberLists, t: Messages): string {
   const { matrix } = t
-  const showsStamp = headings.value === t.lists.stamps[protocol.stamp]
-  const value = showsStamp ? matrix.stamps[protocol.stamp] : matrix.value(headings.value)
+  const value = showsStamps(protocol) ? matrix.stamps[protocol.stamp] : matrix.value(headings.value)
   if (!drains) return value
   return value + t.steps.space + matrix.timeLeft
 }

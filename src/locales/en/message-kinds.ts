@@ -37,6 +37,14 @@ export const enMessageKinds: ByName<string> = {
   offer: 'offer',
 }
 
+/** For cards and labels, whose width the full name would double. */
+export const enShortKinds: ByName<string> = {
+  push: 'push',
+  fail: 'FAIL',
+  'ping-req': 'ping-req',
+  'push-pull': 'push-pull',
+}
+
 /** The name of a stamp, by the kind of value that the protocol keeps per member. */
 export const enStamps = ({ number, seconds }: Format) => ({
   timestamp: { name: 'timestamp', of: (ms: number): string => `timestamp ${seconds(ms)}` },

@@ -38,6 +38,13 @@ export const zhMessageKinds: ByName<string> = {
   offer: '提议',
 }
 
+export const zhShortKinds: ByName<string> = {
+  push: 'push',
+  fail: 'FAIL',
+  'ping-req': 'ping-req',
+  'push-pull': 'push-pull',
+}
+
 export const zhStamps = ({ number, seconds }: Format): ReturnType<typeof enStamps> => ({
   timestamp: { name: '时间戳', of: (ms) => `时间戳 ${seconds(ms)}` },
   heartbeat: { name: '心跳', of: (count) => `心跳 ${number(count)}` },

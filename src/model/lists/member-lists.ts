@@ -132,8 +132,10 @@ export type RowChanges = (observer: number, member: number) => MemberListRow | n
 /** Everything needed to show one message being merged: the message, and its sender's and receiver's lists. */
 export interface Merge {
   readonly flight: InFlightMessage
-  /** The name of the message's kind, used as the heading of the card that shows its contents. */
+  /** The name of the message's kind. */
   readonly kind: string
+  /** The heading of the card that shows its contents. */
+  readonly shortKind: string
   readonly isLost: boolean
   /** The lists when the message was sent; null if that round is no longer in memory. */
   readonly sent: MemberLists | null

@@ -1,7 +1,7 @@
 /** Reads the merge shown when stepping by message: the message, and the lists of its sender and receiver. */
 
 import type { Messages } from '../../locales/index.ts'
-import { kindName } from '../../locales/label.ts'
+import { kindName, shortKindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
@@ -56,6 +56,7 @@ export function mergeOf(
     merged,
     changes,
     kind: part ? t.steps.piggybacked : kindName(t.messageKinds, protocol.messageKinds[flight.kind]),
+    shortKind: part ? t.steps.piggybacked : shortKindName(t, protocol.messageKinds[flight.kind]),
     sent,
     sentChanges: sent && unsent ? changesBetween(unsent, sent) : NO_CHANGES,
     rows: entries && messageRows(old, to, entries),

@@ -47,6 +47,8 @@ export interface Presenter {
   readonly Summary?: ComponentType<RunProps>
   /** The protocol's own charts in the Spread view. */
   charts?(source: Source, sample: SampleRounds): readonly ProtocolChart[]
+  /** Set if the stamp never changes, so that member lists show something else in its place. */
+  readonly hidesStamps?: true
   /** Replaces the graph's default caption, which describes the focus member. */
   describeStatus?(source: Source): string
   /**

@@ -18,6 +18,7 @@ export const redis: Partial<Presenter> = {
   SummaryRow: LastAcked,
   marksOwnRow: true,
   leavesSilently: true,
+  hidesStamps: true,
   countsReports: true,
   explain({ run, t }, { kind, node, tick, flight }, { from, to }) {
     const { reasons } = t.steps

@@ -75,3 +75,9 @@ export function presenterFor({ name, holds }: Pick<Declaration, 'name' | 'holds'
 export function isEpidemic(protocol: string): boolean {
   return PRESENTERS[protocol]?.isEpidemic === true
 }
+
+/** Whether the value column of a member list is the protocol's stamp. */
+export function showsStamps(protocol: Pick<Declaration, 'name' | 'holds'>): boolean {
+  const { table, hidesStamps } = presenterFor(protocol)
+  return !table && !hidesStamps
+}

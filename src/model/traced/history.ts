@@ -9,14 +9,23 @@ import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { RoundSpan } from '../../sim/trace/trace.ts'
 import type { ComparedRun } from '../compared-run.ts'
-import type { Cone, FaultSpan, History, HistoryWindow, LaneEvent, Scope, Silence } from '../history.ts'
+import type {
+  Cone,
+  FaultSpan,
+  History,
+  HistoryWindow,
+  KeyMark,
+  LaneEvent,
+  Scope,
+  Silence,
+} from '../history.ts'
 import { lastValue, traceKey } from '../last-value.ts'
+import { showsStamps } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { stepAtCursor } from '../simulated/current-step.ts'
 import { furthestTickShown } from '../simulated/seen-events.ts'
 import { coneOf } from './story/cone.ts'
 import { faultSpans } from './story/faults.ts'
-import { showsStamps } from './story/notes.ts'
 import { defaultRounds, raceRounds, silenceRounds } from './story/range.ts'
 import { outageSpans, silenceMeasure, silenceOf } from './story/silence.ts'
 import { createSpotlight } from './story/spotlight.ts'
@@ -62,8 +71,8 @@ export function tracedHistory(
   }
   return {
     label: t.spaceTime.label,
-    key: (hidesLanes) =>
-      keyOf(run, t, scope, compared !== null).join(t.steps.space) +
+    key: (hidesLanes, without) =>
+      keyOf(run, t, scope, compared !== null, without).join(t.steps.space) +
       ((hidesLanes || hasStubs()) && !storyOptions(run).omit?.includes('news')
         ? t.steps.space + t.spaceTime.key.stubs
         : ''),
@@ -143,10 +152,6 @@ export function tracedHistory(
         return [...lasting.filter(({ fromTick }) => fromTick < now), ...outages]
       },
       briefKey: () => run.viewState.get().story && (keyOf(run, t, scope, false)[0] ?? null),
-      markKeys() {
-        const { news, lost, wrong } = t.spaceTime.key
-        return { news: news(storyMember(run) ?? 0), lost, wrong }
-      },
       hasVerdicts: () => detectsFailures(run.protocol),
       spotlight,
       cone({ fromTick, spanTicks }) {
@@ -166,7 +171,13 @@ export function tracedHistory(
   }
 }
 
-function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string[] {
+function keyOf(
+  run: Run,
+  t: Messages,
+  scope: Scope,
+  isCompared: boolean,
+  without: readonly KeyMark[] = [],
+): string[] {
   const { key } = t.spaceTime
   const member = storyMember(run)
   const [pair, measure] = [storyPair(run), silenceMeasure(run, t)]
@@ -174,22 +185,19 @@ function keyOf(run: Run, t: Messages, scope: Scope, isCompared: boolean): string
     return [key.silence[measure.kind === 'timestamp' ? 'timestamp' : 'counter'](pair.observer, pair.subject)]
   if (scope === 'cone') return [stepAtCursor(run) ? key.cone : key.noStep]
   const rest = scope === 'all' ? [key.others, ...(isCompared ? [key.unmatched] : [])] : [key.hidden]
-  if (member === null) return [key.all, key.lost, ...rest.slice(1)]
-  const wrong = detectsFailures(run.protocol) ? [key.wrong] : []
+  const lost = without.includes('lost') ? [] : [key.lost]
+  if (member === null) return [key.all, ...lost, ...rest.slice(1)]
+  const wrong = detectsFailures(run.protocol) && !without.includes('wrong') ? [key.wrong] : []
   if (pair) return [key.pair(pair.observer, member), ...wrong, ...rest]
   if (spreadsRumour(run.protocol)) return [key.rumour, ...rest]
   const stamp = stampName(run.protocol, t)
   const withStamps =
     run.protocol.stamp === 'incarnation' ? key.incarnations(member) : key.stamps(member, stamp)
   const { omit = [] } = storyOptions(run)
-  const lines = showsStamps(run, t) && !omit.includes('values') ? withStamps : key.beliefs(member)
+  const lines = showsStamps(run.protocol) && !omit.includes('values') ? withStamps : key.beliefs(member)
   if (omit.includes('news')) return [lines, ...wrong]
-  return [
-    lines,
-    ...(followedIn(run) ? [key.followed(stamp)] : [key.news(member), key.lost]),
-    ...wrong,
-    ...rest,
-  ]
+  const news = without.includes('news') ? [] : [key.news(member)]
+  return [lines, ...(followedIn(run) ? [key.followed(stamp)] : [...news, ...lost]), ...wrong, ...rest]
 }
 
 async function stepTo(run: Run, { node, tick, from, seq }: LaneEvent): Promise<void> {

@@ -1,7 +1,7 @@
 /** Adapts the step at the cursor to the read model: its messages, its timeouts and the rows that it changed. */
 import { least, sort } from 'd3'
 import type { Messages } from '../../locales/index.ts'
-import { kindName } from '../../locales/label.ts'
+import { kindName, shortKindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { isInTrouble, isMessage, type Step } from '../../session/steps/steps.ts'
@@ -10,7 +10,7 @@ import { LIVE } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
-import { type Call, LOST_AT, type ShownStep, type Timeout } from '../cluster.ts'
+import { type Call, type LabelledCall, LOST_AT, type ShownStep, type Timeout } from '../cluster.ts'
 import { changesBetween } from '../lists/changes.ts'
 import type { MemberLists, Merge, RowChanges } from '../lists/member-lists.ts'
 import { mergeOf } from '../lists/merge.ts'
@@ -87,16 +87,16 @@ export function showStep(
       isLost: kind === 'drop',
     }
   }
-  const labelOf = ({ part, flight }: Happening): string => {
+  const labelOf = ({ part, flight }: Happening): Pick<LabelledCall, 'label' | 'shortLabel'> => {
     const labels: Partial<Record<string, (prober: number, target: number) => string>> = t.steps.labels
     const label = part && labels[part.role]?.(part.probe.prober, part.probe.target)
-    return label ?? kindName(t.messageKinds, run.protocol.messageKinds[flight?.kind ?? -1])
+    const kind = run.protocol.messageKinds[flight?.kind ?? -1]
+    return label ? { label } : { label: kindName(t.messageKinds, kind), shortLabel: shortKindName(t, kind) }
   }
   const calls = happenings.filter(isMessage).map((message) => {
     // No label is needed if the message's contents are shown on a card headed by its kind. A probe's message
     // keeps its label, because its card is headed "piggybacked".
-    const label = merge && !message.part ? null : labelOf(message)
-    return { ...callOf(message), label }
+    return { ...callOf(message), ...(merge && !message.part ? { label: null } : labelOf(message)) }
   })
   // The messages that a timeout sends have only set out, so they are not among the step's arrivals.
   const retries = happenings.flatMap(({ node, retries }) =>

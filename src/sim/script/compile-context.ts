@@ -42,6 +42,8 @@ export interface LineMoment {
   readonly locals: Locals
   /** The number of frames around `locals`. */
   readonly depth: number
+  /** Whether the line is the condition of an `if`. */
+  readonly isCondition?: boolean
   /** The return value of the call that just finished. */
   readonly answer?: Value
 }

@@ -31,6 +31,8 @@ export interface LineStep extends SourceRange {
   readonly globals: readonly NamedValue[]
   /** The return value, if the line is continuing after a call. */
   readonly answer?: Value
+  /** Set if the line is the condition of an `if`. */
+  readonly isCondition?: true
   /** The line's changes to the globals. */
   readonly changes: readonly ValueChange[]
   readonly rng: readonly RandomDraw[]
@@ -133,7 +135,7 @@ export function createLineRecorder(text: string): LineRecorder {
       // Changes before the first line were made by the caller, not by the script.
       if (open === null) changesOf(moment.machine.globals)
       close()
-      const { at, routine, machine, answer } = moment
+      const { at, routine, machine, answer, isCondition } = moment
       const { start, end } = at
       const step: LineStep = {
         start,
@@ -144,6 +146,7 @@ export function createLineRecorder(text: string): LineRecorder {
         locals: localsOf(moment),
         globals: named(),
         ...(answer !== undefined && { answer: snapshotValue(undefined, answer) }),
+        ...(isCondition && { isCondition }),
         changes: [],
         rng: [],
         sent: [],

@@ -157,7 +157,7 @@ function compileIf(node: IfStatement, context: CompileContext): Execute {
   const test = context.expression(node.test, context)
   const yes = compileStatement(node.consequent, context)
   const no: Execute = node.alternate ? compileStatement(node.alternate, context) : () => NORMAL
-  const trace = head([node.test], context)
+  const trace = head([node.test], context, true)
   return (locals) => {
     trace(locals)
     return test(locals) ? yes(locals) : no(locals)
@@ -305,7 +305,11 @@ function line(node: AnyNode, context: CompileContext, compile: () => Execute): E
 }
 
 /** Returns the fuel charge and listener call that precede a line, or each test of a loop. */
-function head(parts: readonly AnyNode[], context: CompileContext): (locals: Locals) => void {
+function head(
+  parts: readonly AnyNode[],
+  context: CompileContext,
+  isCondition = false,
+): (locals: Locals) => void {
   const { machine, onStep, routine, scope } = context
   const steps = parts.reduce((sum, part) => sum + countNodes(part), 0)
   const at = { start: parts[0]?.start ?? 0, end: parts.at(-1)?.end ?? 0 }
@@ -313,6 +317,6 @@ function head(parts: readonly AnyNode[], context: CompileContext): (locals: Loca
   const names = scope.visible()
   return (locals) => {
     spend(machine, steps, at)
-    onStep({ at, machine, routine, names, locals, depth: scope.depth })
+    onStep({ at, machine, routine, names, locals, depth: scope.depth, isCondition })
   }
 }

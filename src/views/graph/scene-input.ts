@@ -2,7 +2,7 @@
 
 import { groups } from 'd3'
 import type { Messages } from '../../locales/index.ts'
-import { kindName } from '../../locales/label.ts'
+import { shortKindName } from '../../locales/label.ts'
 import type { Call, Cluster, LabelledCall, ShownMessage } from '../../model/cluster.ts'
 import type { ComparedRun } from '../../model/compared-run.ts'
 import { type Muted, mutedOf } from '../../model/muted.ts'
@@ -136,7 +136,7 @@ export function sceneInputOf(
     isSlow: isNextRound || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
     kinds: cluster.messageKinds.map((kind, index) => ({
       key: kind.name,
-      name: kindName(context.t.messageKinds, kind),
+      name: shortKindName(context.t, kind),
       arrow: arrows[index] as Arrow,
     })),
   }

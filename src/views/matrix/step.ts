@@ -5,7 +5,6 @@ import { centreOf, type Point } from '../../ui/draw/geometry.ts'
 import { createPen, wrapText } from '../../ui/draw/pen.ts'
 import { filledRect, outlinedRect, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { arrowheads } from '../graph/routes.ts'
-import { shortKind } from '../graph/tables/card.ts'
 import { positionOf } from './axes.ts'
 import { listsAsSent } from './entries.ts'
 import { boxOf, type Grid, grown, isInGrid, rowBox } from './geometry.ts'
@@ -106,7 +105,7 @@ function describeCall(
   { copy }: ShownStep,
   call: ShownStep['calls'][number],
 ): string {
-  const kind = call.label ?? shortKind(copy?.kind ?? '')
+  const kind = call.label ?? copy?.shortKind ?? ''
   if (call.isLost) return t.matrix.lost(kind)
   return listsAsSent(cluster, call.from) ? t.matrix.asSent(kind, call.from) : kind
 }

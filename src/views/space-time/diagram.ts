@@ -54,19 +54,23 @@ export function readLanes(history: History, cluster: Cluster, room: Room): LaneL
   const { story } = history
   const form = story?.form() ?? 'lanes'
   const briefKey = isLow(room) || form !== 'lanes' ? story?.briefKey() : null
+  const wholeKey = (hidesLanes: boolean): Pick<LaneLayout, 'key' | 'keyWithout'> => ({
+    key: history.key(hidesLanes),
+    keyWithout: (marks) => history.key(hidesLanes, marks),
+  })
   const lanes = laneLayout({
     ...room,
     order: story?.lanes() ?? order,
     form: form === 'lanes' && story && story.observer() !== null ? 'pair' : form,
     faultRows: Math.min(MAX_FAULT_ROWS, room.faults ?? story?.faults().length ?? 0),
     name,
-    key: briefKey ?? history.key(),
+    ...(briefKey ? { key: briefKey } : wholeKey(false)),
     hasBrackets: history.story?.hasVerdicts() ?? false,
     minLaneHeight: room.allLanes ? 0 : MIN_LANE_PX,
     pinned: [markedLane(history, cluster) ?? [], step?.nodes.slice(-MAX_STEP_LANES) ?? [], explaining].flat(),
   })
   return lanes.maxScroll > 0 && !briefKey
-    ? laneLayout({ ...lanes, scroll: room.scroll, key: history.key(true) })
+    ? laneLayout({ ...lanes, scroll: room.scroll, ...wholeKey(true) })
     : lanes
 }
 

@@ -1,6 +1,6 @@
 /** The space–time diagram's scales, from nodes and ticks to pixels. */
 
-import type { Story, TickRange } from '../../model/history.ts'
+import type { KeyMark, Story, TickRange } from '../../model/history.ts'
 import { clamp, type Size } from '../../ui/draw/geometry.ts'
 import { textWidth, wrapText } from '../../ui/draw/pen.ts'
 
@@ -18,6 +18,8 @@ export interface LaneOptions {
   readonly pinned: readonly number[]
   /** The text above the lanes. */
   readonly key: string
+  /** That text without the sentences about some marks. Missing if it has none. */
+  readonly keyWithout?: (marks: readonly KeyMark[]) => string
   readonly hasBrackets: boolean
   /** A pair's lanes spread over the whole height. Its silence has an axis and a timeout to label instead. */
   readonly form: 'pair' | ReturnType<Story['form']>

@@ -44,7 +44,7 @@ export function ParameterField(props: Props) {
       {parameterLabel(names, parameter.name)} {real && <code translate="no">{real}</code>}
     </>
   )
-  const hint = parameterHint(names, parameter)
+  const hint = parameterHint(names, parameter, t.steps.space)
   const described = { 'aria-describedby': `${id}-hint`, 'aria-invalid': props.error !== null }
   // The number field itself explains text that it cannot read.
   const error = props.error?.code === 'not-a-number' ? null : props.error

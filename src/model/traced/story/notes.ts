@@ -9,15 +9,11 @@ import { changesBelief, type EntryChange } from '../../../sim/trace/queries/entr
 import { outagesAt, truthDuring } from '../../../sim/trace/queries/outages.ts'
 import type { Note } from '../../history.ts'
 import { readMemberLists } from '../../lists/rows.ts'
+import { showsStamps } from '../../presenters/registry.ts'
 import { hasMeaningfulAge } from '../../presenters/stamps.ts'
 import { exitReasonKey } from '../../simulated/actual-state.ts'
 import { isExpiry } from './brackets.ts'
 import { storyOptions } from './subject.ts'
-
-/** Whether member lists show the protocol's stamp. Redis's never changes, so they show something else. */
-export function showsStamps(run: Run, t: Messages): boolean {
-  return readMemberLists(run, t).headings.value === t.lists.stamps[run.protocol.stamp]
-}
 
 /** Whether a belief about a member is a false positive during a tick. */
 export function isWrongAt({ trace }: Run, member: number, belief: number, tick: number): boolean {
@@ -27,7 +23,7 @@ export function isWrongAt({ trace }: Run, member: number, belief: number, tick: 
 export function entryNotes(run: Run, t: Messages, member: number, changes: readonly EntryChange[]): Note[] {
   const { notes: words } = t.spaceTime
   const { stampText, stateText } = readMemberLists(run, t)
-  const hasStamps = showsStamps(run, t)
+  const hasStamps = showsStamps(run.protocol)
   const isIncarnation = run.protocol.stamp === 'incarnation'
   const expired = new Set(changes.filter(isExpiry).map(({ previous }) => previous))
   // Formatting is slow, and most nodes hold the same few stamps.

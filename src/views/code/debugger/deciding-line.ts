@@ -23,7 +23,7 @@ const SHOWN_VARIABLES = /^(memberList|ages|values|versions|sum|weight)\b/
  * sends, or changes anything else. If none does, it is the condition that turned the message down. Among equals, the
  * line about the focus member wins.
  */
-export function findDecidingLine(text: string, { steps }: ReplayedCall, call: Call, focus: number): number {
+export function findDecidingLine({ steps }: ReplayedCall, call: Call, focus: number): number {
   const changes = lastingChanges(steps)
   const beliefs = changes.filter(
     ({ path }) => path.startsWith('beliefs[') && path !== `beliefs[${call.node}]`,
@@ -37,7 +37,9 @@ export function findDecidingLine(text: string, { steps }: ReplayedCall, call: Ca
   if (send >= 0) return send
   if (changes[0]) return changes[0].at
 
-  const conditions = steps.filter(({ start }) => text.endsWith('if (', start))
+  // A condition that begins with a call has a second step there, once the call has returned.
+  const starts = new Set(steps.filter(({ isCondition }) => isCondition).map(({ start }) => start))
+  const conditions = steps.filter(({ start }) => starts.has(start))
   const isAboutFocus = ({ locals }: LineStep): boolean =>
     locals.some(({ name, value }) => (name === 'id' || name === 'member') && value === focus)
   const condition = conditions.findLast(isAboutFocus) ?? conditions.at(-1)

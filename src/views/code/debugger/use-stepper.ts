@@ -57,7 +57,7 @@ export function useStepper(run: Run, { shown, find }: CallReplayState, calls: Ca
   const position = shown?.call.position
   const focus = useCluster(run)?.focus ?? 0
   const deciding = useMemo(
-    () => (shown?.followed ? findDecidingLine(shown.text, shown.followed, shown.call, focus) : 0),
+    () => (shown?.followed ? findDecidingLine(shown.followed, shown.call, focus) : 0),
     [shown, focus],
   )
   let entry = calls.step ? deciding : 0

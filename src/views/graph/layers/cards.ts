@@ -9,7 +9,7 @@ import { clearPlace, flightBetween } from '../card-placement.ts'
 import { listBox, OUTLINE_REACH } from '../layout/list-placement.ts'
 import { eased, routeBetween } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
-import { type MessageCard, messageCard, shortKind } from '../tables/card.ts'
+import { type MessageCard, messageCard } from '../tables/card.ts'
 import { excerpt } from '../tables/table.ts'
 import { listBoxOf } from './lists.ts'
 import { arrowSize, isPointed, messagePosition } from './messages.ts'
@@ -40,7 +40,7 @@ function cardOf({ t }: SceneInput, message: ShownMessage, heading: string): Mess
 }
 
 function kindOf({ kinds }: SceneInput, { kind }: ShownMessage): string {
-  return shortKind(kinds[kind ?? -1]?.name ?? '')
+  return kinds[kind ?? -1]?.name ?? ''
 }
 
 /** Places the card of the message under the pointer, as an array of at most one. */

@@ -17,7 +17,6 @@ import { clearPlace } from '../card-placement.ts'
 import { distanceToBox, listBox } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
 import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
-import { shortKind } from '../tables/card.ts'
 import type { TableInput } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
 import { type ExchangeScene, exchangeScene, FLIGHT } from './exchange.ts'
@@ -145,9 +144,9 @@ export function probeLabels(input: SceneInput): Shape[] {
 /** Labels calls. Each label keeps clear of the boxes in `texts`, and adds its own. */
 function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Box[]): PlacedLabel[] {
   const scale = labelScale(input)
-  const labels = calls.flatMap(({ from, to, progress, label }) => {
-    if (!label) return []
-    const text = shortKind(label)
+  const labels = calls.flatMap(({ from, to, progress, label, shortLabel }) => {
+    const text = shortLabel ?? label
+    if (!text) return []
     const route = routeBetween(input, from, to)
     const size = { width: textWidth(text, LABEL_SIZE, true) + 12, height: LABEL_HEIGHT }
     const at = pointOn(route, shareFlown(input, route, progress) / 2)

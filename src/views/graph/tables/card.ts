@@ -40,14 +40,6 @@ const UP: Point = { x: 0, y: -1 }
 const DOWN: Point = { x: 0, y: 1 }
 const RIGHT: Point = { x: 1, y: 0 }
 
-/**
- * Shortens a message kind's name to the term in its parentheses, if any. The full name would double a card's
- * width.
- */
-export function shortKind(name: string): string {
-  return name.replace(/^.*[(（](.*)[)）]$/, '$1')
-}
-
 /** Lays out a card. Pass a table's metrics to align the card's lines with that table's rows. */
 export function messageCard(
   { heading, lines, note, ink, omitsNames }: CardContent,

@@ -9,7 +9,7 @@ import { type Box, between, type Point, type Size } from '../../../ui/draw/geome
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { eased } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
-import { type Fate, messageCard, shortKind } from './card.ts'
+import { type Fate, messageCard } from './card.ts'
 import { drawCard, drawTable, excerpt, fittingLines, lineY, type TableInput, tableFormat } from './table.ts'
 
 /** The message's card (`copy`) and the receiver's list, laid out together as one block. */
@@ -99,7 +99,7 @@ export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, o
   let note = unshown > 0 ? t.lists.more(unshown) : ''
   if (rows.length === 0 && isScripted) note = t.merge.opaque
   const lines = rows.length > 0 ? members.map(rowOf) : []
-  const card = messageCard({ heading: shortKind(merge.kind), lines, note, ink: 'ink', omitsNames }, format)
+  const card = messageCard({ heading: merge.shortKind, lines, note, ink: 'ink', omitsNames }, format)
   const list = isLost || members.length === 0 ? null : { x: card.size.width + GAP, y: 0, ...format.size }
   const { stepOf, fateOf, tablesAt } = turnsOf(tables, merge, members)
   const fromMiddle = sizes?.table && {

@@ -36,7 +36,7 @@ function* openedLines({ protocol: name, text, without }: ProtocolListing) {
       seen.add(sort)
       const call = callOfStep(trace, step, happening.node)
       const replayed = call && follow(call)
-      const line = call && replayed?.steps[findDecidingLine(text, replayed, call, KILLED)]
+      const line = call && replayed?.steps[findDecidingLine(replayed, call, KILLED)]
       yield { happening, call, line, code: line ? text.slice(line.start, line.end) : '' }
     }
   }
@@ -69,4 +69,13 @@ test('a list opens on the entry that is taken, or on the condition that takes no
   expect(new Set(merges.map(({ code }) => code)).size).toBe(2)
   for (const { happening, code } of merges)
     expect(code).toContain(happening.learned.length > 0 ? 'memberList[id] = list[id]' : '!isNewer')
+})
+
+test('the line does not depend on how the script is spaced', () => {
+  const listing = PROTOCOL_LISTINGS.find(({ protocol }) => protocol === 'swim')
+  const linesOf = (text: string) => [...openedLines({ ...listing, text })].map(({ line }) => line)
+  const usual = linesOf(listing.text)
+  const respaced = linesOf(listing.text.replaceAll('if (', 'if( '))
+  expect(usual.some((line) => line?.isCondition)).toBe(true)
+  expect(respaced.map((line) => line?.line)).toEqual(usual.map((line) => line?.line))
 })
