@@ -2,6 +2,8 @@
  * The run for an address that names none. A person gets five nodes, whose tables all fit the screen. Programs were
  * written against twelve nodes at tick 0, so one gets that run instead unless the person has used the five.
  */
+
+import { capabilitiesOf } from '../model/capabilities.ts'
 import { defaultScenario, type Run } from '../session/session.ts'
 import type { Router } from './route.ts'
 
@@ -23,7 +25,7 @@ export function createOpening(run: Run, route: Router): Opening {
   const isUnclaimed = (): boolean => {
     // A caption is the person's own text, which must be stored.
     if (run.store.get().isUsed || run.viewState.get().caption !== null) isOffered = false
-    return isOffered && route.get().lesson === null && !run.replay
+    return isOffered && route.get().lesson === null && capabilitiesOf(run).hasScenario
   }
   return {
     offer() {

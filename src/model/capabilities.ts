@@ -26,6 +26,8 @@ export interface Capabilities {
   readonly hasShortNames: boolean
   /** Whether the recording says which nodes are really running, paused or down. Real logs seldom do. */
   readonly hasActualStates: boolean
+  /** Whether a scenario defines the recording, so that a link can hold it and a program can drive it. */
+  readonly hasScenario: boolean
   /** Whether the user can inject faults. False for real logs, which record the past. */
   readonly takesFaults: boolean
 }
@@ -38,6 +40,7 @@ const TRACED: Capabilities = {
   hasStamps: true,
   hasShortNames: true,
   hasActualStates: true,
+  hasScenario: true,
   takesFaults: true,
 }
 const WITHOUT_STAMPS: Capabilities = { ...TRACED, hasStamps: false }
@@ -49,6 +52,7 @@ export const LOGGED: Capabilities = {
   hasRounds: false,
   hasShortNames: false,
   hasActualStates: false,
+  hasScenario: false,
   takesFaults: false,
 }
 

@@ -175,7 +175,7 @@ export function createApi({ run, language, opening }: Page): Playground {
       const method = api[name]
       const send = () => inOrder(name, () => dispatch(name, method, args))
       if (name === 'load') retryDownloads({ isByUser: false })
-      return NEEDS_WORKERS.includes(name) && !run.replay ? requireWorkers(send) : send()
+      return NEEDS_WORKERS.includes(name) && capabilitiesOf(run).hasScenario ? requireWorkers(send) : send()
     }
   const methods = names.map((name) => [name, methodOf(name)])
   return Object.fromEntries(methods)

@@ -1,4 +1,5 @@
 /** Keeps the page's URL in step with the run. */
+import { capabilitiesOf } from '../../model/capabilities.ts'
 import { pageSettings } from '../../session/page-parts.ts'
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
 import { waitForRestore } from '../lessons/student-run.ts'
@@ -23,7 +24,7 @@ export function syncUrl(
     const stored = fragment.ok ? fragment.value : route.runFragment()
     // Someone who copies the address during an incident must not take it for a link to the logs. The history
     // entry keeps the run for a reload.
-    const shown = run.replay ? '' : stored
+    const shown = capabilitiesOf(run).hasScenario ? stored : ''
     if (route.runFragment() === stored && (route.get().page !== 'playground' || location.hash === shown))
       return
     recordFormerUrl(location.hash)

@@ -20,11 +20,10 @@ export function watchRun(run: Run, api: Pick<Playground, 'state'>, emit: (event:
   const report = async (): Promise<void> => {
     isScheduled = false
     // An incident has no state of the kind that a host knows.
-    if (run.replay) return
+    const { hasScenario, hasTrace } = capabilitiesOf(run)
+    if (!hasScenario) return
     const { cursorTick } = run.player.store.get()
-    const events = capabilitiesOf(run).hasTrace
-      ? publicEventsOf(run.trace, run.schedule, run.protocol)
-      : run.events
+    const events = hasTrace ? publicEventsOf(run.trace, run.schedule, run.protocol) : run.events
     const news = events.filter(({ tick }) => reportedTick < tick && tick <= cursorTick)
     reportedTick = cursorTick
     const state = await api.state().catch(() => null)

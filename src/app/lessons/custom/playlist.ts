@@ -28,8 +28,9 @@ function openPlaylist({ run }: Page): PlaylistStore {
 /** Pauses the run and records its moment. Returns null, and says why, if a lesson cannot hold this run. */
 export function takeMoment(page: Page, previous: Moment | undefined): Moment | null {
   const { run } = page
-  if (!capabilitiesOf(run).hasTrace) {
-    ownPlaylist(page).report({ code: run.simulation ? 'needs-trace' : 'incident-open', values: {} })
+  const { hasTrace, hasScenario } = capabilitiesOf(run)
+  if (!hasTrace) {
+    ownPlaylist(page).report({ code: hasScenario ? 'needs-trace' : 'incident-open', values: {} })
     return null
   }
   // A round that is being stepped has its cursor at the end already, and pausing would pull it back.
