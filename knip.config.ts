@@ -10,6 +10,7 @@ export default {
     'test/bench/main.ts',
     'test/bench/page/page.ts!',
     'test/engines/entry.ts',
+    'test/model/subscription-cases.tsx',
     'test/sim/core/type-cases.ts',
     'test/support/build.ts',
   ],

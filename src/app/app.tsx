@@ -70,7 +70,7 @@ export function App({ run }: RunProps) {
   const { replay, simulation } = useShown(run)
   const protocol = useRun(run, () => run.simulation?.protocol)
   const hasFigures = protocol && (detectsFailures(protocol) || spreadsRumour(protocol))
-  const hasNoChart = useRun(run, () => run.simulation !== null && lacksAgeChart(run.simulation, t))
+  const hasNoChart = useRun(run, (_, live) => live.simulation !== null && lacksAgeChart(live.simulation, t))
   const isComparing = useComparing(run)
   const canEdit = !isUnsupported('code', useCapabilities(run))
   const editorLine = useStore(page.editor, ({ line }) => (canEdit ? line : null))

@@ -85,7 +85,7 @@ export interface BackupOffer {
 }
 
 export interface Page extends Shell {
-  /** The session: the run, its cursor and its view state. */
+  /** The session, for commands. A component renders from its `run` prop, through `useLive`. */
   readonly run: Run
   readonly route: Router
   readonly preferences: Store<Preferences>

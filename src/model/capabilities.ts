@@ -4,7 +4,7 @@
  * needs.
  */
 
-import type { Run, Session } from '../session/session.ts'
+import type { Run, SessionHandle } from '../session/session.ts'
 import { hasStamps, tableOf } from '../sim/core/members/holding.ts'
 import { useRun } from './use-run.ts'
 
@@ -61,11 +61,11 @@ export function tracedCapabilities(protocol: Run['protocol']): Capabilities {
   return hasStamps(protocol) ? TRACED : WITHOUT_STAMPS
 }
 
-export function capabilitiesOf({ simulation }: Session): Capabilities {
+export function capabilitiesOf({ simulation }: SessionHandle): Capabilities {
   if (simulation === null) return LOGGED
-  return simulation.samples ? SAMPLED : tracedCapabilities(simulation.protocol)
+  return simulation.kind === 'samples' ? SAMPLED : tracedCapabilities(simulation.protocol)
 }
 
-export function useCapabilities(run: Session): Capabilities {
+export function useCapabilities(run: SessionHandle): Capabilities {
   return useRun(run, () => capabilitiesOf(run))
 }

@@ -1,11 +1,11 @@
 /** Gives a view access to the other run of a comparison. */
 import { createContext } from 'react'
-import type { Run } from '../session/session.ts'
+import type { RunHandle } from '../session/session.ts'
 import type { Sent } from '../sim/trace/queries/shared-messages.ts'
 
 /** The other run of a comparison. */
 export interface ComparedRun {
-  readonly run: Run
+  readonly run: RunHandle
   /** Whether the other run did not send this message. */
   lacks(message: Sent): boolean
 }

@@ -1,6 +1,6 @@
 /** Reads the cluster from the recording that is shown, using the adapter for its kind. */
 import type { Messages } from '../locales/index.ts'
-import type { Session } from '../session/session.ts'
+import type { Session, SessionHandle } from '../session/session.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
 import type { Cluster } from './cluster.ts'
@@ -8,7 +8,7 @@ import { lastValue } from './last-value.ts'
 import { readLoggedCluster } from './logged/cluster.ts'
 import { readSampledCluster } from './sampled/cluster.ts'
 import { readTracedCluster } from './traced/cluster.ts'
-import { useChanges } from './use-run.ts'
+import { useLive } from './use-run.ts'
 
 /**
  * Returns the cluster at the cursor, or null while there is nothing to show. This is cheap to call, because
@@ -27,10 +27,11 @@ const sharedCluster = lastValue<Cluster | null>()
  * Returns the cluster and re-renders when it changes: a few times a second while the cursor moves, and
  * immediately when the run state or the view state changes.
  */
-export function useCluster(run: Session): Cluster | null {
-  useChanges(run)
-  useStore(run.store)
-  useStore(run.viewState)
+export function useCluster(handle: SessionHandle): Cluster | null {
+  const run = useLive(handle)
+  const states = [useStore(run.store), useStore(run.viewState)]
   const t = useMessages()
-  return sharedCluster([run, t, run.changes.get(), run.controls.position], () => readCluster(run, t))
+  return sharedCluster([run, t, ...states, run.changes.get(), run.controls.position], () =>
+    readCluster(run, t),
+  )
 }

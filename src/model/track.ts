@@ -5,16 +5,17 @@
 import { useState } from 'react'
 import type { Messages } from '../locales/index.ts'
 import type { Replay } from '../session/incident/replay.ts'
-import type { Run, Session } from '../session/session.ts'
+import type { Run, SessionHandle } from '../session/session.ts'
 import { clockAt, roundOf } from '../sim/core/time/clock.ts'
+import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
 import { lastValue } from './last-value.ts'
 import { axisLabels } from './logged/axis.ts'
 import { loggedClock } from './logged/text.ts'
-import { useCluster } from './read.ts'
 import { runTimeBase } from './simulated/actual-state.ts'
 import { furthestTickShown } from './simulated/seen-events.ts'
 import { type AxisLabel, roundLabels, timelineSpan } from './time-scale.ts'
+import { useLive } from './use-run.ts'
 
 interface Track {
   /** The position at the right end of the timeline. */
@@ -36,13 +37,12 @@ export interface TrackProps {
 }
 
 /** Returns the same object while the axis is unchanged, so that what is drawn along it need not render again. */
-export function useTrack(run: Session): Track {
-  useCluster(run)
+export function useTrack(run: SessionHandle): Track {
   const t = useMessages()
-  const { replay, simulation } = run
+  const { replay, simulation } = useLive(run)
   const rounds = simulation ? roundsToShow(simulation) : 0
   const [cached] = useState(lastValue<Track>)
-  return cached([run.store.get(), run.viewState.get(), t, rounds], () =>
+  return cached([useStore(run.store), useStore(run.viewState), t, rounds], () =>
     replay ? loggedTrack(replay, t) : simulatedTrack(simulation, t, rounds),
   )
 }

@@ -50,12 +50,29 @@ import { createViewState, type ViewState, type ViewStateStore } from './view-sta
 export type Session = Common & Shown
 
 /** A session with its simulated run. Only what owns that run, such as a lesson or the API, keeps it during an incident. */
-export type Run = Session & Simulation
+export type Run = Session & Simulation & Recorded
+
+/**
+ * A session as a component receives it. It lacks the `Recorded` members, which change without a render. `useLive`
+ * subscribes to them and returns the whole session.
+ */
+export type SessionHandle = Common & ({ readonly simulation: RunHandle; readonly replay: null } | Replaying)
+
+export type RunHandle = SessionHandle & Simulation
+
+/** The whole session or run behind a handle. */
+export type Live<Handle> = Handle extends RunHandle ? Run : Session
+
+/** Reads a run without subscribing to it: in an event handler, an effect or a painter, but never to render. */
+export const peek = <Handle extends SessionHandle>(run: Handle) => run as SessionHandle as Live<Handle>
 
 /** The simulated run, or else the replay of the incident behind which it waits. */
-type Shown =
-  | { readonly simulation: Run; readonly replay: null }
-  | { readonly simulation: null; readonly replay: Replay }
+type Shown = { readonly simulation: Run; readonly replay: null } | Replaying
+
+interface Replaying {
+  readonly simulation: null
+  readonly replay: Replay
+}
 
 interface Common
   extends BranchCommands,
@@ -94,6 +111,17 @@ interface Simulation {
   readonly player: Player
   /** The nodes' protocol. A load may replace it. */
   readonly protocol: Declaration
+  readonly memoryGuard: MemoryGuard
+  /** Makes a program's call. Its moves never stop to ask a person. */
+  byProgram<T>(call: () => Promise<T>): Promise<T>
+  /** Has the nodes' own workers carry out a command that was just given, instead of a new run's preview. */
+  inWorkers<T>(command: Promise<T>): Promise<T>
+}
+
+/** The recording and the cursor's place in it. */
+interface Recorded {
+  /** The scenario's schedule. A new object whenever the scenario changes. */
+  readonly schedule: FaultSchedule
   /** The round samples of a large cluster; null for any other kind of recording. */
   readonly samples: RoundSamples | null
   /** A load replaces the trace. With round samples it has its size and rounds, but no events. */
@@ -110,26 +138,24 @@ interface Simulation {
   readonly wantedTick: number
   /** The drawn position, which may be fractional. */
   readonly shownTick: number
-  /** The scenario's schedule. A new object whenever the scenario changes. */
-  readonly schedule: FaultSchedule
   /** The digest of the trace from the start to the cursor; null without a full trace. */
   digest(): string | null
   /** Returns a copy of the frame at the cursor. */
   frameAtCursor(): Frame
-  readonly memoryGuard: MemoryGuard
-  /** Makes a program's call. Its moves never stop to ask a person. */
-  byProgram<T>(call: () => Promise<T>): Promise<T>
-  /** Has the nodes' own workers carry out a command that was just given, instead of a new run's preview. */
-  inWorkers<T>(command: Promise<T>): Promise<T>
 }
 
 /** The props of a component that works with both a simulated run and an incident from real logs. */
 export interface SessionProps {
-  readonly run: Session
+  readonly run: SessionHandle
 }
 
 /** The props of a component that shows a simulated run. */
 export interface RunProps {
+  readonly run: RunHandle
+}
+
+/** The props of a component that renders with its parent, which has the run from `useLive`. */
+export interface LiveProps {
   readonly run: Run
 }
 
@@ -232,7 +258,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   })
   const opened = Promise.resolve(shared && (isLinked ? openShared : sharing.openLink)(shared))
 
-  const run: Common & Simulation & Record<keyof Shown, unknown> = {
+  const run: Common & Simulation & Recorded & Record<keyof Shown, unknown> = {
     ...createBranchCommands(parts),
     ...createIncidentCommands(parts, announce),
     ...createRerunCommands(parts),

@@ -1,5 +1,5 @@
 /** Where a view opens the page's context menu: on a node, link, message or scheduled action. */
-import type { Session } from '../session/session.ts'
+import type { SessionHandle } from '../session/session.ts'
 import type { Action } from '../sim/core/scenario.ts'
 
 export type MenuTarget =
@@ -18,7 +18,7 @@ export interface MenuRequest {
   readonly x: number
   readonly y: number
   /** The run of the view that asks, which may be a comparison's. */
-  readonly run?: Session
+  readonly run?: SessionHandle
 }
 
 /** Returns an element's centre, where a menu opened by keyboard is anchored. */

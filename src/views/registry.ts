@@ -4,7 +4,7 @@ import { type ComponentType, createElement } from 'react'
 import type { Messages } from '../locales/index.ts'
 import { type Capabilities, capabilitiesOf, useCapabilities } from '../model/capabilities.ts'
 import { useViewState } from '../model/use-run.ts'
-import type { Run, RunProps, Session, SessionProps } from '../session/session.ts'
+import type { RunHandle, RunProps, SessionHandle, SessionProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
 import { GraphView } from './graph/graph-view.tsx'
 import { lazy } from './lazy.tsx'
@@ -43,7 +43,7 @@ export interface View {
 /** Adapts a component that needs a simulated run. Its view's `needs` keep it off the stage during an incident. */
 export function simulated(Component: ComponentType<RunProps>): View['Component'] {
   // Not `run.simulation` itself, which would bypass the commands that a comparison wraps its second run in.
-  return ({ run }) => run.simulation && createElement(Component, { run: run as Run })
+  return ({ run }) => run.simulation && createElement(Component, { run: run as RunHandle })
 }
 
 const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)
@@ -108,9 +108,8 @@ export function whyUnsupported(
  * Returns the view state as the stage shows it, without unsupported views. The stored one keeps their names, so they
  * return with a smaller cluster.
  */
-export function supportedViews(run: Session): ViewState {
+export function supportedViews(run: SessionHandle, has = capabilitiesOf(run)): ViewState {
   const viewState = run.viewState.get()
-  const has = capabilitiesOf(run)
   const { beside, compared } = viewState
   // A comparison waits behind real logs, whose tabs then choose the compared view.
   const view = !has.hasRounds && viewState.view === COMPARE ? (compared ?? '') : viewState.view
@@ -122,9 +121,9 @@ export function supportedViews(run: Session): ViewState {
 }
 
 /** Selects from the view state as the stage shows it. */
-export function useSupportedViews<Part>(run: Session, select: (viewState: ViewState) => Part): Part {
-  useCapabilities(run)
-  return useViewState(run, () => select(supportedViews(run)))
+export function useSupportedViews<Part>(run: SessionHandle, select: (viewState: ViewState) => Part): Part {
+  const has = useCapabilities(run)
+  return useViewState(run, () => select(supportedViews(run, has)))
 }
 
 /** Returns the view whose tab is selected. */

@@ -5,7 +5,7 @@ import { capabilitiesOf } from '../../model/capabilities.ts'
 import { NO_ACTION } from '../../session/commands/schedule-commands.ts'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
 import { readInteger } from '../../sim/core/parameters/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
@@ -185,7 +185,7 @@ export function createApi({ run, language, opening }: Page): Playground {
  * Returns the link to the run at its cursor, with optional overrides. Fails if the run is too long for a
  * link.
  */
-export function runLink(run: Run, overrides?: Partial<SharedRun>): Result<string> {
+export function runLink(run: RunHandle, overrides?: Partial<SharedRun>): Result<string> {
   const fragment = run.fragment(overrides)
   return fragment.ok ? ok(new URL(fragment.value, pageUrl()).href) : fragment
 }

@@ -5,7 +5,7 @@ import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan
 import { sweepRows } from '../../experiments/sweep/table.ts'
 import { attempt, rootField } from '../../formats/field.ts'
 import { readWrittenPlan } from '../../formats/plan.ts'
-import { useRun } from '../../model/use-run.ts'
+import { useLiveValue, useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { readLink } from '../../session/share/link.ts'
 import type { InputError } from '../../sim/core/result.ts'
@@ -143,7 +143,7 @@ function Experiment({ run, form, progress, warning }: ExperimentProps) {
   const measurement = measurementOf(page)
   const { errors, experiments, measure, timeout } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
-  const loss = useStore(run.changes, () => lossAtCursor(run))
+  const loss = useLiveValue(run, lossAtCursor)
   const cluster = useMemo(() => {
     const { registry } = run
     // The playground can hold more nodes than an experiment.

@@ -1,7 +1,7 @@
 /** The buttons for the usual cluster sizes, and the one that adds a node. */
 
 import { useRun } from '../../model/use-run.ts'
-import type { RunProps } from '../../session/session.ts'
+import { peek, type RunProps } from '../../session/session.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD } from '../../ui/layouts.ts'
@@ -47,7 +47,7 @@ export function SizePresets({ run, onChoose }: RunProps & { onChoose(): void }) 
         aria-label={t.header.addNode}
         title={t.header.addNode}
         disabled={nodes >= run.registry.maximumNodes}
-        onClick={() => addNode(run)}
+        onClick={() => addNode(peek(run))}
       >
         <Icon name="plus" />
       </button>

@@ -5,7 +5,7 @@ import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import { fillFigures, keepUnits } from '../../lessons/lesson-text.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { useRun, useViewState } from '../../model/use-run.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
@@ -124,7 +124,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
 }
 
 /** Jumps to the moment at which a condition failed, and selects the node that it is about. */
-function GoToMiss({ run, miss: { tick, figures } }: { readonly run: Run; readonly miss: Miss }) {
+function GoToMiss({ run, miss: { tick, figures } }: { readonly run: RunHandle; readonly miss: Miss }) {
   const { challenges: t } = useMessages().lessons
   if (tick === null) return null
   const jump = (): void => {
@@ -140,7 +140,7 @@ function GoToMiss({ run, miss: { tick, figures } }: { readonly run: Run; readonl
 }
 
 /** An action, or new settings, would turn the page away from the member or the update that the challenge names. */
-function useSubject(run: Run, { viewState: { focus, followed } }: Challenge, isLoaded: boolean): void {
+function useSubject(run: RunHandle, { viewState: { focus, followed } }: Challenge, isLoaded: boolean): void {
   const scenario = useRun(run, (state) => state.scenario)
   useEffect(() => {
     if (!isLoaded) return

@@ -5,8 +5,8 @@ import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
 import type { Lesson } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
 import { useViewState } from '../../model/use-run.ts'
-import type { Run } from '../../session/session.ts'
-import { storageChanges } from '../../session/storage/storage.ts'
+import { useStored } from '../../model/use-stored.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { CopyButton } from '../../ui/controls/copy-button.tsx'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -34,7 +34,7 @@ import { QuestionCard } from './question-card.tsx'
 import { StopCard } from './stop-card.tsx'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly lesson: Lesson
   readonly texts: LessonText
   readonly session: LessonSession
@@ -72,10 +72,9 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
   // A lesson's closing exercise is a step, but the end of a playlist is not a stop.
   const segments = isPlaylist(lesson) ? lesson.questions : [...lesson.questions, lesson.practice]
   // Read from storage, so that a written answer follows other tabs.
-  useStore(storageChanges)
-  const practiceResult = storedPractice(sheet.name)
-  const version = storedPracticeVersion(sheet.name)
-  const earlierTask = describeEarlierPractice(texts, earlierPractice(sheet.name), messages)
+  const practiceResult = useStored(() => storedPractice(sheet.name))
+  const version = useStored(() => storedPracticeVersion(sheet.name))
+  const earlierTask = useStored(() => describeEarlierPractice(texts, earlierPractice(sheet.name), messages))
   const offersPractice = isFinished && lesson.practice.isOptional && practiceResult === ''
   const hasSelection = useViewState(run, ({ selected }) => selected !== null)
   const showsNode = hasSelection && !asked && !isFinished

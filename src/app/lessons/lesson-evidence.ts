@@ -1,7 +1,7 @@
 /** Shows a question's answer, or a challenge's goal, in the view that proves it. */
 import type { Evidence } from '../../lessons/lesson.ts'
 import { comparisonOf, differenceOf } from '../../session/comparison/comparison.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { COMPARE } from '../../session/view-state.ts'
 import { type LessonContext, parseScenario } from './lesson-state.ts'
 
@@ -18,7 +18,7 @@ export async function showEvidence(context: LessonContext): Promise<void> {
   if (outcome?.evidence) await applyEvidence(run, outcome.evidence)
 }
 
-export async function applyEvidence(run: Run, evidence: Evidence): Promise<void> {
+export async function applyEvidence(run: RunHandle, evidence: Evidence): Promise<void> {
   const { comparedWith, tick, ...viewState } = evidence
   if (viewState.selected !== undefined) run.viewState.dispatch({ type: 'select', node: viewState.selected })
   run.viewState.load({ beside: null, twin: null, ...viewState })

@@ -2,6 +2,7 @@
  * The side panel for lessons. It loads the named lesson and runs it, or delegates to the challenge or task
  * panel.
  */
+import { peek } from '../../session/session.ts'
 import './lesson-panel.css'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { EXERCISE_PREFIX } from '../../lessons/exercises/list.ts'
@@ -136,13 +137,13 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
     let isMounted = true
     const start = async (): Promise<void> => {
       const found = await findLesson(page, name)
-      await waitForRestore(run)
+      await waitForRestore(peek(run))
       if (!isMounted) return
       if (found === null) return page.route.navigate({}, { replace: true })
       const at = readLessonPosition(page.route.get().at, found.lesson)
       const storedAs = answersName(name, name === CUSTOM_LESSON ? page.route.get().fragment : '')
       const guesses = storedAnswers(storedAs, found.lesson).map((answer) => answer?.guess ?? null)
-      const started = startLesson(run, found.lesson, {
+      const started = startLesson(peek(run), found.lesson, {
         ...branchNames(found.title),
         at,
         guesses,

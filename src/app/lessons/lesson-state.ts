@@ -12,7 +12,7 @@ import {
   type QuestionPhase,
   type ScenarioTrace,
 } from '../../lessons/lesson.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunHandle } from '../../session/session.ts'
 import { createStore, type Store } from '../../session/store.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { readScenario, type Scenario } from '../../sim/core/scenario.ts'
@@ -101,7 +101,7 @@ export function createLessonContext(
   }
 }
 
-export function parseScenario({ scenario }: Pick<LessonSetup, 'scenario'>, run: Run): Scenario {
+export function parseScenario({ scenario }: Pick<LessonSetup, 'scenario'>, run: RunHandle): Scenario {
   const read = readScenario(scenario, run.registry)
   if (!read.ok) throw new Error(`invalid lesson scenario: ${read.error.code}`)
   return read.value

@@ -1,7 +1,7 @@
 /** The Lessons page: the course, or the page of it that `at` names. */
 import { PLANS } from '../../lessons/plans.ts'
 import { TASKS } from '../../lessons/tasks.ts'
-import { storageChanges } from '../../session/storage/storage.ts'
+import { useStored } from '../../model/use-stored.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../content-page.tsx'
@@ -24,8 +24,7 @@ export function LessonsPage() {
 /** All coding tasks, easiest first, for those who come from the Code view. */
 function TaskList() {
   const { lessons, taskMessages, ownText } = useMessages()
-  useStore(storageChanges)
-  const done = completedLessons()
+  const done = useStored(completedLessons)
   return (
     <ContentPage heading={ownText.tasks} parent="lessons">
       <p className="hint">{ownText.tasksLead}</p>

@@ -1,8 +1,8 @@
 /** Suggests a lesson's challenge, the next unfinished lesson, and practice for a finished one. */
+import { useStored } from '../../model/use-stored.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
 import './next-steps.css'
 import type { ReactNode } from 'react'
-import { storageChanges } from '../../session/storage/storage.ts'
-import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
 import { suggestNext, titleOf } from './course/outline.ts'
@@ -18,9 +18,9 @@ interface Props {
 export function NextSteps({ after, children }: Props) {
   const page = usePage()
   const messages = useMessages()
-  useStore(storageChanges)
+  const completed = useStored(completedLessons)
   const lastCompleted = useStore(usePage().course, ({ completed }) => completed?.name ?? null)
-  const done = after ? new Set([...completedLessons(), after]) : completedLessons()
+  const done = after ? new Set([...completed, after]) : completed
   const { lesson, challenge, practice } = suggestNext(done, after ?? lastCompleted)
   return (
     <div className="next-steps">

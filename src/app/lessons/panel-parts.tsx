@@ -1,14 +1,14 @@
 /** Parts that the lesson, challenge and task panels share. */
 
-import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import { useLive, useRun, useViewState } from '../../model/use-run.ts'
+import type { RunHandle, RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { NodeList, NodePanel } from '../playground/node/node-panel.tsx'
 
 export interface LessonPanelProps {
-  readonly run: Run
+  readonly run: RunHandle
   /** The name of a lesson, challenge or task. It may come from a link, and so be unknown. */
   readonly name: string
 }
@@ -36,7 +36,7 @@ export function SelectedNodePanel({ run }: RunProps) {
   return selected === null ? null : <NodePanel key={selected} run={run} node={selected} />
 }
 
-function useHasLists(run: Run): boolean {
+function useHasLists(run: RunHandle): boolean {
   const isPresented = useViewState(run, (viewState) => viewState.present)
   return useRun(run, ({ replay }) => replay === null && detectsFailures(run.protocol)) && !isPresented
 }
@@ -47,8 +47,8 @@ export function ListHint({ run }: RunProps) {
   return useHasLists(run) && <p className="note lesson-tables">{lessons.tables}</p>
 }
 
-export function SelectedList({ run }: RunProps) {
-  useChanges(run)
+export function SelectedList({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const selected = useViewState(run, (viewState) => viewState.selected)
   if (!useHasLists(run) || selected === null) return null
   return (

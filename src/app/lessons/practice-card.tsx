@@ -4,8 +4,8 @@ import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { Practice } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
 import { countsFor, isAccepted, isYesOrNo, overshoots } from '../../lessons/practice.ts'
-import { useChanges, useViewState } from '../../model/use-run.ts'
-import type { Run } from '../../session/session.ts'
+import { useLive, useViewState } from '../../model/use-run.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
@@ -16,7 +16,7 @@ import { parseScenario } from './lesson-state.ts'
 import { ModelAnswer, useVerdict, VerdictLine, VersionNote } from './practice-feedback.tsx'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly practice: Practice
   readonly texts: LessonText
   /** Whether the page still shows the run of the step before. */
@@ -29,8 +29,8 @@ interface Props {
 
 export function PracticeCard(props: Props) {
   const page = usePage()
-  const { run, practice, texts, isPreparing, result, record } = props
-  useChanges(run)
+  const { practice, texts, isPreparing, result, record } = props
+  const run = useLive(props.run)
   const { lessons } = useMessages()
   const isPresented = useViewState(run, (viewState) => viewState.present)
   const played = { scenario: run.store.get().scenario, trace: run.trace }

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import type { Practice } from '../../lessons/lesson.ts'
 import { isAccepted, markAnswer, type Verdict } from '../../lessons/practice.ts'
 import { runOthers } from '../../session/other-runs.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { describePractice } from './answers.ts'
 import type { PracticeResult } from './course/answered.ts'
@@ -14,7 +14,7 @@ import { parseScenario } from './lesson-state.ts'
  * Returns null for an answer that is not checked, and until the run is known. That run is computed separately, because
  * the student may have changed the one on the page, or not have played it yet.
  */
-export function useVerdict(run: Run, practice: Practice, result: PracticeResult): Verdict | null {
+export function useVerdict(run: RunHandle, practice: Practice, result: PracticeResult): Verdict | null {
   const { check } = practice
   const [actual, setActual] = useState<number | boolean | null>(null)
   const [isLost, setLost] = useState(false)
@@ -73,7 +73,7 @@ export function VersionNote({ version }: { readonly version: AnsweredVersion }) 
 }
 
 interface SummaryProps {
-  readonly run: Run
+  readonly run: RunHandle
   readonly practice: Practice
   readonly modelAnswer: string | undefined
   readonly result: PracticeResult

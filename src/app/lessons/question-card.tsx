@@ -3,9 +3,9 @@
 import { useEffect, useRef, useState } from 'react'
 import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
 import { fillFigures, keepUnits, type QuestionText } from '../../lessons/lesson-text.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useLive } from '../../model/use-run.ts'
 import { runOthers, withOtherSeeds } from '../../session/other-runs.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunHandle } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
@@ -24,7 +24,7 @@ import { type LessonState, phasesOf } from './lesson-state.ts'
 import { ListHint } from './panel-parts.tsx'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly question: Question
   readonly texts: QuestionText
   readonly session: LessonSession
@@ -34,8 +34,8 @@ interface Props {
 }
 
 /** The question stays in place while the content below it changes with the phase. */
-export function QuestionCard({ run, question, texts, session, state, earlier }: Props) {
-  useChanges(run)
+export function QuestionCard({ run: handle, question, texts, session, state, earlier }: Props) {
+  const run = useLive(handle)
   const messages = useMessages()
   const { lessons } = messages
   const { phase, inClass, isAway } = state
@@ -251,7 +251,7 @@ function useOtherRuns(run: Run, question: Question | null, isEnabled: boolean): 
 }
 
 /** Renders the guess input for the question's form. */
-function GuessInput({ form, run, ...rest }: GuessProps & { readonly run: Run }) {
+function GuessInput({ form, run, ...rest }: GuessProps & { readonly run: RunHandle }) {
   switch (form.kind) {
     case 'none':
       return null

@@ -1,13 +1,13 @@
 /** Saves the student's own run when a lesson starts, and restores it afterwards. */
 
 import { pageSettings } from '../../session/page-parts.ts'
-import type { Run, Session } from '../../session/session.ts'
+import type { Run, RunHandle, Session, SessionHandle } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
 /** Replaces the view state, but keeps the page's settings and what the clicker steps by. */
-export function applyLessonView({ viewState }: Session, changes: Partial<ViewState>): void {
+export function applyLessonView({ viewState }: SessionHandle, changes: Partial<ViewState>): void {
   const now = viewState.get()
   viewState.open({ ...changes, ...pageSettings(now), clicker: now.clicker })
 }
@@ -18,7 +18,7 @@ export function applyLessonView({ viewState }: Session, changes: Partial<ViewSta
  * whether the branch has changed. With `continues`, a new branch keeps the past that it shares with the current run.
  */
 export async function openScenarioBranch(
-  run: Run,
+  run: RunHandle,
   scenario: Scenario,
   name: string,
   continues = false,

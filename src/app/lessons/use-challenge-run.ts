@@ -1,7 +1,7 @@
 /** Loads the run of a challenge or a task while its panel is open. */
 import { useEffect, useEffectEvent, useState } from 'react'
 import type { LessonSetup } from '../../lessons/lesson.ts'
-import type { Run } from '../../session/session.ts'
+import { peek, type RunHandle } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
 import { applyLessonView, saveStudentRun, waitForRestore } from './student-run.ts'
 
@@ -12,7 +12,7 @@ type Setup = LessonSetup & { readonly startTick?: number }
  * Returns whether it has loaded.
  */
 export function useChallengeRun(
-  run: Run,
+  run: RunHandle,
   challenge: Setup,
   names: { readonly title: string; readonly home: string },
 ): boolean {
@@ -24,9 +24,9 @@ export function useChallengeRun(
     let restore: (() => Promise<void>) | null = null
     let isMounted = true
     const begin = async (): Promise<void> => {
-      await waitForRestore(run)
+      await waitForRestore(peek(run))
       if (!isMounted) return
-      restore = saveStudentRun(run, currentNames().home, start.ok ? [start.value] : [])
+      restore = saveStudentRun(peek(run), currentNames().home, start.ok ? [start.value] : [])
       // Set the view before loading, so that the nodes start under it, and again afterwards, because loading
       // resets the run-specific view state.
       applyLessonView(run, challenge.viewState)
@@ -53,7 +53,10 @@ export function useChallengeRun(
 }
 
 /** Loads the challenge's run afresh, in the view that it opened with. */
-export async function restartChallenge(run: Run, { scenario, viewState, startTick }: Setup): Promise<void> {
+export async function restartChallenge(
+  run: RunHandle,
+  { scenario, viewState, startTick }: Setup,
+): Promise<void> {
   run.player.pause()
   applyLessonView(run, viewState)
   await run.load(scenario, { tick: startTick, viewState })

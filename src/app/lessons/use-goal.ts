@@ -3,9 +3,9 @@ import { useEffect, useMemo, useState } from 'react'
 import type { Challenge, Control, Goal } from '../../lessons/challenge.ts'
 import { attemptOf, controlRunOf, judge } from '../../lessons/challenges/judge.ts'
 import type { Figures, ScenarioTrace } from '../../lessons/lesson.ts'
-import { usePlayer, useRun } from '../../model/use-run.ts'
+import { useLiveValue, usePlayer, useRun } from '../../model/use-run.ts'
 import { runOthers } from '../../session/other-runs.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { parseScenario } from './lesson-state.ts'
 
@@ -24,16 +24,17 @@ interface Progress extends ControlResult {
 }
 
 /** Also marks the goal on the timeline, and stops playback there or where the attempt fails for good. */
-export function useGoal(run: Run, challenge: Challenge, isLoaded: boolean): Progress {
+export function useGoal(run: RunHandle, challenge: Challenge, isLoaded: boolean): Progress {
   const start = useMemo(() => parseScenario(challenge, run), [challenge, run])
   const scenario = useRun(run, (state) => state.scenario)
+  const trace = useLiveValue(run, (live) => live.trace)
   const settled = usePlayer(run, (state) => state.settledRounds)
   // During playback, one verdict a round is enough.
   const tick = usePlayer(run, ({ cursorTick, playing }) =>
     playing ? cursorTick - (cursorTick % scenario.params.ticksPerRound) : Math.ceil(cursorTick),
   )
   // The trace grows in place, so its length is part of the snapshot: any new round may reach the goal.
-  const played = useMemo(() => ({ scenario, trace: run.trace, settled }), [run, scenario, settled])
+  const played = useMemo(() => ({ scenario, trace, settled }), [trace, scenario, settled])
   const ahead = useMemo(
     () => (isLoaded ? judge(challenge, start, attemptOf(played, run.registry.faults)) : null),
     [run, challenge, start, played, isLoaded],
@@ -63,7 +64,7 @@ const MAX_ATTEMPTS = 4
 
 /** Replays the student's actions with the control's parameters, once the goal has been reached at `tick`. */
 function useControlRun(
-  run: Run,
+  run: RunHandle,
   control: Control | undefined,
   scenario: Scenario,
   tick: number | null,

@@ -1,6 +1,6 @@
 /** The notices for an input error, a message storm, a large cluster that has stopped, and one that needs much memory. */
 import { runsOriginalRule } from '../../session/script/original-rule.ts'
-import type { Run, SessionProps } from '../../session/session.ts'
+import { peek, type RunHandle, type SessionProps } from '../../session/session.ts'
 import type { MemoryQuestion } from '../../session/state.ts'
 import { showView } from '../../session/view-state.ts'
 import type { InputError } from '../../sim/core/result.ts'
@@ -52,9 +52,12 @@ export function StormNotice({ run, storm }: SessionProps & { readonly storm: Inp
 }
 
 /** Says why a large cluster has stopped. Trying again replays it and runs the next round. */
-export function FailureNotice({ run, failure }: { readonly run: Run; readonly failure: InputError }) {
+export function FailureNotice({ run, failure }: { readonly run: RunHandle; readonly failure: InputError }) {
   const t = useMessages()
-  const retry = (): void => void run.player.seek((run.trace.rounds + 1) * run.trace.ticksPerRound)
+  const retry = (): void => {
+    const { rounds, ticksPerRound } = peek(run).trace
+    void run.player.seek((rounds + 1) * ticksPerRound)
+  }
   return <Notice text={t.errors[failure.code](failure.values)} label={t.later.again} act={retry} />
 }
 

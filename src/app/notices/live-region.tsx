@@ -2,7 +2,7 @@
 
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { useEventFeed } from '../../model/simulated/event-feed.ts'
-import { useChanges, usePlayer } from '../../model/use-run.ts'
+import { useLive, usePlayer } from '../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { Announcement } from '../../ui/announcement.tsx'
 import { useStore } from '../../ui/hooks/use-store.ts'
@@ -19,9 +19,9 @@ const POLL_MS = 150
 const PROMPT_DELAY_MS = 750
 
 /** Announces a step once, at its end, with its events and caption. During playback it leaves out the caption. */
-export function LiveRegion({ run }: RunProps) {
+export function LiveRegion({ run: handle }: RunProps) {
   const t = useMessages()
-  useChanges(run)
+  const run = useLive(handle)
   const feed = useEventFeed(run)
   const [{ text, serial }, setAnnouncement] = useState({ text: '', serial: 0 })
   const narrate = useMemo(() => createNarrator(run), [run])

@@ -1,11 +1,11 @@
 /** The notices about stored work: what the browser refused to save, what an edit replaced, and a frame's earlier runs. */
 import { useEffect } from 'react'
+import { useStored } from '../../model/use-stored.ts'
 import { fileOfText } from '../../session/storage/drafts.ts'
 import { discardReplaced, replacedTexts } from '../../session/storage/replaced-texts.ts'
 import {
   readTabValue,
   retryPending,
-  storageChanges,
   unsavedWork,
   type WorkFile,
   writeTabValue,
@@ -56,9 +56,8 @@ function UnsavedNotice() {
 /** Offers the latest version of a script that an edit overwrote. */
 function ReplacedNotice() {
   const { storage } = useMessages().codeView
-  useStore(storageChanges)
   const isEditing = useStore(usePage().editor, ({ code }) => code !== null)
-  const replaced = isEditing ? replacedTexts().at(-1) : undefined
+  const replaced = useStored(() => (isEditing ? replacedTexts().at(-1) : undefined))
   if (!replaced) return null
   const digest = digestOfText(replaced.text)
   if (digest === readTabValue(DISMISSED_KEY)) return null

@@ -1,6 +1,6 @@
 /** The toasts that offer to repeat faults, to reopen the logs or to load a new version. */
 import { useRun, useShown, useViewState } from '../../model/use-run.ts'
-import type { Session, SessionProps } from '../../session/session.ts'
+import type { SessionHandle, SessionProps } from '../../session/session.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { PHONE } from '../../ui/layouts.ts'
@@ -30,7 +30,7 @@ export function Toasts({ run }: SessionProps) {
 }
 
 /** The title of the finding whose hypothesis is showing, if any. */
-function useSimulatedTitle(run: Session): string | null {
+function useSimulatedTitle(run: SessionHandle): string | null {
   const caption = useViewState(run, (viewState) => viewState.caption)
   const finding = useStore(usePage().hypothesis)
   return caption !== null && caption === finding.caption ? finding.title : null

@@ -2,7 +2,7 @@
 
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
-import type { Run, Session } from '../../session/session.ts'
+import type { Run, RunHandle, Session, SessionHandle } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
 import { isCall } from '../../sim/core/actions/chosen-calls.ts'
 import { tableOf } from '../../sim/core/members/holding.ts'
@@ -19,19 +19,19 @@ import { faultContextOf } from './faults/fault-choices.ts'
 import { whenOpen } from './when-open.ts'
 
 /** Plays or pauses. During a long seek, play starts on arrival and pause cancels the seek. */
-export function togglePlay({ controls }: Session): void {
+export function togglePlay({ controls }: SessionHandle): void {
   if (controls.store.get().playing) controls.pause()
   else controls.play()
 }
 
 /** Toggles presentation mode: only the view, in large type. An open menu would stay over the view, so it closes. */
-export function togglePresenting(run: Session): void {
+export function togglePresenting(run: SessionHandle): void {
   closeMenu()
   run.viewState.set({ present: !run.viewState.get().present })
 }
 
 /** Toggles the split view. */
-export function toggleSplitView(run: Session): void {
+export function toggleSplitView(run: SessionHandle): void {
   const viewState = supportedViews(run)
   const partner =
     viewByName(viewState.view) === DEFAULT_VIEW
@@ -66,7 +66,7 @@ export function toggleFollow(run: Run, member: number): void {
 }
 
 /** Removes all scheduled faults as one undo step. Calls are not faults, and stay. */
-export function clearSchedule(run: Run): void {
+export function clearSchedule(run: RunHandle): void {
   void run.reviseBy(({ actions }) =>
     actions.filter((action) => !isCall(action)).map((old) => ({ old, next: null })),
   )

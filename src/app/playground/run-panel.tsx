@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { useCluster } from '../../model/read.ts'
 import { lacksAgeChart } from '../../model/simulated/ages.ts'
-import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
+import { useLive, useLiveValue, useRun, useViewState } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { spreadsRumour } from '../../session/subject/followed.ts'
@@ -53,8 +53,8 @@ export function RunPanel({ run }: RunProps) {
   const isEditing = useStore(page.route, ({ at }) => at === PLAYLIST)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
-  const hasTwoParts = useStore(run.changes, () => differsFromSubject(run))
-  const subjectKind = useStore(run.changes, () => subjectOf(run).kind)
+  const hasTwoParts = useLiveValue(run, differsFromSubject)
+  const subjectKind = useLiveValue(run, (live) => subjectOf(live).kind)
   const isFollowing = subjectKind === 'update'
   const { hasAllPairs } = useCapabilities(run)
   const figures = <Figures run={run} />
@@ -119,8 +119,8 @@ function differsFromSubject(run: Run): boolean {
   return (selected !== null && selected !== member) || (present && kind === 'network')
 }
 
-function SubjectHeading({ run }: RunProps) {
-  useChanges(run)
+function SubjectHeading({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const { about } = useMessages().controls.figures
   const { kind, member } = subjectOf(run)
   return (
@@ -136,7 +136,8 @@ function followsChosenUpdate(run: Run): boolean {
 }
 
 /** A presentation has room for one: the step's table, or else the chart. The chart explains a false positive better. */
-function PresentedEvidence({ run }: RunProps) {
+function PresentedEvidence({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const t = useMessages()
   const merge = useCluster(run)?.merge
   const hasGraph = useViewState(run, () => shownView(supportedViews(run)).name === 'graph')
@@ -147,8 +148,8 @@ function PresentedEvidence({ run }: RunProps) {
 }
 
 /** The step's table and the focus member's chart. The chart comes first while it explains a false positive. */
-function Evidence({ run, children }: RunProps & { readonly children: ReactNode }) {
-  useChanges(run)
+function Evidence({ run: handle, children }: RunProps & { readonly children: ReactNode }) {
+  const run = useLive(handle)
   const { hasTrace } = useCapabilities(run)
   const isFollowing = followsChosenUpdate(run)
   const isChartFirst = hasTrace && falsePositiveShown(run) !== null
@@ -188,8 +189,8 @@ function Background({ run }: RunProps) {
  * A large cluster records a whole list only for the selected node. While the graph shows the same table or follows an
  * update, this one is left to screen readers, except in an embedded page, whose text may refer to it.
  */
-function DefaultList({ run }: RunProps) {
-  useChanges(run)
+function DefaultList({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const selected = useViewState(run, (viewState) => viewState.selected)
   const { hasAllPairs } = useCapabilities(run)
   const hasGraph = useViewState(run, () => legendOf(supportedViews(run)) === 'all')

@@ -2,7 +2,7 @@
 import './side-panel.css'
 import { type ReactElement, useEffect, useState } from 'react'
 import { useShown } from '../../model/use-run.ts'
-import type { Session } from '../../session/session.ts'
+import type { SessionHandle } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
@@ -13,7 +13,7 @@ const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx'))
 const ReplayEvents = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayEvents)
 
 interface Props {
-  readonly run: Session
+  readonly run: SessionHandle
   /** The panel of the open lesson. */
   readonly lesson: ReactElement | null
 }

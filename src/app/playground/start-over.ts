@@ -1,5 +1,5 @@
 /** The ways back to a run that the user knows. Each is one undo step. */
-import { defaultScenario, type Session } from '../../session/session.ts'
+import { defaultScenario, type SessionHandle } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { DEFAULT_VIEW } from '../../views/registry.ts'
@@ -29,7 +29,12 @@ export function finishGuide({ run, guide }: Page): void {
   openInGraph(run, defaultScenario(run.registry), JOINED_TICK)
 }
 
-function openInGraph(run: Session, scenario: Scenario, tick: number, shown: Partial<ViewState> = {}): void {
+function openInGraph(
+  run: SessionHandle,
+  scenario: Scenario,
+  tick: number,
+  shown: Partial<ViewState> = {},
+): void {
   run.controls.pause()
   void run.load(scenario, {
     tick,

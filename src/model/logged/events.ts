@@ -50,16 +50,20 @@ export function loggedEvents(replay: Replay, selected: number | null, t: Message
 }
 
 /** Returns the event log's line for `incident.events[index]`. */
-export function loggedLine(replay: Replay, index: number, t: Messages): EventLine {
+export function loggedLine(
+  replay: Replay,
+  index: number,
+  t: Messages,
+  afterCursor = index - (replay.store.get().count - 1),
+): EventLine {
   const event = replay.incident.events[index] as LoggedEvent
-  const current = replay.store.get().count - 1
   return {
     key: String(index),
     sign: signOf(event),
     text: describeEvent(replay, event, t),
     time: eventTime(replay, event),
-    isCurrent: index === current,
-    isLater: index > current,
+    isCurrent: afterCursor === 0,
+    isLater: afterCursor > 0,
     source: event.line,
     go: () => replay.showEvent(index),
   }

@@ -1,6 +1,6 @@
 /** The row of the cluster summary that shows the oldest ack, for SWIM and Redis Cluster. */
 import { nodeName } from '../../locales/node-name.ts'
-import type { RunProps } from '../../session/session.ts'
+import type { LiveProps } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { longestUnacked } from '../../sim/trace/queries/acks.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -11,7 +11,7 @@ import { OldestFigure } from './figure.tsx'
  * Shows the member believed alive whose last ack is the oldest. SWIM detects failures by acks, not by stamp
  * age.
  */
-export function LastAcked({ run }: RunProps) {
+export function LastAcked({ run }: LiveProps) {
   const { clusterStatus } = useMessages()
   const { frame, trace, protocol } = run
   const ack = protocol.messageKinds.findIndex(({ name }) => name === 'ack')

@@ -5,7 +5,7 @@
 
 import type { ComponentType } from 'react'
 import type { Messages } from '../../locales/index.ts'
-import type { RunProps } from '../../session/session.ts'
+import type { LiveProps } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import type { ScenarioParams } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { MessageEntry, SuspicionTimer } from '../../sim/core/records/round-details.ts'
@@ -42,9 +42,9 @@ export interface Presenter {
    */
   readonly isEpidemic?: true
   /** An extra row in the cluster summary, shown only with a full trace. */
-  readonly SummaryRow?: ComponentType<RunProps>
+  readonly SummaryRow?: ComponentType<LiveProps>
   /** Replaces the default cluster summary, which compares the nodes' beliefs with their actual states. */
-  readonly Summary?: ComponentType<RunProps>
+  readonly Summary?: ComponentType<LiveProps>
   /** The protocol's own charts in the Spread view. */
   charts?(source: Source, sample: SampleRounds): readonly ProtocolChart[]
   /** Set if the stamp never changes, so that member lists show something else in its place. */

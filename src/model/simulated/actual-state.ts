@@ -1,7 +1,7 @@
 /** A node's actual state at the cursor: up, frozen or down, and its clock skew, slowdown and partition. */
 
 import type { Messages } from '../../locales/index.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunHandle } from '../../session/session.ts'
 import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
 import { inMemberSet } from '../../sim/core/members/member-set.ts'
 import { CRASHED, LEFT, NOT_YET, QUIT } from '../../sim/core/records/event.ts'
@@ -11,7 +11,7 @@ import { NO_SIDE } from '../../sim/trace/queries/sides.ts'
 import { actualSides } from './sides.ts'
 
 /** Returns the run's time base, which converts between ticks, rounds and milliseconds. */
-export function runTimeBase(run: Run): TimeBase {
+export function runTimeBase(run: RunHandle): TimeBase {
   return run.store.get().scenario.params
 }
 

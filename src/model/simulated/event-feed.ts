@@ -35,10 +35,7 @@ export interface EventFeed {
   describe(line: EventGroup): string
 }
 
-/**
- * Returns the event feed so far. It does not subscribe to the run, so the caller must, for example with
- * `useCluster`. The same object is returned until its items change.
- */
+/** Returns the event feed so far, as the same object until its items change. */
 export function useEventFeed(run: Run | null): EventFeed | null {
   const t = useMessages()
   const schedule = run?.schedule

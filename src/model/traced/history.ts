@@ -3,7 +3,7 @@ import { ticks } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
-import type { Run } from '../../session/session.ts'
+import { peek, type Run } from '../../session/session.ts'
 import { stepsOf } from '../../session/steps/steps.ts'
 import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -99,7 +99,7 @@ export function tracedHistory(
       const other = scope === 'all' ? compared : null
       const traces = [
         ...traceKey(run, lastRound(run, range)),
-        ...(other ? traceKey(other.run, Infinity) : []),
+        ...(other ? traceKey(peek(other.run), Infinity) : []),
       ]
       const key = [
         range.fromTick,

@@ -1,10 +1,10 @@
 /** Saves a session to a file and opens one. */
 import type { Result } from '../../sim/core/result.ts'
-import type { Run } from '../session.ts'
+import type { Run, RunHandle } from '../session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from './file.ts'
 
 /** Returns the run with all its branches as a file's text. Shows an error if it is too long to open again. */
-export function saveFile(run: Run): Result<string> {
+export function saveFile(run: RunHandle): Result<string> {
   return run.reportError(serializeRunFile(run.saved()))
 }
 

@@ -1,12 +1,11 @@
 /** The code view: shows the protocol's script, to step through or to edit. */
 import { parameterLabel, protocolName } from '../../locales/label.ts'
 import { useRun } from '../../model/use-run.ts'
+import { useStored } from '../../model/use-stored.ts'
 import type { RunProps } from '../../session/session.ts'
 import { draftKeyOf, readDraft } from '../../session/storage/drafts.ts'
-import { storageChanges } from '../../session/storage/storage.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { listingRequirements, scriptOf } from '../../sim/script/listings/registry.ts'
-import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { formatSettingValue } from '../compare/describe-change.ts'
 import { useShell } from '../shell.ts'
@@ -16,11 +15,10 @@ import './code.css'
 /** Shows the protocol's script in the debugger. */
 export function CodeView({ run }: RunProps) {
   const scenario = useRun(run, (state) => state.scenario)
-  useStore(storageChanges)
   const text = scriptOf(scenario)
   const { open } = useShell()
   const edit = (line: number): void => open({ kind: 'editor', line })
-  const draft = readDraft(draftKeyOf(scenario))
+  const draft = useStored(() => readDraft(draftKeyOf(scenario)))
   return text === null ? (
     <NoListing scenario={scenario} edit={() => edit(1)} />
   ) : (

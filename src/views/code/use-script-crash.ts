@@ -2,19 +2,19 @@
 import { useMemo } from 'react'
 import { usePlayer, useRun } from '../../model/use-run.ts'
 import { firstScriptCrash, type ScriptCrash } from '../../session/script/script-crash.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import type { Shell } from '../shell.ts'
 
 /** Returns null until the cursor has reached the crash, since the engine computes ahead. */
-export function useScriptCrash(run: Run): ScriptCrash | null {
+export function useScriptCrash(run: RunHandle): ScriptCrash | null {
   const crashes = useRun(run, (state) => state.crashes)
   const crash = useMemo(() => firstScriptCrash(crashes), [crashes])
   return usePlayer(run, ({ cursorTick }) => (crash && Math.ceil(cursorTick) >= crash.position ? crash : null))
 }
 
 /** Opens the call that crashed in the debugger, whose variables need the editor's room. */
-export function debugCrash(shell: Shell, run: Run, { node, position }: ScriptCrash): void {
+export function debugCrash(shell: Shell, run: RunHandle, { node, position }: ScriptCrash): void {
   shell.close('editor')
   void run.player.seek(position)
   run.viewState.dispatch({ type: 'select', node })

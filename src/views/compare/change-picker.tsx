@@ -2,7 +2,7 @@
 
 import { useId, useMemo, useState } from 'react'
 import { useRun } from '../../model/use-run.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import {
   type NumberParameter,
@@ -22,7 +22,7 @@ import { changesFor } from './protocol-change.ts'
 import { activeParameters, suggestionsFor } from './suggestions.ts'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   /** Called after a difference has been selected. */
   close(): void
 }
@@ -129,7 +129,7 @@ function ChangeForm({ run, close }: Props) {
 }
 
 /** Suggests a value that differs from the current one. */
-function suggestedNumber(parameter: NumberParameter, run: Run): number {
+function suggestedNumber(parameter: NumberParameter, run: RunHandle): number {
   const { seed, nodes, params } = run.store.get().scenario
   const fixed: Record<string, number> = {
     seed: seed + 1,
@@ -140,7 +140,11 @@ function suggestedNumber(parameter: NumberParameter, run: Run): number {
 }
 
 /** Returns the other values of a setting that is not a number. */
-function choicesOf(name: string, parameter: Parameter | undefined, run: Run): readonly ParameterValue[] {
+function choicesOf(
+  name: string,
+  parameter: Parameter | undefined,
+  run: RunHandle,
+): readonly ParameterValue[] {
   const { protocol, params } = run.store.get().scenario
   if (name === PROTOCOL)
     return run.registry.protocols.map((one) => one.name).filter((one) => one !== protocol)

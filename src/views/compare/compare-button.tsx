@@ -2,26 +2,26 @@
 import './compare-button.css'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { useViewState } from '../../model/use-run.ts'
-import type { Session } from '../../session/session.ts'
+import type { SessionHandle } from '../../session/session.ts'
 import { COMPARE, setComparing } from '../../session/view-state.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { whyUnsupported } from '../registry.ts'
 
 /** Whether the page shows a comparison, which needs the full trace. */
-export function useComparing(run: Session): boolean {
+export function useComparing(run: SessionHandle): boolean {
   const { hasTrace } = useCapabilities(run)
   return useViewState(run, ({ view }) => view === COMPARE) && hasTrace
 }
 
 /** Discards the comparison run, if any, and shows the run alone. Undo brings the comparison back. */
-export async function stopComparing(run: Session): Promise<void> {
+export async function stopComparing(run: SessionHandle): Promise<void> {
   if (run.viewState.get().twin) await run.compare(null)
   setComparing(run.viewState, false)
 }
 
 interface Props {
-  readonly run: Session
+  readonly run: SessionHandle
   /** Says why the button is disabled, as it is in a large cluster. */
   explain(): void
 }

@@ -1,6 +1,6 @@
 /** Compare mode: the run next to a comparison run that differs in some way. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { useChanges, useRun, useViewState } from '../../model/use-run.ts'
+import { useLive, useLiveOn, useRun, useViewState } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
@@ -19,7 +19,9 @@ import '../../ui/controls/form.css'
 import './compare.css'
 
 /** Shows the run next to its comparison run or, until there is one, next to the suggestions. */
-export function CompareView({ run }: RunProps) {
+export function CompareView({ run: handle }: RunProps) {
+  // The first run's name follows its settings.
+  const run = useLiveOn(handle, ({ store }) => [store.get().scenario])
   const messages = useMessages()
   const { compare } = messages
   const manager = comparisonManagerOf(run)
@@ -30,8 +32,6 @@ export function CompareView({ run }: RunProps) {
   const isPresenting = useViewState(run, ({ present }) => present)
   const hasPreview = useMedia(MIN_WIDTH_XL) && !isPresenting
   const [isChanging, setChanging] = useState(false)
-  // The first run's name follows its settings.
-  useRun(run, (state) => state.scenario)
   const briefNames =
     comparison?.brief && otherRun && comparison.changes.length > 1
       ? nameRunsBriefly(run, otherRun, messages)
@@ -102,10 +102,10 @@ export function CompareView({ run }: RunProps) {
 }
 
 /** Says when and how the runs diverge, and marks that point on the timeline. */
-function DivergenceSummary({ run, otherRun }: RunProps & { readonly otherRun: Run }) {
+function DivergenceSummary({ run: handle, otherRun: otherHandle }: RunProps & { readonly otherRun: Run }) {
   const shell = useShell()
-  useChanges(run)
-  useChanges(otherRun)
+  const run = useLive(handle)
+  const otherRun = useLive(otherHandle)
   const messages = useMessages()
   const { compare, transport, news } = messages
   const failed = useRun(otherRun, (state) => state.status === 'failed')

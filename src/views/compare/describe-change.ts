@@ -12,7 +12,7 @@ import {
   unsharedActions,
 } from '../../session/comparison/comparison.ts'
 import { subtractActions } from '../../session/equality.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunHandle } from '../../session/session.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter, ParameterValue, Params } from '../../sim/core/parameters/parameter.ts'
@@ -26,7 +26,7 @@ import { latencyMs, ownLatencyOf, visibleChanges } from './protocol-change.ts'
 /** Further differences are only counted. */
 const MAX_NAMED = 2
 
-function describeChange(change: Variation, { store, registry }: Run, messages: Messages): string {
+function describeChange(change: Variation, { store, registry }: RunHandle, messages: Messages): string {
   return describeSetting(change, store.get().scenario, registry, messages)
 }
 
@@ -62,7 +62,7 @@ export interface RunNames {
 }
 
 /** Names the main run and the comparison run by what each has and the other does not. */
-export function nameRuns(difference: Difference, run: Run, messages: Messages): RunNames {
+export function nameRuns(difference: Difference, run: RunHandle, messages: Messages): RunNames {
   const { compare, faultMessages, format } = messages
   const { changes, also } = difference
   const { scenario } = run.store.get()

@@ -4,7 +4,7 @@ import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { furthestTickShown } from '../../model/simulated/seen-events.ts'
 import { timelineSpan } from '../../model/time-scale.ts'
 import { simulatedTrack } from '../../model/track.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useLive } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -14,8 +14,8 @@ import { TimelineMarks } from '../timeline/timeline-marks.tsx'
 import { useSharedRounds } from './linked-views.ts'
 
 /** Shows one side's events, on a timeline and as a list. */
-export function ComparedEvents({ run }: RunProps) {
-  useChanges(run)
+export function ComparedEvents({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const [ref, width] = useWidth<HTMLDivElement>()
   const { roundMs } = runTimeBase(run)
   const needed = timelineSpan(Math.ceil(furthestTickShown(run) / run.trace.ticksPerRound))

@@ -3,9 +3,9 @@ import type { Messages } from '../../locales/index.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { roundsToReach, spreadCurve } from '../../model/simulated/spread-curve.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useLive } from '../../model/use-run.ts'
 import { type Comparison, msPerTick } from '../../session/comparison/comparison.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunHandle } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { countUp } from '../../sim/trace/frame.ts'
@@ -18,8 +18,8 @@ import { areInSync } from './divergence.ts'
 import { soleChange } from './protocol-change.ts'
 
 interface Props {
-  readonly run: Run
-  readonly otherRun: Run
+  readonly run: RunHandle
+  readonly otherRun: RunHandle
   readonly comparison: Comparison
   readonly names: RunNames
 }
@@ -32,10 +32,10 @@ const TIMES: readonly RunMetric[] = ['firstDetection', 'detection']
  * Shows both runs' metrics, their signed difference, and a button that repeats the comparison over many
  * seeds.
  */
-export function MetricsTable({ run, otherRun, comparison, names }: Props) {
+export function MetricsTable({ run: handle, otherRun: otherHandle, comparison, names }: Props) {
   const shell = useShell()
-  useChanges(run)
-  useChanges(otherRun)
+  const run = useLive(handle)
+  const otherRun = useLive(otherHandle)
   const { compare, format, time } = useMessages()
   const { roundMs } = runTimeBase(run)
   // Figures per round mislead when the rounds differ in length.

@@ -2,14 +2,14 @@
 import { describeCount, describeDetection, noteOn } from '../../model/describe-trade-off.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { overallTradeOffOf } from '../../model/trade-off.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useLive } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { StandingFigure } from '../panel/standing-figure.tsx'
 
-export function RunFigures({ run }: RunProps) {
-  useChanges(run)
+export function RunFigures({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const t = useMessages()
   const { figures } = t.controls
   const tradeOff = overallTradeOffOf(run)

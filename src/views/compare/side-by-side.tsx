@@ -3,8 +3,8 @@
 import { type CSSProperties, useMemo, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
-import { useChanges } from '../../model/use-run.ts'
-import type { Run } from '../../session/session.ts'
+import { useLive } from '../../model/use-run.ts'
+import { peek, type Run, type RunHandle } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MIN_WIDTH_XL } from '../../ui/layouts.ts'
@@ -18,8 +18,8 @@ import { createLinkedViews, type LinkedView, LinkedViewContext } from './linked-
 import { RunFigures } from './run-figures.tsx'
 
 interface Props {
-  readonly run: Run
-  readonly otherRun: Run
+  readonly run: RunHandle
+  readonly otherRun: RunHandle
   readonly view: View
   readonly names: RunNames
 }
@@ -56,9 +56,9 @@ interface BriefProps extends Props {
 }
 
 /** Shows the two pictures without marks of difference. A narrow screen has room for one, and a switch. */
-export function BriefPair({ run, otherRun, view, names, isLesson }: BriefProps) {
-  useChanges(run)
-  useChanges(otherRun)
+export function BriefPair({ run: handle, otherRun: otherHandle, view, names, isLesson }: BriefProps) {
+  const run = useLive(handle)
+  const otherRun = useLive(otherHandle)
   const wide = useMedia(MIN_WIDTH_XL)
   const [here, there] = useMemo(createLinkedViews, [])
   const { computing } = useMessages().transport
@@ -111,7 +111,7 @@ export function BriefPair({ run, otherRun, view, names, isLesson }: BriefProps) 
 interface SideProps extends Pick<Props, 'run' | 'view'> {
   readonly heading: string
   /** Absent until a comparison has been chosen. */
-  readonly other?: Run
+  readonly other?: RunHandle
   readonly linked?: LinkedView | undefined
   readonly style?: CSSProperties | undefined
 }
@@ -119,8 +119,8 @@ interface SideProps extends Pick<Props, 'run' | 'view'> {
 /** One half of the comparison, which marks the messages that the other run lacks. */
 export function Side({ heading, view, run, other, linked, style }: SideProps) {
   // The other run may reach the cursor later.
-  useChanges(other ?? run)
-  const compared = useMemo(() => (other ? createComparedRun(run, other) : null), [run, other])
+  const live = useLive(other ?? run)
+  const compared = useMemo(() => (other ? createComparedRun(peek(run), live) : null), [run, other, live])
   return (
     <section className="compare-side" aria-label={heading}>
       <h2>{heading}</h2>

@@ -3,8 +3,9 @@ import './follow.css'
 import { type FollowedUpdate, readFollowedUpdate } from '../../model/followed-update.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { roundsToReach } from '../../model/simulated/spread-curve.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useLive } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
+import type { ViewState } from '../../session/view-state.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -14,11 +15,11 @@ const CHART_HEIGHT_PX = 160
 /** The most counts that fit in one line on a phone. */
 const MAX_COUNTS = 6
 
-export function FollowPanel({ run }: RunProps) {
-  useChanges(run)
-  useStore(run.viewState)
+export function FollowPanel({ run: handle }: RunProps) {
+  const run = useLive(handle)
+  const viewState = useStore(run.viewState)
   const update = readFollowedUpdate(run, useMessages())
-  return update && <Progress run={run} update={update} />
+  return update && <Progress run={run} viewState={viewState} update={update} />
 }
 
 /** The latest counts in one line, for a phone's low sheet, which cuts the chart off. */
@@ -29,9 +30,13 @@ function Counts({ counts, nodes }: { readonly counts: readonly number[]; readonl
   return <p className="counts">{(untilAll.length > MAX_COUNTS ? ['…', ...latest] : latest).join(' → ')}</p>
 }
 
-function Progress({ run, update }: RunProps & { readonly update: FollowedUpdate }) {
+interface ProgressProps extends RunProps {
+  readonly update: FollowedUpdate
+  readonly viewState: ViewState
+}
+
+function Progress({ run, update, viewState: { selected, present } }: ProgressProps) {
   const [ref, width] = useWidth<HTMLElement>()
-  const { selected, present } = run.viewState.get()
   const curve = update.curve()
   const path = selected !== null && update.path(selected)
   return (

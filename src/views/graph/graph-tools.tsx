@@ -1,7 +1,7 @@
 /** The buttons that arrange and zoom the graph. */
 import type { Cluster } from '../../model/cluster.ts'
 import { useViewState } from '../../model/use-run.ts'
-import type { Session } from '../../session/session.ts'
+import type { SessionHandle } from '../../session/session.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { ViewTools } from '../caption/view-tools.tsx'
@@ -10,7 +10,7 @@ import type { GraphZoom } from './use-zoom.ts'
 import { ZOOM_STEP } from './use-zoom.ts'
 
 interface Props {
-  readonly run: Session
+  readonly run: SessionHandle
   readonly cluster: Cluster | null
   readonly zoom: GraphZoom
 }
@@ -28,7 +28,7 @@ export function GraphTools({ run, cluster, zoom }: Props) {
   )
 }
 
-function ArrangeButtons({ run, cluster }: { readonly run: Session; readonly cluster: Cluster }) {
+function ArrangeButtons({ run, cluster }: { readonly run: SessionHandle; readonly cluster: Cluster }) {
   const t = useMessages()
   const arrange = useViewState(run, (viewState) => viewState.arrange)
   return (

@@ -1,6 +1,6 @@
 /** Pointer handling on the graph: hover, selection and context menus. */
 import { type MouseEvent, type PointerEvent, type RefObject, useRef } from 'react'
-import type { Session } from '../../session/session.ts'
+import type { SessionHandle } from '../../session/session.ts'
 import { elementCentre, type MenuTarget } from '../menu-request.ts'
 import { useOpenMenu } from '../use-open-menu.ts'
 import type { GraphRenderer } from './renderer.ts'
@@ -25,7 +25,10 @@ const SLACK_PX = 8
  * Returns the graph's pointer handlers. A right click or long press opens the target's menu. Messages and
  * links cannot be selected, so a plain click opens their menu too.
  */
-export function useGraphPointer(run: Session, renderer: RefObject<GraphRenderer | null>): PointerHandlers {
+export function useGraphPointer(
+  run: SessionHandle,
+  renderer: RefObject<GraphRenderer | null>,
+): PointerHandlers {
   const openMenu = useOpenMenu()
   const point: typeof openMenu = (pointed) => {
     if (!renderer.current?.input?.cluster.takesFaults) return

@@ -1,6 +1,6 @@
 /** Creates the graph's renderer, paints it on each frame, and positions each node's button over its node. */
 import { type RefObject, useEffect, useRef } from 'react'
-import type { Session } from '../../session/session.ts'
+import { peek, type SessionHandle } from '../../session/session.ts'
 import { pixelRatio, useCanvasHost } from '../../ui/draw/use-canvas-host.ts'
 import { REDUCED_MOTION, useMedia } from '../../ui/hooks/use-media.ts'
 import { requestPaint, usePainter } from '../../ui/painters.ts'
@@ -17,7 +17,7 @@ import { radiusOf, type SceneInput } from './scene-input.ts'
 const MAX_MOVING_BUTTONS = 32
 
 export function useRenderer(
-  run: Session,
+  run: SessionHandle,
   stage: RefObject<HTMLElement | null>,
   page: PageContext,
 ): RefObject<GraphRenderer | null> {
@@ -32,7 +32,7 @@ export function useRenderer(
     const texts = box?.querySelector<SVGElement>('.graph-text')
     const room = box?.querySelector<HTMLElement>('.graph-room')
     if (!box || !canvas || !messageCanvas || !texts || !room) return
-    const created = createGraphRenderer(run, { canvas, messageCanvas, texts, room })
+    const created = createGraphRenderer(peek(run), { canvas, messageCanvas, texts, room })
     created.resize({ width: box.clientWidth || 1, height: box.clientHeight || 1 }, pixelRatio())
     renderer.current = created
     // Reset the layout after opening a link, so that the picture does not depend on earlier frames.

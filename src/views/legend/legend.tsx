@@ -1,5 +1,6 @@
 /** The legend of the views. */
 
+import { useLive } from '../../model/use-run.ts'
 import { Names } from '../../ui/names.tsx'
 import { hasKeyRow, pictureKey } from '../graph/picture-key.ts'
 import { legendOf, supportedViews } from '../registry.ts'
@@ -7,7 +8,7 @@ import './legend.css'
 import { memo, useId, useLayoutEffect, useRef, useState } from 'react'
 import { lastValue } from '../../model/last-value.ts'
 import { useCluster } from '../../model/read.ts'
-import type { RunProps, Session, SessionProps } from '../../session/session.ts'
+import type { RunProps, SessionHandle, SessionProps } from '../../session/session.ts'
 import { setLegendItemHidden } from '../../session/view-state.ts'
 import { patchShapes } from '../../ui/draw/svg-layer.ts'
 import { fontScale, labelWidth } from '../../ui/draw/text-width.ts'
@@ -24,13 +25,16 @@ import { legendItems } from './items.ts'
 import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 
 /** Explains the symbols on screen, and lets the user hide beliefs and message kinds. */
-export function Legend({ run }: RunProps) {
-  useCluster(run)
+export function Legend({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const marks = useStore(marksOf(run))
   const items = legendItems(run, useMessages())
   const [cached] = useState(lastValue<readonly LegendItem[]>)
   // Playback rarely changes an item. The symbols are functions, so the key has the state that they come from.
-  const entries = cached([JSON.stringify(items), run.store.get(), run.viewState.get(), marks], () => items)
+  const entries = cached(
+    [JSON.stringify(items), useStore(run.store), useStore(run.viewState), marks],
+    () => items,
+  )
   return entries.length > 0 && <LegendRow run={run} entries={entries} />
 }
 
@@ -52,7 +56,7 @@ function fittingEntries(entries: readonly LegendItem[], width: number): LegendIt
 }
 
 /** Says how to read the graph. It is empty while the graph is not shown, or has its key on the stage. */
-function useGraphKey(run: Session): string {
+function useGraphKey(run: SessionHandle): string {
   const t = useMessages()
   const cluster = useCluster(run)
   const viewState = supportedViews(run)

@@ -6,8 +6,9 @@ import { type Cluster, isDown, markedMember } from '../../model/cluster.ts'
 import { ComparedRunContext } from '../../model/compared-run.ts'
 import { type Pairs, readPairs } from '../../model/pairs.ts'
 import { readCluster, useCluster } from '../../model/read.ts'
+import { useLive } from '../../model/use-run.ts'
 import { areSame } from '../../session/equality.ts'
-import type { Run, SessionProps } from '../../session/session.ts'
+import type { Run, Session, SessionProps } from '../../session/session.ts'
 import type { Pair } from '../../session/view-state.ts'
 import { clamp, type Point } from '../../ui/draw/geometry.ts'
 import { useSurface } from '../../ui/draw/use-surface.ts'
@@ -37,16 +38,19 @@ import { type MatrixPicture, matrixScene, paintMatrix } from './picture.ts'
 import { pairPicture } from './scene.ts'
 import './matrix.css'
 
-export function MatrixView({ run }: SessionProps) {
-  const other = useContext(ComparedRunContext)?.run
+export function MatrixView({ run: handle }: SessionProps) {
+  const run = useLive(handle)
   const cluster = useCluster(run)
+  const compared = useContext(ComparedRunContext)
   // The other run of a comparison may reach the cursor later.
-  useCluster(other ?? run)
+  const live = useLive(compared?.run ?? run)
+  const other = compared ? (live as Run) : undefined
   const pairs = readPairs(run, cluster, useMessages(), other)
   return pairs && <Matrix run={run} other={other} cluster={cluster} pairs={pairs} />
 }
 
-interface Props extends SessionProps {
+interface Props {
+  readonly run: Session
   readonly other: Run | undefined
   /** Null while a large cluster's round is being computed. */
   readonly cluster: Cluster | null

@@ -4,7 +4,7 @@ import { line, ticks } from 'd3'
 import { type AgePoint, type Ages, readAges } from '../../model/simulated/ages.ts'
 import { observerInStep } from '../../model/simulated/current-step.ts'
 import type { NodeProps } from '../../model/use-run.ts'
-import type { RunProps } from '../../session/session.ts'
+import type { LiveProps } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
@@ -30,7 +30,7 @@ export function AgeChart({ run, node }: NodeProps) {
   return ages && <AgeSection run={run} ages={ages} />
 }
 
-function AgeSection({ run, ages }: RunProps & { readonly ages: Ages }) {
+function AgeSection({ run, ages }: LiveProps & { readonly ages: Ages }) {
   const { ages: t, format } = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
   const { kind, member, limit, emphasised, lines, observers, headStartMs } = ages

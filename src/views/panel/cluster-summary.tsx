@@ -8,9 +8,9 @@ import { hasMeaningfulAge, isTimestamp, stampAges } from '../../model/presenters
 import { clockSkewMs, inboundDelayMs, slowdownOf } from '../../model/simulated/actual-state.ts'
 import { actualSides } from '../../model/simulated/sides.ts'
 import { isStorm } from '../../model/storm.ts'
-import { useChanges, useViewState } from '../../model/use-run.ts'
+import { useLive, useViewState } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import type { LiveProps, Run, RunProps } from '../../session/session.ts'
 import { selectPair } from '../../session/view-state.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT } from '../../sim/core/records/event.ts'
@@ -49,8 +49,8 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
   meeting: 'more',
 }
 
-export function ClusterSummary({ run }: RunProps) {
-  useChanges(run)
+export function ClusterSummary({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const { hasTrace } = useCapabilities(run)
   const { Summary } = presenterFor(run.protocol)
   if (Summary) return <Summary run={run} />
@@ -58,7 +58,7 @@ export function ClusterSummary({ run }: RunProps) {
 }
 
 /** Shows how far the whole cluster has converged. */
-function TraceSummary({ run }: RunProps) {
+function TraceSummary({ run }: LiveProps) {
   const t = useMessages()
   const { format, clusterStatus: truth } = t
   const { frame, protocol } = run
@@ -173,7 +173,7 @@ function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly
 /**
  * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
  */
-function OldestLiveStamp({ run }: RunProps) {
+function OldestLiveStamp({ run }: LiveProps) {
   const truth = useMessages().clusterStatus
   const found = oldestTrusted(run.frame, stampAges(run))
   const oldest = found && {

@@ -2,7 +2,7 @@
 import './detector-properties.css'
 import { useId } from 'react'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useLive } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { clockAt, roundOf } from '../../sim/core/time/clock.ts'
 import { detectorPropertiesAt } from '../../sim/trace/queries/detector-properties.ts'
@@ -10,8 +10,8 @@ import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 
-export function DetectorProperties({ run }: RunProps) {
-  useChanges(run)
+export function DetectorProperties({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const { properties: t, format } = useMessages()
   const { hasCrashes, undetected, firstMistake } = detectorPropertiesAt(run.trace, run.frame.tick)
   if (!hasCrashes && firstMistake === null) return null

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react'
 import type { Headings, MemberListRow } from '../../model/lists/member-lists.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { WrongVerdict } from '../../model/verdicts.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { beliefName, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { BeliefLabel } from '../beliefs/belief-label.tsx'
@@ -14,7 +14,10 @@ const FIRST_ROWS = 12
 const MORE_ROWS = 50
 
 /** Shortens a large cluster's table. Returns the nodes to show, and the button that shows more. */
-export function useFirstRows(run: Run, nodes: readonly number[]): readonly [readonly number[], ReactNode] {
+export function useFirstRows(
+  run: RunHandle,
+  nodes: readonly number[],
+): readonly [readonly number[], ReactNode] {
   const { lists } = useMessages()
   const [limit, setLimit] = useState(FIRST_ROWS)
   const maxRows = useViewState(run, ({ selected }) => MAX_ROWS[selected === null ? 'unasked' : 'selected'])

@@ -8,21 +8,21 @@ import { messageRows } from '../../model/lists/changes.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { recentFlights } from '../../model/simulated/messages-in-flight.ts'
-import { useChanges } from '../../model/use-run.ts'
-import type { Run } from '../../session/session.ts'
+import { useLive } from '../../model/use-run.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { useMessages } from '../../ui/messages.ts'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   /** The sender and the message's sequence number. */
   readonly from: number
   readonly seq: number
 }
 
 /** What an in-flight message carries, beside what its receiver holds now. */
-export function MessageContent({ run, from, seq }: Props) {
-  useChanges(run)
+export function MessageContent({ run: handle, from, seq }: Props) {
+  const run = useLive(handle)
   const t = useMessages()
   const { protocol, frame } = run
   const flight = recentFlights(run).find((one) => one.from === from && one.seq === seq)

@@ -1,9 +1,9 @@
 /** The banner shown while the views display one observer's beliefs. */
 import './observer-banner.css'
 import { capabilitiesOf } from '../../model/capabilities.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useLive } from '../../model/use-run.ts'
 import { createVerdictCheck } from '../../model/verdicts.ts'
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { LIVE } from '../../sim/core/members/belief.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
@@ -11,7 +11,7 @@ import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly observer: number
 }
 
@@ -19,8 +19,8 @@ interface Props {
  * The banner that names the observer whose beliefs are shown, so that they are not mistaken for the actual
  * state.
  */
-export function ObserverBanner({ run, observer }: Props) {
-  useChanges(run)
+export function ObserverBanner({ run: handle, observer }: Props) {
+  const run = useLive(handle)
   const { observer: t, views } = useMessages()
   const { frame } = run
   const close = (

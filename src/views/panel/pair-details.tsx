@@ -4,7 +4,7 @@ import './pair-details.css'
 import { nodeName } from '../../locales/node-name.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { describeCell } from '../../model/simulated/beliefs.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunHandle } from '../../session/session.ts'
 import { type Pair, selectPair } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
@@ -62,7 +62,7 @@ export function PairDetails({ run, pair }: Props) {
 }
 
 interface HopProps {
-  readonly run: Run
+  readonly run: RunHandle
   readonly hop: Hop
   timeOf(tick: number): string
 }

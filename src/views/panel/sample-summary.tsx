@@ -5,7 +5,7 @@ import { Figure } from '../../model/presenters/figure.tsx'
 import { hasMeaningfulAge, stampName } from '../../model/presenters/stamps.ts'
 import { useCluster } from '../../model/read.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
-import type { Run } from '../../session/session.ts'
+import type { Run, RunHandle } from '../../session/session.ts'
 import { countUp } from '../../sim/trace/frame.ts'
 import { countJoined } from '../../sim/trace/queries/detection.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -61,7 +61,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
 }
 
 /** Explains what the dots do not show, and announces it: a sample has no events for the live region. */
-export function SampleStatus({ run }: { readonly run: Run }) {
+export function SampleStatus({ run }: { readonly run: RunHandle }) {
   const lines = useCluster(run)?.overview?.status() ?? []
   return (
     <div className="sample-status" aria-live="polite">

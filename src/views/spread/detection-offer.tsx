@@ -1,12 +1,12 @@
 /** Leads from Spread to a crash's detection in Space–time. Links from before release 1.4.0 expect it here. */
 import { nodeName } from '../../locales/node-name.ts'
 import { crashStory } from '../../model/crash-story.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import type { LiveProps, Run } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import type { Outage } from '../../sim/trace/queries/outages.ts'
 import { useMessages } from '../../ui/messages.ts'
 
-export function DetectionOffer({ run, crash }: RunProps & { readonly crash: Outage }) {
+export function DetectionOffer({ run, crash }: LiveProps & { readonly crash: Outage }) {
   const { detection } = useMessages().spread
   const name = nodeName(crash.node)
   return (

@@ -7,7 +7,7 @@ import { actionLabel } from '../../locales/label.ts'
 import type { ProtocolChart, SampleRounds } from '../../model/presenters/chart.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import type { LiveProps, Run } from '../../session/session.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import { type Column, DataTable } from '../../ui/data-table.tsx'
@@ -42,7 +42,7 @@ export function protocolSections(run: Run, rounds: number, t: Messages): Section
   )
 }
 
-interface ChartProps extends RunProps {
+interface ChartProps extends LiveProps {
   readonly chart: ProtocolChart
   /** The rounds to show. */
   readonly first: number

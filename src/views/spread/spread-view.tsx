@@ -6,7 +6,7 @@ import type { Messages } from '../../locales/index.ts'
 import { useCluster } from '../../model/read.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { ageDistribution } from '../../model/simulated/age-distribution.ts'
-import { useViewState } from '../../model/use-run.ts'
+import { useLive, useViewState } from '../../model/use-run.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { ChartFillsContext } from '../../ui/chart/chart.tsx'
@@ -26,7 +26,8 @@ const MAX_ROUNDS = 80
 const MIN_COLUMN_PX = 300
 const COLUMN_GAP_PX = 32
 
-export function SpreadView({ run }: RunProps) {
+export function SpreadView({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const cluster = useCluster(run)
   const [ref, width] = useWidth<HTMLDivElement>()
   const t = useMessages()

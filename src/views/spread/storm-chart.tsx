@@ -1,7 +1,7 @@
 /** The chart beside the graph of a message storm: each round's messages, and those of gossip. */
 import './storm-chart.css'
 import { describeStorm, stormRounds } from '../../model/storm.ts'
-import { useChanges } from '../../model/use-run.ts'
+import { useLive } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { Chart, ChartFillsContext } from '../../ui/chart/chart.tsx'
 import { fontScale } from '../../ui/draw/text-width.ts'
@@ -14,8 +14,8 @@ const HEIGHT_PX = 260
 /** Room above the highest bar for its count. */
 const HEADROOM_PX = 24
 
-export function StormChart({ run }: RunProps) {
-  useChanges(run)
+export function StormChart({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const t = useMessages()
   const { storm, rateAt, roundAxis } = t.spread
   const [ref, width] = useWidth<HTMLElement>()

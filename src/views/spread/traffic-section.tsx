@@ -3,7 +3,7 @@
 import { rollups } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import type { LiveProps, Run } from '../../session/session.ts'
 import type { RoundStats } from '../../sim/trace/queries/round-stats.ts'
 import { isFlooded, messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
@@ -22,7 +22,7 @@ const HEIGHT_PX = 150
 const MIN_ROUNDS = 10
 
 /** Charts the messages sent per node and round, or per second next to a run with another period. */
-export function TrafficSection({ run, rounds, roundMs, width }: Props & RunProps) {
+export function TrafficSection({ run, rounds, roundMs, width }: Props & LiveProps) {
   const t = useMessages()
   const { spread } = t
   const from = rounds[0]?.round ?? 0

@@ -1,6 +1,6 @@
 /** Applies edits to scheduled actions, identified by keys that survive each edit. */
 
-import type { Run } from '../../session/session.ts'
+import type { RunHandle } from '../../session/session.ts'
 import { recordKey } from '../../sim/core/same-scenario.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 
@@ -16,7 +16,7 @@ export interface LaneEdits {
 }
 
 /** Creates the editor for a run's schedule. The run itself reports rejected edits. */
-export function createLaneEdits(run: Run, keys: LaneKeys): LaneEdits {
+export function createLaneEdits(run: RunHandle, keys: LaneKeys): LaneEdits {
   let last: Promise<unknown> = Promise.resolve()
   const find = ({ actions }: Scenario, key: number): Action | undefined =>
     actions.find((action) => keys.of(action) === key)

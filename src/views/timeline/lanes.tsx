@@ -4,7 +4,7 @@ import { actionLabel } from '../../locales/label.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import type { TrackProps } from '../../model/track.ts'
 import { useSchedule } from '../../model/use-run.ts'
-import type { Run, RunProps } from '../../session/session.ts'
+import type { RunHandle, RunProps } from '../../session/session.ts'
 import { type ActiveFault, activeFaultsOf } from '../../sim/core/actions/active-fault.ts'
 import type { TimeBase } from '../../sim/core/time/clock.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
@@ -32,7 +32,7 @@ export const Lanes = memo(function Lanes({ run, track, width }: RunProps & Track
   const openMenu = useOpenMenu()
   const [all, setAll] = useState(false)
   const [current, setCurrent] = useState<number | null>(null)
-  const { ticksPerRound } = run.trace
+  const { ticksPerRound } = scenario.params
   const lastTick = track.span
   const pxPerTick = width / lastTick
   const reschedule = useReschedule(edits, { pxPerTick, ticksPerRound, lastTick })
@@ -181,7 +181,7 @@ const ICON_PX = 24
 
 /** Lays out the scheduled actions. */
 function useLanes(
-  run: Run,
+  run: RunHandle,
   keys: LaneKeys,
   { width, pxPerTick, all }: LaneOptions,
   nextOf: Reschedule['nextOf'],

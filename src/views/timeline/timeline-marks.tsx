@@ -5,7 +5,7 @@ import type { Events, StrokeKind } from '../../model/events.ts'
 import { useEvents } from '../../model/read-events.ts'
 import type { TimelineMark } from '../../model/timeline-marks.ts'
 import type { TrackProps } from '../../model/track.ts'
-import { useViewState } from '../../model/use-run.ts'
+import { useLiveValue, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../sim/core/members/belief.ts'
 import { THEME_INKS } from '../../ui/draw/palette.ts'
@@ -37,7 +37,7 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
   const withScheduled = useMedia(PHONE_SMALL) || isPresented
   const halfWidth = useMedia(MAX_WIDTH_MD) ? THUMB_REACH_PX : REACH_PX
   const { span, goal } = track
-  const ticksPerRound = run.simulation?.trace.ticksPerRound
+  const ticksPerRound = useLiveValue(run, ({ simulation }) => simulation?.trace.ticksPerRound)
   const marks = useMemo(() => {
     if (width === 0 || !events.marks) return []
     const room = { width, spanTicks: span, halfWidth, measure: labelWidth }

@@ -1,6 +1,6 @@
 /** The course as a student sees it: numbered lessons in chapters, each followed by its practice. */
 import { CHAPTERS, LESSONS, type LessonEntry } from '../../../lessons/registry.ts'
-import { storageChanges } from '../../../session/storage/storage.ts'
+import { useStored } from '../../../model/use-stored.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -16,8 +16,7 @@ import { Contents, courseRoute, place, useScrollToPlace } from './page-parts.tsx
 export function Syllabus() {
   const messages = useMessages()
   const { pages, course, lessonTitles } = messages
-  useStore(storageChanges)
-  const done = completedLessons()
+  const done = useStored(completedLessons)
   const countDone = (lessons: readonly LessonEntry[]): number =>
     lessons.filter(({ name }) => done.has(name)).length
   const total = countDone(LESSONS)

@@ -2,7 +2,7 @@
 import './playlist-editor.css'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../formats/lesson.ts'
-import type { Run, RunProps } from '../../../session/session.ts'
+import type { RunHandle, RunProps } from '../../../session/session.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -113,7 +113,7 @@ function focusRun(): void {
 }
 
 interface RowProps {
-  readonly run: Run
+  readonly run: RunHandle
   readonly stop: Stop
   /** Counted from 1. */
   readonly place: number

@@ -10,7 +10,7 @@ import {
   type QuestionJson,
 } from '../../../formats/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { Select } from '../../../ui/controls/select.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -21,7 +21,7 @@ import { ownPlaylist, takeMoment } from './playlist.ts'
 import { completeForm, endOf, type Stop, showMoment } from './stops.ts'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly stop: Stop
   readonly scenario: Scenario
   move(by: 1 | -1): void

@@ -4,7 +4,7 @@ import { type AnswerFormJson, DISPLAY_KEYS, type QuestionJson } from '../../../f
 import { pageSettings } from '../../../session/page-parts.ts'
 import { writeSpeed } from '../../../session/player/player-state.ts'
 import { divergence } from '../../../session/recording/divergence.ts'
-import type { Run } from '../../../session/session.ts'
+import type { Run, RunHandle } from '../../../session/session.ts'
 import { subjectOf } from '../../../session/subject/subject.ts'
 import { explicitMember } from '../../../session/subject/subject-reducer.ts'
 import { COMPARE, compactViewState } from '../../../session/view-state.ts'
@@ -23,7 +23,7 @@ export type Moment = Pick<QuestionJson, 'scenario' | 'asked' | 'answered' | 'vie
 const MAX_SECONDS_TO_PLAY = 30
 
 /** Returns a stop's scenario. Only valid stops get into a playlist. */
-export function scenarioOfStop({ scenario }: Moment, run: Run): Scenario {
+export function scenarioOfStop({ scenario }: Moment, run: RunHandle): Scenario {
   const read = readScenario(scenario, run.registry)
   if (!read.ok) throw new Error(`invalid playlist scenario: ${read.error.code}`)
   return read.value
@@ -65,7 +65,7 @@ export function captureMoment(run: Run, previous: Moment | undefined): Moment {
 }
 
 /** Goes to a stop's moment, to look at it or to work on from there. The run that was showing stays as a branch. */
-export async function showMoment(run: Run, stop: Moment): Promise<void> {
+export async function showMoment(run: RunHandle, stop: Moment): Promise<void> {
   const scenario = scenarioOfStop(stop, run)
   const { branches, branch } = run.saved()
   const same = branches.filter((one) => sameScenario(one.scenario, scenario))

@@ -6,7 +6,7 @@ import { type Demo, type Mark, mark, type Simulate } from '../../../lessons/exer
 import { EXERCISE_PREFIX, EXERCISES, type ExerciseName } from '../../../lessons/exercises/list.ts'
 import { type DrawnExercise, drawExercise, readSeed } from '../../../lessons/exercises/registry.ts'
 import { keepUnits } from '../../../lessons/lesson-text.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
 import { readScenario } from '../../../sim/core/scenario.ts'
@@ -180,7 +180,7 @@ function OpenExercise({ run, exercise, title }: OpenProps) {
 }
 
 /** Loads the exercise's run and holds it at the question. `show` plays it from there to the answer. */
-function useDemo(run: Run, demo: Demo, title: string) {
+function useDemo(run: RunHandle, demo: Demo, title: string) {
   const { lessons } = useMessages()
   const isReady = useChallengeRun(run, demo, { title, home: lessons.home })
   const [hasBegun, setBegun] = useState(false)

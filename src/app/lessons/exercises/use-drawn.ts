@@ -2,12 +2,12 @@
 import { useEffect, useState } from 'react'
 import type { Simulate } from '../../../lessons/exercises/exercise.ts'
 import { runOthers } from '../../../session/other-runs.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { readScenario } from '../../../sim/core/scenario.ts'
 
 /** Returns the result of `draw`, null while it is pending, or `failed` if the worker was lost. Memoise `draw`. */
 export function useDrawn<Result>(
-  { registry }: Run,
+  { registry }: RunHandle,
   draw: (simulate: Simulate) => Promise<Result>,
 ): Result | 'failed' | null {
   const [result, setResult] = useState<Result | 'failed' | null>(null)

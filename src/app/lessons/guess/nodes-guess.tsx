@@ -4,7 +4,7 @@ import { useEffect } from 'react'
 import type { NodesForm } from '../../../lessons/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { useRun, useViewState } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import type { GuessProps } from './guess-props.ts'
 
@@ -17,7 +17,7 @@ export function NodesGuess({
   truth,
   isOver,
   change,
-}: GuessProps<NodesForm> & { readonly run: Run }) {
+}: GuessProps<NodesForm> & { readonly run: RunHandle }) {
   const { lessons } = useMessages()
   const nodes = useRun(run, (state) => state.scenario.nodes)
   const selected = useViewState(run, (viewState) => viewState.selected)

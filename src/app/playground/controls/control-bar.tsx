@@ -3,8 +3,8 @@ import './control-bar.css'
 import { useRef, useState } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../../locales/label.ts'
-import { useRun } from '../../../model/use-run.ts'
-import type { RunProps } from '../../../session/session.ts'
+import { useLiveValue, useRun } from '../../../model/use-run.ts'
+import { peek, type RunProps } from '../../../session/session.ts'
 import { scheduleOf } from '../../../sim/core/actions/schedule.ts'
 import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
 import { parametersOf, TOPOLOGY } from '../../../sim/core/parameters/cluster-parameters.ts'
@@ -134,7 +134,11 @@ function MainSlider({ run }: RunProps) {
       range={range}
       canFollow={run.canPreview}
       change={(value, gesture) =>
-        void rerunWithBaseline(run, (base) => withSetting(base, range.name, value, run.registry), gesture)
+        void rerunWithBaseline(
+          peek(run),
+          (base) => withSetting(base, range.name, value, run.registry),
+          gesture,
+        )
       }
       value={Number(params[range.name])}
       describe={(value) => (unitMs ? format.exactSeconds(value * unitMs) : format.number(value))}
@@ -146,7 +150,7 @@ function MainSlider({ run }: RunProps) {
 function LossSlider({ run }: RunProps) {
   const { format } = useMessages()
   const { faults } = run.registry
-  const value = useStore(run.changes, () => lossAtCursor(run))
+  const value = useLiveValue(run, lossAtCursor)
   return (
     <SettingSlider
       range={LOSS_RANGE}

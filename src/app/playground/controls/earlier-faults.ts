@@ -4,7 +4,7 @@ import type { UndoStep } from '../../../session/branches.ts'
 import { actionTarget } from '../../../session/commands/action-target.ts'
 import { FIRST_WRITES } from '../../../session/commands/new-cluster.ts'
 import { subtractActions } from '../../../session/equality.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { type CarriedActions, carryOverActions } from '../../../sim/core/actions/carry-over.ts'
 import { isCall } from '../../../sim/core/actions/chosen-calls.ts'
 import type { Action, Scenario } from '../../../sim/core/scenario.ts'
@@ -19,8 +19,8 @@ function faultsOf({ actions }: Scenario): readonly Action[] {
 }
 
 /** Returns null if none can be repeated. They stay on offer while only the protocol, size or a slider's setting changes. */
-export function earlierFaults({ store, registry }: Run): EarlierFaults | null {
-  const { history, wantedScenario } = store.get()
+export function earlierFaults({ store, registry }: RunHandle, state = store.get()): EarlierFaults | null {
+  const { history, wantedScenario } = state
   const lastEdit = history.findLastIndex(({ isSwitch, isRerun }) => !isSwitch && !isRerun)
   const step = history
     .slice(lastEdit + 1)
@@ -34,7 +34,7 @@ export function earlierFaults({ store, registry }: Run): EarlierFaults | null {
 }
 
 /** Schedules the earlier faults in their rounds, as one undo step, and shows the first taking effect. */
-export async function repeatFaults(run: Run): Promise<void> {
+export async function repeatFaults(run: RunHandle): Promise<void> {
   const faults = earlierFaults(run)?.retained ?? []
   const [first] = faults
   if (!first) return

@@ -11,9 +11,8 @@ export function RepeatOffer({ run }: RunProps) {
   const page = usePage()
   const t = useMessages()
   const { notice, except, repeat } = t.controls.earlierFaults
-  useStore(run.store)
   const isGuided = useStore(page.guide, ({ isFollowed }) => isFollowed)
-  const faults = earlierFaults(run)
+  const faults = earlierFaults(run, useStore(run.store))
   if (!faults || isGuided) return null
   const { step, dropped } = faults
   const text = dropped.length > 0 ? except(describeActions(dropped, step.scenario.params, t)) : notice

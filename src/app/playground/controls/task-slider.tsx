@@ -1,7 +1,7 @@
 /** The slider of a lesson's closing exercise, which takes the place of the protocol's. */
 import type { PracticeSlider } from '../../../lessons/lesson.ts'
 import { useRun } from '../../../model/use-run.ts'
-import type { RunProps } from '../../../session/session.ts'
+import { peek, type RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { rerunWithBaseline } from './baseline.ts'
 import { SettingSlider } from './setting-slider.tsx'
@@ -13,7 +13,7 @@ export function TaskSlider({ run, slider }: RunProps & { readonly slider: Practi
     <SettingSlider
       range={slider.range}
       canFollow={run.canPreview}
-      change={(next, gesture) => void rerunWithBaseline(run, () => slider.scenarioWith(next), gesture)}
+      change={(next, gesture) => void rerunWithBaseline(peek(run), () => slider.scenarioWith(next), gesture)}
       value={Number.isNaN(value) ? slider.range.minimum : value}
       describe={format.exactSeconds}
     />

@@ -3,7 +3,7 @@
 import { describeCount, describeDetection, describeNote } from '../../../model/describe-trade-off.ts'
 import { falsePositivesAboutHealthy } from '../../../model/healthy-nodes.ts'
 import { type Detection, overallTradeOffOf, tradeOffOf } from '../../../model/trade-off.ts'
-import { useChanges } from '../../../model/use-run.ts'
+import { useLive } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { StandingFigure } from '../../../views/panel/standing-figure.tsx'
@@ -17,8 +17,8 @@ interface Props extends RunProps {
   readonly isInLesson?: boolean
 }
 
-export function TradeOffFigures({ run, isInLesson }: Props) {
-  useChanges(run)
+export function TradeOffFigures({ run: handle, isInLesson }: Props) {
+  const run = useLive(handle)
   const t = useMessages()
   const { figures } = t.controls
   const now = isInLesson ? overallTradeOffOf(run) : tradeOffOf(run)

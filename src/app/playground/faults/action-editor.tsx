@@ -1,6 +1,6 @@
 /** The fault dialog's page for an action that is already scheduled. */
 import { useState } from 'react'
-import type { Run } from '../../../session/session.ts'
+import { peek, type RunHandle } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -11,7 +11,7 @@ import { faultDraftOf, parseFaultDraft } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly action: Action
   close(): void
 }
@@ -19,7 +19,7 @@ interface Props {
 /** Edits or removes a scheduled action. */
 export function ActionEditor({ run, action, close }: Props) {
   const { acting, compare } = useMessages()
-  const [context] = useState(() => faultContextOf(run))
+  const [context] = useState(() => faultContextOf(peek(run)))
   const fault = FAULTS.find(({ kind }) => kind === action.kind)
   if (fault === undefined) return null
   const indexNow = (): number => run.store.get().scenario.actions.indexOf(action)

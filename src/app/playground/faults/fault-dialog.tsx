@@ -3,7 +3,7 @@ import './fault-dialog.css'
 import { useState } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Dialog } from '../../../ui/overlays/dialog.tsx'
 import type { MenuRequest } from '../../../views/menu-request.ts'
@@ -15,7 +15,7 @@ import { FaultMenu } from './fault-menu.tsx'
 export type FaultDialogTarget = MenuRequest | 'anything'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly breaking: FaultDialogTarget | null
   /** Starts drawing a partition line on the graph. */
   cut(): void

@@ -1,6 +1,6 @@
 /** The fault form's state: its defaults, and injecting the finished draft. */
 
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import type { Fault } from '../../../sim/core/actions/fault.ts'
 import { firstHalf } from '../../../sim/core/members/member-set.ts'
 import {
@@ -81,7 +81,7 @@ function nextJoiningNode({ nodes, maxNodes, truths }: FaultContext): number {
 
 /** Injects the selected fault, now or at the given tick. */
 export function injectFault(
-  run: Run,
+  run: RunHandle,
   choice: FaultChoice,
   draft: FaultDraft,
   tick: number | null = null,

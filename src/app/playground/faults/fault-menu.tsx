@@ -1,10 +1,10 @@
 /** The fault dialog's pages: the faults for a target, one fault's form, and the scheduled actions. */
 
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { faultIcon } from '../../../model/simulated/fault-icon.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
 import { useRun, useSchedule } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import { peek, type Run, type RunHandle } from '../../../session/session.ts'
 import type { ActiveFault } from '../../../sim/core/actions/active-fault.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -30,7 +30,7 @@ import './fault-list.css'
 import './fault-menu.css'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   /** The clicked target; null shows the target picker. */
   readonly pointed: InjectionTarget | null
   /** Starts drawing a partition line on the graph. */
@@ -50,10 +50,15 @@ const DRAWABLE_FAULT = 'partition'
 /** Lists the faults for a target and shows the selected fault's form. */
 export function FaultMenu({ run, pointed, cut, close }: Props) {
   const { acting } = useMessages()
-  const [context] = useState(() => faultContextOf(run))
-  const [picked, setPicked] = useState<InjectionTarget>(() => ({ kind: 'node', node: nodeToBreak(run) }))
+  const [context] = useState(() => faultContextOf(peek(run)))
+  const [picked, setPicked] = useState<InjectionTarget>(() => ({
+    kind: 'node',
+    node: nodeToBreak(peek(run)),
+  }))
   const [shown, setShown] = useState<Page>({ page: 'faults' })
   const target = pointed ?? picked
+  const scheduled = useSchedule(run).activeFaults.length
+  const isByStream = useMemo(() => isStream(peek(run), target), [run, target])
   const back = (): void => setShown({ page: 'faults' })
   const inject = (choice: FaultChoice): void => {
     close()
@@ -100,7 +105,6 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
     }
     const known = target.kind !== 'message' || target.from >= 0
     const choices = known ? faultChoicesFor(target, context) : []
-    const scheduled = run.schedule.activeFaults.length
     const extras: FaultListExtra[] = [
       {
         icon: 'storm',
@@ -123,7 +127,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
           <MessageContent run={run} from={target.from} seq={target.seq} />
         )}
         <FaultList
-          choices={isStream(run, target) ? choices.filter(appliesToStream) : choices}
+          choices={isByStream ? choices.filter(appliesToStream) : choices}
           context={context}
           extras={target.kind === 'cluster' ? extras : []}
           inject={inject}
@@ -160,7 +164,7 @@ function MenuPage({ children }: { readonly children: ReactNode }) {
 }
 
 interface ScheduledListProps {
-  readonly run: Run
+  readonly run: RunHandle
   edit(action: Action): void
   back(): void
 }

@@ -2,7 +2,7 @@
 import { isEmbedded } from '../../../session/page-parts.ts'
 import './faults-in-force.css'
 import { useId } from 'react'
-import { useChanges, useViewState } from '../../../model/use-run.ts'
+import { useLive, useViewState } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { firstHalf } from '../../../sim/core/members/member-set.ts'
 import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
@@ -21,8 +21,8 @@ const PADDING = ' '.repeat(12)
  * Shows a single fault as a chip, if it fits. Otherwise a button lists the faults. Split comes last. Once the cluster
  * is split, Heal takes its place, so that both are always one click away.
  */
-export function FaultsInForce({ run }: RunProps) {
-  useChanges(run)
+export function FaultsInForce({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const t = useMessages()
   const id = useId()
   const [ref, width] = useWidth<HTMLDivElement>()

@@ -2,7 +2,7 @@
 
 import { type FormEvent, useId, useState } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import type { Run } from '../../../session/session.ts'
+import { peek, type Run, type RunHandle } from '../../../session/session.ts'
 import { randomFaults } from '../../../sim/core/actions/random-faults.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
@@ -16,7 +16,7 @@ import './expected-effect.css'
 import './fault-form.css'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   back(): void
   close(): void
 }
@@ -33,7 +33,7 @@ export function RandomFaultsForm({ run, back, close }: Props) {
     event.preventDefault()
     if (error) return
     close()
-    const actions = drawFaultBatch(run, intensity, parseDraftValue(SEED, seed))
+    const actions = drawFaultBatch(peek(run), intensity, parseDraftValue(SEED, seed))
     void run.player.playAfter(run.revise(actions.map((next) => ({ old: null, next }))))
   }
   return (

@@ -5,8 +5,8 @@ import { useId } from 'react'
 import { kindName } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
-import { useChanges } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import { useLive } from '../../../model/use-run.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
 import { Choices } from '../../../ui/controls/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -15,7 +15,7 @@ import { type FaultContext, type InjectionTarget, nodeToBreak } from './fault-ch
 import { MAX_LISTED } from './fault-field.tsx'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly context: FaultContext
   readonly target: InjectionTarget
   choose(target: InjectionTarget): void
@@ -24,9 +24,9 @@ interface Props {
 const KINDS = ['node', 'link', 'message', 'cluster'] as const
 
 /** Picks a fault's target without a pointer. */
-export function TargetPicker({ run, context, target, choose }: Props) {
+export function TargetPicker({ run: handle, context, target, choose }: Props) {
   // The in-flight messages change while the run plays.
-  useChanges(run)
+  const run = useLive(handle)
   const t = useMessages()
   const { pick } = t.acting
   const { kind } = target

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { latestDetection } from '../../../model/trade-off.ts'
-import { useChanges } from '../../../model/use-run.ts'
+import { useLive } from '../../../model/use-run.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import { subjectStateOf } from '../../../session/subject/subject-reducer.ts'
@@ -54,9 +54,9 @@ const NARRATED: readonly GuideStep[] = ['start', 'noticed', 'accused', 'recovere
 const STEPPED: readonly GuideStep[] = ['merge', 'join', 'choose', 'kill']
 
 /** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
-export function Guide({ run, children }: RunProps & { readonly children: ReactNode }) {
+export function Guide({ run: handle, children }: RunProps & { readonly children: ReactNode }) {
   const page = usePage()
-  useChanges(run)
+  const run = useLive(handle)
   const { guide, dismiss, format } = useMessages()
   const isCompact = useMedia(PHONE)
   const { playing, lastMove, cursorTick } = run.player.store.get()

@@ -7,13 +7,13 @@ import { isEpidemic } from '../../../model/presenters/registry.ts'
 import { stampName } from '../../../model/presenters/stamps.ts'
 import { nextUpdateOf } from '../../../model/simulated/followed.ts'
 import { roundsToReach } from '../../../model/simulated/spread-curve.ts'
-import { useChanges } from '../../../model/use-run.ts'
+import { useLive } from '../../../model/use-run.ts'
 import { FIRST_WRITES } from '../../../session/commands/new-cluster.ts'
 import { subtractActions } from '../../../session/equality.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import { timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
 import { runsOriginalRule } from '../../../session/script/original-rule.ts'
-import type { Run, RunProps } from '../../../session/session.ts'
+import type { LiveProps, Run, RunProps } from '../../../session/session.ts'
 import { safeTimeoutRounds } from '../../../sim/core/parameters/main-parameter.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
@@ -38,9 +38,9 @@ function isAboutSize({ protocol, nodes, params: { topology, spread = 'gossip' } 
   return nodes >= MANY_NODES && isEpidemic(protocol) && topology === 'full' && spread === 'gossip'
 }
 
-export function Suggestion({ run }: RunProps) {
+export function Suggestion({ run: handle }: RunProps) {
   const page = usePage()
-  useChanges(run)
+  const run = useLive(handle)
   const t = useMessages()
   const { guide, suggestions, lessonTitles, dismiss } = t
   const canReturn = useStore(page.guide, ({ isOpen }) => isOpen)
@@ -105,7 +105,7 @@ function explainTimeout(run: Run, t: Messages): string | undefined {
   return t.suggestions.size.timeout(timeout, stampName(run.protocol, t))
 }
 
-function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: string }) {
+function ProtocolPrompt({ run, protocol }: LiveProps & { readonly protocol: string }) {
   const { guide, suggestions } = useMessages()
   const { question } = suggestions.protocols[protocol] ?? suggestions
   const { does = 'kill', node = targetOf(run) } = SUGGESTIONS[protocol] ?? {}
@@ -125,7 +125,7 @@ function ProtocolPrompt({ run, protocol }: RunProps & { readonly protocol: strin
   )
 }
 
-function SizePrompt({ run }: RunProps) {
+function SizePrompt({ run }: LiveProps) {
   const t = useMessages()
   const { size, buttons } = t.suggestions
   const { scenario } = run.store.get()

@@ -5,7 +5,7 @@ import { describeRefusal } from '../../../interop/logs/describe.ts'
 import { startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import type { Refused } from '../../../interop/logs/read.ts'
 import { useRun } from '../../../model/use-run.ts'
-import type { Session, SessionProps } from '../../../session/session.ts'
+import type { SessionHandle, SessionProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { returnToLogs } from '../../notices/simulated-finding.ts'
@@ -114,7 +114,7 @@ interface Reading {
 }
 
 /** Reads the files while the dialog is open. The run is not touched unless they hold an incident. */
-function useReading(run: Session, files: readonly File[] | null): Reading {
+function useReading(run: SessionHandle, files: readonly File[] | null): Reading {
   const page = usePage()
   const fresh: Reading = { files, share: 0, failure: null }
   const [reading, setReading] = useState(fresh)

@@ -1,7 +1,7 @@
 /** The button that starts picking a node's next partner on the graph, or takes the choice back. */
 import { type MouseEvent, useEffect, useRef } from 'react'
 import { pendingCalls, possiblePartners } from '../../../model/traced/chosen-calls.ts'
-import { type NodeProps, useChanges, usePlayer } from '../../../model/use-run.ts'
+import { type NodeProps, useLive, usePlayer } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
 import { allowsOnlyCalls, checkCallable } from '../../../sim/core/actions/chosen-calls.ts'
@@ -9,7 +9,6 @@ import { isRunning } from '../../../sim/trace/frame.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
 export function CallButton({ run, node }: NodeProps) {
-  useChanges(run)
   const { frame, protocol, schedule } = run
   const isOffered = checkCallable(protocol, schedule.scenario).ok && isRunning(frame, node)
   return isOffered && <OfferedCall key={node} run={run} node={node} />
@@ -77,8 +76,8 @@ function OfferedCall({ run, node }: NodeProps) {
 }
 
 /** Offered while a partner is being picked or has been. It stays set for later calls, so that a path takes no more clicks. */
-export function OnlyMyCalls({ run }: RunProps) {
-  useChanges(run)
+export function OnlyMyCalls({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const { only: text } = useMessages().faultFields
   const isPicking = usePlayer(run, ({ caller }) => caller !== null)
   const isWanted = usePlayer(run, ({ onlyMyCalls }) => onlyMyCalls)

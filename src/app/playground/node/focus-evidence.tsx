@@ -1,6 +1,6 @@
 /** What the other nodes hold for the focus member, as a chart and as a table. */
 import { ageMeasureOf } from '../../../model/simulated/ages.ts'
-import { useChanges } from '../../../model/use-run.ts'
+import { useLive } from '../../../model/use-run.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { subjectOf } from '../../../session/subject/subject.ts'
@@ -14,8 +14,8 @@ import { AgeChart } from '../../../views/panel/age-chart.tsx'
 import { MemberEntries } from '../../../views/panel/member-entries.tsx'
 import { legendOf, supportedViews } from '../../../views/registry.ts'
 
-export function FocusEvidence({ run }: RunProps) {
-  useChanges(run)
+export function FocusEvidence({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const t = useMessages()
   const viewState = useStore(run.viewState)
   const hasRows = useStore(marksOf(run), (marks) => marks.hasRows)

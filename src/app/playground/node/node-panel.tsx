@@ -8,7 +8,7 @@ import { presenterFor } from '../../../model/presenters/registry.ts'
 import { stampName } from '../../../model/presenters/stamps.ts'
 import { memberListsOf } from '../../../model/read-lists.ts'
 import { describeNodeState } from '../../../model/simulated/actual-state.ts'
-import { type NodeProps, useChanges, useViewState } from '../../../model/use-run.ts'
+import { type NodeProps, useLive, useViewState } from '../../../model/use-run.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { spreadsRumour } from '../../../session/subject/followed.ts'
@@ -35,8 +35,12 @@ import './node-panel.css'
 import '../../../views/panel/panel-head.css'
 
 /** Shows a node's state, actions and member list. The children follow the actions. */
-export function NodePanel({ run, node, children }: NodeProps & { readonly children?: ReactNode }) {
-  useChanges(run)
+export function NodePanel({
+  run: handle,
+  node,
+  children,
+}: RunProps & { readonly node: number; readonly children?: ReactNode }) {
+  const run = useLive(handle)
   const t = useMessages()
   const { pair, observer, followed } = useStore(run.viewState)
   const { frame } = run
@@ -78,8 +82,8 @@ export function NodePanel({ run, node, children }: NodeProps & { readonly childr
 }
 
 /** What a presentation keeps of the panel: the actions of the selected node, or else of the focus member. */
-export function PresenterActions({ run }: RunProps) {
-  useChanges(run)
+export function PresenterActions({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const node = targetNode(run)
   return (
     <div className="presenter-actions">

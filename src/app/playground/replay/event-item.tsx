@@ -6,6 +6,6 @@ import { type ReplayProps, useReplay } from './use-replay.ts'
 /** The event log's line for the event at an index, for lists of evidence. */
 export function LoggedEventItem({ replay, index }: ReplayProps & { readonly index: number }) {
   const t = useMessages()
-  useReplay(replay, ({ count }) => Math.sign(index - (count - 1)))
-  return index in replay.incident.events && <EventRow line={loggedLine(replay, index, t)} />
+  const afterCursor = useReplay(replay, ({ count }) => Math.sign(index - (count - 1)))
+  return index in replay.incident.events && <EventRow line={loggedLine(replay, index, t, afterCursor)} />
 }

@@ -2,7 +2,7 @@
 import '../../../views/panel/panel-head.css'
 import './member-details.css'
 import { drawnBelief, eventTime, fullName } from '../../../model/logged/text.ts'
-import { useChanges } from '../../../model/use-run.ts'
+import { useLive } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { beliefName } from '../../../sim/core/members/belief.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -13,9 +13,8 @@ import { type ReplayProps, useReplay } from './use-replay.ts'
 const MAX_OBSERVERS = 8
 
 export function MemberDetails({ run, replay }: SessionProps & ReplayProps) {
-  useChanges(run)
   const { member: words, beliefs, states } = useMessages().replay
-  const { frame, incident, order, shortNames } = replay
+  const { frame, incident, order, shortNames } = useLive(run).replay ?? replay
   const member = useReplay(replay, (state) => state.selected)
   if (member === null) return null
   const others = order.filter((each) => each !== member && frame.isObserver(each))

@@ -2,7 +2,7 @@
 import './script-panel.css'
 import { useRun } from '../../../model/use-run.ts'
 import { runsOriginalRule } from '../../../session/script/original-rule.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -11,7 +11,7 @@ import { ScriptResults } from './script-results.tsx'
 import { useScriptTests } from './use-script-tests.ts'
 
 /** Tests the nodes' script, and links a failure to a run that shows it. */
-export function ScriptPanel({ run }: { readonly run: Run }) {
+export function ScriptPanel({ run }: { readonly run: RunHandle }) {
   const page = usePage()
   const { ownText, lab } = useMessages()
   const tests = useScriptTests(run)

@@ -6,7 +6,7 @@ import type { Messages } from '../../../locales/index.ts'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { ABSENT, beliefName } from '../../../sim/core/members/belief.ts'
 import { readScenario } from '../../../sim/core/scenario.ts'
 import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
@@ -18,7 +18,7 @@ import { GradeResults } from './grade-results.tsx'
 import type { CounterexampleState, ScriptTests, ViolatedInvariant } from './use-script-tests.ts'
 
 /** Everything that follows the button that starts the tests. */
-export function ScriptResults({ run, tests }: { readonly run: Run; readonly tests: ScriptTests }) {
+export function ScriptResults({ run, tests }: { readonly run: RunHandle; readonly tests: ScriptTests }) {
   const { ownText } = useMessages()
   const { grade, verdict, diagnostic, example, isLost, isOutOfDate } = tests
   const back = example.name !== null && (
@@ -58,7 +58,7 @@ function summaryOf(
 }
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly verdict: ScriptCheckResult
   readonly example: CounterexampleState
 }
@@ -149,7 +149,7 @@ function SmallestRun({ run, broken: { scenario, tick, divergence, differences } 
 /** Returns what differs, followed by its expected and its actual value. */
 function describeDifference(
   difference: ViolatedInvariant['differences'][number],
-  { protocol }: Run,
+  { protocol }: RunHandle,
   t: Messages,
 ): readonly string[] {
   const { smallest } = t.ownText
@@ -192,7 +192,7 @@ function CannotRun({ diagnostic }: { readonly diagnostic: Diagnostic }) {
 }
 
 interface CounterexampleNoteProps {
-  readonly run: Run
+  readonly run: RunHandle
   readonly broken: ViolatedInvariant
 }
 

@@ -3,15 +3,16 @@ import { useEffect, useState } from 'react'
 import type { FailingCase, Grade } from '../../../experiments/grading/grade.ts'
 import { type ScriptCheckResult, startScriptCheck } from '../../../experiments/page/script-check.ts'
 import { useRun } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import { useStored } from '../../../model/use-stored.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { saveDraft } from '../../../session/storage/drafts.ts'
-import { storageChanges } from '../../../session/storage/storage.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { customDeclarationOf } from '../../../sim/core/user-code/custom-protocol.ts'
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { draftCode, runDraft } from '../../../views/code/editor/run-draft.ts'
+import type { EditorState } from '../../../views/shell.ts'
 import type { Page } from '../../page.ts'
 import { usePage } from '../../page.ts'
 
@@ -21,8 +22,8 @@ function subjectOf({ code, params }: Scenario): string {
 }
 
 /** Identifies the script and its settings as they are in the editor. */
-function draftOf({ run, editor }: Page): string {
-  const code = draftCode(run, editor.get())
+function draftOf(run: RunHandle, editor: EditorState): string {
+  const code = draftCode(run, editor)
   return JSON.stringify([code?.text, code?.declares?.settings])
 }
 
@@ -44,7 +45,7 @@ export interface ScriptTests {
 }
 
 /** Tests the page's script, as the fix for `task` if there is one. */
-export function useScriptTests(run: Run, task?: string): ScriptTests {
+export function useScriptTests(run: RunHandle, task?: string): ScriptTests {
   const page = usePage()
   const subject = useRun(run, ({ scenario }) => subjectOf(scenario))
   const example = useCounterexample(run)
@@ -57,8 +58,8 @@ export function useScriptTests(run: Run, task?: string): ScriptTests {
     return () => tests.end()
   }, [request, task])
   const [testedDraft, setTestedDraft] = useState<string | null>(null)
-  useStore(storageChanges)
-  const draft = useStore(page.editor, () => draftOf(page))
+  const editor = useStore(page.editor)
+  const draft = useStored(() => draftOf(run, editor))
   const isRunning = request !== null && subjectOf(request.scenario) === subject
   const isOutOfDate = testedDraft !== null && (testedDraft !== draft || (request !== null && !isRunning))
   const shown = result === 'lost' ? null : result
@@ -75,7 +76,7 @@ export function useScriptTests(run: Run, task?: string): ScriptTests {
     example,
     isLost: isRunning && result === 'lost',
     async start() {
-      const tested = draftOf(page)
+      const tested = draftOf(run, page.editor.get())
       const compileError = await loadScriptDraft(page, example.leave)
       setTestedDraft(tested)
       setDiagnostic(compileError)
@@ -125,7 +126,7 @@ interface Shown {
 }
 
 /** Switches between the user's own run and a counterexample. */
-function useCounterexample(run: Run): CounterexampleState {
+function useCounterexample(run: RunHandle): CounterexampleState {
   const page = usePage()
   const [shown, setShown] = useState<Shown | null>(null)
   const branch = useRun(run, (state) => state.branch)

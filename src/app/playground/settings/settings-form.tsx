@@ -6,7 +6,7 @@ import { describeActions } from '../../../model/describe-actions.ts'
 import { useRun } from '../../../model/use-run.ts'
 import { rememberSettings, withSettings } from '../../../session/commands/new-cluster.ts'
 import { scaleUp } from '../../../session/samples/scale-up.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
 import { readScenario } from '../../../sim/core/scenario.ts'
@@ -28,7 +28,7 @@ import { SettingsFields } from './settings-fields.tsx'
 import './settings-form.css'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   close(): void
 }
 

@@ -4,7 +4,7 @@ import { useEffect, useId, useState } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import { SPEEDS } from '../../../session/player/player-state.ts'
-import type { Run, RunProps } from '../../../session/session.ts'
+import { peek, type Run, type RunProps } from '../../../session/session.ts'
 import { FURTHEST_TICK } from '../../../session/share/link.ts'
 import { Select } from '../../../ui/controls/select.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -45,7 +45,7 @@ function AnimationForm({ run }: RunProps) {
   const t = useMessages()
   const { animation } = t.recording
   const id = useId()
-  const [values, setValues] = useState(() => defaultsOf(run))
+  const [values, setValues] = useState(() => defaultsOf(peek(run)))
   const [job, setJob] = useState<AbortController | null>(null)
   const [progress, setProgress] = useState<number | undefined>(undefined)
   const [result, setResult] = useState('')
@@ -76,7 +76,7 @@ function AnimationForm({ run }: RunProps) {
     const file = await loadWithRetry(() => import('./animation-export.ts'))
       .then(({ exportAnimation }) => {
         signal.throwIfAborted()
-        return exportAnimation(run, { ...range, format, t, signal, onProgress: setProgress })
+        return exportAnimation(peek(run), { ...range, format, t, signal, onProgress: setProgress })
       })
       .catch(() => 'failed' as const)
     if (signal.aborted) return

@@ -4,7 +4,7 @@ import { lookUpLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { EXPORTS } from '../../../session/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../../session/exports/shiviz.ts'
-import type { Run, RunProps } from '../../../session/session.ts'
+import { peek, type RunHandle, type RunProps } from '../../../session/session.ts'
 import { saveFile } from '../../../session/share/saving.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -14,7 +14,7 @@ import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   close(): void
 }
 
@@ -28,7 +28,7 @@ export function ShareFiles({ run, close }: Props) {
   }
   const save = (): void => {
     const text = saveFile(run)
-    if (text.ok) download(runFileName(run, 'json'), [text.value], 'application/json')
+    if (text.ok) download(runFileName(peek(run), 'json'), [text.value], 'application/json')
     // The error appears on the page, behind the dialog.
     else close()
   }
@@ -62,7 +62,7 @@ export function ShareTrace({ run }: RunProps) {
             disabled={!isTraced}
             type="button"
             onClick={async () =>
-              download(runFileName(run, each.extension), await run.export(each), each.mime)
+              download(runFileName(peek(run), each.extension), await run.export(each), each.mime)
             }
           >
             {lookUpLabel(t.exports, each.name)}

@@ -1,7 +1,7 @@
 /** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
 import { useId, useState } from 'react'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
-import type { RunProps, Session } from '../../../session/session.ts'
+import type { RunProps, SessionHandle } from '../../../session/session.ts'
 import { linkKindOf } from '../../../session/share/link.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -25,7 +25,7 @@ import { SharePicture } from './share-picture.tsx'
 import './share-panel.css'
 
 interface Props {
-  readonly run: Session
+  readonly run: SessionHandle
   readonly subject: ShareSubject
   close(): void
 }

@@ -1,6 +1,6 @@
 /** The share dialog's buttons that save what the stage shows. */
 import { useId, useState } from 'react'
-import type { RunProps } from '../../../session/session.ts'
+import { peek, type RunProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
@@ -23,7 +23,7 @@ export function SharePicture({ run }: RunProps) {
     const layout = layOutStage(page.pictures.get(), 'settled', t)
     setTooEarly(layout === null)
     if (!layout) return
-    const name = runFileName(run, format)
+    const name = runFileName(peek(run), format)
     if (format === 'svg') download(name, [pictureSvg(layout)], 'image/svg+xml')
     else
       pictureCanvas(layout, PNG_PIXEL_RATIO).toBlob((image) => image && download(name, [image], image.type))

@@ -1,7 +1,7 @@
 /** Records the current view as a video. */
 import { useEffect, useRef, useState } from 'react'
 import { seekableVideo } from '../../../session/exports/animation/encoder.ts'
-import type { Run } from '../../../session/session.ts'
+import { peek, type RunHandle } from '../../../session/session.ts'
 import { pixelRatio } from '../../../ui/draw/use-canvas-host.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -11,7 +11,7 @@ import { download, runFileName } from './download.ts'
 import { layOutStage, paintPicture, pictureCanvas } from './picture-export.ts'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   /** Called when recording starts or stops, so that it can be indicated while the menu is closed. */
   onRecording(recording: boolean): void
 }
@@ -21,7 +21,7 @@ export function VideoButton({ run, onRecording }: Props) {
   const page = usePage()
   const { share } = useMessages().recording
   const { recording, toggle } = useVideo((video) => {
-    download(runFileName(run, video.type.includes('mp4') ? 'mp4' : 'webm'), [video], video.type)
+    download(runFileName(peek(run), video.type.includes('mp4') ? 'mp4' : 'webm'), [video], video.type)
   })
   useEffect(() => onRecording(recording), [recording, onRecording])
   const hasPicture = shownPictures(useStore(page.pictures)).length > 0

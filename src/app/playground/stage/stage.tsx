@@ -3,11 +3,10 @@ import './stage.css'
 import { useContext, useMemo, useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { isStorm } from '../../../model/storm.ts'
-import { useRun, useViewState } from '../../../model/use-run.ts'
+import { useLiveValue, useRun, useViewState } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { COMPARE } from '../../../session/view-state.ts'
 import { useMedia } from '../../../ui/hooks/use-media.ts'
-import { useStore } from '../../../ui/hooks/use-store.ts'
 import { MIN_WIDTH_XL } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
@@ -79,7 +78,7 @@ function Pane({ run, view, place, selected }: PaneProps) {
   const toolSlot = useContext(ToolSlotContext)
   // Another kind of recording has other members, so a view starts afresh with it.
   const kind = useRun(run, () => run.kind)
-  const hasStorm = useStore(run.changes, () => name === 'graph' && isStorm(run.simulation))
+  const hasStorm = useLiveValue(run, (live) => name === 'graph' && isStorm(live.simulation))
   // A persistent view is not loaded or mounted until it is first shown.
   const [wasSeen, setWasSeen] = useState(selected)
   if (selected && !wasSeen) setWasSeen(true)

@@ -2,18 +2,17 @@
 
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { memberInTrouble } from '../../../model/traced/step.ts'
-import { usePlayer } from '../../../model/use-run.ts'
+import { useLiveValue, usePlayer } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
-import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
 export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: boolean }) {
   const { steps, picture } = useMessages()
   const followsFocus = usePlayer(run, (state) => state.followsFocus)
-  const subject = useStore(run.changes, () => {
-    if (!isSteppingMessages(run)) return null
-    return spreadingUpdate(run) ? 'update' : memberInTrouble(run)
+  const subject = useLiveValue(run, (live) => {
+    if (!isSteppingMessages(live)) return null
+    return spreadingUpdate(live) ? 'update' : memberInTrouble(live)
   })
   if (subject === null) return null
   const [brief, full] =

@@ -7,7 +7,7 @@ import { useId } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { EventFilter } from '../../../session/player/player-state.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { CLICKER_STEPS } from '../../../session/view-state.ts'
 import { Choices } from '../../../ui/controls/choices.tsx'
 import { Select } from '../../../ui/controls/select.tsx'
@@ -22,7 +22,7 @@ import { FollowSwitch } from './follow-switch.tsx'
 import { undoLabel } from './undo-button.tsx'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   onRecording(recording: boolean): void
 }
 

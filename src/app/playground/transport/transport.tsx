@@ -4,7 +4,7 @@ import { type ReactNode, useId, useState } from 'react'
 import { capabilitiesOf, useCapabilities } from '../../../model/capabilities.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import { useChanges, usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
+import { useLive, usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { SkipUnit } from '../../../session/player/controls.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
@@ -170,8 +170,8 @@ export function Transport({ run }: RunProps) {
 }
 
 /** Shows the round and the virtual time. They change many times in a step, so `LiveRegion` announces them. */
-function Position({ run }: RunProps) {
-  useChanges(run)
+function Position({ run: handle }: RunProps) {
+  const run = useLive(handle)
   const { transport } = useMessages()
   // Show the destination only during a long seek. A short one ends before it could be read.
   const destination = usePlayer(run, (state) => (state.computing ? state.destinationTick : null))

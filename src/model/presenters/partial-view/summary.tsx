@@ -5,7 +5,7 @@
 import { viewSizeOf } from '../../../sim/core/members/holding.ts'
 import '../../../ui/table.css'
 import './summary.css'
-import type { RunProps } from '../../../session/session.ts'
+import type { LiveProps } from '../../../session/session.ts'
 import { hasNotJoined } from '../../../sim/trace/queries/detection.ts'
 import { measureOverlay, type Overlay, type OverlayShape } from '../../../sim/trace/queries/overlay.ts'
 import { Chart } from '../../../ui/chart/chart.tsx'
@@ -15,7 +15,7 @@ import { Explained } from '../../../ui/overlays/explained.tsx'
 import { NOT_LISTED } from '../../lists/member-lists.ts'
 import { startedFrame } from '../started-frame.ts'
 
-export function OverlaySummary({ run }: RunProps) {
+export function OverlaySummary({ run }: LiveProps) {
   const { overlay: t, views, format } = useMessages()
   const frame = startedFrame(run)
   // No node has a view before the first tick.

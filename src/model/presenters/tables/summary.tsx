@@ -1,11 +1,11 @@
 /** The side panel's cluster summary for a protocol with node tables. */
-import type { RunProps } from '../../../session/session.ts'
+import type { LiveProps } from '../../../session/session.ts'
 import { countUp } from '../../../sim/trace/frame.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Figure } from '../figure.tsx'
 import type { TablePresenter, TableSource } from './presenter.ts'
 
-interface Props extends RunProps {
+interface Props extends LiveProps {
   present(source: TableSource): TablePresenter
 }
 

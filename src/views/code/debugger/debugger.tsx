@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import { presenterFor } from '../../../model/presenters/registry.ts'
 import { useRun } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import type { LineStep } from '../../../sim/script/line-recorder.ts'
 import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
 import type { ReplayedCall } from '../../../sim/script/replay-call.ts'
@@ -26,7 +26,7 @@ import { useStepper } from './use-stepper.ts'
 import { Variables } from './variables.tsx'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly text: string
   /** Whether there are edits that have not been run. */
   readonly hasDraft: boolean

@@ -1,6 +1,6 @@
 /** Compares a function of the timestamps listing with the system that the playground implements. */
 
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
 import { STORM_DEMONSTRATION } from '../../../sim/script/listings/always-relay.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -8,7 +8,7 @@ import { InlineCode } from '../inline-code.tsx'
 import './original-note.css'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   /** The function's name, or empty for the variables at the top. */
   readonly name: string
 }

@@ -1,7 +1,7 @@
 /** The debugger's toolbars, which step between handler calls and between lines. */
 import type { ReactNode } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
 import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -11,7 +11,7 @@ import type { CallNavigation } from './use-call.ts'
 import type { Stepper } from './use-stepper.ts'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly calls: CallNavigation
   /** The call being shown, or null. */
   readonly shown: Call | null

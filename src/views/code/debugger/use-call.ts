@@ -3,9 +3,9 @@
  */
 import { useEffect, useRef, useState } from 'react'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
-import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
+import { useLiveOn, usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import { type CallStepper, startCallStepper } from '../../../session/script/call-stepper.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import type { Step } from '../../../session/steps/steps.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import type { FollowedCall, ReplayedCall } from '../../../sim/script/replay-call.ts'
@@ -39,16 +39,15 @@ export interface CallNavigation {
 const MAX_SEARCH_ROUNDS = 50
 
 /** Returns the call at the cursor and functions that move to other calls. */
-export function useCall(run: Run): CallNavigation {
+export function useCall(handle: RunHandle): CallNavigation {
+  const run = useLiveOn(handle, ({ player, store }) => {
+    const { playing, settledRounds, lastMove, followsFocus } = player.store.get()
+    // The first two can change the next call. The others decide which step ends at the cursor.
+    return [playing ? null : settledRounds, store.get().scenario, lastMove, followsFocus]
+  })
   const isPlaying = usePlayer(run, ({ playing }) => playing)
   const cursorTick = usePlayer(run, ({ playing, cursorTick: tick }) => (playing ? null : tick))
   const selected = useViewState(run, (viewState) => viewState.selected)
-  // Re-render when more rounds settle or the scenario changes: either can change the next call.
-  usePlayer(run, ({ playing, settledRounds }) => (playing ? null : settledRounds))
-  useRun(run, ({ scenario }) => scenario)
-  // These decide which step ends at the cursor.
-  usePlayer(run, ({ lastMove }) => lastMove)
-  usePlayer(run, ({ followsFocus }) => followsFocus)
   const step = cursorTick === null ? null : stepAtCursor(run)
   const latest = cursorTick === null ? null : lastCall(run.trace, cursorTick, selected)
   const call = step ? callOfStep(run.trace, step, selected) : latest
@@ -109,7 +108,7 @@ export interface CallReplayState {
 const NO_CALL = { kind: 'wake', node: -1, from: -1, seq: -1 } as const
 
 /** Replays the call at the cursor to record its steps. */
-export function useCallReplay(run: Run, text: string, call: Call | null): CallReplayState {
+export function useCallReplay(run: RunHandle, text: string, call: Call | null): CallReplayState {
   const scenario = useRun(run, (state) => state.scenario)
   const [stepper, setStepper] = useState<CallStepper | null>(null)
   const [shown, setShown] = useState<ShownCall | null>(null)

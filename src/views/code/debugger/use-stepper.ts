@@ -2,7 +2,7 @@
 import { type KeyboardEvent, useMemo, useRef, useState } from 'react'
 import { useCluster } from '../../../model/read.ts'
 import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import type { CallStep } from '../../../sim/trace/queries/handler-calls.ts'
 import { findDecidingLine } from './deciding-line.ts'
@@ -40,7 +40,7 @@ function isSame(one: SearchStart, other: SearchStart): boolean {
 }
 
 /** Tracks the current step and moves it within and across calls. */
-export function useStepper(run: Run, { shown, find }: CallReplayState, calls: CallNavigation): Stepper {
+export function useStepper(run: RunHandle, { shown, find }: CallReplayState, calls: CallNavigation): Stepper {
   const here: SearchStart = {
     scenario: useRun(run, ({ scenario }) => scenario),
     cursorTick: usePlayer(run, ({ playing, cursorTick }) => (playing ? null : cursorTick)),

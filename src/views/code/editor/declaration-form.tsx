@@ -1,6 +1,6 @@
 /** The form that declares a custom protocol's settings, and what its member list holds. */
 import { useId, useState } from 'react'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import {
   type CustomDeclaration,
@@ -95,7 +95,7 @@ interface DeclarationEditor {
 }
 
 /** Derives a custom protocol's declaration from the form. Its message kinds stay, because the digest depends on them. */
-export function useDeclarationEditor(run: Run): DeclarationEditor {
+export function useDeclarationEditor(run: RunHandle): DeclarationEditor {
   const { errors } = useMessages()
   const { scenario } = run.store.get()
   const [declares, setDeclares] = useState(() => savedCode(scenario)?.declares)

@@ -1,7 +1,7 @@
 /** The script editor's column: the editor, its problems, the Run button and the panels below them. */
 import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useRun } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { draftKeyOf, readDraft, replacedDrafts } from '../../../session/storage/drafts.ts'
 import { keepEarlierScript } from '../../../session/storage/earlier-scripts.ts'
 import { unsavedWork } from '../../../session/storage/storage.ts'
@@ -28,7 +28,7 @@ import { useDraft, useSavedProtocol } from './use-draft.ts'
 import './edit-pane.css'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   /** The line to open at (1-based). */
   readonly line: number
   /** Whether Run is the page's main action. A lesson has its own. */

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import { useRun } from '../../../model/use-run.ts'
 import { type CallStepper, startCallStepper } from '../../../session/script/call-stepper.ts'
-import type { Run, RunProps } from '../../../session/session.ts'
+import type { RunHandle, RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
 type ScriptOutput = NonNullable<Awaited<ReturnType<CallStepper['output']>>>
@@ -51,7 +51,7 @@ export function OutputPane({ run }: RunProps) {
   )
 }
 
-function useOutput(run: Run): ScriptOutput {
+function useOutput(run: RunHandle): ScriptOutput {
   const scenario = useRun(run, (state) => state.scenario)
   const [output, setOutput] = useState(NO_OUTPUT)
   useEffect(() => {

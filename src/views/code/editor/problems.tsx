@@ -1,7 +1,7 @@
 /** What is wrong with the edited script: its compile errors, or else its warnings and the crash of its run. */
 import { useMemo } from 'react'
 import { useRun } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { compile } from '../../../sim/script/program.ts'
@@ -17,7 +17,7 @@ export interface Problem extends Pick<Diagnostic, 'line' | 'column' | 'length'> 
   readonly message: string
 }
 
-export function useProblems(run: Run, text: string, protocol: Declaration): readonly Problem[] {
+export function useProblems(run: RunHandle, text: string, protocol: Declaration): readonly Problem[] {
   const { code, codeView, codeWarning } = useMessages()
   const runCrash = useScriptCrash(run)
   // After an edit, the crash's position may be that of other code.
@@ -40,7 +40,7 @@ export function useProblems(run: Run, text: string, protocol: Declaration): read
 }
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   readonly problems: readonly Problem[]
   /** Why the protocol's settings are invalid, if they are. */
   readonly declarationError: string | null

@@ -1,6 +1,6 @@
 /** Runs the script as the user has edited it, from the editor or from the tests. */
 
-import type { Run } from '../../../session/session.ts'
+import type { Run, RunHandle } from '../../../session/session.ts'
 import { draftKeyOf, readDraft, readOwnCode, settleDraft } from '../../../session/storage/drafts.ts'
 import { parametersOf } from '../../../sim/core/parameters/cluster-parameters.ts'
 import { type Params, readValue } from '../../../sim/core/parameters/parameter.ts'
@@ -13,7 +13,7 @@ import {
 import type { EditorState } from '../../shell.ts'
 
 /** Returns the run's script with the user's edits, or undefined if the run has no script. */
-export function draftCode(run: Run, editor: EditorState): Code | undefined {
+export function draftCode(run: RunHandle, editor: EditorState): Code | undefined {
   const code = savedCode(run.store.get().scenario)
   return code && { ...code, ...editor.code }
 }
@@ -27,7 +27,7 @@ export function savedCode({ code }: Scenario): Code | undefined {
 }
 
 /** Starts the scenario again with an edited script, as a new branch. */
-export async function runDraft(run: Run, code: Code): ReturnType<Run['load']> {
+export async function runDraft(run: RunHandle, code: Code): ReturnType<Run['load']> {
   const { scenario } = run.store.get()
   const params = code.declares ? settingsFor(code.declares, scenario, run.registry) : scenario.params
   // The draft must move as soon as the scenario changes: the user can type on while the workers start.

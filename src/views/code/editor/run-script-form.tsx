@@ -2,14 +2,14 @@
 import { type ReactNode, useState } from 'react'
 import { nodeName } from '../../../locales/node-name.ts'
 import { useViewState } from '../../../model/use-run.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { showView } from '../../../session/view-state.ts'
 import type { Code } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { runDraft } from './run-draft.ts'
 
 interface Props {
-  readonly run: Run
+  readonly run: RunHandle
   /** The source and, for a custom protocol, its declaration. */
   readonly code: Omit<Code, 'members'>
   readonly hasErrors: boolean

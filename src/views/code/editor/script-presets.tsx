@@ -1,6 +1,6 @@
 /** The editor's Drafts panel. */
 import { LANGUAGE_TAGS } from '../../../locales/language.ts'
-import type { Run } from '../../../session/session.ts'
+import type { RunHandle } from '../../../session/session.ts'
 import { earlierScripts } from '../../../session/storage/earlier-scripts.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { BLANK_SCRIPT, SKELETON_SCRIPT, STARTER_SCRIPT } from '../../../sim/script/templates.ts'
@@ -8,7 +8,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { savedOrStarterScript } from './custom-script.ts'
 
 interface ScriptPresetsProps {
-  readonly run: Run
+  readonly run: RunHandle
   readonly text: string
   /** The source before any edits. */
   readonly original: string

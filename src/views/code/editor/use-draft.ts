@@ -1,9 +1,8 @@
 /** Connects the editor's text to its stored draft. */
 import { useEffect, useRef, useState } from 'react'
+import { useStored } from '../../../model/use-stored.ts'
 import { readDraft, saveDraft, saveOwnCode } from '../../../session/storage/drafts.ts'
-import { storageChanges } from '../../../session/storage/storage.ts'
 import type { Code, CustomDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
-import { useStore } from '../../../ui/hooks/use-store.ts'
 
 interface Options {
   readonly draftKey: string
@@ -33,10 +32,10 @@ export function useDraft({ draftKey, original, show }: Options): Draft {
   const isFollowing = useRef(false)
 
   // Following waits for a render, because running a script changes the draft's key and the storage together.
-  useStore(storageChanges)
+  const draft = useStored(() => readDraft(draftKey))
   useEffect(() => {
-    const draft = readDraft(draftKey)
-    if (draft === seen.current) return
+    // An edit since this render has outdated `draft`, and causes another render.
+    if (draft === seen.current || draft !== readDraft(draftKey)) return
     seen.current = draft
     const next = draft ?? original
     if (next === latest.current) return
