@@ -42,6 +42,8 @@ function describeFaults({ actions, nodes, params }: Scenario, t: Messages): stri
         const loss = faults.loss(Number(action.percent))
         return action.forTicks ? faults.during(loss, from, until) : loss
       }
+      case 'latency':
+        return faults.latency(timeOf(Number(action.minTicks)), timeOf(Number(action.maxTicks)))
       case 'partition': {
         const side = [...Array(nodes).keys()].filter((node) => inMemberSet(String(action.members), node))
         return faults.during(faults.partition(side.map(nodeName)), from, until)

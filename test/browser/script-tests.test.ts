@@ -22,7 +22,7 @@ test('a protocol of its own gets the same result as from the command', async ({ 
   const scenario = { protocol: 'own', code: { text, declares: { messages: ['push'] } } }
   await openPage(page, `/#run=${btoa(JSON.stringify({ scenario }))}`)
   await page.getByRole('button', { name: 'Run tests' }).click()
-  await expect(page.getByText('4 of 9 tests passed.')).toBeVisible({ timeout: 30_000 })
+  await expect(page.getByText('3 of 9 tests passed.')).toBeVisible({ timeout: 30_000 })
   const { scripts } = JSON.parse((await cli('grade --json -', { stdin: text })).stdout)
   await expect(page.locator('.script-failure')).toHaveText(scripts[0].reason)
   await expect(page.getByRole('row', { name: 'Messages per node' })).toContainText('4.0')

@@ -173,7 +173,7 @@ export const PICTURES = {
 
   // code.md
   lab: {
-    shows: '4 of 9 tests passed',
+    shows: '3 of 9 tests passed',
     address: '?at=lab',
     steps: [
       { click: '.cm-line:has-text("TODO")', key: 'End' },

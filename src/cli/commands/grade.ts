@@ -30,6 +30,9 @@ interface Options {
 
 const MAX_TIMEOUT_MS = 86_400_000
 
+const OMITTED_TESTS = LAB_TESTS.slice(BASIC_TESTS.length)
+const OMITTED_TESTS_NOTE = `${OMITTED_TESTS.length} of the ${LAB_TESTS.length} tests were not run: ${OMITTED_TESTS.join(', ')}. To run them too, add --tests all.\n`
+
 export function gradeCommand(context: Context): Command {
   const tasks = alignColumns(TASKS.map(({ name }) => [`  ${name}`, enTasks[name]?.title ?? '']))
   return new Command('grade')
@@ -77,6 +80,7 @@ export function gradeCommand(context: Context): Command {
       if (options.json)
         printReport(context, { task: options.task ?? null, seed: options.seed, scripts: rows })
       else printTable(rows, context)
+      if (options.task === undefined && options.tests === undefined) context.stderr(OMITTED_TESTS_NOTE)
       if (options.failures !== undefined) saveFailures(rows, options.failures)
       if (failed > 0) throw new CliError(`${failed} of ${rows.length} failed.`, EXIT_FAILURE)
     })

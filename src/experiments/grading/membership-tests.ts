@@ -33,6 +33,11 @@ const MINUTE_MS = 60_000
  * of the time. Among three nodes that hardly happens, and no mistake is allowed.
  */
 const MAX_WRONG_SHARE = 0.01
+/** Among 24 nodes in 50 s. A sound timeout causes none or a few, and one without a margin hundreds. */
+const MAX_FALSE_POSITIVES = 20
+
+/** From less than a round to more than one, so that messages overtake each other. */
+const UNEVEN_LATENCY = { at: 0, kind: 'latency', minTicks: 3, maxTicks: 15 }
 
 export const join: Test = (play) => {
   const run = play(CALM)
@@ -60,6 +65,10 @@ export const crash: Test = (play, seed) => {
     const second = JOIN_SECONDS + 4 * turn + choose([0, 1, 2], seed, `crash ${node}`)
     expectSettled(play, withFaults(second, [kill(node, second)]))
   }
+  // With an even latency, all nodes may drop a member in the same round, so that nobody is left to bring it back.
+  const start = startOf(seed, 'latency')
+  const victim = choose([5, 4, 3], seed, 'latency victim')
+  expectSettled(play, withFaults(start, [UNEVEN_LATENCY, kill(victim, start)]))
 }
 
 export const crashes: Test = (play, seed) => {
@@ -100,6 +109,8 @@ const partition: Test = (play, seed) => {
   const members = choose(['0-2', '0,1,4', '0,2,4', '0,3,5', '0,4,5'], seed, 'side')
   const split = { at: ticksOf(start), kind: 'partition', members, forTicks: ticksOf(FAULT_SECONDS) }
   expectSettled(play, withFaults(start + FAULT_SECONDS, [split]))
+  // The first seed cannot reunite the halves, and the other seeds are all on one side.
+  expectSettled(play, withFaults(start + FAULT_SECONDS, [kill(0, start - 10), { ...split, members: '0-2' }]))
 }
 
 const clocks: Test = (play, seed) => {
@@ -122,7 +133,13 @@ const scale: Test = (play, seed) => {
   // The victim is no seed, so that a hub's load shows.
   const small = withFaults(start, [kill(choose([5, 4], seed, 'scale victim'), start)])
   const maxSent = 2 * Math.max(...play(small).sentCounts)
-  expectSettled(play, { ...small, nodes: LARGE_CLUSTER, maxSent })
+  const large = { ...small, nodes: LARGE_CLUSTER, maxSent }
+  expectSettled(play, large)
+  // Counting needs no log, so this run goes on from the last one's checkpoint. Only a failure is run again in full.
+  const { falsePositives } = play({ ...large, seconds: CALM.seconds, actions: [] }).report
+  if (falsePositives <= MAX_FALSE_POSITIVES) return
+  const calm = play({ ...CALM, nodes: LARGE_CLUSTER })
+  forbid(calm, 'accused', accusations(calm))
 }
 
 export const MEMBERSHIP_TESTS = { join, accuracy, crash, crashes, loss, restart, partition, clocks, scale }
@@ -171,5 +188,5 @@ function firstLiveTicks({ steps }: TestRun): (entry: Entry) => number {
 }
 
 function pairOf({ node, member }: Pick<Entry, 'node' | 'member'>): number {
-  return node * CALM.nodes + member
+  return node * LARGE_CLUSTER + member
 }

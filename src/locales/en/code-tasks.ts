@@ -53,6 +53,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
       offset: (nodes: readonly string[], ahead: string): string =>
         `the ${plural(nodes.length, 'clock', 'clocks')} of ${list(nodes)} ${ahead} ahead`,
       loss: (percent: number): string => `${number(percent)}% loss`,
+      latency: (shortest: string, longest: string): string => `a latency of ${shortest} to ${longest}`,
       partition: (side: readonly string[]): string => `with ${list(side)} cut off from the rest`,
       during: (fault: string, from: string, until: string): string => `${fault} from ${from} to ${until}`,
     },

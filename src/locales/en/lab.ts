@@ -15,8 +15,8 @@ export const enLab = {
       hint: 'Random gossip can take a few seconds to bring an update, so the timeout must be longer than that. Also check that an older entry never replaces a newer one.',
     },
     crash: {
-      goal: 'Whichever node crashes, the others must drop it for good within 25 s, and keep each other.',
-      hint: 'A dead node’s entry stops changing. Each round, `delete` the entries that are older than a timeout of a few seconds. If one comes back, it is a zombie: another node still gossips it. Remember the newest value that you have seen for each member, even a deleted one, and accept only a newer one.',
+      goal: 'Whichever node crashes, the others must drop it for good within 25 s and keep each other, even if the latency is uneven.',
+      hint: 'A dead node’s entry stops changing. Each round, `delete` the entries that are older than a timeout of a few seconds. If one comes back, it is a zombie: another node still gossips it, or a slow message still carries it. Remember the newest value that you have seen for each member, even a deleted one, and accept only a newer one.',
     },
     crashes: {
       goal: 'When three nodes crash together, the survivors must drop them and keep each other.',
@@ -31,16 +31,16 @@ export const enLab = {
       hint: 'Do not ban a member for ever. A counter that restarts at 0 looks old to the others. Start it at `Date.now()`, or forget a dead member’s counter after a second, longer timeout.',
     },
     partition: {
-      goal: 'Once the network is whole again, both halves must find each other.',
-      hint: 'Each half has dropped the other, so nobody calls across. Now and then, gossip to one of the `seeds`, even if it is not in your list.',
+      goal: 'Once the network is whole again, both halves must find each other, even if the first seed has died.',
+      hint: 'Each half has dropped the other, so nobody calls across. Now and then, gossip to one of the `seeds`, even if it is not in your list. Any seed can die, so choose it at random each time.',
     },
     clocks: {
       goal: 'The lists must be right even if the nodes’ clocks are minutes apart.',
       hint: 'Never compare another node’s timestamp with your own clock. Treat it as a counter that only its owner raises. In a second variable, note your own time whenever a member’s counter rises, including your own, and measure the timeout from that. A deleted member may then come back and fail the crash tests, so keep its last counter.',
     },
     scale: {
-      goal: 'Among 24 nodes, the lists must be right with at most twice as many messages per node as among 6.',
-      hint: 'Send to a few random members each round, and let them pass your entries on. No node should have to answer everyone. Updates take a little longer in a larger cluster, so the timeout needs a margin.',
+      goal: 'Among 24 nodes, the lists must be right and false positives rare, with at most twice as many messages per node as among 6.',
+      hint: 'Send to a few random members each round, and let them pass your entries on. No node should have to answer everyone. Updates take a little longer in a larger cluster, so a timeout that is just enough among 6 drops running members among 24. Give it a margin of a few seconds.',
     },
   },
 }

@@ -48,6 +48,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
       restart: (nodes, when) => `${list(nodes)} 在 ${when}时重启`,
       offset: (nodes, ahead) => `${list(nodes)} 的时钟快 ${ahead}`,
       loss: (percent) => `丢包 ${number(percent)}%`,
+      latency: (shortest, longest) => `延迟 ${shortest}至 ${longest}`,
       partition: (side) => `${list(side)} 与其余节点断开`,
       during: (fault, from, until) => `${fault}（${from}至 ${until}）`,
     },

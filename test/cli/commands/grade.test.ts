@@ -46,7 +46,15 @@ test('each file gets a row, and a bad one fails alone', async () => {
     /5\.js +pass +5\/5 +2\.00 s +4\.0 +\d+$/,
   ]
   expect(stdout.split('\n')).toEqual(rows.map((row) => expect.stringMatching(row)))
-  expect([stderr, code]).toEqual(['error: 6 of 7 failed.', 1])
+  expect(stderr.split('\n')).toEqual([
+    '4 of the 9 tests were not run: restart, partition, clocks, scale. To run them too, add --tests all.',
+    'error: 6 of 7 failed.',
+  ])
+  expect(code).toBe(1)
+})
+
+test.each(['--tests join', '--task undead'])('with %s, no note lists the other tests', async (flags) => {
+  expect((await cli(`grade ${flags} missing.js`)).stderr).toBe('error: 1 of 1 failed.')
 })
 
 test('a script has the same error on the same line, however it was saved', async () => {

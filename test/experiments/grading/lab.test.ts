@@ -7,6 +7,8 @@ import { ONE_CRASH } from '../../../src/experiments/grading/membership-tests.ts'
 import { BASIC_TESTS, LAB_TESTS, type LabTest } from '../../../src/experiments/grading/test-names.ts'
 import { runSetup } from '../../../src/experiments/grading/test-run.ts'
 import { runScenario } from '../../../src/experiments/run.ts'
+import { describeFailingCase } from '../../../src/formats/describe-grade.ts'
+import { en } from '../../../src/locales/en.ts'
 import { THREAD_BUDGET } from '../../../src/sim/engine/memory-budget.ts'
 import { SKELETON_SCRIPT, STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
@@ -37,10 +39,13 @@ const VERDICTS: [string, LabTest[], (readonly LabTest[])?][] = [
   ['no-refutation', ['loss'], []],
   ['never-recovers', ['loss'], []],
   ...atNight([
+    ['lucky-zombies', ['crash'], []],
+    ['first-seed-only', ['partition'], []],
+    ['short-timeout', ['scale'], []],
     ['counters', []],
     ['long-timeout', []],
     ['remote-clocks', ['partition', 'clocks']],
-    ['works', ['clocks'], []],
+    ['works', ['clocks', 'scale'], []],
   ]),
 ]
 
@@ -51,9 +56,18 @@ describe.each([1, ...atNight([2, 2718])])('with seed %i', (seed) => {
   })
 })
 
-slowTest("the manual's answer to the TODO fails only the five tests in which a node stays dead", () => {
+slowTest.each([
+  ['lucky-zombies', 'crash', /^6 nodes, a latency of 0\.075 s to 0\.375 s, with n5 killed at 20 s\. At 45/],
+  ['first-seed-only', 'partition', /^6 nodes, with n0 killed at 10 s, with n0, n1,? and n2 cut off/],
+  ['short-timeout', 'scale', /^24 nodes, no faults\. At .* although n\d+ is running/],
+] as const)('%s is lucky until the last run of %s', (name, labTest, reason) => {
+  const [{ failure }] = gradeScript({ scenario: own(submission(name)), tests: [labTest] }).tests
+  expect(describeFailingCase(failure, en).replaceAll('\u00a0', ' ')).toMatch(reason)
+})
+
+slowTest("the manual's answer to the TODO fails only the six tests in which a node stays dead", () => {
   const text = SKELETON_SCRIPT.replace(/\/\/ TODO.*/, MERGE_LINE)
-  expect(failures(text)).toEqual(['crash', 'crashes', 'loss', 'clocks', 'scale'])
+  expect(failures(text)).toEqual(['crash', 'crashes', 'loss', 'partition', 'clocks', 'scale'])
 })
 
 slowTest('each hint leads from the skeleton to a later failure, and the last to none', () => {

@@ -124,17 +124,36 @@ describe('a run in which n5 is killed at 20 s', () => {
   })
 })
 
+test('among 24 nodes without faults, scale allows 20 false positives', () => {
+  const accused = { tick: 7, node: 1, member: 23, belief: BELIEFS.indexOf('dead'), ageMs: 0 }
+  const scaleWith = (falsePositives: number) => () =>
+    MEMBERSHIP_TESTS.scale(({ nodes, actions = [] }) => {
+      const isCounted = nodes === 24 && actions.length === 0
+      return {
+        scenario: { actions },
+        sentCounts: [1],
+        steps: [],
+        report: { falsePositives: isCounted ? falsePositives : 0 },
+        entries: (matches) => (isCounted ? [accused].filter(matches) : []),
+      }
+    })
+  expect(scaleWith(20)).not.toThrow()
+  expect(scaleWith(21)).toThrow('accused')
+})
+
 function setupsOf(check: Test, seed: number): Setup[] {
   const setups: Setup[] = []
   check((setup) => {
     setups.push(setup)
-    return { scenario: { actions: [] }, sentCounts: [1], entries: () => [] }
+    return { scenario: { actions: [] }, sentCounts: [1], report: { falsePositives: 0 }, entries: () => [] }
   }, seed)
   return setups
 }
 
 test.each([0, 1, 2, 4294967295])('with seed %i, each node crashes in turn, at a time of its own', (seed) => {
-  const kills = setupsOf(MEMBERSHIP_TESTS.crash, seed).flatMap(({ actions }) => actions)
+  const runs = setupsOf(MEMBERSHIP_TESTS.crash, seed).map(({ actions }) => actions)
+  expect(runs.pop()).toMatchObject([{ kind: 'latency', at: 0 }, { kind: 'kill' }])
+  const kills = runs.flat()
   expect(kills.map(({ node }) => node).sort()).toEqual([0, 1, 2, 3, 4, 5])
   expect(new Set(kills.map(({ at }) => at).filter((at) => at >= 20 * SECOND && at <= 42 * SECOND)).size).toBe(
     6,
