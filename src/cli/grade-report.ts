@@ -1,11 +1,13 @@
 /** What the `grade` command reports about each script: its row, and the runs that show its failures. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { FailingCase, Figures, Grade } from '../experiments/grading/grade.ts'
+import type { FailingCase } from '../experiments/grading/failing-case.ts'
+import type { Figures, Grade } from '../experiments/grading/grade.ts'
 import { describeFailingCase } from '../formats/describe-grade.ts'
+import { describeStory, type StoryText } from '../formats/describe-story.ts'
 import type { Messages } from '../locales/index.ts'
 import { rootBranch } from '../session/branches.ts'
-import { serializeRunFile } from '../session/share/file.ts'
+import { type FailedTest, serializeRunFile } from '../session/share/file.ts'
 import { readFragment, writeFragment } from '../session/share/link.ts'
 import { showControls } from '../sim/core/input/control-characters.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
@@ -25,6 +27,8 @@ export interface Row {
     readonly name: string
     readonly status: string
     readonly reason: string | null
+    /** How the wrong entry came about, if the failure is about one. */
+    readonly story: StoryText | null
     /** The fragment that opens the failure on the page. */
     readonly link: string | null
   }[]
@@ -42,7 +46,8 @@ export function rowOf(file: string, scenario: Scenario, grade: Grade, t: Message
   const tests = grade.tests.map(({ name, status, failure }) => ({
     name,
     status,
-    reason: failure ? describeFailingCase(failure, t).replaceAll('\u00a0', ' ') : null,
+    reason: failure ? withPlainSpaces(describeFailingCase(failure, t)) : null,
+    story: failure ? storyOf(failure, t) : null,
     link: failure ? linkTo(failure) : null,
   }))
   const text = scenario.code?.text ?? ''
@@ -58,32 +63,52 @@ export function rowOf(file: string, scenario: Scenario, grade: Grade, t: Message
   }
 }
 
-function linkTo({ scenario, finding }: FailingCase): string {
+function storyOf({ story, scenario }: FailingCase, t: Messages): StoryText | null {
+  const text = story && describeStory(story, scenario.params, t)
+  return text && { ...text, summary: withPlainSpaces(text.summary) }
+}
+
+function withPlainSpaces(text: string): string {
+  return text.replaceAll('\u00a0', ' ')
+}
+
+/** Returns why the first test failed, followed by its story, on one line. */
+function explanationOf({ reason, tests }: Row): string {
+  const story = tests.find(({ status }) => status === 'failed')?.story
+  if (!story) return reason ?? ''
+  const moments = story.moments.map(({ timeMs, text }) => `[${timeMs / 1000} s] ${text}`)
+  return [reason, story.summary, ...moments].join(' ')
+}
+
+function linkTo({ scenario, finding, position }: FailingCase): string {
   const viewState = { selected: finding.node, focus: 'member' in finding ? finding.member : finding.node }
-  return writeFragment({ scenario, tick: finding.tick + 1, viewState, digest: null }, LOCAL_REGISTRY)
+  return writeFragment({ scenario, tick: position, viewState, digest: null }, LOCAL_REGISTRY)
 }
 
 /** Even with four bytes a character, a name stays within the 255 bytes that file systems allow. */
 const MAX_NAME_LENGTH = 55
 
 /** Saves each failure as a file that the page opens. Its name begins with the number of its row, which makes it unique. */
-export function saveFailures(rows: readonly Row[], folder: string): void {
+export function saveFailures(rows: readonly Row[], folder: string, task?: string): void {
   try {
     mkdirSync(folder, { recursive: true })
     for (const [index, { file, tests }] of rows.entries()) {
       const words = file.replace(/assignsubmission_[a-z]+|\.\w+$/g, '').match(/[\p{L}\p{M}\p{N}]+/gu) ?? []
       const stem = [...words.join('-')].slice(-MAX_NAME_LENGTH).join('')
       for (const { name, link } of tests)
-        if (link) writeFileSync(join(folder, `${index + 1}-${stem}.${name}.json`), runFileOf(link))
+        if (link)
+          writeFileSync(join(folder, `${index + 1}-${stem}.${name}.json`), runFileOf(link, { name, task }))
     }
   } catch (error) {
     throw new CliError(`Cannot write to ${folder}: ${reasonOf(error)}.`)
   }
 }
 
-function runFileOf(link: string): string {
+function runFileOf(link: string, failedTest: FailedTest): string {
   const shared = unwrap(readFragment(link, LOCAL_REGISTRY))
-  return unwrap(serializeRunFile({ ...shared, branches: [rootBranch(0, shared.scenario)], branch: 0 }))
+  return unwrap(
+    serializeRunFile({ ...shared, branches: [rootBranch(0, shared.scenario)], branch: 0, failedTest }),
+  )
 }
 
 const HEADINGS = [
@@ -100,7 +125,7 @@ const HEADINGS = [
 
 /** Leaves out the empty columns: a task has no figures. */
 export function tableOf(rows: readonly Row[]): string[] {
-  const cells = rows.map(({ file, passed, reason, tests, figures, unchanged }) => [
+  const cells = rows.map(({ file, passed, tests, figures, unchanged }, index) => [
     showControls(file),
     passed ? 'pass' : 'FAIL',
     tests.length > 0 ? `${tests.filter(({ status }) => status === 'passed').length}/${tests.length}` : '',
@@ -109,7 +134,7 @@ export function tableOf(rows: readonly Row[]): string[] {
     String(figures?.falsePositivesWithLoss ?? ''),
     tests.flatMap(({ name, status }) => (status === 'failed' ? name : [])).join(','),
     unchanged ? `unchanged ${unchanged}` : '',
-    showControls(reason ?? ''),
+    showControls(explanationOf(rows[index] as Row)),
   ])
   const isUsed = HEADINGS.map((_, column) => cells.some((row) => row[column] !== ''))
   return alignColumns([HEADINGS, ...cells].map((row) => row.filter((_, column) => isUsed[column])))

@@ -1,5 +1,5 @@
 /** Puts a failed test's case into words, for the page and the `grade` command. */
-import type { FailingCase } from '../experiments/grading/grade.ts'
+import type { FailingCase } from '../experiments/grading/failing-case.ts'
 import type { Messages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
 import type { Action } from '../sim/core/actions/fault.ts'

@@ -21,7 +21,18 @@ import { cleanNumber, cleanSwitch, readChoice, readVersion } from './values.ts'
 
 type Json = Readonly<Record<string, unknown>>
 
-const KEYS = ['format', 'version', 'scenario', 'tick', 'speed', 'digest', 'rules', 'take', 'takes']
+const KEYS = [
+  'format',
+  'version',
+  'scenario',
+  'tick',
+  'speed',
+  'digest',
+  'rules',
+  'take',
+  'takes',
+  'failedTest',
+]
 /** The first files also had `original`, which nothing reads any more. */
 const BRANCH_KEYS = [
   'id',

@@ -43,6 +43,7 @@ import { enShell, enTime } from './en/shell.ts'
 import { enSpaceTime } from './en/space-time.ts'
 import { enSpread } from './en/spread.ts'
 import { enSteps } from './en/steps.ts'
+import { enStory } from './en/story.ts'
 import { enSuggestions } from './en/suggestions.ts'
 import { enTables } from './en/tables.ts'
 import { enTimeout } from './en/timeout.ts'
@@ -121,6 +122,7 @@ export const en = {
   codeNames: enBuiltins,
   codeMessages: enKeywords,
   lab: enLab,
+  story: enStory(format),
   ownText: enScriptTests(format),
 }
 

@@ -46,6 +46,7 @@ import { zhShell, zhTime } from './zh/shell.ts'
 import { zhSpaceTime } from './zh/space-time.ts'
 import { zhSpread } from './zh/spread.ts'
 import { zhSteps } from './zh/steps.ts'
+import { zhStory } from './zh/story.ts'
 import { zhSuggestions } from './zh/suggestions.ts'
 import { zhTables } from './zh/tables.ts'
 import { zhTimeout } from './zh/timeout.ts'
@@ -120,5 +121,6 @@ export const zh: Messages = {
   codeNames: zhBuiltins,
   codeMessages: zhKeywords,
   lab: zhLab,
+  story: zhStory(format),
   ownText: zhScriptTests(format),
 }

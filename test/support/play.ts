@@ -1,7 +1,7 @@
 import { absentNodes } from '../../src/sim/core/actions/schedule.ts'
-import { findProtocol } from '../../src/sim/core/protocol.ts'
 import { digestHex, EMPTY_DIGEST } from '../../src/sim/core/records/digest.ts'
 import { readScenario, type Scenario } from '../../src/sim/core/scenario.ts'
+import { scenarioDeclaration } from '../../src/sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import type { Chunk } from '../../src/sim/engine/traced/coordinator.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
@@ -40,7 +40,7 @@ export function traceOf(scenario: Scenario, chunks: readonly Chunk[], budgetByte
   const trace = createTrace({
     nodes: scenario.nodes,
     ticksPerRound: scenario.params.ticksPerRound,
-    notes: findProtocol(scenario, LOCAL_REGISTRY).notes?.length,
+    notes: scenarioDeclaration(scenario, LOCAL_REGISTRY).notes?.length,
     absent: absentNodes(scenario.actions, LOCAL_REGISTRY.faults),
     budgetBytes,
   })

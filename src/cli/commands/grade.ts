@@ -81,7 +81,7 @@ export function gradeCommand(context: Context): Command {
         printReport(context, { task: options.task ?? null, seed: options.seed, scripts: rows })
       else printTable(rows, context)
       if (options.task === undefined && options.tests === undefined) context.stderr(OMITTED_TESTS_NOTE)
-      if (options.failures !== undefined) saveFailures(rows, options.failures)
+      if (options.failures !== undefined) saveFailures(rows, options.failures, options.task)
       if (failed > 0) throw new CliError(`${failed} of ${rows.length} failed.`, EXIT_FAILURE)
     })
 }

@@ -1,5 +1,6 @@
 /** Grades a script by what its cluster does. The page and the `grade` command share this. */
 import type { Scenario } from '../../sim/core/scenario.ts'
+import { explainFinding, type FailingCase } from './failing-case.ts'
 import {
   accuracy,
   CALM,
@@ -12,15 +13,7 @@ import {
 } from './membership-tests.ts'
 import { SYMPTOM_TESTS } from './symptom-tests.ts'
 import { BASIC_TESTS, type LabTest } from './test-names.ts'
-import {
-  type Finding,
-  runSetup,
-  type Setup,
-  type SharedStart,
-  type Test,
-  TestFailure,
-  type TestRun,
-} from './test-run.ts'
+import { runSetup, type Setup, type SharedStart, type Test, TestFailure, type TestRun } from './test-run.ts'
 
 export interface GradeRequest {
   /** Contains the script. */
@@ -34,12 +27,6 @@ export interface GradeRequest {
 }
 
 type TestName = 'symptom' | LabTest
-
-/** What went wrong, and the run that shows it. */
-export interface FailingCase {
-  readonly scenario: Scenario
-  readonly finding: Finding
-}
 
 interface TestResult {
   readonly name: TestName
@@ -96,7 +83,7 @@ export function gradeScript(
 function resultOf(name: TestName, test: () => void): TestResult {
   const outcome = attempt(test)
   if (!(outcome instanceof TestFailure)) return { name, status: 'passed' }
-  return { name, status: 'failed', failure: { scenario: outcome.scenario, finding: outcome.finding } }
+  return { name, status: 'failed', failure: explainFinding(outcome.scenario, outcome.finding) }
 }
 
 /** If a cluster does not even form without faults, the later tests would only repeat that. */

@@ -24,6 +24,6 @@ export function expectSettled(play: (setup: Setup) => TestRun, setup: Setup): vo
   forbid(run, missing[0]?.belief === UNKNOWN ? 'unheard' : 'accused', missing)
 }
 
-function isListed({ belief }: Entry): boolean {
+export function isListed({ belief }: Pick<Entry, 'belief'>): boolean {
   return belief === LIVE || belief === SUSPECT
 }

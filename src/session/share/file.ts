@@ -13,6 +13,14 @@ export interface SavedRun extends SharedRun {
   readonly branches: readonly Branch[]
   /** The current branch. */
   readonly branch: number
+  readonly failedTest?: FailedTest | undefined
+}
+
+/** The test whose failure `grade` saved. The page runs it again, so the file need not be believed. */
+export interface FailedTest {
+  readonly name: string
+  /** The coding task that the test belongs to. */
+  readonly task?: string
 }
 
 const FORMAT = 'gossip-playground'
@@ -73,7 +81,13 @@ export function readSavedRun(raw: Readonly<Record<string, unknown>>, registry: R
   if (!branches.ok) return branches
   const branch = branches.value.findIndex(({ id }) => id === raw.take)
   if (branch < 0) return err('not-a-scenario')
-  return ok({ ...shared.value, branches: branches.value, branch })
+  const failedTest = readFailedTest(raw.failedTest)
+  return ok({ ...shared.value, branches: branches.value, branch, ...(failedTest && { failedTest }) })
+}
+
+function readFailedTest(raw: unknown): FailedTest | null {
+  if (!isRecord(raw) || typeof raw.name !== 'string') return null
+  return { name: raw.name, ...(typeof raw.task === 'string' && { task: raw.task }) }
 }
 
 function readBranches(raw: unknown, registry: Registry, rules?: number): Result<readonly Branch[]> {

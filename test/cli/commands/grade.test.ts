@@ -154,15 +154,37 @@ test('a failure comes with a link and a file that open it at its moment', async 
   const { stdout } = await cli([...args, folder], { stdin: BLANK_SCRIPT })
   const { tests } = JSON.parse(stdout).scripts[0]
   expect(tests.map(({ name }) => name)).toEqual(['crash', 'clocks'])
-  const [, seconds, node, member] = /At (\d+) s, n(\d) .* n(\d)/.exec(tests[1].reason).map(Number)
+  const [, node, member] = /At \d+ s, n(\d) .* n(\d)/.exec(tests[1].reason).map(Number)
   const moment = {
     scenario: { seed: 7 },
-    tick: seconds * 40 + 1,
+    tick: tests[1].story.moments.find(({ isDeciding }) => isDeciding).position,
     viewState: { selected: node, focus: member },
   }
   expect(readFragment(tests[1].link, LOCAL_REGISTRY).value).toMatchObject(moment)
   const file = readFileSync(join(folder, readdirSync(folder).sort()[0]))
-  expect(readScenarioFile(file, LOCAL_REGISTRY).value).toMatchObject({ run: moment, warnings: [] })
+  expect(readScenarioFile(file, LOCAL_REGISTRY).value).toMatchObject({
+    run: { ...moment, failedTest: { name: 'clocks' } },
+    warnings: [],
+  })
+})
+
+test('a failure tells its story, in the JSON and in the table', async () => {
+  const stdin = submission('stories/overwrites')
+  const { story } = JSON.parse((await cli('grade --json --tests accuracy -', { stdin })).stdout).scripts[0]
+    .tests[0]
+  expect(story).toMatchObject({
+    kind: 'set-back',
+    node: 0,
+    member: 2,
+    summary: 'A message lowered n0’s value for n2, and n0 then dropped n2.',
+    moments: [
+      { text: 'A message from n5 turns 1750 into 0.', isDeciding: true },
+      { timeMs: 2250, text: 'n0 drops n2.', isDeciding: false },
+    ],
+  })
+  const { stdout } = await cli('grade --tests accuracy -', { stdin })
+  for (const text of [story.summary, story.moments[0].text, '[2.25 s] n0 drops n2.'])
+    expect(stdout).toContain(text)
 })
 
 test('the table marks an unchanged template, and warnings add no lines to it', async () => {

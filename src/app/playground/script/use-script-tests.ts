@@ -1,6 +1,7 @@
 /** Hooks that test a script and open a counterexample. */
 import { useEffect, useState } from 'react'
-import type { FailingCase, Grade } from '../../../experiments/grading/grade.ts'
+import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
+import type { Grade } from '../../../experiments/grading/grade.ts'
 import { type ScriptCheckResult, startScriptCheck } from '../../../experiments/page/script-check.ts'
 import { useRun } from '../../../model/use-run.ts'
 import { useStored } from '../../../model/use-stored.ts'

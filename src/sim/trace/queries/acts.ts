@@ -46,7 +46,7 @@ function newAct(kind: Act['kind'], tick: number, node: number, from = -1, seq = 
   return { kind, node, tick, before: tick, after: tick, from, seq, changes, learned, sent }
 }
 
-function readActs(words: Uint32Array): Act[] {
+export function readActs(words: Uint32Array): Act[] {
   const acts: ReturnType<typeof newAct>[] = []
   let firstOfTick = 0
   // A tick's acts divide it evenly, so their positions are known only at its end.
