@@ -35,9 +35,7 @@ test.each([
 ] as const)(
   'a recording of kind %s disables the views whose needs it lacks (%#)',
   (kind, protocol, reason, disabled) => {
-    const has = capabilitiesOf({
-      simulation: kind === 'incident' ? null : { protocol, samples: kind === 'samples' ? {} : null },
-    })
+    const has = capabilitiesOf({ simulation: kind === 'incident' ? null : { protocol, kind } })
     const reasons = VIEW_NAMES.flatMap((name) => whyUnsupported(name, has, en.views) ?? [])
     expect(reasons).toEqual(disabled.map((name) => en.views[reason](en.views.names[name] as string)))
   },
