@@ -18,7 +18,7 @@ import type { Router } from './route.ts'
 export type ShareSubject = 'run' | 'page' | LessonJson
 
 /** Every dialog, with what it needs to open. `overlays.tsx` renders them. */
-export type DialogRequest =
+type DialogRequest =
   | ViewDialog
   | { readonly kind: 'settings' }
   | { readonly kind: 'help' }
@@ -38,7 +38,7 @@ export type OpenDialogs = { readonly [Request in DialogRequest as Request['kind'
 export type LayoutStep = 'question' | 'stop' | 'practice' | 'form' | 'table' | 'worked'
 
 /** What features tell the shell about its layout. */
-export interface Layout {
+interface Layout {
   /** Until the first screen has loaded, nothing that can wait competes with it for the network. */
   readonly hasFirstScreen: boolean
   readonly step?: LayoutStep
@@ -48,7 +48,7 @@ export interface Layout {
   readonly taskSlider?: PracticeSlider
 }
 
-export interface CourseState {
+interface CourseState {
   /** The latest completion since the page was opened. Each is a new object. */
   readonly completed: { readonly name: string } | null
   /** The number of the navigation that is to end in printing a question. */
@@ -58,7 +58,7 @@ export interface CourseState {
 }
 
 /** The finding of a log that was last simulated. */
-export interface Hypothesis {
+interface Hypothesis {
   readonly title: string
   /** The caption of its run. Another run drops the caption, and the title then no longer applies. */
   readonly caption: string | null
@@ -78,7 +78,7 @@ export interface Prompt {
 export const NO_PROMPT: Prompt = { text: '', action: '', isNarration: false }
 
 /** The runs that earlier frames with this link have left. */
-export interface BackupOffer {
+interface BackupOffer {
   readonly count: number
   restore(): Promise<void>
   discard(): void

@@ -27,7 +27,7 @@ export interface EditorState {
   readonly code: Omit<Code, 'members'> | null
 }
 
-export interface GraphState {
+interface GraphState {
   /** An empty element over the visible graph, into which a panel can put a form with a portal. */
   readonly slot: HTMLElement | null
   /** The last press of a zoom key, which the visible graphs follow. */
