@@ -235,19 +235,21 @@ function statesOf({ hosts }: LocalEngine): unknown[] {
 
 function findOverflow(engine: LocalEngine, round: number): Finding | null {
   if (round % ROUNDS_PER_MEMORY_CHECK !== 0) return null
-  const sizes = statesOf(engine).map(charactersIn)
+  const sizes = statesOf(engine).map((state) => charactersIn(state))
   const total = sizes.reduce((sum, size) => sum + size)
   if (total <= SAFE_CHARACTERS || !THREAD_BUDGET.isExhausted(total * BYTES_PER_CHARACTER)) return null
   const tick = round * TIME_BASE.ticksPerRound - 1
   return { code: 'memory', tick, node: sizes.indexOf(Math.max(...sizes)), limit: SAFE_CHARACTERS }
 }
 
-function charactersIn(value: unknown): number {
+/** Instances and functions may refer to each other, and a copy keeps what they share. */
+function charactersIn(value: unknown, seen = new Set<object>()): number {
   if (typeof value === 'string') return value.length
-  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return 0
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value) || seen.has(value)) return 0
+  seen.add(value)
   let sum = 0
   for (const part of value instanceof Map || value instanceof Set ? value : Object.values(value))
-    sum += charactersIn(part)
+    sum += charactersIn(part, seen)
   return sum
 }
 

@@ -1,6 +1,8 @@
 /** Warnings about likely mistakes in a script, in English. Backticks enclose code. */
+import type { MissingFeature } from '../../sim/core/user-code/diagnostic.ts'
 import type { Warning, WarningCode } from '../../sim/core/user-code/warning.ts'
 import type { Format } from '../format.ts'
+import { enMissingFeatures } from './missing-features.ts'
 
 const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = {
   'never-called': (name, hint) => `\`${name}\` is never called.${hint && ` Did you mean \`${hint}\`?`}`,
@@ -24,6 +26,12 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
     '`memberList` is not a list of ids. It has a number under each member’s id, such as `{ 0: 1250, 3: 1000 }`. Write `memberList[id] = Date.now()` and `delete memberList[id]`.',
   'own-beliefs': (_, names) =>
     `Your own numbers in \`beliefs\` may be read as other beliefs. Use the built-in constants, without declaring them: \`${names}\`.`,
+  'record-as-stamp': () =>
+    '`memberList` holds one whole number per member, so this will crash the node. Keep the objects in another variable, and write `memberList[id] = entry.time`.',
+  'handler-as-method': (name) =>
+    `This \`${name}\` is never called. Add a top-level \`function ${name}(…)\` that calls it on your object.`,
+  'will-crash': (_, feature) =>
+    `This will crash the node. ${enMissingFeatures[feature as MissingFeature].remedy}`,
   shadowed: (name) => `This declares a second \`${name}\`, which hides the node’s own.`,
 }
 

@@ -1,6 +1,8 @@
 /** Warnings about likely mistakes in a script, in Chinese. Backticks enclose code. */
+import type { MissingFeature } from '../../sim/core/user-code/diagnostic.ts'
 import type { Warning, WarningCode } from '../../sim/core/user-code/warning.ts'
 import type { Format } from '../format.ts'
+import { zhMissingFeatures } from './missing-features.ts'
 
 const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = {
   'never-called': (name, hint) => `\`${name}\` 从未被调用。${hint && `是否想写 \`${hint}\`？`}`,
@@ -21,6 +23,11 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
     '`memberList` 不是编号列表，而是以成员编号为键、各存一个数，例如 `{ 0: 1250, 3: 1000 }`。请写 `memberList[id] = Date.now()` 和 `delete memberList[id]`。',
   'own-beliefs': (_, names) =>
     `\`beliefs\` 中自定义的数值可能被理解为别的状态。请直接使用内置常量，无需声明：\`${names}\`。`,
+  'record-as-stamp': () =>
+    '`memberList` 中每个成员只对应一个整数，这样写会让节点崩溃。请把对象放在另一个变量中，并写 `memberList[id] = entry.time`。',
+  'handler-as-method': (name) =>
+    `这个 \`${name}\` 从未被调用。请添加顶层的 \`function ${name}(…)\`，在其中通过你的对象调用它。`,
+  'will-crash': (_, feature) => `这会让节点崩溃。${zhMissingFeatures[feature as MissingFeature].remedy}`,
   shadowed: (name) => `这里又声明了一个 \`${name}\`，遮蔽了节点自己的同名变量。`,
 }
 

@@ -1,6 +1,6 @@
 /** Compiles everything that stores a value: assignments, `x++`, and the patterns of declarations and parameters. */
 import type { ArrayPattern, AssignmentExpression, Identifier, ObjectPattern, UpdateExpression } from 'acorn'
-import { compileKey } from './calls.ts'
+import { accessTo, compileKey, compileOwner } from './calls.ts'
 import {
   type Binding,
   type CompileContext,
@@ -10,11 +10,11 @@ import {
 } from './compile-context.ts'
 import { similarName } from './hints.ts'
 import { noteAssignment } from './machine.ts'
-import { assignFields, deleteEntry, readEntry, toList, writeEntry } from './member-access.ts'
-import { freeName } from './names.ts'
+import { assignFields, deleteEntry, readEntry, toList } from './member-access.ts'
+import { freeName, memberMeantBy } from './names.ts'
 import { BINARY_OPERATORS, SHORT_CIRCUITS } from './operators.ts'
 import type { AnyNode } from './parse.ts'
-import { fail, type SourceRange } from './script-error.ts'
+import { fail, refuse, type SourceRange } from './script-error.ts'
 import { type Fields, toNumber, type Value } from './value.ts'
 
 export type Store = (locals: Locals, value: Value) => void
@@ -28,9 +28,10 @@ export function compilePattern(node: AnyNode, context: CompileContext, keyword =
       return storeVariable(binding, node, context)
     }
     case 'MemberExpression': {
-      const owner = context.expression(node.object, context)
+      const owner = compileOwner(node, context)
+      const { write } = accessTo(node)
       const key = compileKey(node.property, node.computed, context)
-      return (locals, value) => writeEntry(owner(locals), key(locals), value, context.machine, node)
+      return (locals, value) => write(owner(locals), key(locals), value, context.machine, node)
     }
     case 'AssignmentPattern': {
       const fallback = context.expression(node.right, context)
@@ -46,7 +47,7 @@ export function compilePattern(node: AnyNode, context: CompileContext, keyword =
     case 'RestElement':
       return compilePattern(node.argument, context, keyword)
     default:
-      return fail(node, 'not-in-language')
+      return refuse(node, 'other')
   }
 }
 
@@ -74,7 +75,7 @@ function compileObjectPattern(node: ObjectPattern, context: CompileContext, keyw
       if (key) {
         const name = key(locals)
         taken.push(name)
-        store(locals, readEntry(value, name, node))
+        store(locals, readEntry(value, name, context.machine, node))
       } else {
         const rest: Fields = {}
         assignFields(rest, value, context.machine, node)
@@ -89,8 +90,10 @@ function findVariable(node: Identifier, context: CompileContext): Binding {
   const { name } = node
   const binding = context.scope.find(name)
   if (binding && !binding.isConstant) return binding
-  if (freeName(node, context) === undefined) return fail(node, 'constant', { name })
-  return fail(node, 'new-name', { name, meant: similarName(name, context.scope.names()) ?? '' })
+  if (freeName(node, context) === undefined)
+    return fail(node, 'constant', { name, isOwn: Number(Boolean(binding)) })
+  const meant = memberMeantBy(name, context) ?? similarName(name, context.scope.names()) ?? ''
+  return fail(node, 'new-name', { name, meant })
 }
 
 function storeVariable(
@@ -115,7 +118,7 @@ export function compileAssignment(node: AssignmentExpression, context: CompileCo
   const operator = node.operator.slice(0, -1)
   const keeps = SHORT_CIRCUITS[operator]
   if (keeps) return compileChange(node.left, context, (locals, old) => (keeps(old) ? old : value(locals)))
-  const compute = BINARY_OPERATORS[operator] ?? fail(node, 'not-in-language')
+  const compute = BINARY_OPERATORS[operator] ?? refuse(node, 'other')
   return compileChange(node.left, context, (locals, old) =>
     compute(old, value(locals), node, context.machine),
   )
@@ -130,8 +133,12 @@ export function compileUpdate(node: UpdateExpression, context: CompileContext): 
   })
   if (node.prefix) return update
   return (locals) => {
+    // A setter may run this same expression again.
+    const interrupted = before
     update(locals)
-    return before
+    const result = before
+    before = interrupted
+    return result
   }
 }
 
@@ -151,13 +158,15 @@ function compileChange(
       return value
     }
   }
-  const object = context.expression(target.object, context)
+  const { machine } = context
+  const { read, write } = accessTo(target)
+  const object = compileOwner(target, context)
   const property = compileKey(target.property, target.computed, context)
   return (locals) => {
     const owner = object(locals)
     const key = property(locals)
-    const value = compute(locals, readsFirst ? readEntry(owner, key, target) : undefined)
-    writeEntry(owner, key, value, context.machine, target)
+    const value = compute(locals, readsFirst ? read(owner, key, machine, target) : undefined)
+    write(owner, key, value, machine, target)
     return value
   }
 }

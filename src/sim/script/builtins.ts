@@ -11,6 +11,7 @@ import { tickIn } from '../core/time/clock.ts'
 import { MAX_MESSAGES } from './limits.ts'
 import { allocate, type Machine, rngFor, spend } from './machine.ts'
 import { readEntry } from './member-access.ts'
+import { settleState } from './node-state.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import {
   copyValue,
@@ -21,11 +22,13 @@ import {
   expectTable,
   type Fields,
   isCollection,
+  isNullish,
   isRecordValue,
   isTable,
   rejectNaN,
   toIndex,
   type Value,
+  valueKind,
 } from './value.ts'
 
 /** A built-in function of the teaching language. */
@@ -102,7 +105,7 @@ const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
       const name = expectString(field, at)
       allocate(machine, from.length, at)
       spend(machine, HALVINGS * from.length, at)
-      const keys = from.map((one) => expectNumber(readEntry(one, name, at), at))
+      const keys = from.map((one) => expectNumber(readEntry(one, name, machine, at), at))
       return [...keys.keys()]
         .sort((a, b) => (keys[a] as number) - (keys[b] as number))
         .map((i) => from[i] as Value)
@@ -234,6 +237,7 @@ function picksPartner(purpose: string, { partnerPool, env }: Machine): boolean {
 function send(args: readonly Value[], machine: Machine, at: SourceRange): Value {
   const [to, kind, content, size, transport = 'datagram'] = args
   const { env, kinds, outgoing } = machine
+  if (isNullish(to)) fail(at, 'no-receiver', { found: valueKind(to) })
   const receiver = expectInteger(toIndex(to), 0, env.nodes - 1, at)
   if (receiver === env.self) fail(at, 'to-itself', typeof to === 'string' ? { key: to } : {})
   const name = typeof kind === 'number' ? kind : expectString(kind, at)
@@ -242,6 +246,7 @@ function send(args: readonly Value[], machine: Machine, at: SourceRange): Value 
     fail(at, 'unknown-kind', { name, kinds: kinds.join(', ') })
   if (outgoing.length >= MAX_MESSAGES) fail(at, 'too-large', { what: 'messages', maximum: MAX_MESSAGES })
   const body = copyValue(content, at, (entries) => allocate(machine, entries, at))
+  if (machine.longStringAt) settleState([body], at)
   checkEntries(body, receiver, machine, at)
   const bytes =
     size === undefined ? defaultBodyBytes(body, machine, at) : expectInteger(size, 0, MAX_BYTES, at)

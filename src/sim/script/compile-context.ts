@@ -2,9 +2,9 @@
 
 import type { Identifier } from 'acorn'
 import type { Machine } from './machine.ts'
-import type { AnyNode } from './parse.ts'
+import type { AnyNode, ClassNode } from './parse.ts'
 import type { SourceRange } from './script-error.ts'
-import type { Closure, Value } from './value.ts'
+import type { Closure, Locals, Value } from './value.ts'
 
 /** A compiled expression. */
 export type Evaluate = (locals: Locals) => Value
@@ -12,11 +12,13 @@ export type Evaluate = (locals: Locals) => Value
 /** A compiled statement. Returns how control flow continues. */
 export type Execute = (locals: Locals) => Completion
 
-type Completion = typeof NORMAL | typeof BREAK | typeof CONTINUE | typeof RETURN
+/** One of the constants below, or `FIRST_LABEL` plus the index of the label that is being left. */
+type Completion = number
 export const NORMAL = 0
 export const BREAK = 1
 export const CONTINUE = 2
 export const RETURN = 3
+export const FIRST_LABEL = 4
 
 /** A top-level function. It belongs to the program, and is no part of a node's state. */
 export interface Routine {
@@ -61,6 +63,10 @@ export interface CompileContext {
   readonly scope: Scope
   /** The enclosing function; empty at the top level. */
   readonly routine: string
+  /** The enclosing classes, innermost first. */
+  readonly classes: readonly ClassNode[]
+  /** The enclosing labels, outermost first. */
+  readonly labels: readonly string[]
   /** Function bodies are compiled last, because they may use variables that are declared below them. */
   readonly deferred: (() => void)[]
   /** The recursive entry points, passed here to avoid import cycles. */
@@ -70,8 +76,7 @@ export interface CompileContext {
 
 // Lexical scopes. Names are resolved to slots at compile time, so lookups at run time are by index.
 
-/** A frame of local variables, by slot. Slot 0 holds the enclosing frame. */
-export type Locals = Value[]
+export type { Locals }
 
 /** Returns the frame that lies a number of levels further out. */
 export function outerFrame(locals: Locals, levels: number): Locals {
@@ -99,8 +104,11 @@ interface Scope {
   find(name: string): Binding | undefined
   /** Declares a variable until the end of the block. A repeated `var` is the same variable. */
   declare(id: Identifier, isConstant: boolean): Binding
-  /** Returns a nested scope, whose variables are in this scope's frame or in a new one. */
-  inner(hasFrame: boolean): Scope
+  /**
+   * Returns a nested scope, whose variables are in this scope's frame or in a new one. `captures` collects the local
+   * variables that it finds outside itself.
+   */
+  inner(hasFrame: boolean, captures?: Set<Binding>): Scope
   /** The variables declared in this block itself. */
   own(): readonly Binding[]
   /** The visible local variables, outermost first. */
@@ -110,13 +118,22 @@ interface Scope {
 }
 
 /** Creates a scope; without arguments, the global one. */
-export function createScope(parent: Scope | null = null, frame = { depth: 0, slots: 1 }): Scope {
+export function createScope(
+  parent: Scope | null = null,
+  frame = { depth: 0, slots: 1 },
+  captures?: Set<Binding>,
+): Scope {
   const own = new Map<string, Binding>()
   const isGlobal = parent === null
   const { depth } = frame
   const scope: Scope = {
     depth,
-    find: (name) => own.get(name) ?? parent?.find(name),
+    find(name) {
+      if (own.has(name)) return own.get(name)
+      const binding = parent?.find(name)
+      if (binding && !binding.isGlobal) captures?.add(binding)
+      return binding
+    },
     declare(id, isConstant) {
       const { name } = id
       const slot = isGlobal ? own.size : frame.slots++
@@ -124,7 +141,7 @@ export function createScope(parent: Scope | null = null, frame = { depth: 0, slo
       own.set(name, binding)
       return binding
     },
-    inner: (hasFrame) => createScope(scope, hasFrame ? { depth: depth + 1, slots: 1 } : frame),
+    inner: (hasFrame, found) => createScope(scope, hasFrame ? { depth: depth + 1, slots: 1 } : frame, found),
     own: () => [...own.values()],
     visible: () =>
       isGlobal ? [] : [...parent.visible().filter(({ name }) => !own.has(name)), ...own.values()],

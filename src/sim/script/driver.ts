@@ -17,6 +17,7 @@ import type { Program } from './program.ts'
 import { type Hook, SPECIAL_GLOBALS } from './script-api.ts'
 import { formatLogLine } from './text.ts'
 import {
+  CLASS,
   type Fields,
   isList,
   isNullish,
@@ -261,7 +262,7 @@ function fillFromObject(table: Table, fields: Fields, isValid: (entry: number) =
 
 function entriesOf(value: Value): Iterable<[Value, Value]> | null {
   if (isList(value) || value instanceof Map) return value.entries()
-  return isRecordValue(value) ? Object.entries(value) : null
+  return isRecordValue(value) && !(CLASS in value) ? Object.entries(value) : null
 }
 
 function describe(value: Value): string | number {

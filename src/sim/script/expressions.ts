@@ -8,28 +8,45 @@ import type {
   TemplateLiteral,
   UnaryExpression,
 } from 'acorn'
+import { compileAllowingNaN } from './allowing-nan.ts'
 import { compileAssignment, compileUpdate } from './assignments.ts'
-import { compileCall, compileChain, compileKey, compileMember, compileNew, compileValues } from './calls.ts'
+import { NOW } from './builtins.ts'
+import {
+  compileCall,
+  compileChain,
+  compileKey,
+  compileKeyName,
+  compileMember,
+  compileNew,
+  compileOwner,
+  compileValues,
+  isNewDate,
+} from './calls.ts'
+import { hasPrivate } from './class-members.ts'
+import { compileClass } from './classes.ts'
 import type { CompileContext, Evaluate, Locals } from './compile-context.ts'
 import { compileFunction } from './functions.ts'
 import { missingFeature } from './hints.ts'
-import { allocate, checkStringLength } from './machine.ts'
+import { MAX_STRING_LENGTH } from './limits.ts'
+import { allocate, allocateString, checkStringLength } from './machine.ts'
 import { assignFields, deleteEntry, fieldName } from './member-access.ts'
-import { readName } from './names.ts'
-import { BINARY_OPERATORS, UNARY_OPERATORS } from './operators.ts'
-import type { AnyNode } from './parse.ts'
-import { fail } from './script-error.ts'
+import { freeName, readName } from './names.ts'
+import { BINARY_OPERATORS, BUILT_IN_CLASSES, UNARY_OPERATORS } from './operators.ts'
+import { type AnyNode, isFunction, keyNameOf } from './parse.ts'
+import { refuse } from './script-error.ts'
 import { toText } from './text.ts'
 import type { Fields } from './value.ts'
 
 export function compileExpression(node: AnyNode, context: CompileContext): Evaluate {
   switch (node.type) {
     case 'Literal':
-      return literal(node)
+      return literal(node, context)
     case 'TemplateLiteral':
       return template(node, context)
     case 'Identifier':
       return readName(node.name, node, context)
+    case 'ThisExpression':
+      return context.scope.find('this') ? readName('this', node, context) : refuse(node, 'global-this')
     case 'BinaryExpression':
       return binary(node, context)
     case 'LogicalExpression':
@@ -57,6 +74,8 @@ export function compileExpression(node: AnyNode, context: CompileContext): Evalu
     case 'FunctionExpression':
     case 'ArrowFunctionExpression':
       return compileFunction(node, context)
+    case 'ClassExpression':
+      return compileClass(node, context)
     case 'AssignmentExpression':
       return compileAssignment(node, context)
     case 'UpdateExpression':
@@ -66,37 +85,52 @@ export function compileExpression(node: AnyNode, context: CompileContext): Evalu
     case 'ObjectExpression':
       return record(node, context)
     default:
-      return fail(node, 'not-in-language', { feature: missingFeature(node.type) })
+      return refuse(node, missingFeature(node.type) ?? 'other')
   }
 }
 
-function literal(node: Literal): Evaluate {
+function literal(node: Literal, { machine }: CompileContext): Evaluate {
   const { value } = node
-  if (node.regex || value instanceof RegExp || typeof value === 'bigint') return fail(node, 'not-in-language')
-  if (typeof value === 'string') checkStringLength(value, node)
+  if (node.regex || value instanceof RegExp) return refuse(node, 'regex')
+  if (typeof value === 'bigint') return refuse(node, 'bigint')
+  if (typeof value === 'string' && value.length > MAX_STRING_LENGTH)
+    return () => allocateString(machine, value, node)
   return () => value
 }
 
 function template(node: TemplateLiteral, context: CompileContext): Evaluate {
-  const [first = '', ...texts] = node.quasis.map(({ value }) => checkStringLength(value.cooked ?? '', node))
+  const { machine } = context
+  const [first = '', ...texts] = node.quasis.map(({ value }) => value.cooked ?? '')
   const values = node.expressions.map((expression) => context.expression(expression, context))
   return (locals) => {
     let text = first
-    for (const [i, value] of values.entries()) text += toText(value(locals), context.machine, node) + texts[i]
-    return checkStringLength(text, node)
+    for (const [i, value] of values.entries()) {
+      text += toText(value(locals), machine, node) + texts[i]
+      checkStringLength(text.length, node)
+    }
+    return allocateString(machine, text, node)
   }
 }
 
 function binary(node: BinaryExpression, context: CompileContext): Evaluate {
   const { machine } = context
-  const compute = BINARY_OPERATORS[node.operator] ?? fail(node, 'unknown-operator', { name: node.operator })
+  if (node.left.type === 'PrivateIdentifier') {
+    const key = compileKeyName(node.left, context)
+    const owner = context.expression(node.right, context)
+    return (locals) => hasPrivate(owner(locals), key)
+  }
+  const isOfClass =
+    node.operator === 'instanceof' && BUILT_IN_CLASSES.get(freeName(node.right, context) ?? '')
+  const compute = BINARY_OPERATORS[node.operator] ?? refuse(node, 'other')
   const left = context.expression(node.left, context)
+  if (isOfClass) return (locals) => isOfClass(left(locals))
   const right = context.expression(node.right, context)
   return (locals) => compute(left(locals), right(locals), node, machine)
 }
 
 function logical(node: LogicalExpression, context: CompileContext): Evaluate {
-  const left = context.expression(node.left, context)
+  const left =
+    node.operator === '||' ? compileAllowingNaN(node.left, context) : context.expression(node.left, context)
   const right = context.expression(node.right, context)
   if (node.operator === '&&') return (locals) => left(locals) && right(locals)
   if (node.operator === '||') return (locals) => left(locals) || right(locals)
@@ -106,17 +140,18 @@ function logical(node: LogicalExpression, context: CompileContext): Evaluate {
 function unary(node: UnaryExpression, context: CompileContext): Evaluate {
   const { operator, argument } = node
   if (operator === 'delete' && argument.type === 'MemberExpression') {
-    const owner = context.expression(argument.object, context)
+    const owner = compileOwner(argument, context)
     const key = compileKey(argument.property, argument.computed, context)
     return (locals) => deleteEntry(owner(locals), key(locals), node)
   }
-  const compute = UNARY_OPERATORS[operator] ?? fail(node, 'not-in-language')
+  if (operator === '+' && isNewDate(argument, context)) return () => NOW.run([], context.machine, node)
+  const compute = UNARY_OPERATORS[operator] ?? refuse(node, 'delete')
   const value = context.expression(argument, context)
   return (locals) => compute(value(locals), node)
 }
 
 function list(node: ArrayExpression, context: CompileContext): Evaluate {
-  const elements = node.elements.map((element) => element ?? fail(node, 'not-in-language'))
+  const elements = node.elements.map((element) => element ?? refuse(node, 'hole'))
   const values = compileValues(elements, context)
   return (locals) => {
     allocate(context.machine, elements.length, node)
@@ -131,9 +166,13 @@ function record(node: ObjectExpression, context: CompileContext): Evaluate {
       const source = context.expression(property.argument, context)
       return (fields, locals) => assignFields(fields, source(locals), machine, property)
     }
-    if (property.kind !== 'init') return fail(property, 'not-in-language')
+    if (property.kind !== 'init') return refuse(property, 'object-accessor')
     const key = compileKey(property.key, property.computed, context)
-    const value = context.expression(property.value, context)
+    const name = (!property.computed && keyNameOf(property.key)) || context.routine
+    const value =
+      property.method && isFunction(property.value)
+        ? compileFunction(property.value, context, { name, isMethod: true })
+        : context.expression(property.value, context)
     return (fields, locals) => {
       fields[fieldName(key(locals), property)] = value(locals)
     }

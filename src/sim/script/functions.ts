@@ -1,8 +1,8 @@
 /** Compiles function declarations, function expressions and arrows. */
 import type { Identifier } from 'acorn'
 import { compileElements } from './assignments.ts'
-import { type CompileContext, type Execute, type Locals, RETURN } from './compile-context.ts'
-import { descend, spend } from './machine.ts'
+import { type Binding, type CompileContext, type Execute, type Locals, RETURN } from './compile-context.ts'
+import { descend, registerCode, spend } from './machine.ts'
 import {
   type AnyNode,
   childrenOf,
@@ -10,28 +10,49 @@ import {
   depthOf,
   descendantsOf,
   type FunctionNode,
-  isFunction,
+  isFunctionOrClass,
 } from './parse.ts'
-import { fail } from './script-error.ts'
-import { Closure } from './value.ts'
+import { refuse } from './script-error.ts'
+import { Closure, type Code, FRAME } from './value.ts'
 
 /** The fuel cost of a call itself, for allocating its locals. */
 const CALL_STEPS = 5
 
-/** Compiles a function. The stepper shows one without a name as part of the function around it. */
+interface FunctionOptions {
+  /** The stepper shows a function without a name as part of the function around it. */
+  readonly name?: string
+  /** A method cannot be called with `new`. */
+  readonly isMethod?: boolean
+  /** An estimate of its use of the JavaScript stack. By default, its syntax depth. */
+  readonly levels?: number
+}
+
+/** Compiles a function to what creates its closure. */
 export function compileFunction(
   node: FunctionNode,
   outer: CompileContext,
-  name = node.id?.name ?? outer.routine,
+  options?: FunctionOptions,
 ): (locals: Locals) => Closure {
-  if (node.async) fail(node, 'not-in-language', { feature: 'async' })
-  if (node.generator) fail(node, 'not-in-language')
+  const code = compileCode(node, outer, options)
+  return (enclosing) => new Closure(code, enclosing)
+}
+
+export function compileCode(
+  node: FunctionNode,
+  outer: CompileContext,
+  { name = node.id?.name ?? outer.routine, isMethod = false, levels = depthOf(node) }: FunctionOptions = {},
+): Code {
+  if (node.async) refuse(node, 'async')
+  if (node.generator) refuse(node, 'generator')
   const { machine } = outer
-  const frame = outer.scope.inner(true)
+  const captures = new Set<Binding>()
+  const frame = outer.scope.inner(true, captures)
   const ownName = node.type === 'FunctionExpression' && node.id ? frame.declare(node.id, true) : null
-  const context = { ...outer, scope: frame.inner(false), routine: name }
-  // The syntax depth estimates the function's use of the JavaScript stack.
-  const levels = depthOf(node)
+  // `this` is a variable like any other, so an arrow function finds that of the function around it.
+  const isArrow = node.type === 'ArrowFunctionExpression'
+  const use = isArrow ? undefined : findThis(node)
+  const ownThis = use && frame.declare({ ...use, type: 'Identifier', name: 'this' }, true)
+  const context = { ...outer, scope: frame.inner(false), routine: name, labels: [] }
   const steps = node.params.reduce((sum, param) => sum + countNodes(param) - 1, CALL_STEPS)
   let storeArguments: ReturnType<typeof compileElements>
   let body: Execute
@@ -40,20 +61,27 @@ export function compileFunction(
     hoistVariables(node.body, context)
     body = context.statement(bodyOf(node), context)
   })
-  return (enclosing) => {
-    const closure: Closure = new Closure(node, (args, at) => {
-      spend(machine, steps, at)
-      descend(machine, levels, at)
-      const locals: Locals = [enclosing]
-      if (ownName) locals[ownName.slot] = closure
-      storeArguments(locals, args)
-      const result = body(locals) === RETURN ? machine.returnValue : machine.noValue
-      machine.levels -= levels
-      machine.returnedTo = at
-      return result
-    })
-    return closure
+  const call: Code['call'] = (closure, args, at, receiver) => {
+    spend(machine, steps, at)
+    descend(machine, levels, at)
+    const locals: Locals = [closure[FRAME]]
+    if (ownName) locals[ownName.slot] = closure
+    if (ownThis) locals[ownThis.slot] = receiver
+    storeArguments(locals, args)
+    const result = body(locals) === RETURN ? machine.returnValue : machine.noValue
+    machine.levels -= levels
+    machine.returnedTo = at
+    return result
   }
+  const construct = isArrow || isMethod ? undefined : call
+  return registerCode(machine, { name, depth: outer.scope.depth, captures, call, construct })
+}
+
+/** Finds a use of a function's own `this`. */
+export function findThis(root: FunctionNode): AnyNode | undefined {
+  const sharesThis = (node: AnyNode): boolean =>
+    node === root || node.type === 'ArrowFunctionExpression' || !isFunctionOrClass(node)
+  return descendantsOf(root, sharesThis).find(({ type }) => type === 'ThisExpression')
 }
 
 function bodyOf({ body }: FunctionNode): AnyNode {
@@ -64,7 +92,7 @@ function bodyOf({ body }: FunctionNode): AnyNode {
 /** Declares each `var` of a function's body, or of the top level. */
 export function hoistVariables(body: AnyNode, { scope, isLegacy }: CompileContext): void {
   if (isLegacy) return
-  for (const node of descendantsOf(body, (one) => !isFunction(one)))
+  for (const node of descendantsOf(body, (one) => !isFunctionOrClass(one)))
     if (node.type === 'VariableDeclaration' && node.kind === 'var')
       for (const id of declaredNames(node)) scope.declare(id, false)
 }

@@ -1,7 +1,8 @@
 /** Hints for error messages: what the author probably meant. A hint never changes the meaning. */
+import type { MissingFeature } from '../core/user-code/diagnostic.ts'
 
-/** The teaching language's equivalents, by the word or operator written. */
-const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
+/** The teaching language's equivalents, by the keyword or operator written. */
+const SYNTAX_EQUIVALENTS: ReadonlyMap<string, string> = new Map([
   ['def', 'function name(…) { … }'],
   ['elif', 'else if (…) { … }'],
   ['pass', '{ }'],
@@ -11,22 +12,61 @@ const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
   ['not', '!'],
   ['is', '==='],
   ['#', '//'],
+  ['print', 'console.log'],
+])
+
+/** The same, and those of names and methods. */
+const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
+  ...SYNTAX_EQUIVALENTS,
   ['True', 'true'],
   ['False', 'false'],
   ['None', 'null'],
   ['len', 'list.length'],
   ['int', 'Math.trunc'],
   ['str', 'String'],
-  ['print', 'console.log'],
   ['alert', 'console.log'],
   ['performance', 'elapsed()'],
-  ['new Date', 'Date.now()'],
+  ['float', 'Number'],
+  ['dict', '{}'],
+  ['set', 'new Set'],
+  ['enumerate', 'list.entries()'],
+  ['isinstance', 'instanceof'],
+  ['System', 'console.log(…), Date.now()'],
+  ['Integer', 'Number'],
+  ['Object.groupBy', 'reduce'],
+  ['Object.seal', 'Object.freeze'],
+  ['Object.is', '==='],
+  ['Object.getOwnPropertyNames', 'Object.keys'],
+  ['new WeakMap', 'new Map'],
+  ['new WeakSet', 'new Set'],
+  ['new HashMap', 'new Map'],
+  ['new HashSet', 'new Set'],
+  ['new ArrayList', '[]'],
+  ['new Random', 'Math.random()'],
   ['new Object', '{}'],
   ['.append', 'push'],
   ['.index', 'indexOf'],
   ['.contains', 'includes'],
   ['.put', 'set'],
   ['.items', 'Object.entries(object)'],
+  ['.extend', 'push(...items)'],
+  ['.addAll', 'push(...items)'],
+  ['.remove', 'map.delete(key), list.splice(index, 1)'],
+  ['.discard', 'delete'],
+  ['.copy', 'structuredClone(value)'],
+  ['.clone', 'structuredClone(value)'],
+  ['.containsKey', 'has'],
+  ['.keySet', 'keys'],
+  ['.entrySet', 'entries'],
+  ['.getOrDefault', 'map.get(key) ?? fallback'],
+  ['.isEmpty', 'list.length === 0'],
+  ['.equals', '==='],
+  ['.substr', 'slice'],
+  ['.toSpliced', 'filter'],
+  ['.toArray', '[...values]'],
+  ['.union', 'new Set([...a, ...b])'],
+  ['.intersection', '[...a].filter((x) => b.has(x))'],
+  ['.difference', '[...a].filter((x) => !b.has(x))'],
   ['.length', 'list.length'],
   ['.size', 'map.size'],
 ])
@@ -35,6 +75,18 @@ const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
 const METHOD_EQUIVALENTS: ReadonlyMap<string, string> = new Map([
   ['list.add', 'push'],
   ['list.has', 'includes'],
+  ['list.get', 'list[index]'],
+  ['list.set', 'list[index] = value'],
+  ['list.clear', 'list.length = 0'],
+  ['list.delete', 'list.splice(index, 1)'],
+  ['list.size', 'list.length'],
+  ['map.size', 'map.size'],
+  ['map.map', '[...map].map'],
+  ['map.filter', '[...map].filter'],
+  ['set.size', 'set.size'],
+  ['set.map', '[...set].map'],
+  ['set.filter', '[...set].filter'],
+  ['record.forEach', 'Object.entries(object).forEach'],
   ['set.push', 'add'],
   ['set.includes', 'has'],
   ['record.get', 'object[key]'],
@@ -50,27 +102,40 @@ export function equivalentMethod(kind: string, name: string): string | undefined
   return METHOD_EQUIVALENTS.get(`${kind}.${name}`)
 }
 
-/** The parts of JavaScript whose error message shows what to write instead, with their names and syntax nodes. */
-const MISSING_FEATURES: Readonly<Record<string, readonly string[]>> = {
-  class: ['ClassDeclaration', 'ClassExpression', 'ThisExpression'],
-  async: ['AwaitExpression', 'Promise'],
-  timeout: ['setTimeout', 'clearTimeout'],
-  module: [
-    'ImportDeclaration',
-    'ImportExpression',
-    'ExportNamedDeclaration',
-    'ExportDefaultDeclaration',
-    'ExportAllDeclaration',
-    'require',
-    'module',
-    'exports',
+/** The names, methods and types of syntax node that belong to a part of JavaScript which is left out. */
+const MISSING_FEATURES: readonly (readonly [MissingFeature, string])[] = [
+  ['inheritance', 'Super'],
+  [
+    'prototype',
+    `Reflect Proxy Object.prototype Object.getPrototypeOf Object.setPrototypeOf Object.defineProperty
+    Object.defineProperties Array.prototype`,
   ],
-  interval: ['setInterval', 'clearInterval'],
-}
+  ['async', 'AwaitExpression Promise queueMicrotask .then'],
+  ['timeout', 'setTimeout clearTimeout setImmediate'],
+  ['interval', 'setInterval clearInterval'],
+  [
+    'module',
+    `ImportDeclaration ImportExpression ExportNamedDeclaration ExportDefaultDeclaration ExportAllDeclaration require
+    module exports`,
+  ],
+  ['regex', 'RegExp .match .matchAll .search .test .exec'],
+  ['locale', 'Intl .localeCompare .toLocaleString'],
+  ['date', 'Date Date.parse Date.UTC .getTime .toISOString .toLocaleTimeString'],
+  ['nan', 'NaN Number.NaN'],
+  ['bigint', 'BigInt'],
+  ['symbol', 'Symbol'],
+  ['arguments', 'arguments'],
+  ['host', 'globalThis window document global process fetch postMessage localStorage eval Function'],
+  ['tag', 'TaggedTemplateExpression'],
+]
 
-/** Returns the missing feature to which a name or a type of syntax node belongs, or an empty string. */
-export function missingFeature(name: string): string {
-  return Object.entries(MISSING_FEATURES).find(([, names]) => names.includes(name))?.[0] ?? ''
+const FEATURE_BY_NAME: ReadonlyMap<string, MissingFeature> = new Map(
+  MISSING_FEATURES.flatMap(([feature, names]) => names.split(/\s+/).map((name) => [name, feature] as const)),
+)
+
+/** Returns the missing feature to which a name, a `.method` or a type of syntax node belongs. */
+export function missingFeature(name: string): MissingFeature | undefined {
+  return FEATURE_BY_NAME.get(name.includes('.prototype') ? 'Object.prototype' : name)
 }
 
 /** Characters from word processors and input methods that Unicode normalisation does not turn into ASCII. */
@@ -136,6 +201,37 @@ export interface SyntaxHint {
 /** Characters to examine around an error, which bounds the work on very long lines. */
 const AROUND = 80
 
+const JAVA_TYPE = /(?:int|long|double|float|boolean|void|final|[A-Z]\w*(?:<.*>)?)(?:\[\])?/.source
+const TYPED_NAME = new RegExp(`(?<![\\w.])(${JAVA_TYPE}) +$`)
+
+/** Recognises a declaration with a type or a modifier, or a class's member with a keyword, at a syntax error. */
+export function javaHintAt(text: string, at: number): SyntaxHint | null {
+  const before = text.slice(Math.max(0, at - AROUND), at)
+  const after = text.slice(at, at + AROUND)
+  const [, keyword, declared] = /^(public|private|protected) +(\w+)/.exec(after) ?? []
+  if (keyword && declared) return { wrote: `${keyword} ${declared}`, write: declared }
+  const [, name, bracket] = /^([A-Za-z_]\w*)(\s*\()?/.exec(after) ?? []
+  if (!name || SYNTAX_EQUIVALENTS.has(name)) return null
+  const [, modifier] = /\b(public|private|protected) +$/.exec(before) ?? []
+  if (modifier) return { wrote: `${modifier} ${name}`, write: name }
+  const [, type] = TYPED_NAME.exec(before) ?? []
+  if (type && /\w\([^()]*$/.test(before)) return { wrote: `${type} ${name}`, write: name }
+  const isInClass = isInClassBody(text.slice(0, at))
+  const [, word = type] = (isInClass && /\b(let|const|var|function) +$/.exec(before)) || []
+  if (!word) return null
+  return { wrote: `${word} ${name}`, write: isInClass ? name : `${bracket ? 'function' : 'let'} ${name}` }
+}
+
+/** Whether the innermost brace that a text leaves open is a class's. */
+function isInClassBody(text: string): boolean {
+  const open: boolean[] = []
+  for (const [brace] of text.matchAll(/\bclass\b[\w\s]{0,80}\{|[{}]/g)) {
+    if (brace === '}') open.pop()
+    else open.push(brace !== '{')
+  }
+  return open.at(-1) === true
+}
+
 /** Guesses what was meant at a syntax error, or returns null. */
 export function syntaxHintAt(text: string, at: number): SyntaxHint | null {
   const above = text.slice(Math.max(0, at - AROUND), at)
@@ -151,7 +247,7 @@ export function syntaxHintAt(text: string, at: number): SyntaxHint | null {
   const [last = ''] = /(\w+|#)$/.exec(before.trimEnd()) ?? []
   const [first = ''] = /(?<=^[}\s]*)(def|elif)\b/.exec(before) ?? []
   for (const wrote of [found, last, first]) {
-    const write = EQUIVALENTS.get(wrote)
+    const write = SYNTAX_EQUIVALENTS.get(wrote)
     if (write) return { wrote, write }
   }
   const write = HEADS.get(last)

@@ -12,7 +12,10 @@ export const MAX_LEVELS = 1500
  * because a script may examine every member's view of every other.
  */
 export const fuelFor = (nodes: number): number => 250_000 + 50 * nodes * nodes
+/** The longest string that a node can keep, send, or use as a key or a number. */
 export const MAX_STRING_LENGTH = 1000
+/** The longest string during a call, such as a line to print. */
+export const MAX_TEMPORARY_STRING_LENGTH = 100_000
 export const MAX_LIST_LENGTH = 20_000
 /** The maximum nesting of lists and records. */
 export const MAX_VALUE_DEPTH = 20

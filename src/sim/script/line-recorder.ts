@@ -3,10 +3,14 @@
 import type { Rng } from '../core/math/rng.ts'
 import type { Env, Outgoing } from '../core/protocol.ts'
 import { type Binding, type LineListener, type LineMoment, outerFrame } from './compile-context.ts'
-import { lineAndColumn, NO_RANGE, type SourceRange } from './script-error.ts'
+import { MAX_STRING_LENGTH } from './limits.ts'
+import { lineAndColumn, type SourceRange } from './script-error.ts'
+import { isStatelessClass, SHOWN_BEFORE, toShown } from './shown-value.ts'
 import {
+  CLASS,
   Closure,
-  copyValue,
+  classOf,
+  type Fields,
   isCollection,
   isPrimitive,
   isRecordValue,
@@ -114,7 +118,9 @@ export function createLineRecorder(text: string): LineRecorder {
     open = null
   }
   const named = (): LineStep['globals'] =>
-    names.flatMap((name, slot) => (slot in stored ? [{ name, value: stored[slot] }] : []))
+    names.flatMap((name, slot) =>
+      slot in stored && !isStatelessClass(stored[slot]) ? [{ name, value: stored[slot] }] : [],
+    )
   const localsOf = ({ names: bindings, locals, depth }: LineMoment): LineStep['locals'] =>
     bindings.flatMap((binding) => {
       const frame = outerFrame(locals, depth - binding.depth)
@@ -203,9 +209,6 @@ interface ValueChange {
   readonly after: Value
 }
 
-/** Stands for a function, which cannot be copied. */
-const FUNCTION = '[function]'
-
 type OnChange = (change: ValueChange) => void
 
 /**
@@ -219,10 +222,13 @@ export function snapshotValue(
   onChange: OnChange = () => undefined,
 ): Value {
   if (copied === now) return copied
-  if (now instanceof Closure) return snapshotValue(copied, FUNCTION, path, onChange)
+  if (now instanceof Closure || (isRecordValue(now) && classOf(now)))
+    return snapshotValue(copied, toShown(now), path, onChange)
+  if (typeof now === 'string' && now.length > MAX_STRING_LENGTH)
+    return snapshotValue(copied, `${now.slice(0, MAX_STRING_LENGTH - 1)}…`, path, onChange)
   if (isTable(copied) && isTable(now)) return snapshotTable(copied, now, path, onChange)
   if (Array.isArray(copied) && Array.isArray(now)) return snapshotList(copied, now, path, onChange)
-  if (isRecordValue(copied) && isRecordValue(now)) {
+  if (isRecordValue(copied) && isRecordValue(now) && haveSameShape(copied, now)) {
     const before = new Map(Object.entries(copied))
     const fields = snapshotMap(before, new Map(Object.entries(now)), path, onChange)
     return fields === before ? copied : Object.fromEntries(fields)
@@ -233,14 +239,14 @@ export function snapshotValue(
     const before = [...copied]
     if (snapshotValue(before, [...now]) === before) return copied
   }
-  const after = copyValue(
-    now,
-    NO_RANGE,
-    () => undefined,
-    (closure) => closure && FUNCTION,
-  )
+  const after = toShown(now)
   onChange({ path, before: copied, after })
   return after
+}
+
+/** Whether two shown objects can be compared field by field. */
+function haveSameShape(one: Fields, other: Fields): boolean {
+  return one[CLASS] === other[CLASS] && one[SHOWN_BEFORE] === other[SHOWN_BEFORE]
 }
 
 function snapshotTable(
@@ -295,5 +301,5 @@ function snapshotMap<Key extends Value>(
 function accessor(key: Value): string {
   const index = toIndex(key)
   if (typeof index !== 'string') return `[${index}]`
-  return /^[\p{L}_$][\p{L}\w$]*$/u.test(index) ? `.${index}` : `['${index}']`
+  return /^#?[\p{L}_$][\p{L}\w$]*$/u.test(index) ? `.${index}` : `['${index}']`
 }

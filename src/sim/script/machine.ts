@@ -3,9 +3,15 @@
 import type { Rng } from '../core/math/rng.ts'
 import { isMember } from '../core/members/member-set.ts'
 import type { Declaration, Env, Outgoing } from '../core/protocol.ts'
-import { fuelFor, MAX_LEVELS, MAX_LIST_LENGTH, MAX_STRING_LENGTH } from './limits.ts'
+import {
+  fuelFor,
+  MAX_LEVELS,
+  MAX_LIST_LENGTH,
+  MAX_STRING_LENGTH,
+  MAX_TEMPORARY_STRING_LENGTH,
+} from './limits.ts'
 import { fail, type SourceRange } from './script-error.ts'
-import { toIndex, type Value } from './value.ts'
+import { Closure, type Code, FRAME, toIndex, type Value } from './value.ts'
 
 /** Shared by all nodes of a thread, since only one runs at a time. Mutated in place. */
 export interface Machine {
@@ -41,6 +47,14 @@ export interface Machine {
   readonly assignedAt: SourceRange[]
   /** Where each entry of the member list and of the beliefs has been written since then. */
   readonly entryWrites: { readonly slot: number; readonly ranges: Map<number, SourceRange> }[]
+  /** The program's functions and classes, by id. */
+  readonly codes: Code[]
+  /** The code of the functions that `bind` returns. */
+  readonly boundCode: Code
+  /** Where this call last made a string that is too long to keep or send. */
+  longStringAt: SourceRange | null
+  /** This call's latest read outside a list, unless an object's missing field has been read since. */
+  missedRead: { readonly at: SourceRange; readonly index: number; readonly length: number } | null
 }
 
 /** Creates a machine. `resetMachine` prepares it for each call. */
@@ -48,7 +62,18 @@ export function createMachine(
   { messageKinds, entryFields, partnerPool }: Declaration,
   { noValue, log }: Pick<Machine, 'noValue' | 'log'>,
 ): Machine {
-  return {
+  const boundCode: Code = {
+    id: 0,
+    name: '',
+    depth: 0,
+    captures: [1, 2, 3].map((slot) => ({ depth: 0, slot })),
+    call({ [FRAME]: [, target, receiver, first] }, args, at) {
+      const all = [...(first as Value[]), ...args]
+      allocate(machine, all.length, at)
+      return callDeeper(machine, 1, at, () => (target as Closure).call(all, at, receiver))
+    },
+  }
+  const machine: Machine = {
     kinds: messageKinds.map(({ name }) => name),
     entryFields,
     partnerPool,
@@ -66,9 +91,26 @@ export function createMachine(
     randomSlot: 0,
     assignedAt: [],
     entryWrites: [],
+    codes: [boundCode],
+    boundCode,
+    longStringAt: null,
+    missedRead: null,
     // Replaced before anything runs.
     env: {} as Env,
   }
+  return machine
+}
+
+/** Gives compiled code its id, which is the same whenever this script is compiled. */
+export function registerCode({ codes }: Machine, parts: Omit<Code, 'id'>): Code {
+  const code = { id: codes.length, ...parts }
+  codes.push(code)
+  return code
+}
+
+/** Like `target.bind(receiver, ...args)`. */
+export function bindFunction(machine: Machine, target: Closure, receiver: Value, args: Value[]): Closure {
+  return new Closure(machine.boundCode, [undefined, target, receiver, args])
 }
 
 /** Prepares the machine for a call. */
@@ -79,6 +121,8 @@ export function resetMachine(machine: Machine, globals: Value[], env: Env): void
   machine.fuel = fuelFor(env.nodes)
   machine.levels = 0
   machine.random = null
+  machine.longStringAt = null
+  machine.missedRead = null
   machine.outgoing = []
   if (machine.streams.size > 0) machine.streams.clear()
 }
@@ -99,9 +143,19 @@ export function checkListLength(entries: number, at: SourceRange): void {
   if (entries > MAX_LIST_LENGTH) fail(at, 'too-large', { what: 'list', maximum: MAX_LIST_LENGTH })
 }
 
-/** Returns the string, or ends the program if it is too long. */
-export function checkStringLength(text: string, at: SourceRange): string {
-  if (text.length > MAX_STRING_LENGTH) fail(at, 'too-large', { what: 'text', maximum: MAX_STRING_LENGTH })
+export function checkStringLength(length: number, at: SourceRange): void {
+  if (length > MAX_TEMPORARY_STRING_LENGTH)
+    fail(at, 'too-large', { what: 'line', maximum: MAX_TEMPORARY_STRING_LENGTH })
+}
+
+const CHARACTERS_PER_STEP = 250
+
+/** Returns a new string. One that is too long to keep consumes fuel, and is looked for when the call ends. */
+export function allocateString(machine: Machine, text: string, at: SourceRange): string {
+  if (text.length <= MAX_STRING_LENGTH) return text
+  checkStringLength(text.length, at)
+  spend(machine, Math.floor(text.length / CHARACTERS_PER_STEP), at)
+  machine.longStringAt = at
   return text
 }
 
@@ -109,6 +163,14 @@ export function checkStringLength(text: string, at: SourceRange): string {
 export function descend(machine: Machine, levels: number, at: SourceRange): void {
   machine.levels += levels
   if (machine.levels > MAX_LEVELS) fail(at, 'too-many-calls')
+}
+
+/** Makes a call from within the interpreter's own recursion, whose depth then counts towards the limit. */
+export function callDeeper(machine: Machine, levels: number, at: SourceRange, call: () => Value): Value {
+  descend(machine, levels, at)
+  const result = call()
+  machine.levels -= levels
+  return result
 }
 
 /** Returns the RNG for a purpose. The stream lasts for the whole call, so successive draws differ. */

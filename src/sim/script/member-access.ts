@@ -1,13 +1,17 @@
 /** Reads and writes the entries of lists and objects. Only own data is visible, so no prototype can be reached. */
+import { fieldsOf, memberNamed, readMember, writeMember } from './class-members.ts'
 import { allocate, checkListLength, type Machine, noteWrite, spend } from './machine.ts'
-import { fail, type SourceRange } from './script-error.ts'
+import { fail, refuse, type SourceRange } from './script-error.ts'
 import {
+  CLASS,
+  Closure,
   expectInteger,
   expectNumber,
   expectPrimitive,
   type Fields,
   failWrongType,
   isCollection,
+  isHidden,
   isList,
   isNullish,
   isRecordValue,
@@ -18,16 +22,21 @@ import {
   valueKind,
 } from './value.ts'
 
-/** Reads `owner[key]`. Unlike in JavaScript, reading past the end of a list is an error. */
-export function readEntry(owner: Value, key: Value, at: SourceRange): Value {
+/** Reads `owner[key]`. */
+export function readEntry(owner: Value, key: Value, machine: Machine, at: SourceRange): Value {
   if (isList(owner) || typeof owner === 'string') {
     if (key === 'length') return owner.length
     const index = indexIn(owner, key, at)
-    return index < owner.length ? owner[index] : fail(at, 'no-entry', { index, length: owner.length })
+    if (index >= 0 && index < owner.length) return owner[index]
+    machine.missedRead = { at, index, length: owner.length }
+    return undefined
   }
-  if (isRecordValue(owner)) {
+  const fields = fieldsOf(owner)
+  if (fields) {
     const name = fieldName(key, at)
-    return Object.hasOwn(owner, name) ? owner[name] : undefined
+    if (Object.hasOwn(fields, name)) return fields[name]
+    machine.missedRead = null
+    return readInherited(owner, name, at)
   }
   if (key === 'size' && isCollection(owner)) return owner.size
   return failAccess(
@@ -37,45 +46,70 @@ export function readEntry(owner: Value, key: Value, at: SourceRange): Value {
   )
 }
 
+/** Reads what is no field of an object or class. */
+function readInherited(owner: Value, name: string | number, at: SourceRange): Value {
+  const member = memberNamed(owner, name)
+  if (member) return readMember(owner, member, at)
+  if (!(owner instanceof Closure)) return name === 'constructor' ? (owner as Fields)[CLASS] : undefined
+  if (name === 'prototype' || name === 'length') refuse(at, 'prototype')
+  return name === 'name' ? owner.code.name : undefined
+}
+
 export function writeEntry(owner: Value, key: Value, value: Value, machine: Machine, at: SourceRange): void {
   if (isTable(owner)) {
-    const index = indexIn(owner, key, at)
+    const index = writableIndexIn(owner, key, at)
     if (index >= owner.length) fail(at, 'no-entry', { index, length: owner.length })
     owner[index] = expectNumber(value, at)
   } else if (Array.isArray(owner)) {
     if (key === 'length') resize(owner, expectInteger(value, 0, Number.MAX_SAFE_INTEGER, at), machine, at)
     else {
-      const index = indexIn(owner, key, at)
+      const index = writableIndexIn(owner, key, at)
       if (index >= owner.length) resize(owner, index + 1, machine, at)
       owner[index] = value
     }
-  } else if (isRecordValue(owner)) owner[fieldName(key, at)] = value
-  else failAccess(owner, owner instanceof Map ? '.set(key, value)' : '.add(value)', at)
+  } else writeField(owner, key, value, at)
   noteWrite(machine, owner, key, at)
 }
 
-export function deleteEntry(owner: Value, key: Value, at: SourceRange): boolean {
-  if (Array.isArray(owner)) return delete owner[indexIn(owner, key, at)]
-  if (isTable(owner)) return fail(at, 'wrong-access', { found: 'table', write: 'list[member] = ABSENT' })
-  return isRecordValue(owner) ? delete owner[fieldName(key, at)] : failAccess(owner, '.delete(key)', at)
+function writeField(owner: Value, key: Value, value: Value, at: SourceRange): void {
+  const fields =
+    fieldsOf(owner) ?? failAccess(owner, owner instanceof Map ? '.set(key, value)' : '.add(value)', at)
+  const name = fieldName(key, at)
+  const member = memberNamed(owner, name)
+  if (!member || member.method || Object.hasOwn(fields, name)) fields[name] = value
+  else writeMember(owner, member, value, at)
 }
 
+export function deleteEntry(owner: Value, key: Value, at: SourceRange): boolean {
+  if (Array.isArray(owner)) return delete owner[writableIndexIn(owner, key, at)]
+  if (isTable(owner)) return fail(at, 'wrong-access', { found: 'table', write: 'list[member] = ABSENT' })
+  const fields = fieldsOf(owner) ?? failAccess(owner, '.delete(key)', at)
+  const name = fieldName(key, at)
+  if (owner instanceof Closure && memberNamed(owner, name)) refuse(at, 'prototype')
+  return delete fields[name]
+}
+
+/** Like `Object.hasOwn`. */
 export function hasEntry(owner: Value, key: Value, at: SourceRange): boolean {
-  if (!isList(owner) && !isRecordValue(owner)) return failAccess(owner, '.has(key)', at)
-  return Object.hasOwn(owner, fieldName(key, at))
+  const entries = (isList(owner) ? owner : fieldsOf(owner)) ?? failAccess(owner, '.has(key)', at)
+  const name = fieldName(key, at)
+  return Object.hasOwn(entries, name) || (owner instanceof Closure && memberNamed(owner, name) !== undefined)
 }
 
 /** Like `Object.keys`, but `null` and `undefined` have none, as in a spread or a `for…in`. */
 export function keysOf(owner: Value, machine: Machine, at: SourceRange): string[] {
   if (isCollection(owner)) return failAccess(owner, '.keys(), .values(), .entries()', at)
-  const keys = isNullish(owner) ? [] : Object.keys(owner)
+  const all = isNullish(owner) ? [] : Object.keys(fieldsOf(owner) ?? owner)
+  const mayHide = owner instanceof Closure || (owner as Fields | null)?.[CLASS] !== undefined
+  const keys = mayHide ? all.filter((key) => !isHidden(key)) : all
   allocate(machine, isList(owner) ? owner.length : keys.length, at)
   return keys
 }
 
 /** Like `Object.assign` with one source. */
 export function assignFields(target: Value, source: Value, machine: Machine, at: SourceRange): void {
-  for (const key of keysOf(source, machine, at)) writeEntry(target, key, (source as Fields)[key], machine, at)
+  const fields = fieldsOf(source) ?? (source as Fields)
+  for (const key of keysOf(source, machine, at)) writeEntry(target, key, fields[key], machine, at)
 }
 
 export function expectIterable(value: Value, at: SourceRange): Iterable<Value> {
@@ -93,16 +127,21 @@ export function toList(value: Value, machine: Machine, at: SourceRange): Value[]
 
 /** Converts a key to a field's name. Assigning to `__proto__` would replace the prototype. */
 export function fieldName(key: Value, at: SourceRange): string | number {
-  if (key === '__proto__') fail(at, 'not-in-language')
-  return typeof key === 'string' || typeof key === 'number' ? key : String(expectPrimitive(key, 'text', at))
+  if (typeof key === 'number') return key
+  const name = String(expectPrimitive(key, 'text', at))
+  return name === '__proto__' || isHidden(name) ? refuse(at, 'reserved-key') : name
 }
 
+function writableIndexIn(list: List, key: Value, at: SourceRange): number {
+  const index = indexIn(list, key, at)
+  return Number.isInteger(index) && index >= 0 ? index : fail(at, 'no-entry', { index, length: list.length })
+}
+
+/** A fraction is an error, since it finds nothing in any list. */
 function indexIn(list: List | string, key: Value, at: SourceRange): number {
   const index = toIndex(key)
   if (typeof index === 'number')
-    return Number.isInteger(index) && index >= 0
-      ? index
-      : fail(at, 'no-entry', { index, length: list.length })
+    return index % 1 ? fail(at, 'no-entry', { index, length: list.length }) : index
   if (key === 'size') return fail(at, 'wrong-access', { found: valueKind(list), write: '.length' })
   return typeof key === 'string' ? failWrongType(list, 'record', at) : failWrongType(key, 'number', at)
 }

@@ -1,4 +1,4 @@
-/** Finds a `memberList` or `beliefs` that holds valid numbers, but means something else than the views will show. */
+/** Finds a `memberList` or `beliefs` that holds, or means, something else than the views can show. */
 import { BELIEFS, beliefName } from '../core/members/belief.ts'
 import type { AnyNode } from './parse.ts'
 import { SPECIAL_GLOBALS } from './script-api.ts'
@@ -22,6 +22,24 @@ export function listsOfIds({ nodes }: Script): Finding[] {
   return at ? [{ code: 'list-of-ids', at }] : []
 }
 
+/** An object in the member list crashes the node, unless the same call replaces it. */
+export function recordsAsStamps({ nodes }: Script): Finding[] {
+  const isRecord = ({ type }: AnyNode): boolean =>
+    type === 'ObjectExpression' || type === 'ArrayExpression' || type === 'NewExpression'
+  const recordNames = nodes.flatMap((node) =>
+    node.type === 'VariableDeclaration' && node.kind === 'const'
+      ? node.declarations.flatMap(({ id, init }) =>
+          id.type === 'Identifier' && init && isRecord(init) ? [id.name] : [],
+        )
+      : [],
+  )
+  const at = nodes
+    .flatMap((node) => storedIn(MEMBER_LIST, node))
+    .flatMap(alternativesOf)
+    .find((value) => isRecord(value) || recordNames.some((name) => isNamed(value, name)))
+  return at ? [{ code: 'record-as-stamp', at }] : []
+}
+
 const ID_SOURCES = ['self', 'from', 'seeds', 'range', 'neighbours', 'having']
 
 /** Whether an expression is a member's id, or a list of them. */
@@ -43,7 +61,7 @@ const BELIEF_NAMES = BELIEFS.map((name) => name.toUpperCase())
 /** A script's own `ALIVE = 0` would be read as the built-in belief with that number. */
 export function ownBeliefs({ protocol, nodes, globals }: Script): Finding[] {
   if (!globals.some(({ name }) => name === BELIEF_LIST)) return []
-  const stored = nodes.flatMap(storedBelief).flatMap(alternativesOf)
+  const stored = nodes.flatMap((node) => storedIn(BELIEF_LIST, node)).flatMap(alternativesOf)
   const constants = nodes.flatMap((node) => {
     const assigned = node.type === 'Property' ? { target: node.key, value: node.value } : assignmentOf(node)
     if (assigned?.target.type !== 'Identifier' || assigned.value.type !== 'Literal') return []
@@ -62,12 +80,12 @@ export function ownBeliefs({ protocol, nodes, globals }: Script): Finding[] {
   return at ? [{ code: 'own-beliefs', at, hint: builtIn.join(', ') }] : []
 }
 
-/** Returns the value that `beliefs[id] = …` or `beliefs.set(id, …)` stores. */
-function storedBelief(node: AnyNode): AnyNode[] {
+/** Returns the value that `variable[id] = …` or `variable.set(id, …)` stores. */
+function storedIn(variable: string, node: AnyNode): AnyNode[] {
   const call = methodCallOf(node)
-  if (call) return call.method === 'set' && isNamed(call.owner, BELIEF_LIST) ? call.args.slice(1) : []
+  if (call) return call.method === 'set' && isNamed(call.owner, variable) ? call.args.slice(1) : []
   const assigned = assignmentOf(node)
-  return assigned?.target.type === 'MemberExpression' && isNamed(assigned.target.object, BELIEF_LIST)
+  return assigned?.target.type === 'MemberExpression' && isNamed(assigned.target.object, variable)
     ? [assigned.value]
     : []
 }

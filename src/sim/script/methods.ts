@@ -3,17 +3,29 @@
  * Those whose result depends on the engine, or whose work has no simple bound, are written out.
  */
 import { equivalentMethod } from './hints.ts'
-import { MAX_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
-import { allocate, checkListLength, checkStringLength, type Machine, noteWrite, spend } from './machine.ts'
+import { MAX_TEMPORARY_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
+import {
+  allocate,
+  allocateString,
+  bindFunction,
+  checkListLength,
+  checkStringLength,
+  type Machine,
+  noteWrite,
+  spend,
+} from './machine.ts'
 import { hasEntry, toList } from './member-access.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import { joinList, toRadix, toText } from './text.ts'
 import {
+  type Closure,
+  classOf,
   expectFunction,
   expectInteger,
   expectNumber,
   expectPrimitive,
   isList,
+  isRecordValue,
   isTable,
   type List,
   type Table,
@@ -37,11 +49,13 @@ type Parameter = (value: Value, at: SourceRange) => unknown
 const any: Parameter = (value) => value
 const index: Parameter = (value, at) => expectPrimitive(value, 'number', at)
 const text: Parameter = (value, at) => expectPrimitive(value, 'text', at)
-const count: Parameter = (value, at) => expectInteger(value, 0, MAX_STRING_LENGTH, at)
+const count: Parameter = (value, at) => expectInteger(value, 0, MAX_TEMPORARY_STRING_LENGTH, at)
 const digits: Parameter = (value, at) => expectInteger(value ?? 0, 0, 100, at)
 const callback: Parameter = (value, at) => {
   const closure = expectFunction(value, at)
-  return (...args: Value[]) => closure.call(args, at)
+  return function (this: Value, ...args: Value[]) {
+    return closure.call(args, at, this)
+  }
 }
 
 /** The work of these methods does not grow with their owner. */
@@ -57,7 +71,8 @@ function hostMethod(prototype: object, name: string, parameters: readonly Parame
     const checked = args.map((value, i) => (parameters[i] ?? parameters.at(-1))?.(value, at))
     const result = method.apply(owner, checked)
     if (Array.isArray(owner)) checkListLength(owner.length, at)
-    return typeof result === 'string' ? checkStringLength(result, at) : result
+    if (typeof owner === 'string' && Array.isArray(result)) checkListLength(result.length, at)
+    return typeof result === 'string' ? allocateString(machine, result, at) : result
   }
 }
 
@@ -89,7 +104,7 @@ const COMMON: Methods<Value> = {
     if (typeof owner !== 'number') return toText(owner, machine, at)
     const written = toRadix(owner, expectInteger(radix, 2, 36, at), at)
     spend(machine, written.length, at)
-    return checkStringLength(written, at)
+    return allocateString(machine, written, at)
   },
   hasOwnProperty: (owner: Value, [key]: readonly Value[], _: Machine, at: SourceRange) =>
     hasEntry(owner, key, at),
@@ -162,9 +177,34 @@ const SET: Methods<Set<Value>> = {
 const STRING: Methods<string> = {
   ...COMMON,
   ...hostMethods(String.prototype, 'includes indexOf lastIndexOf startsWith endsWith split replace', text),
-  ...hostMethods(String.prototype, 'at charAt slice substring trim toUpperCase toLowerCase', index),
-  ...hostMethods(String.prototype, 'padStart padEnd repeat', count, text),
+  ...hostMethods(
+    String.prototype,
+    'at charAt slice substring trim trimStart trimEnd toUpperCase toLowerCase',
+    index,
+  ),
+  ...hostMethods(String.prototype, 'padStart padEnd', count, text),
+  repeat(owner, [times], machine, at) {
+    const copies = expectInteger(times, 0, MAX_TEMPORARY_STRING_LENGTH, at)
+    spend(machine, owner.length, at)
+    checkStringLength(owner.length * copies, at)
+    return allocateString(machine, owner.repeat(copies), at)
+  },
+  replaceAll(owner, args, machine, at) {
+    const [pattern = 'undefined', replacement = 'undefined'] = args.map((one) => String(text(one, at)))
+    // These two patterns insert all that is before or after the match.
+    const longest = replacement.length * (/\$[`']/.test(replacement) ? owner.length : 1)
+    spend(machine, owner.length, at)
+    checkStringLength((owner.split(pattern).length - 1) * longest, at)
+    return allocateString(machine, owner.replaceAll(pattern, replacement), at)
+  },
   charCodeAt: (owner, [place = 0], _, at) => owner.charCodeAt(expectInteger(place, 0, owner.length - 1, at)),
+}
+
+const FUNCTION: Methods<Closure> = {
+  call: (closure, [receiver, ...args], _, at) => closure.call(args, at, receiver),
+  apply: (closure, [receiver, args], machine, at) =>
+    closure.call(toList(args ?? [], machine, at), at, receiver),
+  bind: (closure, [receiver, ...args], machine) => bindFunction(machine, closure, receiver, args),
 }
 
 const METHODS: Partial<Record<ValueKind, Methods<never>>> = {
@@ -176,6 +216,7 @@ const METHODS: Partial<Record<ValueKind, Methods<never>>> = {
   number: { ...COMMON, ...hostMethods(Number.prototype, 'toFixed', digits) },
   truth: COMMON,
   record: COMMON,
+  function: FUNCTION,
 }
 
 export const METHOD_NAMES: readonly string[] = [...new Set(Object.values(METHODS).flatMap(Object.keys))]
@@ -186,9 +227,14 @@ export function methodOf(owner: Value, name: string): Method | undefined {
   return methods && Object.hasOwn(methods, name) ? (methods[name] as Method) : undefined
 }
 
-export function failNoMethod(owner: Value, name: string, at: SourceRange): never {
+export function failNoMethod(owner: Value, name: string, { codes }: Machine, at: SourceRange): never {
   const found = valueKind(owner)
-  return fail(at, 'no-method', { name, found, meant: equivalentMethod(found, name) ?? '' })
+  const isPlain = isRecordValue(owner) && !classOf(owner)
+  // Such an object has probably been an instance, until it was sent or copied.
+  const className = codes.find((code) => isPlain && code.methodNames?.includes(name))?.name
+  if (className) return fail(at, 'no-method', { name, found, className })
+  const meant = isRecordValue(owner) && !isPlain ? '' : (equivalentMethod(found, name) ?? '')
+  return fail(at, 'no-method', { name, found, meant })
 }
 
 function reducer(name: string): Method<List> {
@@ -214,12 +260,17 @@ function flatten(list: List, levels: number, machine: Machine, at: SourceRange):
   return flat
 }
 
-function flatMap(list: List, [convert]: readonly Value[], machine: Machine, at: SourceRange): Value[] {
+function flatMap(
+  list: List,
+  [convert, receiver]: readonly Value[],
+  machine: Machine,
+  at: SourceRange,
+): Value[] {
   const closure = expectFunction(convert, at)
   const flat: Value[] = []
   spend(machine, list.length, at)
   list.forEach((entry: Value, i: number) => {
-    const parts = flatten([closure.call([entry, i, list], at)], 1, machine, at)
+    const parts = flatten([closure.call([entry, i, list], at, receiver)], 1, machine, at)
     checkListLength(flat.push(...parts), at)
   })
   return flat

@@ -2,9 +2,9 @@
 import { BUILTINS, type Builtin } from './builtins.ts'
 import { type Binding, type CompileContext, type Evaluate, outerFrame } from './compile-context.ts'
 import { equivalentOf, invisibleIn, missingFeature, similarName } from './hints.ts'
-import { spend } from './machine.ts'
-import type { AnyNode } from './parse.ts'
-import { fail } from './script-error.ts'
+import { registerCode, spend } from './machine.ts'
+import { type AnyNode, childrenOf, descendantsOf, keyNameOf, memberNamesOf } from './parse.ts'
+import { fail, refuse } from './script-error.ts'
 import { CONSTANTS, STANDARD_FUNCTIONS } from './standard-library.ts'
 import { Closure } from './value.ts'
 
@@ -26,7 +26,10 @@ export function freeName(node: AnyNode, context: CompileContext): string | undef
   return owner !== undefined && NAMESPACES.has(owner) ? `${owner}.${node.property.name}` : undefined
 }
 
-const NAMESPACES = new Set([...FUNCTIONS.keys()].flatMap((name) => name.split('.').slice(0, -1)))
+/** All that comes before a dot in a built-in name, such as `Object` and `Object.prototype`. */
+const NAMESPACES = new Set(
+  [...FUNCTIONS.keys()].flatMap((name) => [...name.matchAll(/\./g)].map(({ index }) => name.slice(0, index))),
+)
 
 export function readName(name: string, node: AnyNode, context: CompileContext): Evaluate {
   const { scope, predefined, machine, routines, isLegacy } = context
@@ -41,12 +44,19 @@ export function readName(name: string, node: AnyNode, context: CompileContext): 
     return () => value
   }
   const builtin = FUNCTIONS.get(name)
-  if (!builtin) return failUnknown('unknown-name', name, node, [...scope.names(), ...predefined.keys()])
-  const closure = new Closure(node, (args, at) => {
-    spend(machine, 1, at)
-    return builtin.run(args.slice(0, builtin.arity[1]), machine, at)
+  if (!builtin)
+    return failUnknown('unknown-name', name, node, [...scope.names(), ...predefined.keys()], context)
+  const code = registerCode(machine, {
+    name,
+    depth: 0,
+    captures: [],
+    call(_, args, at) {
+      spend(machine, 1, at)
+      return builtin.run(args.slice(0, builtin.arity[1]), machine, at)
+    },
   })
-  return () => closure
+  code.shared = new Closure(code, [])
+  return () => code.shared
 }
 
 function readVariable({ slot, isGlobal, depth }: Binding, { machine, scope }: CompileContext): Evaluate {
@@ -66,12 +76,39 @@ export function failUnknown(
   name: string,
   node: AnyNode,
   candidates: readonly string[],
+  context: CompileContext,
 ): never {
   const character = invisibleIn(name)
   if (character) return fail(node, 'invisible', { character })
-  const feature = missingFeature(name)
-  if (feature) return fail(node, 'not-in-language', { feature })
+  if (isDeclaredAtTopLevel(name, context)) return fail(node, 'used-early', { name })
+  const member = memberMeantBy(name, context)
+  if (member) return fail(node, code, { name, meant: member })
+  const feature = missingFeature(name) ?? (NAMESPACES.has(name) ? 'namespace' : undefined)
+  if (feature) return refuse(node, feature)
   const standard = [`Math.${name}`, `new ${name}`].find((one) => FUNCTIONS.has(one))
-  const meant = equivalentOf(name) ?? standard ?? similarName(name, [...candidates, ...NAMESPACES]) ?? ''
-  return meant === name ? fail(node, 'not-in-language') : fail(node, code, { name, meant })
+  const similar = similarName(name, [...candidates, ...NAMESPACES])
+  const fallback = name.startsWith('console.') ? 'console.log' : ''
+  return fail(node, code, { name, meant: equivalentOf(name) ?? standard ?? similar ?? fallback })
+}
+
+function isDeclaredAtTopLevel(name: string, { tree }: CompileContext): boolean {
+  return childrenOf(tree)
+    .flatMap((node): AnyNode[] => (node.type === 'VariableDeclaration' ? node.declarations : [node]))
+    .some((node) => 'id' in node && node.id && keyNameOf(node.id) === name)
+}
+
+/** In Java, a method needs no `this` to use the members of its class. Returns how to write such a name here. */
+export function memberMeantBy(name: string, { classes: [enclosing] }: CompileContext): string | undefined {
+  if (!enclosing) return undefined
+  const isStatic = enclosing.body.body.some(
+    (member) => member.type !== 'StaticBlock' && member.static && keyNameOf(member.key) === name,
+  )
+  if (isStatic && enclosing.id) return `${enclosing.id.name}.${name}`
+  const used = descendantsOf(enclosing).flatMap((node) =>
+    node.type === 'MemberExpression' && node.object.type === 'ThisExpression' && !node.computed
+      ? (keyNameOf(node.property) ?? [])
+      : [],
+  )
+  const member = [...memberNamesOf(enclosing), ...used].find((one) => one === name || one === `#${name}`)
+  return member && `this.${member}`
 }

@@ -1,10 +1,21 @@
 /** The operators. They are JavaScript's, except that NaN is an error, and that objects are not converted to numbers. */
 import { pow } from '../core/math/math.ts'
-import { checkStringLength, type Machine } from './machine.ts'
+import { conversionOf, isInstanceOf, memberNamed } from './class-members.ts'
+import { allocateString, type Machine } from './machine.ts'
 import { hasEntry } from './member-access.ts'
 import type { SourceRange } from './script-error.ts'
-import { toText } from './text.ts'
-import { Closure, expectPrimitive, isNullish, isPrimitive, rejectNaN, toNumber, type Value } from './value.ts'
+import { isError, toText } from './text.ts'
+import {
+  Closure,
+  expectPrimitive,
+  failWrongType,
+  isList,
+  isNullish,
+  isPrimitive,
+  rejectNaN,
+  toNumber,
+  type Value,
+} from './value.ts'
 
 type Operator = (left: Value, right: Value, at: SourceRange, machine: Machine) => Value
 
@@ -29,7 +40,30 @@ export const BINARY_OPERATORS: Readonly<Record<string, Operator>> = {
   '!==': (left, right) => left !== right,
   '==': isLooselyEqual,
   '!=': (left, right, at) => !isLooselyEqual(left, right, at),
-  in: (key, owner, at) => hasEntry(owner, key, at),
+  in: (key, owner, at) => hasEntry(owner, key, at) || memberNamed(owner, String(key)) !== undefined,
+  instanceof: isInstanceOf,
+}
+
+/** What `instanceof` tests for each of JavaScript's own classes. */
+export const BUILT_IN_CLASSES: ReadonlyMap<string, (value: Value) => boolean> = new Map([
+  ['Object', (value) => !isPrimitive(value)],
+  ['Function', (value) => value instanceof Closure],
+  ['Array', isList],
+  ['Map', (value) => value instanceof Map],
+  ['Set', (value) => value instanceof Set],
+  ['Error', isError],
+  ...['TypeError', 'RangeError', 'SyntaxError'].map(
+    (name) => [name, (value: Value) => isError(value) && value.name === name] as const,
+  ),
+])
+
+/** The arithmetic operators as the host has them, for the places where NaN can do no harm. */
+export const UNCHECKED_ARITHMETIC: Readonly<Record<string, (left: number, right: number) => number>> = {
+  '+': (left, right) => left + right,
+  '-': (left, right) => left - right,
+  '*': (left, right) => left * right,
+  '/': (left, right) => left / right,
+  '%': (left, right) => left % right,
 }
 
 export const UNARY_OPERATORS: Readonly<Record<string, (value: Value, at: SourceRange) => Value>> = {
@@ -50,13 +84,16 @@ export const SHORT_CIRCUITS: Readonly<Record<string, (left: Value) => boolean>> 
 
 /** Any primitive will do, since the host's operator converts it. Only TypeScript insists on a number. */
 function operand(value: Value, at: SourceRange): number {
-  return expectPrimitive(value, 'number', at) as number
+  return typeof value === 'number' ? value : (expectPrimitive(value, 'number', at) as number)
 }
 
 function add(left: Value, right: Value, at: SourceRange, machine: Machine): Value {
   if (typeof left !== 'string' && typeof right !== 'string')
     return rejectNaN(toNumber(left, at) + toNumber(right, at), at)
-  return checkStringLength(toText(left, machine, at) + toText(right, machine, at), at)
+  const other = typeof left === 'string' ? right : left
+  // JavaScript would add its `valueOf()`, but objects are not converted to numbers here.
+  if (conversionOf(other, 'valueOf')) failWrongType(other, 'text', at)
+  return allocateString(machine, toText(left, machine, at) + toText(right, machine, at), at)
 }
 
 function isLooselyEqual(left: Value, right: Value, at: SourceRange): boolean {

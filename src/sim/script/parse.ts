@@ -2,13 +2,13 @@
 import { type AnyNode, type Program, parse, type Token } from 'acorn'
 import { MAX_SCRIPT_LENGTH } from '../core/user-code/custom-protocol.ts'
 import type { DiagnosticCode } from '../core/user-code/diagnostic.ts'
-import { invisibleIn, lookalikeAt, syntaxHintAt } from './hints.ts'
+import { invisibleIn, javaHintAt, lookalikeAt, syntaxHintAt } from './hints.ts'
 import { MAX_TREE_DEPTH } from './limits.ts'
-import { fail, NO_RANGE, ScriptError } from './script-error.ts'
+import { fail, NO_RANGE, refuse, ScriptError } from './script-error.ts'
 
 export type { AnyNode } from 'acorn'
 
-const OPTIONS = { ecmaVersion: 2022, sourceType: 'module' } as const
+const OPTIONS = { ecmaVersion: 2022, sourceType: 'module', allowHashBang: true } as const
 
 /** Parses a script. Throws a ScriptError if it is too long, too deeply nested or syntactically invalid. */
 export function parseScript(text: string): Program {
@@ -73,8 +73,14 @@ function parseSafely(text: string): Program | null {
       const { start, ...values } = lookalike
       fail({ start, end: start + 1 }, 'wrong-character', values)
     }
-    if (found === 'await') fail(at, 'not-in-language', { feature: 'async' })
-    const otherwise = code === 'syntax' ? syntaxHintAt(text, pos) : null
+    if (found === 'await') refuse(at, 'async')
+    if (found === 'yield' && code === 'reserved' && /^yield +[\w[(]/.test(text.slice(pos)))
+      refuse(at, 'generator')
+    if (found === 'super' || error.message.startsWith('super()')) refuse(at, 'inheritance')
+    if (error.message.startsWith('Duplicate constructor')) refuse(at, 'overload')
+    const [, undeclared] = /^Private field '(#.+)' must be declared/.exec(error.message) ?? []
+    if (undeclared) fail({ start: pos, end: pos + undeclared.length }, 'no-private', { name: undeclared })
+    const otherwise = javaHintAt(text, pos) ?? (code === 'syntax' ? syntaxHintAt(text, pos) : null)
     if (otherwise) throw new ScriptError(at, 'otherwise', { ...otherwise })
     throw new ScriptError(at, found === 'else' ? 'lonely-else' : code, { name: found })
   }
@@ -115,6 +121,29 @@ export type FunctionNode = Extract<AnyNode, { params: unknown }>
 
 export function isFunction(node: AnyNode): node is FunctionNode {
   return 'params' in node
+}
+
+export type ClassNode = Extract<AnyNode, { type: 'ClassDeclaration' | 'ClassExpression' }>
+
+export function isClass(node: AnyNode): node is ClassNode {
+  return node.type === 'ClassDeclaration' || node.type === 'ClassExpression'
+}
+
+/** Whether a node has code that runs later, and may use the variables around it. */
+export function isFunctionOrClass(node: AnyNode): boolean {
+  return isFunction(node) || isClass(node)
+}
+
+/** Returns the name after a dot or before a colon, or of a class's member. A private one starts with `#`. */
+export function keyNameOf(key: AnyNode): string | undefined {
+  if (key.type === 'PrivateIdentifier') return `#${key.name}`
+  if (key.type === 'Literal') return String(key.value)
+  return key.type === 'Identifier' ? key.name : undefined
+}
+
+/** Lists the names of a class's methods, accessors and declared fields. */
+export function memberNamesOf({ body }: ClassNode): string[] {
+  return body.body.flatMap((member) => (member.type === 'StaticBlock' ? [] : (keyNameOf(member.key) ?? [])))
 }
 
 /** Counts the operations of a statement or expression. A function's body only counts when it is called. */

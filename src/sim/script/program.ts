@@ -16,14 +16,15 @@ import {
   type Routine,
 } from './compile-context.ts'
 import { compileExpression } from './expressions.ts'
-import { compileFunction, declaredNames, hoistVariables } from './functions.ts'
+import { compileCode, declaredNames, findThis, hoistVariables } from './functions.ts'
 import { isLegacyScript } from './legacy.ts'
-import { allocate, createMachine, resetMachine } from './machine.ts'
-import { type FunctionNode, isFunction, parseScript } from './parse.ts'
+import { allocate, createMachine, type Machine, resetMachine } from './machine.ts'
+import { reviveFunctions, settleState } from './node-state.ts'
+import { descendantsOf, type FunctionNode, isFunction, keyNameOf, parseScript } from './parse.ts'
 import { HOOKS, type Hook, isHook, predefinedNames, SPECIAL_GLOBALS } from './script-api.ts'
-import { fail, NO_RANGE, ScriptError, toDiagnostic } from './script-error.ts'
+import { fail, NO_RANGE, refuse, ScriptError, toDiagnostic } from './script-error.ts'
 import { compileStatement } from './statements.ts'
-import { checkState, copyValue, type Value } from './value.ts'
+import { Closure, copyValue, MEMBERS, type Value } from './value.ts'
 
 export interface Program {
   readonly text: string
@@ -68,17 +69,26 @@ export function compile(
   const end = (failure: ScriptError): never => {
     throw new Error(packDiagnostic(toDiagnostic(text, failure)))
   }
+  /** The states whose functions belong to this program. Any other has been cloned. */
+  const revived = new WeakSet<Value[]>()
   const run = (globals: Value[], env: Env, act: () => void): CallOutcome => {
+    if (!revived.has(globals)) {
+      reviveFunctions(globals, machine.codes)
+      revived.add(globals)
+    }
     resetMachine(machine, globals, env)
     try {
       act()
-      checkState(globals, NO_RANGE)
+      settleState(globals, machine.longStringAt)
     } catch (error) {
-      if (error instanceof ScriptError) end(error)
+      if (error instanceof ScriptError) end(withMissedRead(error, text, machine))
       throw error
     }
     return { globals, outgoing: machine.outgoing, isRoundDue: machine.isRoundDue }
   }
+
+  /** Only the argument of `resume` can hold functions and instances, and they are the node's own. */
+  const argumentRules = { noValue: machine.noValue, replace: (own: Value) => own }
 
   const program: Program = {
     text,
@@ -102,19 +112,29 @@ export function compile(
     call: (hook, values, globals, env) =>
       run(globals, env, () => {
         const routine = routines.get(hook)
+        // The variables from before a restart belong to the classes that have just been declared again.
+        if (hook === 'resume') reviveFunctions(values as Value[], machine.codes, globals.filter(isClassValue))
         // Copy the arguments: they may be shared with other nodes, and may not be values of the language.
         const given = values.map((value) =>
-          copyValue(
-            value,
-            NO_RANGE,
-            (entries) => allocate(machine, entries, NO_RANGE),
-            () => machine.noValue,
-          ),
+          copyValue(value, NO_RANGE, (entries) => allocate(machine, entries, NO_RANGE), argumentRules),
         )
         routine?.closure.call(given, NO_RANGE)
       }),
   }
   return { ok: true, program }
+}
+
+function isClassValue(value: Value): value is Closure {
+  return value instanceof Closure && value[MEMBERS] !== undefined
+}
+
+/** If `undefined` was misused after a read outside a list, names that read as its likely source. */
+function withMissedRead(error: ScriptError, text: string, { missedRead }: Machine): ScriptError {
+  if (missedRead === null || error.values.found !== 'undefined') return error
+  const { at, index, length } = missedRead
+  const { line, piece } = toDiagnostic(text, new ScriptError(at, 'no-entry'))
+  const source = { readLine: line, read: piece, length, ...(Number.isFinite(index) && { index }) }
+  return new ScriptError(error.at, error.code, { ...error.values, ...source })
 }
 
 // Compiles a whole script into its functions and globals.
@@ -169,6 +189,7 @@ function compileParts(
     compilePart((part) => first.push(compileStatement(node, part)))
     // Even a faulty declaration declares its names, or each use of them would be another error.
     if (node.type === 'VariableDeclaration') for (const id of declaredNames(node)) scope.declare(id, false)
+    if (node.type === 'ClassDeclaration') scope.declare(node.id, false)
   }
   for (const deferred of bodies)
     attempt(() => {
@@ -177,7 +198,11 @@ function compileParts(
   const table = tableOf(declaration)
   const initial = table ? emptyColumn(table.rows) : '{}'
   for (const name of table?.variables ?? [SPECIAL_GLOBALS.stamps])
-    attempt(() => scope.find(name) ?? fail(NO_RANGE, 'missing-name', { name, initial }))
+    attempt(
+      () =>
+        scope.find(name) ??
+        fail(NO_RANGE, 'missing-name', { name, initial, isField: Number(isField(name, tree)) }),
+    )
 
   const globals = scope.own()
   machine.randomSlot = globals.length
@@ -185,6 +210,16 @@ function compileParts(
     if (name === SPECIAL_GLOBALS.stamps || name === SPECIAL_GLOBALS.beliefs)
       machine.entryWrites.push({ slot, ranges: new Map() })
   return { built: { context, globals, first }, diagnostics }
+}
+
+/** Whether a script has a field of that name, as a class that stands for the node would. */
+function isField(name: string, tree: Tree): boolean {
+  return descendantsOf(tree).some(
+    (node) =>
+      node.type === 'MemberExpression' &&
+      node.object.type === 'ThisExpression' &&
+      keyNameOf(node.property) === name,
+  )
 }
 
 /** The source of a valid first value for a variable of a node table. */
@@ -207,6 +242,8 @@ function createContext(
     predefined: predefinedNames(declaration),
     onStep: listener?.step,
     routine: '',
+    classes: [],
+    labels: [],
     deferred: [],
     machine: createMachine(declaration, { noValue: isLegacy ? null : undefined, log: listener?.log }),
     scope: createScope(),
@@ -247,9 +284,10 @@ function compileRoutine(
   const count = node.params.length
   if (isHook(name, declaration) && count > HOOKS[name])
     fail(id, 'arguments', { name, count, least: 0, most: HOOKS[name] })
+  const use = isHook(name, declaration) && findThis(node)
+  if (use) refuse(use, 'global-this')
   const hasRest = node.params.at(-1)?.type === 'RestElement'
-  return {
-    closure: compileFunction(node, context, name)([]),
-    arity: hasRest ? Number.POSITIVE_INFINITY : count,
-  }
+  const code = compileCode(node, context, { name })
+  code.shared = new Closure(code, [])
+  return { closure: code.shared, arity: hasRest ? Number.POSITIVE_INFINITY : count }
 }

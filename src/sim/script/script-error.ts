@@ -1,5 +1,5 @@
 /** Compile-time and run-time errors in a script, and their conversion to diagnostics. */
-import type { Diagnostic, DiagnosticCode } from '../core/user-code/diagnostic.ts'
+import type { Diagnostic, DiagnosticCode, MissingFeature } from '../core/user-code/diagnostic.ts'
 
 /** A source range, as character offsets. */
 export interface SourceRange {
@@ -27,6 +27,11 @@ export class ScriptError extends Error {
 /** Throws a script error. */
 export function fail(at: SourceRange, code: DiagnosticCode, values?: Diagnostic['values']): never {
   throw new ScriptError(at, code, values)
+}
+
+/** Refuses a part of JavaScript. Naming the feature ensures that the message says what to write instead. */
+export function refuse(at: SourceRange, feature: MissingFeature): never {
+  return fail(at, 'not-in-language', { feature })
 }
 
 /** Returns the 1-based line and column of an offset. */

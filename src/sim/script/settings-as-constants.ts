@@ -11,5 +11,8 @@ export function withSettingsAsConstants(
   const lines = settings.map(
     (setting) => `const ${setting.name} = ${values[setting.name] ?? setting.default};\n`,
   )
-  return lines.filter((line) => parses(line + text) || !parses(text)).join('') + text
+  // A line with `#!` must stay the first.
+  const [first = ''] = /^#!.*\n/.exec(text) ?? []
+  const rest = text.slice(first.length)
+  return first + lines.filter((line) => parses(line + rest) || !parses(rest)).join('') + rest
 }

@@ -1,13 +1,14 @@
 /** The functions and constants of JavaScript that scripts can use, by the name under which they are written. */
 import { cbrt, cos, exp, ln, log2, log10, pow, sin } from '../core/math/math.ts'
 import { type Builtin, COPY, NOW } from './builtins.ts'
-import { allocate, checkStringLength, type Machine, randomFraction, spend } from './machine.ts'
+import { fieldsOf } from './class-members.ts'
+import { parseJson, stringify } from './json.ts'
+import { allocate, type Machine, randomFraction, spend } from './machine.ts'
 import { acos, acosh, asin, asinh, atan, atan2, atanh, cosh, expm1, log1p, sinh, tanh } from './math.ts'
 import { assignFields, fieldName, hasEntry, keysOf, readEntry, toList } from './member-access.ts'
-import { fail, type SourceRange, Thrown } from './script-error.ts'
+import { refuse, type SourceRange } from './script-error.ts'
 import { formatLogLine, toText } from './text.ts'
 import {
-  copyValue,
   expectFunction,
   expectInteger,
   expectList,
@@ -18,7 +19,6 @@ import {
   isList,
   isNullish,
   isRecordValue,
-  isTable,
   rejectNaN,
   toNumber,
   type Value,
@@ -56,6 +56,16 @@ const LOG: Builtin = {
   },
 }
 
+const ASSERT: Builtin = {
+  arity: [0, MANY],
+  run: ([holds, ...details], machine, at) =>
+    holds
+      ? undefined
+      : LOG.run([`Assertion failed${details.length > 0 ? ':' : ''}`, ...details], machine, at),
+}
+
+export const HAS_OWN: Builtin = { arity: [2, 2], run: ([owner, key], _, at) => hasEntry(owner, key, at) }
+
 const ARRAY: Builtin = {
   arity: [0, MANY],
   run: (args, machine, at) =>
@@ -65,10 +75,12 @@ const ARRAY: Builtin = {
 const PARSE_INT: Builtin = {
   arity: [1, 2],
   run: ([text, radix = 0], machine, at) =>
-    rejectNaN(Number.parseInt(toText(text, machine, at), toNumber(radix, at)), at),
+    rejectNaN(Number.parseInt(expectString(toText(text, machine, at), at), toNumber(radix, at)), at),
 }
 
-const PARSE_FLOAT = unary((text, machine, at) => rejectNaN(Number.parseFloat(toText(text, machine, at)), at))
+const PARSE_FLOAT = unary((text, machine, at) =>
+  rejectNaN(Number.parseFloat(expectString(toText(text, machine, at), at)), at),
+)
 
 export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   'Math.abs': numeric(Math.abs),
@@ -117,6 +129,7 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   'console.table': LOG,
   'console.warn': LOG,
   'console.error': LOG,
+  'console.assert': ASSERT,
 
   'Object.keys': listOfFields((key) => key),
   'Object.values': listOfFields((_, value) => value),
@@ -126,10 +139,10 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   ),
   // A checkpoint would not preserve the freezing, and a correct script does not depend on it.
   'Object.freeze': unary((value) => value),
-  'Object.create': unary((prototype, _, at) =>
-    prototype === null ? {} : fail(at, 'not-in-language', { feature: 'class' }),
-  ),
-  'Object.hasOwn': { arity: [2, 2], run: ([owner, key], _, at) => hasEntry(owner, key, at) },
+  'Object.create': unary((prototype, _, at) => (prototype === null ? {} : refuse(at, 'prototype'))),
+  'Object.hasOwn': HAS_OWN,
+  'Object.hasOwnProperty.call': HAS_OWN,
+  'Object.prototype.hasOwnProperty.call': HAS_OWN,
   'Object.assign': {
     arity: [1, MANY],
     run([target, ...sources], machine, at) {
@@ -146,7 +159,9 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
     arity: [1, 2],
     run([source, convert], machine, at) {
       const list = isRecordValue(source)
-        ? Array.from(emptyList(source.length, machine, at), (_, i) => readEntry(source, i, at))
+        ? Array.from(emptyList(readEntry(source, 'length', machine, at), machine, at), (_, i) =>
+            readEntry(source, i, machine, at),
+          )
         : toList(source, machine, at)
       return convert === undefined
         ? list
@@ -196,7 +211,8 @@ function errorNamed(name: string): Builtin {
 function listOfFields(select: (key: string, value: Value) => Value): Builtin {
   return unary((owner, machine, at) => {
     if (isNullish(owner)) failWrongType(owner, 'record', at)
-    return keysOf(owner, machine, at).map((key) => select(key, (owner as Fields)[key]))
+    const fields = fieldsOf(owner) ?? (owner as Fields)
+    return keysOf(owner, machine, at).map((key) => select(key, fields[key]))
   })
 }
 
@@ -211,28 +227,4 @@ function toPairs(pairs: Value, machine: Machine, at: SourceRange): [Value, Value
     const [key, value] = expectList(pair, at)
     return [key, value]
   })
-}
-
-function stringify([value, replacer, indent]: readonly Value[], machine: Machine, at: SourceRange): Value {
-  if (!isNullish(replacer)) fail(at, 'not-in-language')
-  // Copying rejects functions and cycles.
-  const data = copyValue(value, at, (entries) => allocate(machine, entries, at))
-  const visit = (key: string, entry: Value): Value => {
-    spend(machine, key.length + (typeof entry === 'string' ? entry.length : 0), at)
-    return isTable(entry) ? [...entry] : entry
-  }
-  const json = JSON.stringify(data, visit, expectPrimitive(indent, 'number', at) as number)
-  return json && checkStringLength(json, at)
-}
-
-function parseJson(value: Value, machine: Machine, at: SourceRange): Value {
-  const json = expectString(value, at)
-  spend(machine, json.length, at)
-  try {
-    return JSON.parse(json)
-  } catch {
-    // Each engine words its own message differently.
-    const message = 'Invalid JSON'
-    throw new Thrown(at, { name: 'SyntaxError', message }, message)
-  }
 }

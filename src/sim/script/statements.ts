@@ -6,19 +6,25 @@ import type {
   ForOfStatement,
   ForStatement,
   IfStatement,
+  LabeledStatement,
   ReturnStatement,
+  Statement,
   SwitchStatement,
   ThrowStatement,
   VariableDeclaration,
   WhileStatement,
 } from 'acorn'
 import { compilePattern } from './assignments.ts'
+import { callOwnMethod, compileOwner } from './calls.ts'
+import { fieldsOf } from './class-members.ts'
+import { compileClass } from './classes.ts'
 import {
   BREAK,
   CONTINUE,
   type CompileContext,
   type Evaluate,
   type Execute,
+  FIRST_LABEL,
   type Locals,
   NORMAL,
   RETURN,
@@ -28,9 +34,8 @@ import { compileFunction } from './functions.ts'
 import { missingFeature } from './hints.ts'
 import { spend } from './machine.ts'
 import { expectIterable, keysOf } from './member-access.ts'
-import { failNoMethod } from './methods.ts'
-import { type AnyNode, countNodes, descendantsOf, isFunction } from './parse.ts'
-import { fail, Thrown } from './script-error.ts'
+import { type AnyNode, countNodes, descendantsOf, isFunctionOrClass } from './parse.ts'
+import { fail, refuse, Thrown } from './script-error.ts'
 import { formatLogLine } from './text.ts'
 import { isCollection, isList, isRecordValue, type Value } from './value.ts'
 
@@ -45,6 +50,15 @@ export function compileStatement(node: AnyNode, context: CompileContext): Execut
     }
     case 'VariableDeclaration':
       return line(node, context, () => compileDeclaration(node, context))
+    case 'ClassDeclaration':
+      return line(node, context, () => {
+        const create = compileClass(node, context)
+        const store = compilePattern(node.id ?? node, context, 'let')
+        return (locals) => {
+          store(locals, create(locals))
+          return NORMAL
+        }
+      })
     case 'ReturnStatement':
       return compileReturn(node, context)
     case 'ThrowStatement':
@@ -65,9 +79,14 @@ export function compileStatement(node: AnyNode, context: CompileContext): Execut
     case 'ForOfStatement':
     case 'ForInStatement':
       return compileForEach(node, context)
+    case 'LabeledStatement':
+      return compileLabeled(node, context)
     case 'BreakStatement':
     case 'ContinueStatement': {
-      const next = node.type === 'BreakStatement' ? BREAK : CONTINUE
+      const isBreak = node.type === 'BreakStatement'
+      const label = node.label && (isBreak ? node.label.name : passLabel(node.label.name))
+      const unlabeled = isBreak ? BREAK : CONTINUE
+      const next = label ? FIRST_LABEL + context.labels.indexOf(label) : unlabeled
       return line(node, context, () => () => next)
     }
     // A function has been hoisted by its block.
@@ -75,7 +94,7 @@ export function compileStatement(node: AnyNode, context: CompileContext): Execut
     case 'EmptyStatement':
       return () => NORMAL
     default:
-      return fail(node, 'not-in-language', { feature: missingFeature(node.type) })
+      return refuse(node, missingFeature(node.type) ?? 'other')
   }
 }
 
@@ -99,7 +118,8 @@ function compileOptional(node: AnyNode | null | undefined, context: CompileConte
 
 /** Opens a scope. If a function inside may capture its variables, each pass through it needs a new frame. */
 function openScope(node: AnyNode, outer: CompileContext): { context: CompileContext; hasFrame: boolean } {
-  const hasFrame = !outer.isLegacy && descendantsOf(node, (one) => !isFunction(one)).some(isFunction)
+  const hasFrame =
+    !outer.isLegacy && descendantsOf(node, (one) => !isFunctionOrClass(one)).some(isFunctionOrClass)
   return { context: { ...outer, scope: outer.scope.inner(hasFrame) }, hasFrame }
 }
 
@@ -132,6 +152,38 @@ function compileBlock(node: BlockStatement, outer: CompileContext): Execute {
     ...node.body.map((one) => compileStatement(one, context)),
   ]
   return (locals) => runAll(statements, hasFrame ? [locals] : locals)
+}
+
+function compileLabeled(node: LabeledStatement, outer: CompileContext): Execute {
+  const left = FIRST_LABEL + outer.labels.length
+  const context = { ...outer, labels: [...outer.labels, node.label.name] }
+  const body = compileStatement(withLabeledPass(node.body, node), context)
+  return (locals) => {
+    const next = body(locals)
+    return next === left ? NORMAL : next
+  }
+}
+
+const passLabel = (label: string): string => `pass of ${label}`
+
+/** To continue a labeled loop is to break out of its body, so that gets a label too. */
+function withLabeledPass(statement: Statement, labeled: LabeledStatement): Statement {
+  if (statement.type === 'LabeledStatement')
+    return { ...statement, body: withLabeledPass(statement.body, labeled) }
+  const { label } = labeled
+  if (!isLoop(statement) || label.name.startsWith(passLabel(''))) return statement
+  const { body } = statement
+  const pass = { ...label, name: passLabel(label.name) }
+  return {
+    ...statement,
+    body: { type: 'LabeledStatement', label: pass, body, start: body.start, end: body.end },
+  }
+}
+
+type Loop = WhileStatement | DoWhileStatement | ForStatement | ForInStatement | ForOfStatement
+
+function isLoop(node: AnyNode): node is Loop {
+  return /^(While|DoWhile|For|ForIn|ForOf)Statement$/.test(node.type)
 }
 
 function compileReturn(node: ReturnStatement, context: CompileContext): Execute {
@@ -200,11 +252,11 @@ function compileWhile(node: WhileStatement | DoWhileStatement, context: CompileC
   const trace = head([node.test], context)
   return (locals) => {
     let next = node.type === 'DoWhileStatement' ? body(locals) : NORMAL
-    while (next !== BREAK && next !== RETURN) {
+    while (next === NORMAL || next === CONTINUE) {
       trace(locals)
       next = test(locals) ? body(locals) : BREAK
     }
-    return next === RETURN ? RETURN : NORMAL
+    return next === BREAK ? NORMAL : next
   }
 }
 
@@ -226,7 +278,7 @@ function compileFor(node: ForStatement, outer: CompileContext): Execute {
     while (condition(locals)) {
       const next = body(locals)
       if (next === BREAK) return NORMAL
-      if (next === RETURN) return next
+      if (next >= RETURN) return next
       if (hasFrame) locals = locals.slice()
       trace(locals)
       step(locals)
@@ -239,7 +291,7 @@ function compileForEach(node: ForOfStatement | ForInStatement, outer: CompileCon
   const { context, hasFrame } = openScope(node, outer)
   const { left, right } = node
   const isOf = node.type === 'ForOfStatement'
-  if (isOf && node.await) fail(node, 'not-in-language', { feature: 'async' })
+  if (isOf && node.await) refuse(node, 'async')
   if (left.type === 'Identifier' && !outer.scope.find(left.name)) {
     const wrote = `${left.name} ${isOf ? 'of' : 'in'} …`
     fail(left, 'otherwise', { wrote: `(${wrote})`, write: `(const ${wrote})` })
@@ -259,7 +311,7 @@ function compileForEach(node: ForOfStatement | ForInStatement, outer: CompileCon
       store(locals, value)
       const next = body(locals)
       if (next === BREAK) return NORMAL
-      if (next === RETURN) return next
+      if (next >= RETURN) return next
       trace(locals)
     }
     return NORMAL
@@ -273,10 +325,11 @@ function compileIterable(node: AnyNode, context: CompileContext): (locals: Local
     const { name } = callee.property
     // Anywhere else, these methods return a copy.
     if (name === 'keys' || name === 'values' || name === 'entries') {
-      const object = context.expression(callee.object, context)
+      const object = compileOwner(callee, context)
       return (locals) => {
         const owner = object(locals)
-        return isList(owner) || isCollection(owner) ? owner[name]() : failNoMethod(owner, name, node)
+        if (isList(owner) || isCollection(owner)) return owner[name]()
+        return expectIterable(callOwnMethod(owner, name, context.machine, node), node)
       }
     }
   }
@@ -289,7 +342,8 @@ function compileKeys(node: AnyNode, context: CompileContext): (locals: Locals) =
   const object = context.expression(node, context)
   return function* (locals) {
     const owner = object(locals)
-    for (const key of keysOf(owner, context.machine, node)) if (Object.hasOwn(Object(owner), key)) yield key
+    const entries = fieldsOf(owner) ?? Object(owner)
+    for (const key of keysOf(owner, context.machine, node)) if (Object.hasOwn(entries, key)) yield key
   }
 }
 

@@ -38,7 +38,7 @@ function selectRandomNode() {
   const ids = Object.keys(memberList).map(Number)
   const others = ids.filter((id) => id !== self)
   const peers = others.length > 0 ? others : seeds
-  return peers.at(Math.floor(Math.random() * peers.length))
+  return peers[Math.floor(Math.random() * peers.length)]
 }
 `
 
@@ -88,9 +88,13 @@ function onMessage(from, kind, body) {
 
 export const TEMPLATES = { skeleton: SKELETON_SCRIPT, example: STARTER_SCRIPT, blank: BLANK_SCRIPT }
 
+/** The skeleton of release 1.5, which students may still have among their drafts. */
+const EARLIER_SKELETON = SKELETON_SCRIPT.replace(/peers\[(.*)\]/, 'peers.at($1)')
+
 /** Returns the name of the template that a script equals, apart from comments and layout. Throws if it does not parse. */
 export function unchangedTemplate(text: string): string | null {
   const syntax = syntaxOf(text)
+  if (syntax === syntaxOf(EARLIER_SKELETON)) return 'skeleton'
   return Object.entries(TEMPLATES).find(([, template]) => syntaxOf(template) === syntax)?.[0] ?? null
 }
 

@@ -1,15 +1,19 @@
 /** Converts values to strings: as JavaScript does, and as a console shows them. */
+import { conversionOf } from './class-members.ts'
 import { MAX_VALUE_DEPTH } from './limits.ts'
-import { checkStringLength, type Machine, spend } from './machine.ts'
+import { allocateString, callDeeper, checkStringLength, type Machine, spend } from './machine.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import {
   Closure,
+  classOf,
   expectInteger,
   failWrongType,
   isList,
   isPrimitive,
   isRecordValue,
   type List,
+  MEMBERS,
+  publicFieldsOf,
   type Value,
 } from './value.ts'
 
@@ -17,13 +21,19 @@ import {
 export function toText(value: Value, machine: Machine, at: SourceRange, depth = 0): string {
   if (isPrimitive(value)) return String(value)
   if (value instanceof Closure) return failWrongType(value, 'text', at)
-  if (isError(value)) return checkStringLength(value.name + (value.message && `: ${value.message}`), at)
-  return isList(value) ? joinList(value, ',', machine, at, depth) : Object.prototype.toString.call(value)
+  if (isList(value)) return joinList(value, ',', machine, at, depth)
+  const method = conversionOf(value, 'toString')
+  if (method) {
+    const text = callDeeper(machine, 1 + depth, at, () => method.call([], at, value))
+    return isPrimitive(text) ? String(text) : failWrongType(text, 'text', at)
+  }
+  if (isError(value)) return allocateString(machine, value.name + (value.message && `: ${value.message}`), at)
+  return Object.prototype.toString.call(value)
 }
 
 /** State is plain data, so an error is known only by its fields. */
-function isError(value: Value): value is { name: string; message: string } {
-  if (!isRecordValue(value)) return false
+export function isError(value: Value): value is { name: string; message: string } {
+  if (!isRecordValue(value) || classOf(value)) return false
   return typeof value.name === 'string' && value.name.endsWith('Error') && typeof value.message === 'string'
 }
 
@@ -39,9 +49,10 @@ export function joinList(
   let text = ''
   for (let i = 0; i < list.length; i++) {
     if (i > 0) text += separator
-    text = checkStringLength(text + toText(list[i] ?? '', machine, at, depth + 1), at)
+    text += toText(list[i] ?? '', machine, at, depth + 1)
+    checkStringLength(text.length, at)
   }
-  return text
+  return allocateString(machine, text, at)
 }
 
 /** Like `value.toString(radix)`. Engines agree only on safe integers, so the fraction is written here. */
@@ -53,7 +64,8 @@ export function toRadix(value: number, radix: number, at: SourceRange): string {
   let rest = value - whole
   for (let precision = (value * Number.EPSILON) / 2; rest > precision; precision *= radix) {
     rest *= radix
-    digits = checkStringLength(digits + Math.floor(rest).toString(radix), at)
+    digits += Math.floor(rest).toString(radix)
+    checkStringLength(digits.length, at)
     rest %= 1
   }
   return whole.toString(radix) + (digits && `.${digits}`)
@@ -92,14 +104,15 @@ export function formatLogLine(values: readonly Value[], charge?: (steps: number)
   const write = (value: Value): void => {
     charge?.(1)
     if (isPrimitive(value)) text += typeof value === 'string' ? `'${value}'` : String(value)
-    else if (value instanceof Closure) text += 'function'
+    else if (value instanceof Closure) text += value[MEMBERS] ? `class ${value.code.name}` : 'function'
     else if (isList(value)) writeAll<Value>('[', value, ']', write)
     else if (value instanceof Set) writeAll('Set {', value, '}', write)
     else if (value instanceof Map) writeAll('Map {', value, '}', writeMapEntry)
     else {
-      const fields = Object.entries(value)
+      const type = classOf(value)
+      const fields = Object.entries(type ? publicFieldsOf(value) : value)
       charge?.(fields.length)
-      writeAll('{', fields, '}', writeField)
+      writeAll(type?.code.name ? `${type.code.name} {` : '{', fields, '}', writeField)
     }
   }
   for (const [i, value] of values.entries()) {

@@ -1,9 +1,9 @@
 /**
- * The teaching language's values. All but functions are plain data that structured clone and checkpoints can
- * copy, and none gives access to JavaScript's own objects.
+ * The teaching language's values. All are data that structured clone and checkpoints can copy, and none gives access
+ * to JavaScript's own objects.
  */
 
-import { MAX_STATE_ENTRIES, MAX_VALUE_DEPTH } from './limits.ts'
+import { MAX_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
 import { fail, type SourceRange } from './script-error.ts'
 
 type Primitive = undefined | null | boolean | number | string
@@ -19,27 +19,71 @@ export interface Fields {
   [name: string]: Value
 }
 
-type Call = (args: readonly Value[], at: SourceRange) => Value
+/** Starts the keys under which the interpreter keeps its own data in a value. A script can neither use nor list them. */
+export const HIDDEN = '\0#'
+/** The key of an instance's class. */
+export const CLASS = '\0#class'
+export const CODE_ID = '\0#code'
+export const FRAME = '\0#frame'
+export const MEMBERS = '\0#members'
+
+/** A frame of local variables, by slot. Slot 0 holds the enclosing frame. */
+export type Locals = Value[]
+
+/** A compiled function or class. It belongs to the program, so a node's state refers to it by id. */
+export interface Code {
+  readonly id: number
+  readonly name: string
+  /** The number of frames around the one that its closures hold. */
+  readonly depth: number
+  /** The variables that it uses of that frame, and of those around it. */
+  readonly captures: Iterable<{ readonly depth: number; readonly slot: number }>
+  readonly call: (closure: Closure, args: readonly Value[], at: SourceRange, receiver: Value) => Value
+  /** Initialises a new instance, and returns the constructor's result. Absent if `new` cannot be used. */
+  readonly construct?: Code['call'] | undefined
+  /** The methods that a class gives its instances. */
+  readonly methodNames?: readonly string[]
+  /** The only closure of a top-level or built-in function, which all nodes share. */
+  shared?: Closure
+}
+
+/** A method, or a getter and a setter. */
+export interface Member {
+  method?: Closure
+  get?: Closure
+  set?: Closure
+}
+
+export interface ClassMembers {
+  readonly ofInstance: Map<string, Member>
+  readonly ofClass: Map<string, Member>
+  readonly staticFields: Fields
+}
 
 /**
- * A function as a value. It is no function of the host, so the host never calls it as `toJSON` or `valueOf`. Its
- * fields are private, so that the state of a node that crashed while holding one can still be cloned.
+ * A function or class as a value. It is no function of the host, so the host never calls it as `toJSON` or `valueOf`.
+ * A structured clone keeps all but its code, which `reviveFunctions` finds again.
  */
 export class Closure {
-  readonly #source: SourceRange
-  readonly #call: Call
+  readonly #code: Code
+  readonly [CODE_ID]: number
+  readonly [FRAME]: Locals
+  /** Only a class has members. */
+  readonly [MEMBERS]: ClassMembers | undefined
 
-  constructor(source: SourceRange, call: Call) {
-    this.#source = source
-    this.#call = call
+  constructor(code: Code, frame: Locals, members?: ClassMembers) {
+    this.#code = code
+    this[CODE_ID] = code.id
+    this[FRAME] = frame
+    this[MEMBERS] = members
   }
 
-  get source(): SourceRange {
-    return this.#source
+  get code(): Code {
+    return this.#code
   }
 
-  call(args: readonly Value[], at: SourceRange): Value {
-    return this.#call(args, at)
+  call(args: readonly Value[], at: SourceRange, receiver?: Value): Value {
+    return this.#code.call(this, args, at, receiver)
   }
 }
 
@@ -95,25 +139,50 @@ export function isRecordValue(value: Value): value is Fields {
   return value.constructor === Object || valueKind(value) === 'record'
 }
 
+/** Returns the class that an object was created with, if any. */
+export function classOf(fields: Fields): Closure | undefined {
+  const tag = fields[CLASS]
+  return tag instanceof Closure ? tag : undefined
+}
+
+export function isHidden(key: string): boolean {
+  return key.startsWith(HIDDEN)
+}
+
+/** Returns an instance as a plain object, without its class and its private fields. */
+export function publicFieldsOf(instance: Fields): Fields {
+  return Object.fromEntries(Object.entries(instance).filter(([key]) => !isHidden(key)))
+}
+
+const MAX_INDEX_LENGTH = '-2147483648'.length
+
 /** Converts a key such as '3', as `Object.keys` returns it, to its number. Leaves any other value as it is. */
 export function toIndex(key: Value): Value {
-  return typeof key === 'string' && String(Number(key) | 0) === key ? Number(key) : key
+  if (typeof key !== 'string' || key.length > MAX_INDEX_LENGTH) return key
+  return String(Number(key) | 0) === key ? Number(key) : key
+}
+
+interface CopyRules {
+  /** What becomes of `undefined`. */
+  readonly noValue?: null | undefined
+  /** Returns what stands for a function or an instance in the copy. */
+  readonly replace?: (value: Closure | Fields) => Value
 }
 
 /**
- * Deep-copies a value. `spend` is called before each container is copied, and may end the program. `replace`
- * decides what becomes of `undefined` and of functions; by default, a function is an error.
+ * Deep-copies a value. `spend` is called before each container is copied, and may end the program. By default, as
+ * with `structuredClone`, an instance becomes a plain object, and a function is an error.
  */
 export function copyValue(
   value: unknown,
   at: SourceRange,
   spend: (entries: number) => void,
-  replace = (closure?: Closure): Value => closure && fail(at, 'stored-function'),
+  { noValue, replace }: CopyRules = {},
 ): Value {
   const copy = (one: unknown, depth: number): Value => {
     if (typeof one === 'number' || typeof one === 'string' || typeof one === 'boolean' || one === null)
       return one
-    if (typeof one !== 'object') return replace()
+    if (typeof one !== 'object') return noValue
     if (depth > MAX_VALUE_DEPTH) fail(at, 'too-large', { what: 'value' })
     if (one instanceof Float64Array) {
       spend(one.length)
@@ -123,13 +192,15 @@ export function copyValue(
       spend(one.length)
       return one.map((item) => copy(item, depth + 1))
     }
-    if (one instanceof Closure) return replace(one)
+    if (one instanceof Closure) return replace ? replace(one) : fail(at, 'stored-function')
     if (one instanceof Set) return new Set(copy([...one], depth) as Value[])
     if (one instanceof Map) {
       spend(one.size)
       return new Map(Array.from(one, ([key, item]) => [copy(key, depth + 1), copy(item, depth + 1)]))
     }
-    const fields: Record<string, unknown> = { ...one }
+    const isInstance = classOf(one as Fields) !== undefined
+    if (isInstance && replace) return replace(one as Fields)
+    const fields: Record<string, unknown> = isInstance ? publicFieldsOf(one as Fields) : { ...one }
     const values = Object.values(fields)
     spend(values.length)
     // A member list has only numbers, and turning its keys into strings is slow.
@@ -138,29 +209,6 @@ export function copyValue(
     return fields as Fields
   }
   return copy(value, 0)
-}
-
-/**
- * Ends a program whose state holds a function, or is too large or too deeply nested. Shared values count each
- * time they occur, which bounds any later traversal.
- */
-export function checkState(values: readonly Value[], at: SourceRange): void {
-  let size = 0
-  const add = (value: Value, depth: number): void => {
-    if (isPrimitive(value)) return
-    if (value instanceof Closure) fail(value.source, 'stored-function')
-    const entries = isTable(value) ? [] : partsOf(value)
-    size += isTable(value) ? value.length : entries.length + 1
-    if (size > MAX_STATE_ENTRIES || depth > MAX_VALUE_DEPTH) fail(at, 'too-large', { what: 'state' })
-    for (const entry of entries) if (typeof entry === 'object') add(entry, depth + 1)
-  }
-  for (const value of values) add(value, 0)
-}
-
-function partsOf(value: Exclude<Value, Primitive>): readonly Value[] {
-  if (Array.isArray(value)) return value
-  if (value instanceof Map) return [...value.keys(), ...value.values()]
-  return value instanceof Set ? [...value] : Object.values(value)
 }
 
 // Run-time type checks. A value of the wrong type ends the program.
@@ -177,6 +225,7 @@ export function toNumber(value: Value, at: SourceRange): number {
 }
 
 export function expectPrimitive(value: Value, wanted: ValueKind, at: SourceRange): Primitive {
+  if (typeof value === 'string') return expectString(value, at)
   return isPrimitive(value) ? value : failWrongType(value, wanted, at)
 }
 
@@ -184,8 +233,12 @@ export function expectFunction(value: Value, at: SourceRange): Closure {
   return value instanceof Closure ? value : failWrongType(value, 'function', at)
 }
 
+/** Checks for a string that is short enough to search for, convert or hash in one step. */
 export function expectString(value: Value, at: SourceRange): string {
-  return typeof value === 'string' ? value : failWrongType(value, 'text', at)
+  if (typeof value !== 'string') return failWrongType(value, 'text', at)
+  return value.length > MAX_STRING_LENGTH
+    ? fail(at, 'too-large', { what: 'text', maximum: MAX_STRING_LENGTH })
+    : value
 }
 
 export function expectList(value: Value, at: SourceRange): Value[] {

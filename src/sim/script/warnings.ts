@@ -7,8 +7,16 @@ import type { Warning } from '../core/user-code/warning.ts'
 import { declaredNames } from './functions.ts'
 import { similarName } from './hints.ts'
 import { isLegacyScript } from './legacy.ts'
-import { listsOfIds, ownBeliefs } from './member-list-warnings.ts'
-import { type AnyNode, childrenOf, descendantsOf, isFunction, parseScript } from './parse.ts'
+import { listsOfIds, ownBeliefs, recordsAsStamps } from './member-list-warnings.ts'
+import {
+  type AnyNode,
+  childrenOf,
+  descendantsOf,
+  isFunction,
+  isFunctionOrClass,
+  keyNameOf,
+  parseScript,
+} from './parse.ts'
 import { HOOKS, isHook, SPECIAL_GLOBALS } from './script-api.ts'
 import { lineAndColumn } from './script-error.ts'
 import { type Finding, isNamed, type NamedFunction, type Script } from './warning-check.ts'
@@ -26,6 +34,9 @@ const CHECKS = [
   unsetVariables,
   listsOfIds,
   ownBeliefs,
+  recordsAsStamps,
+  handlersAsMethods,
+  refusedArguments,
 ]
 
 /** Returns the warnings in source order. Throws if the script does not parse. */
@@ -66,6 +77,31 @@ function uncalledFunctions({ protocol, nodes, globals, functions }: Script): Fin
     if (!globals.includes(id)) return [{ code: 'nested-handler', at: id }]
     const variable = TIMER_VARIABLES.get(id.name)
     return variable && !isGlobal(variable) ? [{ code: 'no-timer', at: id, hint: variable }] : []
+  })
+}
+
+/** The simulator calls top-level functions only. */
+function handlersAsMethods({ protocol, nodes, globals }: Script): Finding[] {
+  return nodes.flatMap((node): Finding[] => {
+    if (!('key' in node) || !node.value || !isFunction(node.value) || node.key.type !== 'Identifier')
+      return []
+    const { key } = node
+    const isCalled = isUsed(key, nodes) || globals.some(({ name }) => name === key.name)
+    return isHook(key.name, protocol) && !isCalled ? [{ code: 'handler-as-method', at: key }] : []
+  })
+}
+
+/** These are refused only if they run, since a script that never reaches them has always worked. */
+function refusedArguments({ nodes }: Script): Finding[] {
+  return nodes.flatMap((at): Finding[] => {
+    if (at.type !== 'CallExpression' || at.callee.type !== 'MemberExpression') return []
+    const name = `${keyNameOf(at.callee.object)}.${keyNameOf(at.callee.property)}`
+    const [first, second] = at.arguments
+    if (name === 'Object.create' && first && keyNameOf(first) !== 'null')
+      return [{ code: 'will-crash', at, hint: 'prototype' }]
+    return name === 'JSON.stringify' && second?.type === 'ArrayExpression'
+      ? [{ code: 'will-crash', at, hint: 'key-list' }]
+      : []
   })
 }
 
@@ -174,7 +210,7 @@ function hasEffect(node: AnyNode): boolean {
     case 'SequenceExpression':
       return childrenOf(node).some(hasEffect)
     default:
-      return node.type === 'AssignmentExpression' || node.type === 'UpdateExpression'
+      return ['AssignmentExpression', 'UpdateExpression', 'NewExpression'].includes(node.type)
   }
 }
 
@@ -199,7 +235,7 @@ function shadowedGlobals({ nodes, globals }: Script): Finding[] {
 function earlySends({ tree, nodes, functions }: Script): Finding[] {
   const starting = functions.filter(({ id }) => ['start', 'resume'].includes(id.name) && !isUsed(id, nodes))
   return [tree, ...starting.map(({ definition }) => definition.body)]
-    .flatMap((body) => descendantsOf(body, (node) => body !== tree || !isFunction(node)))
+    .flatMap((body) => descendantsOf(body, (node) => body !== tree || !isFunctionOrClass(node)))
     .filter((node) => node.type === 'CallExpression' && isNamed(node.callee, 'send'))
     .map((at) => ({ code: 'early-send', at }))
 }
@@ -259,7 +295,7 @@ function namedFunction(node: AnyNode): NamedFunction[] {
 
 /** The names that a statement declares in its own scope. */
 function declaredBy(node: AnyNode): Identifier[] {
-  if (node.type === 'FunctionDeclaration' && node.id) return [node.id]
+  if ((node.type === 'FunctionDeclaration' || node.type === 'ClassDeclaration') && node.id) return [node.id]
   return node.type === 'VariableDeclaration' ? declaredNames(node) : []
 }
 

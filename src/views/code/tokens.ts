@@ -8,7 +8,7 @@ export interface Token {
 }
 
 export const SCRIPT_KEYWORDS: readonly string[] =
-  'const let function return if else for of while break continue true false null var switch case default do in new typeof delete undefined'.split(
+  'const let function return if else for of while break continue true false null var switch case default do in new typeof delete undefined class this static instanceof'.split(
     ' ',
   )
 

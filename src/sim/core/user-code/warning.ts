@@ -3,7 +3,7 @@ import type { Diagnostic } from './diagnostic.ts'
 /** A likely mistake in a script. The locales turn it into a sentence. */
 export interface Warning extends Pick<Diagnostic, 'line' | 'column' | 'length' | 'piece'> {
   readonly code: WarningCode
-  /** The name that was probably meant or is missing. Empty if there is none. */
+  /** The name that was probably meant, or the name or feature that is missing. Empty if there is none. */
   readonly hint: string
 }
 
@@ -23,3 +23,6 @@ export type WarningCode =
   | 'unset-variable'
   | 'list-of-ids'
   | 'own-beliefs'
+  | 'record-as-stamp'
+  | 'handler-as-method'
+  | 'will-crash'

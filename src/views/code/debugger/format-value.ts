@@ -2,7 +2,8 @@
 
 import type { Messages } from '../../../locales/index.ts'
 import { ABSENT, BELIEFS } from '../../../sim/core/members/belief.ts'
-import type { Value } from '../../../sim/script/value.ts'
+import { SHOWN_BEFORE, SHOWN_FUNCTION } from '../../../sim/script/shown-value.ts'
+import { CLASS, type Fields, type Value } from '../../../sim/script/value.ts'
 import type { Call } from '../../../sim/trace/queries/handler-calls.ts'
 
 /** Longer arrays are truncated. */
@@ -24,6 +25,7 @@ export function formatScriptValue(value: Value, path: string, messages: Messages
     if (value === ABSENT) return 'ABSENT'
     return Number.isFinite(value) ? number(value) : String(value)
   }
+  if (value === SHOWN_FUNCTION) return 'function'
   if (typeof value === 'string') return `'${value}'`
   if (typeof value !== 'object' || value === null) return String(value)
   if (value instanceof Float64Array) return messages.codeView.perMember(value.length)
@@ -33,7 +35,11 @@ export function formatScriptValue(value: Value, path: string, messages: Messages
   if (value instanceof Set) return `Set ${braced([...value], plain)}`
   if (value instanceof Map)
     return `Map ${braced([...value], ([key, entry]) => `${plain(key)}\u00a0=>\u00a0${inside(entry)}`)}`
-  return braced(Object.entries(value), ([name, field]) => `${name}: ${inside(field)}`)
+  const { [CLASS]: className, [SHOWN_BEFORE]: isRepeated, ...fields } = value as Fields
+  const content = isRepeated
+    ? '{ … }'
+    : braced(Object.entries(fields), ([name, field]) => `${name}: ${inside(field)}`)
+  return className ? `${className} ${content}` : content
 }
 
 function braced<T>(items: readonly T[], format: (item: T) => string): string {

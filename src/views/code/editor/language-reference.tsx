@@ -1,4 +1,4 @@
-/** The editor's Language reference: what the views read, and then every name that this script can use. */
+/** The editor's Language reference: what the views read, every name that this script can use, and what is left out. */
 import { SUSPECT } from '../../../sim/core/members/belief.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'
@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function LanguageReference({ protocol, params, line }: Props) {
-  const { codeNames, codeView, format } = useMessages()
+  const { code, codeNames, codeView, format } = useMessages()
   const { reference } = codeView
   const asCode = (names: Iterable<string>): string => format.list([...names].map((name) => `\`${name}\``))
   const table = tableOf(protocol)
@@ -27,6 +27,7 @@ export function LanguageReference({ protocol, params, line }: Props) {
     ...(protocol.beliefs.includes(SUSPECT) ? [reference.suspicion] : []),
     protocol.name === CUSTOM_PROTOCOL ? reference.anyKind : reference.kinds(asCode(kinds)),
     reference.names(asCode(predefinedNames(protocol).keys())),
+    code.reference.javascript,
   ]
   const functions = Object.entries(codeNames).filter(([name]) => !(name in HOOKS) || isHook(name, protocol))
   return (
@@ -39,6 +40,21 @@ export function LanguageReference({ protocol, params, line }: Props) {
       <LineGlossary line={line} params={params} />
       <p className="note">{codeView.editorKeys}</p>
       <ReferenceList entries={functions.map(([, entry]) => entry)} />
+      <p className="code-reference">
+        <strong>{code.reference.leftOut}</strong>
+      </p>
+      <dl className="code-names">
+        {code.reference.features.map(({ name, remedy }) => (
+          <div key={name}>
+            <dt>
+              <InlineCode>{name}</InlineCode>
+            </dt>
+            <dd>
+              <InlineCode>{remedy}</InlineCode>
+            </dd>
+          </div>
+        ))}
+      </dl>
     </>
   )
 }

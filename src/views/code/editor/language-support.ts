@@ -56,8 +56,10 @@ export function completeNames({ protocol, params, messages }: ScriptContext): Co
     if (/Comment|String|Number/.test(syntax)) return null
     if (syntax === '.' || syntax === 'PropertyName') {
       const owner = context.matchBefore(/\w+\.\w*/)?.text.split('.')[0]
-      const members = functions.flatMap(([name, member]) =>
-        name === owner && member ? [{ label: member }] : [],
+      if (owner === 'this')
+        return result(ownMembers(context.state.doc.toString(), from).map((label) => ({ label })))
+      const members = functions.flatMap(([name, member, more]) =>
+        name === owner && member && !more ? [{ label: member }] : [],
       )
       return result(members.length > 0 ? members : methods)
     }
@@ -66,6 +68,14 @@ export function completeNames({ protocol, params, messages }: ScriptContext): Co
     const declared = localCompletionSource(context)?.options.map(({ label }) => label)
     return declared ? result([...new Set([...declared, ...builtIn])].map(toOption)) : null
   }
+}
+
+/** Lists the names that follow `this.` in a script, other than the one being typed. */
+function ownMembers(text: string, typedFrom: number): string[] {
+  const uses = [...text.matchAll(/\bthis\.([\w$]+)/g)].filter(
+    ({ index }) => index + 'this.'.length !== typedFrom,
+  )
+  return [...new Set(uses.flatMap(([, name]) => name ?? []))]
 }
 
 function helpOnHover({ params, messages }: ScriptContext): Extension {
