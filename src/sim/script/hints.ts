@@ -201,8 +201,8 @@ export interface SyntaxHint {
 /** Characters to examine around an error, which bounds the work on very long lines. */
 const AROUND = 80
 
-const JAVA_TYPE = /(?:int|long|double|float|boolean|void|final|[A-Z]\w*(?:<.*>)?)(?:\[\])?/.source
-const TYPED_NAME = new RegExp(`(?<![\\w.])(${JAVA_TYPE}) +$`)
+const JAVA_TYPE = /(?:int|long|double|float|boolean|void|final|[A-Z][a-z]\w*(?:<.*>)?)(?:\[\])?/.source
+const TYPED_NAME = new RegExp(`(?:^|[\\n(,;{}]|static|final)\\s*(${JAVA_TYPE}) +$`)
 
 /** Recognises a declaration with a type or a modifier, or a class's member with a keyword, at a syntax error. */
 export function javaHintAt(text: string, at: number): SyntaxHint | null {

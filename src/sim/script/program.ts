@@ -37,6 +37,8 @@ export interface Program {
   arity(hook: Hook): number
   /** Ends the program with an error at the line that last wrote a global, or its entry for a member. */
   failAtGlobal(name: string, code: DiagnosticCode, values?: Diagnostic['values'], member?: number): never
+  /** Restores the functions and classes in a clone of the globals, in place. A call does this itself. */
+  revive(globals: Value[]): void
   /** Initialises the globals. If the program fails, throws an error that `unpackDiagnostic` can decode. */
   begin(env: Env): CallOutcome
   /** Calls a hook if it is defined, mutating `globals`. Throws like `begin`. */
@@ -71,11 +73,13 @@ export function compile(
   }
   /** The states whose functions belong to this program. Any other has been cloned. */
   const revived = new WeakSet<Value[]>()
+  const revive = (globals: Value[]): void => {
+    if (revived.has(globals)) return
+    reviveFunctions(globals, machine.codes)
+    revived.add(globals)
+  }
   const run = (globals: Value[], env: Env, act: () => void): CallOutcome => {
-    if (!revived.has(globals)) {
-      reviveFunctions(globals, machine.codes)
-      revived.add(globals)
-    }
+    revive(globals)
     resetMachine(machine, globals, env)
     try {
       act()
@@ -103,6 +107,7 @@ export function compile(
       const at = written ?? machine.assignedAt[slot] ?? built.globals[slot]?.at ?? NO_RANGE
       return end(new ScriptError(at, code, { name, ...values }))
     },
+    revive,
     begin(env) {
       const globals: Value[] = []
       return run(globals, env, () => {

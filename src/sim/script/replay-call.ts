@@ -50,6 +50,7 @@ export function replayCall(
   const compiled = compile(text, base, recording)
   if (!compiled.ok)
     return { steps: [], globals: [], isWhole: true, diagnostic: compiled.diagnostics[0] ?? null }
+  if (state) compiled.program.revive(state.globals)
   recording.begin(compiled.program.names, state?.globals ?? [])
   const diagnostic = catchDiagnostic(() =>
     invoke(scriptProtocol(compiled.program, base), call, state, { ...env, rng: recording.recordingRng(env) }),

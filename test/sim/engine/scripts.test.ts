@@ -6,6 +6,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.ts'
 import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
 import { protocolListingOf } from '../../../src/sim/script/listings/registry.ts'
+import { submission } from '../../experiments/grading/submissions.ts'
 import { IS_FULL } from '../../support/cases.ts'
 import { MAP_SCENARIO } from '../../support/map-script.ts'
 import { digestOf, endTick, play, scenarioOf } from '../../support/play.ts'
@@ -38,7 +39,7 @@ afterEach(() => stub.end())
 const broken = (condition: string): string =>
   text.replace(
     'function onRound() {',
-    `let round = 0\nfunction onRound() {\n  round++\n  if (${condition}) range(1)[1]`,
+    `let round = 0\nfunction onRound() {\n  round++\n  if (${condition}) range(1)[1] += 1`,
   )
 
 async function inThreads(scenario: Scenario) {
@@ -61,8 +62,11 @@ function onOneThread(scenario: Scenario) {
 }
 
 describe('scripted nodes', () => {
-  test('with a Map give one digest in workers, on one thread and from a checkpoint', async () => {
-    const scenario = scenarioOf(MAP_SCENARIO)
+  test.each([
+    ['a Map', MAP_SCENARIO],
+    ['classes', { ...MAP_SCENARIO, code: { text: submission('node-class'), declares: {} } }],
+  ])('with %s give one digest in workers, on one thread and from a checkpoint', async (_, written) => {
+    const scenario = scenarioOf(written)
     const { chunks, crashes } = await inThreads(scenario)
     expect(crashes).toEqual([])
     const engine = createLocalEngine({ scenario, registry: LOCAL_REGISTRY })

@@ -18,10 +18,13 @@ const GRAMMAR: Record<string, string[]> = {
     #list.length ¦ #map.size ¦ #string.length ¦ #list.indexOf(#number) ¦ #list.findIndex(#predicate) ¦ list.push(#number)
     list.unshift(#number, 1) ¦ #list.reduce((n, x) => n + #number, 0) ¦ (#object[#key] ?? #number) ¦ #function(#number)
     (#any ? #number : #number) ¦ (#any, #number) ¦ (object[#key] ??= #number) ¦ #list[0] ¦ twice(#function, #number)
+    #box.value ¦ #box.add(#number) ¦ (#box.value #arithmetic= #number) ¦ (#box.value++) ¦ Box.count ¦ #box.later(#number)
+    #box.add.call(box, #number) ¦ counter.next() ¦ Box.same(#box, #box)
     ({ f(x = #digit, ...list) { return #number } }).f(...#list) ¦ (function f(x) { return x ? x * f(x - 1) : 1 })(#digit)`),
   boolean:
     choices(`true ¦ false ¦ (x > 1) ¦ (#primitive #comparison #primitive) ¦ (!#any) ¦ (#any == null) ¦ (#key in #object)
     #list.includes(#any) ¦ #list.some(#predicate) ¦ #list.every(#predicate) ¦ #map.has(#key) ¦ set.delete(#number)
+    (#any instanceof Point) ¦ (#any instanceof Array) ¦ Object.prototype.hasOwnProperty.call(#object, #key)
     (delete object[#key]) ¦ map.delete(#key) ¦ Array.isArray(#any) ¦ #object.hasOwnProperty(#key) ¦ #string.startsWith(#string)`),
   string: [
     ...choices(`'' ¦ 'b' ¦ '2' ¦ (typeof #any) ¦ (typeof #function) ¦ (#string + #any) ¦ String(#any) ¦ #list.join(#string)
@@ -38,13 +41,14 @@ const GRAMMAR: Record<string, string[]> = {
     new Array(#digit).fill(#number) ¦ '1,2'.split(',').map(Number) ¦ #list.filter(Boolean)`),
   object:
     choices(`object ¦ ({ n, x }) ¦ ({}) ¦ ({ b: #number, ...#object, [#key]: #number }) ¦ Object.fromEntries(#map)
-    Object.assign(#object, #object) ¦ structuredClone(#object)`),
+    new Point(#number) ¦ Object.assign(#object, #object) ¦ structuredClone(#object)`),
   map: choices(
     'map ¦ map ¦ new Map() ¦ #map.set(#key, #number) ¦ new Map(#map) ¦ new Map(Object.entries(#object))',
   ),
+  box: choices('box ¦ box ¦ Box.first ¦ new Box(#number) ¦ (box = new Box(#number))'),
   set: choices('set ¦ set ¦ new Set() ¦ #set.add(#number) ¦ new Set(#list)'),
   function: choices(
-    '((x) => #number) ¦ Math.sign ¦ (() => x) ¦ (function (x) { #statement; return #number })',
+    '((x) => #number) ¦ Math.sign ¦ (() => x) ¦ (function (x) { #statement; return #number }) ¦ #box.add.bind(box)',
   ),
   predicate: choices('((x) => #boolean) ¦ ((x, n) => #any) ¦ Boolean'),
   any: choices(`#primitive ¦ #number ¦ #string ¦ #boolean ¦ #list ¦ #object ¦ #map ¦ #set ¦ (#any #logical #any)
@@ -60,6 +64,8 @@ const GRAMMAR: Record<string, string[]> = {
     { const all = [...#list]; for (let x of all) { #body } } ¦ for (const key in { ...#object }) { out.push(key); #body }
     for (let [key, x] of new Map(map)) { out.push(key); #body } ¦ new Set(#set).forEach((x) => { #statement })
     for (const key of map.keys()) out.push(key, map.delete(#digit)) ¦ for (const key in object) out.push(key, delete object.a)
+    (() => { outer: for (const a of [1, 2]) for (let x = 0; x < 2; x++) { if (#boolean) continue outer; if (#boolean) break outer; #body } })()
+    { class Local { y = x; get z() { #statement; return this.y } } out.push(new Local().z) }
     { let i = 0; while (i++ < 2) { #body } } ¦ { let i = 0; do { #body } while (++i < #digit) }
     switch (#number) { case 0: #statement; case 1: #statement; break; default: #statement; case #number: #statement }
     { const { a = #number, 1: b, ...rest } = #object; out.push(a, b, rest) }
@@ -74,15 +80,30 @@ function expand(text: string, depth: number, rng: Rng): string {
   })
 }
 
-/** Returns a program that leaves all that it has computed in the variable `result`. */
+/** Returns a program that leaves all that it has computed in the variable `result`, at its start and in each round. */
 export function generateProgram(rng: Rng): string {
   return `let n = 1, list = [3, 1, 2]
-const out = [], object = { a: 1, 2: 5 }, map = new Map([[0, 4], [1, 2]]), set = new Set([1])
+const out = [], later = [], object = { a: 1, 2: 5 }, map = new Map([[0, 4], [1, 2]]), set = new Set([1])
 const twice = (f, x) => f(f(x))
-function main(x) {
-  const later = [];
-  ${expand('#statement;\n'.repeat(5), 4, rng)}
-  return later.map((f) => f())
+class Point { constructor(a) { this.a = a } toString() { return 'at ' + this.a } }
+class Box {
+  static count = 0
+  static first = new Box(5)
+  #Value
+  later = (x) => this.add(x) + 1
+  constructor(value) { this.#Value = value; Box.count++ }
+  get value() { return this.#Value }
+  set value(value) { this.#Value = value % 100 }
+  add(x) { return (this.value += x) }
+  static same(a, b) { return a === b ? 1 : 0 }
 }
-const result = [main(2), out, n, list, Object.entries(object), [...map], [...set]]`
+let box = new Box(1)
+const counter = { count: 0, next() { return ++this.count } }
+function main(x) {
+  ${expand('#statement;\n'.repeat(5), 4, rng)}
+  return [...later].map((f) => f())
+}
+const run = () => [main(2), out, n, list, Object.entries(object), [...map], [...set], box.value]
+let result = run()
+function onRound() { result = run() }`
 }

@@ -7,6 +7,9 @@ import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { METHOD_NAMES } from '../../../src/sim/script/methods.ts'
 import { replayCall } from '../../../src/sim/script/replay-call.ts'
 import { STANDARD_FUNCTIONS } from '../../../src/sim/script/standard-library.ts'
+import { toShown } from '../../../src/sim/script/shown-value.ts'
+import { copyValue } from '../../../src/sim/script/value.ts'
+import { NO_RANGE } from '../../../src/sim/script/script-error.ts'
 import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { programOf } from '../../support/listings.ts'
@@ -15,15 +18,22 @@ import { generateProgram } from './generate-program.ts'
 const { env } = isolatedNode(timestamps, { nodes: 4 })
 const HEAD = 'let memberList = {};\n'
 
-function inInterpreter(text: string) {
+/** Each round starts from a clone of the state, in a new program, as after a rewind. */
+function rawResultOf(text: string, rounds = 0) {
   const program = programOf(HEAD + text, timestamps)
-  return program.begin(env).globals[program.names.indexOf('result')]
+  let { globals } = program.begin(env)
+  for (let round = 0; round < rounds; round++)
+    globals = programOf(HEAD + text, timestamps).call('onRound', [], structuredClone(globals), env).globals
+  return globals[program.names.indexOf('result')]
 }
 
-const inNode = (text: string) => new Function(`'use strict'; ${text}; return result`)()
+const inInterpreter = (text: string, rounds = 0) => copyValue(rawResultOf(text, rounds), NO_RANGE, () => {})
 
-/** Reading past the end, NaN, and the limits. */
-const DOCUMENTED_ERRORS = ['no-entry', 'no-number', 'wrong-kind', 'too-large', 'too-many-steps']
+const inNode = (text: string, rounds = 0) =>
+  new Function(`'use strict'; ${text}; ${'onRound();'.repeat(rounds)} return result`)()
+
+/** NaN, objects as numbers, and the limits. */
+const DOCUMENTED_ERRORS = ['no-number', 'wrong-kind', 'too-large', 'too-many-steps']
 
 test(
   'a generated program gives the same values as in Node, or a documented error',
@@ -32,18 +42,19 @@ test(
     let errors = 0
     for (let seed = 0; seed < count; seed++) {
       const text = generateProgram(createRng(seed, 0, 0, 'program'))
+      const rounds = seed % 4 === 1 ? 2 : 0
       let result: unknown
       try {
-        result = inInterpreter(text)
+        result = inInterpreter(text, rounds)
       } catch (error) {
         expect(DOCUMENTED_ERRORS, `${error}\n${text}`).toContain(unpackDiagnostic(String(error))?.code)
         errors++
         continue
       }
-      expect(result, text).toEqual(inNode(text))
+      expect(result, text).toEqual(inNode(text, rounds))
       if (seed % 10 > 0) continue
       const stepped = structuredClone(replayCall(HEAD + text, timestamps, { does: 'start' }, null, env))
-      expect(stepped.globals.at(-1)?.value, text).toEqual(result)
+      expect(stepped.globals.at(-1)?.value, text).toEqual(toShown(rawResultOf(text)))
     }
     expect(errors / count).toBeLessThan(0.05)
   },
@@ -68,8 +79,47 @@ test.each([
   'function f() { throw [[1]] } let result = 0; while (result < 500) try { f() } catch { continue } finally { result++ }',
   'const edges = [0, -0, Infinity, -Infinity]; const result = edges.map((y) => edges.map((x) => Math.atan2(y, x).toFixed(12)))',
   'const result = [Math.acos(-1), Math.asin(1), Math.tanh(1000), Math.atanh(1), Math.acosh(1), Math.expm1(-Infinity)]',
+  "const result = [[][0], [1][-1], 'a'[1], [[1]][1]?.[0], [][1 % [].length], [7, 8][3 % 2], typeof [][2]]",
+  "const counts = { a: 1 }; const result = [counts.a + 1 || 1, counts.b + 1 || 1, (counts.b * 2 - 1) / 3 || 4, '' + 0 || 5]",
+  "const a = { b: 1 }; const result = ['b', 'c'].map((k) => [Object.hasOwnProperty.call(a, k), {}.hasOwnProperty.call(a, k)])",
+  "const result = [Math.max.apply(null, [1, 3]), 'a-b-c'.replaceAll('-', '$&+'), ' a '.trimStart(), ' a '.trimEnd()]",
+  'const result = []; a: b: for (const i of [1, 2, 3]) { let j = 0; do { switch (i) { case 1: continue a; case 3: break b } result.push(i) } while (++j < 2) }',
+  'const result = []; done: { try { break done } finally { result.push(1) } result.push(2) }',
+  "const long = JSON.stringify(Array(900).fill({ a: '[' })).length; const result = [long, JSON.parse(JSON.stringify(Array(900).fill({ a: '[' }))), `${'ab'.repeat(3000)}c`.slice(-2)]",
+  'const result = JSON.stringify({ a: new Set([1]), b: [() => 1], c() {}, d: new Map() }, (_, v) => (v instanceof Set ? [...v] : v), 1)',
+  "const result = [[], {}, new Map(), new TypeError('a'), 1, () => 1].map((v) => [v instanceof Object, v instanceof Array, v instanceof Map, v instanceof Error, v instanceof RangeError, v instanceof Function])",
 ])('%s', (text) => {
   expect(inInterpreter(text)).toEqual(inNode(text))
+})
+
+test.each([
+  ['fields before the constructor', 'class A { a = ++n; b = this.a * 2; c; constructor(n) { this.d = [n, this.b] } }', 'new A(9)'],
+  ['an instance as data', "class A { #a = 1; b = 2; c() {} get d() { return 1 } }; const a = new A()", "[Object.keys(a), { ...a }, JSON.stringify(a), structuredClone(a) instanceof A, a instanceof A, 'c' in a, 'd' in a, a.hasOwnProperty('c'), '' + a, a.c === new A().c]"],
+  ['accessors', 'class A { #a = 1; get a() { return this.#a } set a(a) { this.#a = a * 2 } set b(b) { n += b } }; const a = new A()', '[a.a++, (a.a += 1), Object.assign(a, { a: 1, b: 2 }).a, a.b, (({ a }) => a)(a), n]'],
+  ['static members', 'class A { static a = 1; static b = this.a + A.a; static #c = 0; static { this.d = n } static e() { return new this() } static get f() { return ++A.#c } static set f(f) { A.#c = f } }', "[A.a++, A.f, (A.f += 5), A.e() instanceof A, Object.entries(A), { ...A }, 'e' in A, A.name, typeof A, A.g]"],
+  ['private members', 'class A { #a = 0; #b() { return ++this.#a } get #c() { return this.#b() } d(other) { return [this.#c, #a in other, other?.#a] } static has(x) { return #a in x } }; class B { #a }; const a = new A()', '[a.d(a), A.has(new B()), A.has({})]'],
+  ['class expressions', 'const A = class {}, B = class C { a() { return C } }; const b = new B()', '[A.name, B.name, b.a() === B, b.constructor === B, new b.constructor() instanceof B, b instanceof A]'],
+  ['a class in a function', 'const make = (k) => class { a = k++; static b = k }; const [A, B] = [make(1), make(5)]; const a = new A()', '[new A().a, new B().a, A.b, a instanceof A, a instanceof B]'],
+  ['a constructor’s result', 'class A { constructor() { if (A.only) return A.only; A.only = this; this.a = 0; return 1 } }', '[++new A().a, new A() === new A()]'],
+  ['a constructor function', 'function A(a) { this.a = a; this.next = function () { return ++this.a } }; const a = new A(1)', '[a.next(), a instanceof A]'],
+  ['this in literals, arrows and callbacks', 'const a = { b: 1, c() { return [1].map((x) => (this.b += x)) }, d() { return [1].map(function (x) { return this.b + x }, this) }, e() { return typeof this } }', '[a.c(), a.d(), (0, a.e)(), a?.e(), a["e"]()]'],
+  ['bound methods and arrow fields', 'class A { a = 0; b = () => ++this.a; constructor() { this.c = this.c.bind(this, 10) } c(x, y) { return (this.a += x + y) } }; const { b, c } = new A()', '[b(), c(1)]'],
+  ['a table of handlers', 'function one() { return ++n }; const handlers = { one, two: () => n * 2, abs: Math.abs }, all = new Set([one]), byName = new Map([[one, 1]])', "[handlers['one'](), handlers.two(), handlers.abs(-1), handlers.one === one, all.has(one), byName.get(one)]"],
+  ['closures that share a variable', 'function make() { let a = 0; const unused = Array(9).fill(0); return { up() { a++ }, read: () => () => a } }; const [a, b] = [make(), make()]', '[a.up(), a.read()(), b.read()()]'],
+  ['instances that refer to each other', 'class Node { parts = new Map([[1, new Part(this)]]); a = 0 }; class Part { constructor(node) { this.node = node } up() { return ++this.node.a } }; const node = new Node()', '[node.parts.get(1).up(), node.a, node.parts.get(1).node === node]'],
+  ['conversions', "class A { a = 1; toString() { return `A${this.a++}` } toJSON(key) { return [key, this.a] } }; const a = new A()", "[`${a}`, 'x' + a, [a, a].join(), String(a), JSON.stringify({ a })]"],
+  ['methods named like built-in ones', 'class A { a = [1]; values() { return this.a } get size() { return this.a.length } push(x) { this.a.push(x) } }; const a = new A()', '(() => { for (const x of a.values()) n += x; a.push(2); return [n, a.size] })()'],
+  ['a later member, and a field that hides a method', 'class A { a() { return 1 } a() { return 2 } get b() { return 3 } b() { return 4 } c = 5; c() {} }', '[new A().a(), new A().b(), new A().c]'],
+  ['a thrown instance', 'class Stop { constructor(a) { this.a = a } }', '(() => { try { throw new Stop(1) } catch (e) { return [e instanceof Stop, e instanceof Error, e.a] } })()'],
+])('%s, also across rewinds', (_, declarations, expression) => {
+  const text = `let n = 0; ${declarations}; const result = []; function onRound() { result.push(${expression}) }`
+  expect(inInterpreter(text, 3)).toEqual(inNode(text, 3))
+})
+
+test('a stored function keeps only the variables that it uses', () => {
+  const text = `let entry, result = 0
+    function onRound() { const old = entry, time = ++result; entry = { read: () => time }; old?.read() }`
+  expect(inInterpreter(text, 50)).toBe(50)
 })
 
 test.each([

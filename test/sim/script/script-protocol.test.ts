@@ -99,7 +99,7 @@ describe('console.log', () => {
   })
 
   test('keeps what a node printed before it crashed, even a list that contains itself', () => {
-    const text = 'let memberList = {}\nfunction onRound() { const a = []; a.push(a); console.log(a); a[1] }'
+    const text = 'let memberList = {}\nfunction onRound() { const a = []; a.push(a); console.log(a); a[1].b }'
     const { lines } = createOutputReader(scenario, text, LOCAL_REGISTRY)(30)
     expect(lines.map((line) => line.text)).toEqual(Array(5).fill(`${'['.repeat(500)}…`))
   })

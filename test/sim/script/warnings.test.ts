@@ -29,6 +29,9 @@ test.each([
     'built-in constants',
   ],
   [`let beliefs = {}; ${onMessage('beliefs[from] = 2')}`, 'built-in constants'],
+  [onMessage('memberList[from] = { time: 1 }'), 'Keep the objects in another variable'],
+  [`class A {} ${onMessage('const a = new A(); memberList.set(from, a)')}`, 'Keep the objects in another variable'],
+  ['class Node { onMessage() {} }', 'Add a top-level `function onMessage(…)`'],
   ['let timer = 0', 'when to call `onTimer`'],
   [onMessage('seeds.push(from)'), 'Changes to `seeds` are lost'],
   ['function onTimer() {}', 'variable `timer`'],
@@ -61,6 +64,7 @@ test.each([
   onMessage('memberList = range(nodes).map(() => ABSENT); memberList.push(ABSENT)'),
   onMessage('let last; if (last === undefined) last = from'),
   `const UP = LIVE, beliefs = {}; ${onMessage('beliefs[from] = UP')}`,
+  'class Node { onRound() {} start() {} a = () => send(0, 1) }; new Node(); new Node().start()',
   'let timer = 5; function onTimer() {}',
 ])('%s gets none', (line) => {
   expect(warningsOf(HEAD + line)).toEqual([])

@@ -85,7 +85,7 @@ describe('a replayed run', () => {
   test('reaches the call that crashed a node, which the trace does not record', () => {
     const text = TIMESTAMPS.replace(
       'function onRound() {',
-      'function onRound() {\n  if (self === 3 && now() > 2000) range(1)[1]',
+      'function onRound() {\n  if (self === 3 && now() > 2000) range(1)[1] += 1',
     )
     const failing = { ...scenario, code: { text, members: '' } }
     const engine = createLocalEngine({ scenario: failing, registry: LOCAL_REGISTRY })
@@ -93,7 +93,7 @@ describe('a replayed run', () => {
     const [crash] = engine.crashes
     const call: CallId = { kind: 'down', node: 3, tick: crash?.tick ?? -1, from: -1, seq: -1 }
     const followed = createFollowerCalls().follow({ scenario: failing, text, call })
-    expect(followed?.diagnostic).toMatchObject({ code: 'no-entry', line: 11 })
+    expect(followed?.diagnostic).toMatchObject({ code: 'wrong-kind', line: 11 })
     expect(followed?.steps.at(-1)).toMatchObject({ line: 11, routine: 'onRound' })
   })
 })

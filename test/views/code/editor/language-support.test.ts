@@ -65,7 +65,7 @@ describe('a diagnostic', () => {
 
   test('underlines the offending code, up to the end of its first line', () => {
     expect(underlined(`${START}let a = nowhere + 1`)).toEqual(['nowhere'])
-    expect(underlined(`${START}class A {\n}`)).toEqual(['class A {'])
+    expect(underlined(`${START}function* a() {\n}`)).toEqual(['function* a() {'])
   })
 
   test('stays inside a script that is empty, unfinished or too long', () => {
