@@ -26,13 +26,18 @@ let me = new Member(self)
 const nodeOf = (text: string) => isolatedNode(compileProtocol(text, timestamps), { nodes: 3, clockMs: 500 })
 
 test('an instance is sent as a plain object of the same size', () => {
-  const node = nodeOf(`${MEMBER}function onRound() { send(1, 'push', [me]); send(1, 'push', [{ id: self }]) }`)
+  const node = nodeOf(
+    `${MEMBER}function onRound() { send(1, 'push', [me]); send(1, 'push', [{ id: self }]) }`,
+  )
   const [instance, plain] = node.tick()
   expect(instance).toStrictEqual(plain)
 })
 
 test('each node has its own static fields', () => {
-  const protocol = compileProtocol(`${MEMBER}function onRound() { send(1, 'push', Member.count) }`, timestamps)
+  const protocol = compileProtocol(
+    `${MEMBER}function onRound() { send(1, 'push', Member.count) }`,
+    timestamps,
+  )
   const nodes = [isolatedNode(protocol, { nodes: 3 }), isolatedNode(protocol, { nodes: 3 })]
   expect(nodes.map((node) => node.tick()[0]?.body)).toEqual([1, 1])
 })
@@ -59,7 +64,9 @@ function onRound() {
   me.beat()
 }`
   const { state, env } = nodeOf(text)
-  const { steps, globals } = structuredClone(replayCall(text, timestamps, { does: 'tick' }, structuredClone(state), env))
+  const { steps, globals } = structuredClone(
+    replayCall(text, timestamps, { does: 'tick' }, structuredClone(state), env),
+  )
   expect(steps.map(({ line, routine, caller }) => `${line} ${routine} ${caller}`)).toEqual([
     '17 onRound -1',
     '4 Member 0',

@@ -1,4 +1,5 @@
 /** Scripts mean what they mean in JavaScript. */
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are source code.
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { createRng } from '../../../src/sim/core/math/rng.ts'
@@ -6,10 +7,10 @@ import { unpackDiagnostic } from '../../../src/sim/core/user-code/diagnostic.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { METHOD_NAMES } from '../../../src/sim/script/methods.ts'
 import { replayCall } from '../../../src/sim/script/replay-call.ts'
-import { STANDARD_FUNCTIONS } from '../../../src/sim/script/standard-library.ts'
-import { toShown } from '../../../src/sim/script/shown-value.ts'
-import { copyValue } from '../../../src/sim/script/value.ts'
 import { NO_RANGE } from '../../../src/sim/script/script-error.ts'
+import { toShown } from '../../../src/sim/script/shown-value.ts'
+import { STANDARD_FUNCTIONS } from '../../../src/sim/script/standard-library.ts'
+import { copyValue } from '../../../src/sim/script/value.ts'
 import { share, TIMEOUT_MS } from '../../support/cases.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { programOf } from '../../support/listings.ts'
@@ -93,24 +94,96 @@ test.each([
 })
 
 test.each([
-  ['fields before the constructor', 'class A { a = ++n; b = this.a * 2; c; constructor(n) { this.d = [n, this.b] } }', 'new A(9)'],
-  ['an instance as data', "class A { #a = 1; b = 2; c() {} get d() { return 1 } }; const a = new A()", "[Object.keys(a), { ...a }, JSON.stringify(a), structuredClone(a) instanceof A, a instanceof A, 'c' in a, 'd' in a, a.hasOwnProperty('c'), '' + a, a.c === new A().c]"],
-  ['accessors', 'class A { #a = 1; get a() { return this.#a } set a(a) { this.#a = a * 2 } set b(b) { n += b } }; const a = new A()', '[a.a++, (a.a += 1), Object.assign(a, { a: 1, b: 2 }).a, a.b, (({ a }) => a)(a), n]'],
-  ['static members', 'class A { static a = 1; static b = this.a + A.a; static #c = 0; static { this.d = n } static e() { return new this() } static get f() { return ++A.#c } static set f(f) { A.#c = f } }', "[A.a++, A.f, (A.f += 5), A.e() instanceof A, Object.entries(A), { ...A }, 'e' in A, A.name, typeof A, A.g]"],
-  ['private members', 'class A { #a = 0; #b() { return ++this.#a } get #c() { return this.#b() } d(other) { return [this.#c, #a in other, other?.#a] } static has(x) { return #a in x } }; class B { #a }; const a = new A()', '[a.d(a), A.has(new B()), A.has({})]'],
-  ['class expressions', 'const A = class {}, B = class C { a() { return C } }; const b = new B()', '[A.name, B.name, b.a() === B, b.constructor === B, new b.constructor() instanceof B, b instanceof A]'],
-  ['a class in a function', 'const make = (k) => class { a = k++; static b = k }; const [A, B] = [make(1), make(5)]; const a = new A()', '[new A().a, new B().a, A.b, a instanceof A, a instanceof B]'],
-  ['a constructor’s result', 'class A { constructor() { if (A.only) return A.only; A.only = this; this.a = 0; return 1 } }', '[++new A().a, new A() === new A()]'],
-  ['a constructor function', 'function A(a) { this.a = a; this.next = function () { return ++this.a } }; const a = new A(1)', '[a.next(), a instanceof A]'],
-  ['this in literals, arrows and callbacks', 'const a = { b: 1, c() { return [1].map((x) => (this.b += x)) }, d() { return [1].map(function (x) { return this.b + x }, this) }, e() { return typeof this } }', '[a.c(), a.d(), (0, a.e)(), a?.e(), a["e"]()]'],
-  ['bound methods and arrow fields', 'class A { a = 0; b = () => ++this.a; constructor() { this.c = this.c.bind(this, 10) } c(x, y) { return (this.a += x + y) } }; const { b, c } = new A()', '[b(), c(1)]'],
-  ['a table of handlers', 'function one() { return ++n }; const handlers = { one, two: () => n * 2, abs: Math.abs }, all = new Set([one]), byName = new Map([[one, 1]])', "[handlers['one'](), handlers.two(), handlers.abs(-1), handlers.one === one, all.has(one), byName.get(one)]"],
-  ['closures that share a variable', 'function make() { let a = 0; const unused = Array(9).fill(0); return { up() { a++ }, read: () => () => a } }; const [a, b] = [make(), make()]', '[a.up(), a.read()(), b.read()()]'],
-  ['instances that refer to each other', 'class Node { parts = new Map([[1, new Part(this)]]); a = 0 }; class Part { constructor(node) { this.node = node } up() { return ++this.node.a } }; const node = new Node()', '[node.parts.get(1).up(), node.a, node.parts.get(1).node === node]'],
-  ['conversions', "class A { a = 1; toString() { return `A${this.a++}` } toJSON(key) { return [key, this.a] } }; const a = new A()", "[`${a}`, 'x' + a, [a, a].join(), String(a), JSON.stringify({ a })]"],
-  ['methods named like built-in ones', 'class A { a = [1]; values() { return this.a } get size() { return this.a.length } push(x) { this.a.push(x) } }; const a = new A()', '(() => { for (const x of a.values()) n += x; a.push(2); return [n, a.size] })()'],
-  ['a later member, and a field that hides a method', 'class A { a() { return 1 } a() { return 2 } get b() { return 3 } b() { return 4 } c = 5; c() {} }', '[new A().a(), new A().b(), new A().c]'],
-  ['a thrown instance', 'class Stop { constructor(a) { this.a = a } }', '(() => { try { throw new Stop(1) } catch (e) { return [e instanceof Stop, e instanceof Error, e.a] } })()'],
+  [
+    'fields before the constructor',
+    'class A { a = ++n; b = this.a * 2; c; constructor(n) { this.d = [n, this.b] } }',
+    'new A(9)',
+  ],
+  [
+    'an instance as data',
+    'class A { #a = 1; b = 2; c() {} get d() { return 1 } }; const a = new A()',
+    "[Object.keys(a), { ...a }, JSON.stringify(a), structuredClone(a) instanceof A, a instanceof A, 'c' in a, 'd' in a, a.hasOwnProperty('c'), '' + a, a.c === new A().c]",
+  ],
+  [
+    'accessors',
+    'class A { #a = 1; get a() { return this.#a } set a(a) { this.#a = a * 2 } set b(b) { n += b } }; const a = new A()',
+    '[a.a++, (a.a += 1), Object.assign(a, { a: 1, b: 2 }).a, a.b, (({ a }) => a)(a), n]',
+  ],
+  [
+    'static members',
+    'class A { static a = 1; static b = this.a + A.a; static #c = 0; static { this.d = n } static e() { return new this() } static get f() { return ++A.#c } static set f(f) { A.#c = f } }',
+    "[A.a++, A.f, (A.f += 5), A.e() instanceof A, Object.entries(A), { ...A }, 'e' in A, A.name, typeof A, A.g]",
+  ],
+  [
+    'private members',
+    'class A { #a = 0; #b() { return ++this.#a } get #c() { return this.#b() } d(other) { return [this.#c, #a in other, other?.#a] } static has(x) { return #a in x } }; class B { #a }; const a = new A()',
+    '[a.d(a), A.has(new B()), A.has({})]',
+  ],
+  [
+    'class expressions',
+    'const A = class {}, B = class C { a() { return C } }; const b = new B()',
+    '[A.name, B.name, b.a() === B, b.constructor === B, new b.constructor() instanceof B, b instanceof A]',
+  ],
+  [
+    'a class in a function',
+    'const make = (k) => class { a = k++; static b = k }; const [A, B] = [make(1), make(5)]; const a = new A()',
+    '[new A().a, new B().a, A.b, a instanceof A, a instanceof B]',
+  ],
+  [
+    'a constructor’s result',
+    'class A { constructor() { if (A.only) return A.only; A.only = this; this.a = 0; return 1 } }',
+    '[++new A().a, new A() === new A()]',
+  ],
+  [
+    'a constructor function',
+    'function A(a) { this.a = a; this.next = function () { return ++this.a } }; const a = new A(1)',
+    '[a.next(), a instanceof A]',
+  ],
+  [
+    'this in literals, arrows and callbacks',
+    'const a = { b: 1, c() { return [1].map((x) => (this.b += x)) }, d() { return [1].map(function (x) { return this.b + x }, this) }, e() { return typeof this } }',
+    '[a.c(), a.d(), (0, a.e)(), a?.e(), a["e"]()]',
+  ],
+  [
+    'bound methods and arrow fields',
+    'class A { a = 0; b = () => ++this.a; constructor() { this.c = this.c.bind(this, 10) } c(x, y) { return (this.a += x + y) } }; const { b, c } = new A()',
+    '[b(), c(1)]',
+  ],
+  [
+    'a table of handlers',
+    'function one() { return ++n }; const handlers = { one, two: () => n * 2, abs: Math.abs }, all = new Set([one]), byName = new Map([[one, 1]])',
+    "[handlers['one'](), handlers.two(), handlers.abs(-1), handlers.one === one, all.has(one), byName.get(one)]",
+  ],
+  [
+    'closures that share a variable',
+    'function make() { let a = 0; const unused = Array(9).fill(0); return { up() { a++ }, read: () => () => a } }; const [a, b] = [make(), make()]',
+    '[a.up(), a.read()(), b.read()()]',
+  ],
+  [
+    'instances that refer to each other',
+    'class Node { parts = new Map([[1, new Part(this)]]); a = 0 }; class Part { constructor(node) { this.node = node } up() { return ++this.node.a } }; const node = new Node()',
+    '[node.parts.get(1).up(), node.a, node.parts.get(1).node === node]',
+  ],
+  [
+    'conversions',
+    'class A { a = 1; toString() { return `A${this.a++}` } toJSON(key) { return [key, this.a] } }; const a = new A()',
+    "[`${a}`, 'x' + a, [a, a].join(), String(a), JSON.stringify({ a })]",
+  ],
+  [
+    'methods named like built-in ones',
+    'class A { a = [1]; values() { return this.a } get size() { return this.a.length } push(x) { this.a.push(x) } }; const a = new A()',
+    '(() => { for (const x of a.values()) n += x; a.push(2); return [n, a.size] })()',
+  ],
+  [
+    'a later member, and a field that hides a method',
+    'class A { a() { return 1 } a() { return 2 } get b() { return 3 } b() { return 4 } c = 5; c() {} }',
+    '[new A().a(), new A().b(), new A().c]',
+  ],
+  [
+    'a thrown instance',
+    'class Stop { constructor(a) { this.a = a } }',
+    '(() => { try { throw new Stop(1) } catch (e) { return [e instanceof Stop, e instanceof Error, e.a] } })()',
+  ],
 ])('%s, also across rewinds', (_, declarations, expression) => {
   const text = `let n = 0; ${declarations}; const result = []; function onRound() { result.push(${expression}) }`
   expect(inInterpreter(text, 3)).toEqual(inNode(text, 3))

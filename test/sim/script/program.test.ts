@@ -93,25 +93,34 @@ describe('errors are reported with their line, in words that a beginner can act 
     ],
     ['rnage(3)', 'Line 4: There is no function `rnage`. Did you mean `range`?'],
     ['send(1)', 'Line 4: `send` takes 2 to 5 arguments, not 1. Add what is missing.'],
-    ['send(1, {}, 3)', 'Line 4: In `send(1, {}, 3)` there is an object where a string is needed. Use a string, or a number such as `entry.id`.'],
+    [
+      'send(1, {}, 3)',
+      'Line 4: In `send(1, {}, 3)` there is an object where a string is needed. Use a string, or a number such as `entry.id`.',
+    ],
     ["send(0, 'push', 3)", 'Line 4: A node cannot send a message to itself. Check first that `id !== self`.'],
     ['const a = 3\na = 4', 'Line 5: `a` cannot be changed. Declare it with `let`.'],
     ['self = 4', 'Line 4: `self` cannot be changed. Use a variable with another name.'],
-    [
-      'memberList[4] = 0',
-      'Line 4: `memberList[4]`: the list has no entry 4. Use an index from 0 to 3.',
-    ],
+    ['memberList[4] = 0', 'Line 4: `memberList[4]`: the list has no entry 4. Use an index from 0 to 3.'],
     [
       'const a = { time: 3 }\na.tme = a.tme + 1',
       'Line 5: In `a.tme + 1` there is `undefined` where a number is needed. Check for it first with `if`, or give a default, as in `value ?? 0`.',
     ],
-    ["const a = 'x' - 1", "Line 4: In `'x' - 1` there is a string where a number is needed. Use a number, such as `entry.time`, `list.length`, `Number(id)` or `a - b`."],
-    ['const a = 0 / 0', 'Line 4: `0 / 0` has no result. Check its values first, for example that a list is not empty.'],
+    [
+      "const a = 'x' - 1",
+      "Line 4: In `'x' - 1` there is a string where a number is needed. Use a number, such as `entry.time`, `list.length`, `Number(id)` or `a - b`.",
+    ],
+    [
+      'const a = 0 / 0',
+      'Line 4: `0 / 0` has no result. Check its values first, for example that a list is not empty.',
+    ],
     [
       'while (true) {}',
       'Line 4: This took more than 250,800 steps and was stopped. Is there an infinite loop? Check that each loop ends.',
     ],
-    ['start()', 'Line 4: Too many nested calls. Does a function call itself forever? Add a case in which it returns.'],
+    [
+      'start()',
+      'Line 4: Too many nested calls. Does a function call itself forever? Add a case in which it returns.',
+    ],
     [
       'class A extends B {}',
       'Line 4: `class A extends B` is not part of this language. Write one class with a field such as `kind`, or keep the other object in a field.',
@@ -146,11 +155,20 @@ describe('errors are reported with their line, in words that a beginner can act 
     ['Object.seal({})', 'Line 4: There is no function `Object.seal`. Did you mean `Object.freeze`?'],
     ["throw new Error('unknown kind')", 'Line 4: Uncaught error: unknown kind'],
     ["JSON.parse('{')", 'Line 4: Uncaught error: Invalid JSON'],
-    ['try { 0 / 0 } catch {} finally { return }', 'Line 4: `0 / 0` has no result. Check its values first, for example that a list is not empty.'],
-    ['seeds.copyWithin(1)', 'Line 4: There is no function `copyWithin`. Write it yourself, or type the dot again to see what there is.'],
+    [
+      'try { 0 / 0 } catch {} finally { return }',
+      'Line 4: `0 / 0` has no result. Check its values first, for example that a list is not empty.',
+    ],
+    [
+      'seeds.copyWithin(1)',
+      'Line 4: There is no function `copyWithin`. Write it yourself, or type the dot again to see what there is.',
+    ],
     ['sin(1)', 'Line 4: There is no function `sin`. Did you mean `Math.sin`?'],
     ['round(1.5)', 'Line 4: Write `Math.round` here, not `round`.'],
-    ['new Date()', 'Line 4: `new Date()` is not part of this language. Use `Date.now()`, which is a number of milliseconds.'],
+    [
+      'new Date()',
+      'Line 4: `new Date()` is not part of this language. Use `Date.now()`, which is a number of milliseconds.',
+    ],
     ['new Map()[1] = 2', 'Line 4: In `new Map()[1]` there is a Map. Use `.set(key, value)` with it.'],
     [
       'seeds.has(1)',

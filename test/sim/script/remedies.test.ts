@@ -35,8 +35,17 @@ test('so does every diagnostic of a hostile script', () => {
 })
 
 const FEATURES: Record<keyof typeof enMissingFeatures, string[]> = {
-  inheritance: ['class A extends Map {}', 'class A { constructor() { super() } }', 'class A { a() { super.a() } }'],
-  prototype: ['function A() {}\nA.prototype.a = 1', 'Object.prototype.toString.call(1)', 'Array.prototype.slice.call([])', 'Object.create({})'],
+  inheritance: [
+    'class A extends Map {}',
+    'class A { constructor() { super() } }',
+    'class A { a() { super.a() } }',
+  ],
+  prototype: [
+    'function A() {}\nA.prototype.a = 1',
+    'Object.prototype.toString.call(1)',
+    'Array.prototype.slice.call([])',
+    'Object.create({})',
+  ],
   overload: ['class A { constructor() {} constructor(a) {} }'],
   'computed-member': ['class A { *[Symbol.iterator]() {} }'],
   'object-accessor': ['const a = { get b() { return 1 } }'],
@@ -71,7 +80,9 @@ test.each(Object.entries(FEATURES).flatMap(([feature, all]) => all.map((lines) =
     expect(diagnostic.values.feature).toBe(feature)
     expectAdvice(diagnostic)
     if (compile(text, timestamps).ok)
-      expect(findWarnings(text, timestamps).map(en.codeWarning).join()).toContain(enMissingFeatures[feature].remedy)
+      expect(findWarnings(text, timestamps).map(en.codeWarning).join()).toContain(
+        enMissingFeatures[feature].remedy,
+      )
   },
 )
 
@@ -98,12 +109,16 @@ test.each([
   ['console.trace(1)', 'Did you mean `console.log`?'],
 ])('%j does not compile, and says %s', (lines, advice) => {
   const compiled = compile(HEAD + lines, timestamps)
-  expect(compiled.ok ? [] : compiled.diagnostics.map(en.code.diagnostic)).toEqual([expect.stringContaining(advice)])
+  expect(compiled.ok ? [] : compiled.diagnostics.map(en.code.diagnostic)).toEqual([
+    expect.stringContaining(advice),
+  ])
 })
 
 test('a member list that is only a field is asked for at the top level', () => {
   const [diagnostic] = diagnosticsOf('class Node { constructor() { this.memberList = {} } }') as [Diagnostic]
-  expect(en.code.diagnostic(diagnostic)).toContain('at the top level, and use that instead of `this.memberList`')
+  expect(en.code.diagnostic(diagnostic)).toContain(
+    'at the top level, and use that instead of `this.memberList`',
+  )
 })
 
 test.each([
@@ -111,7 +126,10 @@ test.each([
     "const peers = []\nconst peer = peers[0]\nsend(peer, 'push')",
     "Line 6: In `send(peer, 'push')` the receiver is `undefined`. It may come from `peers[0]` in line 5, where the list is empty. Check for it first, as in `if (peer !== undefined) send(peer, …)`.",
   ],
-  ['seeds[2] + 1', 'It may come from `seeds[2]` in line 4, where the list has no entry 2. Check for it first'],
+  [
+    'seeds[2] + 1',
+    'It may come from `seeds[2]` in line 4, where the list has no entry 2. Check for it first',
+  ],
   ['seeds[-1].toFixed()', 'where the list has no entry -1'],
   ['seeds[2]; ({}).a + 1', 'is needed. Check for it first'],
   ['seeds[0.5]', 'Round it with `Math.floor`.'],
@@ -122,7 +140,10 @@ test.each([
   ['class A { get a() { return 1 } }\nnew A().a()', 'leave out the `()`'],
   ['class A { a() { return 1 } }\nnew A().a + 1', 'Call it, with `()`.'],
   ["class A { a = () => 1 }\nsend(1, 'push', new A())", 'make the function a method of a class'],
-  ["send(1, 'push', [JSON.stringify(range(500))])", 'Line 4: This string is too large: 1,000 at most. Only a line to print'],
+  [
+    "send(1, 'push', [JSON.stringify(range(500))])",
+    'Line 4: This string is too large: 1,000 at most. Only a line to print',
+  ],
   ['class A {}\nmemberList = new A()', 'Use a plain object'],
 ])('%j crashes, and says %s', (lines, advice) => {
   expect(messagesOf(lines)).toEqual([expect.stringContaining(advice)])

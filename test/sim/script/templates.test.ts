@@ -22,14 +22,19 @@ test.each(Object.entries(TEMPLATES))(
 )
 
 test('the skeleton of release 1.5 is still recognised', () => {
-  const earlier = TEMPLATES.skeleton.replace('peers[Math.floor(Math.random() * peers.length)]', 'peers.at(Math.floor(Math.random() * peers.length))')
+  const earlier = TEMPLATES.skeleton.replace(
+    'peers[Math.floor(Math.random() * peers.length)]',
+    'peers.at(Math.floor(Math.random() * peers.length))',
+  )
   expect(earlier).toContain('.at(')
   expect(unchangedTemplate(earlier)).toBe('skeleton')
 })
 
 test('a first line with #! is ignored, and stays the first when settings are saved', () => {
   expect(errorOf(submission('hashbang'))).toBeNull()
-  expect(withSettingsAsConstants('#!node\nlet b', [{ name: 'a', default: 1 }], {})).toBe('#!node\nconst a = 1;\nlet b')
+  expect(withSettingsAsConstants('#!node\nlet b', [{ name: 'a', default: 1 }], {})).toBe(
+    '#!node\nconst a = 1;\nlet b',
+  )
 })
 
 test('export is ignored', () => {

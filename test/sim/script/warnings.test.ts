@@ -30,7 +30,10 @@ test.each([
   ],
   [`let beliefs = {}; ${onMessage('beliefs[from] = 2')}`, 'built-in constants'],
   [onMessage('memberList[from] = { time: 1 }'), 'Keep the objects in another variable'],
-  [`class A {} ${onMessage('const a = new A(); memberList.set(from, a)')}`, 'Keep the objects in another variable'],
+  [
+    `class A {} ${onMessage('const a = new A(); memberList.set(from, a)')}`,
+    'Keep the objects in another variable',
+  ],
   ['class Node { onMessage() {} }', 'Add a top-level `function onMessage(…)`'],
   ['let timer = 0', 'when to call `onTimer`'],
   [onMessage('seeds.push(from)'), 'Changes to `seeds` are lost'],
