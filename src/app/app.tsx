@@ -30,7 +30,7 @@ import './modes.css'
 
 const ReplayFoot = lazy(async () => (await import('./playground/replay/replay-bars.tsx')).ReplayFoot)
 const ReplayTransport = lazy(
-  async () => (await import('./playground/replay/replay-transport.tsx')).ReplayTransport,
+  async () => (await import('./playground/replay/replay-bars.tsx')).ReplayTransport,
 )
 const LessonPanel = lazy(async () => (await import('./lessons/lesson-panel.tsx')).LessonPanel)
 const Overlays = lazy(async () => (await import('./overlays.tsx')).Overlays)

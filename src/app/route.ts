@@ -67,6 +67,12 @@ export function routeUrl(target: Partial<Route>, base: string = location.href): 
   return url
 }
 
+/** Returns a route's public URL, for shared links. The default is the playground. */
+export function pageUrl(target: Partial<Route> = {}): URL {
+  // The single-file build may be opened from a private location, so it is given its public URL at build time.
+  return routeUrl(target, import.meta.env.VITE_ADDRESS ?? location.href)
+}
+
 export function showsOwnRun({ page, lesson }: Route): boolean {
   return page === 'playground' && lesson === null
 }

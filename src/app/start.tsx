@@ -10,7 +10,9 @@ import { createRoot } from 'react-dom/client'
 import { withHandover } from '../session/rerun/handover.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
 import { isRunFragment } from '../session/share/link.ts'
+import { ignoreSwipesOverSliders } from '../ui/controls/slider-swipes.ts'
 import { loadTypeface } from '../ui/draw/typeface.ts'
+import { keepFocusInPage } from '../ui/focus.ts'
 import { REDUCED_MOTION } from '../ui/hooks/use-media.ts'
 import { MAX_WIDTH_MD } from '../ui/layouts.ts'
 import { requestPaint, startPainting } from '../ui/painters.ts'
@@ -20,12 +22,15 @@ import { createApi } from './api/api.ts'
 import { App } from './app.tsx'
 import { repairPageUrl } from './browser/forwarded-url.ts'
 import { hasServiceWorker, registerServiceWorker } from './browser/offline.ts'
-import { readTabSnapshot } from './browser/session-snapshot.ts'
-import { setUpBrowser } from './browser/setup.ts'
+import { setUpPrinting } from './browser/printing.ts'
+import { setUpSessionRestore } from './browser/session-restore.ts'
+import { readTabSnapshot, type TabSnapshot } from './browser/session-snapshot.ts'
 import { surviveTranslation } from './browser/translation.ts'
+import { openLinkedRuns, syncUrl } from './browser/url-sync.ts'
 import { createPage } from './create-page.ts'
-import { waitForFirstScreen } from './first-screen.ts'
+import { listenToHost } from './embed/host.ts'
 import { OPENING } from './opening.ts'
+import type { Page } from './page.ts'
 import { openPageLanguage } from './page-language.ts'
 import { PageProvider } from './page-provider.tsx'
 import { openPreferences } from './preferences.ts'
@@ -115,5 +120,36 @@ function afterFirstPaint(element: Element): Promise<void> {
       requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(resolve)))
     })
     observer.observe(element, { childList: true })
+  })
+}
+
+/** Connects the running page to the browser. The snapshot is that of the address at which the page was loaded. */
+function setUpBrowser(page: Page, snapshot: TabSnapshot | null): void {
+  keepFocusInPage()
+  ignoreSwipesOverSliders()
+  setUpPrinting(page)
+  syncUrl(page, setUpSessionRestore(page, snapshot))
+  openLinkedRuns(page)
+  listenToHost(page, window.playground)
+}
+
+/** The dialogs must load even if the workers never answer. */
+const MAX_LOAD_MS = 3000
+
+/**
+ * Resolves once the cluster's workers have loaded, or the run has a question or an error for the notices. Until then,
+ * nothing that can wait competes with the first screen for the network.
+ */
+function waitForFirstScreen({ store }: Run): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      const { status, question, error } = store.get()
+      if (status === 'starting' && !question && !error) return
+      unwatch()
+      resolve()
+    }
+    const unwatch = store.watch(check)
+    setTimeout(resolve, MAX_LOAD_MS)
+    check()
   })
 }

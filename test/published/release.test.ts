@@ -9,7 +9,7 @@ import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vit
 import { inProject } from '../../scripts/project.mjs'
 import { createApi } from '../../src/app/api/api.ts'
 import { readTabSnapshot } from '../../src/app/browser/session-snapshot.ts'
-import { readStoredResults } from '../../src/app/experiments/stored-results.ts'
+import { readStoredResults } from '../../src/app/experiments/measurement.ts'
 import {
   customLessonFragment,
   readCustomLesson,

@@ -1,8 +1,7 @@
 /** What the stage says about the opening run is true, and names its cause. */
 import { expect, test } from 'vitest'
 import { Figures } from '../../src/app/playground/controls/figures.tsx'
-import { NodeDetails } from '../../src/app/playground/node/node-details.tsx'
-import { NodeList } from '../../src/app/playground/node/node-panel.tsx'
+import { NodeDetails, NodeList } from '../../src/app/playground/node/node-panel.tsx'
 import { RunPanel } from '../../src/app/playground/run-panel.tsx'
 import { en as t } from '../../src/locales/en.ts'
 import { readCluster } from '../../src/model/read.ts'

@@ -7,7 +7,6 @@ import type { Playground } from '../api/api.ts'
 import { playgroundStateOf } from '../api/state.ts'
 import type { Page } from '../page.ts'
 import { embedHeightFor, requestEmbedHeight } from './height.ts'
-import { returnKeysOnEscape } from './return-keys.ts'
 import { watchRun } from './watch-run.ts'
 
 /** Each `PING` gets a new port. All of them answer calls, but only this many receive events. */
@@ -81,6 +80,21 @@ export function listenToHost(page: Page, api: Playground): void {
     // Any origin, because the host may be a local file.
     host.postMessage('PONG', { targetOrigin: '*', transfer: [port2] })
     port1.postMessage({ event: 'height', height: embedHeightFor(innerWidth) })
+  })
+}
+
+/**
+ * A frame that has been clicked gets every key, including those of the clicker that drives the slides around it. So
+ * Escape moves the focus to the host page, unless the key has something to close.
+ */
+function returnKeysOnEscape(): void {
+  if (parent === window) return
+  addEventListener('keydown', ({ key, target, isComposing }) => {
+    if (key !== 'Escape' || isComposing || document.querySelector('dialog[open], .menu:popover-open')) return
+    // In the code editor, Escape frees the Tab key.
+    if (target instanceof Element && target.closest('[data-text-input]')) return
+    // The SCORM package's launch page has no use for keys.
+    if (!frameElement?.hasAttribute('data-keeps-keys')) parent.focus()
   })
 }
 

@@ -8,8 +8,7 @@ import type { Followed } from '../../session/subject/subject-reducer.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { pageUrl } from '../page-url.ts'
-import type { Route } from '../route.ts'
+import { pageUrl, type Route } from '../route.ts'
 import type { FormName } from './form-state.ts'
 
 /** Returns the route that runs a plan, given as JSON. */

@@ -12,14 +12,20 @@ import {
 } from '../../experiments/sweep/batches.ts'
 import { areCurrent, type BlockResult } from '../../experiments/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
+import {
+  formatBlockLine,
+  formatPlanLine,
+  type Results,
+  readResults,
+} from '../../experiments/sweep/results.ts'
 import { editionOf } from '../../experiments/sweep/table.ts'
+import { readTabValue, writeTabValue } from '../../session/storage/storage.ts'
 import { createStore, type Watched } from '../../session/store.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
 import type { MessageStorm } from '../../sim/core/user-code/message-storm.ts'
 import type { Page } from '../page.ts'
 import { planRoute } from './links.ts'
-import { readStoredResults, storeResults } from './stored-results.ts'
 import { createTimeLeft, type TimeLeft } from './time-left.ts'
 
 export interface MeasurementProgress {
@@ -213,4 +219,22 @@ function createMeasurement({ route }: Page): Measurement {
       store.set({ progress: null })
     },
   }
+}
+
+/** Results outlast a reload under this key, in the command's format of one line per block. */
+const KEY = 'gossip-playground-measured'
+
+/** Stores a plan's results in sessionStorage if possible; null removes them. */
+function storeResults(
+  measured: { readonly text: string; readonly found: readonly BlockResult[] } | null,
+): void {
+  // Results too large to store can be measured again: the plan gives the same numbers.
+  writeTabValue(KEY, measured && formatPlanLine(measured.text) + measured.found.map(formatBlockLine).join(''))
+}
+
+/** Returns the stored results; null if there are none or they are unreadable. */
+export function readStoredResults(registry: Registry): Results | null {
+  const stored = readTabValue(KEY)
+  const results = stored === null ? null : readResults(stored, registry)
+  return results?.ok ? results.value : null
 }

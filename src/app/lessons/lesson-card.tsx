@@ -2,8 +2,8 @@
  * The body of an open lesson: the progress bar, the current question or the closing exercise, and navigation.
  */
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
-import type { Lesson } from '../../lessons/lesson.ts'
-import type { LessonText } from '../../lessons/lesson-text.ts'
+import type { Lesson, Question } from '../../lessons/lesson.ts'
+import { keepUnits, type LessonText, type QuestionText } from '../../lessons/lesson-text.ts'
 import { useViewState } from '../../model/use-run.ts'
 import { useStored } from '../../model/use-stored.ts'
 import type { RunHandle } from '../../session/session.ts'
@@ -25,13 +25,12 @@ import {
 } from './course/answered.ts'
 import { readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
-import { isPlaylist, phasesOf } from './lesson-state.ts'
+import { isPlaylist, type LessonState, phasesOf } from './lesson-state.ts'
 import { SelectedList, SelectedNodePanel } from './panel-parts.tsx'
 import { PracticeCard } from './practice-card.tsx'
 import { PracticeSummary } from './practice-feedback.tsx'
 import { useRequestedPrint } from './print-question.ts'
 import { QuestionCard } from './question-card.tsx'
-import { StopCard } from './stop-card.tsx'
 
 interface Props {
   readonly run: RunHandle
@@ -174,6 +173,44 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
         )}
       </div>
     </div>
+  )
+}
+
+interface StopProps {
+  readonly question: Question
+  readonly texts: QuestionText
+  readonly session: LessonSession
+  readonly state: LessonState
+}
+
+/** A playlist's stop that takes no answer: a caption, or a question that the class answers aloud. */
+function StopCard({ question, texts, session, state }: StopProps) {
+  const { lessons } = useMessages()
+  const { phase } = state
+  const phases = phasesOf(question)
+  const heading = texts.question || texts.scene
+  const label = (): string => {
+    if (phase === 'run') return lessons.skipRun
+    if (phase === 'ask' && phases.includes('run')) return lessons.run
+    return phase !== 'why' && phases.includes('why') ? lessons.askWhy : lessons.next
+  }
+  return (
+    <>
+      <div className="lesson-stop" aria-live="polite">
+        {texts.question !== '' && texts.scene !== '' && <p className="lesson-scene">{texts.scene}</p>}
+        {heading !== '' && <h2>{keepUnits(heading)}</h2>}
+        {state.outcomes[state.question]?.didHappen === false && phase !== 'ask' && (
+          <p>{lessons.didNotHappen(question.lastRound)}</p>
+        )}
+        {phase === 'why' && <p className="lesson-why">{texts.why}</p>}
+        {phase === 'why' && texts.source !== '' && <p className="note">{lessons.source(texts.source)}</p>}
+      </div>
+      <div className="lesson-foot">
+        <button type="button" className="prime" onClick={session.next}>
+          {label()}
+        </button>
+      </div>
+    </>
   )
 }
 

@@ -6,7 +6,7 @@ import { peek } from '../../session/session.ts'
 import './lesson-panel.css'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { EXERCISE_PREFIX } from '../../lessons/exercises/list.ts'
-import type { Lesson } from '../../lessons/lesson.ts'
+import { type Lesson, PHASES } from '../../lessons/lesson.ts'
 import type { LessonText, LessonTranslations } from '../../lessons/lesson-text.ts'
 import { LECTURE, loadLecture } from '../../lessons/plans.ts'
 import { LESSONS } from '../../lessons/registry.ts'
@@ -16,9 +16,9 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { useDocumentTitle } from '../content-page.tsx'
-import { ErrorNotice } from '../notices/error-notice.tsx'
-import type { Page } from '../page.ts'
-import { usePage } from '../page.ts'
+import { ErrorNotice } from '../notices/notices.tsx'
+import { type Page, usePage } from '../page.ts'
+import type { Router } from '../route.ts'
 import { useShellPreparing } from '../shell-mode.ts'
 import { formatAnswers } from './answers.ts'
 import {
@@ -36,8 +36,7 @@ import { CUSTOM_LESSON, type LessonJson, readCustomLessonFragment } from './cust
 import { editLesson } from './custom/playlist.ts'
 import { LessonCard } from './lesson-card.tsx'
 import { type LessonSession, startLesson } from './lesson-session.ts'
-import { isPlaylist } from './lesson-state.ts'
-import { readLessonPosition, writeLessonPosition } from './lesson-url.ts'
+import { isPlaylist, type LessonState } from './lesson-state.ts'
 import { NextSteps } from './next-steps.tsx'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './progress.ts'
@@ -233,4 +232,22 @@ async function findLesson(
   if (!load) return null
   const [lesson, texts] = await loadWithRetry(load)
   return { title: '', lesson, texts }
+}
+
+/** The address holds this, so that links and reloads return to it. */
+type Position = Pick<LessonState, 'question' | 'phase'>
+
+/** Parses a position: `2-why` is the explanation of question 2. A missing or invalid one means the start. */
+function readLessonPosition(at: string | null, { questions }: Lesson): Position {
+  const [number, name] = (at ?? '').split('-')
+  const question = Number(number) - 1
+  const isValid = Number.isInteger(question) && question >= 0 && question <= questions.length
+  if (!isValid) return { question: 0, phase: 'ask' }
+  return { question, phase: (question < questions.length && PHASES.find((phase) => phase === name)) || 'ask' }
+}
+
+/** Writes the position to the address, unless the user has left the lesson meanwhile. */
+function writeLessonPosition(route: Router, lesson: string, { question, phase }: Position): void {
+  const at = `${question + 1}-${phase}`
+  if (route.get().lesson === lesson && route.get().at !== at) route.update({ at })
 }

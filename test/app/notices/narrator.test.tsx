@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createNarrator } from '../../../src/app/notices/narrator.ts'
-import { NO_PROMPT } from '../../../src/app/notices/spoken-prompt.ts'
+import { NO_PROMPT } from '../../../src/app/page.ts'
 import { en as t } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { readCluster } from '../../../src/model/read.ts'

@@ -10,6 +10,9 @@ import {
 } from '../../../interop/config/describe.ts'
 import { productName } from '../../../interop/config/read.ts'
 import type { Registry } from '../../../sim/core/scenario.ts'
+import { Chart } from '../../../ui/chart/chart.tsx'
+import { logAxisFromZero } from '../../../ui/chart/layout.ts'
+import { seriesStyle } from '../../../ui/chart/series.tsx'
 import { CopyButton } from '../../../ui/controls/copy-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useWidth } from '../../../ui/hooks/use-width.ts'
@@ -20,7 +23,6 @@ import { ExperimentProgress, OlderResultsNotice } from '../experiment-progress.t
 import { runRoute, trialUrl } from '../links.ts'
 import { canResume, type MeasurementProgress, measurementOf } from '../measurement.ts'
 import { compareFragment } from './compare-link.ts'
-import { TimeoutChart } from './timeout-chart.tsx'
 import '../../../ui/table.css'
 import './timeout.css'
 
@@ -143,6 +145,64 @@ function Recommendation({ advice, isDone, canExtend, registry, children }: Recom
           </p>
         ))}
     </section>
+  )
+}
+
+interface ChartProps {
+  readonly advice: Advice
+  readonly width: number
+  open(cell: number): void
+}
+
+const HEIGHT_PX = 280
+/** The margin beyond the outermost points, as a factor. */
+const MARGIN_FACTOR = 1.25
+
+/** Plots detection time against false positives, with one marker per candidate. The tables have the intervals. */
+function TimeoutChart({ advice, width, open }: ChartProps) {
+  const messages = useMessages()
+  const { timeout, format } = messages
+  const { current, recommended } = advice
+  const results = advice.results.flatMap((one) => (one.detectionMs ? [{ one, x: one.detectionMs.mean }] : []))
+  if (results.length === 0) return null
+  const times = results.map(({ x }) => x)
+  const rates = results.map(({ one }) => one.falsePositives.mean)
+  const systems = [...new Set(results.map(({ one }) => one.system))]
+  return (
+    <Chart
+      className="timeout-chart"
+      width={width}
+      height={HEIGHT_PX}
+      label={timeout.chart}
+      x={{
+        domain: [Math.max(1, Math.min(...times) / MARGIN_FACTOR), Math.max(1, ...times) * MARGIN_FACTOR],
+        log: true,
+        unit: 'ms',
+        title: timeout.across,
+      }}
+      y={logAxisFromZero([1, ...rates], format.brief)}
+      series={systems.map((system, index) => ({
+        ...seriesStyle(index),
+        ...(systems.length > 1 && { name: system.name }),
+        mark: 'line',
+        className: 'series',
+        points: results
+          .filter(({ one }) => one.system === system)
+          .sort((a, b) => a.x - b.x)
+          .map(({ one, x }) => ({
+            x,
+            y: one.falsePositives.mean,
+            ...(one === recommended && { size: 1.6, text: timeout.recommended }),
+            ...(one === current && { size: 1.6, text: timeout.current }),
+            label: timeout.point(
+              describeChange(one, advice, messages),
+              format.roughly(x),
+              format.brief(one.falsePositives.mean),
+            ),
+            onSelect: () => open(one.cell),
+          })),
+      }))}
+    />
   )
 }
 

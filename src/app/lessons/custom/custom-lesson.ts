@@ -23,7 +23,7 @@ import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
 import { VIEW_NAMES } from '../../../views/registry.ts'
-import { pageUrl } from '../../page-url.ts'
+import { pageUrl } from '../../route.ts'
 
 export type { LessonJson }
 

@@ -1,6 +1,7 @@
 /** The settings beside the picture: protocol, cluster size, main parameter and message loss. */
 import './control-bar.css'
 import { useRef, useState } from 'react'
+import type { PracticeSlider } from '../../../lessons/lesson.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../../locales/label.ts'
 import { useLiveValue, useRun } from '../../../model/use-run.ts'
@@ -12,17 +13,19 @@ import type { Scenario } from '../../../sim/core/scenario.ts'
 import { CUSTOM_PROTOCOL, scenarioDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
 import { DECLARATIONS, systemOf } from '../../../sim/protocols/registry.ts'
 import { Select } from '../../../ui/controls/select.tsx'
+import { useMedia } from '../../../ui/hooks/use-media.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
+import { MAX_WIDTH_MD } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { SizePresets } from '../../header/size-presets.tsx'
 import { usePage } from '../../page.ts'
 import { LAB } from '../../route.ts'
+import { addNode } from '../commands.ts'
+import { MANY_NODES } from '../guide/guide-state.ts'
 import { rerunWithBaseline } from './baseline.ts'
 import { initialScenarioOf, withSetting } from './changes.ts'
 import { lossAtCursor, lossEdits } from './loss.ts'
 import { SettingSlider } from './setting-slider.tsx'
-import { TaskSlider } from './task-slider.tsx'
 
 const LOSS_RANGE = { name: LOSS.name, minimum: LOSS.minimum, maximum: LOSS.maximum, step: 5 }
 
@@ -117,6 +120,51 @@ function ProtocolSelect({ run }: RunProps) {
   )
 }
 
+/** One size for each level of detail: tables, strips, tags and dots. A phone has less memory. */
+const SIZES = [5, 12, 64, 4096]
+const PHONE_SIZES = [5, 12, 64, 1024]
+
+/** Starts the same protocol with another number of nodes. The run that was on the page stays as a branch. */
+function SizePresets({ run, onChoose }: RunProps & { onChoose(): void }) {
+  const page = usePage()
+  const t = useMessages()
+  const nodes = useRun(run, (state) => state.wantedScenario.nodes)
+  const sizes = useMedia(MAX_WIDTH_MD) ? PHONE_SIZES : SIZES
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: these buttons are not form fields.
+    <div className="sizes" role="group" aria-label={t.header.sizesLabel}>
+      <span aria-hidden="true">{t.header.sizes}</span>
+      {sizes.map((size) => (
+        <button
+          key={size}
+          type="button"
+          className="quiet"
+          translate="no"
+          aria-label={t.nodes(size)}
+          aria-pressed={size === nodes}
+          onClick={() => {
+            if (size !== nodes) void run.resize(size)
+            if (size >= MANY_NODES) page.guide.set({ isSuggesting: true })
+            onChoose()
+          }}
+        >
+          {t.format.number(size)}
+        </button>
+      ))}
+      <button
+        type="button"
+        className="quiet add-node"
+        aria-label={t.header.addNode}
+        title={t.header.addNode}
+        disabled={nodes >= run.registry.maximumNodes}
+        onClick={() => addNode(peek(run))}
+      >
+        <Icon name="plus" />
+      </button>
+    </div>
+  )
+}
+
 function MainSlider({ run }: RunProps) {
   const { format } = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
@@ -142,6 +190,21 @@ function MainSlider({ run }: RunProps) {
       }
       value={Number(params[range.name])}
       describe={(value) => (unitMs ? format.exactSeconds(value * unitMs) : format.number(value))}
+    />
+  )
+}
+
+/** The slider of a lesson's closing exercise, which takes the place of the protocol's. */
+function TaskSlider({ run, slider }: RunProps & { readonly slider: PracticeSlider }) {
+  const { format } = useMessages()
+  const value = slider.valueIn(useRun(run, (state) => state.wantedScenario))
+  return (
+    <SettingSlider
+      range={slider.range}
+      canFollow={run.canPreview}
+      change={(next, gesture) => void rerunWithBaseline(peek(run), () => slider.scenarioWith(next), gesture)}
+      value={Number.isNaN(value) ? slider.range.minimum : value}
+      describe={format.exactSeconds}
     />
   )
 }

@@ -1,10 +1,17 @@
+/** The offer to repeat the faults that another protocol or size has left behind. */
 import { describeActions } from '../../../model/describe-actions.ts'
-import type { RunProps } from '../../../session/session.ts'
+import type { UndoStep } from '../../../session/branches.ts'
+import { actionTarget } from '../../../session/commands/action-target.ts'
+import { FIRST_WRITES } from '../../../session/commands/new-cluster.ts'
+import { subtractActions } from '../../../session/equality.ts'
+import type { RunHandle, RunProps } from '../../../session/session.ts'
+import { type CarriedActions, carryOverActions } from '../../../sim/core/actions/carry-over.ts'
+import { isCall } from '../../../sim/core/actions/chosen-calls.ts'
+import type { Action, Scenario } from '../../../sim/core/scenario.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Notice } from '../../../ui/overlays/notice.tsx'
 import { usePage } from '../../page.ts'
-import { earlierFaults, repeatFaults } from './earlier-faults.ts'
 
 /** Offers the faults from before another protocol or size, except to someone whom the guide is leading on. */
 export function RepeatOffer({ run }: RunProps) {
@@ -17,4 +24,41 @@ export function RepeatOffer({ run }: RunProps) {
   const { step, dropped } = faults
   const text = dropped.length > 0 ? except(describeActions(dropped, step.scenario.params, t)) : notice
   return <Notice isToast subject={step} text={text} label={repeat} act={() => void repeatFaults(run)} />
+}
+
+interface EarlierFaults extends CarriedActions {
+  /** The step that left them behind. */
+  readonly step: UndoStep
+}
+
+function faultsOf({ actions }: Scenario): readonly Action[] {
+  return subtractActions(actions, FIRST_WRITES).filter((action) => action.kind !== 'join' && !isCall(action))
+}
+
+/** Returns null if none can be repeated. They stay on offer while only the protocol, size or a slider's setting changes. */
+export function earlierFaults({ store, registry }: RunHandle, state = store.get()): EarlierFaults | null {
+  const { history, wantedScenario } = state
+  const lastEdit = history.findLastIndex(({ isSwitch, isRerun }) => !isSwitch && !isRerun)
+  const step = history
+    .slice(lastEdit + 1)
+    .findLast(({ isSwitch, scenario }) => isSwitch && faultsOf(scenario).length > 0)
+  if (!step) return null
+  const faulty = { ...step.scenario, actions: faultsOf(step.scenario) }
+  const { retained, dropped } = carryOverActions(faulty, wantedScenario, registry)
+  // The settings dialog keeps its loss from the start.
+  const missing = subtractActions(retained, wantedScenario.actions)
+  return missing.length > 0 ? { step, retained: missing, dropped } : null
+}
+
+/** Schedules the earlier faults in their rounds, as one undo step, and shows the first taking effect. */
+export async function repeatFaults(run: RunHandle): Promise<void> {
+  const faults = earlierFaults(run)?.retained ?? []
+  const [first] = faults
+  if (!first) return
+  const { playing } = run.player.store.get()
+  const revised = run.revise(faults.map((next) => ({ old: null, next })))
+  const arrived = run.player.seek(first.at + 1)
+  run.viewState.dispatch({ type: 'act', target: actionTarget(run, first), by: 'person' })
+  if (playing) run.player.play()
+  await Promise.all([revised, arrived])
 }

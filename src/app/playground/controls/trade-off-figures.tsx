@@ -4,12 +4,11 @@ import { describeCount, describeDetection, describeNote } from '../../../model/d
 import { falsePositivesAboutHealthy } from '../../../model/healthy-nodes.ts'
 import { type Detection, overallTradeOffOf, tradeOffOf } from '../../../model/trade-off.ts'
 import { useLive } from '../../../model/use-run.ts'
-import type { RunProps } from '../../../session/session.ts'
+import type { Run, RunProps } from '../../../session/session.ts'
+import type { FalsePositives } from '../../../sim/trace/queries/failure-record.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { StandingFigure } from '../../../views/panel/standing-figure.tsx'
-import { baselineOf } from './baseline.ts'
-import { describeBaseline } from './describe-baseline.ts'
-import { showOne } from './show-one.ts'
+import { baselineOf, describeBaseline } from './baseline.ts'
 import './trade-off-figures.css'
 
 interface Props extends RunProps {
@@ -119,4 +118,20 @@ function DetectionFigure({ run, detection }: RunProps & { readonly detection: De
       {note && <dd>{note}</dd>}
     </>
   )
+}
+
+/** Goes back to a false positive. */
+export function showOne(
+  { player, viewState }: Run,
+  mistake: NonNullable<FalsePositives['latest']>,
+): Promise<void> {
+  const arrival = player.revisit({ ...mistake, node: mistake.member })
+  const { present, selected } = viewState.get()
+  // A presenter's buttons act on the selected node, so select the one that made the mistake.
+  if (present) {
+    viewState.dispatch({ type: 'select', node: mistake.observer })
+    viewState.dispatch({ type: 'highlight', member: mistake.member })
+  } else if (selected !== mistake.observer && selected !== mistake.member)
+    viewState.dispatch({ type: 'select', node: null })
+  return arrival
 }

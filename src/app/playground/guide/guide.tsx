@@ -15,12 +15,13 @@ import { useMedia } from '../../../ui/hooks/use-media.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { Names } from '../../../ui/names.tsx'
+import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
 import { OPENING } from '../../opening.ts'
-import type { Page } from '../../page.ts'
-import { usePage } from '../../page.ts'
+import { type Page, usePage } from '../../page.ts'
 import { finishGuide } from '../start-over.ts'
 import { bringFalsePositiveIntoView, pickFalsePositive } from './false-positive.ts'
-import { type GuideAction, GuidePrompt } from './guide-prompt.tsx'
+import { GuideButton } from './guide-button.tsx'
 import { closeGuide } from './guide-state.ts'
 import { type GuideStep, guideStepOf, NODE_TO_KILL, pendingDetectionOf, timeoutTickOf } from './next-step.ts'
 import { Suggestion } from './suggestion.tsx'
@@ -174,6 +175,39 @@ export function Guide({ run: handle, children }: RunProps & { readonly children:
       </div>
       {children}
     </>
+  )
+}
+
+/** A sentence that names a control or, with `press`, the label of the guide's own button. */
+interface GuideAction {
+  readonly label: string
+  readonly description?: string
+  press?(): void
+}
+
+interface PromptProps {
+  readonly text: string
+  readonly action: GuideAction
+  readonly isNarration: boolean
+}
+
+/** Shows one of the guide's prompts with its action, and has both read aloud. */
+function GuidePrompt({ text, action: { label, description, press }, isNarration }: PromptProps) {
+  const { guide } = useMessages()
+  useSpokenPrompt(text, press ? guide.press(label) : label, isNarration)
+  return (
+    <p>
+      <Names>{text}</Names>{' '}
+      <strong>
+        {press ? (
+          <GuideButton press={press} aria-description={description}>
+            {label}
+          </GuideButton>
+        ) : (
+          <Names>{label}</Names>
+        )}
+      </strong>
+    </p>
   )
 }
 

@@ -4,8 +4,10 @@ import type { Analysis } from '../../../interop/logs/page/calls.ts'
 import { type LogReader, startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
+import { waitForLessonToClose } from '../../lessons/student-run.ts'
+import { leaveHypothesis } from '../../notices/simulated-finding.ts'
 import type { Page } from '../../page.ts'
-import { showIncident } from './show-incident.ts'
+import { showsOwnRun } from '../../route.ts'
 
 /** The files and the worker from which an incident is rebuilt after each correction. */
 interface LogSource {
@@ -39,6 +41,18 @@ export async function incidentFrom(source: LogSource): Promise<Incident | null> 
 
 function isFrom(source: LogSource, replay: Replay | null): boolean {
   return replay !== null && importOf(replay.incident)?.source === source
+}
+
+/** Brings an incident on screen, from whichever page is showing. */
+async function showIncident(page: Page, incident: Incident): Promise<void> {
+  const { run, route } = page
+  if (!showsOwnRun(route.get())) {
+    route.navigate({})
+    // Restoring the user's run would close the incident.
+    await waitForLessonToClose(run)
+  }
+  await leaveHypothesis(page)
+  await run.openIncident(incident)
 }
 
 /** Shows an incident, and keeps its worker for as long as it is open or can be reopened. */

@@ -6,6 +6,7 @@ import { diagnose } from '../../../interop/logs/findings/findings.ts'
 import { useRun } from '../../../model/use-run.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { SessionProps } from '../../../session/session.ts'
+import { type Incident, isLoggedBelief, type LoggedEvent } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { WholeNames } from '../../../views/events/event-row.tsx'
 import { LoggedEventItem } from '../replay/event-item.tsx'
@@ -14,7 +15,6 @@ import { importOf } from './imported-logs.ts'
 import { OutageTable } from './outage-table.tsx'
 import { OtherLines } from './quoted-lines.tsx'
 import { SimulateButton } from './simulate-button.tsx'
-import { withoutRepeats } from './summarize.ts'
 
 export function IncidentPanel({ run }: SessionProps) {
   const replay = useRun(run, (state) => state.replay)
@@ -115,4 +115,23 @@ function NoteCard({ run, replay, note, showsQuotes }: NoteProps) {
       {finding && <SimulateButton run={run} replay={replay} hypothesis={finding} title={title} />}
     </li>
   )
+}
+
+/** Two lines about one failure can fall on either side of a full second. */
+const SAME_FAILURE_MS = 1000
+
+/** memberlist and Serf each log the same failure. Keeps the first of the two lines. */
+export function withoutRepeats({ events }: Incident, evidence: readonly number[]): number[] {
+  const latest = new Map<string, LoggedEvent>()
+  return evidence.filter((index) => {
+    const event = events[index] as LoggedEvent
+    const pair = `${event.observer} ${event.subject}`
+    const before = latest.get(pair)
+    const isRepeat =
+      event.kind === 'dead' &&
+      before?.kind === 'dead' &&
+      Math.abs(event.timeMs - before.timeMs) <= SAME_FAILURE_MS
+    if (!isRepeat && isLoggedBelief(event.kind)) latest.set(pair, event)
+    return !isRepeat
+  })
 }

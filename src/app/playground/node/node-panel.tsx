@@ -2,12 +2,13 @@
 
 import { type ReactNode, useEffect, useRef } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
-import { nodeName } from '../../../locales/node-name.ts'
+import { nodeAddress, nodeName } from '../../../locales/node-name.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { presenterFor } from '../../../model/presenters/registry.ts'
 import { stampName } from '../../../model/presenters/stamps.ts'
 import { memberListsOf } from '../../../model/read-lists.ts'
 import { describeNodeState } from '../../../model/simulated/actual-state.ts'
+import { startingSeeds } from '../../../model/traced/seed-retries.ts'
 import { type NodeProps, useLive, useViewState } from '../../../model/use-run.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
@@ -15,6 +16,8 @@ import { spreadsRumour } from '../../../session/subject/followed.ts'
 import { targetNode } from '../../../session/subject/subject.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import type { Truth } from '../../../sim/core/members/truth.ts'
+import { detectsFailures } from '../../../sim/core/protocol.ts'
+import { shardName, shardOf, workersFor } from '../../../sim/core/shards.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
@@ -30,7 +33,6 @@ import { toggleFollow } from '../commands.ts'
 import { faultChoicesFor, faultContextOf } from '../faults/fault-choices.ts'
 import { defaultFaultDraft, injectFault } from '../faults/fault-draft.ts'
 import { CallButton, OnlyMyCalls } from './call-button.tsx'
-import { NodeDetails } from './node-details.tsx'
 import './node-panel.css'
 import '../../../views/panel/panel-head.css'
 
@@ -212,5 +214,44 @@ function ObserverButton({ run, node }: NodeProps) {
         <Names>{t.see(node)}</Names>
       </span>
     </button>
+  )
+}
+
+/** Where a node runs, and whom it knew when it started. */
+export function NodeDetails({ run, node }: NodeProps) {
+  const t = useMessages()
+  const { frame, protocol } = run
+  const { shape, meaning } = presenterFor(protocol).topology({ run, frame, t })
+  // Elsewhere a node knows its neighbours, or all addresses, in advance.
+  const usesSeeds = detectsFailures(protocol) && shape === 'mesh' && !meaning
+  const seeds = usesSeeds ? startingSeeds(run, node, frame.tick) : []
+  return (
+    <details className="node-details">
+      <summary>{t.node.details}</summary>
+      <p className="note figure">
+        {t.node.address} <span translate="no">{nodeAddress(node)}</span>
+      </p>
+      {seeds.length > 0 && (
+        <p className="note">
+          <Names>{t.node.seeds(t.format.list(seeds.map(nodeName)))}</Names>
+        </p>
+      )}
+      <WorkerNote run={run} node={node} />
+    </details>
+  )
+}
+
+/** Names the worker as the browser's developer tools do. */
+function WorkerNote({ run, node }: NodeProps) {
+  const { worker } = useMessages().node
+  if (!capabilitiesOf(run).hasTrace) return <p className="note">{worker.large}</p>
+  const { scenario } = run.schedule
+  const workers = workersFor(scenario)
+  const name = shardName(shardOf(node, scenario.nodes, workers), scenario.nodes, workers)
+  return (
+    <p className="note">
+      <Names>{workers === scenario.nodes ? worker.own(name) : worker.shared(name)}</Names>{' '}
+      {!scenario.code && worker.preview}
+    </p>
   )
 }

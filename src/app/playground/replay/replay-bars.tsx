@@ -1,14 +1,16 @@
-/** What an open incident shows in the header and below the views. */
+/** What an open incident shows in the header, below the views and in the playback controls. */
 import './replay.css'
 import { signOf } from '../../../model/logged/events.ts'
-import { describeEvent } from '../../../model/logged/text.ts'
+import { describeEvent, loggedClock } from '../../../model/logged/text.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { Announcement } from '../../../ui/announcement.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { EventMark, LogLineText } from '../../../views/events/event-row.tsx'
+import { Timeline } from '../../../views/timeline/timeline.tsx'
 import { usePage } from '../../page.ts'
+import { TransportBar } from '../transport/transport.tsx'
 import { ReplayLegend } from './replay-legend.tsx'
 import { type ReplayProps, useReplay } from './use-replay.ts'
 
@@ -54,5 +56,47 @@ export function ReplayFoot({ run, replay }: PartProps) {
         <ReplayLegend run={run} replay={replay} />
       </div>
     </>
+  )
+}
+
+/** The playback controls of an incident, which steps by events and shows wall-clock time. */
+export function ReplayTransport({ run, replay }: PartProps) {
+  const words = useMessages().replay.transport
+  const isLast = useReplay(replay, ({ count }) => count === replay.incident.events.length)
+  return (
+    <TransportBar
+      run={run}
+      back={['event', words.back, words.backTitle]}
+      speedLabel={words.speed}
+      position={<Clock replay={replay} />}
+      buttons={
+        <button
+          type="button"
+          className="step prime next-event"
+          title={words.nextTitle}
+          // It keeps the focus at the last event.
+          aria-disabled={isLast}
+          onClick={() => replay.step(1)}
+        >
+          <span>{words.next}</span>
+        </button>
+      }
+    >
+      <Timeline run={run} />
+    </TransportBar>
+  )
+}
+
+/** It is not announced: the current event is. */
+function Clock({ replay }: ReplayProps) {
+  const { zone } = useMessages().replay.transport
+  const { date, time } = loggedClock(
+    replay,
+    useReplay(replay, () => replay.timeMs),
+  )
+  return (
+    <output className="position" aria-live="off">
+      <b>{time}</b> <span>{zone(date)}</span>
+    </output>
   )
 }

@@ -5,18 +5,19 @@ import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { describeActions } from '../../../model/describe-actions.ts'
 import { useRun } from '../../../model/use-run.ts'
 import { rememberSettings, withSettings } from '../../../session/commands/new-cluster.ts'
-import { scaleUp } from '../../../session/samples/scale-up.ts'
+import { type Device, estimateMegabytes, hasSparseLists, workersOn } from '../../../session/samples/limits.ts'
+import { scaleUp, timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
 import type { RunHandle } from '../../../session/session.ts'
-import type { InputError } from '../../../sim/core/result.ts'
+import { safeTimeoutRounds } from '../../../sim/core/parameters/main-parameter.ts'
+import type { InputError, Result } from '../../../sim/core/result.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
-import { readScenario } from '../../../sim/core/scenario.ts'
+import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { compareWithScenario } from '../../../views/compare/commands.ts'
 import { usePage } from '../../page.ts'
 import { initialScenarioOf } from '../controls/changes.ts'
-import { LargeClusterFields } from './large-cluster-fields.tsx'
 import {
   adaptActions,
   draftToScenario,
@@ -122,5 +123,44 @@ export function SettingsForm({ run, close }: Props) {
         </button>
       </div>
     </form>
+  )
+}
+
+interface LargeClusterProps {
+  /** The draft as a scenario, or why it cannot run. */
+  readonly scenario: Result<Scenario>
+  /** Whether to apply `scaleUp` before starting. */
+  readonly scalesUp: boolean
+  readonly device: Device
+  setScalesUp(scalesUp: boolean): void
+}
+
+/** What the settings form adds for a large cluster: its memory, and settings that suit its size. */
+function LargeClusterFields({ scenario: read, scalesUp, setScalesUp, device }: LargeClusterProps) {
+  const { settings, errors } = useMessages()
+  if (!read.ok)
+    // Any other error is shown at its own field.
+    return read.error.code.startsWith('too-large-for') ? (
+      <p className="warning" role="status">
+        <Icon name="warning" /> {errors[read.error.code](read.error.values)}
+      </p>
+    ) : null
+  const scenario = read.value
+  const megabytes = estimateMegabytes(scenario.nodes, scenario, workersOn(device, scenario))
+  const timeout = timeoutRoundsOf(scenario)
+  return (
+    <div className="large-cluster">
+      <p role="status">
+        <b>{settings.memory(megabytes)}</b> {hasSparseLists(scenario) && settings.swimMemory} {settings.large}
+      </p>
+      {scaleUp(scenario) !== scenario && (
+        <label className="toggle">
+          <input type="checkbox" checked={scalesUp} onChange={({ target }) => setScalesUp(target.checked)} />
+          {timeout === null
+            ? settings.startAcquainted
+            : settings.raiseTimeout(safeTimeoutRounds(scenario), timeout)}
+        </label>
+      )}
+    </div>
   )
 }

@@ -3,8 +3,8 @@
 import { generate } from 'lean-qr'
 import { type ReactNode, useMemo, useState } from 'react'
 import type { InputError } from '../../../sim/core/result.ts'
+import { CopyButton } from '../../../ui/controls/copy-button.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { CopyLine } from './copy-line.tsx'
 import './qr-code.css'
 
 interface NoLinkProps {
@@ -50,6 +50,23 @@ export function ShareLink({ link, help, options, children }: Props) {
       {children}
       <QrCode text={link} />
     </>
+  )
+}
+
+interface CopyLineProps {
+  readonly label: string
+  readonly text: string
+  /** The button's label. */
+  readonly copy: string
+}
+
+/** A read-only line of text with a copy button. */
+export function CopyLine({ label, text, copy }: CopyLineProps) {
+  return (
+    <div className="share-link">
+      <input type="text" readOnly aria-label={label} value={text} onFocus={(e) => e.target.select()} />
+      <CopyButton label={copy} className="prime" toText={() => text} />
+    </div>
   )
 }
 

@@ -1,14 +1,20 @@
 /** The buttons that change the run. They appear at the free end of their row, so that no other control moves. */
 
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
+import type { Messages } from '../../../locales/index.ts'
+import { actionLabel } from '../../../locales/label.ts'
+import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { useRun } from '../../../model/use-run.ts'
+import type { UndoStep } from '../../../session/branches.ts'
 import type { RunProps } from '../../../session/session.ts'
+import type { TimeBase } from '../../../sim/core/time/clock.ts'
+import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { Dialog } from '../../../ui/overlays/dialog.tsx'
+import { BranchTree } from '../../../views/panel/branch-tree.tsx'
 import { usePage } from '../../page.ts'
 import { FaultsInForce } from '../faults/faults-in-force.tsx'
-import { BranchesButton } from '../transport/branches-button.tsx'
-import { UndoButtons } from '../transport/undo-button.tsx'
 import './run-tools.css'
 
 /** Causes faults, and undoes those that are in force. */
@@ -51,5 +57,64 @@ export function HistoryTools({ run }: RunProps) {
       {hasActed && <UndoButtons run={run} />}
       {hasBranches && <BranchesButton run={run} />}
     </div>
+  )
+}
+
+/** Redo appears after an undo. Undo then stays in its place, even if there is nothing more to undo. */
+function UndoButtons({ run }: RunProps) {
+  const t = useMessages()
+  const last = useRun(run, (state) => state.history.at(-1))
+  const next = useRun(run, (state) => state.undone.at(-1))
+  const timeBase = runTimeBase(run)
+  const redone =
+    next?.change?.kind === 'act' ? actionLabel(t.faultMessages, next.change.action, timeBase) : null
+  return (
+    <>
+      <RoundButton
+        icon="undo"
+        label={undoLabel(last, timeBase, t)}
+        disabled={!last}
+        onClick={() => void run.undo()}
+      />
+      {next && <RoundButton icon="redo" label={t.acting.redo(redone)} onClick={() => void run.redo()} />}
+    </>
+  )
+}
+
+export function undoLabel(
+  step: UndoStep | undefined,
+  timeBase: TimeBase,
+  { acting, faultMessages }: Messages,
+): string {
+  if (step === undefined) return acting.nothingToUndo
+  const { change } = step
+  if (change === null) return acting.undoBranch
+  const what = actionLabel(faultMessages, change.action, timeBase)
+  if (change.kind === 'edit') return acting.undoEdit(what)
+  return change.kind === 'act' ? acting.undo(what) : acting.undoRemoval(what)
+}
+
+/** Opens the branch tree. The count means nothing to a newcomer, so it is only in the button's name. */
+function BranchesButton({ run }: RunProps) {
+  const { branches } = useMessages().recording
+  const branch = useRun(run, (state) => state.branch)
+  const count = useRun(run, (state) => state.branches.length)
+  const [open, setOpen] = useState(false)
+  return (
+    <>
+      <button
+        type="button"
+        className="quiet round branches-button"
+        title={branches.heading}
+        onClick={() => setOpen(true)}
+      >
+        <Icon name="branch" />
+        <span className="unseen">{branches.open(branch + 1, count)}</span>
+      </button>
+      <Dialog heading={branches.heading} open={open} close={() => setOpen(false)}>
+        <p className="hint branches-lead">{branches.lead}</p>
+        <BranchTree run={run} />
+      </Dialog>
+    </>
   )
 }

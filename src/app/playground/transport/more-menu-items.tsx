@@ -18,8 +18,8 @@ import { addMoment } from '../../lessons/custom/playlist.ts'
 import { usePage } from '../../page.ts'
 import { clearSchedule, togglePresenting } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
+import { undoLabel } from '../stage/run-tools.tsx'
 import { FollowSwitch } from './follow-switch.tsx'
-import { undoLabel } from './undo-button.tsx'
 
 interface Props {
   readonly run: RunHandle

@@ -7,17 +7,19 @@ import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { useLive, usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { SkipUnit } from '../../../session/player/controls.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
+import { targetNode } from '../../../session/subject/subject.ts'
 import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
+import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Menu } from '../../../ui/overlays/menu.tsx'
 import { lazy } from '../../../views/lazy.tsx'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
-import { togglePlay } from '../commands.ts'
+import { killOrRestart, togglePlay } from '../commands.ts'
+import { faultContextOf } from '../faults/fault-choices.ts'
 import { FollowSwitch } from './follow-switch.tsx'
-import { KillButton } from './kill-button.tsx'
 import './transport.css'
 
 interface BarProps extends SessionProps {
@@ -166,6 +168,23 @@ export function Transport({ run }: RunProps) {
     >
       <Timeline run={run} />
     </TransportBar>
+  )
+}
+
+/** Kills or restarts the selected node, or else the focus member, for a presentation without the node's actions. */
+function KillButton({ run: handle }: RunProps) {
+  const run = useLive(handle)
+  const { transport } = useMessages()
+  const node = targetNode(run)
+  return (
+    <button
+      type="button"
+      className="step kill-button"
+      onClickCapture={ignoreSecondClick}
+      onClick={() => killOrRestart(run, node)}
+    >
+      {(faultContextOf(run).truths[node] === 'down' ? transport.restart : transport.kill)(node)}
+    </button>
   )
 }
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { addNode } from '../../../../src/app/playground/commands.ts'
 import { withSetting } from '../../../../src/app/playground/controls/changes.ts'
-import { earlierFaults, repeatFaults } from '../../../../src/app/playground/controls/earlier-faults.ts'
+import { earlierFaults, repeatFaults } from '../../../../src/app/playground/controls/repeat-offer.tsx'
 import { startOver } from '../../../../src/app/playground/start-over.ts'
 import { tradeOffOf } from '../../../../src/model/trade-off.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'

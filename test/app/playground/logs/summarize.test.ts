@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { withoutRepeats } from '../../../../src/app/playground/logs/summarize.ts'
+import { withoutRepeats } from '../../../../src/app/playground/logs/incident-panel.tsx'
 import { unmatchedHosts } from '../../../../src/interop/logs/members/unmatched.ts'
 import { createFormat } from '../../../../src/locales/format.ts'
 import type { Incident, LoggedEvent } from '../../../../src/sim/trace/incident.ts'
