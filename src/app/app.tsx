@@ -24,7 +24,7 @@ import { SidePanel } from './playground/side-panel.tsx'
 import { Stage } from './playground/stage/stage.tsx'
 import { StageHead } from './playground/stage/stage-head.tsx'
 import { ProgressBar, Transport } from './playground/transport/transport.tsx'
-import { useShellMode } from './shell-mode.ts'
+import { modeOf } from './shell-mode.ts'
 import './page.css'
 import './modes.css'
 
@@ -65,7 +65,8 @@ export function App({ run }: RunProps) {
   const pageName = useStore(page.route, (state) => state.page)
   const lesson = useStore(page.route, (state) => state.lesson)
   const navigations = useStore(page.route, (state) => state.navigations)
-  const { mode, step, phase, isPreparing, hasFirstScreen } = useShellMode()
+  const mode = useStore(page.route, modeOf)
+  const { step, phase, isPreparing, hasFirstScreen } = useStore(page.layout)
   const view = useSupportedViews(run, (viewState) => shownView(viewState).name)
   const { replay, simulation } = useShown(run)
   const protocol = useRun(run, () => run.simulation?.protocol)
@@ -140,7 +141,10 @@ export function App({ run }: RunProps) {
         </main>
         <SidePanel
           run={run}
-          lesson={lesson === null ? null : <LessonPanel key={lesson} run={run} name={lesson} />}
+          // Two history entries can hold the same name with another position or another custom lesson.
+          lesson={
+            lesson === null ? null : <LessonPanel key={`${lesson} ${navigations}`} run={run} name={lesson} />
+          }
         />
         {replay ? <ReplayTransport run={run} replay={replay} /> : <Transport run={simulation} />}
       </Activity>

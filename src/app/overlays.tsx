@@ -3,7 +3,6 @@
 import { useEffect } from 'react'
 import { useShown } from '../model/use-run.ts'
 import type { SessionProps } from '../session/session.ts'
-import { showView } from '../session/view-state.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
 import { Dialog } from '../ui/overlays/dialog.tsx'
@@ -42,7 +41,6 @@ export function Overlays({ run }: SessionProps) {
     page.close('faults')
   })
   const closeSettings = (): void => page.close('settings')
-  const closeShare = (): void => page.close('share')
   return (
     <>
       <StorageNotices />
@@ -50,17 +48,17 @@ export function Overlays({ run }: SessionProps) {
       <Toasts run={run} />
       <Dialog heading={dialogs.settings} open={!!open.settings} className="tall" close={closeSettings}>
         <DownloadNotice />
-        {simulation && <SettingsForm run={simulation} close={closeSettings} />}
+        {simulation && <SettingsForm run={simulation} />}
       </Dialog>
       <Dialog
         heading={shareHeading}
         open={shared !== null}
         // Only a simulated run has enough to fill a tall dialog.
         className={shared === 'run' && simulation ? 'tall' : undefined}
-        close={closeShare}
+        close={() => page.close('share')}
       >
         <DownloadNotice />
-        {shared !== null && <SharePanel run={run} subject={shared} close={closeShare} />}
+        {shared !== null && <SharePanel run={run} subject={shared} />}
       </Dialog>
       <Dialog heading={dialogs.help} open={!!open.help} className="tall" close={() => page.close('help')}>
         <HelpText />
@@ -69,17 +67,7 @@ export function Overlays({ run }: SessionProps) {
         <DownloadNotice />
         <LogsForm run={run} />
       </Dialog>
-      {simulation && (
-        <FaultDialog
-          run={simulation}
-          breaking={open.faults?.target ?? null}
-          cut={() => {
-            showView(run.viewState, 'graph')
-            page.graph.set({ partition: { sideA: null } })
-          }}
-          close={() => page.close('faults')}
-        />
-      )}
+      {simulation && <FaultDialog run={simulation} />}
     </>
   )
 }

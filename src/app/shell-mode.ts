@@ -5,21 +5,14 @@ import { EXERCISE_PREFIX } from '../lessons/exercises/list.ts'
 import type { QuestionPhase } from '../lessons/lesson.ts'
 import { isEmbedded } from '../session/page-parts.ts'
 import type { Run } from '../session/session.ts'
-import { useStore } from '../ui/hooks/use-store.ts'
-import type { LayoutStep } from './page.ts'
-import { usePage } from './page.ts'
+import { type LayoutStep, usePage } from './page.ts'
 import type { Route } from './route.ts'
 
 type Mode = Route['page'] | 'lesson' | 'exercise'
 
-function modeOf({ page, lesson }: Route): Mode {
+export function modeOf({ page, lesson }: Route): Mode {
   if (lesson === null) return page
   return lesson.startsWith(EXERCISE_PREFIX) ? 'exercise' : 'lesson'
-}
-
-export function useShellMode() {
-  const page = usePage()
-  return { mode: useStore(page.route, modeOf), ...useStore(page.layout) }
 }
 
 /** Tells the shell which step is showing, for as long as the caller is mounted. */

@@ -1,6 +1,7 @@
 /** The progress bar and controls of an experiment. */
 import { type ReactNode, useState } from 'react'
 import { missingOutcomes } from '../../experiments/sweep/block.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
 import { formOf } from './form-state.ts'
@@ -10,6 +11,10 @@ import { questionOf } from './questions.ts'
 
 interface Props {
   readonly progress: MeasurementProgress
+}
+
+export interface ResultsProps extends Props {
+  readonly registry: Registry
 }
 
 /** Shows the progress and the time left. Every button keeps its place from the first run to the last. */

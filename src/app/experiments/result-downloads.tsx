@@ -77,7 +77,7 @@ const STYLE_PROPERTIES = [
 function chartToSvg(results: Element, plan: string): string | null {
   const chart = results.querySelector<SVGSVGElement>('svg.chart')
   if (chart === null) return null
-  const { ink = '', paper = '' } = coloursOf(results)
+  const style = getComputedStyle(results)
   const width = chart.width.baseVal.value
   const note = results.querySelector('.note')?.textContent ?? ''
   const conditions = wrapText(note, 13, width - 24)
@@ -87,15 +87,15 @@ function chartToSvg(results: Element, plan: string): string | null {
   const height = below + (lines.length + 1) * LINE_PX
   const picture = element('svg', {
     viewBox: `0 0 ${width} ${height}`,
-    'font-family': getComputedStyle(results).fontFamily,
-    fill: ink,
+    'font-family': style.fontFamily,
+    fill: style.getPropertyValue('--ink').trim(),
   })
   const heading = results.querySelector('h3')?.textContent ?? ''
   picture.append(
     element('title', {}, heading),
     element('desc', {}, note),
     element('metadata', {}, plan),
-    element('rect', { width: '100%', height: '100%', fill: paper }),
+    element('rect', { width: '100%', height: '100%', fill: style.getPropertyValue('--paper').trim() }),
     element('text', { x: '12', y: '22', 'font-size': '16', 'font-weight': '650' }, heading),
     ...conditions.map((line, at) =>
       element('text', { x: '12', y: `${HEADING_PX + (at + 0.5) * LINE_PX}`, 'font-size': '13' }, line),
@@ -115,11 +115,6 @@ function chartToSvg(results: Element, plan: string): string | null {
     /[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu,
     '\ufffd',
   )
-}
-
-function coloursOf(results: Element): { readonly ink?: string; readonly paper?: string } {
-  const style = getComputedStyle(results)
-  return { ink: style.getPropertyValue('--ink').trim(), paper: style.getPropertyValue('--paper').trim() }
 }
 
 function element(name: string, attributes: Readonly<Record<string, string>>, text = ''): SVGElement {

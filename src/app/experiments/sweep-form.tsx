@@ -23,7 +23,7 @@ import {
   sweepAxesOf,
 } from './plan-draft.ts'
 
-interface Props {
+export interface PlanFormProps {
   readonly cluster: PageCluster
   start(text: string, plan: SweepPlan): void
 }
@@ -31,7 +31,7 @@ interface Props {
 const TRIALS = [20, 100, 400, 1000]
 
 /** The form for a sweep: the measure, the axes and the number of trials. */
-export function SweepForm({ cluster, start }: Props) {
+export function SweepForm({ cluster, start }: PlanFormProps) {
   const page = usePage()
   const t = useMessages()
   const { measure } = t

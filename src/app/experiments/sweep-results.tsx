@@ -5,25 +5,21 @@ import { isFigure, MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { comparableRow, type Row, sweepRows } from '../../experiments/sweep/table.ts'
 import type { Messages } from '../../locales/index.ts'
-import type { Registry } from '../../sim/core/scenario.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
 import { RouteLink } from '../route-link.tsx'
 import { axisTitle, axisValueLabel, cellLabel, describeConditions, formatOutcome } from './axis-labels.ts'
-import { Answer, ExperimentProgress, OlderResultsNotice } from './experiment-progress.tsx'
+import { Answer, ExperimentProgress, OlderResultsNotice, type ResultsProps } from './experiment-progress.tsx'
 import { runRoute, trialUrl } from './links.ts'
-import type { MeasurementProgress } from './measurement.ts'
 import { FORMER_QUESTIONS, questionOf } from './questions.ts'
 import { SweepChart, showsDistributions } from './sweep-chart.tsx'
 import { LabelledSelect } from './sweep-form.tsx'
 import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
 import { type TrialDot, trialDotsOf, worstOf } from './trial-dots.ts'
 
-interface Props {
-  readonly progress: MeasurementProgress
-  readonly registry: Registry
+interface Props extends ResultsProps {
   /** The outcome to show first. */
   readonly first?: string
   /** The answer to a ready-made question. By default, the chart is summarised. */

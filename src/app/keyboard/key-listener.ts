@@ -2,21 +2,12 @@
  * Listens for keys, names them across layouts, and decides whether the page or the focused element gets each.
  */
 
-/** Decides which keys a listener takes and what they do. */
-interface KeyRules {
-  /**
-   * Whether to take a key before the focused element sees it. `clicked` is true if a click moved the focus
-   * there, not Tab.
-   */
-  takesFirst(event: KeyboardEvent, key: string, clicked: boolean): boolean
-  /** Whether to take a key that nothing else handled. */
-  takesUnhandled(event: KeyboardEvent, key: string): boolean
-  /** Returns the key's command, or null. */
-  commandOf(event: KeyboardEvent, key: string): (() => void) | null
-}
-
-/** Listens for keys on the window. Returns a function that stops listening. */
-export function addKeyListener({ takesFirst, takesUnhandled, commandOf }: KeyRules): () => void {
+/**
+ * Listens for keys on the window. `commandOf` returns a key's command, or null. Returns a function that stops listening.
+ */
+export function addKeyListener(
+  commandOf: (event: KeyboardEvent, key: string) => (() => void) | null,
+): () => void {
   let clicked = false
   let taken: string | null = null
   const handle = (event: KeyboardEvent, isTaken: (key: string) => boolean): void => {
@@ -38,11 +29,11 @@ export function addKeyListener({ takesFirst, takesUnhandled, commandOf }: KeyRul
     'keydown',
     (event) => {
       if (event.key === 'Tab') clicked = false
-      handle(event, (key) => takesFirst(event, key, clicked))
+      handle(event, (key) => isForPage(event, key, clicked))
     },
     capturing,
   )
-  window.addEventListener('keydown', (event) => handle(event, (key) => takesUnhandled(event, key)), bubbling)
+  window.addEventListener('keydown', (event) => handle(event, (key) => isLeftToPage(event, key)), bubbling)
   // Some browsers activate a button on keyup even if keydown was prevented.
   window.addEventListener(
     'keyup',
@@ -96,10 +87,10 @@ const NATIVE: readonly (readonly [selector: string, keys: RegExp])[] = [
 ]
 
 /**
- * Whether the page takes a key first. After a click, keys still control the run; only Tab hands them to an
- * element.
+ * Whether the page takes a key before the focused element sees it. After a click, keys still control the run; only
+ * Tab hands them to an element.
  */
-export function isForPage(event: KeyboardEvent, key: string, clicked: boolean): boolean {
+function isForPage(event: KeyboardEvent, key: string, clicked: boolean): boolean {
   if (isDialogOpen()) return false
   if (lessonStepOf(event) !== 0 && document.querySelector(LESSON_STEPPER) !== null) return false
   return CLICKER.test(key) || (clicked && isFreeAfterClick(event, key))
@@ -130,7 +121,7 @@ function isFreeAfterClick({ target, shiftKey }: KeyboardEvent, key: string): boo
 const PRESENT = 'p'
 
 /** Whether an unhandled key goes to the page rather than to the browser's default action. */
-export function isLeftToPage(event: KeyboardEvent, key: string): boolean {
+function isLeftToPage(event: KeyboardEvent, key: string): boolean {
   if (isDialogOpen() && key !== PRESENT) return false
   // Escape closes an open menu, wherever the focus is.
   if (key === 'Escape' && document.querySelector('.menu:popover-open')) return false

@@ -17,7 +17,7 @@ import {
   togglePresenting,
   toggleSplitView,
 } from '../playground/commands.ts'
-import { addKeyListener, isForPage, isLeftToPage } from './key-listener.ts'
+import { addKeyListener } from './key-listener.ts'
 
 type KeyCommands<Target> = Readonly<Record<string, (run: Target, page: Page) => void>>
 
@@ -79,29 +79,23 @@ const OWN_UNDO = '[data-own-undo]'
 /** Installs the page's shortcuts. Returns a function that removes them. */
 export function installShortcuts(page: Page): () => void {
   const { run } = page
-  return addKeyListener({
-    takesFirst: isForPage,
-    takesUnhandled: isLeftToPage,
-    commandOf({ ctrlKey, metaKey, shiftKey, repeat, target }, key) {
-      if (page.route.get().page !== 'playground' && !ON_EVERY_PAGE.has(key)) return null
-      const hasOwnUndo = target instanceof Element && target.closest(OWN_UNDO) !== null
-      if (ctrlKey || metaKey)
-        return key === 'z' && !hasOwnUndo ? () => void (shiftKey ? run.redo() : run.undo()) : null
-      const isCommon = Object.hasOwn(COMMANDS, key)
-      if (!isCommon && !Object.hasOwn(SIMULATION_COMMANDS, key)) return null
-      return () => {
-        const { simulation } = run
-        // A held key would request rounds faster than thousands of nodes can run them.
-        const isBehind =
-          simulation &&
-          !capabilitiesOf(run).hasTrace &&
-          simulation.player.store.get().destinationTick !== null
-        if (repeat && (NO_REPEAT.has(key) || isBehind)) return
-        if (isCommon) COMMANDS[key]?.(run, page)
-        else if (simulation) SIMULATION_COMMANDS[key]?.(simulation, page)
-        else run.reportError(err('incident-open'))
-      }
-    },
+  return addKeyListener(({ ctrlKey, metaKey, shiftKey, repeat, target }, key) => {
+    if (page.route.get().page !== 'playground' && !ON_EVERY_PAGE.has(key)) return null
+    const hasOwnUndo = target instanceof Element && target.closest(OWN_UNDO) !== null
+    if (ctrlKey || metaKey)
+      return key === 'z' && !hasOwnUndo ? () => void (shiftKey ? run.redo() : run.undo()) : null
+    const isCommon = Object.hasOwn(COMMANDS, key)
+    if (!isCommon && !Object.hasOwn(SIMULATION_COMMANDS, key)) return null
+    return () => {
+      const { simulation } = run
+      // A held key would request rounds faster than thousands of nodes can run them.
+      const isBehind =
+        simulation && !capabilitiesOf(run).hasTrace && simulation.player.store.get().destinationTick !== null
+      if (repeat && (NO_REPEAT.has(key) || isBehind)) return
+      if (isCommon) COMMANDS[key]?.(run, page)
+      else if (simulation) SIMULATION_COMMANDS[key]?.(simulation, page)
+      else run.reportError(err('incident-open'))
+    }
   })
 }
 

@@ -6,7 +6,7 @@ import type { Lesson, Question } from '../../lessons/lesson.ts'
 import { keepUnits, type LessonText, type QuestionText } from '../../lessons/lesson-text.ts'
 import { useViewState } from '../../model/use-run.ts'
 import { useStored } from '../../model/use-stored.ts'
-import type { RunHandle } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { CopyButton } from '../../ui/controls/copy-button.tsx'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -32,8 +32,7 @@ import { PracticeSummary } from './practice-feedback.tsx'
 import { useRequestedPrint } from './print-question.ts'
 import { QuestionCard } from './question-card.tsx'
 
-interface Props {
-  readonly run: RunHandle
+interface Props extends RunProps {
   readonly lesson: Lesson
   readonly texts: LessonText
   readonly session: LessonSession

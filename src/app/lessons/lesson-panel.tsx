@@ -12,7 +12,6 @@ import { LECTURE, loadLecture } from '../../lessons/plans.ts'
 import { LESSONS } from '../../lessons/registry.ts'
 import { loadWithRetry } from '../../session/downloads.ts'
 import type { InputError } from '../../sim/core/result.ts'
-import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { useDocumentTitle } from '../content-page.tsx'
@@ -65,14 +64,7 @@ interface OpenLesson {
 }
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
-export function LessonPanel(props: LessonPanelProps) {
-  const page = usePage()
-  // Two history entries can hold the same name with another position or another custom lesson.
-  const navigations = useStore(page.route, (state) => state.navigations)
-  return <NamedLesson key={navigations} {...props} />
-}
-
-function NamedLesson({ run, name }: LessonPanelProps) {
+export function LessonPanel({ run, name }: LessonPanelProps) {
   const { pages, lessonTitles, challengeMessages, taskMessages, exerciseTitles } = useMessages()
   const heading =
     lessonTitles[name] ??

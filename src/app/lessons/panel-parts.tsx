@@ -7,8 +7,7 @@ import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { NodeList, NodePanel } from '../playground/node/node-panel.tsx'
 
-export interface LessonPanelProps {
-  readonly run: RunHandle
+export interface LessonPanelProps extends RunProps {
   /** The name of a lesson, challenge or task. It may come from a link, and so be unknown. */
   readonly name: string
 }

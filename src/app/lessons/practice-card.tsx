@@ -5,7 +5,7 @@ import type { Practice } from '../../lessons/lesson.ts'
 import type { LessonText } from '../../lessons/lesson-text.ts'
 import { countsFor, isAccepted, isYesOrNo, overshoots } from '../../lessons/practice.ts'
 import { useLive, useViewState } from '../../model/use-run.ts'
-import type { RunHandle } from '../../session/session.ts'
+import type { RunProps } from '../../session/session.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
@@ -15,8 +15,7 @@ import { readFrom } from './in-sight.tsx'
 import { parseScenario } from './lesson-state.ts'
 import { ModelAnswer, useVerdict, VerdictLine, VersionNote } from './practice-feedback.tsx'
 
-interface Props {
-  readonly run: RunHandle
+interface Props extends RunProps {
   readonly practice: Practice
   readonly texts: LessonText
   /** Whether the page still shows the run of the step before. */

@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react'
 import type { Practice } from '../../lessons/lesson.ts'
 import { isAccepted, markAnswer, type Verdict } from '../../lessons/practice.ts'
 import { runOthers } from '../../session/other-runs.ts'
-import type { RunHandle } from '../../session/session.ts'
+import type { RunHandle, RunProps } from '../../session/session.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { describePractice } from './answers.ts'
 import type { PracticeResult } from './course/answered.ts'
@@ -72,8 +72,7 @@ export function VersionNote({ version }: { readonly version: AnsweredVersion }) 
   return version === 'current' ? null : <p className="note">{course.answeredVersion[version]}</p>
 }
 
-interface SummaryProps {
-  readonly run: RunHandle
+interface SummaryProps extends RunProps {
   readonly practice: Practice
   readonly modelAnswer: string | undefined
   readonly result: PracticeResult

@@ -1,7 +1,6 @@
 /** Prints a question as a worksheet. It needs the question's graph, so the lesson opens first. */
 import { useEffect } from 'react'
-import type { Page } from '../page.ts'
-import { usePage } from '../page.ts'
+import { type Page, usePage } from '../page.ts'
 import type { Route } from '../route.ts'
 
 export function printQuestion({ route, course }: Page, question: Partial<Route>): void {

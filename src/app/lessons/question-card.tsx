@@ -5,7 +5,7 @@ import { type Answer, isCompleteAnswer, type Question } from '../../lessons/less
 import { fillFigures, keepUnits, type QuestionText } from '../../lessons/lesson-text.ts'
 import { useLive } from '../../model/use-run.ts'
 import { runOthers, withOtherSeeds } from '../../session/other-runs.ts'
-import type { Run, RunHandle } from '../../session/session.ts'
+import type { Run, RunHandle, RunProps } from '../../session/session.ts'
 import { readScenario } from '../../sim/core/scenario.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
@@ -23,8 +23,7 @@ import type { LessonSession } from './lesson-session.ts'
 import { type LessonState, phasesOf } from './lesson-state.ts'
 import { ListHint } from './panel-parts.tsx'
 
-interface Props {
-  readonly run: RunHandle
+interface Props extends RunProps {
   readonly question: Question
   readonly texts: QuestionText
   readonly session: LessonSession
@@ -231,11 +230,11 @@ function OtherRunsNote({ form, answer, others }: OtherRunsProps) {
 }
 
 /** Runs the question with other seeds while `isEnabled`, and returns their answers as they arrive. */
-function useOtherRuns(run: Run, question: Question | null, isEnabled: boolean): readonly Answer[] {
+function useOtherRuns(run: Run, question: Question, isEnabled: boolean): readonly Answer[] {
   const [answers, setAnswers] = useState<readonly Answer[]>([])
   useEffect(() => {
     setAnswers([])
-    if (question === null || !isEnabled) return
+    if (!isEnabled) return
     // Parse the question's own scenario, because the page may still be loading it.
     const scenario = readScenario(question.scenario, run.registry)
     if (!scenario.ok) return

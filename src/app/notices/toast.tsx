@@ -1,6 +1,6 @@
 /** The toasts that offer to repeat faults, to reopen the logs or to load a new version. */
 import { useRun, useShown, useViewState } from '../../model/use-run.ts'
-import type { SessionHandle, SessionProps } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { PHONE } from '../../ui/layouts.ts'
@@ -29,13 +29,6 @@ export function Toasts({ run }: SessionProps) {
   )
 }
 
-/** The title of the finding whose hypothesis is showing, if any. */
-function useSimulatedTitle(run: SessionHandle): string | null {
-  const caption = useViewState(run, (viewState) => viewState.caption)
-  const finding = useStore(usePage().hypothesis)
-  return caption !== null && caption === finding.caption ? finding.title : null
-}
-
 /** Offers to reopen the logs. It stays until dismissed; the dialog for logs has the same button. */
 function ClosedIncident({ run }: SessionProps) {
   const page = usePage()
@@ -43,13 +36,15 @@ function ClosedIncident({ run }: SessionProps) {
   const closed = useRun(run, ({ replay, closedReplay }) => (replay ? null : closedReplay))
   // Leaving a lesson restores the user's run, which would close the logs again.
   const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
-  const title = useSimulatedTitle(run)
+  const caption = useViewState(run, (viewState) => viewState.caption)
+  const hypothesis = useStore(page.hypothesis)
   if (closed === null || isLesson) return null
   const reopen = (): void => {
     page.route.navigate({})
     void returnToLogs(page)
   }
-  const text = title === null ? t.replay.closed : t.replay.simulating(title)
+  const isSimulating = caption !== null && caption === hypothesis.caption
+  const text = isSimulating ? t.replay.simulating(hypothesis.title) : t.replay.closed
   return <Notice isToast subject={closed} text={text} label={t.replay.reopen} act={reopen} />
 }
 

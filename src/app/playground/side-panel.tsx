@@ -2,7 +2,7 @@
 import './side-panel.css'
 import { type ReactElement, useEffect, useState } from 'react'
 import { useShown } from '../../model/use-run.ts'
-import type { SessionHandle } from '../../session/session.ts'
+import type { SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
@@ -12,8 +12,7 @@ import { RunPanel } from './run-panel.tsx'
 const ReplayPanel = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayPanel)
 const ReplayEvents = lazy(async () => (await import('./replay/replay-panel.tsx')).ReplayEvents)
 
-interface Props {
-  readonly run: SessionHandle
+interface Props extends SessionProps {
   /** The panel of the open lesson. */
   readonly lesson: ReactElement | null
 }

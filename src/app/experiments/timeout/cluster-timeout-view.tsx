@@ -13,10 +13,9 @@ import { useMessages } from '../../../ui/messages.ts'
 import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { axisTitle, axisValueLabel, describeConditions, formatOutcome } from '../axis-labels.ts'
-import { Answer, ExperimentProgress, OlderResultsNotice } from '../experiment-progress.tsx'
-import type { MeasurementProgress } from '../measurement.ts'
-import type { PageCluster } from '../plan-draft.ts'
+import { Answer, ExperimentProgress, OlderResultsNotice, type ResultsProps } from '../experiment-progress.tsx'
 import { acrossAxis } from '../sweep-chart.tsx'
+import type { PlanFormProps } from '../sweep-form.tsx'
 import {
   clusterTimeoutPlan,
   type TimeoutResult,
@@ -36,12 +35,7 @@ function describeLimits({ cells, across }: SweepPlan, { maximumNodes }: Registry
   return notes.join(' ')
 }
 
-interface FormProps {
-  readonly cluster: PageCluster
-  start(text: string, plan: SweepPlan): void
-}
-
-export function ClusterTimeoutForm({ cluster, start }: FormProps) {
+export function ClusterTimeoutForm({ cluster, start }: PlanFormProps) {
   const t = useMessages()
   const { own } = t.timeout
   const raw = useMemo(() => clusterTimeoutPlan(cluster), [cluster])
@@ -65,11 +59,6 @@ export function ClusterTimeoutForm({ cluster, start }: FormProps) {
 const HEIGHT_PX = 270
 /** In a narrower chart, the points' texts would overlap. */
 const LABELLED_WIDTH_PX = 600
-
-interface ResultsProps {
-  readonly progress: MeasurementProgress
-  readonly registry: Registry
-}
 
 export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
   const page = usePage()

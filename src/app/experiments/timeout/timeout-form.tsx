@@ -9,7 +9,7 @@ import {
   timeoutPlanOf,
 } from '../../../experiments/advisor/plan.ts'
 import { defaultSettings, SYSTEMS, type System } from '../../../experiments/advisor/systems.ts'
-import { planText, readPlan, type SweepPlan } from '../../../experiments/sweep/plan.ts'
+import { planText, readPlan } from '../../../experiments/sweep/plan.ts'
 import { describeConfigError, describeConfigWarning } from '../../../interop/config/describe.ts'
 import { type Config, NO_CONFIG, needsNaming, productName, settingsOf } from '../../../interop/config/read.ts'
 import { formatValue } from '../../../interop/config/write.ts'
@@ -18,20 +18,15 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
 import { usePage } from '../../page.ts'
-import type { PageCluster } from '../plan-draft.ts'
+import type { PlanFormProps } from '../sweep-form.tsx'
 import { pasteConfig } from './paste-config.ts'
 import './timeout.css'
-
-interface Props {
-  readonly cluster: PageCluster
-  start(text: string, plan: SweepPlan): void
-}
 
 const FIELDS = Object.keys(CONDITION_RANGES) as (keyof Conditions)[]
 const EXAMPLE = 'gossip_lan {\n  probe_interval = "1s"\n  suspicion_mult = 4\n}'
 
 /** Reads a pasted configuration, and asks for the cluster's size, loss, latency and pauses. */
-export function TimeoutForm({ cluster: { registry }, start }: Props) {
+export function TimeoutForm({ cluster: { registry }, start }: PlanFormProps) {
   const page = usePage()
   const messages = useMessages()
   const { measure, timeout } = messages

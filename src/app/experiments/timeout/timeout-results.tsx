@@ -19,20 +19,15 @@ import { useWidth } from '../../../ui/hooks/use-width.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
-import { ExperimentProgress, OlderResultsNotice } from '../experiment-progress.tsx'
+import { ExperimentProgress, OlderResultsNotice, type ResultsProps } from '../experiment-progress.tsx'
 import { runRoute, trialUrl } from '../links.ts'
-import { canResume, type MeasurementProgress, measurementOf } from '../measurement.ts'
+import { canResume, measurementOf } from '../measurement.ts'
 import { compareFragment } from './compare-link.ts'
 import '../../../ui/table.css'
 import './timeout.css'
 
-interface Props {
-  readonly progress: MeasurementProgress
-  readonly registry: Registry
-}
-
 /** Shows the advice from the runs so far, and below it every setting that was tried. */
-export function TimeoutResults({ progress, registry }: Props) {
+export function TimeoutResults({ progress, registry }: ResultsProps) {
   const page = usePage()
   const { timeout } = useMessages()
   const { plan, found, state } = progress

@@ -2,7 +2,7 @@
 import './playlist-editor.css'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { MAX_QUESTIONS, MAX_TEXT_LENGTH } from '../../../formats/lesson.ts'
-import type { RunHandle, RunProps } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -112,8 +112,7 @@ function focusRun(): void {
   document.querySelector('main')?.focus({ preventScroll: true })
 }
 
-interface RowProps {
-  readonly run: RunHandle
+interface RowProps extends RunProps {
   readonly stop: Stop
   /** Counted from 1. */
   readonly place: number

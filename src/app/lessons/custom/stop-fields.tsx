@@ -10,7 +10,7 @@ import {
   type QuestionJson,
 } from '../../../formats/lesson.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import type { RunHandle } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { Select } from '../../../ui/controls/select.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -20,8 +20,7 @@ import { usePage } from '../../page.ts'
 import { ownPlaylist, takeMoment } from './playlist.ts'
 import { completeForm, endOf, type Stop, showMoment } from './stops.ts'
 
-interface Props {
-  readonly run: RunHandle
+interface Props extends RunProps {
   readonly stop: Stop
   readonly scenario: Scenario
   move(by: 1 | -1): void

@@ -1,23 +1,19 @@
 /** The fault dialog's page for an action that is already scheduled. */
 import { useState } from 'react'
-import { peek, type RunHandle } from '../../../session/session.ts'
+import { peek, type RunProps } from '../../../session/session.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { compareWith } from '../../../views/compare/commands.ts'
+import { usePage } from '../../page.ts'
 import { faultContextOf } from './fault-choices.ts'
 import { faultDraftOf, parseFaultDraft } from './fault-draft.ts'
 import { FaultForm } from './fault-form.tsx'
 
-interface Props {
-  readonly run: RunHandle
-  readonly action: Action
-  close(): void
-}
-
 /** Edits or removes a scheduled action. */
-export function ActionEditor({ run, action, close }: Props) {
+export function ActionEditor({ run, action }: RunProps & { readonly action: Action }) {
+  const page = usePage()
   const { acting, compare } = useMessages()
   const [context] = useState(() => faultContextOf(peek(run)))
   const fault = FAULTS.find(({ kind }) => kind === action.kind)
@@ -35,14 +31,14 @@ export function ActionEditor({ run, action, close }: Props) {
         const next = { ...parseFaultDraft(fault, draft), at: tick ?? action.at, kind: action.kind }
         const done = await run.edit(indexNow(), next)
         run.dismiss()
-        if (done.ok) close()
+        if (done.ok) page.close('faults')
         return done
       }}
     >
       <button
         type="button"
         onClick={() => {
-          close()
+          page.close('faults')
           void run.edit(indexNow(), null)
         }}
       >
@@ -51,7 +47,7 @@ export function ActionEditor({ run, action, close }: Props) {
       <button
         type="button"
         onClick={() => {
-          close()
+          page.close('faults')
           void compareWith(run, { without: [action] })
         }}
       >

@@ -3,28 +3,24 @@ import './fault-dialog.css'
 import { useState } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import type { RunHandle } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Dialog } from '../../../ui/overlays/dialog.tsx'
 import type { MenuRequest } from '../../../views/menu-request.ts'
+import { usePage } from '../../page.ts'
 import { ActionEditor } from './action-editor.tsx'
 import type { InjectionTarget } from './fault-choices.ts'
 import { FaultMenu } from './fault-menu.tsx'
 
 /** The dialog's target, or 'anything' to pick one in the dialog. */
-export type FaultDialogTarget = MenuRequest | 'anything'
-
-interface Props {
-  readonly run: RunHandle
-  readonly breaking: FaultDialogTarget | null
-  /** Starts drawing a partition line on the graph. */
-  cut(): void
-  close(): void
-}
+type FaultDialogTarget = MenuRequest | 'anything'
 
 /** Shows the faults for a target, next to that target. */
-export function FaultDialog({ run, breaking, cut, close }: Props) {
+export function FaultDialog({ run }: RunProps) {
+  const page = usePage()
   const t = useMessages()
+  const breaking = useStore(page.dialogs, ({ faults }) => faults?.target ?? null)
   const pointed = breaking === 'anything' ? null : breaking
   const targetRun = pointed?.run?.simulation ?? run
   // Keep the last heading while the dialog closes.
@@ -36,20 +32,12 @@ export function FaultDialog({ run, breaking, cut, close }: Props) {
       open={breaking !== null}
       className={last !== 'anything' && last.target.kind === 'action' ? 'break' : 'break menu-sized'}
       at={pointed}
-      close={close}
+      close={() => page.close('faults')}
     >
       {pointed?.target.kind === 'action' ? (
-        <ActionEditor run={targetRun} action={pointed.target.action} close={close} />
+        <ActionEditor run={targetRun} action={pointed.target.action} />
       ) : (
-        <FaultMenu
-          run={targetRun}
-          pointed={(pointed?.target as InjectionTarget | undefined) ?? null}
-          cut={() => {
-            close()
-            cut()
-          }}
-          close={close}
-        />
+        <FaultMenu run={targetRun} pointed={(pointed?.target as InjectionTarget | undefined) ?? null} />
       )}
     </Dialog>
   )

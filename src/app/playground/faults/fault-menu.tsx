@@ -4,7 +4,8 @@ import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { faultIcon } from '../../../model/simulated/fault-icon.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
 import { useRun, useSchedule } from '../../../model/use-run.ts'
-import { peek, type Run, type RunHandle } from '../../../session/session.ts'
+import { peek, type Run, type RunProps } from '../../../session/session.ts'
+import { showView } from '../../../session/view-state.ts'
 import type { ActiveFault } from '../../../sim/core/actions/active-fault.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -12,6 +13,7 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { MessageContent } from '../../../views/panel/message-content.tsx'
 import { describeScheduledAction } from '../../../views/timeline/scheduled-action.ts'
+import { usePage } from '../../page.ts'
 import { ActionEditor } from './action-editor.tsx'
 import {
   appliesToStream,
@@ -29,13 +31,9 @@ import { TargetPicker } from './target-picker.tsx'
 import './fault-list.css'
 import './fault-menu.css'
 
-interface Props {
-  readonly run: RunHandle
+interface Props extends RunProps {
   /** The clicked target; null shows the target picker. */
   readonly pointed: InjectionTarget | null
-  /** Starts drawing a partition line on the graph. */
-  cut(): void
-  close(): void
 }
 
 /** The menu's current page. */
@@ -48,7 +46,8 @@ type Page =
 const DRAWABLE_FAULT = 'partition'
 
 /** Lists the faults for a target and shows the selected fault's form. */
-export function FaultMenu({ run, pointed, cut, close }: Props) {
+export function FaultMenu({ run, pointed }: Props) {
+  const { close, graph } = usePage()
   const { acting } = useMessages()
   const [context] = useState(() => faultContextOf(peek(run)))
   const [picked, setPicked] = useState<InjectionTarget>(() => ({
@@ -61,17 +60,22 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
   const isByStream = useMemo(() => isStream(peek(run), target), [run, target])
   const back = (): void => setShown({ page: 'faults' })
   const inject = (choice: FaultChoice): void => {
-    close()
+    close('faults')
     void injectFault(run, choice, defaultFaultDraft(choice, context))
+  }
+  const drawPartition = (): void => {
+    close('faults')
+    showView(run.viewState, 'graph')
+    graph.set({ partition: { sideA: null } })
   }
   const pageOf = () => {
     switch (shown.page) {
       case 'random':
-        return <RandomFaultsForm run={run} back={back} close={close} />
+        return <RandomFaultsForm run={run} back={back} />
       case 'scheduled':
         return <ScheduledList run={run} edit={(action) => setShown({ page: 'action', action })} back={back} />
       case 'action':
-        return <ActionEditor run={run} action={shown.action} close={close} />
+        return <ActionEditor run={run} action={shown.action} />
       case 'fault': {
         const { choice } = shown
         return (
@@ -84,7 +88,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
             submitLabel={(what) => what}
             help={
               choice.fault.kind === DRAWABLE_FAULT && (
-                <button type="button" className="draw-cut" onClick={cut}>
+                <button type="button" className="draw-cut" onClick={drawPartition}>
                   <Icon name="cut" /> {acting.cutting.open}
                 </button>
               )
@@ -92,7 +96,7 @@ export function FaultMenu({ run, pointed, cut, close }: Props) {
             perform={async (draft, tick) => {
               const done = await injectFault(run, choice, draft, tick)
               run.dismiss()
-              if (done.ok) close()
+              if (done.ok) close('faults')
               return done
             }}
           >
@@ -163,8 +167,7 @@ function MenuPage({ children }: { readonly children: ReactNode }) {
   )
 }
 
-interface ScheduledListProps {
-  readonly run: RunHandle
+interface ScheduledListProps extends RunProps {
   edit(action: Action): void
   back(): void
 }

@@ -2,27 +2,23 @@
 
 import { type FormEvent, useId, useState } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
-import { peek, type Run, type RunHandle } from '../../../session/session.ts'
+import { peek, type Run, type RunProps } from '../../../session/session.ts'
 import { randomFaults } from '../../../sim/core/actions/random-faults.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 import { FAULTS } from '../../../sim/faults/registry.ts'
 import { Choices } from '../../../ui/controls/choices.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
+import { usePage } from '../../page.ts'
 import { ParameterField } from '../settings/parameter-field.tsx'
 import { type DraftValue, parseDraftValue, SEED, validateDraftValue } from '../settings/settings-draft.ts'
 import '../../../ui/controls/form.css'
 import './expected-effect.css'
 import './fault-form.css'
 
-interface Props {
-  readonly run: RunHandle
-  back(): void
-  close(): void
-}
-
 /** Asks for the intensity and the seed of a batch of random faults. */
-export function RandomFaultsForm({ run, back, close }: Props) {
+export function RandomFaultsForm({ run, back }: RunProps & { back(): void }) {
+  const page = usePage()
   const t = useMessages()
   const { storm, menu } = t.acting
   const id = useId()
@@ -32,7 +28,7 @@ export function RandomFaultsForm({ run, back, close }: Props) {
   const start = (event: FormEvent): void => {
     event.preventDefault()
     if (error) return
-    close()
+    page.close('faults')
     const actions = drawFaultBatch(peek(run), intensity, parseDraftValue(SEED, seed))
     void run.player.playAfter(run.revise(actions.map((next) => ({ old: null, next }))))
   }

@@ -6,7 +6,7 @@ import { kindName } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { messagesInFlight } from '../../../model/simulated/messages-in-flight.ts'
 import { useLive } from '../../../model/use-run.ts'
-import type { RunHandle } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { dueAt } from '../../../sim/trace/queries/in-flight-message.ts'
 import { Choices } from '../../../ui/controls/choices.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -14,8 +14,7 @@ import { NumberField } from '../../../views/fields/number-field.tsx'
 import { type FaultContext, type InjectionTarget, nodeToBreak } from './fault-choices.ts'
 import { MAX_LISTED } from './fault-field.tsx'
 
-interface Props {
-  readonly run: RunHandle
+interface Props extends RunProps {
   readonly context: FaultContext
   readonly target: InjectionTarget
   choose(target: InjectionTarget): void

@@ -3,28 +3,21 @@ import './incident-panel.css'
 import { useMemo, useState } from 'react'
 import { createDescriber, type Note } from '../../../interop/logs/describe.ts'
 import { diagnose } from '../../../interop/logs/findings/findings.ts'
-import { useRun } from '../../../model/use-run.ts'
-import type { Replay } from '../../../session/incident/replay.ts'
-import type { SessionProps } from '../../../session/session.ts'
 import { type Incident, isLoggedBelief, type LoggedEvent } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { WholeNames } from '../../../views/events/event-row.tsx'
 import { LoggedEventItem } from '../replay/event-item.tsx'
+import type { ReplayProps } from '../replay/use-replay.ts'
 import { ImportSummary } from './import-summary.tsx'
 import { importOf } from './imported-logs.ts'
 import { OutageTable } from './outage-table.tsx'
 import { OtherLines } from './quoted-lines.tsx'
 import { SimulateButton } from './simulate-button.tsx'
 
-export function IncidentPanel({ run }: SessionProps) {
-  const replay = useRun(run, (state) => state.replay)
-  return replay && <Diagnosis run={run} replay={replay} />
-}
-
 /** How many findings are listed at a time. */
 const FINDINGS_PAGE = 10
 
-function Diagnosis({ run, replay }: SessionProps & { readonly replay: Replay }) {
+export function IncidentPanel({ replay }: ReplayProps) {
   const t = useMessages()
   const { logs } = t
   const { incident, shortNames } = replay
@@ -39,7 +32,7 @@ function Diagnosis({ run, replay }: SessionProps & { readonly replay: Replay }) 
   return (
     <div className="incident-panel">
       <ImportSummary replay={replay} />
-      <OutageTable run={run} replay={replay} describe={describe} outages={outages} />
+      <OutageTable replay={replay} describe={describe} outages={outages} />
       {outages.length === 0 && !notes.some(({ occasion }) => occasion) ? (
         <OtherLines incident={incident} isOpen />
       ) : (
@@ -57,7 +50,6 @@ function Diagnosis({ run, replay }: SessionProps & { readonly replay: Replay }) 
             {notes.slice(0, shown).map((note) => (
               <NoteCard
                 key={`${note.title} ${note.evidence[0]}`}
-                run={run}
                 replay={replay}
                 note={note}
                 showsQuotes={outages.length === 0}
@@ -78,13 +70,12 @@ function Diagnosis({ run, replay }: SessionProps & { readonly replay: Replay }) 
 /** How many events of the evidence are listed at a time. */
 const PAGE = 20
 
-interface NoteProps extends SessionProps {
-  readonly replay: Replay
+interface NoteProps extends ReplayProps {
   readonly note: Note
   readonly showsQuotes: boolean
 }
 
-function NoteCard({ run, replay, note, showsQuotes }: NoteProps) {
+function NoteCard({ replay, note, showsQuotes }: NoteProps) {
   const t = useMessages()
   const { incident } = replay
   const { title, text, finding, occasion } = note
@@ -112,7 +103,7 @@ function NoteCard({ run, replay, note, showsQuotes }: NoteProps) {
         )}
       </details>
       {occasion && <OtherLines incident={incident} occasion={occasion} isOpen={showsQuotes} />}
-      {finding && <SimulateButton run={run} replay={replay} hypothesis={finding} title={title} />}
+      {finding && <SimulateButton replay={replay} hypothesis={finding} title={title} />}
     </li>
   )
 }

@@ -5,7 +5,7 @@ import { describeRefusal } from '../../../interop/logs/describe.ts'
 import { startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import type { Refused } from '../../../interop/logs/read.ts'
 import { useRun } from '../../../model/use-run.ts'
-import type { SessionHandle, SessionProps } from '../../../session/session.ts'
+import type { SessionProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { returnToLogs } from '../../notices/simulated-finding.ts'
@@ -22,7 +22,7 @@ export function LogsForm({ run }: SessionProps) {
   const t = useMessages()
   const { logs } = t
   const files = useStore(page.dialogs, (open) => open.logs?.files ?? null)
-  const { share, failure } = useReading(run, files)
+  const { share, failure } = useReading(files)
   const [text, setText] = useState('')
   const hasClosed = useRun(run, ({ replay, closedReplay }) => replay === null && closedReplay !== null)
   const isInPlayground = useStore(page.route, asksForLogs)
@@ -114,7 +114,7 @@ interface Reading {
 }
 
 /** Reads the files while the dialog is open. The run is not touched unless they hold an incident. */
-function useReading(run: SessionHandle, files: readonly File[] | null): Reading {
+function useReading(files: readonly File[] | null): Reading {
   const page = usePage()
   const fresh: Reading = { files, share: 0, failure: null }
   const [reading, setReading] = useState(fresh)
@@ -129,7 +129,7 @@ function useReading(run: SessionHandle, files: readonly File[] | null): Reading 
     void reader.read(files).then(async (result) => {
       if (result !== 'read') return fail(result ?? 'unreadable')
       // When files are added to the open ones, the user's answers about those still apply.
-      const open = run.incident && importOf(run.incident)?.source
+      const open = page.run.incident && importOf(page.run.incident)?.source
       const isAdded = open && !open.saved && open.files.every((file) => files.includes(file))
       const corrections = isAdded ? open.corrections : {}
       const source = { files, reader, corrections }
@@ -142,6 +142,6 @@ function useReading(run: SessionHandle, files: readonly File[] | null): Reading 
     return () => {
       if (!isShown) reader.dispose()
     }
-  }, [page, run, files])
+  }, [page, files])
   return reading.files === files ? reading : fresh
 }

@@ -5,19 +5,16 @@ import { type Row, tableOf } from '../../../interop/logs/findings/outage-table.t
 import type { Outage } from '../../../interop/logs/findings/outages.ts'
 import { occasionOf } from '../../../interop/logs/findings/quotes.ts'
 import { hypothesisFor } from '../../../interop/logs/scenario.ts'
-import type { Replay } from '../../../session/incident/replay.ts'
-import type { SessionProps } from '../../../session/session.ts'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
-import { useReplay } from '../replay/use-replay.ts'
+import { type ReplayProps, useReplay } from '../replay/use-replay.ts'
 import { OtherLines } from './quoted-lines.tsx'
 import { SimulateButton } from './simulate-button.tsx'
 
 /** How many rows are listed at a time. A longer table is summarised. */
 const PAGE = 12
 
-interface Props extends SessionProps {
-  readonly replay: Replay
+interface Props extends ReplayProps {
   readonly describe: Describer
 }
 
@@ -80,7 +77,7 @@ interface RowProps extends Props {
 }
 
 function OutageRow({ row, isPart, isAlone, ...props }: RowProps) {
-  const { run, replay, describe } = props
+  const { replay, describe } = props
   const { logs, logFindings } = useMessages()
   const [isOpen, setOpen] = useState(false)
   const text = useMemo(() => describe.row(row), [describe, row])
@@ -123,7 +120,6 @@ function OutageRow({ row, isPart, isAlone, ...props }: RowProps) {
               {logs.outages.details(text.worst, text.reporters, text.ended)}
               {!isGroup && (
                 <SimulateButton
-                  run={run}
                   replay={replay}
                   hypothesis={hypothesis}
                   title={logFindings.fault(hypothesis.causes[0], text.member)}

@@ -2,23 +2,22 @@
 import { useMemo } from 'react'
 import { type Hypothesis, scenarioFor } from '../../../interop/logs/scenario.ts'
 import { nodeName } from '../../../locales/node-name.ts'
-import type { Replay } from '../../../session/incident/replay.ts'
-import type { SessionProps } from '../../../session/session.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { openHypothesis } from '../../notices/simulated-finding.ts'
 import { usePage } from '../../page.ts'
+import type { ReplayProps } from '../replay/use-replay.ts'
 
-interface Props extends SessionProps {
-  readonly replay: Replay
+interface Props extends ReplayProps {
   readonly hypothesis: Hypothesis
   /** Says what is simulated. */
   readonly title: string
 }
 
 /** Renders nothing if the simulator has no such fault. */
-export function SimulateButton({ run, replay: { incident, shortNames }, hypothesis, title }: Props) {
+export function SimulateButton({ replay: { incident, shortNames }, hypothesis, title }: Props) {
   const page = usePage()
+  const { run } = page
   const { logs } = useMessages()
   const scenario = useMemo(() => scenarioFor(incident, hypothesis, run.registry), [incident, hypothesis, run])
   const simulate = async (simulated: Scenario): Promise<void> => {

@@ -29,7 +29,7 @@ export function ReplayPanel({ run, replay }: SessionProps & ReplayProps) {
         change={replay.showPanel}
       />
       <div hidden={panel !== 'findings'}>
-        <IncidentPanel run={run} />
+        <IncidentPanel replay={replay} />
       </div>
       {panel === 'events' && <ReplayEvents run={run} replay={replay} />}
     </>

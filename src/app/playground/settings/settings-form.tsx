@@ -7,7 +7,7 @@ import { useRun } from '../../../model/use-run.ts'
 import { rememberSettings, withSettings } from '../../../session/commands/new-cluster.ts'
 import { type Device, estimateMegabytes, hasSparseLists, workersOn } from '../../../session/samples/limits.ts'
 import { scaleUp, timeoutRoundsOf } from '../../../session/samples/scale-up.ts'
-import type { RunHandle } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { safeTimeoutRounds } from '../../../sim/core/parameters/main-parameter.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
@@ -28,13 +28,8 @@ import {
 import { SettingsFields } from './settings-fields.tsx'
 import './settings-form.css'
 
-interface Props {
-  readonly run: RunHandle
-  close(): void
-}
-
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
-export function SettingsForm({ run, close }: Props) {
+export function SettingsForm({ run }: RunProps) {
   const page = usePage()
   const t = useMessages()
   const scenario = useRun(run, (state) => state.wantedScenario)
@@ -55,6 +50,7 @@ export function SettingsForm({ run, close }: Props) {
   // Settings that the user has already run at this size were meant.
   const scalesUp = choice ?? (nodes > scenario.nodes || draft.protocol !== scenario.protocol)
 
+  const close = (): void => page.close('settings')
   const change = (part: Partial<SettingsDraft>): void => {
     setRefused(null)
     setDraft({ ...draft, ...part })

@@ -7,8 +7,7 @@ import { paintScene } from '../../../ui/draw/canvas.ts'
 import { paintOnPaper } from '../../../ui/draw/picture-source.ts'
 import { sceneSvg } from '../../../ui/draw/svg.ts'
 import { withTypeface } from '../../../ui/draw/typeface.ts'
-import type { StagePictures } from '../../../views/canvas/stage-pictures.tsx'
-import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
+import { type StagePictures, shownPictures } from '../../../views/canvas/stage-pictures.tsx'
 import { FOOTER_HEIGHT, layOutPicture, type Panel, type PictureLayout } from './picture-layout.ts'
 
 /** Returns null if the stage has no picture, or has not drawn all of it yet. */

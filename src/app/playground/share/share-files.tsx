@@ -5,7 +5,7 @@ import { lookUpLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { EXPORTS } from '../../../session/exports/registry.ts'
 import { SHIVIZ_PARSER } from '../../../session/exports/shiviz.ts'
-import { peek, type RunHandle, type RunProps } from '../../../session/session.ts'
+import { peek, type RunProps } from '../../../session/session.ts'
 import { saveFile } from '../../../session/share/saving.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
@@ -17,24 +17,19 @@ import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'
 import { layOutStage, pictureCanvas, pictureSvg } from './picture-export.ts'
 
-interface Props {
-  readonly run: RunHandle
-  close(): void
-}
-
 /** Saves and opens run files. */
-export function ShareFiles({ run, close }: Props) {
+export function ShareFiles({ run }: RunProps) {
   const page = usePage()
   const { share } = useMessages().recording
   const open = async (files: readonly File[]): Promise<void> => {
-    close()
+    page.close('share')
     await openAnyFiles(page, files)
   }
   const save = (): void => {
     const text = saveFile(run)
     if (text.ok) download(runFileName(peek(run), 'json'), [text.value], 'application/json')
     // The error appears on the page, behind the dialog.
-    else close()
+    else page.close('share')
   }
   return (
     <section>

@@ -7,12 +7,8 @@ import { CopyButton } from '../../../ui/controls/copy-button.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import './qr-code.css'
 
-interface NoLinkProps {
-  readonly error: InputError
-}
-
 /** Explains why the run has no link. */
-export function NoLink({ error }: NoLinkProps) {
+export function NoLink({ error }: { readonly error: InputError }) {
   const { recording, errors } = useMessages()
   return (
     <section>
@@ -70,17 +66,13 @@ export function CopyLine({ label, text, copy }: CopyLineProps) {
   )
 }
 
-interface QrCodeProps {
-  readonly text: string
-}
-
 /** A camera at the back of a room cannot read a denser code from a screen. */
 const MAX_CHARACTERS = 1800
 /** The quiet zone that the standard requires, in modules. */
 const QUIET = 4
 
 /** Draws text as a QR code in one path. A click toggles full screen. */
-function QrCode({ text }: QrCodeProps) {
+function QrCode({ text }: { readonly text: string }) {
   const { share } = useMessages().recording
   const [large, setLarge] = useState(false)
   const code = useMemo(() => (text.length > MAX_CHARACTERS ? null : drawCode(text)), [text])

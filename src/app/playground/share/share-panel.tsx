@@ -1,7 +1,7 @@
 /** The Share dialog of runs, experiments, custom lessons and pages: a link, an embed code, and files. */
 import { useId, useState } from 'react'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
-import type { RunProps, SessionHandle } from '../../../session/session.ts'
+import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { linkKindOf } from '../../../session/share/link.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -21,22 +21,12 @@ import { ShareFiles, SharePicture, ShareTrace } from './share-files.tsx'
 import { CopyLine, NoLink, ShareLink } from './share-link.tsx'
 import './share-panel.css'
 
-interface Props {
-  readonly run: SessionHandle
-  readonly subject: ShareSubject
-  close(): void
-}
-
-export function SharePanel({ run, subject, close }: Props) {
+export function SharePanel({ run, subject }: SessionProps & { readonly subject: ShareSubject }) {
   return (
     <div className="share-dialog">
       {subject === 'run' && run.simulation && <UnrunEditsNote run={run.simulation} />}
       {subject === 'run' &&
-        (run.replay ? (
-          <IncidentShare incident={run.replay.incident} />
-        ) : (
-          <ShareRun run={run.simulation} close={close} />
-        ))}
+        (run.replay ? <IncidentShare incident={run.replay.incident} /> : <ShareRun run={run.simulation} />)}
       {subject === 'page' && <SharePage />}
       {typeof subject === 'object' && <ShareLesson lesson={subject} />}
     </div>
@@ -79,7 +69,7 @@ function ShareLesson({ lesson }: { readonly lesson: LessonJson }) {
   )
 }
 
-function ShareRun({ run, close }: RunProps & Pick<Props, 'close'>) {
+function ShareRun({ run }: RunProps) {
   const { language, recording } = useMessages()
   const [options, setOptions] = useState(DEFAULT_LINK_OPTIONS)
   const viewState = useStore(run.viewState)
@@ -99,7 +89,7 @@ function ShareRun({ run, close }: RunProps & Pick<Props, 'close'>) {
       </div>
       <div>
         <ShareAnimation run={run} />
-        <ShareFiles run={run} close={close} />
+        <ShareFiles run={run} />
       </div>
     </div>
   )

@@ -1,7 +1,7 @@
 /** Records the current view as a video. */
 import { useEffect, useRef, useState } from 'react'
 import { seekableVideo } from '../../../session/exports/animation/encoder.ts'
-import { peek, type RunHandle } from '../../../session/session.ts'
+import { peek, type RunProps } from '../../../session/session.ts'
 import { pixelRatio } from '../../../ui/draw/use-canvas-host.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
@@ -10,8 +10,7 @@ import { usePage } from '../../page.ts'
 import { download, runFileName } from './download.ts'
 import { layOutStage, paintPicture, pictureCanvas } from './picture-export.ts'
 
-interface Props {
-  readonly run: RunHandle
+interface Props extends RunProps {
   /** Called when recording starts or stops, so that it can be indicated while the menu is closed. */
   onRecording(recording: boolean): void
 }

@@ -7,7 +7,7 @@ import { useId } from 'react'
 import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { usePlayer, useRun, useViewState } from '../../../model/use-run.ts'
 import type { EventFilter } from '../../../session/player/player-state.ts'
-import type { RunHandle } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { CLICKER_STEPS } from '../../../session/view-state.ts'
 import { Choices } from '../../../ui/controls/choices.tsx'
 import { Select } from '../../../ui/controls/select.tsx'
@@ -21,8 +21,7 @@ import { VideoButton } from '../share/video-button.tsx'
 import { undoLabel } from '../stage/run-tools.tsx'
 import { FollowSwitch } from './follow-switch.tsx'
 
-interface Props {
-  readonly run: RunHandle
+interface Props extends RunProps {
   onRecording(recording: boolean): void
 }
 
