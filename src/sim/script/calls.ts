@@ -78,7 +78,7 @@ export function compileOwner(node: MemberExpression, context: CompileContext): E
 /** Whether a name is that of a class at the top level. */
 function namesClass(name: string, { scope, tree }: CompileContext): boolean {
   const declaredAt = scope.find(name)?.at
-  return childrenOf(tree).some((node) => isClass(node) && node.id === declaredAt)
+  return declaredAt !== undefined && childrenOf(tree).some((node) => isClass(node) && node.id === declaredAt)
 }
 
 /** Compiles the name after a dot or before a colon, or the expression in square brackets. */
@@ -104,7 +104,14 @@ export function compileValues(
     const isSpread = node.type === 'SpreadElement'
     return { node, isSpread, value: context.expression(isSpread ? node.argument : node, context) }
   })
-  if (!parts.some(({ isSpread }) => isSpread)) return (locals) => parts.map(({ value }) => value(locals))
+  if (!parts.some(({ isSpread }) => isSpread)) {
+    // A shortcut for the hot path: most calls have few arguments.
+    const [first, second, third] = parts.map(({ value }) => value)
+    if (!first) return () => []
+    if (!second) return (locals) => [first(locals)]
+    if (!third) return (locals) => [first(locals), second(locals)]
+    return (locals) => parts.map(({ value }) => value(locals))
+  }
   return (locals) => {
     const values: Value[] = []
     for (const { node, isSpread, value } of parts) {

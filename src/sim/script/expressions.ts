@@ -125,6 +125,9 @@ function binary(node: BinaryExpression, context: CompileContext): Evaluate {
   const left = context.expression(node.left, context)
   if (isOfClass) return (locals) => isOfClass(left(locals))
   const right = context.expression(node.right, context)
+  // A shortcut for the hot path.
+  if (node.operator === '===') return (locals) => left(locals) === right(locals)
+  if (node.operator === '!==') return (locals) => left(locals) !== right(locals)
   return (locals) => compute(left(locals), right(locals), node, machine)
 }
 

@@ -8,6 +8,7 @@ import {
   expectInteger,
   expectNumber,
   expectPrimitive,
+  expectString,
   type Fields,
   failWrongType,
   isCollection,
@@ -128,7 +129,7 @@ export function toList(value: Value, machine: Machine, at: SourceRange): Value[]
 /** Converts a key to a field's name. Assigning to `__proto__` would replace the prototype. */
 export function fieldName(key: Value, at: SourceRange): string | number {
   if (typeof key === 'number') return key
-  const name = String(expectPrimitive(key, 'text', at))
+  const name = typeof key === 'string' ? expectString(key, at) : String(expectPrimitive(key, 'text', at))
   return name === '__proto__' || isHidden(name) ? refuse(at, 'reserved-key') : name
 }
 
@@ -141,7 +142,9 @@ function writableIndexIn(list: List, key: Value, at: SourceRange): number {
 function indexIn(list: List | string, key: Value, at: SourceRange): number {
   const index = toIndex(key)
   if (typeof index === 'number')
-    return index % 1 ? fail(at, 'no-entry', { index, length: list.length }) : index
+    return Number.isInteger(index) || !Number.isFinite(index)
+      ? index
+      : fail(at, 'no-entry', { index, length: list.length })
   if (key === 'size') return fail(at, 'wrong-access', { found: valueKind(list), write: '.length' })
   return typeof key === 'string' ? failWrongType(list, 'record', at) : failWrongType(key, 'number', at)
 }

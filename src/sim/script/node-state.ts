@@ -10,10 +10,10 @@ import {
   expectString,
   type Fields,
   FRAME,
-  isPrimitive,
   isTable,
   type Locals,
   MEMBERS,
+  type Table,
   type Value,
 } from './value.ts'
 
@@ -59,16 +59,17 @@ export function settleState(values: readonly Value[], longStringAt: SourceRange 
     if (longStringAt)
       for (const entry of entries) if (typeof entry === 'string') expectString(entry, longStringAt)
     for (const entry of entries) {
-      if (isPrimitive(entry)) continue
-      const parts = isTable(entry) ? [] : partsOf(entry)
-      size += isTable(entry) ? entry.length : parts.length + 1
+      if (typeof entry !== 'object' || entry === null) continue
+      const parts = isTable(entry) ? null : partsOf(entry)
+      size += parts ? parts.length + 1 : (entry as Table).length
       if (size > MAX_STATE_ENTRIES || depth > MAX_VALUE_DEPTH) fail(NO_RANGE, 'too-large', { what: 'state' })
-      addAll(parts, depth + 1)
+      if (parts) addAll(parts, depth + 1)
     }
   }
 
   addAll(values, 0)
-  for (const [frame, slots] of usedSlots ?? [])
+  if (!usedSlots) return
+  for (const [frame, slots] of usedSlots as Map<Locals, Set<number>>)
     for (const slot of frame.keys()) if (!slots.has(slot)) delete frame[slot]
 }
 

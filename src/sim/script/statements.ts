@@ -138,8 +138,8 @@ function hoistFunctions(statements: readonly AnyNode[], context: CompileContext)
 }
 
 function runAll(statements: readonly Execute[], locals: Locals): ReturnType<Execute> {
-  for (const statement of statements) {
-    const next = statement(locals)
+  for (let i = 0; i < statements.length; i++) {
+    const next = (statements[i] as Execute)(locals)
     if (next !== NORMAL) return next
   }
   return NORMAL
@@ -151,6 +151,8 @@ function compileBlock(node: BlockStatement, outer: CompileContext): Execute {
     ...hoistFunctions(node.body, context),
     ...node.body.map((one) => compileStatement(one, context)),
   ]
+  const [only] = statements
+  if (only && statements.length === 1 && !hasFrame) return only
   return (locals) => runAll(statements, hasFrame ? [locals] : locals)
 }
 
