@@ -24,7 +24,7 @@ All numbers are integers. Some defaults depend on other parameters:
 
 - "3; 4 with \`dialect\` = \`serf\`" means that the default is 3, and becomes 4 if you set that dialect and nothing else.
 - "follows \`tFailMs\`" means that the default is computed from that parameter, and changes with it.
-- A [preset](protocols.md#presets) or an older [rules edition](compatibility.md#rules-editions) can have other defaults.
+- A [preset](protocols.md#presets) or an older [rules edition](upgrading.md#rules-editions) can have other defaults.
 
 "Needs" names the settings without which a parameter has no effect.
 
