@@ -1,6 +1,6 @@
 /**
- * The rules edition that a file names. Edition 7 shortened the ticks of the φ presets, and releases before and after
- * it read files that name none. Such a file gets the current edition, and a warning for each time that has changed.
+ * The rules edition that a file names. Edition 7 shortened the ticks of the φ presets, so a file that names none
+ * has two readings. Such a file gets the current edition, and a warning for each time that has changed.
  */
 
 import { parametersOf, TICKS_PER_ROUND } from '../sim/core/parameters/cluster-parameters.ts'

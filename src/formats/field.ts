@@ -20,7 +20,7 @@ export interface Field {
 interface Source {
   /** What was ignored, although the input opens. */
   readonly warnings: InputError[]
-  /** The reader of a link cannot correct it, so slips that earlier releases overlooked are only warnings. */
+  /** The reader of a link cannot correct it, so harmless slips are only warnings. */
   readonly isLink: boolean
 }
 
@@ -87,7 +87,7 @@ export function alternativesTo(text: unknown, names: readonly string[]): Details
 interface ObjectOptions {
   /** The error for an unknown key. */
   readonly code?: 'unknown-key' | 'unknown-parameter'
-  /** Whether earlier releases overlooked unknown keys here. Only a misspelt one is then an error. */
+  /** Whether stored files may have unknown keys here. Only a misspelt one is then an error. */
   readonly isOpen?: boolean
 }
 

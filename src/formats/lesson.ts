@@ -162,7 +162,7 @@ export function readWrittenLesson(
   }
 }
 
-/** Earlier releases overlooked this key, so a value that is no edition is only a warning. */
+/** A stored lesson may have anything under this key, so a value that is no edition is only a warning. */
 function readLessonRules(field: Field): number | null {
   if (field.value === undefined) return null
   const rules = readQuietly(field, readRules)

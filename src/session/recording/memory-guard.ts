@@ -1,6 +1,6 @@
 /**
  * A tab that runs out of memory loses the user's work, and a worker cannot measure its memory. So a person's move stops
- * on an estimate, and asks. A program's move does not, because the estimate may stop a run that release 1.3.0 finished.
+ * on an estimate, and asks. A program's move does not, because it cannot answer, and the estimate may be too high.
  */
 import type { RunState } from '../state.ts'
 import type { Store } from '../store.ts'

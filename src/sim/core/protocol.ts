@@ -160,7 +160,7 @@ export interface Protocol<State extends NodeState, Parameters extends AnyParamet
   extends Declaration<Parameters> {
   /** Set if a user of the library wrote it. Its messages in flight are then limited, like a script's. */
   readonly isUserCode?: true
-  /** Whether it is a script that needs the language of release 1.4. */
+  /** Whether it is a script other than a legacy one; see `script/legacy.ts`. */
   readonly isModernScript?: boolean
   start(env: Env<SettingsOf<Parameters>>): State
   /**

@@ -11,7 +11,7 @@ export interface MemoryBudget {
 
 export const MB = 1_000_000
 
-/** The highest limit of release 1.4.0. Lowering it would stop runs that it admitted. */
+/** Every machine allows this much. Lowering it would stop stored runs that complete today. */
 export const MIN_LIMIT_BYTES = 350 * MB
 
 /** A worker cannot measure its heap. In Chromium, all workers of a page share 4 GB. */

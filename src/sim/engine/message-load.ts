@@ -1,7 +1,7 @@
 /**
  * Stops a user's code whose messages multiply. A round is a storm only if it breaks two limits: the cluster's on
- * estimated bytes, from release 1.4.0, and a node's on messages in flight, from 1.3.0. So whatever either release
- * admitted still runs, unless it nearly exhausts the memory. That counts as breaking the second limit.
+ * estimated bytes, and a node's on messages in flight. Either alone would stop some finite floods. Nearly exhausting
+ * the memory counts as breaking the second limit.
  */
 
 import type { Scenario } from '../core/scenario.ts'
@@ -72,7 +72,7 @@ export interface NodeLimits {
   readonly scenario: Scenario
   readonly budget: MemoryBudget
   readonly flights: FlightCount
-  /** Whether the bodies count even without the memory guard. Their estimate can be too high for code that 1.3.0 ran. */
+  /** Whether the bodies count even without the memory guard. Their estimate can be too high for a legacy script. */
   readonly weighsBodies: boolean
 }
 

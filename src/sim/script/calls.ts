@@ -190,7 +190,7 @@ function compileUntracedCall(node: CallExpression, context: CompileContext): Eva
   if (name === undefined)
     return callee.type === 'MemberExpression' ? callMethod(node, callee, context) : callValue(node, context)
   if (namesClass(name, context)) fail(node, 'otherwise', { wrote: `${name}(…)`, write: `new ${name}(…)` })
-  // Release 1.3 allowed a variable of this name beside the built-in.
+  // A legacy script may have a variable of this name beside the built-in.
   if (scope.find(name) && !(isLegacy && name === 'neighbours')) return callValue(node, context)
   const routine = routines.get(name)
   if (routine) {

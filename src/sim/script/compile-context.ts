@@ -53,7 +53,7 @@ export interface LineMoment {
 /** The compiler's context at one position in the script. */
 export interface CompileContext {
   readonly tree: AnyNode
-  /** Whether the script uses only the syntax of release 1.3; see `legacy.ts`. */
+  /** Whether the script keeps the legacy rules; see `legacy.ts`. */
   readonly isLegacy: boolean
   readonly machine: Machine
   readonly routines: ReadonlyMap<string, Routine>

@@ -28,7 +28,7 @@ import { Closure, copyValue, MEMBERS, type Value } from './value.ts'
 
 export interface Program {
   readonly text: string
-  /** Whether it keeps the rules of release 1.3. */
+  /** Whether it keeps the legacy rules; see `legacy.ts`. */
   readonly isLegacy: boolean
   /** The names of the global variables, in the order of `globals`. */
   readonly names: readonly string[]

@@ -1,4 +1,4 @@
-/** Leads from Spread to a crash's detection in Space–time. Links from before release 1.4.0 expect it here. */
+/** Leads from Spread to a crash's detection in Space–time. Some published links open Spread to show it. */
 import { nodeName } from '../../locales/node-name.ts'
 import { crashStory } from '../../model/crash-story.ts'
 import type { LiveProps, Run } from '../../session/session.ts'

@@ -1,6 +1,6 @@
 /**
- * Counts a node's messages in flight against the limit of release 1.3.0. Lowering the limit, or counting more
- * messages, would stop runs that it admitted.
+ * Counts a node's messages in flight against its limit. Lowering the limit, or counting more messages, would stop
+ * stored runs that complete today.
  */
 import type { Message } from '../../core/protocol.ts'
 import type { Scenario } from '../../core/scenario.ts'
