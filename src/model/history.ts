@@ -4,7 +4,6 @@
  * shortened.
  */
 import type { VerdictKind } from '../sim/trace/queries/failure-record.ts'
-import type { LoggedNotes } from './logged-notes.ts'
 import type { AgePoint } from './simulated/ages.ts'
 
 /** Which messages are drawn: those that concern the focus member, all, or all with the step's causal cone. */
@@ -259,3 +258,29 @@ export interface Story {
 
 /** The marks that have a sentence of their own in the key. */
 export type KeyMark = 'news' | 'lost' | 'wrong'
+
+/** A line of a host's log. */
+export interface LineNote {
+  readonly node: number
+  readonly tick: number
+  /** An index into BELIEFS; null for a line that states no belief. */
+  readonly belief: number | null
+  /** From the longest wording to the shortest. */
+  readonly texts: readonly string[]
+}
+
+/** A stretch of a lane: a `silence` has no lines, and a `suspicion` ends in a verdict. */
+export interface Period {
+  readonly kind: 'silence' | 'suspicion'
+  readonly node: number
+  readonly fromTick: number
+  readonly toTick: number
+  readonly texts: readonly string[]
+}
+
+/** What real logs add to the history. */
+export interface LoggedNotes {
+  /** In time order within a lane. */
+  readonly lines: readonly LineNote[]
+  readonly periods: readonly Period[]
+}

@@ -1,4 +1,5 @@
 /** The data that the matrix view needs besides a cluster's beliefs, for each kind of recording. */
+
 import type { Messages } from '../locales/index.ts'
 import { nodeName } from '../locales/node-name.ts'
 import type { RoundSamples } from '../session/samples/round-samples.ts'
@@ -12,12 +13,12 @@ import {
   blockSide,
   OBSERVER_DOWN,
 } from '../sim/core/records/round-sample.ts'
+import { type Frame, isRunning } from '../sim/trace/frame.ts'
 import type { Cluster } from './cluster.ts'
 import type { MemberLists } from './lists/member-lists.ts'
 import { mutedOf } from './muted.ts'
 import { showsStamps } from './presenters/registry.ts'
 import { describeBeliefCounts } from './read-lists.ts'
-import { beliefDiffers } from './simulated/belief-diff.ts'
 import { describeBelief } from './simulated/beliefs.ts'
 import { sidesShown } from './simulated/sides.ts'
 import { createVerdictCheck, type VerdictCheck } from './verdicts.ts'
@@ -118,6 +119,13 @@ function tracedPairs(run: Run, cluster: Cluster, t: Messages, other?: Run): Pair
       describeBriefly: (pair) => describeBelief(run, pair, t),
     },
   }
+}
+
+/** Whether an observer that is running in both frames has different beliefs about a member. */
+export function beliefDiffers(here: Frame, there: Frame, observer: number, member: number): boolean {
+  if (observer === member || Math.max(observer, member) >= Math.min(here.nodes, there.nodes)) return false
+  if (!isRunning(here, observer) || !isRunning(there, observer)) return false
+  return here.beliefs[observer * here.nodes + member] !== there.beliefs[observer * there.nodes + member]
 }
 
 /** Says what the number and the bar of an entry are. */

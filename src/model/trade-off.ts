@@ -9,11 +9,11 @@ import { clockAt } from '../sim/core/time/clock.ts'
 import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
 import type { FalsePositives } from '../sim/trace/queries/failure-record.ts'
 import { latestCrashAt, truthDuring } from '../sim/trace/queries/outages.ts'
-import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
+import { falsePositivesAbout, falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
 import { type HeadStart, headStartOf } from './head-start.ts'
 import { latestCrashIn } from './sampled/failures.ts'
 import { type Coverage, falsePositivesIn } from './sampled/false-positives.ts'
-import { runTimeBase } from './simulated/actual-state.ts'
+import { delaysAllTo, runTimeBase } from './simulated/actual-state.ts'
 
 /**
  * The detection time of the most recent crash: how long it took until every other node considered the crashed
@@ -125,4 +125,19 @@ function sampledTradeOff(run: Run, samples: RoundSamples): Figures {
 function msBetween(run: Run, fromTick: number, toTick: number | null): number | null {
   const timeBase = runTimeBase(run)
   return toTick === null ? null : clockAt(toTick, timeBase) - clockAt(fromTick, timeBase)
+}
+
+/**
+ * Counts the false positives about nodes that have been neither slow nor paused. Null unless there are both healthy
+ * and slow nodes.
+ */
+export function falsePositivesAboutHealthy({ schedule, frame, trace }: Run): FalsePositives | null {
+  const begun = schedule.activeFaults.filter(({ from }) => from <= frame.tick)
+  const had = (kind: string, node: number): boolean =>
+    begun.some(({ action }) => action.kind === kind && action.node === node)
+  const wasSlow = (node: number): boolean => had('slow', node) || begun.some((one) => delaysAllTo(one, node))
+  const nodes = [...frame.up.keys()]
+  const healthy = nodes.filter((node) => !wasSlow(node) && !had('freeze', node))
+  if (healthy.length === 0 || !nodes.some(wasSlow)) return null
+  return falsePositivesAbout(trace, healthy, frame.tick)
 }

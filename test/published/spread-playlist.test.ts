@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { crashToShow } from '../../src/model/crash-story.ts'
 import { subjectOf } from '../../src/session/subject/subject.ts'
-import { showDetection } from '../../src/views/spread/detection-offer.tsx'
+import { showDetection } from '../../src/views/spread/curve-section.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import playlist from './upgrade/spread-playlist.json' with { type: 'json' }

@@ -1,9 +1,12 @@
 /** Adapts a full trace to the read model. */
 
+import { greatest } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt, spreadingUpdate } from '../../session/steps/deliveries.ts'
+import { type Happening, happeningsOf } from '../../session/steps/happenings.ts'
+import { isInTrouble } from '../../session/steps/steps.ts'
 import { followedIn } from '../../session/subject/followed.ts'
 import { isAboutFailure, subjectOf } from '../../session/subject/subject.ts'
 import { ABSENT, beliefName } from '../../sim/core/members/belief.ts'
@@ -11,7 +14,7 @@ import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'
 import { traceFacts } from '../caption/facts.ts'
 import { captionOf } from '../caption/rules.ts'
-import type { Cluster } from '../cluster.ts'
+import { type Cluster, type LabelledCall, LOST_AT } from '../cluster.ts'
 import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { readMemberLists } from '../lists/rows.ts'
@@ -21,7 +24,6 @@ import { describeNodeState } from '../simulated/actual-state.ts'
 import { beliefsShown, describeCell } from '../simulated/beliefs.ts'
 import { followingMetric, simulatedParts } from '../simulated/cluster.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
-import { focusProbe } from './focus-probe.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
 import { retriesSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
@@ -115,4 +117,45 @@ function describeNode(run: Run, lists: MemberLists, node: number, t: Messages): 
     return isWrong ? t.verdicts.wrongly(sentence) : sentence
   })
   return t.graph.node(name, describeNodeState(run, node, t), sentences)
+}
+
+/** A probe takes up to a round, so it may have begun in the one before. */
+const ROUNDS_READ = 2
+
+/**
+ * Picks one probe of the focus member, so that the graph can tell it apart from a round's other calls. Returns the
+ * ping, the ping-reqs and the relayed pings that have arrived. Of the probes that moved in the round being drawn, the
+ * one that has got furthest is shown.
+ */
+function focusProbe(run: Run, focus: number, t: Messages): LabelledCall[] {
+  const { frame, trace, protocol } = run
+  const round = Math.ceil(frame.tick / trace.ticksPerRound) - 1
+  if (protocol.probeKinds?.request === undefined || !isInTrouble(frame, focus)) return []
+  if (round < 0 || trace.missing({ from: Math.max(0, round - ROUNDS_READ + 1), to: round + 1 })) return []
+
+  const labels: Partial<Record<string, string>> = t.picture.probe
+  const messagesIn = (each: number): Happening[] =>
+    each < 0
+      ? []
+      : happeningsOf(run, each).happenings.filter(
+          ({ part, after }) => part?.probe.target === focus && part.role in labels && after <= frame.tick,
+        )
+  const latest = messagesIn(round)
+  const messages = [...messagesIn(round - 1), ...latest]
+  // Each round is decoded on its own, so a probe is known by its prober and its start.
+  const probeOf = ({ part }: Happening): string => `${part?.probe.prober} ${part?.probe.startTick}`
+  const probes = latest.map((one) => messages.filter((other) => probeOf(other) === probeOf(one)))
+  // A ping that simply arrives is a call like any other.
+  const troubled = probes.filter((probe) => probe.length > 1 || probe[0]?.kind !== 'deliver')
+  return (greatest(troubled, ({ length }) => length) ?? []).map(({ kind, from, node, part, flight }) => {
+    const isLost = kind === 'drop'
+    return {
+      from,
+      to: node,
+      kind: flight?.kind ?? -1,
+      progress: isLost && frame.up[node] === 1 ? LOST_AT : 1,
+      isLost,
+      label: labels[part?.role ?? ''] ?? null,
+    }
+  })
 }

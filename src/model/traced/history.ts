@@ -1,13 +1,17 @@
 /** Adapts a full trace for the space–time view, which tells the story of the focus member. */
+
 import { ticks } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import { msPerTick } from '../../session/comparison/comparison.ts'
 import { peek, type Run } from '../../session/session.ts'
-import { stepsOf } from '../../session/steps/steps.ts'
+import { type Step, stepsOf } from '../../session/steps/steps.ts'
 import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
-import type { RoundSpan } from '../../sim/trace/trace.ts'
+import { causalConeOf, stepKey } from '../../sim/trace/queries/causality.ts'
+import { lanesOf } from '../../sim/trace/queries/lanes.ts'
+import { messageKey, originalSeq } from '../../sim/trace/reader.ts'
+import type { RoundSpan, Trace } from '../../sim/trace/trace.ts'
 import type { ComparedRun } from '../compared-run.ts'
 import type {
   Cone,
@@ -24,7 +28,6 @@ import { showsStamps } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { stepAtCursor } from '../simulated/current-step.ts'
 import { furthestTickShown } from '../simulated/seen-events.ts'
-import { coneOf } from './story/cone.ts'
 import { faultSpans } from './story/faults.ts'
 import { defaultRounds, raceRounds, silenceRounds } from './story/range.ts'
 import { outageSpans, silenceMeasure, silenceOf } from './story/silence.ts'
@@ -213,4 +216,32 @@ async function stepTo(run: Run, { node, tick, from, seq }: LaneEvent): Promise<v
 
 function tickMs(run: Run): number {
   return msPerTick(run.schedule.scenario)
+}
+
+/** Returns the cone of a step's last event; null if that is a message which no node has read. */
+function coneOf(trace: Trace, { happenings }: Step, span: RoundSpan): Cone | null {
+  const last = happenings.at(-1) ?? happenings[0]
+  const round = Math.floor(last.tick / trace.ticksPerRound)
+  const apex = lanesOf(trace, round).steps.find((step) =>
+    (['kind', 'node', 'tick', 'from', 'seq'] as const).every((key) => step[key] === last[key]),
+  )
+  if (!apex) return null
+  const { past, future, pastMessages, futureMessages } = causalConeOf(
+    trace,
+    { round, order: apex.order },
+    span,
+  )
+  const eventsIn = (keys: ReadonlySet<number>): LaneEvent[] =>
+    Array.from({ length: span.to - span.from }, (_, at) => span.from + at).flatMap((round) =>
+      lanesOf(trace, round).steps.filter(({ order }) => keys.has(stepKey({ round, order }))),
+    )
+  return {
+    past: eventsIn(past),
+    future: eventsIn(future),
+    sideOf({ from, seq }) {
+      const key = messageKey(trace.nodes, from, originalSeq(seq))
+      if (pastMessages.has(key)) return 'past'
+      return futureMessages.has(key) ? 'future' : null
+    },
+  }
 }

@@ -17,6 +17,7 @@ import { LEFT } from '../../sim/core/records/event.ts'
 import type { Action } from '../../sim/core/scenario.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
+import { actsOf } from '../../sim/trace/queries/acts.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { believedSidesOf } from '../../sim/trace/queries/sides.ts'
@@ -25,7 +26,6 @@ import type { Merge } from '../lists/member-lists.ts'
 import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
-import { relaySourceOf, relays } from './relay.ts'
 import { whyStillCalled } from './seed-retries.ts'
 import { fateOf, type StepReading, waitingIn } from './step.ts'
 
@@ -271,4 +271,18 @@ function describeRetries({ run, t, before }: Context, { node, tick, retries }: H
     sentences.push(steps.retries.ping(node, pinged, format.exactSeconds(Number(params.nodeTimeoutMs) / 2)))
   if (nacked.length > 0) sentences.push(steps.retries.nack(node, nacked))
   return sentences
+}
+
+/** Whether the node follows the built-in relay rule. A script may send for any reason. */
+function relays({ schedule: { scenario } }: Run, node: number): boolean {
+  return scenario.params.spread === 'relay' && scriptForNode(scenario, node) === undefined
+}
+
+/** Returns the node whose list made the sender relay this message; null if it is not known to be relayed. */
+function relaySourceOf(run: Run, { from, seq, flight }: Happening): number | null {
+  const { trace, protocol } = run
+  if (!flight || !relays(run, from) || protocol.messageKinds[flight.kind]?.name !== 'push') return null
+  const acts = actsOf(trace, Math.floor(flight.sentTick / trace.ticksPerRound))
+  const cause = acts.find(({ node, sent }) => node === from && sent.includes(originalSeq(seq)))
+  return cause?.kind === 'deliver' ? cause.from : null
 }

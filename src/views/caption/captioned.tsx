@@ -1,18 +1,18 @@
-/** Puts the run's caption under a view. The row also holds the view's own tools. */
+/** Puts the run's caption under a view, with the graph's key where the legend lacks it, and the view's own tools. */
 
-import { useShown } from '../../model/use-run.ts'
-import { ReturnButton } from './return-button.tsx'
 import './captioned.css'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { captionOf } from '../../model/caption/rules.ts'
 import { useCluster } from '../../model/read.ts'
-import type { SessionProps } from '../../session/session.ts'
+import { useLiveValue, usePlayer, useShown, useViewState } from '../../model/use-run.ts'
+import type { RunProps, SessionProps } from '../../session/session.ts'
+import { spreadsRumour } from '../../session/subject/followed.ts'
+import { useMedia } from '../../ui/hooks/use-media.ts'
+import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { StopFollowing } from '../follow/stop-following.tsx'
-import { hasKeyRow, pictureKey } from '../graph/picture-key.ts'
-import { KeyLine, KeyRow } from './stage-key.tsx'
+import { hasKeyRow, keyRow, pictureKey } from '../graph/picture-key.ts'
 import { ToolSlotContext } from './view-tools.tsx'
 
 interface Props extends SessionProps {
@@ -64,5 +64,80 @@ function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean 
         </p>
       )}
     </div>
+  )
+}
+
+/** The key of a cluster with many nodes, between the picture and the caption. */
+function KeyRow({ run }: SessionProps) {
+  const t = useMessages()
+  const cluster = useCluster(run)
+  if (!cluster || !hasKeyRow(cluster)) return null
+  return (
+    <div className="key-row">
+      <p>
+        <Names>{keyRow(cluster, run.viewState.get().arrange, t)}</Names>
+      </p>
+    </div>
+  )
+}
+
+/** The key of a small cluster in a small window. */
+function KeyLine({ run }: SessionProps) {
+  const t = useMessages()
+  const cluster = useCluster(run)
+  const isNarrow = useMedia(MAX_WIDTH_MD)
+  const isSmall = useMedia(MAX_HEIGHT_XL) || isNarrow
+  if (!cluster || !isSmall || cluster.step || hasKeyRow(cluster)) return null
+  return <UnderCaption text={pictureKey(cluster, run.viewState.get().arrange, t)[0]} />
+}
+
+/** Shows a line only while the caption leaves room for it, so that the stage keeps its size. */
+function UnderCaption({ text }: { readonly text: string }) {
+  const ref = useRef<HTMLParagraphElement>(null)
+  useLayoutEffect(() => {
+    const line = ref.current as HTMLElement
+    const row = line.parentElement as HTMLElement
+    const caption = row.querySelector('.caption-words') as HTMLElement
+    const sizes = new ResizeObserver(() => {
+      const spare = row.offsetHeight - caption.offsetHeight
+      line.toggleAttribute('data-fits', line.offsetHeight > 0 && line.offsetHeight <= spare)
+    })
+    for (const element of [line, row, caption]) sizes.observe(element)
+    return () => sizes.disconnect()
+  }, [])
+  return (
+    <p className="key-line" ref={ref}>
+      <Names>{text}</Names>
+    </p>
+  )
+}
+
+/** The way back from an earlier moment that a figure or an event has led to. */
+export function ReturnButton({ run }: RunProps) {
+  const { backTo } = useMessages().picture.following
+  const place = usePlayer(run, ({ returnPlace }) => returnPlace)
+  const ticksPerRound = useLiveValue(run, ({ trace }) => trace.ticksPerRound)
+  if (place === null) return null
+  return (
+    <button type="button" className="return-button" onClick={() => void run.player.returnToPlace()}>
+      {backTo(Math.floor(place.tick / ticksPerRound))}
+    </button>
+  )
+}
+
+/** The button that stops following an update. */
+function StopFollowing({ run }: SessionProps) {
+  const { stop } = useMessages().picture.following
+  const { simulation } = useShown(run)
+  const followed = useViewState(run, (viewState) => viewState.followed)
+  if (!simulation || !followed || spreadsRumour(simulation.protocol)) return null
+  return (
+    <button
+      type="button"
+      className="stop-following"
+      onClick={() => run.viewState.dispatch({ type: 'follow', update: null })}
+    >
+      {stop}
+    </button>
   )
 }

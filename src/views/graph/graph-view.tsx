@@ -4,6 +4,7 @@
  * and screen readers.
  */
 import './graph.css'
+import { least } from 'd3'
 import {
   type KeyboardEvent,
   useCallback,
@@ -17,12 +18,11 @@ import {
 import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
 import type { SessionProps } from '../../session/session.ts'
-import { contains } from '../../ui/draw/geometry.ts'
+import { contains, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { lazy } from '../lazy.tsx'
 import { useShell } from '../shell.ts'
-import { nodeInDirection } from './arrow-navigation.ts'
 import { GraphTools } from './graph-tools.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
@@ -152,4 +152,30 @@ function GraphSlot() {
     [graph],
   )
   return <div className="graph-slot" ref={offer} />
+}
+
+/** The direction of each arrow key. */
+const WAYS: Readonly<Record<string, Point>> = {
+  ArrowLeft: { x: -1, y: 0 },
+  ArrowRight: { x: 1, y: 0 },
+  ArrowUp: { x: 0, y: -1 },
+  ArrowDown: { x: 0, y: 1 },
+}
+
+/** The cosine of about 80°. A node that is almost straight above another is not to its right. */
+const WIDE_CONE = 0.17
+
+/** Returns the nearest node within 45° of the key's direction, failing that within 80°, or null. */
+export function nodeInDirection(positions: readonly Point[], from: number, key: string): number | null {
+  const way = WAYS[key]
+  const start = positions[from]
+  if (!way || !start) return null
+  const nearestWithin = (cosine: number): number | undefined => {
+    const ahead = [...positions.keys()].filter((node) => {
+      const { x, y } = directionOf(start, positions[node] as Point)
+      return x * way.x + y * way.y >= cosine
+    })
+    return least(ahead, (node) => distance(start, positions[node] as Point))
+  }
+  return nearestWithin(Math.SQRT1_2) ?? nearestWithin(WIDE_CONE) ?? null
 }

@@ -3,7 +3,6 @@ import { UNKNOWN } from '../../sim/core/members/belief.ts'
 import { paintScene } from '../../ui/draw/canvas.ts'
 import type { Box } from '../../ui/draw/geometry.ts'
 import type { Palette } from '../../ui/draw/palette.ts'
-import { pixelsOf } from '../../ui/draw/pixels.ts'
 import { filledRect, type Label, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { clearedContext, type Surface } from '../../ui/draw/use-surface.ts'
 import { beliefOfStyle, inkOfStyle, isInked, isTinyCell, opacityOfStyle, styleShapes } from './cell-style.ts'
@@ -84,6 +83,20 @@ function cachedSprite(style: number, size: number, surface: Surface): Uint32Arra
     })
   spriteCaches.set(surface, cache.set(key, sprite))
   return sprite
+}
+
+/**
+ * Renders a small square to 32-bit pixels. Copying pixels thousands of times is faster than painting each
+ * copy.
+ */
+function pixelsOf(side: number, paint: (context: CanvasRenderingContext2D) => void): Uint32Array {
+  const canvas = document.createElement('canvas')
+  canvas.width = side
+  canvas.height = side
+  const context = canvas.getContext('2d', { willReadFrequently: true })
+  if (!context) return new Uint32Array(side * side)
+  paint(context)
+  return new Uint32Array(context.getImageData(0, 0, side, side).data.buffer)
 }
 
 function paintPattern(

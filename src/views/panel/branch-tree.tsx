@@ -2,14 +2,18 @@
 import './branch-tree.css'
 import { useMemo } from 'react'
 import type { Messages } from '../../locales/index.ts'
-import { actionLabel } from '../../locales/label.ts'
+import { actionLabel, protocolName } from '../../locales/label.ts'
+import { describeActions } from '../../model/describe-actions.ts'
 import { usePlayer, useRun } from '../../model/use-run.ts'
 import { type Branch, updateBranch } from '../../session/branches.ts'
 import type { RunProps } from '../../session/session.ts'
+import type { Params } from '../../sim/core/parameters/parameter.ts'
+import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { compareWithScenario } from '../compare/commands.ts'
-import { describeBranches } from './describe-branches.ts'
+import { describeSetting } from '../compare/describe-change.ts'
 
 /** Returns a branch's user-given name, or else describes the action that created it. */
 function branchName(branch: Branch, t: Messages): string {
@@ -102,4 +106,43 @@ function BranchRow({ run, branch }: RunProps & { readonly branch: Branch }) {
       )}
     </div>
   )
+}
+
+/**
+ * Says how the branches that began as new runs differ. Any other branch has its parent's settings. Returns, by branch
+ * id, the size, protocol and faults, and how the settings differ from that protocol's first run.
+ */
+function describeBranches(
+  branches: readonly Branch[],
+  registry: Registry,
+  t: Messages,
+): ReadonlyMap<number, string> {
+  const roots = branches.filter(({ parent }) => parent === null)
+  const scripts = [
+    ...new Set(roots.flatMap(({ scenario: { code } }) => (code ? [JSON.stringify(code)] : []))),
+  ]
+  const describe = (scenario: Scenario): string => {
+    const { nodes, protocol, code, actions, params } = scenario
+    const first = roots.find((root) => root.scenario.protocol === protocol)?.scenario ?? scenario
+    const parts = [t.header.summary(nodes, protocolName(t.protocolNames, protocol), [])]
+    if (code) parts.push(t.recording.branches.script(scripts.indexOf(JSON.stringify(code)) + 1))
+    parts.push(...describeSettings(scenario, first, registry, t))
+    if (actions.length > 0) parts.push(describeActions(actions, params, t))
+    return parts.join(' · ')
+  }
+  return new Map(roots.map(({ id, scenario }) => [id, describe(scenario)]))
+}
+
+/** Lists the slider's setting, and then those that differ from `first`. */
+function describeSettings(scenario: Scenario, first: Scenario, registry: Registry, t: Messages): string[] {
+  const main = scenarioDeclaration(scenario, registry).mainParameter?.(scenario.params, scenario.nodes).name
+  const before = settingsOf(first)
+  return Object.entries(settingsOf(scenario))
+    .filter(([name, value]) => name === main || value !== before[name])
+    .toSorted(([one], [other]) => Number(other === main) - Number(one === main))
+    .map(([name, value]) => describeSetting({ name, value }, scenario, registry, t))
+}
+
+function settingsOf({ params, seed }: Scenario): Params {
+  return { ...params, seed }
 }

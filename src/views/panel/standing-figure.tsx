@@ -1,8 +1,9 @@
+import type { Cluster } from '../../model/cluster.ts'
 import { describeCount } from '../../model/describe-trade-off.ts'
 import { useCluster } from '../../model/read.ts'
-import { countStandingFalsePositives } from '../../model/standing-false-positives.ts'
 import type { LiveProps } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject/subject.ts'
+import { isFailed } from '../../sim/core/members/belief.ts'
 import { useMessages } from '../../ui/messages.ts'
 
 /** The false positives about the subject that have not been taken back. */
@@ -19,4 +20,19 @@ export function StandingFigure({ run }: LiveProps) {
       <dd className="value">{describeCount(count, t)}</dd>
     </>
   )
+}
+
+/**
+ * Counts those about some members. They rise during a partition, and fall as it heals. A large cluster knows only
+ * those about its focus member.
+ */
+function countStandingFalsePositives(cluster: Cluster, members: readonly number[]): number {
+  let count = 0
+  for (const observer of cluster.order.filter(cluster.observes))
+    for (const member of members) {
+      const belief = cluster.belief(observer, member)
+      const wrong = isFailed(belief) ? cluster.checkVerdict(observer, member, belief) : null
+      if (wrong !== null && wrong !== 'back') count++
+    }
+  return count
 }

@@ -1,15 +1,14 @@
-/** Draws what has happened up to the cursor on top of the lanes: marks, brackets, the step and all their labels. */
-import type { Arrow, Bracket, LaneEvent, Note } from '../../model/history.ts'
-import { createPen } from '../../ui/draw/pen.ts'
+/** Draws what has happened up to the cursor on top of the lanes: marks, brackets, the step, their labels and the key. */
+import type { Arrow, Bracket, KeyMark, LaneEvent, Note } from '../../model/history.ts'
+import { createPen, wrapText } from '../../ui/draw/pen.ts'
 import { filledRect, line, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import { drawWrongSign } from '../beliefs/label.ts'
 import { disc } from '../graph/layers/body.ts'
 import { arrowShapes } from './arrows.ts'
 import { type Diagram, isOtherProbe } from './diagram.ts'
 import { faultShapes } from './faults.ts'
-import { keyLabels } from './key.ts'
 import { bracketLabels, hasSign, laneLabels, type NamedArrow, type Placed, placedShapes } from './labels.ts'
-import type { DiagramLayout } from './layout.ts'
+import { type DiagramLayout, KEY_LINE_PX, KEY_PX } from './layout.ts'
 import { silenceShapes } from './silence.ts'
 import { spanShapes } from './spans.ts'
 
@@ -147,4 +146,41 @@ function bracketShapes(
   if (to > right) createPen(shapes, { x: right, y }, 1).triangle({ x: 0, y: 0 }, { x: 1, y: 0 }, 8, 'ink')
   else if (verdict > to) shapes.push({ ...line(to, y, Math.min(right, verdict), y, 'ink', 2), dash: [2, 3] })
   return shapes
+}
+
+/**
+ * Draws the key above the lanes. It leaves out the marks that are not in the picture, but the layout keeps their room.
+ * `hasSign` tells whether the picture has the sign of a wrong belief.
+ */
+function keyLabels(diagram: Diagram, hasSign = false): Scene {
+  const { key, keyWithout, size, textScale } = diagram.layout
+  const style = {
+    size: KEY_PX * textScale,
+    weight: 400,
+    ink: diagram.silence ? 'live' : 'soft',
+    anchor: 'start',
+  } as const
+  const shown = keyWithout?.(absentMarks(diagram, hasSign)) ?? key
+  return wrapText(shown, style.size, size.width).map((text, row) => ({
+    shape: 'label',
+    x: 0,
+    y: (KEY_PX + row * KEY_LINE_PX) * textScale,
+    text,
+    ...style,
+  }))
+}
+
+function absentMarks({ layout, story, window, position, horizonTick }: Diagram, hasSign: boolean): KeyMark[] {
+  if (!story) return []
+  const { shown, fromTick, spanTicks } = layout
+  const untilTick = Math.min(fromTick + spanTicks, Math.max(position, horizonTick ?? Infinity))
+  const isInView = ({ to, sentTick, endTick }: Arrow): boolean =>
+    shown.has(to) && endTick >= fromTick && sentTick < untilTick
+  const arrows = window.arrows.filter(isInView)
+  const isDrawn = {
+    news: arrows.some(({ topic, accuses }) => topic === 'news' && !accuses),
+    lost: arrows.some(({ end }) => end === 'lost'),
+    wrong: hasSign,
+  }
+  return (['news', 'lost', 'wrong'] as const).filter((mark) => !isDrawn[mark])
 }

@@ -1,7 +1,7 @@
 /** Draws an incident's log lines on their hosts' lanes, with the silences and suspicions between them. */
 import { sort } from 'd3'
 import { lookOf } from '../../model/belief-look.ts'
-import type { LineNote, Period } from '../../model/logged-notes.ts'
+import type { LineNote, Period } from '../../model/history.ts'
 import { DEAD, isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { filledRect, type Ink, line, type Scene } from '../../ui/draw/shape.ts'

@@ -3,7 +3,7 @@
 import { min } from 'd3'
 import { nodeName } from '../../locales/node-name.ts'
 import { useCapabilities } from '../../model/capabilities.ts'
-import { crashToShow } from '../../model/crash-story.ts'
+import { crashStory, crashToShow } from '../../model/crash-story.ts'
 import { type FollowedUpdate, readFollowedUpdate } from '../../model/followed-update.ts'
 import { MUTED_SECOND_HALF } from '../../model/muted.ts'
 import { stampName } from '../../model/presenters/stamps.ts'
@@ -16,17 +16,18 @@ import {
 } from '../../model/simulated/spread-curve.ts'
 import type { TheoryApplicability } from '../../model/simulated/spread-theory.ts'
 import { type NodeProps, useViewState } from '../../model/use-run.ts'
-import type { Run } from '../../session/session.ts'
+import type { LiveProps, Run } from '../../session/session.ts'
 import { subjectOf } from '../../session/subject/subject.ts'
 import type { Followed } from '../../session/subject/subject-reducer.ts'
+import { showView } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { clockAt, roundOf, type TimeBase } from '../../sim/core/time/clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
+import type { Outage } from '../../sim/trace/queries/outages.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import { CurveChart } from './curve-chart.tsx'
-import { DetectionOffer } from './detection-offer.tsx'
 
 interface Props {
   readonly run: Run
@@ -123,6 +124,28 @@ function FollowButton({ run, node }: NodeProps) {
       {t.spread.follow(nodeName(node), stampName(run.protocol, t))}
     </button>
   )
+}
+
+/** Leads from Spread to a crash's detection in Space–time. Some published links open Spread to show it. */
+function DetectionOffer({ run, crash }: LiveProps & { readonly crash: Outage }) {
+  const { detection } = useMessages().spread
+  const name = nodeName(crash.node)
+  return (
+    <>
+      <h2>{detection.heading}</h2>
+      <p className="note">{detection.crashed(name)}</p>
+      <button type="button" className="prime" onClick={() => showDetection(run, crash)}>
+        {detection.show(name)}
+      </button>
+    </>
+  )
+}
+
+/** The cursor stays, so that a playlist's stop keeps its moment. */
+export function showDetection(run: Run, crash: Outage): void {
+  run.viewState.set({ story: crashStory(run, crash) })
+  run.viewState.dispatch({ type: 'highlight', member: crash.node })
+  showView(run.viewState, 'space-time')
 }
 
 interface InfectionTableProps extends Pick<SpreadCurve, 'infections'> {

@@ -1,5 +1,7 @@
 /** The lanes below the timeline, which show the scheduled actions as editable bars. */
+import { groups } from 'd3'
 import { type KeyboardEvent, memo, useId, useMemo, useRef, useState } from 'react'
+import type { Messages } from '../../locales/index.ts'
 import { actionLabel } from '../../locales/label.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import type { TrackProps } from '../../model/track.ts'
@@ -13,7 +15,6 @@ import { Icon } from '../../ui/icon.tsx'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useOpenMenu } from '../use-open-menu.ts'
-import { groupLabels } from './group-labels.ts'
 import { LaneBar } from './lane-bar.tsx'
 import { createLaneEdits, createLaneKeys, type LaneKeys } from './lane-edits.ts'
 import { type LaneItem, layoutLanes, type PlacedBar, type PlacedGroup } from './lane-layout.ts'
@@ -158,6 +159,25 @@ function LaneGroupButton({ group, activeFaults, timeBase, open }: GroupProps) {
       )}
     </button>
   )
+}
+
+const MAX_LISTED = 3
+
+/** Returns the wordings from the longest to the shortest: each action with its target, then each kind of fault. */
+export function groupLabels(activeFaults: readonly ActiveFault[], timeBase: TimeBase, t: Messages): string[] {
+  const actions = activeFaults.map(({ action }) => action)
+  const kinds = groups(actions, ({ kind }) => kind)
+  const names = kinds.map(([kind, alike]) => {
+    const name = t.faultMessages[kind]?.name ?? kind
+    if (alike.length === 1) return name
+    const isOnePerNode = new Set(alike.flatMap(({ node }) => node ?? [])).size === alike.length
+    return kinds.length === 1 && isOnePerNode
+      ? t.acting.lanes.alike(name, alike.length)
+      : t.acting.lanes.repeated(name, alike.length)
+  })
+  if (actions.length > MAX_LISTED) return [names.join(' · ')]
+  const targets = actions.map((action) => actionLabel(t.faultMessages, action, timeBase))
+  return [targets.join(' · '), names.join(' · ')]
 }
 
 interface LaneOptions {

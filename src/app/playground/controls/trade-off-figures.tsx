@@ -1,8 +1,12 @@
 /** The detection time and the false positives, each with its value before the last change of a setting. */
 
 import { describeCount, describeDetection, describeNote } from '../../../model/describe-trade-off.ts'
-import { falsePositivesAboutHealthy } from '../../../model/healthy-nodes.ts'
-import { type Detection, overallTradeOffOf, tradeOffOf } from '../../../model/trade-off.ts'
+import {
+  type Detection,
+  falsePositivesAboutHealthy,
+  overallTradeOffOf,
+  tradeOffOf,
+} from '../../../model/trade-off.ts'
 import { useLive } from '../../../model/use-run.ts'
 import type { Run, RunProps } from '../../../session/session.ts'
 import type { FalsePositives } from '../../../sim/trace/queries/failure-record.ts'

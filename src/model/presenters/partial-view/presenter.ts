@@ -3,16 +3,18 @@
  * links a node to the members in its view, and shades it by its in-degree.
  */
 
-import { sum } from 'd3'
-import { UNKNOWN } from '../../../sim/core/members/belief.ts'
+import { max, range, sum } from 'd3'
+import { lookUpLabel } from '../../../locales/label.ts'
+import { LIVE, UNKNOWN } from '../../../sim/core/members/belief.ts'
 import { viewSizeOf } from '../../../sim/core/members/holding.ts'
+import { nodesUp } from '../../../sim/trace/queries/node-tables.ts'
 import { inDegreesOf, measureOverlay, partsOf, viewOf } from '../../../sim/trace/queries/overlay.ts'
-import { NOT_LISTED } from '../../lists/member-lists.ts'
+import type { Point } from '../../../ui/chart/series.tsx'
+import { type MemberLists, type Merge, NOT_LISTED } from '../../lists/member-lists.ts'
+import type { ProtocolChart } from '../chart.ts'
 import { noteOf } from '../notes.ts'
 import { LIMIT, type NodePair, OUTERMOST, type Presenter, type Source, type Topology } from '../presenter.ts'
 import { startedFrame } from '../started-frame.ts'
-import { ageChart, inDegreeChart } from './charts.ts'
-import { retellExchange } from './exchange.ts'
 import { OverlaySummary } from './summary.tsx'
 
 function startingShapeOf({ run: { protocol, schedule } }: Source): Topology['shape'] {
@@ -108,4 +110,116 @@ export const partialView: Partial<Presenter> = {
     if (links && alive.length > 1) return t.overlay.stillConnected(alive.length, links)
     return links ?? t.overlay.inDegrees(Math.min(...alive), Math.max(...alive))
   },
+}
+
+/** A bar covers x to x + 1, so this centres it on its number. */
+const centred = (points: readonly Point[]): Point[] => points.map(({ x, y }) => ({ x: x - 0.5, y }))
+
+function ageChart(source: Source): ProtocolChart {
+  const { frame } = source
+  const t = source.t.overlay.ages
+  const live: number[] = []
+  const dead: number[] = []
+  for (const node of nodesUp(frame))
+    for (const member of viewOf(frame, node)) {
+      const age = noteOf(source, 'ages', node, member)
+      const ages = frame.up[member] === 1 ? live : dead
+      if (age !== null) ages.push(age)
+    }
+  const oldest = max([...live, ...dead]) ?? 0
+  const allAges = range(oldest + 1)
+  const counted = (ages: readonly number[]): Point[] =>
+    allAges.map((x) => ({ x, y: ages.filter((age) => age === x).length }))
+  const [ofLive, ofDead] = [counted(live), counted(dead)]
+  const crosses = ofDead.filter(({ y }) => y > 0)
+  return {
+    name: 'entry-ages',
+    heading: t.heading,
+    summary: t.summary(dead.length, live.length + dead.length, oldest),
+    xTitle: t.axis,
+    yTitle: t.entries,
+    series: [
+      { name: t.live, mark: 'bars', color: 'past', points: centred(counted([...live, ...dead])) },
+      { mark: 'bars', color: 'alarm', points: centred(ofDead) },
+      {
+        name: dead.length > 0 ? t.dead : undefined,
+        mark: 'dots',
+        marker: 'cross',
+        color: 'alarm',
+        points: crosses,
+      },
+    ],
+    columns: [
+      { name: t.live, points: ofLive },
+      { name: t.dead, points: ofDead },
+    ],
+  }
+}
+
+function inDegreeChart({ run, frame, t: { overlay: t } }: Source): ProtocolChart {
+  const { inDegreeCounts, inDegreeDeviation } = measureOverlay(frame)
+  const { policy } = run.schedule.scenario.params
+  const points = inDegreeCounts.map((y, x) => ({ x, y }))
+  return {
+    name: 'in-degree',
+    heading: t.nodesByInDegree,
+    summary: t.deviationNow(inDegreeDeviation, lookUpLabel(t.policyEffects, String(policy))),
+    xTitle: t.inDegree,
+    yTitle: t.nodes,
+    series: [{ mark: 'bars', color: 'follow', points: centred(points) }],
+    columns: [{ name: t.nodes, points }],
+  }
+}
+
+/**
+ * Adapts a merge for peer sampling. It labels each entry of the receiver's view as added, kept or dropped as
+ * a result of the entries that the message offered.
+ */
+function retellExchange(merge: Merge, { t: { overlay } }: Source): Merge {
+  const { flight, kind, before, merged, isLost } = merge
+  const { from, to } = flight
+  const holds = (lists: MemberLists, node: number, member: number): boolean =>
+    lists.row(node, member).belief === LIVE
+  const isOffered = (member: number): boolean => merge.rows?.some((row) => row.member === member) ?? false
+  const wasHeld = (member: number): boolean => holds(before, to, member)
+  const isHeld = (member: number): boolean => holds(merged, to, member)
+  const members = merged.members.filter((member) => isOffered(member) || wasHeld(member) || isHeld(member))
+  const added = members.filter((member) => isHeld(member) && !wasHeld(member))
+  // Offered entries count too, because the receiver may drop one immediately without ever holding it.
+  const isCandidate = (member: number): boolean =>
+    wasHeld(member) || (!isLost && isOffered(member) && member !== to)
+  const dropped = members.filter((member) => isCandidate(member) && !isHeld(member))
+
+  const fateOf = (member: number): string => {
+    if (added.includes(member)) return overlay.fates.added
+    if (dropped.includes(member)) return overlay.fates.dropped
+    return isHeld(member) && !isLost ? overlay.fates.kept : ''
+  }
+  const withFates = (lists: MemberLists, fate: (member: number) => string): MemberLists => ({
+    ...lists,
+    members,
+    capacity: members.length,
+    wholeList: () => ({ members }),
+    headings: { ...lists.headings, state: overlay.fates.heading },
+    row: (node, member) => ({ ...lists.row(node, member), state: fate(member) }),
+  })
+  const after = withFates(merged, fateOf)
+  // An offered entry counts as taken if it adds a member, or if it replaces an older entry for the same
+  // member.
+  const rows = merge.rows?.map((row) => ({ ...row, isNew: row.isNew && isHeld(row.member) })) ?? null
+  const isRefreshed = (member: number): boolean =>
+    !isLost && (rows?.some((row) => row.member === member && row.isNew) ?? false)
+  const taken = members.filter((member) => added.includes(member) || isRefreshed(member))
+  const changed = [...taken, ...dropped]
+  const isAllKnown = rows !== null && !merge.isScripted && added.length + dropped.length === 0
+  return {
+    ...merge,
+    rows,
+    before: withFates(before, () => ''),
+    merged: after,
+    changed: taken,
+    changes: (node, member) =>
+      node === to && changed.includes(member) ? { ...before.row(to, member), state: fateOf(member) } : null,
+    caption: isAllKnown ? overlay.known(from, to, kind) : overlay.merged(from, to, kind, added, dropped),
+  }
 }

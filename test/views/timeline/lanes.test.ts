@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
-import { groupLabels } from '../../../src/views/timeline/group-labels.ts'
+import { groupLabels } from '../../../src/views/timeline/lanes.tsx'
 
 const labelsOf = (...actions) =>
   groupLabels(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { beliefDiffers } from '../../../src/model/simulated/belief-diff.ts'
-import { DEAD, LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
-import { emptyFrame } from '../../../src/sim/trace/frame.ts'
+import { beliefDiffers } from '../../src/model/pairs.ts'
+import { DEAD, LIVE, SUSPECT } from '../../src/sim/core/members/belief.ts'
+import { emptyFrame } from '../../src/sim/trace/frame.ts'
 
 /** All are up, and believe each other live. */
 const frameOf = (nodes: number) => {

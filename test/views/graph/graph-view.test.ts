@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nodeInDirection } from '../../../src/views/graph/arrow-navigation.ts'
+import { nodeInDirection } from '../../../src/views/graph/graph-view.tsx'
 import { drawGraph } from '../../support/graph.ts'
 import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
