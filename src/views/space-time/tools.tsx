@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Scope, Story } from '../../model/history.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
+import { Select } from '../../ui/controls/select.tsx'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD } from '../../ui/layouts.ts'
@@ -142,13 +143,7 @@ function NodeChoice({ label, cluster, node, choose }: NodeChoiceProps) {
   return (
     <label className="space-time-choice">
       {label}
-      <select value={node} onChange={({ target }) => choose(Number(target.value))}>
-        {cluster.order.map((each) => (
-          <option key={each} value={each}>
-            {cluster.name(each)}
-          </option>
-        ))}
-      </select>
+      <Select options={cluster.order} value={node} labelOf={cluster.name} change={choose} />
     </label>
   )
 }

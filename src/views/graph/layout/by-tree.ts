@@ -21,7 +21,6 @@ const CHILD_SHARE = 0.42
 interface Wedge {
   from: number
   readonly to: number
-  readonly heading: number
 }
 
 export function createTreeLayout(first: Cluster): Layout {
@@ -42,14 +41,14 @@ export function createTreeLayout(first: Cluster): Layout {
    */
   const grow = (origin: number): Map<number, number> => {
     const next = new Map([[origin, origin]])
-    const wedges = new Map<number, Wedge>([[origin, { from: 0, to: 2 * Math.PI, heading: 0 }]])
+    const wedges = new Map<number, Wedge>([[origin, { from: 0, to: 2 * Math.PI }]])
     if (!parents.has(origin)) moveBody(bodies[origin] as Body, { x: 0, y: 0 })
     for (const { a: parent, b: node } of links) {
       const wedge = wedges.get(parent)
       if (!wedge || next.has(node)) continue
       const to = wedge.from + CHILD_SHARE * (wedge.to - wedge.from)
       const heading = (wedge.from + to) / 2
-      wedges.set(node, { from: wedge.from, to, heading })
+      wedges.set(node, { from: wedge.from, to })
       wedge.from = to
       next.set(node, parent)
       if (parents.get(node) === parent) continue
