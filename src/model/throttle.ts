@@ -4,6 +4,7 @@
  */
 import type { Session } from '../session/session.ts'
 import { createCounter, type Watched } from '../session/store.ts'
+import { perObject } from '../sim/core/per-object.ts'
 import { addPainter, requestPaint } from '../ui/painters.ts'
 
 const INTERVAL_MS = 125
@@ -16,14 +17,8 @@ const MANY_NODES = 32
  */
 const MIN_FRAMES = 7
 
-const throttles = new WeakMap<Session, Watched<number>>()
-
 /** Returns `run.changes`, throttled. All components share it, so they show the same moment. */
-export function throttledChanges(run: Session): Watched<number> {
-  const throttled = throttles.get(run) ?? createThrottle(run)
-  throttles.set(run, throttled)
-  return throttled
-}
+export const throttledChanges = perObject(createThrottle)
 
 /**
  * Creates the throttled counter. It is incremented from a paint callback, because the run's frame is only

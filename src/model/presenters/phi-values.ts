@@ -2,6 +2,7 @@
 
 import { normalPhi, PHI_PARAMETERS, type PhiRules, phiOf, scaledPhi } from '../../sim/core/math/phi.ts'
 import { type Params, satisfiesParameters } from '../../sim/core/parameters/parameter.ts'
+import { perObject } from '../../sim/core/per-object.ts'
 import type { NodeClock } from '../../sim/core/time/node-clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { entryIn, type HeldEntry } from '../../sim/trace/queries/silences.ts'
@@ -53,14 +54,11 @@ export function phiTimeoutMs({ notes }: Pick<HeldEntry, 'notes'>, rules: PhiRule
   return Math.max(1, Math.ceil(meanMs + rules.pauseMs + deviationsToThreshold(rules) * sdMs))
 }
 
-const knownDeviations = new WeakMap<PhiRules, number>()
 /** The normal φ is infinite beyond this many standard deviations. */
 const MAX_DEVIATIONS = 32
 
 /** Returns how many standard deviations late a heartbeat is when the normal φ reaches the threshold. */
-function deviationsToThreshold(rules: PhiRules): number {
+const deviationsToThreshold = perObject((rules: PhiRules): number => {
   const isBelow = (deviations: number): boolean => normalPhi(deviations, 0, 1) < rules.threshold
-  const deviations = knownDeviations.get(rules) ?? bisect(-MAX_DEVIATIONS, MAX_DEVIATIONS, 1e-9, isBelow)[1]
-  knownDeviations.set(rules, deviations)
-  return deviations
-}
+  return bisect(-MAX_DEVIATIONS, MAX_DEVIATIONS, 1e-9, isBelow)[1]
+})

@@ -1,23 +1,18 @@
 /** Counts the beliefs, stamps and messages in a large cluster's round sample. */
 
 import { ABSENT, BELIEFS } from '../../sim/core/members/belief.ts'
+import { perObject } from '../../sim/core/per-object.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import { type DetectionCounts, detectionFromCounts } from '../../sim/trace/queries/detection.ts'
 
-/** Caches of the counts per sample, because the charts count every sample on each redraw. */
-const detections = new WeakMap<RoundSample, DetectionCounts>()
-const holders = new WeakMap<RoundSample, { readonly stamp: number; readonly count: number }>()
-
-/** Counts what the other nodes that are up believe about the sample's member. */
-export function sampleCounts(sample: RoundSample): DetectionCounts {
-  const known = detections.get(sample)
-  if (known) return known
-  const { member, up, beliefs } = sample
+/**
+ * Counts what the other nodes that are up believe about the sample's member. The counts are cached, because the charts
+ * count every sample on each redraw.
+ */
+export const sampleCounts = perObject(({ member, up, beliefs }: RoundSample): DetectionCounts => {
   const byBelief = countByBelief(beliefs.filter((_, node) => up[node] === 1 && node !== member))
-  const counts = detectionFromCounts(byBelief, member, up[member] === 1 ? 'up' : 'down')
-  detections.set(sample, counts)
-  return counts
-}
+  return detectionFromCounts(byBelief, member, up[member] === 1 ? 'up' : 'down')
+})
 
 /** Returns how often each belief occurs, by index into BELIEFS. */
 export function countByBelief(beliefs: Uint8Array): readonly number[] {
@@ -25,6 +20,8 @@ export function countByBelief(beliefs: Uint8Array): readonly number[] {
   for (const belief of beliefs) if (belief < counts.length) counts[belief] = (counts[belief] as number) + 1
   return counts
 }
+
+const holders = new WeakMap<RoundSample, { readonly stamp: number; readonly count: number }>()
 
 /** Counts the nodes that hold a stamp of the sample's member, or a newer one. */
 export function countHolders(sample: RoundSample, stamp: number): number {

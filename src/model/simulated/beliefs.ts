@@ -4,23 +4,20 @@ import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import type { Pair } from '../../session/view-state.ts'
 import { ABSENT, beliefName, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { perObject } from '../../sim/core/per-object.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { describeStamp, stampAges } from '../presenters/stamps.ts'
 import { createVerdictCheck } from '../verdicts.ts'
 import { describeActualState, runTimeBase } from './actual-state.ts'
 
-const shown = new WeakMap<object, readonly number[]>()
-
-/** Returns the protocol's belief states, healthiest first, followed by UNKNOWN if it has any. */
-export function beliefsShown(protocol: Pick<Declaration, 'beliefs'>): readonly number[] {
-  const cached = shown.get(protocol)
-  if (cached) return cached
-  const beliefs = protocol.beliefs.length > 0 ? [...protocol.beliefs, UNKNOWN] : []
-  // Return the same array each time, so that memoised rows do not re-render.
-  shown.set(protocol, beliefs)
-  return beliefs
-}
+/**
+ * Returns the protocol's belief states, healthiest first, followed by UNKNOWN if it has any. The array is the same each
+ * time, so that memoised rows do not re-render.
+ */
+export const beliefsShown = perObject(({ beliefs }: Pick<Declaration, 'beliefs'>): readonly number[] =>
+  beliefs.length > 0 ? [...beliefs, UNKNOWN] : [],
+)
 
 type Verdicts = Pick<MemberLists, 'belief' | 'checkVerdict'>
 

@@ -2,6 +2,8 @@
  * Caches for data derived from a trace. They subscribe to the trace (see `TraceListener`), so queries can be
  * plain functions of the trace and hold no state of their own.
  */
+
+import { perObject } from '../core/per-object.ts'
 import type { Frame } from './frame.ts'
 import type { Trace } from './trace.ts'
 
@@ -12,14 +14,7 @@ export interface Derived {
 
 /** Memoises `make` per trace. The value is created on first use and lives as long as the trace. */
 export function perTrace<Cached extends Derived>(make: (trace: Trace) => Cached): (trace: Trace) => Cached {
-  const known = new WeakMap<Trace, Cached>()
-  return (trace) => {
-    const cached = known.get(trace)
-    if (cached) return cached
-    const created = make(trace)
-    known.set(trace, created)
-    return created
-  }
+  return perObject(make)
 }
 
 /**
@@ -29,10 +24,9 @@ export function perKey<Values extends readonly number[], Cached extends Derived>
   capacity: number,
   make: (trace: Trace, ...values: Values) => Cached,
 ): (trace: Trace, ...values: Values) => Cached {
-  const known = new WeakMap<Trace, Map<string, Cached>>()
+  const cacheOf = perObject((_: Trace) => new Map<string, Cached>())
   return (trace, ...values) => {
-    const cache = known.get(trace) ?? new Map<string, Cached>()
-    known.set(trace, cache)
+    const cache = cacheOf(trace)
     const key = values.join(' ')
     const cached = cache.get(key)
     if (cached) return cached

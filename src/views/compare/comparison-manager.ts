@@ -8,6 +8,7 @@ import { type Comparison, comparisonScenario, readComparison } from '../../sessi
 import { type ComparisonRun, openComparisonRun } from '../../session/comparison/comparison-run.ts'
 import type { Run } from '../../session/session.ts'
 import { createStore, type Watched } from '../../session/store.ts'
+import { perObject } from '../../sim/core/per-object.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
@@ -33,14 +34,9 @@ export interface ComparisonManager {
 }
 
 const NOTHING: ComparisonState = { comparison: null, otherRun: null, error: null }
-const managers = new WeakMap<Run, ComparisonManager>()
 
 /** Returns the manager of a run's comparison, creating it on first use. */
-export function comparisonManagerOf(run: Run): ComparisonManager {
-  const manager = managers.get(run) ?? createManager(run)
-  managers.set(run, manager)
-  return manager
-}
+export const comparisonManagerOf = perObject(createManager)
 
 function createManager(run: Run): ComparisonManager {
   const store = createStore(NOTHING)

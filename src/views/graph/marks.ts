@@ -3,8 +3,9 @@
 import { type Call, perMoment, wrongVerdict } from '../../model/cluster.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import type { Session } from '../../session/session.ts'
-import { createStore, type Store } from '../../session/store.ts'
+import { createStore } from '../../session/store.ts'
 import { beliefName, isFailed, isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
+import { perObject } from '../../sim/core/per-object.ts'
 import { cutLinks } from './layers/faults.ts'
 import { endsAtStoppedNode } from './layers/messages.ts'
 import { hasWrongSign, isWronglyJudged } from './layers/nodes.ts'
@@ -15,7 +16,7 @@ import { isGivenUp } from './layout/links.ts'
 import { type SceneInput, showsEntries } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
 
-type Marks = Store<{
+interface Marks {
   /** The names of the legend items that appear in the graph. Null until the graph has been drawn. */
   readonly names: ReadonlySet<string> | null
   /** Whether every member list is shown in full, so that the side panel need not repeat one. */
@@ -24,17 +25,11 @@ type Marks = Store<{
   readonly hasRows: boolean
   /** Set while the matrix shows numbers instead of a heat map. */
   readonly hasMatrixNumbers?: boolean
-}>
-
-const stores = new WeakMap<Session, Marks>()
-
-export function marksOf(run: Session): Marks {
-  const store: Marks =
-    stores.get(run) ??
-    createStore<ReturnType<Marks['get']>>({ names: null, hasWholeLists: false, hasRows: false })
-  stores.set(run, store)
-  return store
 }
+
+export const marksOf = perObject((_: Session) =>
+  createStore<Marks>({ names: null, hasWholeLists: false, hasRows: false }),
+)
 
 /**
  * Records the marks in a scene. While the cursor moves, marks are added but not removed, so the legend does
