@@ -27,8 +27,6 @@ export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   readonly member: number
   readonly top: number
   readonly domain: readonly [fromTick: number, toTick: number]
-  /** Where the lines end. */
-  readonly endTick: number
   /** Where an outage that still lasts ends: at the cursor, or at the chart's edge. */
   readonly nowTick: number
   /** The number of nodes that list the member. Not all of them have a line if there are many. */
@@ -138,7 +136,6 @@ function computeAges(source: Source, member: number, spotlit: number | undefined
     member,
     top,
     domain: [fromTick, fromTick + rounds * trace.ticksPerRound],
-    endTick,
     nowTick: Math.min(frame.tick, fromTick + rounds * trace.ticksPerRound),
     observers: observers.length,
     emphasised,
