@@ -1,8 +1,10 @@
 /** The lab, from its two entrances to the file that a student hands in. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { writeLink } from '../../src/session/share/link.ts'
 import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
 import { submission } from '../experiments/grading/submissions.ts'
+import { cli } from '../support/cli.ts'
 import { violations } from './axe.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -21,7 +23,7 @@ test('the skeleton fails the first test, and an edit survives the way back from 
   await expect(page.locator('.own-text-shown')).toContainText(/Every node must learn.*hint.*Lesson 1/)
   expect(await violations(page)).toEqual([])
   await button(page, 'Show me').click()
-  await expect.poll(async () => (await call(page, 'state')).tick).toBe(801)
+  await expect(page.locator('.story-moments [aria-current=step]')).toContainText('The entry stays missing')
 
   await editor.focus()
   await page.keyboard.insertText('// mine\n')
@@ -40,6 +42,55 @@ test('the skeleton fails the first test, and an edit survives the way back from 
   ])
   expect(file.suggestedFilename()).toBe('gossip.js')
   expect(readFileSync(await file.path(), 'utf8')).toMatch(/^\/\/ mine\n\/\/ Every node/)
+})
+
+test('a failure and its story fit a laptop, and stay through a lesson and a reload', async ({ page }) => {
+  test.setTimeout(120_000)
+  await page.setViewportSize({ width: 1366, height: 650 })
+  const scenario = { protocol: 'own', nodes: 6, code: { text: submission('stories/zombie'), declares: {} } }
+  await openPage(page, `/${writeLink('run', JSON.stringify({ scenario }))}`)
+  await button(page, 'Run tests').click()
+  await expect(page.getByText(/of 9 tests passed/)).toBeVisible({ timeout: 60_000 })
+  await button(page, 'Failed crash').click()
+  await button(page, 'Show me').click()
+  const expectFailureInView = async () => {
+    await expect(page.locator('.story-moments [aria-current=step]')).toContainText('n3 puts n5 back')
+    await expect(page.locator('[data-rule=single-step]')).toContainText('n3 sends “gossip” to n0')
+    await expect(page.locator('.cm-editor')).toBeVisible()
+    for (const part of [
+      page.locator('.script-tests'),
+      page.locator('.story-moments'),
+      button(page, 'Back to my run'),
+    ])
+      await expect(part).toBeInViewport({ ratio: 1 })
+  }
+  await expectFailureInView()
+  await page.getByRole('link', { name: /Lesson .* Zombies/ }).click()
+  await expect(page.locator('.lesson')).toBeVisible()
+  await page.goBack()
+  await expectFailureInView()
+  await page.reload()
+  await expectFailureInView()
+  await expect(page.getByRole('button', { name: /1 fault/ })).toBeVisible()
+  await button(page, 'Back to my run').click()
+  await expect(button(page, 'Show me')).toBeVisible()
+  await expect(page.getByRole('button', { name: /1 fault/ })).toHaveCount(0)
+})
+
+test('a file of grade --failures opens with its test, reason and story', async ({ page }) => {
+  const folder = test.info().outputPath('failed')
+  const args = ['grade', '--json', '--tests', 'restart', '--seed', '7', '--failures', folder, '-']
+  const { stdout } = await cli(args, { stdin: submission('stories/bans') })
+  const [{ reason, story }] = JSON.parse(stdout).scripts[0].tests
+  await openPage(page)
+  await button(page, 'Share').click()
+  await page.locator('dialog[open] input[type=file]').setInputFiles(join(folder, readdirSync(folder)[0]))
+  await expect(page.locator('.script-failure')).toHaveText(reason, { timeout: 30_000 })
+  await expect(page.locator('.script-tests')).toContainText('restart')
+  await expect(page.locator('.story-summary')).toHaveText(story.summary)
+  await expect(page.locator('.story-moments span')).toHaveText(story.moments.map(({ text }) => text))
+  await expect(page.locator('.story-moments [data-deciding] [aria-current=step]')).toBeVisible()
+  await expect(page.locator('.notice')).toHaveCount(0)
 })
 
 test('Drafts keeps a script that was replaced, also after a reload', async ({ page }) => {

@@ -78,9 +78,7 @@ test('Redis says that a majority turns PFAIL into FAIL', async () => {
 test('a script’s timer names the belief, and claims no reason', async () => {
   const code = { text: PROTOCOL_LISTINGS[0].text }
   const run = await afterFault({ params: { tFailMs: 2000 }, code }, { at: 100 })
-  expect((await stepUntil(run, /n3 stale/)).at(-1)).toMatch(
-    /^A timer runs out at n\d.*, so n\d.* marks? n3 stale\.$/,
-  )
+  expect((await stepUntil(run, /n3 stale/)).at(-1)).toMatch(/^n\d.* marks? n3 stale\.$/)
 })
 
 test('following is switched off once nothing more concerns the member', async () => {

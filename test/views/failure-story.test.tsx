@@ -41,9 +41,9 @@ test('the figure counts the detections until all have detected the crash', async
 test('a verdict that outlasts a restart is out of date, and no false positive', async () => {
   const run = open({ protocol: 'heartbeats' }, act('kill', 200), act('restart', 500))
   expect(await pageAt(run, 530)).toEqual({
-    caption: 'n3 is back, but 4 of 4 nodes have not heard yet.',
+    caption: 'n3 is back, but 4 of 4 nodes still list it as failed.',
     figures: expect.stringContaining(NONE),
-    status: 'Out of date n3 is back, and some have not heard yet.',
+    status: 'Out of date n3 is back, but still listed as failed.',
     properties: ['Completeness holds so far', 'Accuracy holds so far'],
   })
   expect((await pageAt(run, 800)).figures).toContain(NONE)
@@ -94,7 +94,7 @@ test('a leave is no failure', async () => {
   expect(await pageAt(open(OPENING, act('leave', 100)), 120)).toEqual({
     caption: 'n3 has left, and is listed as alive by 4 of 4 nodes. This protocol sends no goodbye.',
     figures: NONE,
-    status: 'Leaving A node has left, and some have not heard yet.',
+    status: 'Leaving A node has left, but some still list it.',
     properties: [],
   })
 })

@@ -181,7 +181,7 @@ export const PICTURES = {
       { press: 'Run tests' },
     ],
     size: [1100, 1600],
-    crop: '.script-summary, .script-case',
+    crop: '.lab-head, .script-case',
     margin: 6,
   },
   listing: {

@@ -9,7 +9,8 @@ import { protocolListingOf } from '../../sim/script/listings/registry.ts'
 import { MIN_WIDTH_3XL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
-import { ScriptResults } from '../playground/script/script-results.tsx'
+import { runTests } from '../playground/script/run-tests.ts'
+import { ScriptResults, TestSummary } from '../playground/script/script-results.tsx'
 import { useScriptTests } from '../playground/script/use-script-tests.ts'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { completedLessons, markCompleted, TASK_PREFIX } from './progress.ts'
@@ -65,11 +66,12 @@ function OpenTask({ run, task }: OpenProps) {
             type="button"
             className="prime"
             disabled={text === undefined || tests.isTesting}
-            onClick={() => void tests.start()}
+            onClick={() => void runTests(page, task.name)}
           >
             {ownText.judge}
           </button>
         )}
+        {!isFixed && <TestSummary tests={tests} />}
         {!isFixed && <ScriptResults run={run} tests={tests} />}
         <details>
           <summary>{lessons.challenges.hint}</summary>

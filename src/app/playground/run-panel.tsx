@@ -10,6 +10,7 @@ import type { Run, RunProps } from '../../session/session.ts'
 import { spreadsRumour } from '../../session/subject/followed.ts'
 import { subjectOf } from '../../session/subject/subject.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import { CUSTOM_PROTOCOL } from '../../sim/core/user-code/custom-protocol.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
@@ -47,6 +48,7 @@ export function RunPanel({ run }: RunProps) {
   const selected = useViewState(run, (viewState) => viewState.selected)
   const isNew = useRun(run, (state) => state.scenario.actions.length === 0)
   const hasScript = useRun(run, ({ scenario }) => scenario.code !== undefined)
+  const isLab = useRun(run, ({ scenario }) => scenario.protocol === CUSTOM_PROTOCOL)
   // The prompts name the playback controls.
   const canGuide = useViewState(run, ({ hide }) => !hide.includes('playback'))
   const isPresenting = useViewState(run, ({ present }) => present)
@@ -85,13 +87,15 @@ export function RunPanel({ run }: RunProps) {
   const now = <Evidence run={run}>{!isAboveNode && status}</Evidence>
   return (
     <>
+      {isLab && <ScriptPanel run={run} />}
+      {isLab && <hr />}
       {hasPrompt && !guided && <Suggestion run={run} />}
       {hasPrompt && guided ? <Guide run={run}>{top}</Guide> : top}
       {isAboveNode && status}
       {hasRuleAboveNode && <hr />}
       <div className="run-panel">
         {isEditing && <PlaylistEditor run={run} />}
-        {hasScript && <ScriptPanel key={run.protocol.name} run={run} />}
+        {hasScript && !isLab && <ScriptPanel run={run} />}
         {selected === null ? (
           now
         ) : (

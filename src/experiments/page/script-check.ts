@@ -15,7 +15,7 @@ const FUZZ_RUNS = 50
  * listing, and is checked against its protocol's invariants. The callback gets each result, or null if the worker fails.
  */
 export function startScriptCheck(
-  { scenario, task }: GradeRequest,
+  { scenario, task, tests = LAB_TESTS, seed }: GradeRequest,
   onResult: (result: Grade | ScriptCheckResult | null) => void,
 ): { end(): void } {
   const { call, dispose } = connectWorker<ScriptCheckCalls & GradeCalls, Grade | ScriptCheckResult>(
@@ -25,7 +25,7 @@ export function startScriptCheck(
       onLost: () => onResult(null),
     },
   )
-  if (task !== undefined || scenario.code?.declares) void call('grade', { scenario, task, tests: LAB_TESTS })
+  if (task !== undefined || scenario.code?.declares) void call('grade', { scenario, task, tests, seed })
   else void call('check', { scenario, runs: FUZZ_RUNS })
   return { end: dispose }
 }

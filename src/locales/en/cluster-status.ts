@@ -33,9 +33,9 @@ export const enClusterStatus = ({ number, percent, plural }: Format) => ({
     cut: (sizes: readonly number[]): string =>
       `${sizes.map(number).join(' + ')} nodes cannot reach each other.`,
     outOfDate: (nodes: readonly number[]): string =>
-      `${nodes.length === 1 ? `${nodes.map(nodeName)} is` : `${number(nodes.length)} nodes are`} back, and some have not heard yet.`,
+      `${nodes.length === 1 ? `${nodes.map(nodeName)} is` : `${number(nodes.length)} nodes are`} back, but still listed as failed.`,
     suspecting: 'A running node is suspected, and can still refute that.',
-    leaving: 'A node has left, and some have not heard yet.',
+    leaving: 'A node has left, but some still list it.',
     healing: 'Some nodes that have not failed are not believed alive.',
     overlooked: 'Not every node knows yet who is down.',
     meeting: 'Some member lists are still incomplete.',

@@ -21,7 +21,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
   grading: {
     running: 'Running the tests …',
     summary: (passed: number, total: number): string => `${number(passed)} of ${number(total)} tests passed.`,
-    outOfDate: 'Out of date: the script has changed. Run the tests again.',
+    outOfDate: 'Out of date: the script or its settings have changed.',
     status: { passed: 'Passed', failed: 'Failed', skipped: 'Not run', pending: 'Waiting' },
     tests: {
       symptom: 'This bug is gone, and no other has appeared',

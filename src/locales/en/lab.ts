@@ -1,10 +1,26 @@
 /** The lab, in which a student writes a protocol test by test, in English. Backticks enclose code. */
 export const enLab = {
   heading: 'Lab: write your own gossip',
+  title: 'Lab',
   lead: 'Nine tests lead to a protocol that survives crashes, partitions and wrong clocks. Run them, fix the first that fails, and repeat.',
   openEditor: 'Open the editor',
   done: 'Your protocol passes every test. To hand it in, press “Save .js” in the editor.',
   lesson: (title: string): string => `Lesson ${title}`,
+  withoutFaults: 'Run without the test’s faults',
+  symptomGoal: 'This bug must be gone, and no other may appear.',
+  /** In English, the lab's tests have the names that `grade` gives them. */
+  names: {
+    symptom: 'this bug',
+    join: 'join',
+    accuracy: 'accuracy',
+    crash: 'crash',
+    crashes: 'crashes',
+    loss: 'loss',
+    restart: 'restart',
+    partition: 'partition',
+    clocks: 'clocks',
+    scale: 'scale',
+  },
   tests: {
     join: {
       goal: 'Every node must learn of every other, even if the first messages are lost.',

@@ -84,7 +84,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       reunited: (ms: number): string =>
         `The sides are one cluster again, ${seconds(ms)} after the network healed.`,
       back: (node: number, behind: number, others: number): string =>
-        `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} ${plural(behind, 'has', 'have')} not heard yet.`,
+        `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} still ${plural(behind, 'lists', 'list')} it as failed.`,
       /** Names a node, and says so if its outage is no failure. */
       alone: (node: number): string => `${nodeName(node)} is the only running node.`,
       noGoodbye: 'This protocol sends no goodbye.',

@@ -139,6 +139,8 @@ export const enSteps = ({ number, plural, list }: Format) => {
     sentEarlier: (node: number): string => `${nodeName(node)} sent this before it went down.`,
     waits: (observer: number, member: number, time: string): string =>
       `${nodeName(observer)} waits another ${time} to hear from ${nodeName(member)}.`,
+    wakes: (node: number, to: Nodes): string =>
+      `${nodeName(node)} sends ${to.length === 0 ? 'nothing' : `to ${names(to)}`}, and adds or drops no member.`,
     reunion: 'The two sides are in touch again.',
     /** The next six are clauses. */
     marks: (observers: Nodes, members: Nodes, belief: string): string =>

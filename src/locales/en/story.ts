@@ -24,7 +24,7 @@ export const enStory = ({ number, plural, list }: Format) => {
     takenBack: (node: string, member: string, count: number): string =>
       count === 1
         ? `${node} dropped ${member}, and then took it back.`
-        : `${node} dropped ${member} ${times(count)}, and took it back each time.`,
+        : `${node} dropped ${member} and took it back ${times(count)}.`,
     setBack: (node: string, member: string): string =>
       `A message lowered ${node}’s value for ${member}, and ${node} then dropped ${member}.`,
     timedOut: (node: string, member: string, silence: string, repeats: number): string =>

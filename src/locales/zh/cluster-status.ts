@@ -23,9 +23,9 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
     waiting: '暂停的节点并未宕机，判定其失效属于误报。',
     cut: (sizes) => `${sizes.map(number).join(' + ')} 个节点之间无法通信。`,
     outOfDate: (nodes) =>
-      `${nodes.length === 1 ? `${nodes.map(nodeName)} ` : `${number(nodes.length)} 个节点`}已恢复，部分节点尚未得知。`,
+      `${nodes.length === 1 ? `${nodes.map(nodeName)} ` : `${number(nodes.length)} 个节点`}已恢复，但仍被部分节点视为失效。`,
     suspecting: '有运行中的节点被怀疑，它仍可反驳。',
-    leaving: '有节点已离开，部分节点尚未得知。',
+    leaving: '有节点已离开，但仍在部分节点的列表中。',
     healing: '部分并未宕机的节点被误判为失效。',
     overlooked: '部分节点尚未检测到已宕机的成员。',
     meeting: '部分成员列表还不完整。',

@@ -18,7 +18,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
   grading: {
     running: '正在运行测试 …',
     summary: (passed, total) => `${number(total)} 项测试中通过了 ${number(passed)} 项。`,
-    outOfDate: '结果已过时：代码已修改，请重新运行测试。',
+    outOfDate: '结果已过时：代码或设置已修改。',
     status: { passed: '通过', failed: '未通过', skipped: '未运行', pending: '等待中' },
     tests: {
       symptom: '本题的错误已消除，且没有引入其他错误',

@@ -3,10 +3,25 @@ import type { enLab } from '../en/lab.ts'
 
 export const zhLab: typeof enLab = {
   heading: '编程实验：自己实现 Gossip',
+  title: '编程实验',
   lead: '九项测试带你写出能应对宕机、分区和时钟偏差的协议。运行测试，修复第一项未通过的，再重复。',
   openEditor: '打开编辑器',
   done: '你的协议通过了全部测试。要提交，请在编辑器中点击“保存 .js”。',
   lesson: (title) => `课程 ${title}`,
+  withoutFaults: '去掉测试的故障再运行',
+  symptomGoal: '本题的错误必须消除，且不能引入其他错误。',
+  names: {
+    symptom: '本题错误',
+    join: '加入',
+    accuracy: '准确性',
+    crash: '单个宕机',
+    crashes: '多个宕机',
+    loss: '丢包',
+    restart: '重启',
+    partition: '分区',
+    clocks: '时钟',
+    scale: '规模',
+  },
   tests: {
     join: {
       goal: '即使最初的消息丢失，每个节点也必须得知其余所有节点。',

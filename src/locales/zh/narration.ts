@@ -56,7 +56,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       calledSeed: (node, seed) => `起因是 ${nodeName(node)} 联系了种子节点 ${nodeName(seed)}。`,
       reunited: (ms) => `网络恢复 ${seconds(ms)}后，各侧重新合为一个集群。`,
       back: (node, behind, others) =>
-        `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个尚未得知。`,
+        `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个仍认为它已失效。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
       noGoodbye: '此协议不发送离开通知。',
       removed: (node, removed, others) =>

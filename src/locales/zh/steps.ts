@@ -116,6 +116,8 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     },
     sentEarlier: (node) => `这是 ${nodeName(node)} 宕机之前发出的。`,
     waits: (observer, member, time) => `${nodeName(observer)} 还会再等 ${nodeName(member)} ${time}。`,
+    wakes: (node, to) =>
+      `${nodeName(node)} ${to.length === 0 ? '没有发送消息' : `向 ${names(to)} 发送消息`}，没有加入或移除任何成员。`,
     reunion: '两侧恢复了联系。',
     marks,
     adds: (observers, members, belief) => `${names(observers)} 加入 ${names(members)}，状态为${belief}`,

@@ -69,6 +69,8 @@ export function readHealing(run: Run): Sides | null {
   const beliefs = new Set(lost.map((pair) => frame.beliefs[pair]))
   // A node that is alone has nobody to call but the seed nodes.
   const callsSeeds = beliefs.has(REMOVED) || sizes.includes(1)
+  // A script may not be waiting for anything: it may ignore what it hears.
+  if (run.schedule.scenario.code) return { stage: 'apart', sizes, awaited: null }
   return { stage: 'apart', sizes, awaited: beliefs.has(SUSPECT) ? 'message' : awaitedBy(run, callsSeeds) }
 }
 

@@ -27,7 +27,7 @@ import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { stampName } from '../presenters/stamps.ts'
 import { whyStillCalled } from './seed-retries.ts'
-import { fateOf, type StepReading, waitingIn } from './step.ts'
+import { fateOf, quietReceivers, type StepReading, waitingIn } from './step.ts'
 
 interface Context extends StepReading {
   readonly run: Run
@@ -39,6 +39,8 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
   const { step, merge } = reading
   if (merge?.caption && !merge.isLost) return [merge.caption, ...announceReply(context)].join(t.steps.space)
   const [first] = step.happenings
+  const receivers = quietReceivers(run, first)
+  if (receivers) return t.steps.wakes(first.node, distinct(receivers))
   const sentences = isMessage(first)
     ? [
         describeMessages,
@@ -220,9 +222,8 @@ function describeChanges({ run, t, step, before, after }: Context): string[] {
       return { text: steps.operator, isVague: true }
     // The presenter's explanation applies only to the built-in protocol. A script may change a belief for any
     // reason.
-    if (scriptForNode(run.schedule.scenario, happening.node) === undefined)
-      return explain(source, happening, change, after.frame)
-    return happening.kind === 'wake' ? { text: steps.timer, isVague: true } : null
+    const isScripted = scriptForNode(run.schedule.scenario, happening.node) !== undefined
+    return isScripted ? null : explain(source, happening, change, after.frame)
   }
   const verdicts = step.happenings.flatMap((happening) =>
     happening.changes.map((change) => ({

@@ -10,6 +10,8 @@ import { LIVE } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { actsOf } from '../../sim/trace/queries/acts.ts'
+import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { type Call, type LabelledCall, LOST_AT, type ShownStep, type Timeout } from '../cluster.ts'
 import { changesBetween } from '../lists/changes.ts'
 import type { MemberLists, Merge, RowChanges } from '../lists/member-lists.ts'
@@ -99,9 +101,10 @@ export function showStep(
     return { ...callOf(message), ...(merge && !message.part ? { label: null } : labelOf(message)) }
   })
   // The messages that a timeout sends have only set out, so they are not among the step's arrivals.
-  const retries = happenings.flatMap(({ node, retries }) =>
-    retries.map(({ flight }) => ({ from: node, to: flight.to, progress: 1, isLost: false })),
-  )
+  const retries = happenings.flatMap((happening) => {
+    const receivers = quietReceivers(run, happening) ?? happening.retries.map(({ flight }) => flight.to)
+    return receivers.map((to) => ({ from: happening.node, to, progress: 1, isLost: false }))
+  })
   const timeouts = happenings.flatMap((happening) => timeoutsOf(happening, after, t))
   const earlier = (probeOf(happenings[0])?.arrivals ?? [])
     .filter(
@@ -131,6 +134,17 @@ export function showStep(
     copy: merge,
     changes: merge?.changes ?? changes,
   }
+}
+
+/** Returns whom a node sends to when it wakes and changes no belief; null for any other happening. */
+export function quietReceivers({ trace }: Run, happening: Happening): number[] | null {
+  const { kind, node, tick, after, changes, retries, failedProbe } = happening
+  if (kind !== 'wake' || changes.length > 0 || retries.length > 0 || failedProbe) return null
+  const round = Math.floor(tick / trace.ticksPerRound)
+  const sent = actsOf(trace, round).find((act) => act.after === after)?.sent ?? []
+  return messagesSentBetween(trace, round, round)
+    .filter(({ from, seq }) => from === node && sent.includes(seq))
+    .map(({ to }) => to)
 }
 
 interface Waiting {

@@ -4,7 +4,7 @@ import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { Cursor } from '../player/cursor.ts'
 import type { ViewStateStore } from '../view-state.ts'
 import type { StepSource } from './happenings.ts'
-import { type BeliefMoment, type Step, stepOfChange, stepsOf } from './steps.ts'
+import { type BeliefMoment, type Step, stepAt, stepOfChange, stepsOf } from './steps.ts'
 
 /** A change of belief, or an event from the log. */
 export interface Moment extends BeliefMoment {
@@ -26,8 +26,9 @@ const BELIEF_EVENTS: ReadonlySet<string> = new Set<ClusterEvent['kind']>([
 function stepOf(source: StepSource, moment: Moment): Step | null {
   const { tick, node, kind, position } = moment
   if (position !== undefined) {
+    const exact = node === undefined ? stepAt(source, position, null) : null
     const steps = stepsOf(source, Math.floor(tick / source.trace.ticksPerRound), node ?? null)
-    return steps.find(({ after }) => after >= position) ?? null
+    return exact ?? steps.find(({ after }) => after >= position) ?? null
   }
   return kind === undefined || BELIEF_EVENTS.has(kind) ? stepOfChange(source, moment) : null
 }

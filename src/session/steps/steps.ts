@@ -58,7 +58,14 @@ export function stepAt(source: StepSource, position: number, member: number | nu
   const round = Math.ceil(position / source.trace.ticksPerRound) - 1
   const find = (followed: number | null) =>
     stepsOf(source, round, followed).find(({ after }) => after === position)
-  return round < 0 ? null : (find(member) ?? find(null) ?? null)
+  return round < 0 ? null : (find(member) ?? find(null) ?? scriptWakeAt(source, round, position))
+}
+
+/** Next step skips a round that changes no belief, but a script's mistake may be just what that round leaves undone. */
+function scriptWakeAt(source: StepSource, round: number, position: number): Step | null {
+  if (!source.schedule.scenario.code || !source.trace.holds(round)) return null
+  const wake = actsOf(source.trace, round).find(({ kind, after }) => kind === 'wake' && after === position)
+  return wake ? { before: wake.before, after: wake.after, happenings: [{ ...wake, retries: [] }] } : null
 }
 
 /** The tick in which an observer changed its belief about a node. If either is left out, any will do. */

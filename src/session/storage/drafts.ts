@@ -4,7 +4,7 @@ import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { type Code, CUSTOM_PROTOCOL, readCode } from '../../sim/core/user-code/custom-protocol.ts'
 import { type ReplacedText, replacedTexts, saveText } from './replaced-texts.ts'
-import { readJson, type StorageArea, type WorkFile } from './storage.ts'
+import { readJson, type StorageArea, save, type WorkFile } from './storage.ts'
 import { taskOfSource } from './task-sources.ts'
 
 const DRAFTS_KEY = 'gossip-playground-texts'
@@ -128,6 +128,19 @@ export function saveOwnCode(code: Code, base: Code): void {
     write: (storage) => storage.setItem(PROTOCOL_KEY, JSON.stringify(code)),
     toFile: (text) => fileOfText({ name: PROTOCOL_KEY, text }),
   })
+}
+
+const SETTINGS_KEY = 'gossip-playground-protocol-settings'
+
+/** Returns the values that the user last gave their protocol's settings. They are not validated. */
+export function readOwnSettings(): Readonly<Record<string, unknown>> {
+  return Object(readJson(SETTINGS_KEY))
+}
+
+export function saveOwnSettings(values: object): void {
+  const text = JSON.stringify(values)
+  if (text !== JSON.stringify(readOwnSettings()))
+    save(SETTINGS_KEY, (storage) => storage.setItem(SETTINGS_KEY, text))
 }
 
 /** Returns a protocol as JSON with its keys in a fixed order. */

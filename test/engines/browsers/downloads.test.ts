@@ -87,7 +87,7 @@ const USES: Record<string, Use> = {
   'follow.worker': { view: 'code', shows: '.code[aria-busy=false]' },
   'shard.worker': { scenario: SCRIPT },
   'compile-protocol': { scenario: SCRIPT },
-  'script-check.worker': { scenario: SCRIPT, clicks: ['.own-text > button:last-of-type'] },
+  'script-check.worker': { scenario: SCRIPT, clicks: ['.lab-head > button'] },
   'crowd.worker': { scenario: { nodes: 300 } },
   'read.worker': {
     pastes: '2025/03/04 21:07:28 [INFO] memberlist: nothing has happened\n'.repeat(3),

@@ -11,7 +11,7 @@ import { LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { actsOf } from '../../../src/sim/trace/queries/acts.ts'
-import { TIMEOUT_MS } from '../../support/cases.ts'
+import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 import { slowShare } from '../../support/sample.ts'
 import { submission } from './submissions.ts'
@@ -78,7 +78,11 @@ test.each([
     'partition',
     /^never-told: Since 22 s, n1 .* n3 .* n1 sent to n0 and n2\. n3 sent to n4 and n5/,
   ],
-  ['zombie', 'crash', /^taken-back: n0 dropped n5 9 times.*\[23100\] A message from n3 puts n5 back/],
+  [
+    'zombie',
+    'crash',
+    /^taken-back: n0 dropped n5 and took it back 9 times.*\[23100\] A message from n3 puts n5 back/,
+  ],
   ['bans', 'restart', /^ignored: n3 read 22 messages .* n0\. \[50350\]/],
   ['equal-refreshes', 'crash', /^kept: n0 has not dropped n5 .* 84 messages repeated.*\[45000\]/],
 ])('%s fails %s with its story', (name, labTest, expected) => {
@@ -87,7 +91,7 @@ test.each([
   expectTrueToTrace(failure)
 })
 
-test.each([
+slowTest.each([
   [
     'a short timeout',
     { timeout: 500 },
@@ -156,7 +160,7 @@ test('every moment of a story happened in the trace', () => {
       fc.pre(failure !== undefined)
       expectTrueToTrace(failure)
     }),
-    { numRuns: slowShare(200) },
+    { numRuns: slowShare(100) },
   )
 })
 

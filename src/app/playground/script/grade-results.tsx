@@ -1,78 +1,62 @@
-/** Shows which tests a script passes, one failing case, and the protocol's figures. */
-import { type ReactNode, useState } from 'react'
+/** Shows which tests a script passes, the open one, and the protocol's figures. */
 import type { Figures, Grade } from '../../../experiments/grading/grade.ts'
-import { describeFailingCase } from '../../../formats/describe-grade.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { InlineCode } from '../../../views/code/inline-code.tsx'
-import { bringIntoView } from '../../lessons/in-sight.tsx'
-import { LabGoal, LabHelp } from './lab-help.tsx'
-import type { CounterexampleState } from './use-script-tests.ts'
+import { usePage } from '../../page.ts'
+import { BackButton } from './back-button.tsx'
+import { FailureStory } from './failure-story.tsx'
+import { LabHelp } from './lab-help.tsx'
+import { changeResults } from './lab-state.ts'
+import type { ScriptTests } from './use-script-tests.ts'
 
 const MARKS = { passed: '✓', failed: '✗', skipped: '–', pending: '…' }
 
-interface Props {
+interface Props extends RunProps {
   readonly grade: Grade
-  readonly isOutOfDate: boolean
-  readonly example: CounterexampleState
-  /** Follows the failing case. */
-  readonly children: ReactNode
+  readonly tests: ScriptTests
 }
 
-export function GradeResults({ grade: { tests, figures }, isOutOfDate, example, children }: Props) {
-  const t = useMessages()
-  const { grading, show } = t.ownText
-  const [selected, select] = useState<string | null>(null)
-  const failed = tests.filter(({ failure }) => failure)
-  const open = failed.find(({ name }) => name === selected) ?? failed[0]
-  const openFailure = open?.failure
-  // A task has a hint of its own.
-  const labTest = tests[0]?.name !== 'symptom' && open?.name !== 'symptom' && open?.name
+export function GradeResults({ run, grade, tests }: Props) {
+  const page = usePage()
+  const { ownText, lab } = useMessages()
+  const { grading } = ownText
+  const open =
+    grade.tests.find(({ name }) => name === tests.selected) ?? grade.tests.find(({ failure }) => failure)
+  // A task has a hint of its own, and a test's hint would lead away from an error in the code.
+  const hasHelp = grade.tests[0]?.name !== 'symptom' && open?.failure && open.failure.finding.code !== 'error'
   return (
     <>
-      {openFailure && (
-        <div key={open.name} className="own-text-shown script-case" ref={bringIntoView}>
-          {labTest && <LabGoal test={labTest} />}
-          <p className="script-failure">
-            <InlineCode>{describeFailingCase(openFailure, t)}</InlineCode>
-          </p>
-          {/* The failing run has the old script, which would replace the new one. */}
-          {example.name !== open.name && !isOutOfDate && (
-            <button type="button" onClick={() => void example.showCase(open.name, openFailure)}>
-              {show}
-            </button>
-          )}
-          {/* The test's hint would lead away from an error in the code. */}
-          {labTest && openFailure.finding.code !== 'error' && <LabHelp test={labTest} />}
-        </div>
-      )}
-      {children}
-      <ul className="script-tests" data-out-of-date={isOutOfDate || undefined}>
-        {tests.map(({ name, status, failure }) => (
+      <ul className="script-tests" data-out-of-date={tests.isOutOfDate || undefined}>
+        {grade.tests.map(({ name, status }) => (
           <li key={name} data-status={status}>
-            <span role="img" aria-label={grading.status[status]}>
-              {MARKS[status]}
-            </span>
-            {failure && failed.length > 1 ? (
-              <button
-                type="button"
-                className="bare"
-                aria-current={name === open?.name}
-                onClick={() => select(name)}
-              >
-                {grading.tests[name]}
-              </button>
-            ) : (
-              grading.tests[name]
-            )}
+            <button
+              type="button"
+              className="script-test"
+              title={grading.tests[name]}
+              aria-current={name === open?.name}
+              onClick={() => changeResults(page, tests.bench, { selected: name })}
+            >
+              <span role="img" aria-label={grading.status[status]}>
+                {MARKS[status]}
+              </span>{' '}
+              {lab.names[name]}
+            </button>
           </li>
         ))}
       </ul>
-      {figures && !isOutOfDate && <FigureTable figures={figures} />}
+      {open && (
+        <div key={open.name} className="own-text-shown script-case" data-status={open.status}>
+          <p>{open.name === 'symptom' ? lab.symptomGoal : lab.tests[open.name].goal}</p>
+          {open.failure && <FailureStory run={run} tests={tests} name={open.name} failure={open.failure} />}
+          {hasHelp && open.name !== 'symptom' && <LabHelp test={open.name} />}
+        </div>
+      )}
+      {!open?.failure && <BackButton tests={tests} />}
     </>
   )
 }
 
-function FigureTable({ figures }: { readonly figures: Figures }) {
+export function FigureTable({ figures }: { readonly figures: Figures }) {
   const { format, ownText } = useMessages()
   const row = (name: keyof Figures, write: (value: number) => string) => (
     <tr>

@@ -1,4 +1,4 @@
-/** What the lab says about a test: its goal, a hint, and the lesson that explains it. */
+/** What the lab says about a test: a hint, and the lesson that explains it. */
 import type { LabTest } from '../../../experiments/grading/test-names.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
@@ -21,14 +21,10 @@ interface Props {
   readonly test: LabTest
 }
 
-export function LabGoal({ test }: Props) {
-  return <strong>{useMessages().lab.tests[test].goal}</strong>
-}
-
 export function LabHelp({ test }: Props) {
   const t = useMessages()
   return (
-    <>
+    <div className="lab-help">
       <details>
         <summary>{t.lessons.challenges.hint}</summary>
         <p>
@@ -40,6 +36,6 @@ export function LabHelp({ test }: Props) {
           {t.lab.lesson(titleOf(lesson, t))}
         </RouteLink>
       ))}
-    </>
+    </div>
   )
 }

@@ -4,7 +4,7 @@ import { useEffect } from 'react'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
-import { savedOrStarterScript } from '../../../views/code/editor/custom-script.ts'
+import { savedOrStarterScript, savedSettingsFor } from '../../../views/code/editor/custom-script.ts'
 import { waitForLessonToClose } from '../../lessons/student-run.ts'
 import type { Page } from '../../page.ts'
 import { usePage } from '../../page.ts'
@@ -40,7 +40,8 @@ async function openLab(page: Page): Promise<boolean> {
   const { run } = page
   await waitForLessonToClose(run)
   if (run.simulation?.protocol.name !== CUSTOM_PROTOCOL) {
-    const scenario = { protocol: CUSTOM_PROTOCOL, nodes: NODES, code: savedOrStarterScript() }
+    const code = savedOrStarterScript()
+    const scenario = { protocol: CUSTOM_PROTOCOL, nodes: NODES, code, params: savedSettingsFor(code) }
     if (!(await run.load(scenario, { isUndoable: true, viewState: { twin: null } })).ok) return false
   }
   closeGuide(page.guide)

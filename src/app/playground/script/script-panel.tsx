@@ -1,23 +1,61 @@
-/** The side panel's section for testing a custom script. */
+/** The side panel's section for testing a script: the lab, or the check of an edited listing. */
 import './script-panel.css'
+import { useEffect } from 'react'
 import { useRun } from '../../../model/use-run.ts'
 import { runsOriginalRule } from '../../../session/script/original-rule.ts'
-import type { RunHandle } from '../../../session/session.ts'
+import type { RunProps } from '../../../session/session.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { usePage } from '../../page.ts'
-import { ScriptResults } from './script-results.tsx'
+import { reopenEditor } from './failing-run.ts'
+import { runTests } from './run-tests.ts'
+import { ScriptResults, TestSummary } from './script-results.tsx'
 import { useScriptTests } from './use-script-tests.ts'
 
-/** Tests the nodes' script, and links a failure to a run that shows it. */
-export function ScriptPanel({ run }: { readonly run: RunHandle }) {
+export function ScriptPanel({ run }: RunProps) {
+  const page = usePage()
+  const isLab = useRun(run, ({ scenario }) => scenario.protocol === CUSTOM_PROTOCOL)
+  useEffect(() => void reopenEditor(page), [page])
+  return isLab ? <Lab run={run} /> : <ListingCheck run={run} />
+}
+
+function Lab({ run }: RunProps) {
   const page = usePage()
   const { ownText, lab } = useMessages()
   const tests = useScriptTests(run)
-  const isOwn = run.protocol.name === CUSTOM_PROTOCOL
-  const isOriginal = useRun(run, ({ scenario }) => runsOriginalRule(scenario))
   const isEditing = useStore(page.editor, ({ line }) => line !== null)
+  return (
+    <section className="own-text lab">
+      <div className="lab-head">
+        <h2>{lab.title}</h2>
+        <TestSummary tests={tests} />
+        <button
+          type="button"
+          className="prime"
+          disabled={tests.isTesting}
+          onClick={() => void runTests(page)}
+        >
+          {ownText.judge}
+        </button>
+      </div>
+      {!tests.grade && !tests.isTesting && <p>{lab.lead}</p>}
+      {tests.grade?.passed && tests.detour === null && <p>{lab.done}</p>}
+      <ScriptResults run={run} tests={tests} />
+      {!isEditing && (
+        <button type="button" onClick={() => page.open({ kind: 'editor' })}>
+          {lab.openEditor}
+        </button>
+      )}
+    </section>
+  )
+}
+
+function ListingCheck({ run }: RunProps) {
+  const page = usePage()
+  const { ownText } = useMessages()
+  const tests = useScriptTests(run)
+  const isOriginal = useRun(run, ({ scenario }) => runsOriginalRule(scenario))
   const removeScript = (): void => {
     const { code: _, ...scenario } = run.store.get().scenario
     void run.load(scenario)
@@ -26,25 +64,17 @@ export function ScriptPanel({ run }: { readonly run: RunHandle }) {
     <section className="own-text">
       {!isOriginal && (
         <>
-          <h2>{isOwn ? lab.heading : ownText.heading}</h2>
-          {isOwn && !tests.grade && <p>{lab.lead}</p>}
-          {isOwn && !isEditing && (
-            <button type="button" onClick={() => page.open({ kind: 'editor' })}>
-              {lab.openEditor}
-            </button>
-          )}
-          <button type="button" disabled={tests.isTesting} onClick={() => void tests.start()}>
-            {isOwn ? ownText.judge : ownText.whatBroke}
+          <h2>{ownText.heading}</h2>
+          <button type="button" disabled={tests.isTesting} onClick={() => void runTests(page)}>
+            {ownText.whatBroke}
           </button>
-          {tests.grade?.passed && <p>{lab.done}</p>}
+          <TestSummary tests={tests} />
           <ScriptResults run={run} tests={tests} />
         </>
       )}
-      {!isOwn && (
-        <button type="button" className="quiet" onClick={removeScript}>
-          {ownText.withoutIt}
-        </button>
-      )}
+      <button type="button" className="quiet" onClick={removeScript}>
+        {ownText.withoutIt}
+      </button>
     </section>
   )
 }

@@ -14,33 +14,35 @@ import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
 import { describePlainEvent } from '../../../views/compare/divergence.ts'
-import { GradeResults } from './grade-results.tsx'
-import type { CounterexampleState, ScriptTests, ViolatedInvariant } from './use-script-tests.ts'
+import { usePage } from '../../page.ts'
+import { BackButton } from './back-button.tsx'
+import { showViolation, type ViolatedInvariant } from './failing-run.ts'
+import { FigureTable, GradeResults } from './grade-results.tsx'
+import { SAVED_FAILURE } from './lab-state.ts'
+import type { ScriptTests } from './use-script-tests.ts'
 
-/** Everything that follows the button that starts the tests. */
+/** Everything that follows the summary. */
 export function ScriptResults({ run, tests }: { readonly run: RunHandle; readonly tests: ScriptTests }) {
   const { ownText } = useMessages()
-  const { grade, verdict, diagnostic, example, isLost, isOutOfDate } = tests
-  const back = example.name !== null && (
-    <button type="button" onClick={() => void example.leave()}>
-      {ownText.back}
-    </button>
-  )
+  const { bench, grade, verdict, diagnostic, isLost, isOutOfDate } = tests
   return (
     <>
-      <p className="note script-summary" aria-live="polite">
-        {summaryOf(tests, ownText)}
-      </p>
-      {grade && (
-        <GradeResults grade={grade} example={example} isOutOfDate={isOutOfDate}>
-          {back}
-        </GradeResults>
-      )}
-      {verdict && <Violations run={run} verdict={verdict} example={example} />}
-      {!grade && back}
+      {grade && <GradeResults run={run} grade={grade} tests={tests} />}
+      {verdict && <Violations run={run} verdict={verdict} tests={tests} />}
+      {!grade && <BackButton tests={tests} />}
+      {grade?.figures && !isOutOfDate && bench !== SAVED_FAILURE && <FigureTable figures={grade.figures} />}
       {diagnostic && <CannotRun diagnostic={diagnostic} />}
       {isLost && <p>{ownText.lost}</p>}
     </>
+  )
+}
+
+export function TestSummary({ tests }: { readonly tests: ScriptTests }) {
+  const { ownText } = useMessages()
+  return (
+    <p className="note script-summary" aria-live="polite">
+      {summaryOf(tests, ownText)}
+    </p>
   )
 }
 
@@ -60,14 +62,15 @@ function summaryOf(
 interface Props {
   readonly run: RunHandle
   readonly verdict: ScriptCheckResult
-  readonly example: CounterexampleState
+  readonly tests: ScriptTests
 }
 
 /** Lists the violated invariants, each with a button that opens a counterexample. */
-function Violations({ run, verdict: { runs, broken, isOver }, example }: Props) {
+function Violations({ run, verdict: { runs, broken, isOver }, tests: { bench, detour } }: Props) {
+  const page = usePage()
   const { ownText } = useMessages()
   const smallest = isOver ? broken.toSorted(bySize)[0] : undefined
-  const detailed = broken.find(({ invariant }) => invariant === example.name) ?? smallest
+  const detailed = broken.find(({ invariant }) => invariant === detour?.name) ?? smallest
   return (
     <ul className="script-violations">
       {(smallest ? [smallest, ...broken.filter((one) => one !== smallest)] : broken).map((one) => (
@@ -81,10 +84,10 @@ function Violations({ run, verdict: { runs, broken, isOver }, example }: Props) 
             </p>
           )}
           {one === detailed && <SmallestRun run={run} broken={one} />}
-          {example.name === one.invariant ? (
+          {detour?.name === one.invariant ? (
             <CounterexampleNote run={run} broken={one} />
           ) : (
-            <button type="button" disabled={!isOver} onClick={() => void example.show(one)}>
+            <button type="button" disabled={!isOver} onClick={() => void showViolation(page, bench, one)}>
               {ownText.show}
             </button>
           )}

@@ -16,7 +16,7 @@ import { Select } from '../../../ui/controls/select.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Explained } from '../../../ui/overlays/explained.tsx'
-import { savedOrStarterScript } from '../../../views/code/editor/custom-script.ts'
+import { savedOrStarterScript, savedSettingsFor } from '../../../views/code/editor/custom-script.ts'
 import { isTickDuration } from '../../../views/fields/rounds-input.ts'
 import { fieldHint, topologyWarning } from './field-hints.ts'
 import { ParameterField, RoundsField } from './parameter-field.tsx'
@@ -101,7 +101,10 @@ export function SettingsFields({ draft, maximumNodes, change, valuesOf, children
           choose={(protocol) =>
             change({
               protocol,
-              own: protocol === CUSTOM_PROTOCOL ? {} : valuesOf(protocol),
+              own:
+                protocol === CUSTOM_PROTOCOL
+                  ? toDraftValues(savedSettingsFor(savedOrStarterScript()))
+                  : valuesOf(protocol),
               code: protocol === CUSTOM_PROTOCOL ? savedOrStarterScript() : undefined,
             })
           }

@@ -11,6 +11,7 @@ import {
   TOO_LONG,
 } from '../../../formats/reader.ts'
 import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../../../formats/script-file.ts'
+import { loadWithRetry } from '../../../session/downloads.ts'
 import { MAXIMUM_CHARACTERS } from '../../../session/share/link.ts'
 import { err, ok, type Result } from '../../../sim/core/result.ts'
 import { MAX_SCRIPT_LENGTH } from '../../../sim/core/user-code/custom-protocol.ts'
@@ -98,6 +99,11 @@ async function open(page: Page, content: Content): Promise<Result<unknown>> {
   }
   const opened = await run.openSaved(content.run)
   if (opened.ok && route.get().page !== 'playground') route.navigate({})
+  const { failedTest } = content.run
+  if (opened.ok && failedTest) {
+    const { openSavedFailure } = await loadWithRetry(() => import('../script/run-tests.ts'))
+    openSavedFailure(page, failedTest)
+  }
   return opened
 }
 

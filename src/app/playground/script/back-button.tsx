@@ -1,0 +1,16 @@
+import { useMessages } from '../../../ui/messages.ts'
+import { usePage } from '../../page.ts'
+import { leaveFailingRun } from './failing-run.ts'
+import type { ScriptTests } from './use-script-tests.ts'
+
+/** Leads out of a failing run, while one is shown. */
+export function BackButton({ tests: { bench, detour } }: { readonly tests: ScriptTests }) {
+  const page = usePage()
+  const { ownText, lab } = useMessages()
+  if (!detour) return null
+  return (
+    <button type="button" onClick={() => void leaveFailingRun(page, bench)}>
+      {detour.home === null ? lab.withoutFaults : ownText.back}
+    </button>
+  )
+}

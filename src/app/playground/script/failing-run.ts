@@ -1,0 +1,127 @@
+/** Opens the run in which a script fails, and returns to the user's own. */
+import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
+import type { ScriptCheckResult } from '../../../experiments/page/script-check.ts'
+import { stepAtCursor } from '../../../model/simulated/current-step.ts'
+import type { RunState } from '../../../session/state.ts'
+import { isMessage } from '../../../session/steps/steps.ts'
+import { saveDraft } from '../../../session/storage/drafts.ts'
+import { sameScenario } from '../../../sim/core/same-scenario.ts'
+import type { Scenario } from '../../../sim/core/scenario.ts'
+import { settingValuesOf } from '../../../views/code/editor/custom-script.ts'
+import { draftCode } from '../../../views/code/editor/run-draft.ts'
+import { waitForLessonToClose } from '../../lessons/student-run.ts'
+import type { Page } from '../../page.ts'
+import { type Detour, labOf, setDetour } from './lab-state.ts'
+
+export type ViolatedInvariant = ScriptCheckResult['broken'][number]
+
+/** Whether the run that is shown belongs to the detour. */
+export function isOnDetour(detour: Detour | undefined, { branch, branches }: RunState): detour is Detour {
+  if (!detour?.branches.includes(branch)) return false
+  // The tab may since have opened another link, whose branches have the same numbers.
+  const first = branches[detour.branches[0] as number]?.scenario
+  return first?.code?.text === detour.scenario.code?.text && first?.nodes === detour.scenario.nodes
+}
+
+/** Opens a failing case on a step, by default the deciding one, with the script beside it. */
+export async function showCase(
+  page: Page,
+  bench: string,
+  name: string,
+  failure: FailingCase,
+  position = failure.position,
+): Promise<void> {
+  const { run, editor } = page
+  const { scenario, finding } = failure
+  if (!(await openFailingRun(page, bench, name, scenario, position))) return
+  // A task's Code view shows the script already.
+  if (editor.get().line === null && run.viewState.get().view !== 'code') page.open({ kind: 'editor' })
+  run.viewState.dispatch({ type: 'follow', update: null })
+  run.viewState.dispatch({ type: 'select', node: finding.node })
+  run.viewState.dispatch({ type: 'highlight', member: 'member' in finding ? finding.member : finding.node })
+  run.viewState.set({ step: null })
+  await (isCallAt(failure, position) ? showCall(page, position) : run.player.seek(position))
+}
+
+const FAULTS = ['killed', 'restarted', 'node-restarted', 'split', 'healed']
+
+/** A fault has no step, and neither has what ends a run. */
+export function isCallAt({ story, finding }: FailingCase, position: number): boolean {
+  if ('limit' in finding || finding.code === 'error') return false
+  return !story?.moments.some((moment) => moment.position === position && FAULTS.includes(moment.kind))
+}
+
+/** Shows the call that ends at a position as a step. */
+export async function showCall({ run }: Page, position: number): Promise<void> {
+  run.player.setFollowsFocus(true)
+  await run.player.showStep({ tick: Math.ceil(position) - 1, position })
+  // The focus member's steps join similar messages, and the graph draws the merge only of a single one.
+  const [first, second] = stepAtCursor(run)?.happenings ?? []
+  if (first && second && isMessage(first)) run.player.setFollowsFocus(false)
+}
+
+export async function showViolation(page: Page, bench: string, broken: ViolatedInvariant): Promise<void> {
+  const { run } = page
+  const { invariant, scenario, tick, divergence, line } = broken
+  if (!(await openFailingRun(page, bench, invariant, scenario, 0))) return
+  const first = line ?? divergence?.first ?? divergence?.second
+  if (first) run.viewState.dispatch({ type: 'select', node: first.node })
+  await run.player.seek(line?.position ?? (divergence?.tick ?? tick) + 1)
+  run.viewState.set({ step: line && { position: line.position, step: line.step } })
+}
+
+async function openFailingRun(
+  page: Page,
+  bench: string,
+  name: string,
+  scenario: Scenario,
+  tick: number,
+): Promise<boolean> {
+  const { run } = page
+  const earlier = labOf(page).get().detours[bench]
+  const current = isOnDetour(earlier, run.store.get()) ? earlier : null
+  if (current && sameScenario(run.store.get().wantedScenario, scenario)) {
+    setDetour(page, bench, { ...current, name })
+    return true
+  }
+  const { branch, branches } = run.store.get()
+  // Undo can return to an earlier failing run, which is no more the user's own than this one.
+  const visited = [branches.length, ...(current?.branches ?? [])]
+  // Without an undo step, a run that was never played would be discarded, and there would be no way back.
+  const opening = run.load(scenario, { tick, isUndoable: true, viewState: { twin: null } })
+  setDetour(page, bench, { name, scenario, branches: visited, home: current ? current.home : branch })
+  const { ok } = await opening
+  if (!ok) setDetour(page, bench, earlier)
+  return ok
+}
+
+/** Returns to the user's own run. Whatever they have done to the script or its settings meanwhile goes with them. */
+export async function leaveFailingRun(page: Page, bench: string): Promise<void> {
+  const { run, editor } = page
+  const detour = labOf(page).get().detours[bench]
+  const { scenario, branches } = run.store.get()
+  if (!isOnDetour(detour, run.store.get())) return
+  const home = detour.home === null ? undefined : branches[detour.home]
+  if (home) {
+    const homeText = home.scenario.code?.text
+    const text = draftCode(run, editor.get())?.text
+    if (homeText !== undefined && text !== undefined && text !== homeText) saveDraft(homeText, text, homeText)
+    await run.switchBranch(home.id)
+    const changed = Object.entries(settingValuesOf(scenario)).filter(
+      ([name, value]) => name in home.scenario.params && home.scenario.params[name] !== value,
+    )
+    const params = { ...home.scenario.params, ...Object.fromEntries(changed) }
+    if (changed.length > 0) await run.load({ ...home.scenario, params })
+  } else await run.load({ ...scenario, actions: [] })
+  setDetour(page, bench, undefined)
+}
+
+/** Opens the editor again if a lesson has closed it. */
+export async function reopenEditor(page: Page): Promise<void> {
+  const lab = labOf(page)
+  if (!lab.get().reopensEditor) return
+  await waitForLessonToClose(page.run)
+  if (page.route.get().lesson !== null) return
+  lab.set({ reopensEditor: false })
+  if (page.run.store.get().scenario.code && page.editor.get().line === null) page.editor.set({ line: 1 })
+}

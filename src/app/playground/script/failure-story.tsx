@@ -1,0 +1,76 @@
+/** Shows why a test failed: the run, and the story of its wrong entry, whose moments each open their step. */
+import { useEffect } from 'react'
+import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
+import { describeFailingCase } from '../../../formats/describe-grade.ts'
+import { describeStory } from '../../../formats/describe-story.ts'
+import { usePlayer, useRun } from '../../../model/use-run.ts'
+import type { RunProps } from '../../../session/session.ts'
+import { sameScenario } from '../../../sim/core/same-scenario.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import { InlineCode } from '../../../views/code/inline-code.tsx'
+import { usePage } from '../../page.ts'
+import { BackButton } from './back-button.tsx'
+import { isCallAt, showCall, showCase } from './failing-run.ts'
+import type { ScriptTests } from './use-script-tests.ts'
+
+interface Props extends RunProps {
+  readonly tests: ScriptTests
+  readonly name: string
+  readonly failure: FailingCase
+}
+
+export function FailureStory({ run, tests, name, failure }: Props) {
+  const page = usePage()
+  const t = useMessages()
+  const story = failure.story && describeStory(failure.story, failure.scenario.params, t)
+  const isShown =
+    useRun(run, ({ scenario }) => sameScenario(scenario, failure.scenario)) && tests.detour?.name === name
+  const positions = story?.moments.map(({ position }) => position) ?? [failure.position]
+  const current = usePlayer(run, ({ playing, cursorTick }) =>
+    isShown && !playing && positions.includes(cursorTick) ? cursorTick : null,
+  )
+  // A file, a reload or a lesson restores the position, but not that it was reached by a step.
+  const isStep = usePlayer(run, ({ lastMove }) => lastMove === 'message')
+  const lacksStep = current !== null && !isStep && isCallAt(failure, current)
+  useEffect(() => {
+    if (lacksStep) void showCall(page, current)
+  }, [page, lacksStep, current])
+  // The failing run has the old script, which would replace the new one.
+  const canShow = isShown || !tests.isOutOfDate
+  const show = (position?: number): void => void showCase(page, tests.bench, name, failure, position)
+  return (
+    <>
+      <p className={story ? 'script-failure note' : 'script-failure'}>
+        <InlineCode>{describeFailingCase(failure, t)}</InlineCode>
+      </p>
+      {story && (
+        <>
+          <p className="story-summary">{story.summary}</p>
+          <ol className="story-moments">
+            {story.moments.map(({ timeMs, position, text, isDeciding }) => (
+              <li key={`${position} ${text}`} data-deciding={isDeciding || undefined}>
+                <button
+                  type="button"
+                  className="bare"
+                  disabled={!canShow}
+                  aria-current={position === current && 'step'}
+                  onClick={() => show(position)}
+                >
+                  <time>{t.format.seconds(timeMs)}</time> <span>{text}</span>
+                </button>
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
+      <div className="story-actions">
+        {canShow && !isShown && (
+          <button type="button" onClick={() => show()}>
+            {t.ownText.show}
+          </button>
+        )}
+        <BackButton tests={tests} />
+      </div>
+    </>
+  )
+}

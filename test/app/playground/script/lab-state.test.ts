@@ -1,0 +1,182 @@
+/** The lab stays as it was left, and shows results only for the script that they belong to. */
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { saveStudentRun } from '../../../../src/app/lessons/student-run.ts'
+import { leaveFailingRun, reopenEditor, showCase } from '../../../../src/app/playground/script/failing-run.ts'
+import { labOf } from '../../../../src/app/playground/script/lab-state.ts'
+import { openInEditor } from '../../../../src/app/playground/script/open-lab.ts'
+import { openSavedFailure, runTests } from '../../../../src/app/playground/script/run-tests.ts'
+import { readScriptTests } from '../../../../src/app/playground/script/use-script-tests.ts'
+import { startOver } from '../../../../src/app/playground/start-over.ts'
+import { gradeScript } from '../../../../src/experiments/grading/grade.ts'
+import * as scriptCheck from '../../../../src/experiments/page/script-check.ts'
+import { en } from '../../../../src/locales/en.ts'
+import { stepAtCursor } from '../../../../src/model/simulated/current-step.ts'
+import { readTracedCluster } from '../../../../src/model/traced/cluster.ts'
+import { saveOwnCode } from '../../../../src/session/storage/drafts.ts'
+import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
+import { createLocalRun } from '../../../../src/sim/engine/traced/local-run.ts'
+import { runDraft } from '../../../../src/views/code/editor/run-draft.ts'
+import { submission } from '../../../experiments/grading/submissions.ts'
+import { TIMEOUT_MS } from '../../../support/cases.ts'
+import { openLocalRun } from '../../../support/open-run.ts'
+import { openPage } from '../../../support/page.ts'
+import { scenarioOf } from '../../../support/play.ts'
+
+vi.setConfig({ testTimeout: 4 * TIMEOUT_MS })
+
+const SETTINGS = [{ name: 'patience', default: 2000, minimum: 1, maximum: 9000 }]
+const own = (name: string) =>
+  scenarioOf({
+    protocol: 'own',
+    nodes: 6,
+    code: { text: submission(`stories/${name}`), declares: { settings: SETTINGS } },
+  })
+
+const openRun = (scenario) =>
+  openLocalRun(scenario, { startEngine: (next) => createLocalRun(next, LOCAL_REGISTRY) })
+
+const grades = new Map()
+let labTest = 'crashes'
+
+beforeEach(() => {
+  labTest = 'crashes'
+  for (const name of ['localStorage', 'sessionStorage']) {
+    const items = new Map()
+    vi.stubGlobal(name, { getItem: (key) => items.get(key) ?? null, setItem: items.set.bind(items) })
+  }
+  vi.spyOn(scriptCheck, 'startScriptCheck').mockImplementation((request, onResult) => {
+    const key = JSON.stringify([request, labTest])
+    if (!grades.has(key)) grades.set(key, gradeScript({ tests: [labTest], ...request }))
+    queueMicrotask(() => onResult(grades.get(key)))
+    return { end() {} }
+  })
+})
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.unstubAllGlobals()
+})
+
+const testsOf = (page) =>
+  readScriptTests(page.run, {
+    lab: labOf(page).get(),
+    editor: page.editor.get(),
+    state: page.run.store.get(),
+  })
+const scenarioIn = (page) => page.run.store.get().scenario
+
+async function testedLab(name = 'zombie') {
+  const scenario = own(name)
+  saveOwnCode(scenario.code, scenario.code)
+  const page = openPage(openRun(scenario))
+  await runTests(page)
+  return { page, failure: testsOf(page).grade.tests[0].failure }
+}
+
+async function failingLab() {
+  const { page, failure } = await testedLab()
+  await showCase(page, 'own', 'crashes', failure)
+  expect(scenarioIn(page).actions).not.toEqual([])
+  return page
+}
+
+async function setPatience(page, patience: number) {
+  const scenario = scenarioIn(page)
+  await page.run.load({ ...scenario, params: { ...scenario.params, patience } })
+}
+
+test.each([
+  ['zombie', 'crash', /^n3 sends “gossip” to n0\..* n0 marks n5 alive\.$/],
+  ['compares-with-undefined', 'join', /^n1 sends “gossip” to n0\.$/],
+  ['equal-refreshes', 'crash', /^n0 sends to n\d, and adds or drops no member\.$/],
+])('each moment of %s opens its own step', async (name, test, caption) => {
+  labTest = test
+  const { page, failure } = await testedLab(name)
+  const { run } = page
+  const { node, member, moments } = failure.story
+  for (const { kind, position, from } of moments) {
+    await showCase(page, 'own', test, failure, position)
+    expect(run.player.store.get().cursorTick).toBe(position)
+    expect(run.viewState.get()).toMatchObject({ selected: node, focus: member })
+    if (kind !== 'killed') expect(stepAtCursor(run).happenings).toMatchObject([{ node, from: from ?? -1 }])
+  }
+  await showCase(page, 'own', test, failure)
+  run.player.draw(0, false)
+  expect(readTracedCluster(run, en).caption().text).toMatch(caption)
+  expect(page.editor.get().line).not.toBeNull()
+  expect(run.store.get().branches).toHaveLength(2)
+})
+
+test('after a lesson, the editor, the results and the way back are there', async () => {
+  const page = await failingLab()
+  const before = testsOf(page)
+  page.route.navigate({ lesson: 'zombies' })
+  page.close('editor')
+  const lesson = scenarioOf({ nodes: 6 })
+  const restore = saveStudentRun(page.run, 'My run', [lesson])
+  await page.run.load(lesson)
+  page.route.navigate({})
+  void restore()
+  await reopenEditor(page)
+  expect(page.editor.get().line).not.toBeNull()
+  expect(testsOf(page)).toEqual(before)
+  await leaveFailingRun(page, 'own')
+  expect(scenarioIn(page).actions).toEqual([])
+})
+
+test('after a reload, the results and the way back are there', async () => {
+  const left = await failingLab()
+  const page = openPage(openRun(scenarioIn(left)))
+  await page.run.openSaved(left.run.saved(), true)
+  expect(testsOf(page)).toEqual(testsOf(left))
+  await runTests(page)
+  expect([scenarioIn(page).actions, testsOf(page).detour]).toEqual([[], null])
+})
+
+test('after Start over, the lab has its settings and results, and no faults', async () => {
+  const { page } = await testedLab()
+  await setPatience(page, 7000)
+  await runTests(page)
+  const { grade } = testsOf(page)
+  await showCase(page, 'own', 'crashes', grade.tests[0].failure)
+  page.close('editor')
+  startOver(page)
+  await vi.waitFor(() => expect(scenarioIn(page).code).toBeUndefined())
+  await openInEditor(page, own('zombie').code.text)
+  expect(scenarioIn(page)).toMatchObject({ params: { patience: 7000 }, actions: [] })
+  expect(testsOf(page)).toMatchObject({ grade, isOutOfDate: false, detour: null })
+})
+
+test('an edit and a setting made in the failing run go back with the user, and its faults do not', async () => {
+  const page = await failingLab()
+  const { code } = scenarioIn(page)
+  const text = `// edited\n${code.text}`
+  await runDraft(page.run, { ...code, text })
+  await setPatience(page, 3000)
+  expect(testsOf(page).detour).not.toBeNull()
+  await runTests(page)
+  expect(scenarioIn(page)).toMatchObject({ code: { text }, params: { patience: 3000 }, actions: [] })
+})
+
+test('results are out of date under other settings, and absent for another script', async () => {
+  const { page } = await testedLab()
+  await setPatience(page, 7000)
+  expect(testsOf(page).isOutOfDate).toBe(true)
+  const other = openPage(openRun(own('bans')))
+  expect(testsOf(other)).toMatchObject({ grade: null, isOutOfDate: false, isTesting: false })
+})
+
+test('a saved failure is tested again, and leaves the user’s own results alone', async () => {
+  const { page } = await testedLab()
+  const { grade } = testsOf(page)
+  const [{ failure }] = gradeScript({ scenario: own('overwrites'), tests: ['accuracy'], seed: 7 }).tests
+  await page.run.load(failure.scenario, { isUndoable: true })
+  openSavedFailure(page, { name: 'no such test' })
+  expect(testsOf(page).grade).toBeNull()
+  openSavedFailure(page, { name: 'accuracy' })
+  await vi.waitFor(() =>
+    expect(testsOf(page).grade.tests).toEqual([{ name: 'accuracy', status: 'failed', failure }]),
+  )
+  await page.run.undo()
+  expect(testsOf(page)).toMatchObject({ grade, isOutOfDate: false })
+})
