@@ -140,7 +140,8 @@ export function readConfig(input: string, chosenId?: string): Config {
   else if (isOnly('cassandra') && (SCYLLA.test(code) || SCYLLA_HEADING.test(input))) guess = 'scylla'
   else if (isRedis && lacksClusterMode(code, written.length > 0)) guess = 'sentinel'
   else if (isUnknown && source.entries.some(({ path }) => ALERT_ROUTE.test(path))) guess = 'alertmanager-file'
-  if (guess && chosenId === undefined) return fail({ code: guess })
+  const isNamed = isUnknown ? chosenId !== undefined : detected.some(({ id }) => id === chosenId)
+  if (guess && !isNamed) return fail({ code: guess })
   if (isUnknown) detected.push(...SYSTEMS.filter(({ id }) => id === chosenId))
   if (detected.length === 0) return fail({ code: 'unknown-system' })
 

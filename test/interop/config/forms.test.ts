@@ -162,6 +162,10 @@ test.each([
   expect(warnings).toContainEqual({ code: 'overruled', line: 1, guess })
 })
 
+test('choosing another system does not let ScyllaDB’s settings pass as Cassandra’s', () => {
+  expect(readConfig('# scylla.yaml\nphi_convict_threshold: 8', 'consul').errors).toEqual([{ code: 'scylla' }])
+})
+
 test('a log is refused whichever system is chosen', () => {
   expect(readConfig('2025-06-03T10:00:00.000Z [INFO] agent: started', 'consul').errors).toEqual([
     { code: 'log' },
