@@ -4,7 +4,7 @@ import { type ComponentType, createElement } from 'react'
 import type { Messages } from '../locales/index.ts'
 import { type Capabilities, capabilitiesOf, useCapabilities } from '../model/capabilities.ts'
 import { useViewState } from '../model/use-run.ts'
-import type { RunHandle, RunProps, SessionHandle, SessionProps } from '../session/session.ts'
+import type { RunProps, SessionHandle, SessionProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
 import { GraphView } from './graph/graph-view.tsx'
 import { lazy } from './lazy.tsx'
@@ -42,8 +42,7 @@ export interface View {
 
 /** Adapts a component that needs a simulated run. Its view's `needs` keep it off the stage during an incident. */
 export function simulated(Component: ComponentType<RunProps>): View['Component'] {
-  // Not `run.simulation` itself, which would bypass the commands that a comparison wraps its second run in.
-  return ({ run }) => run.simulation && createElement(Component, { run: run as RunHandle })
+  return ({ run }) => run.simulation && createElement(Component, { run: run.simulation })
 }
 
 const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).MatrixView)

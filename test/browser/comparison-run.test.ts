@@ -61,9 +61,16 @@ test('runs with different settings are compared, and an action can apply to only
   await page.getByRole('button', { name: 'Compare with this changed' }).click()
   const other = page.getByRole('region', { name: /^Fanout.*: 2/ })
   await expect(other.locator('.graph-node')).toHaveCount(12)
+  const killInOther = async () => {
+    await other.getByRole('button', { name: /^n5/ }).click({ button: 'right' })
+    await page.getByRole('button', { name: /^Kill/ }).first().click()
+  }
+  await killInOther()
+  await expect(page.getByRole('button', { name: /^n5, killed/ })).toHaveCount(2)
+  await page.keyboard.press('Control+z')
+  await expect(page.getByRole('button', { name: /^n5, killed/ })).toHaveCount(0)
   await page.getByLabel('Break both').uncheck()
-  await other.getByRole('button', { name: /^n5/ }).click({ button: 'right' })
-  await page.getByRole('button', { name: /^Kill/ }).first().click()
+  await killInOther()
   await expect(page.getByRole('button', { name: /^n5, killed/ })).toHaveCount(1)
   await expect(other.getByRole('button', { name: /^n5, killed/ })).toHaveCount(1)
   const { nodes } = await call(page, 'state')

@@ -108,5 +108,7 @@ export function withComparisonCommands(first: Run, second: Run): Run {
     backToEvent,
     seek,
   })
-  return Object.assign(Object.create(second), { ...commands, undo, redo, player })
+  const wrapped = Object.assign(Object.create(second), { ...commands, undo, redo, player })
+  // The inherited getter would lead past these commands.
+  return Object.defineProperty(wrapped, 'simulation', { value: wrapped })
 }
