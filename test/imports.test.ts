@@ -55,6 +55,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'locales',
     'node:',
     'commander',
+    'fflate',
     'tinyglobby',
     'tinypool',
     'sirv',

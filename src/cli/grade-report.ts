@@ -38,6 +38,14 @@ export interface Row {
   readonly unchanged: string | null
 }
 
+export interface StudentRow extends Row {
+  /** The name that the platform gave, or else that of the student's folder or file. */
+  readonly student: string
+  readonly studentId: string | null
+  /** The other students who handed in the same script. */
+  readonly identicalTo: readonly string[]
+}
+
 export function ungradedRow(file: string, reason: string): Row {
   return { file, passed: false, reason, tests: [], figures: null, warnings: [], unchanged: null }
 }
@@ -111,8 +119,27 @@ function runFileOf(link: string, failedTest: FailedTest): string {
   )
 }
 
+export function passedCount({ tests }: Row): number {
+  return tests.filter(({ status }) => status === 'passed').length
+}
+
+/** The id tells namesakes apart. */
+export function labelOf(name: string, id: string | null): string {
+  return id === null || name.endsWith(`_${id}`) ? name : `${name} (${id})`
+}
+
+const MAX_LISTED_STUDENTS = 2
+
+export function notesOf({ unchanged, identicalTo }: StudentRow): string[] {
+  const listed = identicalTo.slice(0, MAX_LISTED_STUDENTS)
+  const more = identicalTo.length > listed.length ? ` and ${identicalTo.length - listed.length} more` : ''
+  const notes = unchanged ? [`unchanged ${unchanged}`] : []
+  return listed.length > 0 ? [...notes, `identical to ${listed.join(', ')}${more}`] : notes
+}
+
 const HEADINGS = [
   'File',
+  'Student',
   'Result',
   'Tests',
   'Detection',
@@ -124,18 +151,24 @@ const HEADINGS = [
 ]
 
 /** Leaves out the empty columns: a task has no figures. */
-export function tableOf(rows: readonly Row[]): string[] {
-  const cells = rows.map(({ file, passed, tests, figures, unchanged }, index) => [
+export function tableOf(rows: readonly StudentRow[]): string[] {
+  const cells = rows.map(cellsOf)
+  const isUsed = HEADINGS.map((_, column) => cells.some((row) => row[column] !== ''))
+  return alignColumns([HEADINGS, ...cells].map((row) => row.filter((_, column) => isUsed[column])))
+}
+
+function cellsOf(row: StudentRow): string[] {
+  const { file, student, studentId, passed, tests, figures } = row
+  return [
     showControls(file),
+    student === file ? '' : showControls(labelOf(student, studentId)),
     passed ? 'pass' : 'FAIL',
-    tests.length > 0 ? `${tests.filter(({ status }) => status === 'passed').length}/${tests.length}` : '',
+    tests.length > 0 ? `${passedCount(row)}/${tests.length}` : '',
     typeof figures?.detectionMs === 'number' ? `${(figures.detectionMs / 1000).toFixed(2)} s` : '',
     figures?.messagesPerNodePerSecond.toFixed(1) ?? '',
     String(figures?.falsePositivesWithLoss ?? ''),
     tests.flatMap(({ name, status }) => (status === 'failed' ? name : [])).join(','),
-    unchanged ? `unchanged ${unchanged}` : '',
-    showControls(explanationOf(rows[index] as Row)),
-  ])
-  const isUsed = HEADINGS.map((_, column) => cells.some((row) => row[column] !== ''))
-  return alignColumns([HEADINGS, ...cells].map((row) => row.filter((_, column) => isUsed[column])))
+    showControls(notesOf(row).join('; ')),
+    showControls(explanationOf(row)),
+  ]
 }

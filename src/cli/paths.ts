@@ -12,14 +12,19 @@ export interface InputPath {
 /** Hidden files are left out too. */
 const IGNORED = ['**/__MACOSX/**', '**/node_modules/**', '**/Thumbs.db', '**/desktop.ini']
 
-const byName = new Intl.Collator('en', { numeric: true }).compare
+export const byName = new Intl.Collator('en', { numeric: true }).compare
 
 /** Keeps the arguments' order. One that yields no file stays as it is, so that reading it reports the error. */
 export function expandPaths(args: readonly string[]): InputPath[] {
-  return args.flatMap(matchesOf).flatMap((path): InputPath[] => {
+  return expandPatterns(args).flatMap((path): InputPath[] => {
     const names = isFolder(path) ? globSync('**', { cwd: path, ignore: IGNORED }).sort(byName) : []
     return names.length > 0 ? names.map((name) => ({ path: join(path, name), folder: path })) : [{ path }]
   })
+}
+
+/** Like `expandPaths`, but leaves folders as they are. */
+export function expandPatterns(args: readonly string[]): string[] {
+  return args.flatMap(matchesOf)
 }
 
 export function isFolder(path: string): boolean {

@@ -1,9 +1,11 @@
 /** Reads a student's file for the `grade` command: a script, or a scenario or link that holds one. */
+import { describeError } from '../formats/describe-error.ts'
 import { decodeText } from '../formats/encoding.ts'
 import { readScenarioFile } from '../formats/reader.ts'
-import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
+import { looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
 import { TASK_PROTOCOL } from '../lessons/tasks.ts'
 import { readFragment } from '../session/share/link.ts'
+import type { Result } from '../sim/core/result.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import {
   CUSTOM_PROTOCOL,
@@ -13,18 +15,37 @@ import {
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { parses } from '../sim/script/parse.ts'
 import { compileErrorOf } from './compile-script.ts'
-import type { Context } from './context.ts'
 import { CliError, unwrap } from './errors.ts'
-import { readBytes } from './input.ts'
-import { isFolder } from './paths.ts'
 
 /** A report may quote the code. */
 const REPORT_NAME = /\.(md|tex|rtf|html?)$/i
 
+/** A file's text, or why it has none. */
+export type Submission = { readonly path: string } & (
+  | { readonly text: string; readonly problem?: undefined }
+  | { readonly text?: undefined; readonly problem: string }
+)
+
+export const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
+
+export function submissionOf(path: string, bytes: Result<Uint8Array>): Submission {
+  if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE }
+  if (!bytes.ok) return { path, problem: describeError(bytes.error) }
+  const decoded = decodeText(bytes.value)
+  if (!decoded.ok) return { path, problem: 'The file is not readable text. Save it as plain text in UTF-8.' }
+  return decoded.value.trim() === '' ? { path, problem: 'The file is empty.' } : { path, text: decoded.value }
+}
+
+/** Whether it is an archive, but not a zip file. */
+export function isOtherArchive(name: string): boolean {
+  return /\.(rar|7z|tar|t?gz|bz2|xz)$/i.test(name)
+}
+
 /** @throws a `CliError` if the file cannot be tested. */
-export async function loadSubmission(path: string, isTask: boolean, context: Context): Promise<Scenario> {
+export function loadSubmission({ path, text, problem }: Submission, isTask: boolean): Scenario {
+  if (text === undefined) throw new CliError(problem)
   const protocol = isTask ? TASK_PROTOCOL : CUSTOM_PROTOCOL
-  const scenario = scenarioIn(await readText(path, context), path, protocol)
+  const scenario = scenarioIn(text, path, protocol)
   if (!scenario.code) throw new CliError('The scenario has no script.')
   const compileError = compileErrorOf(scenario)
   if (compileError) throw new CliError(compileError)
@@ -35,22 +56,11 @@ export async function loadSubmission(path: string, isTask: boolean, context: Con
   return scenario
 }
 
-/** Whether a file is meant as a script, unlike a report that was handed in with it. */
-export async function isSubmission(path: string, context: Context): Promise<boolean> {
-  if (hasScriptName(path)) return true
-  const text = await readText(path, context).catch(() => '')
+/** Whether a file has a script, a scenario with one, or a link to one, whatever its name says. */
+export function holdsScript({ path, text = '' }: Submission): boolean {
   if (holdsLink(text, path)) return true
   if (REPORT_NAME.test(path)) return false
   return looksLikeScript(text) || /"code"\s*:\s*\{/.test(text)
-}
-
-async function readText(path: string, context: Context): Promise<string> {
-  if (isFolder(path)) throw new CliError('The folder has no files.')
-  if (/\.(zip|rar|7z|tar|t?gz)$/i.test(path)) throw new CliError('This is an archive. Unpack it first.')
-  const decoded = decodeText(unwrap(await readBytes(path, context, false)))
-  if (!decoded.ok) throw new CliError('The file is not readable text. Save it as plain text in UTF-8.')
-  if (decoded.value.trim() === '') throw new CliError('The file is empty.')
-  return decoded.value
 }
 
 /** A script may have a link in a comment. */

@@ -10,6 +10,9 @@ const FORMULA = new RegExp(`^[\\s"]*${FORMULA_SIGN}`)
 const FORMULA_INSIDE = new RegExp(`${FORMULA_SIGN}(?<=[,;"]\\s*.)`, 'g')
 /** A name such as 007, 1-2 or 5%, which a spreadsheet would turn into a number or a date. */
 const NUMBER_LIKE = /^\s*\d[\d\s.,:/%e+-]*$/i
+/** A user name such as jan12 or march3. */
+const DATE_LIKE =
+  /^(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug(ust)?|sep(t|tember)?|oct(ober)?|nov(ember)?|dec(ember)?)[ -]?\d+$/i
 
 /** Puts an apostrophe before text that a spreadsheet would evaluate. */
 export function escapeFormula(text: string): string {
@@ -23,12 +26,17 @@ export function scriptCsv(rows: readonly (readonly CsvValue[])[], json: string):
 
 /** Returns CSV for Excel and LibreOffice. The byte order mark selects UTF-8, and the last line is a comment. */
 export function spreadsheetCsv(rows: readonly (readonly CsvValue[])[], json: string): string {
-  const asText = (value: CsvValue): CsvValue =>
-    typeof value === 'string' && NUMBER_LIKE.test(value) ? `'${value}` : value
   // A spreadsheet splits the comment at its commas, and a cell such as `-5]` must not start with its sign.
   const comment = `# ${escapeJson(json).replaceAll(',-', ', -')}`
-  const lines = [...rows.map((row) => csvLine(row.map(asText))), comment]
+  const lines = [...spreadsheetLines(rows), comment]
   return `\ufeff${lines.join('\r\n')}\r\n`
+}
+
+/** Returns a line for each row, in which text stays text. */
+export function spreadsheetLines(rows: readonly (readonly CsvValue[])[]): string[] {
+  const asText = (value: CsvValue): CsvValue =>
+    typeof value === 'string' && (NUMBER_LIKE.test(value) || DATE_LIKE.test(value)) ? `'${value}` : value
+  return rows.map((row) => csvLine(row.map(asText)))
 }
 
 /** Hides formulas and control characters behind JSON's own escapes, which leave its meaning as it is. */

@@ -2,21 +2,24 @@
 import { availableParallelism } from 'node:os'
 import { Command, Option } from 'commander'
 import { Tinypool } from 'tinypool'
-import { gradeScript } from '../../experiments/grading/grade.ts'
+import { type Grade, gradeScript } from '../../experiments/grading/grade.ts'
 import { BASIC_TESTS, LAB_TESTS, type LabTest } from '../../experiments/grading/test-names.ts'
 import type { OnProgress } from '../../experiments/progress.ts'
+import { withUnixLineEndings } from '../../formats/script-file.ts'
 import { TASKS } from '../../lessons/tasks.ts'
 import { enTasks } from '../../locales/en/code-tasks.ts'
 import { loadMessages } from '../../locales/index.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
-import { findSubmissions } from '../class-folder.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
+import { type GradedFile, gradebookCsv, marksOf, studentRows } from '../class/gradebook.ts'
+import { findStudents, type Student } from '../class/students.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_FAILURE } from '../errors.ts'
-import { type Row, rowOf, saveFailures, tableOf, ungradedRow } from '../grade-report.ts'
+import { rowOf, type StudentRow, saveFailures, tableOf, ungradedRow } from '../grade-report.ts'
 import { countOption, parseDecimal, seedOption } from '../options.ts'
 import { alignColumns, examples, printReport } from '../output.ts'
 import { withProgress } from '../progress-bar.ts'
-import { loadSubmission } from '../submission.ts'
+import { loadSubmission, type Submission } from '../submission.ts'
 
 interface Options {
   readonly task?: string
@@ -24,6 +27,7 @@ interface Options {
   readonly seed: number
   readonly failures?: string
   readonly json?: boolean
+  readonly csv?: boolean
   readonly jobs: number
   readonly timeout: number
 }
@@ -40,7 +44,7 @@ export function gradeCommand(context: Context): Command {
     .description(
       'Test each script as a protocol of its own, or as the fix for a coding task. Prints a row for each, and fails if any script does.',
     )
-    .argument('<file...>', 'scripts, scenarios or files with a link; or folders of them')
+    .argument('<file...>', 'scripts, scenarios or files with a link; or folders or zip files of them')
     .addOption(
       new Option('--task <name>', 'the coding task that they solve').choices(TASKS.map(({ name }) => name)),
     )
@@ -55,6 +59,7 @@ export function gradeCommand(context: Context): Command {
     .addOption(seedOption().conflicts('task'))
     .option('--failures <folder>', 'save each failure as a run that the page opens at its moment')
     .option('--json', 'print every test and figure as JSON')
+    .addOption(new Option('--csv', 'print one row for each student, for a gradebook').conflicts('json'))
     .addOption(
       countOption('jobs', 'scripts at a time', {
         default: Math.min(8, availableParallelism()),
@@ -66,18 +71,22 @@ export function gradeCommand(context: Context): Command {
     .addHelpText(
       'after',
       examples(
+        'grade --tests all --csv submissions.zip > marks.csv',
         'grade submissions/*.js',
         'grade --tests all --seed 2718 --failures failed submissions',
         'grade --task undead --json fixes/*.js',
       ),
     )
     .action(async (paths: readonly string[], options: Options) => {
-      const files = await findSubmissions(paths, context)
-      const rows = await withProgress(context, (onProgress) =>
-        gradeFiles(files, options, context, onProgress),
+      const students = await findStudents(paths, context)
+      const files = await withProgress(context, (onProgress) =>
+        gradeFiles(students, options, context, onProgress),
       )
+      const marks = options.csv ? marksOf(files) : null
+      const rows = marks?.map(({ row }) => row) ?? studentRows(files)
       const failed = rows.filter(({ passed }) => !passed).length
-      if (options.json)
+      if (marks) context.stdout(gradebookCsv(marks, testNamesOf(rows, options)))
+      else if (options.json)
         printReport(context, { task: options.task ?? null, seed: options.seed, scripts: rows })
       else printTable(rows, context)
       if (options.task === undefined && options.tests === undefined) context.stderr(OMITTED_TESTS_NOTE)
@@ -86,18 +95,27 @@ export function gradeCommand(context: Context): Command {
     })
 }
 
-function printTable(rows: readonly Row[], context: Context): void {
+/** A task's tests are known only from a script that ran. */
+function testNamesOf(rows: readonly StudentRow[], { task, tests = BASIC_TESTS }: Options): readonly string[] {
+  if (task === undefined) return tests
+  return [...new Set(rows.flatMap((row) => row.tests.map(({ name }) => name)))]
+}
+
+function printTable(rows: readonly StudentRow[], context: Context): void {
   context.stdout(`${tableOf(rows).join('\n')}\n`)
   for (const { file, warnings } of rows)
     for (const { message } of warnings) context.stderr(`${showControls(`${file}: ${message}`)}\n`)
 }
 
 async function gradeFiles(
-  files: readonly string[],
+  students: readonly Student[],
   { task, tests, seed, jobs, timeout }: Options,
   context: Context,
   onProgress?: OnProgress,
-): Promise<Row[]> {
+): Promise<GradedFile[]> {
+  const files = students.flatMap((student) =>
+    student.submissions.map((submission) => ({ student, submission })),
+  )
   const t = await loadMessages('en')
   const threads = Math.min(jobs, files.length)
   const filename = context.workerFile
@@ -113,30 +131,40 @@ async function gradeFiles(
         maxThreads: threads,
       })
     : null
-  const gradeFile = async (file: string): Promise<Row> => {
+  const runTests = async (scenario: Scenario): Promise<Grade> => {
+    const request = { scenario, task, tests, seed }
+    const signal = AbortSignal.timeout(Math.round(timeout * 1000))
+    return pool ? pool.run(request, { signal }) : gradeScript(request)
+  }
+  // The tests are deterministic, so identical scripts share one run of them.
+  const grades = new Map<string, Promise<Grade>>()
+  const gradeFile = async (student: Student, submission: Submission): Promise<GradedFile> => {
+    let text = submission.text && withUnixLineEndings(submission.text)
     try {
-      const scenario = await loadSubmission(file, task !== undefined, context)
-      const request = { scenario, task, tests, seed }
-      const signal = AbortSignal.timeout(Math.round(timeout * 1000))
-      return rowOf(file, scenario, pool ? await pool.run(request, { signal }) : gradeScript(request), t)
+      const scenario = loadSubmission(submission, task !== undefined)
+      text = scenario.code?.text
+      const key = JSON.stringify(scenario)
+      const grade = grades.get(key) ?? runTests(scenario)
+      grades.set(key, grade)
+      return { student, text, row: rowOf(submission.path, scenario, await grade, t) }
     } catch (error) {
       // Whatever happens to one script or its process, the others are still graded.
-      return ungradedRow(file, describeAbort(error as Error, timeout))
+      return { student, text, row: ungradedRow(submission.path, describeAbort(error as Error, timeout)) }
     }
   }
-  const rows: Row[] = []
+  const graded: GradedFile[] = []
   const queue = files.entries()
   let done = 0
   const work = async (): Promise<void> => {
-    for (const [index, file] of queue) {
-      rows[index] = await gradeFile(file)
+    for (const [index, { student, submission }] of queue) {
+      graded[index] = await gradeFile(student, submission)
       done++
       onProgress?.(done, files.length)
     }
   }
   await Promise.all(Array.from({ length: threads }, work))
   await pool?.destroy()
-  return rows
+  return graded
 }
 
 function describeAbort({ name, message }: Error, timeout: number): string {

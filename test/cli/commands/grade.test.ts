@@ -1,7 +1,6 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { dirname, join, relative } from 'node:path'
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { expect, test, vi } from 'vitest'
 import { bundleCli } from '../../../scripts/cli/run-from-checkout.mjs'
 import { readScenarioFile } from '../../../src/formats/reader.ts'
 import { readFragment, writeLink } from '../../../src/session/share/link.ts'
@@ -11,18 +10,9 @@ import { BLANK_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { STORM, submission, WORKS } from '../../experiments/grading/submissions.ts'
 import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
+import { folderWith } from '../../support/folder.ts'
 
 vi.setConfig({ testTimeout: TIMEOUT_MS })
-
-function folderWith(files: Record<string, string | Uint8Array>): string {
-  const folder = mkdtempSync(join(tmpdir(), 'grade-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true })
-    writeFileSync(join(folder, name), content)
-  }
-  return folder
-}
 
 function save(...contents: (string | Uint8Array)[]): string[] {
   const folder = folderWith(Object.fromEntries(contents.map((content, i) => [`${i}.js`, content])))
@@ -209,6 +199,7 @@ test.each([
   ['--tests zombie', 'join,accuracy'],
   ['--tests ,', 'join,accuracy'],
   ['--tests all --task undead', '--task'],
+  ['--csv --json', '--json'],
   ['--timeout soon', 'such as 30s'],
   ['--seed -1', '--seed'],
 ])('%s is refused', async (flags, advice) => {

@@ -1,0 +1,267 @@
+/** Who gets a row, for the downloads of each platform. The names are invented. */
+import { readdirSync, symlinkSync, truncateSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { describe, expect, test, vi } from 'vitest'
+import { findStudents } from '../../../src/cli/class/students.ts'
+import { labelOf } from '../../../src/cli/grade-report.ts'
+import { BLANK_SCRIPT, STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
+import { TIMEOUT_MS } from '../../support/cases.ts'
+import { cli } from '../../support/cli.ts'
+import { folderWith } from '../../support/folder.ts'
+import { declaring, type Files, zipOf } from '../../support/zip.ts'
+
+vi.setConfig({ testTimeout: TIMEOUT_MS })
+
+const SOUND = `${STARTER_SCRIPT}\nconst mine = 1`
+const SOUND_ZIP = zipOf({ 'gossip.js': SOUND })
+
+const saveZip = (files: Files): string => join(folderWith({ 'all.zip': zipOf(files) }), 'all.zip')
+
+function filled(names: readonly string[]): Files {
+  const contentOf = (name: string) =>
+    name.endsWith('.zip') ? SOUND_ZIP : name.endsWith('.js') ? SOUND : 'Text'
+  return Object.fromEntries(names.map((name) => [name, name.endsWith('/') ? '' : contentOf(name)]))
+}
+
+const renamed = (files: Files, rename: (name: string) => string): Files =>
+  Object.fromEntries(Object.entries(files).map(([name, content]) => [rename(name), content]))
+
+/** Returns for each student the number of scripts, or the cause of having none. */
+async function studentsIn(...args: string[]): Promise<[string, number | string][]> {
+  const students = await findStudents(args, { stderr() {} })
+  return students.map(({ name, id, submissions }) => [
+    labelOf(name, id),
+    submissions[0].problem ?? submissions.length,
+  ])
+}
+
+const NO_SCRIPT = expect.stringContaining('No script was handed in')
+
+/** Each download, with what its students are to get. */
+const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
+  Blackboard: [
+    [
+      'Lab 3_obrandt_attempt_2027-02-01-11-20-00.txt',
+      'Lab 3_obrandt_attempt_2027-02-01-11-20-00_gossip.zip',
+      'Lab 3_tquill_attempt_2027-02-01-10-15-00.txt',
+      'Lab 3_tquill_attempt_2027-02-01-10-15-00_gossip.js',
+    ],
+    { obrandt: 1, tquill: 1 },
+  ],
+  'Blackboard with underscores and attempts': [
+    [
+      'Lab_3_o_lee_attempt_2027-02-01-11-20-00.txt',
+      'Lab_3_t_lee_attempt_2027-02-01-10-15-00_gossip.js',
+      'Lab_3_t_lee_attempt_2027-02-02-10-15-00_gossip.js',
+    ],
+    { o_lee: NO_SCRIPT, t_lee: 2 },
+  ],
+  'anonymous Canvas': [
+    ['LATE_anon_Tt4Lp_5503_answer.pdf', 'anon_Qk7Ze_5501_gossip.js', 'anon_mW2xa_5502_gossip.zip'],
+    { anon_mW2xa: 1, anon_Qk7Ze: 1, anon_Tt4Lp: NO_SCRIPT },
+  ],
+  'Canvas with a zip file unpacked beside itself': [
+    ['brandtodo_22_82_gossip.zip', 'brandtodo_22_82_gossip/gossip.js'],
+    { 'brandtodo (22)': 1 },
+  ],
+  'Canvas with groups': [
+    [
+      'red_team_LATE_21_80_gossip.js',
+      'red_team_LATE_21_81_lab_3_report.pdf',
+      'team_1_22_82_gossip.zip',
+      'team_2_23_83_answer.pdf',
+    ],
+    { 'red_team (21)': 1, 'team_1 (22)': 1, 'team_2 (23)': NO_SCRIPT },
+  ],
+  'Canvas with one zip file among reports': [
+    ['brandtodo_22_82_gossip.zip', 'quilltova_23_83_answer.pdf'],
+    { 'brandtodo (22)': 1, 'quilltova (23)': NO_SCRIPT },
+  ],
+  'a report with a number in its name': [
+    ['lab-tquill/gossip.js', 'lab-tquill/lab_3_report.pdf', 'lab-tquill/lab_3_2027_notes.pdf'],
+    { 'lab-tquill': 1 },
+  ],
+  'folders that only look like Canvas': [
+    ['lab_3_2027_ada/gossip.js', 'lab_3_2027_bob/gossip.js'],
+    { lab_3_2027_ada: 1, lab_3_2027_bob: 1 },
+  ],
+  Gradescope: [
+    [
+      'assignment_700_export/submission_81/gossip.js',
+      'assignment_700_export/submission_82/answer.pdf',
+      'assignment_700_export/submission_metadata.yml',
+    ],
+    { submission_81: 1, submission_82: NO_SCRIPT },
+  ],
+  'Moodle with a single name': [
+    ['. Ratna_203_assignsubmission_file/gossip.js', 'Tova Quill_201_assignsubmission_file/gossip.js'],
+    { '. Ratna (203)': 1, 'Tova Quill (201)': 1 },
+  ],
+  'Moodle with a zip file behind a report': [
+    [
+      'Odo Brandt_202_assignsubmission_file/answers.pdf',
+      'Odo Brandt_202_assignsubmission_file/gossip.zip',
+      'Tova Quill_201_assignsubmission_file/gossip.js',
+    ],
+    { 'Odo Brandt (202)': 1, 'Tova Quill (201)': 1 },
+  ],
+  'Moodle with namesakes, sections and no folders': [
+    [
+      'A/王芳_1_assignsubmission_file_gossip.js',
+      'A/王芳_1_assignsubmission_onlinetext_onlinetext.html',
+      'B/王芳_2_assignsubmission_file_lab.rar',
+    ],
+    { '王芳 (1)': 1, '王芳 (2)': expect.stringContaining('Unpack it first') },
+  ],
+  Brightspace: [
+    [
+      '301-77 - Tova Quill - Feb 1, 2027 1015 AM/gossip.js',
+      '301-77 - Tova Quill - Feb 2, 2027 900 AM/report.pdf',
+      '302-77 - Odo Brandt - Feb 1, 2027 1120 AM/answer.pdf',
+      'index.html',
+    ],
+    { 'Tova Quill (301)': 1, 'Odo Brandt (302)': NO_SCRIPT },
+  ],
+  'GitHub Classroom': [
+    [
+      'lab-submissions/lab-empty/.git/HEAD',
+      'lab-submissions/lab-obrandt/eslint.config.js',
+      'lab-submissions/lab-tquill/.git/HEAD',
+      'lab-submissions/lab-tquill/eslint.config.js',
+      'lab-submissions/lab-tquill/node_modules/a/index.js',
+      'lab-submissions/lab-tquill/src/gossip.js',
+    ],
+    { 'lab-empty': NO_SCRIPT, 'lab-obrandt': NO_SCRIPT, 'lab-tquill': 1 },
+  ],
+  'a single clone': [
+    ['lab-tquill/.git/HEAD', 'lab-tquill/docs/report.pdf', 'lab-tquill/src/gossip.js'],
+    { 'lab-tquill': 1 },
+  ],
+  'a teacher’s repository around a download': [
+    ['.gitignore', 'lab/ada/gossip.js', 'lab/bob/gossip.js'],
+    { ada: 1, bob: 1 },
+  ],
+  'a teacher’s repository': [
+    ['.git/HEAD', 'ada/gossip.js', 'ada.zip', 'bob.js', 'bob.zip', 'cy/', 'di.zip', 'marks.csv'],
+    { ada: 1, bob: 1, cy: NO_SCRIPT, di: 1 },
+  ],
+}
+
+describe.each(Object.entries(DOWNLOADS))('%s', (_, [names, students]) => {
+  const files = filled(names)
+  const fromMac = {
+    ...renamed(files, (name) => `Lab/${name}`),
+    ...renamed(files, (name) => `__MACOSX/Lab/${name}`),
+  }
+  test.each([
+    ['a folder', () => folderWith(files)],
+    ['a zip file', () => saveZip(files)],
+    ['a zip file from macOS', () => saveZip({ ...fromMac, '.DS_Store': '' })],
+    ['a zip file with backslashes', () => saveZip(renamed(files, (name) => name.replaceAll('/', '\\')))],
+    ['a zip file in a folder', () => dirname(saveZip(files))],
+  ])('gives each student once, as %s', async (_, path) => {
+    expect(await studentsIn(path())).toEqual(Object.entries(students))
+  })
+})
+
+test('a pattern that reaches into a download finds the same students', async () => {
+  const folder = folderWith(filled(DOWNLOADS['Moodle with a zip file behind a report'][0]))
+  for (const pattern of ['*', '*/gossip.*'])
+    expect(await studentsIn(join(folder, pattern))).toEqual([
+      ['Odo Brandt (202)', 1],
+      ['Tova Quill (201)', 1],
+    ])
+})
+
+test.skipIf(process.platform === 'win32')('a link back up, or to nothing, loses nobody', async () => {
+  const folder = folderWith(filled(['ada/gossip.js', 'bob/']))
+  symlinkSync('..', join(folder, 'ada/up'))
+  symlinkSync('gone', join(folder, 'bob/gossip.js'))
+  expect(await studentsIn(folder)).toEqual([
+    ['ada', 1],
+    ['bob', expect.stringContaining('Cannot read')],
+  ])
+})
+
+const nested = (depth: number): Buffer =>
+  depth === 1 ? SOUND_ZIP : zipOf({ 'inner.zip': nested(depth - 1) })
+const many = (count: number, extension: string): Buffer =>
+  zipOf(Object.fromEntries(Array.from({ length: count }, (_, i) => [`${i}.${extension}`, `${i}`])), 0)
+
+test.each([
+  ['is cut off', () => SOUND_ZIP.subarray(0, 100), /damaged/],
+  ['is encrypted', () => declaring(SOUND_ZIP, 'flags', 1), /encrypted/],
+  ['hides its size', () => declaring(zipOf({ 'a.js': ' '.repeat(5e6) }), 'size', 100), /damaged/],
+  ['unpacks to too much', () => declaring(SOUND_ZIP, 'size', 200_000_001), /limit of 200 MB/],
+  ['holds too large a zip file', () => declaring(nested(2), 'size', 100_000_001), /limit of 100 MB/],
+  ['is nested too deeply', () => nested(4), /nested deeper than the limit of 4/],
+  ['has too deep a folder', () => zipOf({ [`${'a/'.repeat(100)}a.js`]: SOUND }), /limit of 100\./],
+  ['has too many files', () => many(10_001, 'txt'), /limit of 10,000 files/],
+  ['has too many scripts', () => many(51, 'js'), /limit of 50 scripts/],
+  ['is empty', () => zipOf({}), /No script/],
+])('a student whose zip file %s gets the cause, and the next is unaffected', async (_, zip, cause) => {
+  expect(
+    await studentsIn(saveZip({ 'ada/a.pdf': '', 'ada/lab.zip': zip(), 'bob/lab.zip': nested(3) })),
+  ).toEqual([
+    ['ada', expect.stringMatching(cause)],
+    ['bob', 1],
+  ])
+})
+
+test('too large a download is refused without being read', async () => {
+  const path = saveZip({})
+  truncateSync(path, 1_000_000_001)
+  const { stdout, stderr, code } = await cli(['grade', '--csv', path])
+  for (const output of [stdout, stderr]) expect(output).toContain('larger than the limit of 1,000 MB')
+  expect(code).toBe(1)
+})
+
+describe('a class', () => {
+  const FILES = {
+    '=1+1_007_assignsubmission_file/answer.pdf': '%PDF',
+    'Ada_11_assignsubmission_file/draft.js': 'let memberList = {}',
+    'Ada_11_assignsubmission_file/lab.zip': SOUND_ZIP,
+    'Bo, Jr._12_assignsubmission_file/gossip.js': SOUND.replaceAll('\n', '\r\n'),
+    'jan12_13_assignsubmission_file/example.js': STARTER_SCRIPT,
+    'jan12_13_assignsubmission_file/gossip.js': `${BLANK_SCRIPT}\nconst mine = 1`,
+  }
+  const grade = (...flags: string[]) => cli(['grade', '--tests', 'join,accuracy', ...flags, saveZip(FILES)])
+
+  test('has one row for each student in the CSV', async () => {
+    const failures = folderWith({})
+    const { stdout, stderr, code } = await grade('--csv', '--failures', failures)
+    expect(stdout.split('\n')).toEqual([
+      '\ufeffStudent,ID,File,Passed,join,accuracy,Note,Reason',
+      expect.stringMatching(
+        /^'=1\+1,'007,.*answer\.pdf,0,0,0,,"No script was handed in, only answer\.pdf\."$/,
+      ),
+      expect.stringMatching(
+        /^Ada,11,.*lab\.zip.gossip\.js,2,1,1,"identical to Bo, Jr\. \(12\); best of 2 files",$/,
+      ),
+      expect.stringMatching(/^"Bo, Jr\.",12,.*gossip\.js",2,1,1,identical to Ada \(11\),$/),
+      expect.stringMatching(/^'jan12,13,.*gossip\.js,0,0,0,best of 2 files,"6 nodes, no faults/),
+    ])
+    expect([stderr, code]).toEqual(['error: 2 of 4 failed.', 1])
+    expect(readdirSync(failures)).toEqual([expect.stringMatching(/^4-.*jan12-13-gossip\.join\.json$/)])
+  })
+
+  test('has one row for each file in the JSON and the table', async () => {
+    const { scripts } = JSON.parse((await grade('--json')).stdout)
+    expect(scripts.map((row) => [row.student, row.studentId, row.passed, row.identicalTo])).toEqual([
+      ['=1+1', '007', false, []],
+      ['Ada', '11', false, []],
+      ['Ada', '11', true, ['Bo, Jr. (12)']],
+      ['Bo, Jr.', '12', true, ['Ada (11)']],
+      ['jan12', '13', true, []],
+      ['jan12', '13', false, []],
+    ])
+    const lines = (await grade()).stdout.split('\n')
+    expect(lines[0]).toMatch(/^File +Student +Result/)
+    expect(lines[4]).toMatch(/gossip\.js +Bo, Jr\. \(12\) +pass +2\/2 .* identical to Ada \(11\)$/)
+  })
+})
+
+test('a class passes if each student’s best file does', async () => {
+  const path = saveZip({ 'ada/gossip.js': SOUND, 'ada/notes.js': '', 'bob/gossip.js': SOUND })
+  expect(await cli(['grade', '--tests', 'join', '--csv', path])).toMatchObject({ code: 0, stderr: '' })
+})
