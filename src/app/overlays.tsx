@@ -7,6 +7,7 @@ import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
 import { Dialog } from '../ui/overlays/dialog.tsx'
 import { HelpText } from './keyboard/help-text.tsx'
+import { BlockedDownload } from './notices/blocked-download.tsx'
 import { DownloadNotice } from './notices/download-notice.tsx'
 import { Notices } from './notices/notices.tsx'
 import { StorageNotices } from './notices/storage-notices.tsx'
@@ -68,6 +69,7 @@ export function Overlays({ run }: SessionProps) {
         <LogsForm run={run} />
       </Dialog>
       {simulation && <FaultDialog run={simulation} />}
+      <BlockedDownload />
     </>
   )
 }

@@ -47,6 +47,24 @@ test('answers are copied, or shown if the browser refuses', async ({ page }) => 
   await expect(button(page, 'Copy my answers')).toBeVisible()
 })
 
+// Playwright accepts every download, so this shows only that the page explains those that Chrome would block.
+test('the page says what to press for a file that the browser blocks', async ({ page }) => {
+  const advice = page.getByRole('dialog', { name: 'Finish saving in your browser' })
+  await openPage(page)
+  await button(page, 'Share').click()
+  await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'PNG' }).click()])
+  await expect(advice).toHaveCount(0)
+  const svg = page.getByRole('button', { name: 'SVG' })
+  await svg.click()
+  await expect(advice).toContainText(/block gossip-seed-.*\.svg\. .*“Keep”/)
+  await page.keyboard.press('Escape')
+  await expect(svg).toBeFocused()
+
+  await page.goto('/?at=lab')
+  await button(page, 'Save .js').click()
+  await expect(advice).toContainText('block gossip.js.')
+})
+
 test('the views, exports, experiments, large clusters and logs work', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 3)

@@ -24,6 +24,11 @@ export const enSharing = (format: Format) => ({
     choose: (name: string): string => `Open ${name}`,
     rename: (name: string): string => `Name of ${name}`,
   },
+  blockedDownload: {
+    heading: 'Finish saving in your browser',
+    text: (file: string): string =>
+      `This page does not use HTTPS, so your browser may block ${file}. To save it, open the browser’s list of downloads, and press “Keep” beside the file.`,
+  },
   share: {
     link: 'Link',
     linkHelp: 'The link contains the whole run. It opens the same run at this moment.',

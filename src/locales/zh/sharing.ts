@@ -22,6 +22,11 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
     choose: (name) => `打开${name}`,
     rename: (name) => `${name}的名称`,
   },
+  blockedDownload: {
+    heading: '请在浏览器中完成保存',
+    text: (file) =>
+      `本页未使用 HTTPS，浏览器可能会拦截 ${file}。要保存它，请打开浏览器的下载列表，点击该文件旁的“保留”。`,
+  },
   share: {
     link: '链接',
     linkHelp: '链接包含整个运行，打开后会重现同样的运行并停在当前时刻。',
