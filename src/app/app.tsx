@@ -4,6 +4,7 @@ import { Activity, useEffect, useRef } from 'react'
 import { useCapabilities } from '../model/capabilities.ts'
 import { lacksAgeChart } from '../model/simulated/ages.ts'
 import { useRun, useShown } from '../model/use-run.ts'
+import { loadWithRetry } from '../session/downloads.ts'
 import type { RunProps } from '../session/session.ts'
 import { spreadsRumour } from '../session/subject/followed.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
@@ -89,6 +90,13 @@ export function App({ run }: RunProps) {
   const isCutting = useStore(page.graph, ({ partition }) => partition !== null)
   useEffect(() => installShortcuts(page), [page])
   useReloadAfterFailedRetry()
+  /** An edit runs in the user's own run, without a test's faults. On a phone, that run is below the editor. */
+  const prepareForEdit = async (): Promise<void> => {
+    main.current?.scrollIntoView({ block: 'center' })
+    if (!run.store.get().scenario.code) return
+    const { leaveAnyFailingRun } = await loadWithRetry(() => import('./playground/script/failing-run.ts'))
+    await leaveAnyFailingRun(page)
+  }
   return (
     <div
       className="page"
@@ -118,12 +126,7 @@ export function App({ run }: RunProps) {
       <Activity mode={Content ? 'hidden' : 'visible'}>
         {simulation && <ProgressBar run={simulation} />}
         {editorLine !== null && (
-          <EditPane
-            run={run}
-            line={editorLine}
-            isPrimary={lesson === null}
-            onRun={() => main.current?.scrollIntoView({ block: 'center' })}
-          >
+          <EditPane run={run} line={editorLine} beforeRun={prepareForEdit}>
             <ScriptFileButtons />
           </EditPane>
         )}

@@ -40,7 +40,7 @@ export function createPage(parts: PageParts): Page {
     },
     dialogs,
     opening: createOpening(run, route),
-    editor: createStore({ line: null, openedText: null, code: null }),
+    editor: createStore({ line: null, openedText: null, code: null, runEdit: null, histories: [] }),
     graph: createStore({ slot: null, zoom: null, partition: null }),
     pictures: createStore({ first: null, second: null }),
     timeline: createStore({ marks: [] }),

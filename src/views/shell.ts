@@ -25,6 +25,10 @@ export interface EditorState {
   readonly openedText: string | null
   /** What the editor shows; null while it is not on screen. */
   readonly code: Omit<Code, 'members'> | null
+  /** Runs what the editor shows, or points out its error. Null unless that differs from the running script. */
+  readonly runEdit: (() => Promise<{ readonly ok: boolean }>) | null
+  /** The undo histories of editors that have closed, each with the text that it led to. */
+  readonly histories: readonly { readonly text: string; readonly json: unknown }[]
 }
 
 interface GraphState {

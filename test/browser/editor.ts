@@ -20,7 +20,7 @@ export async function expectWorkingEditor(page: Page | Frame): Promise<void> {
   await expect(page.locator('.cm-scroller')).toHaveCSS('display', 'flex')
   await editor.press('ControlOrMeta+a')
   await editor.pressSequentially('my draft')
-  await page.locator(EDIT_BUTTON).nth(1).click()
+  await page.locator('.code-editor-bar > .round').click()
   await expect(editor).toHaveCount(0)
   await page.locator(EDIT_BUTTON).first().click()
   await expect(editor).toHaveText('my draft')

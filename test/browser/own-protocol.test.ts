@@ -5,6 +5,7 @@ import { readFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
 import { violations } from './axe.ts'
+import { showView } from './controls.ts'
 import { openEditor } from './editor.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -42,14 +43,14 @@ async function write(page: Page, text: string) {
   await page.keyboard.insertText(text)
 }
 
-test('a laptop shows 24 lines beside the graph, and Run keeps the editor with its history', async ({
+test('a laptop shows 24 lines beside the graph, and Play keeps the editor with its history', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 })
   await openScript(page)
   const editor = await openEditor(page)
   await page.keyboard.insertText('// mine\n')
-  await button(page, 'Run this').click()
+  await button(page, 'Play').click()
   await expect.poll(async () => (await call(page, 'state')).playing).toBe(true)
   await call(page, 'seek', 80)
   await expect(page.locator('.cm-line').first()).toBeInViewport({ ratio: 0.99 })
@@ -76,19 +77,19 @@ test('the starter detects a crash, and its output follows the cursor', async ({ 
 test('old errors go, and a warning stops nothing', async ({ page }) => {
   await openScript(page)
   await openEditor(page)
-  const ready = page.getByText('The script is ready to run.')
+  const ready = page.getByText('Play runs your edit')
   for (const text of ['let x = 1', 'let y = z', STARTER_SCRIPT.replace("'push'", 'noGood')]) {
     await write(page, text)
-    await expect(button(page, 'Run this')).toBeDisabled()
+    await expect(page.locator('.code-diagnostics [data-kind=error]').first()).toBeVisible()
     await expect(ready).toHaveCount(0)
   }
   await expect(problems(page)).toHaveText([/noGood/])
   await write(page, STARTER_SCRIPT.replace('onMessage', 'onMesage'))
   await expect(problems(page)).toHaveText([/onMesage is never called/])
   await expect(page.locator('.cm-lintRange-warning')).toHaveText('onMesage')
-  await expect(button(page, 'Run this')).toBeEnabled()
-  await write(page, STARTER_SCRIPT)
   await expect(ready).toBeVisible()
+  await write(page, STARTER_SCRIPT)
+  await expect(ready, 'this script is running').toHaveCount(0)
   await expect(problems(page)).toHaveCount(0)
 })
 
@@ -107,11 +108,14 @@ test('the first crash pauses the run and marks its line, in the editor and the d
   await openScript(page)
   await openEditor(page)
   await write(page, OFF_BY_ONE)
-  await button(page, 'Run this').click()
+  await button(page, 'Play').click()
   await expect(problems(page)).toHaveText([/crashed\. Line 6: .*no entry 5/])
   await expect(page.locator('.cm-line:has(.cm-crash)')).toContainText('!== ABSENT')
   expect((await call(page, 'state')).playing).toBe(false)
-  await button(page, 'Back to reading').click()
+  await button(page, 'Show the crash').click()
+  await expect(page.locator('.cm-marked')).toContainText('!== ABSENT')
+  await expect(page.locator('.step-values')).toContainText('i = 5')
+  await showView(page, 'code')
   await expect(page.locator('.code-text [aria-current]')).toHaveAttribute('data-line', '6')
   await expect(page.locator('.code-step-summary')).toContainText('no entry 5')
   await expect(page.getByRole('alert')).toHaveCount(0)
@@ -122,13 +126,13 @@ test('a jump ahead reports the first crash, unless an action has prevented it', 
   await call(page, 'seek', 200)
   await expect(page.getByRole('alert')).toContainText('n1 crashed. Line 4')
   await button(page, 'Show the crash').click()
-  await expect(page.locator('.code-step-summary')).toContainText('no entry 9')
+  await expect(page.locator('.cm-marked')).toContainText('beliefs[9]')
   await button(page, 'Play').first().click()
   await expect.poll(async () => (await call(page, 'state')).tick, 'Play goes on').toBeGreaterThan(45)
   await call(page, 'seek', 5)
   await call(page, 'act', { kind: 'kill', node: 1 })
   await call(page, 'seek', 200)
-  await expect(page.locator('.code-status')).toContainText('crashed. Line 5')
+  await expect(problems(page).first()).toContainText('crashed. Line 5')
 })
 
 test('a program’s playback goes on past a crash', async ({ page }) => {

@@ -14,6 +14,7 @@ async function openEditor(page: Page): Promise<void> {
   await showView(page, 'code')
   await page.getByRole('button', { name: /Edit the code|Continue editing/ }).click()
   await expect(editorOf(page)).toBeVisible()
+  await page.getByRole('button', { name: 'Drafts' }).click()
 }
 
 async function type(page: Page, text: string): Promise<void> {
@@ -110,11 +111,11 @@ test('following another tab moves neither the focus nor the cursor', async ({ pa
   for (const tab of [page, other]) await openEditor(tab)
   await type(page, '// one\n// two')
   await expect(editorOf(other)).toContainText('// two')
-  const find = page.getByRole('button', { name: 'Find', exact: true })
-  await find.focus()
+  const save = page.getByRole('button', { name: 'Save .js' })
+  await save.focus()
   await type(other, '// zero\n')
   await expect(editorOf(page)).toContainText('// zero')
-  await expect(find).toBeFocused()
+  await expect(save).toBeFocused()
   await editorOf(page).focus()
   // CodeMirror puts the browser's cursor back from a timer, when it notices the focus.
   await expect(page.locator('.cm-editor')).toHaveClass(/cm-focused/)
@@ -148,6 +149,7 @@ test('discarding a task’s draft does not later bring an older release’s into
   await page.goto(`/?lesson=challenge-text-${task.name}`)
   await page.getByRole('button', { name: 'Continue editing' }).click()
   await expect(editorOf(page)).toContainText('// newest')
+  await page.getByRole('button', { name: 'Drafts' }).click()
   await page.getByRole('button', { name: 'Discard all changes' }).click()
   await page.locator('.page-menu-button').click()
   await page.getByText('Dark', { exact: true }).click()

@@ -195,8 +195,6 @@ export const PICTURES = {
     run: { scenario: FIVE_NODES, tick: 60, view: 'code' },
     steps: [
       { press: 'Edit the code' },
-      // Closes the panel that is open at first.
-      { press: 'Drafts' },
       { click: '.cm-line:has-text("id === self ||")', key: 'End' },
       { key: 'Shift+Home', type: 'if (memberList[id] = ABSENT) continue' },
       // Closes the suggestions.

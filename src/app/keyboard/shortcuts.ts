@@ -11,6 +11,7 @@ import {
   killOrRestart,
   playFaster,
   showNextView,
+  skipForward,
   toggleFollow,
   toggleObserver,
   togglePlay,
@@ -22,20 +23,20 @@ import { addKeyListener } from './key-listener.ts'
 type KeyCommands<Target> = Readonly<Record<string, (run: Target, page: Page) => void>>
 
 const COMMANDS: KeyCommands<Session> = {
-  ' ': (run) => togglePlay(run),
-  ArrowRight: (run) => run.controls.skip(1, 'round'),
+  ' ': (_run, page) => togglePlay(page),
+  ArrowRight: (_run, page) => skipForward(page, 'round'),
   ArrowLeft: (run) => run.controls.skip(-1, 'round'),
   // Presenters' clickers send these.
-  PageDown: (run) => run.controls.skip(1, run.viewState.get().clicker),
+  PageDown: (run, page) => skipForward(page, run.viewState.get().clicker),
   PageUp: (run) => run.controls.skip(-1, run.viewState.get().clicker),
-  '.': (run) => togglePlay(run),
+  '.': (_run, page) => togglePlay(page),
   // As in video editors: backward, pause, forward. Pressing again speeds up.
-  j: (run) => playFaster(run, true),
+  j: (_run, page) => playFaster(page, true),
   k: (run) => run.controls.pause(),
-  l: (run) => playFaster(run, false),
+  l: (_run, page) => playFaster(page, false),
   '[': (run) => run.controls.skip(-1, 'message'),
-  ']': (run) => run.controls.skip(1, 'message'),
-  n: (run) => run.controls.skip(1, 'event'),
+  ']': (_run, page) => skipForward(page, 'message'),
+  n: (_run, page) => skipForward(page, 'event'),
   Home: (run) => run.controls.seek(0),
   End: ({ controls }) => controls.seek(controls.end),
   r: (run) => void run.reset(),

@@ -2,6 +2,7 @@
 
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
+import type { SkipUnit } from '../../session/player/controls.ts'
 import type { Run, RunHandle, Session, SessionHandle } from '../../session/session.ts'
 import { showSecondaryView, showView } from '../../session/view-state.ts'
 import { isCall } from '../../sim/core/actions/chosen-calls.ts'
@@ -15,13 +16,29 @@ import {
   viewAfter,
   viewByName,
 } from '../../views/registry.ts'
+import type { Page } from '../page.ts'
 import { faultContextOf } from './faults/fault-choices.ts'
 import { whenOpen } from './when-open.ts'
 
 /** Plays or pauses. During a long seek, play starts on arrival and pause cancels the seek. */
-export function togglePlay({ controls }: SessionHandle): void {
+export function togglePlay(page: Page): void {
+  const { controls } = page.run
   if (controls.store.get().playing) controls.pause()
-  else controls.play()
+  else play(page)
+}
+
+// What runs is what is in the editor. So an edit starts before the cursor moves forward, and its error stops the move.
+
+function play({ run, editor }: Page): void {
+  const { runEdit } = editor.get()
+  if (runEdit) void run.player.playAfter(runEdit())
+  else run.controls.play()
+}
+
+/** Moves to the next round, step or event. */
+export async function skipForward({ run, editor }: Page, unit: SkipUnit): Promise<void> {
+  const { runEdit } = editor.get()
+  if (runEdit === null || (await runEdit()).ok) run.controls.skip(1, unit)
 }
 
 /** Toggles presentation mode: only the view, in large type. An open menu would stay over the view, so it closes. */
@@ -80,10 +97,12 @@ export function changeSpeed({ controls }: Session, by: 1 | -1): void {
 }
 
 /** Plays in a direction, or speeds up if already playing that way. */
-export function playFaster(run: Session, backward: boolean): void {
+export function playFaster(page: Page, backward: boolean): void {
+  const { run } = page
   const { playing, backward: now } = run.controls.store.get()
   if (playing && now === backward) changeSpeed(run, 1)
-  else run.controls.play(backward)
+  else if (backward) run.controls.play(true)
+  else play(page)
 }
 
 /** Switches to the next view. */

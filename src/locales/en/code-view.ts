@@ -50,10 +50,10 @@ export const enCodeView = ({ number }: Format) => ({
   edit: 'Edit the code',
   tasks: 'Ten small tasks',
   editorHeading: 'Edit the protocol',
-  closeEditor: 'Back to reading',
+  closeEditor: 'Close the editor',
   editor: 'Script editor',
   editorKeys:
-    'Tab indents, or accepts a suggestion. To leave the editor, press Escape and then Tab. Ctrl+Space suggests names, and F8 goes to the next error.',
+    'Tab indents, or accepts a suggestion. To leave the editor, press Escape and then Tab. Ctrl+Space suggests names, Ctrl+F searches, and F8 goes to the next error. F10 and F9 step through the marked call.',
   storage: {
     saved: 'Your script stays in this browser.',
     unsaved: 'Your work is not saved: this browser’s storage is full or disabled.',
@@ -69,7 +69,6 @@ export const enCodeView = ({ number }: Format) => ({
       discard: 'Discard',
     },
   },
-  find: 'Find',
   /** CodeMirror's labels and announcements, by its own phrase. `$` stands for a number. */
   editorPhrases: {
     Find: 'Find',
@@ -103,7 +102,7 @@ export const enCodeView = ({ number }: Format) => ({
   panels: {
     output: 'Output',
     declaration: 'Script settings',
-    reference: 'Language reference',
+    reference: 'Reference',
     drafts: 'Drafts',
   },
   output: {
@@ -127,11 +126,36 @@ export const enCodeView = ({ number }: Format) => ({
     open: 'Open…',
     save: 'Save .js',
     notRun:
-      'Your latest edits have not run, so the link and the saved run lack them. To include them, press “Run this” first.',
+      'Your latest edits have not run, so the link and the saved run lack them. To include them, press Play first.',
     saveEdited: 'Save the edited script',
   },
-  canRun: 'The script is ready to run.',
-  runThis: 'Run this',
+  playRunsEdit: 'Play runs your edit from the start.',
+  fixFirst: 'Your edit cannot run until this is fixed.',
+  /** The step that the editor shows. `name` is the focus member's. */
+  shownStep: {
+    variables: 'Variables',
+    variablesOf: (node: number): string => `Variables of ${nodeName(node)}`,
+    howTo: 'Pause and select a running node to see its variables. After an edit, press Play first.',
+    lineByLine: 'Line by line',
+    previousLine: 'Previous line (F9)',
+    nextLine: 'Next line (F10)',
+    call: (call: string): string => `${call}. `,
+    adds: (line: number, name: string): string => `Line ${line} adds ${name}.`,
+    drops: (line: number, name: string): string => `Line ${line} drops ${name}.`,
+    changes: (line: number, name: string): string => `Line ${line} changes the entry for ${name}.`,
+    believes: (line: number, name: string, belief: string): string => `Line ${line} marks ${name} ${belief}.`,
+    rewritten: (line: number, name: string): string => `Line ${line} gives ${name} the same value again.`,
+    'not-added': (line: number, name: string): string => `Because of line ${line}, ${name} is not added.`,
+    'not-changed': (line: number, name: string): string =>
+      `Because of line ${line}, the entry for ${name} stays as it is.`,
+    'not-dropped': (line: number, name: string): string => `Because of line ${line}, ${name} is not dropped.`,
+    untouched: (name: string): string => `No line touches the entry for ${name}.`,
+    is: (expression: string, value: string): string => `${expression} is ${value}`,
+    stays: (value: string): string => `stays ${value}`,
+    mark: (line: number, notes: readonly string[]): string => ` ${[`Line ${line}`, ...notes].join(', ')}.`,
+    highlighted: ', highlighted',
+    noEntry: 'no entry',
+  },
   runIn: 'Run it in',
   allNodes: 'all nodes',
   onlyNode: (name: string): string => `${name} only`,

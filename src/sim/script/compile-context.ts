@@ -32,6 +32,8 @@ export interface LineListener {
   /** Called before a line runs, and again when a function that it called has returned. */
   readonly step?: (moment: LineMoment) => void
   readonly log?: Machine['log']
+  /** Called once for each expression as it is compiled. The result is evaluated in its place. */
+  readonly wrapExpression?: (node: AnyNode, evaluate: Evaluate, context: CompileContext) => Evaluate
 }
 
 export interface LineMoment {

@@ -240,6 +240,7 @@ function createContext(
   const routines = new Map<string, Routine>()
   const settings = declaration.parameters.map(({ name }) => name)
   const isLegacy = isLegacyScript(tree, !tableOf(declaration), settings)
+  const wrap = listener?.wrapExpression
   const context: CompileContext = {
     tree,
     isLegacy,
@@ -252,7 +253,7 @@ function createContext(
     deferred: [],
     machine: createMachine(declaration, { noValue: isLegacy ? null : undefined, log: listener?.log }),
     scope: createScope(),
-    expression: compileExpression,
+    expression: wrap ? (node, inner) => wrap(node, compileExpression(node, inner), inner) : compileExpression,
     statement: compileStatement,
   }
   return { context, routines }

@@ -5,7 +5,6 @@
 
 import type { KeyWrite } from '../core/actions/fault.ts'
 import type { Env, Message, Protocol } from '../core/protocol.ts'
-import type { CallId } from '../core/user-code/call-id.ts'
 import { type Diagnostic, unpackDiagnostic } from '../core/user-code/diagnostic.ts'
 import {
   createLineRecorder,
@@ -30,11 +29,6 @@ export interface ReplayedCall extends Recorded {
   readonly diagnostic: Diagnostic | null
 }
 
-/** A call and the lines that ran in it. */
-export interface FollowedCall extends ReplayedCall {
-  readonly call: CallId
-}
-
 /**
  * Replays one call. `state` is a copy of the node's state before it, and is mutated; it is null before the
  * start.
@@ -52,9 +46,8 @@ export function replayCall(
     return { steps: [], globals: [], isWhole: true, diagnostic: compiled.diagnostics[0] ?? null }
   if (state) compiled.program.revive(state.globals)
   recording.begin(compiled.program.names, state?.globals ?? [])
-  const diagnostic = catchDiagnostic(() =>
-    invoke(scriptProtocol(compiled.program, base), call, state, { ...env, rng: recording.recordingRng(env) }),
-  )
+  const recordingEnv = { ...env, rng: recording.recordingRng(env) }
+  const diagnostic = tryCall(scriptProtocol(compiled.program, base), call, state, recordingEnv)
   return { ...recording.end(), diagnostic }
 }
 
@@ -76,14 +69,15 @@ export function watchLine(text: string, base: BaseProtocol, line: number): Watch
   const protocol = scriptProtocol(compiled.program, base)
   return (call, state, env) => {
     runs = false
-    catchDiagnostic(() => invoke(protocol, call, state, env))
+    tryCall(protocol, call, state, env)
     return runs
   }
 }
 
-function catchDiagnostic(act: () => void): Diagnostic | null {
+/** Makes a call, and returns the error that ended the program, if any. Mutates `state`. */
+export function tryCall(...call: Parameters<typeof invoke>): Diagnostic | null {
   try {
-    act()
+    invoke(...call)
     return null
   } catch (error) {
     const diagnostic = unpackDiagnostic(String(error))

@@ -2,7 +2,7 @@
 import { useMessages } from '../../ui/messages.ts'
 import { useShell } from '../shell.ts'
 
-/** The button that opens the coding exercises, in both the debugger and the editor. */
+/** The button that opens the coding exercises. */
 export function TasksButton() {
   const { codeView } = useMessages()
   const { open } = useShell()

@@ -116,6 +116,11 @@ export async function leaveFailingRun(page: Page, bench: string): Promise<void> 
   setDetour(page, bench, undefined)
 }
 
+/** Like `leaveFailingRun`, whichever tests the run belongs to. */
+export async function leaveAnyFailingRun(page: Page): Promise<void> {
+  for (const bench of Object.keys(labOf(page).get().detours)) await leaveFailingRun(page, bench)
+}
+
 /** Opens the editor again if a lesson has closed it. */
 export async function reopenEditor(page: Page): Promise<void> {
   const lab = labOf(page)

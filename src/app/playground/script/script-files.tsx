@@ -5,6 +5,7 @@ import { draftKeyOf, readDraft } from '../../../session/storage/drafts.ts'
 import { withSettingsAsConstants } from '../../../sim/script/settings-as-constants.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { SCRIPT_FILE_NAME } from '../../../views/code/editor/custom-script.ts'
 import { draftCode, settingsFor } from '../../../views/code/editor/run-draft.ts'
 import type { Page } from '../../page.ts'
 import { usePage } from '../../page.ts'
@@ -52,5 +53,9 @@ function saveScript({ run, editor }: Page): void {
   if (!code) return
   const { text, declares } = code
   const values = declares ? settingsFor(declares, run.store.get().scenario, run.registry) : {}
-  download('gossip.js', [withSettingsAsConstants(text, declares?.settings ?? [], values)], 'text/javascript')
+  download(
+    SCRIPT_FILE_NAME,
+    [withSettingsAsConstants(text, declares?.settings ?? [], values)],
+    'text/javascript',
+  )
 }

@@ -16,7 +16,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { closeMenu } from '../../../ui/overlays/menu.tsx'
 import { addMoment } from '../../lessons/custom/playlist.ts'
 import { usePage } from '../../page.ts'
-import { clearSchedule, togglePresenting } from '../commands.ts'
+import { clearSchedule, skipForward, togglePresenting } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 import { undoLabel } from '../stage/run-tools.tsx'
 import { FollowSwitch } from './follow-switch.tsx'
@@ -90,7 +90,7 @@ export function MoreMenuItems({ run, onRecording }: Props) {
           type="button"
           className="bare"
           aria-disabled={needsTrace}
-          onClick={closing(() => run.player.runToEvent())}
+          onClick={closing(() => skipForward(page, 'event'))}
         >
           {more.go}
           <kbd translate="no">N</kbd>

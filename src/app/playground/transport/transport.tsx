@@ -17,7 +17,8 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Menu } from '../../../ui/overlays/menu.tsx'
 import { lazy } from '../../../views/lazy.tsx'
 import { Timeline } from '../../../views/timeline/timeline.tsx'
-import { killOrRestart, togglePlay } from '../commands.ts'
+import { usePage } from '../../page.ts'
+import { killOrRestart, skipForward, togglePlay } from '../commands.ts'
 import { faultContextOf } from '../faults/fault-choices.ts'
 import { FollowSwitch } from './follow-switch.tsx'
 import './transport.css'
@@ -51,6 +52,7 @@ export function TransportBar({
   stepOption,
   children,
 }: BarProps) {
+  const page = usePage()
   const { transport } = useMessages()
   const { controls } = run
   const playing = useStore(controls.store, (state) => state.playing)
@@ -84,7 +86,7 @@ export function TransportBar({
             aria-label={playing ? transport.pause : transport.play}
             title={transport.playTitle}
             disabled={isHeld}
-            onClick={() => togglePlay(run)}
+            onClick={() => togglePlay(page)}
           >
             <Icon name={playing ? 'pause' : 'play'} />
           </button>
@@ -120,11 +122,14 @@ export function TransportBar({
 
 /** A simulated run's controls, which step by round or by message. */
 export function Transport({ run }: RunProps) {
+  const page = usePage()
   const { transport } = useMessages()
   const reached = usePlayer(run, (state) => state.reachedPerSecond)
   const isHeld = usePlayer(run, (state) => state.cursorTick >= state.lastTick)
   const byMessage = usePlayer(run, () => isSteppingMessages(run))
   const hasMessages = useCapabilities(run).hasTrace
+  // The lab's main button is Run tests.
+  const isInLab = useStore(page.editor, ({ code }) => code?.declares !== undefined)
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   return (
     <TransportBar
@@ -143,10 +148,10 @@ export function Transport({ run }: RunProps) {
         <>
           <button
             type="button"
-            className="step prime next-round"
+            className={isInLab ? 'step next-round' : 'step prime next-round'}
             title={transport.stepTitle}
             disabled={isHeld}
-            onClick={() => void run.player.nextRound()}
+            onClick={() => void skipForward(page, 'round')}
           >
             <span>{transport.step}</span>
           </button>
@@ -157,7 +162,7 @@ export function Transport({ run }: RunProps) {
             // It stays clickable, and then says why it does not work at this size.
             aria-disabled={!hasMessages || undefined}
             disabled={isHeld}
-            onClick={() => void run.player.stepMessage(1)}
+            onClick={() => void skipForward(page, 'message')}
           >
             <span>{transport.nextMessage}</span>
           </button>

@@ -8,6 +8,7 @@ import type { Scenario } from '../../core/scenario.ts'
 import type { CallId } from '../../core/user-code/call-id.ts'
 import { scenarioDeclaration } from '../../core/user-code/custom-protocol.ts'
 import { catchStorm } from '../../core/user-code/message-storm.ts'
+import { type EntryExplanation, explainEntry } from '../../script/explain/explain-entry.ts'
 import {
   type CallListener,
   type Invocation,
@@ -125,10 +126,20 @@ function matches(name: CallId, call: Invocation, env: Env): boolean {
   return isThen && name.kind === kind && name.from === from && name.seq === seq
 }
 
+export interface ExplainedCall extends ReplayedCall {
+  /** What the call did to a member's entry, if that was asked. */
+  readonly explanation?: EntryExplanation | null
+}
+
+/** A call and the lines that ran in it. */
+export interface FollowedCall extends ExplainedCall {
+  readonly call: CallId
+}
+
 /** Steps through the handler calls of a scripted run. */
 export interface FollowedRun {
-  /** Returns the lines that ran in a call, or null if no script code ran. */
-  follow(call: CallId): ReplayedCall | null
+  /** Returns the lines that ran in a call, or null if no script code ran. Explains the entry of `member`. */
+  follow(call: CallId, member?: number): ExplainedCall | null
   /**
    * Returns the next call in which a line (1-based) runs, or null if there is none within the search limit.
    */
@@ -146,10 +157,18 @@ export function followRun(scenario: Scenario, script: string, registry: EngineRe
   const coded = { ...scenario, code: { members: '', ...scenario.code, text: script } }
   const replay = createCallReplay(coded, registry)
   return {
-    follow(name) {
-      let followed: ReplayedCall | null = null
+    follow(name, member) {
+      let followed: ExplainedCall | null = null
       replay.visit(name, (call, state, env) => {
-        if (!followed?.diagnostic) followed = replayCall(script, base, call, structuredClone(state), env)
+        if (followed?.diagnostic) return
+        const copyState = () => structuredClone(state)
+        followed = replayCall(script, base, call, copyState(), env)
+        // A call that is cut short has no line to show for what happened later.
+        if (member === undefined || name.kind === 'down' || !followed.isWhole) return
+        followed = {
+          ...followed,
+          explanation: explainEntry({ text: script, base, call, env, copyState }, member),
+        }
       })
       return followed
     },

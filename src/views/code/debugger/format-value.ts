@@ -42,6 +42,11 @@ export function formatScriptValue(value: Value, path: string, messages: Messages
   return className ? `${className} ${content}` : content
 }
 
+/** Like `formatScriptValue`, but with numbers as a script would spell them. */
+export function formatAsCode(value: Value, path: string, messages: Messages): string {
+  return formatScriptValue(value, path, { ...messages, format: { ...messages.format, number: String } })
+}
+
 function braced<T>(items: readonly T[], format: (item: T) => string): string {
   return items.length === 0 ? '{}' : `{ ${joinFirst(items, MAX_FIELDS, format)} }`
 }

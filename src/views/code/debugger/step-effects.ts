@@ -38,6 +38,20 @@ export function stepEffects({ steps }: ReplayedCall, at: number): StepEffects {
   }
 }
 
+/** Returns the node's state and the local variables once a step has run. */
+export function variablesAfter(
+  followed: ReplayedCall,
+  at: number,
+): Record<'state' | 'locals', readonly NamedValue[]> {
+  const { locals } = followed.steps[at] as LineStep
+  const fresh = stepEffects(followed, at).localChanges.map(({ path, value }) => ({ name: path, value }))
+  const old = locals.map((one) => fresh.find(({ name }) => name === one.name) ?? one)
+  return {
+    state: followed.steps[at + 1]?.globals ?? followed.globals,
+    locals: [...old, ...fresh.filter(({ name }) => !locals.some((one) => one.name === name))],
+  }
+}
+
 /** Returns the next (1) or previous (−1) step that changes or sends something, or null. */
 export function findChangingStep(followed: ReplayedCall, at: number, direction: -1 | 1): number | null {
   for (let i = at + direction; i >= 0 && i < followed.steps.length; i += direction)

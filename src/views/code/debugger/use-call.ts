@@ -8,7 +8,7 @@ import { type CallStepper, startCallStepper } from '../../../session/script/call
 import type { RunHandle } from '../../../session/session.ts'
 import type { Step } from '../../../session/steps/steps.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
-import type { FollowedCall, ReplayedCall } from '../../../sim/script/replay-call.ts'
+import type { ExplainedCall, FollowedCall } from '../../../sim/engine/traced/call-replay.ts'
 import {
   type Call,
   callBefore,
@@ -26,8 +26,10 @@ export interface CallNavigation {
    * one. Null during playback, and if the step's message was not read.
    */
   readonly call: Call | null
+  /** Whether the cursor is on that call, and not some time after it. */
+  readonly isAtCursor: boolean
   readonly isPlaying: boolean
-  /** The next call on any node, or null if it has not been simulated yet. */
+  /** The next call, or null if it has not been simulated yet. */
   readonly next: Call | null
   /** Moves the cursor to the next (1) or previous (−1) call and selects its node. Resolves to that call. */
   go(direction: -1 | 1): Promise<Call | null>
@@ -38,8 +40,8 @@ export interface CallNavigation {
 /** Stop searching for the next call after this many idle rounds. */
 const MAX_SEARCH_ROUNDS = 50
 
-/** Returns the call at the cursor and functions that move to other calls. */
-export function useCall(handle: RunHandle): CallNavigation {
+/** Returns the call at the cursor and functions that move to other calls, on any node or only the selected one. */
+export function useCall(handle: RunHandle, { keepsToSelected = false } = {}): CallNavigation {
   const run = useLiveOn(handle, ({ player, store }) => {
     const { playing, settledRounds, lastMove, followsFocus } = player.store.get()
     // The first two can change the next call. The others decide which step ends at the cursor.
@@ -50,7 +52,10 @@ export function useCall(handle: RunHandle): CallNavigation {
   const selected = useViewState(run, (viewState) => viewState.selected)
   const step = cursorTick === null ? null : stepAtCursor(run)
   const latest = cursorTick === null ? null : lastCall(run.trace, cursorTick, selected)
-  const call = step ? callOfStep(run.trace, step, selected) : latest
+  const only = keepsToSelected ? selected : null
+  const ofStep = step && callOfStep(run.trace, step, selected)
+  const isOfStep = step !== null && (only === null || ofStep?.node === only)
+  const call = isOfStep ? ofStep : latest
   const position = call?.position ?? step?.after ?? -1
   const now = useRef(position)
   now.current = position
@@ -58,7 +63,7 @@ export function useCall(handle: RunHandle): CallNavigation {
   const findNext = async (): Promise<Call | null> => {
     const from = now.current
     for (let rounds = 0; rounds < MAX_SEARCH_ROUNDS; rounds++) {
-      const found = nextCall(run.trace, from, null)
+      const found = nextCall(run.trace, from, only)
       if (found) return found
       await run.player.seek((run.trace.rounds + 1) * run.trace.ticksPerRound)
     }
@@ -72,10 +77,11 @@ export function useCall(handle: RunHandle): CallNavigation {
   return {
     step,
     call,
+    isAtCursor: isOfStep || call?.position === cursorTick,
     isPlaying,
-    next: cursorTick === null ? null : nextCall(run.trace, position, null),
+    next: cursorTick === null ? null : nextCall(run.trace, position, only),
     async go(direction) {
-      const found = direction > 0 ? await findNext() : callBefore(run.trace, { position: now.current }, null)
+      const found = direction > 0 ? await findNext() : callBefore(run.trace, { position: now.current }, only)
       if (found) await seekTo(found, null)
       return found
     },
@@ -92,7 +98,8 @@ interface ShownCall {
   readonly scenario: Scenario
   readonly text: string
   readonly call: Call
-  readonly followed: ReplayedCall | null
+  readonly member: number | undefined
+  readonly followed: ExplainedCall | null
 }
 
 export interface CallReplayState {
@@ -107,31 +114,47 @@ export interface CallReplayState {
 /** Matches no real call, so a search from it starts at the next tick. */
 const NO_CALL = { kind: 'wake', node: -1, from: -1, seq: -1 } as const
 
-/** Replays the call at the cursor to record its steps. */
-export function useCallReplay(run: RunHandle, text: string, call: Call | null): CallReplayState {
+/** Replays the call at the cursor to record its steps, and explains the entry of `member`. Idle without a script. */
+export function useCallReplay(
+  run: RunHandle,
+  text: string | null,
+  call: Call | null,
+  member?: number,
+): CallReplayState {
   const scenario = useRun(run, (state) => state.scenario)
   const [stepper, setStepper] = useState<CallStepper | null>(null)
   const [shown, setShown] = useState<ShownCall | null>(null)
+  const isIdle = text === null
   useEffect(() => {
+    if (isIdle) return
     const started = startCallStepper()
     setStepper(started)
-    return () => started.dispose()
-  }, [])
+    return () => {
+      started.dispose()
+      setStepper(null)
+    }
+  }, [isIdle])
   const isOfRun = shown?.scenario === scenario && shown.text === text
-  const isReplayed = isOfRun && shown.call.position === call?.position && shown.call.node === call.node
+  const isReplayed =
+    isOfRun &&
+    shown.call.position === call?.position &&
+    shown.call.node === call.node &&
+    shown.member === member
   useEffect(() => {
-    if (stepper === null || call === null || isReplayed) return
+    if (stepper === null || text === null || call === null || isReplayed) return
     let isCurrent = true
-    void stepper.follow({ scenario, text, call }).then((followed) => {
-      if (isCurrent) setShown({ scenario, text, call, followed })
+    void stepper.follow({ scenario, text, call, member }).then((followed) => {
+      if (isCurrent) setShown({ scenario, text, call, member, followed })
     })
     return () => {
       isCurrent = false
     }
-  }, [stepper, scenario, text, call, isReplayed])
+  }, [stepper, scenario, text, call, member, isReplayed])
   return {
     shown: isOfRun ? shown : null,
     find: async (after, line) =>
-      stepper?.follow({ scenario, text, line, call: { ...NO_CALL, ...after } }) ?? null,
+      stepper && text !== null
+        ? stepper.follow({ scenario, text, line, call: { ...NO_CALL, ...after } })
+        : null,
   }
 }

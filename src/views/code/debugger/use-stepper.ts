@@ -39,8 +39,13 @@ function isSame(one: SearchStart, other: SearchStart): boolean {
   return one.scenario === other.scenario && one.cursorTick === other.cursorTick && one.step === other.step
 }
 
-/** Tracks the current step and moves it within and across calls. */
-export function useStepper(run: RunHandle, { shown, find }: CallReplayState, calls: CallNavigation): Stepper {
+/** Tracks the current step and moves it within and across calls. A call opens at `firstStep`, if that is given. */
+export function useStepper(
+  run: RunHandle,
+  { shown, find }: CallReplayState,
+  calls: CallNavigation,
+  firstStep?: number,
+): Stepper {
   const here: SearchStart = {
     scenario: useRun(run, ({ scenario }) => scenario),
     cursorTick: usePlayer(run, ({ playing, cursorTick }) => (playing ? null : cursorTick)),
@@ -60,7 +65,7 @@ export function useStepper(run: RunHandle, { shown, find }: CallReplayState, cal
     () => (shown?.followed ? findDecidingLine(shown.followed, shown.call, focus) : 0),
     [shown, focus],
   )
-  let entry = calls.step ? deciding : 0
+  let entry = firstStep ?? (calls.step ? deciding : 0)
   if (followed?.diagnostic) entry = last
   if (entered && entered.position === position) entry = entered.atEnd ? last : 0
   const at = here.step?.position === position ? Math.min(here.step?.step ?? 0, last) : entry

@@ -8,7 +8,7 @@ import { SPECIAL_GLOBALS } from '../../../sim/script/script-api.ts'
 import { isPrimitive, toIndex, type Value } from '../../../sim/script/value.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { formatScriptValue } from './format-value.ts'
-import { type Assignment, stepEffects } from './step-effects.ts'
+import { type Assignment, stepEffects, variablesAfter } from './step-effects.ts'
 
 interface Props {
   readonly followed: ReplayedCall
@@ -22,8 +22,7 @@ export function Variables({ followed, at, node }: Props) {
   const { steps } = followed
   const step = steps[at] as LineStep
   const { localChanges, stateChanges: changes } = stepEffects(followed, at)
-  const locals = applyAssignments(step.locals, localChanges)
-  const state = steps[at + 1]?.globals ?? followed.globals
+  const { state, locals } = variablesAfter(followed, at)
   const tables = [...state, ...locals].filter(isPerMember)
   return (
     <div className="code-values">
@@ -77,16 +76,6 @@ function VariableList({ heading, names, changes }: VariableListProps) {
       </dl>
     </>
   )
-}
-
-/** Returns the locals with a line's assignments applied. */
-function applyAssignments(
-  names: readonly NamedValue[],
-  changed: readonly Assignment[],
-): readonly NamedValue[] {
-  const fresh = changed.map(({ path, value }) => ({ name: path, value }))
-  const old = names.map((one) => fresh.find(({ name }) => name === one.name) ?? one)
-  return [...old, ...fresh.filter(({ name }) => !names.some((one) => one.name === name))]
 }
 
 interface PerMemberTableProps {

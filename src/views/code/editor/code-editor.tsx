@@ -1,7 +1,6 @@
 /** The script editor: CodeMirror as a React component. */
 import { isolateHistory } from '@codemirror/commands'
 import { setDiagnostics } from '@codemirror/lint'
-import { openSearchPanel } from '@codemirror/search'
 import { Compartment } from '@codemirror/state'
 import { EditorView, type ViewUpdate } from '@codemirror/view'
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
@@ -9,9 +8,13 @@ import type { Params } from '../../../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import { isFocusUnclaimed } from '../../../ui/focus.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { type Shell, useShell } from '../../shell.ts'
 import { EDITING, translatedInterface } from './extensions.ts'
 import { languageSupport, offsetOf, type SourcePosition, toEditorDiagnostic } from './language-support.ts'
 import type { Problem } from './problems.tsx'
+import type { LineMark } from './step/line-marks.ts'
+import { LINE_MARKS, setLineMarks } from './step/mark-extension.ts'
+import { keepHistory, restoreState } from './undo-history.ts'
 
 /** Each command but `follow` and `reveal` also focuses the editor. */
 export interface EditorCommands {
@@ -22,7 +25,6 @@ export interface EditorCommands {
   follow(source: string): void
   /** Scrolls a line into view. */
   reveal(line: number): void
-  openSearch(): void
 }
 
 interface Props {
@@ -35,6 +37,8 @@ interface Props {
   readonly protocol: Declaration
   readonly params: Params
   readonly problems: readonly Problem[]
+  /** The first is scrolled into view. */
+  readonly marks: readonly LineMark[] | undefined
   onChange(source: string): void
   /** Called with the source before an edit that replaces or deletes most of it. */
   onReplace(source: string): void
@@ -45,7 +49,8 @@ interface Props {
 const configuration = new Compartment()
 
 export function CodeEditor(props: Props) {
-  const { ref, protocol, params, problems } = props
+  const { ref, protocol, params, problems, marks } = props
+  const shell = useShell()
   const messages = useMessages()
   const host = useRef<HTMLDivElement>(null)
   const [view, setView] = useState<EditorView | null>(null)
@@ -56,22 +61,29 @@ export function CodeEditor(props: Props) {
 
   useLayoutEffect(() => {
     if (!host.current) return
-    const created = createView(host.current, () => latest.current)
+    const created = createView(host.current, shell, () => latest.current)
     // The button that opened the editor has unmounted. Do not steal focus from elsewhere.
     if (isFocusUnclaimed()) created.focus()
     liveView.current = created
     setView(created)
-    return () => created.destroy()
-  }, [])
+    return () => {
+      keepHistory(shell, created.state)
+      created.destroy()
+    }
+  }, [shell])
   useLayoutEffect(() => {
     const extensions = [translatedInterface(messages), languageSupport({ protocol, params, messages })]
     view?.dispatch({ effects: configuration.reconfigure(extensions) })
   }, [view, protocol, params, messages])
   useEffect(() => {
     if (!view) return
-    const marks = problems.map((problem) => toEditorDiagnostic(view.state.doc, problem))
-    view.dispatch(setDiagnostics(view.state, marks))
+    const diagnostics = problems.map((problem) => toEditorDiagnostic(view.state.doc, problem))
+    view.dispatch(setDiagnostics(view.state, diagnostics))
   }, [view, problems])
+  useEffect(() => {
+    view?.dispatch({ effects: setLineMarks.of(marks ?? []) })
+    if (view && marks?.[0]) revealLine(view, marks[0].line)
+  }, [view, marks])
   useImperativeHandle(
     ref,
     () => ({
@@ -97,15 +109,21 @@ export function CodeEditor(props: Props) {
         })
       },
       reveal(line) {
-        const live = liveView.current
-        const offset = live ? offsetOf(live.state.doc, { line, column: 1 }) : 0
-        live?.dispatch({ effects: EditorView.scrollIntoView(offset, { yMargin: 48 }) })
+        if (liveView.current) revealLine(liveView.current, line)
       },
-      openSearch: () => view && openSearchPanel(view),
     }),
     [view],
   )
   return <div ref={host} className="code-editor" translate="no" data-text-input />
+}
+
+/** Enough to show the lines around it, such as the head of its function. */
+const REVEAL_MARGIN = 96
+
+function revealLine(view: EditorView, line: number): void {
+  const offset = offsetOf(view.state.doc, { line, column: 1 })
+  const yMargin = Math.min(REVEAL_MARGIN, view.dom.clientHeight / 3)
+  view.dispatch({ effects: EditorView.scrollIntoView(offset, { yMargin }) })
 }
 
 /** Returns one change that leaves the common start and end of two texts alone. */
@@ -130,7 +148,7 @@ function removesMost({ changes }: ViewUpdate): boolean {
  * Mounts the editor in a shadow root. There CodeMirror adopts a constructed style sheet; in the document it
  * would add a style element, which the content security policy forbids.
  */
-function createView(host: HTMLElement, props: () => Props): EditorView {
+function createView(host: HTMLElement, shell: Shell, props: () => Props): EditorView {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   const listener = EditorView.updateListener.of((update) => {
     const { state, startState, docChanged, selectionSet } = update
@@ -140,8 +158,8 @@ function createView(host: HTMLElement, props: () => Props): EditorView {
     props().onCursorMove(state.doc.lineAt(state.selection.main.head).number)
   })
   const { initialSource, initialLine } = props()
-  const extensions = [configuration.of([]), EDITING, listener]
-  const view = new EditorView({ root, parent: root, doc: initialSource, extensions })
+  const extensions = [configuration.of([]), EDITING, LINE_MARKS, listener]
+  const view = new EditorView({ root, parent: root, state: restoreState(shell, initialSource, extensions) })
   const anchor = offsetOf(view.state.doc, { line: initialLine, column: 1 })
   view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) })
   return view

@@ -5,6 +5,8 @@ import type { Scenario } from '../../../sim/core/scenario.ts'
 import { type Code, EMPTY_DECLARATION } from '../../../sim/core/user-code/custom-protocol.ts'
 import { SKELETON_SCRIPT } from '../../../sim/script/templates.ts'
 
+export const SCRIPT_FILE_NAME = 'gossip.js'
+
 /** Returns the custom protocol saved in this browser, or the lab's skeleton. */
 export function savedOrStarterScript(): Code {
   return readOwnCode() ?? { text: SKELETON_SCRIPT, members: '', declares: EMPTY_DECLARATION }

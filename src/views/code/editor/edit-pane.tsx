@@ -1,5 +1,5 @@
-/** The script editor's column: the editor, its problems, the Run button and the panels below them. */
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+/** The script editor's column: its tools, the editor, its problems and what the run shows of it. */
+import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunHandle } from '../../../session/session.ts'
 import { draftKeyOf, readDraft, replacedDrafts } from '../../../session/storage/drafts.ts'
@@ -8,22 +8,22 @@ import { unsavedWork } from '../../../session/storage/storage.ts'
 import { showView } from '../../../session/view-state.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
-import { BLANK_SCRIPT, TEMPLATES } from '../../../sim/script/templates.ts'
-import { useMedia } from '../../../ui/hooks/use-media.ts'
+import { TEMPLATES } from '../../../sim/script/templates.ts'
+import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
-import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import type { EditorState } from '../../shell.ts'
 import { useShell } from '../../shell.ts'
-import { TasksButton } from '../tasks-button.tsx'
 import { CodeEditor, type EditorCommands } from './code-editor.tsx'
+import { SCRIPT_FILE_NAME } from './custom-script.ts'
 import { DeclarationForm, useDeclarationEditor } from './declaration-form.tsx'
 import { LanguageReference } from './language-reference.tsx'
-import { mayLog, OutputPane } from './output-pane.tsx'
+import { PendingEdit } from './pending-edit.tsx'
 import { ProblemList, useProblems } from './problems.tsx'
-import { savedCode } from './run-draft.ts'
-import { RunScriptForm } from './run-script-form.tsx'
+import { originalOf, savedCode } from './run-draft.ts'
+import { RunInspector } from './run-inspector.tsx'
 import { ScriptPresets } from './script-presets.tsx'
+import { useShownStep } from './step/use-shown-step.ts'
 import { useDraft, useSavedProtocol } from './use-draft.ts'
 import './edit-pane.css'
 
@@ -31,11 +31,10 @@ interface Props {
   readonly run: RunHandle
   /** The line to open at (1-based). */
   readonly line: number
-  /** Whether Run is the page's main action. A lesson has its own. */
-  readonly isPrimary: boolean
   /** The buttons that open and save a file. */
   readonly children: ReactNode
-  onRun(): void
+  /** Called before an edit is played. Resolves when the run that it belongs in is shown. */
+  beforeRun(): Promise<void>
 }
 
 /** Keeps the editor, with its cursor and undo history, when its script is run. Any other script gets a new one. */
@@ -56,12 +55,8 @@ function isInEditor(scenario: Scenario, { code }: EditorState): boolean {
   )
 }
 
-function originalOf({ code, protocol }: Scenario): string {
-  return code?.text ?? protocolListingOf(protocol)?.text ?? BLANK_SCRIPT
-}
-
 /** Edits, checks and runs the protocol's script. The draft persists when the editor closes. */
-function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Props) {
+function ScriptEditor({ run, line: firstLine, children, beforeRun }: Props) {
   const shell = useShell()
   const { codeView } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
@@ -102,22 +97,67 @@ function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Prop
   }
   const close = (): void => {
     shell.close('editor')
-    showView(run.viewState, 'code')
+    if (!declares) showView(run.viewState, 'code')
+  }
+  const step = useShownStep(run, text)
+  const stepByKey = (event: KeyboardEvent): void => {
+    const direction = LINE_KEYS.get(event.key)
+    if (!step || !direction) return
+    event.preventDefault()
+    step.stepper.line(direction)
+  }
+  const firstError = problems.find(({ kind }) => kind === 'error')
+  const [panel, setPanel] = useState<Panel | null>(null)
+  const panels: Record<Panel, ReactNode> = {
+    drafts: (
+      <>
+        <ScriptPresets
+          run={run}
+          text={text}
+          original={original}
+          savedDraft={savedDraft}
+          replaced={replacedDrafts(draftKey).at(-1)?.text ?? null}
+          isCustom={declares !== undefined}
+          replace={(source) => editor.current?.replace(source)}
+        />
+        <p className="note">{isSaved ? codeView.storage.saved : codeView.storage.unsaved}</p>
+      </>
+    ),
+    declaration: form && <DeclarationForm {...form} />,
+    reference: (
+      <LanguageReference
+        protocol={protocol}
+        params={scenario.params}
+        line={text.split('\n')[line - 1] ?? ''}
+      />
+    ),
   }
   return (
-    <section className="edit-pane" aria-label={codeView.editorHeading}>
-      <div className="code-bar">
-        <p className="code-editor-heading">
-          <strong>{codeView.editorHeading}</strong>
-        </p>
-        <button type="button" className="quiet" onClick={() => editor.current?.openSearch()}>
-          {codeView.find}
-        </button>
-        <button type="button" className="quiet" onClick={close}>
-          {codeView.closeEditor}
-        </button>
-        <TasksButton />
+    <section className="edit-pane" aria-label={codeView.editorHeading} onKeyDown={stepByKey}>
+      <div className="code-panel-buttons code-editor-bar">
+        <strong className="code-editor-heading" translate="no">
+          {SCRIPT_FILE_NAME}
+        </strong>
+        {children}
+        {PANELS.filter((name) => panels[name]).map((name) => (
+          <button
+            key={name}
+            type="button"
+            className="quiet"
+            aria-expanded={name === panel}
+            onClick={() => setPanel(name === panel ? null : name)}
+          >
+            {codeView.panels[name]}
+          </button>
+        ))}
+        <RoundButton icon="close" label={codeView.closeEditor} onClick={close} />
       </div>
+      {panel && (
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
+        <section key={panel} className="code-panel" aria-label={codeView.panels[panel]} tabIndex={0}>
+          {panels[panel]}
+        </section>
+      )}
       <CodeEditor
         ref={editor}
         initialSource={text}
@@ -125,6 +165,7 @@ function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Prop
         protocol={protocol}
         params={scenario.params}
         problems={problems}
+        marks={step?.marks}
         onChange={change}
         onReplace={keep}
         onCursorMove={setLine}
@@ -135,75 +176,24 @@ function ScriptEditor({ run, line: firstLine, isPrimary, children, onRun }: Prop
         declarationError={error}
         goTo={(problem) => editor.current?.goTo(problem)}
       />
-      <RunScriptForm
+      <PendingEdit
         key={scenario.code?.members ?? ''}
         run={run}
         code={code}
-        hasErrors={error !== null || problems.some(({ kind }) => kind === 'error')}
-        isPrimary={isPrimary}
-        onRun={onRun}
-      >
-        <p aria-live="polite">{error === null && problems.length === 0 && codeView.canRun}</p>
-        {children}
-      </RunScriptForm>
-      <Panels
-        byDefault={mayLog(scenario.code?.text) ? 'output' : 'drafts'}
-        output={<OutputPane run={run} />}
-        declaration={form && <DeclarationForm {...form} />}
-        reference={
-          <LanguageReference
-            protocol={protocol}
-            params={scenario.params}
-            line={text.split('\n')[line - 1] ?? ''}
-          />
-        }
-        drafts={
-          <>
-            <ScriptPresets
-              run={run}
-              text={text}
-              original={original}
-              savedDraft={savedDraft}
-              replaced={replacedDrafts(draftKey).at(-1)?.text ?? null}
-              isCustom={declares !== undefined}
-              replace={(source) => editor.current?.replace(source)}
-            />
-            <p className="note">{isSaved ? codeView.storage.saved : codeView.storage.unsaved}</p>
-          </>
-        }
+        hasErrors={error !== null || firstError !== undefined}
+        revealError={() => (firstError ? editor.current?.reveal(firstError.line) : setPanel('declaration'))}
+        beforeRun={beforeRun}
       />
+      <RunInspector run={run} step={step} />
     </section>
   )
 }
 
-const PANELS = ['output', 'declaration', 'reference', 'drafts'] as const
+const PANELS = ['drafts', 'declaration', 'reference'] as const
 type Panel = (typeof PANELS)[number]
 
-/** Shows one panel at a time. Closing it leaves the room to the code. */
-function Panels({ byDefault, ...contents }: Record<Panel, ReactNode> & { readonly byDefault: Panel }) {
-  const { codeView } = useMessages()
-  const isPhone = useMedia(PHONE)
-  const [open = isPhone ? null : byDefault, setOpen] = useState<Panel | null>()
-  return (
-    <>
-      <div className="code-panel-buttons">
-        {PANELS.filter((name) => contents[name]).map((name) => (
-          <button
-            key={name}
-            type="button"
-            className="quiet"
-            aria-expanded={name === open}
-            onClick={() => setOpen(name === open ? null : name)}
-          >
-            {codeView.panels[name]}
-          </button>
-        ))}
-      </div>
-      {open && (
-        <div key={open} className="code-panel">
-          {contents[open]}
-        </div>
-      )}
-    </>
-  )
-}
+/** The arrow keys belong to the text cursor. */
+const LINE_KEYS: ReadonlyMap<string, -1 | 1> = new Map([
+  ['F9', -1],
+  ['F10', 1],
+])

@@ -10,7 +10,14 @@ import {
   type CustomDeclaration,
   customDeclarationOf,
 } from '../../../sim/core/user-code/custom-protocol.ts'
+import { protocolListingOf } from '../../../sim/script/listings/registry.ts'
+import { BLANK_SCRIPT } from '../../../sim/script/templates.ts'
 import type { EditorState } from '../../shell.ts'
+
+/** Returns the script before any edits. */
+export function originalOf({ code, protocol }: Scenario): string {
+  return code?.text ?? protocolListingOf(protocol)?.text ?? BLANK_SCRIPT
+}
 
 /** Returns the run's script with the user's edits, or undefined if the run has no script. */
 export function draftCode(run: RunHandle, editor: EditorState): Code | undefined {

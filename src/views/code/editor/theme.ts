@@ -48,6 +48,28 @@ const TEXT = {
   '&.cm-focused .cm-nonmatchingBracket': { background: 'none' },
 }
 
+/** The line's bar and the note's border also show with forced colours. */
+const MARKS = {
+  '.cm-line.cm-marked': {
+    borderLeft: '0.1875rem solid var(--follow)',
+    paddingLeft: 'calc(var(--space-3) - 0.1875rem)',
+    background: 'var(--follow-soft)',
+  },
+  '.cm-line[data-note]::after': {
+    content: 'attr(data-note)',
+    display: 'inline-block',
+    margin: '1px 0 1px 2ch',
+    padding: '0 var(--space-3)',
+    border: '1px solid var(--follow)',
+    borderRadius: 'var(--radius-1)',
+    background: 'var(--panel)',
+    color: 'var(--follow)',
+    fontSize: 'var(--text-1)',
+    lineHeight: '1rem',
+  },
+  '.cm-marked[data-note]::after': { fontWeight: '650' },
+}
+
 /** WebKit rejects the shorthand if it has several values. */
 const underline = (style: string, thickness: string, color: string) => ({
   background: 'none',
@@ -154,5 +176,5 @@ const SEARCH = {
 
 export const THEME: Extension = [
   syntaxHighlighting(HIGHLIGHTING),
-  EditorView.theme({ ...TEXT, ...DIAGNOSTICS, ...TOOLTIPS, ...SEARCH }),
+  EditorView.theme({ ...TEXT, ...MARKS, ...DIAGNOSTICS, ...TOOLTIPS, ...SEARCH }),
 ]

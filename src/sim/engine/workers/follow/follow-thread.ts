@@ -6,9 +6,8 @@
 import type { Scenario } from '../../../core/scenario.ts'
 import type { CallId } from '../../../core/user-code/call-id.ts'
 import { compileProtocol } from '../../../script/compile-protocol.ts'
-import type { FollowedCall } from '../../../script/replay-call.ts'
 import { WORKER_REGISTRY } from '../../browser-registry.ts'
-import { followRun } from '../../traced/call-replay.ts'
+import { type FollowedCall, followRun } from '../../traced/call-replay.ts'
 import { createOutputReader, type ScriptOutput } from '../../traced/script-output.ts'
 
 /** A request to step through one call of a script, which the scenario need not carry. */
@@ -18,6 +17,8 @@ export interface FollowRequest {
   readonly call: CallId
   /** If set, the target is the next call after `call` in which this line runs. */
   readonly line?: number
+  /** If set, the answer explains what the call did to this member's entry. */
+  readonly member?: number | undefined
 }
 
 /** A request for what a script has printed, up to and including a tick. */
@@ -39,10 +40,10 @@ export function createFollowerCalls(): FollowerCalls {
   const outputOf = cacheLast(createOutputReader)
   return {
     output: ({ scenario, text, tick }) => outputOf(scenario, text)(tick),
-    follow({ scenario, text, call, line }) {
+    follow({ scenario, text, call, line, member }) {
       const run = runOf(scenario, text)
       const target = line === undefined ? call : run.find(call, line)
-      const followed = target && run.follow(target)
+      const followed = target && run.follow(target, member)
       return target && followed && { ...followed, call: target }
     },
   }

@@ -1,0 +1,143 @@
+/**
+ * Explains what a call did to one member's entry. A condition counts as deciding if reversing it, and running the call
+ * again, changes what happens to the entry. That holds however the script is written.
+ */
+import { entryFor } from '../../core/records/round-details.ts'
+import { snapshotValue } from '../line-recorder.ts'
+import { isRecordValue, type Value } from '../value.ts'
+import {
+  type CallToExplain,
+  type Condition,
+  type Entry,
+  isSameEntry,
+  prepareTrials,
+  type Trial,
+} from './trials.ts'
+
+export interface EntryExplanation {
+  readonly member: number
+  /** `rewritten`: a line assigned the value that the entry already had. */
+  readonly outcome: 'changed' | 'rewritten' | 'not-added' | 'not-changed' | 'not-dropped' | 'untouched'
+  readonly before: Entry
+  readonly after: Entry
+  /** The step that changed or rewrote the entry. */
+  readonly writeStep: number | null
+  /** The condition that allowed or refused it. If that only passes on a truth value, its source comes first. */
+  readonly deciding: readonly Condition[]
+  /** All conditions of the call, in the order of evaluation. */
+  readonly conditions: readonly Condition[]
+}
+
+/** How many guards in a row the search gets past. */
+const MAX_REVERSALS = 4
+const MAX_TRIALS = 2000
+const MAX_TOTAL_STEPS = 500_000
+
+type Effect = (trial: Trial) => boolean
+
+/** Returns null if the script does not compile. */
+export function explainEntry(subject: CallToExplain, member: number): EntryExplanation | null {
+  const runTrial = prepareTrials(subject, member)
+  if (runTrial === null) return null
+  const actual = runTrial([])
+  const { before, after, changedAt, writtenAt, conditions } = actual
+  const facts = { member, before, after, conditions }
+  const isChanged = !isSameEntry(before, after)
+  const trials = runTrials(actual, runTrial, isChanged ? 1 : MAX_REVERSALS)
+  const find = (effect: Effect, counts = (_: Condition) => true): Condition[] =>
+    closest(decidingConditions(trials.filter(effect), conditions).filter(counts))
+  const allowing = (step: number | null, prevents: Effect): Condition[] => {
+    const found = find((trial) => trial.reversed.length === 1 && prevents(trial), isAboutValues)
+    return found.length > 0 ? found : conditions.filter((one) => one.step === step).slice(-1)
+  }
+
+  if (isChanged) {
+    const deciding = allowing(changedAt, (trial) => isSameEntry(trial.after, before))
+    return { ...facts, outcome: 'changed', writeStep: changedAt, deciding }
+  }
+
+  const isListed = after.stamp !== null
+  const isMessage = subject.call.does === 'message'
+  const refusal = (outcome: EntryExplanation['outcome'], deciding: Condition[]): EntryExplanation | null =>
+    deciding.length === 0
+      ? null
+      : { ...facts, outcome: isListed ? outcome : 'not-added', writeStep: null, deciding }
+  const changesStamp: Effect = ({ after: { stamp } }) => stamp !== null && stamp !== after.stamp
+  const writes: Effect = (trial) => changesStamp(trial) || trial.writtenAt !== null
+  const changesStatus: Effect = ({ after: { stamp, belief } }) =>
+    (stamp !== null) !== isListed || belief !== after.belief
+
+  // A message is expected to update the entry, and a round to drop it.
+  if (isMessage) {
+    const refused = writtenAt === null ? find(writes) : find(changesStamp, isAboutValues)
+    if (refused.length > 0) return refusal('not-changed', refused)
+  } else {
+    const refused = find(changesStatus)
+    if (refused.length > 0) return refusal('not-dropped', refused)
+  }
+  if (writtenAt !== null && isListed) {
+    const deciding = allowing(writtenAt, (trial) => trial.writtenAt === null)
+    return { ...facts, outcome: 'rewritten', writeStep: writtenAt, deciding }
+  }
+  const untouched: EntryExplanation = { ...facts, outcome: 'untouched', writeStep: null, deciding: [] }
+  if (!isMessage) return untouched
+  // A script may keep a table of its own, and fill `memberList` from it once a round.
+  const initial = subject.copyState()?.globals
+  const changesTable: Effect = ({ globals }) => haveOtherCells(initial, globals, member)
+  return (
+    refusal('not-dropped', find(changesStatus)) ??
+    refusal('not-changed', changesTable(actual) ? [] : find(changesTable)) ??
+    untouched
+  )
+}
+
+/** A loop's test, or `id === self`, is passed on the way to most lines, and explains none of them. */
+function isAboutValues({ role, comparesIdentity }: Condition): boolean {
+  return role !== 'loop' && !comparesIdentity
+}
+
+/** Reverses each condition. Where that leads to further conditions, it reverses each of those too. */
+function runTrials(actual: Trial, runTrial: (reversed: readonly number[]) => Trial, depth: number): Trial[] {
+  const trials: Trial[] = []
+  const queue = actual.conditions.map((_, index) => ({ parent: actual, index }))
+  let steps = 0
+  for (const { parent, index } of queue) {
+    if (trials.length >= MAX_TRIALS || steps >= MAX_TOTAL_STEPS) break
+    const trial = runTrial([...parent.reversed, index])
+    trials.push(trial)
+    steps += trial.stepCount
+    const reached = trial.reversed.length < depth ? trial.conditionCount - parent.conditionCount : 0
+    for (let i = 1; i <= reached && queue.length < MAX_TRIALS; i++)
+      queue.push({ parent: trial, index: index + i })
+  }
+  return trials
+}
+
+/** Returns the first reversed condition of the trials with the fewest reversals, in the order of evaluation. */
+function decidingConditions(trials: readonly Trial[], conditions: readonly Condition[]): Condition[] {
+  const fewest = trials.filter(({ reversed }) => reversed.length === trials[0]?.reversed.length)
+  const indices = new Set(fewest.map(({ reversed }) => reversed[0]))
+  return conditions.filter((_, index) => indices.has(index))
+}
+
+/** The last condition is the closest to the effect. `if (isNewer)` also needs the comparison that it passes on. */
+function closest(conditions: readonly Condition[]): Condition[] {
+  const last = conditions.at(-1)
+  if (!last) return []
+  const source = last.isIndirect ? conditions.findLast(({ isIndirect }) => !isIndirect) : undefined
+  return source && isAboutValues(source) ? [source, last] : [last]
+}
+
+type Globals = readonly Value[] | null | undefined
+
+/** Whether any variable, or any field of one, holds something else for the member. */
+function haveOtherCells(one: Globals, other: Globals, member: number): boolean {
+  if (!one || !other) return false
+  const cellsOf = (globals: readonly Value[]): Value[] =>
+    globals
+      .flatMap((value) => (isRecordValue(value) ? [value, ...Object.values(value)] : [value]))
+      .map((value) => entryFor(value, member) as Value)
+      .filter((cell) => cell !== undefined)
+  const snapshot = snapshotValue(undefined, cellsOf(one))
+  return snapshotValue(snapshot, cellsOf(other)) !== snapshot
+}
