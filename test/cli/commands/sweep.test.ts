@@ -90,7 +90,7 @@ slowTest(
     skip(!version?.startsWith('GNU'), 'there is no GNU parallel')
     const wanted = await alone()
     const told = readFileSync(join(root, 'docs/cli.md'), 'utf8').match(/^ {4}(parallel .*)$/m)?.[1] ?? ''
-    const line = told.replaceAll('8', '3').replace('PLAN.json', path('plan.json'))
+    const line = told.replaceAll('8', '3').replace('plan.json', path('plan.json'))
     const { stdout, stderr } = spawnSync('bash', ['-c', line], { cwd: root, encoding: 'utf8' })
     expect(stdout.trim(), stderr).toBe(wanted)
   },
@@ -107,7 +107,7 @@ slowTest(
       JOB_COMPLETION_INDEX: { line: /command: \[sh, -c, '(.*)'\]$/m, first: 0 },
     }
     for (const [name, { line, first }] of Object.entries(ways)) {
-      const told = text.match(line)?.[1]?.replace('/8', '/2').replace('PLAN.json', path('plan.json')) ?? ''
+      const told = text.match(line)?.[1]?.replace('/8', '/2').replace('plan.json', path('plan.json')) ?? ''
       const parts = [first, first + 1].map((number) => {
         const env = { ...process.env, [name]: String(number) }
         return spawnSync('sh', ['-c', told], { cwd: root, encoding: 'utf8', env }).stdout.trim()
