@@ -14,7 +14,6 @@ async function openEditor(page: Page): Promise<void> {
   await showView(page, 'code')
   await page.getByRole('button', { name: /Edit the code|Continue editing/ }).click()
   await expect(editorOf(page)).toBeVisible()
-  await page.getByRole('button', { name: 'Drafts' }).click()
 }
 
 async function type(page: Page, text: string): Promise<void> {
@@ -49,6 +48,7 @@ test('an editor follows another tab, and both versions are kept if it cannot', a
   await type(other, ' ')
   await expect(editorOf(page)).toContainText('// unsaved')
   await expect(page.getByRole('alert')).toContainText('That version is kept')
+  await page.getByRole('button', { name: 'Drafts' }).click()
   await page.getByRole('button', { name: 'Restore the replaced version' }).click()
   await expect(editorOf(page)).toContainText('// mine')
   await page.getByRole('button', { name: 'Discard it' }).click()
@@ -68,6 +68,7 @@ test('a theme from one tab and a language from another both hold', async ({ page
 
 test('with full storage the page says so, offers a download and asks before leaving', async ({ page }) => {
   await openEditor(page)
+  await page.getByRole('button', { name: 'Drafts' }).click()
   await setFull(page, true)
   await type(page, '// precious\n')
   await expect(page.getByRole('alert')).toContainText('Your work is not saved')

@@ -1,6 +1,5 @@
 /** The page's client for the worker that steps through scripts. */
 
-import type { FollowedCall } from '../../sim/engine/traced/call-replay.ts'
 import type { ScriptOutput } from '../../sim/engine/traced/script-output.ts'
 import followScript from '../../sim/engine/workers/follow/follow.worker.ts?worker&url'
 import type {
@@ -10,6 +9,7 @@ import type {
 } from '../../sim/engine/workers/follow/follow-thread.ts'
 import { connectWorker, type WorkerClient } from '../../sim/engine/workers/rpc.ts'
 import { startWorker } from '../../sim/engine/workers/start-worker.ts'
+import type { FollowedCall } from '../../sim/script/explain/explain-entry.ts'
 
 export interface CallStepper {
   /**

@@ -8,12 +8,11 @@ import type { Scenario } from '../../core/scenario.ts'
 import type { CallId } from '../../core/user-code/call-id.ts'
 import { scenarioDeclaration } from '../../core/user-code/custom-protocol.ts'
 import { catchStorm } from '../../core/user-code/message-storm.ts'
-import { type EntryExplanation, explainEntry } from '../../script/explain/explain-entry.ts'
+import { type ExplainedCall, explainEntry } from '../../script/explain/explain-entry.ts'
 import {
   type CallListener,
   type Invocation,
   interceptCalls,
-  type ReplayedCall,
   replayCall,
   watchLine,
 } from '../../script/replay-call.ts'
@@ -124,16 +123,6 @@ function matches(name: CallId, call: Invocation, env: Env): boolean {
   if (name.kind === 'down') return name.node === node
   const isThen = name.node === node && name.tick === tick
   return isThen && name.kind === kind && name.from === from && name.seq === seq
-}
-
-export interface ExplainedCall extends ReplayedCall {
-  /** What the call did to a member's entry, if that was asked. */
-  readonly explanation?: EntryExplanation | null
-}
-
-/** A call and the lines that ran in it. */
-export interface FollowedCall extends ExplainedCall {
-  readonly call: CallId
 }
 
 /** Steps through the handler calls of a scripted run. */

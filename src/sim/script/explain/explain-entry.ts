@@ -3,7 +3,9 @@
  * again, changes what happens to the entry. That holds however the script is written.
  */
 import { entryFor } from '../../core/records/round-details.ts'
+import type { CallId } from '../../core/user-code/call-id.ts'
 import { snapshotValue } from '../line-recorder.ts'
+import type { ReplayedCall } from '../replay-call.ts'
 import { isRecordValue, type Value } from '../value.ts'
 import {
   type CallToExplain,
@@ -26,6 +28,16 @@ export interface EntryExplanation {
   readonly deciding: readonly Condition[]
   /** All conditions of the call, in the order of evaluation. */
   readonly conditions: readonly Condition[]
+}
+
+export interface ExplainedCall extends ReplayedCall {
+  /** What the call did to a member's entry, if that was asked. */
+  readonly explanation?: EntryExplanation | null
+}
+
+/** A call and the lines that ran in it. */
+export interface FollowedCall extends ExplainedCall {
+  readonly call: CallId
 }
 
 /** How many guards in a row the search gets past. */

@@ -8,7 +8,7 @@ import { type CallStepper, startCallStepper } from '../../../session/script/call
 import type { RunHandle } from '../../../session/session.ts'
 import type { Step } from '../../../session/steps/steps.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
-import type { ExplainedCall, FollowedCall } from '../../../sim/engine/traced/call-replay.ts'
+import type { ExplainedCall, FollowedCall } from '../../../sim/script/explain/explain-entry.ts'
 import {
   type Call,
   callBefore,

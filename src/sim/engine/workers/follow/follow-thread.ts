@@ -6,8 +6,9 @@
 import type { Scenario } from '../../../core/scenario.ts'
 import type { CallId } from '../../../core/user-code/call-id.ts'
 import { compileProtocol } from '../../../script/compile-protocol.ts'
+import type { FollowedCall } from '../../../script/explain/explain-entry.ts'
 import { WORKER_REGISTRY } from '../../browser-registry.ts'
-import { type FollowedCall, followRun } from '../../traced/call-replay.ts'
+import { followRun } from '../../traced/call-replay.ts'
 import { createOutputReader, type ScriptOutput } from '../../traced/script-output.ts'
 
 /** A request to step through one call of a script, which the scenario need not carry. */

@@ -1,8 +1,7 @@
 /** Works out which lines the editor marks, and the values that it writes beside them. */
 import type { Messages } from '../../../../locales/index.ts'
 import { nodeName } from '../../../../locales/node-name.ts'
-import type { ExplainedCall } from '../../../../sim/engine/traced/call-replay.ts'
-import type { EntryExplanation } from '../../../../sim/script/explain/explain-entry.ts'
+import type { EntryExplanation, ExplainedCall } from '../../../../sim/script/explain/explain-entry.ts'
 import type { Condition } from '../../../../sim/script/explain/trials.ts'
 import { declaredNames } from '../../../../sim/script/functions.ts'
 import type { LineStep } from '../../../../sim/script/line-recorder.ts'

@@ -4,7 +4,7 @@ import { useLiveValue, useRun, useViewState } from '../../../../model/use-run.ts
 import type { RunHandle } from '../../../../session/session.ts'
 import { subjectOf } from '../../../../session/subject/subject.ts'
 import { tableOf } from '../../../../sim/core/members/holding.ts'
-import type { ExplainedCall } from '../../../../sim/engine/traced/call-replay.ts'
+import type { ExplainedCall } from '../../../../sim/script/explain/explain-entry.ts'
 import { scriptOf } from '../../../../sim/script/listings/registry.ts'
 import type { Call } from '../../../../sim/trace/queries/handler-calls.ts'
 import { useMessages } from '../../../../ui/messages.ts'
