@@ -8,7 +8,7 @@ import { createLocalEngine } from '../../sim/engine/traced/local-engine.ts'
 import { type Act, readActs } from '../../sim/trace/queries/acts.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 
-export interface EntryState {
+interface EntryState {
   /** ABSENT if the member list has none. */
   readonly value: number
   readonly belief: number

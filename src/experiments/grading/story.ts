@@ -7,7 +7,7 @@ import { isListed, SETTLED_SECONDS } from './settled.ts'
 import { type Entry, isKilled, TICKS_PER_SECOND } from './test-run.ts'
 
 /** A fault, or a call of the story's node. Its values are null where there is none, or none is known. */
-export interface Moment {
+interface Moment {
   readonly kind:
     | 'killed'
     | 'restarted'
