@@ -180,7 +180,7 @@ export const PICTURES = {
       { key: 'Shift+Home', type: MERGE_LINE },
       { press: 'Run tests' },
     ],
-    size: [1100, 1600],
+    size: [1600, 900],
     crop: '.lab-head, .script-case',
     margin: 6,
   },

@@ -20,7 +20,8 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
   fixed: 'Fixed: the symptom is gone, and the cluster still detects crashes.',
   grading: {
     running: 'Running the tests …',
-    summary: (passed: number, total: number): string => `${number(passed)} of ${number(total)} ${plural(total, 'test', 'tests')} passed.`,
+    summary: (passed: number, total: number): string =>
+      `${number(passed)} of ${number(total)} ${plural(total, 'test', 'tests')} passed.`,
     outOfDate: 'Out of date: the script or its settings have changed.',
     status: { passed: 'Passed', failed: 'Failed', skipped: 'Not run', pending: 'Waiting' },
     tests: {

@@ -13,7 +13,7 @@ export interface MomentFacts {
 }
 
 export const enStory = ({ number, plural, list }: Format) => {
-  const times = (count: number): string => (count === 1 ? 'once' : `${number(count)} times`)
+  const times = (count: number): string => ['once', 'twice'][count - 1] ?? `${number(count)} times`
   const messages = (count: number): string => `${number(count)} ${plural(count, 'message', 'messages')}`
   return {
     kept: (node: string, member: string, changes: number, repeats: number): string => {
