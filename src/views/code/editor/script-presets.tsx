@@ -5,7 +5,7 @@ import { earlierScripts } from '../../../session/storage/earlier-scripts.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { BLANK_SCRIPT, SKELETON_SCRIPT, STARTER_SCRIPT } from '../../../sim/script/templates.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { savedOrStarterScript } from './custom-script.ts'
+import { savedOrStarterScript, savedSettingsFor } from './custom-script.ts'
 
 interface ScriptPresetsProps {
   readonly run: RunHandle
@@ -54,7 +54,8 @@ export function ScriptPresets({
   ].filter(({ source }, i, all) => source !== text && all.findIndex((one) => one.source === source) === i)
   const createProtocol = (): void => {
     const { nodes, seed, actions } = run.store.get().scenario
-    void run.load({ protocol: CUSTOM_PROTOCOL, nodes, seed, actions, code: savedOrStarterScript() })
+    const code = savedOrStarterScript()
+    void run.load({ protocol: CUSTOM_PROTOCOL, nodes, seed, actions, code, params: savedSettingsFor(code) })
   }
   return (
     <p className="code-presets">
