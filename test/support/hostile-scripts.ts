@@ -36,6 +36,7 @@ const LINES: readonly string[] = [
   'while (true) console.log(kept)',
   'let a = []\nfor (const i of range(15)) a = [a, a, a, a]\na.flat(Infinity)',
   // Depth.
+  "class A { valueOf() { return 'a' + this } }\n'a' + new A()",
   'start()',
   'const a = { b: start() }',
   'return [start(), start()]',
@@ -91,8 +92,9 @@ const LINES: readonly string[] = [
   "'x'.repeat(1e9)",
   'kept = new Map()\nkept.set(kept, 1)',
   'copy(new Set([() => 1]))',
-  'for (const i of range(100)) { const last = kept; kept = () => last }',
-  'class A { a = kept }\nfor (const i of range(100)) kept = new A()',
+  'for (const i of range(1000)) { const last = kept; kept = () => last }',
+  'class A { a = kept }\nfor (const i of range(1000)) kept = new A()',
+  'class A { a = [] }\nkept = new A()\nkept.a.push(kept.a)',
   "send(1, 'push', { f: start })",
   'kept = range(20).map(() => [])\nkept.fill(new Array(20000))',
   // Numbers.

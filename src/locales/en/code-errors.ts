@@ -147,6 +147,8 @@ export const enCodeErrors = ({ number, plural }: Format) => {
         : `In ${code(piece)} there is ${KINDS[String(found)]} without ${code(name)}. Use a field without \`#\` for what you send or copy.`,
     'no-setter': (_, piece) =>
       `${code(piece)} cannot be changed. Add a \`set\` accessor, or assign to a field.`,
+    'function-field': (_, piece) =>
+      `In ${code(piece)} there is a function, which has no fields. Use a variable, or a \`static\` field of a class. If you meant its result, add \`()\`.`,
     'not-a-class': ({ found }, piece) =>
       `In ${code(piece)} there is ${KINDS[String(found)]} where a class is needed. Declare a \`class\` before this runs.`,
     'wrong-access': ({ found, write }, piece) =>

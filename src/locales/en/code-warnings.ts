@@ -30,6 +30,8 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
     '`memberList` holds one whole number per member, so this will crash the node. Keep the objects in another variable, and write `memberList[id] = entry.time`.',
   'handler-as-method': (name) =>
     `This \`${name}\` is never called. Add a top-level \`function ${name}(…)\` that calls it on your object.`,
+  'handler-as-variable': (name, call) =>
+    `The simulator never calls \`${name}\`, because it is a variable. Write a function instead, such as \`function ${call} { node.${call} }\`.`,
   'will-crash': (_, feature) =>
     `This will crash the node. ${enMissingFeatures[feature as MissingFeature].remedy}`,
   shadowed: (name) => `This declares a second \`${name}\`, which hides the node’s own.`,

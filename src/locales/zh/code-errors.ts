@@ -132,6 +132,8 @@ export const zhCodeErrors = ({ number }: Format) => {
         ? `${code(name)}是私有的。请在类中声明它，并且只在该类内部使用。`
         : `${code(piece)}中的值是${KINDS[String(found)]}，它没有${code(name)}。要发送或复制的内容，请使用不带 \`#\` 的字段。`,
     'no-setter': (_, piece) => `${code(piece)}不能修改。请添加 \`set\` 访问器，或给字段赋值。`,
+    'function-field': (_, piece) =>
+      `${code(piece)}中的值是函数，而函数没有字段。请改用变量或类的 \`static\` 字段。如果要用它的返回值，请加上 \`()\`。`,
     'not-a-class': ({ found }, piece) =>
       `${code(piece)}中需要一个类，实际却是${KINDS[String(found)]}。请在运行到这里之前声明 \`class\`。`,
     'wrong-access': ({ found, write }, piece) =>

@@ -27,6 +27,8 @@ const SENTENCES: Record<WarningCode, (piece: string, hint: string) => string> = 
     '`memberList` 中每个成员只对应一个整数，这样写会让节点崩溃。请把对象放在另一个变量中，并写 `memberList[id] = entry.time`。',
   'handler-as-method': (name) =>
     `这个 \`${name}\` 从未被调用。请添加顶层的 \`function ${name}(…)\`，在其中通过你的对象调用它。`,
+  'handler-as-variable': (name, call) =>
+    `\`${name}\` 是变量，模拟器不会调用它。请改写成函数，例如 \`function ${call} { node.${call} }\`。`,
   'will-crash': (_, feature) => `这会让节点崩溃。${zhMissingFeatures[feature as MissingFeature].remedy}`,
   shadowed: (name) => `这里又声明了一个 \`${name}\`，遮蔽了节点自己的同名变量。`,
 }

@@ -15,7 +15,7 @@ import { freeName, memberMeantBy } from './names.ts'
 import { BINARY_OPERATORS, SHORT_CIRCUITS } from './operators.ts'
 import type { AnyNode } from './parse.ts'
 import { fail, refuse, type SourceRange } from './script-error.ts'
-import { type Fields, toNumber, type Value } from './value.ts'
+import { classOf, type Fields, isList, isRecordValue, toNumber, type Value } from './value.ts'
 
 export type Store = (locals: Locals, value: Value) => void
 
@@ -117,7 +117,7 @@ export function compileAssignment(node: AssignmentExpression, context: CompileCo
   if (node.operator === '=') return compileChange(node.left, context, value, { readsFirst: false })
   const operator = node.operator.slice(0, -1)
   const keeps = SHORT_CIRCUITS[operator]
-  if (keeps) return compileChange(node.left, context, (locals, old) => (keeps(old) ? old : value(locals)))
+  if (keeps) return compileChange(node.left, context, value, { keeps })
   const compute = BINARY_OPERATORS[operator] ?? refuse(node, 'other')
   return compileChange(node.left, context, (locals, old) =>
     compute(old, value(locals), node, context.machine),
@@ -142,18 +142,26 @@ export function compileUpdate(node: UpdateExpression, context: CompileContext): 
   }
 }
 
+interface ChangeOptions {
+  readonly readsFirst?: boolean
+  /** Whether the old value stays, so that nothing is computed or stored. */
+  readonly keeps?: (old: Value) => boolean
+}
+
 /** Stores a new value in a target, and returns it. An entry's owner and key are evaluated first, and only once. */
 function compileChange(
   target: AnyNode,
   context: CompileContext,
   compute: (locals: Locals, old: Value) => Value,
-  { readsFirst } = { readsFirst: true },
+  { readsFirst = true, keeps }: ChangeOptions = {},
 ): Evaluate {
   if (target.type !== 'MemberExpression') {
     const store = compilePattern(target, context)
     const read = readsFirst ? context.expression(target, context) : undefined
     return (locals) => {
-      const value = compute(locals, read?.(locals))
+      const old = read?.(locals)
+      if (keeps?.(old)) return old
+      const value = compute(locals, old)
       store(locals, value)
       return value
     }
@@ -165,7 +173,14 @@ function compileChange(
   return (locals) => {
     const owner = object(locals)
     const key = property(locals)
-    const value = compute(locals, readsFirst ? read(owner, key, machine, target) : undefined)
+    const old = readsFirst ? read(owner, key, machine, target) : undefined
+    if (keeps?.(old)) {
+      // Unlike in JavaScript, `&&=` creates a missing entry of a list or plain object. Existing runs depend on it.
+      if (old === undefined && (isList(owner) || (isRecordValue(owner) && !classOf(owner))))
+        write(owner, key, old, machine, target)
+      return old
+    }
+    const value = compute(locals, old)
     write(owner, key, value, machine, target)
     return value
   }

@@ -9,7 +9,7 @@ import { UNDECLARED } from '../core/records/event.ts'
 import { abbreviateValue } from '../core/result.ts'
 import { tickIn } from '../core/time/clock.ts'
 import { MAX_MESSAGES } from './limits.ts'
-import { allocate, type Machine, rngFor, spend } from './machine.ts'
+import { allocate, type Machine, rngFor, spend, spendOnComparing } from './machine.ts'
 import { readEntry } from './member-access.ts'
 import { settleState } from './node-state.ts'
 import { fail, type SourceRange } from './script-error.ts'
@@ -92,6 +92,7 @@ const LIST_BUILTINS: Readonly<Record<string, Builtin>> = {
     run([list, value], machine, at) {
       const entries = isTable(list) ? list : expectList(list, at)
       allocate(machine, entries.length, at)
+      spendOnComparing(machine, value, at, entries.length)
       const found: number[] = []
       for (let i = 0; i < entries.length; i++) if (entries[i] === value) found.push(i)
       return found

@@ -31,7 +31,7 @@ import { MAX_STRING_LENGTH } from './limits.ts'
 import { allocate, allocateString, checkStringLength } from './machine.ts'
 import { assignFields, deleteEntry, fieldName } from './member-access.ts'
 import { freeName, readName } from './names.ts'
-import { BINARY_OPERATORS, BUILT_IN_CLASSES, UNARY_OPERATORS } from './operators.ts'
+import { BINARY_OPERATORS, BUILT_IN_CLASSES, isStrictlyEqual, UNARY_OPERATORS } from './operators.ts'
 import { type AnyNode, isFunction, keyNameOf } from './parse.ts'
 import { refuse } from './script-error.ts'
 import { toText } from './text.ts'
@@ -126,8 +126,8 @@ function binary(node: BinaryExpression, context: CompileContext): Evaluate {
   if (isOfClass) return (locals) => isOfClass(left(locals))
   const right = context.expression(node.right, context)
   // A shortcut for the hot path.
-  if (node.operator === '===') return (locals) => left(locals) === right(locals)
-  if (node.operator === '!==') return (locals) => left(locals) !== right(locals)
+  if (node.operator === '===') return (locals) => isStrictlyEqual(left(locals), right(locals), node, machine)
+  if (node.operator === '!==') return (locals) => !isStrictlyEqual(left(locals), right(locals), node, machine)
   return (locals) => compute(left(locals), right(locals), node, machine)
 }
 

@@ -2,10 +2,11 @@
 import { conversionOf } from './class-members.ts'
 import { MAX_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
 import { allocateString, callDeeper, type Machine, spend } from './machine.ts'
-import { fail, refuse, type SourceRange, Thrown } from './script-error.ts'
+import { fail, refuse, ScriptError, type SourceRange, Thrown } from './script-error.ts'
 import {
   Closure,
   expectPrimitive,
+  expectString,
   failWrongType,
   isCollection,
   isPrimitive,
@@ -48,9 +49,14 @@ export function parseJson(json: Value, machine: Machine, at: SourceRange): Value
   if (json.length > MAX_STRING_LENGTH && nestingOf(json) > MAX_VALUE_DEPTH)
     fail(at, 'too-large', { what: 'value' })
   if (HIDDEN_KEY.test(json)) refuse(at, 'reserved-key')
+  const checkKey = (key: string, value: Value): Value => {
+    expectString(key, at)
+    return value
+  }
   try {
-    return JSON.parse(json)
-  } catch {
+    return JSON.parse(json, json.length > MAX_STRING_LENGTH ? checkKey : undefined)
+  } catch (error) {
+    if (error instanceof ScriptError) throw error
     // Each engine words its own message differently.
     const message = 'Invalid JSON'
     throw new Thrown(at, { name: 'SyntaxError', message }, message)

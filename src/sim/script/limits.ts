@@ -19,6 +19,8 @@ export const MAX_TEMPORARY_STRING_LENGTH = 100_000
 export const MAX_LIST_LENGTH = 20_000
 /** The maximum nesting of lists and records. */
 export const MAX_VALUE_DEPTH = 20
+/** The longest chain of instances and functions in a node's state, which a structured clone follows by recursion. */
+export const MAX_STATE_DEPTH = 500
 /** The maximum number of entries in a node's state or in one message. */
 export const MAX_STATE_ENTRIES = 200_000
 /** The messages that one call may send. */

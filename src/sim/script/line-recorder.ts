@@ -9,8 +9,8 @@ import { isStatelessClass, SHOWN_BEFORE, toShown } from './shown-value.ts'
 import {
   CLASS,
   Closure,
-  classOf,
   type Fields,
+  holdsClosure,
   isCollection,
   isPrimitive,
   isRecordValue,
@@ -221,11 +221,13 @@ export function snapshotValue(
   path = '',
   onChange: OnChange = () => undefined,
 ): Value {
+  return snapshotData(copied, holdsClosure(now) ? toShown(now) : now, path, onChange)
+}
+
+function snapshotData(copied: Value, now: Value, path: string, onChange: OnChange): Value {
   if (copied === now) return copied
-  if (now instanceof Closure || (isRecordValue(now) && classOf(now)))
-    return snapshotValue(copied, toShown(now), path, onChange)
   if (typeof now === 'string' && now.length > MAX_STRING_LENGTH)
-    return snapshotValue(copied, `${now.slice(0, MAX_STRING_LENGTH - 1)}…`, path, onChange)
+    return snapshotData(copied, `${now.slice(0, MAX_STRING_LENGTH - 1)}…`, path, onChange)
   if (isTable(copied) && isTable(now)) return snapshotTable(copied, now, path, onChange)
   if (Array.isArray(copied) && Array.isArray(now)) return snapshotList(copied, now, path, onChange)
   if (isRecordValue(copied) && isRecordValue(now) && haveSameShape(copied, now)) {
@@ -237,7 +239,7 @@ export function snapshotValue(
   if (isCollection(copied) && isCollection(now) && valueKind(copied) === valueKind(now)) {
     // These entries have no path, so the collection changes as a whole.
     const before = [...copied]
-    if (snapshotValue(before, [...now]) === before) return copied
+    if (snapshotData(before, [...now], path, () => undefined) === before) return copied
   }
   const after = toShown(now)
   onChange({ path, before: copied, after })
@@ -271,7 +273,7 @@ function snapshotList(
   onChange: OnChange,
 ): Value[] {
   const entries = Array.from({ length: Math.max(copied.length, now.length) }, (_, at) =>
-    snapshotValue(copied[at], now[at], `${path}[${at}]`, onChange),
+    snapshotData(copied[at], now[at], `${path}[${at}]`, onChange),
   )
   const isSame = copied.length === now.length && entries.every((entry, at) => entry === copied[at])
   // Drop the entries beyond the list's new length.
@@ -291,7 +293,7 @@ function snapshotMap<Key extends Value>(
   const entries = new Map<Key, Value>()
   let isSame = true
   for (const key of new Set([...now.keys(), ...copied.keys()])) {
-    const entry = snapshotValue(copied.get(key), now.get(key), path + accessor(key), onChange)
+    const entry = snapshotData(copied.get(key), now.get(key), path + accessor(key), onChange)
     if (now.has(key)) entries.set(key, entry)
     isSame &&= entry === copied.get(key) && now.has(key) === copied.has(key)
   }

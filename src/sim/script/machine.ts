@@ -159,6 +159,12 @@ export function allocateString(machine: Machine, text: string, at: SourceRange):
   return text
 }
 
+/** Consumes fuel for comparing a value some number of times, if it is a long string. */
+export function spendOnComparing(machine: Machine, value: Value, at: SourceRange, times = 1): void {
+  if (typeof value === 'string' && value.length > MAX_STRING_LENGTH)
+    spend(machine, times * Math.floor(value.length / CHARACTERS_PER_STEP), at)
+}
+
 /** Adds to the stack depth, and ends the program on overflow. */
 export function descend(machine: Machine, levels: number, at: SourceRange): void {
   machine.levels += levels

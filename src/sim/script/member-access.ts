@@ -158,5 +158,5 @@ function resize(list: Value[], length: number, machine: Machine, at: SourceRange
 /** JavaScript lets a Map be used like an object, but silently ignores its entries. */
 function failAccess(owner: Value, write: string, at: SourceRange): never {
   if (isCollection(owner)) return fail(at, 'wrong-access', { found: valueKind(owner), write })
-  return failWrongType(owner, 'record', at)
+  return owner instanceof Closure ? fail(at, 'function-field') : failWrongType(owner, 'record', at)
 }

@@ -3,7 +3,7 @@
  * Those whose result depends on the engine, or whose work has no simple bound, are written out.
  */
 import { equivalentMethod } from './hints.ts'
-import { MAX_TEMPORARY_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
+import { MAX_STRING_LENGTH, MAX_TEMPORARY_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
 import {
   allocate,
   allocateString,
@@ -13,6 +13,7 @@ import {
   type Machine,
   noteWrite,
   spend,
+  spendOnComparing,
 } from './machine.ts'
 import { hasEntry, toList } from './member-access.ts'
 import { fail, type SourceRange } from './script-error.ts'
@@ -22,6 +23,7 @@ import {
   classOf,
   expectFunction,
   expectInteger,
+  expectKey,
   expectNumber,
   expectPrimitive,
   isList,
@@ -49,6 +51,7 @@ type Parameter = (value: Value, at: SourceRange) => unknown
 const any: Parameter = (value) => value
 const index: Parameter = (value, at) => expectPrimitive(value, 'number', at)
 const text: Parameter = (value, at) => expectPrimitive(value, 'text', at)
+const longText: Parameter = (value, at) => (typeof value === 'string' ? value : text(value, at))
 const count: Parameter = (value, at) => expectInteger(value, 0, MAX_TEMPORARY_STRING_LENGTH, at)
 const digits: Parameter = (value, at) => expectInteger(value ?? 0, 0, 100, at)
 const callback: Parameter = (value, at) => {
@@ -60,13 +63,20 @@ const callback: Parameter = (value, at) => {
 
 /** The work of these methods does not grow with their owner. */
 const CONSTANT_TIME = ['push', 'pop', 'at']
+/** These search their owner. Any other method reads a long string so fast that it costs no more than a short one. */
+const SEARCHES = ['includes', 'indexOf', 'lastIndexOf', 'split', 'replace']
 
 /** Wraps a method of the host. Its last parameter also stands for any further arguments. */
 function hostMethod(prototype: object, name: string, parameters: readonly Parameter[]): Method {
   const method = Reflect.get(prototype, name) as (...args: unknown[]) => Value
   const scans = !CONSTANT_TIME.includes(name)
+  const searches = SEARCHES.includes(name)
   return (owner, args, machine, at) => {
-    if (scans && (isList(owner) || typeof owner === 'string')) spend(machine, owner.length, at)
+    if (scans && isList(owner)) {
+      spend(machine, owner.length, at)
+      if (searches) spendOnComparing(machine, args[0], at, owner.length)
+    } else if (scans && typeof owner === 'string')
+      spend(machine, searches ? owner.length : Math.min(owner.length, MAX_STRING_LENGTH), at)
     if (args.length === 0) parameters[0]?.(undefined, at)
     const checked = args.map((value, i) => (parameters[i] ?? parameters.at(-1))?.(value, at))
     const result = method.apply(owner, checked)
@@ -155,28 +165,29 @@ const TABLE: Methods<Table> = {
 
 const MAP: Methods<Map<Value, Value>> = {
   ...ITERATORS,
-  ...hostMethods(Map.prototype, 'get has delete clear', any),
+  ...hostMethods(Map.prototype, 'get has delete clear', expectKey),
   ...hostMethods(Map.prototype, 'forEach', callback, any),
   set(owner, [key, value], machine, at) {
     noteWrite(machine, owner, key, at)
-    checkListLength(owner.set(key, value).size, at)
+    checkListLength(owner.set(expectKey(key, at), value).size, at)
     return owner
   },
 }
 
 const SET: Methods<Set<Value>> = {
   ...ITERATORS,
-  ...hostMethods(Set.prototype, 'has delete clear', any),
+  ...hostMethods(Set.prototype, 'has delete clear', expectKey),
   ...hostMethods(Set.prototype, 'forEach', callback, any),
   add(owner, [value], _, at) {
-    checkListLength(owner.add(value).size, at)
+    checkListLength(owner.add(expectKey(value, at)).size, at)
     return owner
   },
 }
 
 const STRING: Methods<string> = {
   ...COMMON,
-  ...hostMethods(String.prototype, 'includes indexOf lastIndexOf startsWith endsWith split replace', text),
+  ...hostMethods(String.prototype, 'includes indexOf lastIndexOf split replace', text),
+  ...hostMethods(String.prototype, 'startsWith endsWith', longText, index),
   ...hostMethods(
     String.prototype,
     'at charAt slice substring trim trimStart trimEnd toUpperCase toLowerCase',
@@ -289,8 +300,10 @@ function toSorted(list: List, [compare]: readonly Value[], machine: Machine, at:
   return mergeSort(toList(list, machine, at), (a, b) => {
     spend(machine, 1, at)
     if (a === undefined || b === undefined) return a !== undefined
-    if (closure === undefined) return toText(a, machine, at) < toText(b, machine, at)
-    return expectNumber(closure.call([a, b], at), at) < 0
+    if (closure) return expectNumber(closure.call([a, b], at), at) < 0
+    const first = toText(a, machine, at)
+    spendOnComparing(machine, first, at)
+    return first < toText(b, machine, at)
   })
 }
 

@@ -1,5 +1,5 @@
 /** Keeps a node's variables fit to be cloned between calls, and restores the functions in a clone. */
-import { MAX_STATE_ENTRIES, MAX_VALUE_DEPTH } from './limits.ts'
+import { MAX_STATE_DEPTH, MAX_STATE_ENTRIES, MAX_VALUE_DEPTH } from './limits.ts'
 import { fail, NO_RANGE, type SourceRange } from './script-error.ts'
 import {
   CLASS,
@@ -19,8 +19,9 @@ import {
 
 /**
  * Ends a program whose state is too large or too deeply nested, or has a long string, if one was made at
- * `longStringAt`. Plain values count each time they occur, which bounds any later traversal. Instances and captured
- * variables count once, so they may refer to each other. Drops the local variables that no stored function uses.
+ * `longStringAt`. Plain values count each time they occur, which bounds any later traversal. Instances, functions and
+ * what they hold directly count once, so they may refer to each other and to the lists that they are in. Drops the local
+ * variables that no stored function uses.
  */
 export function settleState(values: readonly Value[], longStringAt: SourceRange | null): void {
   let size = 0
@@ -35,6 +36,7 @@ export function settleState(values: readonly Value[], longStringAt: SourceRange 
   const capturedBy = ({ code, [FRAME]: innermost, [MEMBERS]: members }: Closure): Value[] => {
     usedSlots ??= new Map()
     const captured: Value[] = members ? [members.staticFields] : []
+    if (members) size += members.ofInstance.size + members.ofClass.size
     let depth = code.depth
     for (let frame: Locals | undefined = innermost; frame; frame = frame[0] as Locals | undefined) {
       const slots = usedSlots.get(frame) ?? new Set([0])
@@ -52,22 +54,29 @@ export function settleState(values: readonly Value[], longStringAt: SourceRange 
     if (Array.isArray(value)) return value
     if (value instanceof Map) return [...value.keys(), ...value.values()]
     if (value instanceof Set) return [...value]
-    if (value instanceof Closure) return isRepeated(value) ? [] : capturedBy(value)
-    return (value as Fields)[CLASS] !== undefined && isRepeated(value) ? [] : Object.values(value)
+    return value instanceof Closure ? capturedBy(value) : Object.values(value)
   }
-  const addAll = (entries: readonly Value[], depth: number): void => {
+  /** `nesting` counts the plain values since the last instance or function, and `depth` counts everything. */
+  const addAll = (entries: readonly Value[], nesting: number, depth: number): void => {
     if (longStringAt)
       for (const entry of entries) if (typeof entry === 'string') expectString(entry, longStringAt)
+    const areFields = nesting === 0 && depth > 0
     for (const entry of entries) {
       if (typeof entry !== 'object' || entry === null) continue
+      const isClosure = entry instanceof Closure
+      const isPlain = !isClosure && (entry as Fields)[CLASS] === undefined
+      if ((areFields || !isPlain) && isRepeated(entry)) continue
       const parts = isTable(entry) ? null : partsOf(entry)
       size += parts ? parts.length + 1 : (entry as Table).length
-      if (size > MAX_STATE_ENTRIES || depth > MAX_VALUE_DEPTH) fail(NO_RANGE, 'too-large', { what: 'state' })
-      if (parts) addAll(parts, depth + 1)
+      if (size > MAX_STATE_ENTRIES || nesting > MAX_VALUE_DEPTH || depth > MAX_STATE_DEPTH)
+        fail(NO_RANGE, 'too-large', { what: 'state' })
+      // A function reaches its variables through its frames.
+      const levels = isClosure ? 2 + entry.code.depth : 1
+      if (parts) addAll(parts, isPlain ? nesting + 1 : 0, depth + levels)
     }
   }
 
-  addAll(values, 0)
+  addAll(values, 0, 0)
   if (!usedSlots) return
   for (const [frame, slots] of usedSlots as Map<Locals, Set<number>>)
     for (const slot of frame.keys()) if (!slots.has(slot)) delete frame[slot]

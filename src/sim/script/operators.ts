@@ -1,14 +1,13 @@
 /** The operators. They are JavaScript's, except that NaN is an error, and that objects are not converted to numbers. */
 import { pow } from '../core/math/math.ts'
 import { conversionOf, isInstanceOf, memberNamed } from './class-members.ts'
-import { allocateString, type Machine } from './machine.ts'
+import { allocateString, callDeeper, type Machine, spendOnComparing } from './machine.ts'
 import { hasEntry } from './member-access.ts'
 import type { SourceRange } from './script-error.ts'
 import { isError, toText } from './text.ts'
 import {
   Closure,
   expectPrimitive,
-  failWrongType,
   isList,
   isNullish,
   isPrimitive,
@@ -32,14 +31,14 @@ export const BINARY_OPERATORS: Readonly<Record<string, Operator>> = {
   '<<': (left, right, at) => operand(left, at) << operand(right, at),
   '>>': (left, right, at) => operand(left, at) >> operand(right, at),
   '>>>': (left, right, at) => operand(left, at) >>> operand(right, at),
-  '<': (left, right, at) => operand(left, at) < operand(right, at),
-  '<=': (left, right, at) => operand(left, at) <= operand(right, at),
-  '>': (left, right, at) => operand(left, at) > operand(right, at),
-  '>=': (left, right, at) => operand(left, at) >= operand(right, at),
-  '===': (left, right) => left === right,
-  '!==': (left, right) => left !== right,
+  '<': (left, right, at, machine) => compared(left, at, machine) < compared(right, at, machine),
+  '<=': (left, right, at, machine) => compared(left, at, machine) <= compared(right, at, machine),
+  '>': (left, right, at, machine) => compared(left, at, machine) > compared(right, at, machine),
+  '>=': (left, right, at, machine) => compared(left, at, machine) >= compared(right, at, machine),
+  '===': isStrictlyEqual,
+  '!==': (left, right, at, machine) => !isStrictlyEqual(left, right, at, machine),
   '==': isLooselyEqual,
-  '!=': (left, right, at) => !isLooselyEqual(left, right, at),
+  '!=': (left, right, at, machine) => !isLooselyEqual(left, right, at, machine),
   in: (key, owner, at) => hasEntry(owner, key, at) || memberNamed(owner, String(key)) !== undefined,
   instanceof: isInstanceOf,
 }
@@ -87,18 +86,34 @@ function operand(value: Value, at: SourceRange): number {
   return typeof value === 'number' ? value : (expectPrimitive(value, 'number', at) as number)
 }
 
+/** Like `operand`, but a string may have any length. */
+function compared(value: Value, at: SourceRange, machine: Machine): number {
+  if (typeof value !== 'string') return operand(value, at)
+  spendOnComparing(machine, value, at)
+  return value as unknown as number
+}
+
 function add(left: Value, right: Value, at: SourceRange, machine: Machine): Value {
   if (typeof left !== 'string' && typeof right !== 'string')
     return rejectNaN(toNumber(left, at) + toNumber(right, at), at)
-  const other = typeof left === 'string' ? right : left
-  // JavaScript would add its `valueOf()`, but objects are not converted to numbers here.
-  if (conversionOf(other, 'valueOf')) failWrongType(other, 'text', at)
-  return allocateString(machine, toText(left, machine, at) + toText(right, machine, at), at)
+  return allocateString(machine, addedText(left, at, machine) + addedText(right, at, machine), at)
 }
 
-function isLooselyEqual(left: Value, right: Value, at: SourceRange): boolean {
+/** Unlike `String(value)`, `+` tries an object's `valueOf` first. */
+function addedText(value: Value, at: SourceRange, machine: Machine): string {
+  const method = conversionOf(value, 'valueOf')
+  const converted = method ? callDeeper(machine, 1, at, () => method.call([], at, value)) : value
+  return toText(isPrimitive(converted) ? converted : value, machine, at)
+}
+
+export function isStrictlyEqual(left: Value, right: Value, at: SourceRange, machine: Machine): boolean {
+  spendOnComparing(machine, left, at)
+  return left === right
+}
+
+function isLooselyEqual(left: Value, right: Value, at: SourceRange, machine: Machine): boolean {
   if (isNullish(left) || isNullish(right)) return isNullish(left) && isNullish(right)
   if (!isPrimitive(left) && !isPrimitive(right)) return left === right
   // biome-ignore lint/suspicious/noDoubleEquals: this implements the script's `==`.
-  return operand(left, at) == operand(right, at)
+  return compared(left, at, machine) == compared(right, at, machine)
 }

@@ -24,7 +24,7 @@ import { descendantsOf, type FunctionNode, isFunction, keyNameOf, parseScript } 
 import { HOOKS, type Hook, isHook, predefinedNames, SPECIAL_GLOBALS } from './script-api.ts'
 import { fail, NO_RANGE, refuse, ScriptError, toDiagnostic } from './script-error.ts'
 import { compileStatement } from './statements.ts'
-import { Closure, copyValue, MEMBERS, type Value } from './value.ts'
+import { Closure, copyValue, holdsClosure, MEMBERS, type Value } from './value.ts'
 
 export interface Program {
   readonly text: string
@@ -91,8 +91,17 @@ export function compile(
     return { globals, outgoing: machine.outgoing, isRoundDue: machine.isRoundDue }
   }
 
-  /** Only the argument of `resume` can hold functions and instances, and they are the node's own. */
-  const argumentRules = { noValue: machine.noValue, replace: (own: Value) => own }
+  const argumentsFor = (hook: Hook, values: Value[], globals: readonly Value[]): Value[] => {
+    if (hook === 'resume') {
+      // The variables from before a restart belong to the classes that have just been declared again.
+      reviveFunctions(values, machine.codes, globals.filter(isClassValue))
+      // A copy would part them from the instances that share them. Plain data is copied, as existing runs depend on.
+      if (holdsClosure(values)) return values
+    }
+    // Arguments may be shared with other nodes, and may not be values of the language.
+    const spend = (entries: number): void => allocate(machine, entries, NO_RANGE)
+    return values.map((value) => copyValue(value, NO_RANGE, spend, { noValue: machine.noValue }))
+  }
 
   const program: Program = {
     text,
@@ -116,14 +125,8 @@ export function compile(
     },
     call: (hook, values, globals, env) =>
       run(globals, env, () => {
-        const routine = routines.get(hook)
-        // The variables from before a restart belong to the classes that have just been declared again.
-        if (hook === 'resume') reviveFunctions(values as Value[], machine.codes, globals.filter(isClassValue))
-        // Copy the arguments: they may be shared with other nodes, and may not be values of the language.
-        const given = values.map((value) =>
-          copyValue(value, NO_RANGE, (entries) => allocate(machine, entries, NO_RANGE), argumentRules),
-        )
-        routine?.closure.call(given, NO_RANGE)
+        const given = argumentsFor(hook, values as Value[], globals)
+        routines.get(hook)?.closure.call(given, NO_RANGE)
       }),
   }
   return { ok: true, program }

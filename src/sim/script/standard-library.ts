@@ -11,6 +11,7 @@ import { formatLogLine, toText } from './text.ts'
 import {
   expectFunction,
   expectInteger,
+  expectKey,
   expectList,
   expectPrimitive,
   expectString,
@@ -169,7 +170,11 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
     },
   },
   'new Map': { arity: [0, 1], run: ([pairs], machine, at) => new Map(toPairs(pairs ?? [], machine, at)) },
-  'new Set': { arity: [0, 1], run: ([values], machine, at) => new Set(toList(values ?? [], machine, at)) },
+  'new Set': {
+    arity: [0, 1],
+    run: ([values], machine, at) =>
+      new Set(toList(values ?? [], machine, at).map((value) => expectKey(value, at))),
+  },
   'new Error': errorNamed('Error'),
   'new TypeError': errorNamed('TypeError'),
   'new RangeError': errorNamed('RangeError'),
@@ -225,6 +230,6 @@ function emptyList(size: Value, machine: Machine, at: SourceRange): Value[] {
 function toPairs(pairs: Value, machine: Machine, at: SourceRange): [Value, Value][] {
   return toList(pairs, machine, at).map((pair) => {
     const [key, value] = expectList(pair, at)
-    return [key, value]
+    return [expectKey(key, at), value]
   })
 }

@@ -32,7 +32,7 @@ import {
 import { compileTry } from './exceptions.ts'
 import { compileFunction } from './functions.ts'
 import { missingFeature } from './hints.ts'
-import { spend } from './machine.ts'
+import { spend, spendOnComparing } from './machine.ts'
 import { expectIterable, keysOf } from './member-access.ts'
 import { type AnyNode, countNodes, descendantsOf, isFunctionOrClass } from './parse.ts'
 import { fail, refuse, Thrown } from './script-error.ts'
@@ -236,6 +236,7 @@ function compileSwitch(node: SwitchStatement, outer: CompileContext): Execute {
     trace(enclosing)
     spend(context.machine, steps, node.discriminant)
     const value = discriminant(enclosing)
+    spendOnComparing(context.machine, value, node.discriminant, cases.length)
     const locals = [enclosing]
     runAll(functions, locals)
     const match = cases.findIndex(({ test }) => test && test(locals) === value)

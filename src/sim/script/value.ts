@@ -145,6 +145,19 @@ export function classOf(fields: Fields): Closure | undefined {
   return tag instanceof Closure ? tag : undefined
 }
 
+/** Whether a value is or contains a function, a class or an instance, which refers to its class. */
+export function holdsClosure(value: Value): boolean {
+  // Iterating a Set also visits what is added to it meanwhile.
+  const parts = new Set([value])
+  for (const part of parts) {
+    if (part instanceof Closure) return true
+    if (isPrimitive(part) || isTable(part)) continue
+    for (const entry of isCollection(part) ? part : Object.values(part))
+      if (!isPrimitive(entry)) parts.add(entry)
+  }
+  return false
+}
+
 export function isHidden(key: string): boolean {
   return key.startsWith(HIDDEN)
 }
@@ -239,6 +252,11 @@ export function expectString(value: Value, at: SourceRange): string {
   return value.length > MAX_STRING_LENGTH
     ? fail(at, 'too-large', { what: 'text', maximum: MAX_STRING_LENGTH })
     : value
+}
+
+/** Checks a key of a Map, or an entry of a Set. */
+export function expectKey(value: Value, at: SourceRange): Value {
+  return typeof value === 'string' ? expectString(value, at) : value
 }
 
 export function expectList(value: Value, at: SourceRange): Value[] {

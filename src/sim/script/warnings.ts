@@ -36,6 +36,7 @@ const CHECKS = [
   ownBeliefs,
   recordsAsStamps,
   handlersAsMethods,
+  handlersAsVariables,
   refusedArguments,
 ]
 
@@ -88,6 +89,20 @@ function handlersAsMethods({ protocol, nodes, globals }: Script): Finding[] {
     const { key } = node
     const isCalled = isUsed(key, nodes) || globals.some(({ name }) => name === key.name)
     return isHook(key.name, protocol) && !isCalled ? [{ code: 'handler-as-method', at: key }] : []
+  })
+}
+
+/** Nor does it call a function that a variable receives while the script runs. */
+function handlersAsVariables({ protocol, nodes, globals, functions }: Script): Finding[] {
+  // `start` and `resume` are also ordinary names for a time or a flag.
+  const meansHandler = (name: string): boolean =>
+    name.startsWith('on') ||
+    functions.some(({ id }) => id.name === name) ||
+    nodes.some((node) => 'key' in node && isNamed(node.key, name) && node.value && isFunction(node.value))
+  return globals.flatMap((at): Finding[] => {
+    const { name } = at
+    if (!isHook(name, protocol) || functions.some(({ id }) => id === at) || !meansHandler(name)) return []
+    return [{ code: 'handler-as-variable', at, hint: HOOKS[name] > 0 ? `${name}(…)` : `${name}()` }]
   })
 }
 

@@ -119,3 +119,105 @@ test.each(['new Date().getTime()', 'new Date().valueOf()', '+new Date()', 'Numbe
     expect(node.tick()[0]?.body).toEqual([500, 500])
   },
 )
+
+const sentBy = (lines: string) => nodeOf(`let memberList = {}\n${lines}`).tick()[0]?.body
+
+test.each([
+  [
+    'a Map that its 1,000 members refer to',
+    'const all = new Map(); for (const i of range(1000)) all.set(i, new Member(all))',
+    'all.get(999).link === all',
+  ],
+  [
+    'a ring of 400 instances',
+    'const all = range(400).map(() => new Member()); all.forEach((one, i) => { one.link = all[(i + 1) % 400] })',
+    'all[399].link === all[0]',
+  ],
+  [
+    'a list of functions that each use it',
+    'function make() { const list = []; for (const i of range(50)) list.push(() => list); return list } const all = make()',
+    'all[49]() === all',
+  ],
+])('%s can be kept and cloned', (_, lines, check) => {
+  const text = `let memberList = {}
+    class Member { constructor(link) { this.link = link } }
+    ${lines}
+    function onRound() { send(1, 'push', ${check}) }`
+  const { state, env } = nodeOf(text)
+  const protocol = compileProtocol(text, timestamps)
+  const [sent] = protocol.onTick(structuredClone(state), { ...env, tick: state.roundTick })
+  expect(sent?.body).toBe(true)
+})
+
+test('the methods of stored classes count towards the size of the state', () => {
+  const methods = Array.from({ length: 1000 }, (_, i) => `m${i}() {}`).join(' ')
+  const node = nodeOf(`let memberList = {}
+    const kept = []
+    function onRound() { for (const i of range(30)) kept.push(class { ${methods} }) }`)
+  for (let round = 0; round < 6; round++) node.tick()
+  expect(() => node.tick()).toThrow('too-large')
+})
+
+test('a variable and an instance still share an object after a restart', () => {
+  const text = `class Node { list = {} }
+    let node = new Node(), memberList = node.list
+    function resume(last) { node = last.node; memberList = last.memberList }
+    function onRound() { send(1, 'push', memberList === node.list) }`
+  const { state, env } = nodeOf(text)
+  const protocol = compileProtocol(text, timestamps)
+  const resumed = protocol.resume?.(structuredClone(state), env)
+  expect(resumed && protocol.onTick(resumed, { ...env, tick: resumed.roundTick })[0]?.body).toBe(true)
+})
+
+test('the stepper reports a write once, although the instances refer to their list and to each other', () => {
+  const text = `let memberList = {}
+    class Member { t = 0; all = members; last = members.at(-1) }
+    const members = []
+    for (const i of range(100)) members.push(new Member())
+    function onRound() { for (const m of members) m.t = m.t + 1 }`
+  const { state, env } = nodeOf(text)
+  const { steps, globals } = replayCall(text, timestamps, { does: 'tick' }, state, env)
+  expect(steps.flatMap(({ changes }) => changes.map(({ path }) => path))).toEqual(
+    Array.from({ length: 100 }, (_, i) => `members[${i}].t`),
+  )
+  expect(formatScriptValue(globals.at(-1)?.value, '', en)).toContain(
+    'Member { t: 1, all: Array { … }, last: Member { … } }',
+  )
+})
+
+test('a logical assignment that keeps the old value calls no setter', () => {
+  const lines = `let writes = 0
+    class A { get one() { return 1 } get none() {} set none(value) { writes++ } }
+    const a = new A()
+    function onRound() { a.none &&= 2; a.none ??= 2; send(1, 'push', [a.one ??= 2, a.one ||= 2, writes]) }`
+  expect(sentBy(lines)).toEqual([1, 1, 1])
+})
+
+test.each([
+  ["'a' + { valueOf() { return 1 }, toString() { return 'b' } }", 'a1'],
+  ["({ valueOf() { return {} }, toString() { return 'b' } }) + 'a'", 'ba'],
+  ["String({ valueOf() { return 1 }, toString() { return 'b' } })", 'b'],
+  [
+    "[line != '', line == line + '', line < line + 'x', line >= 'y', line == 0]",
+    [true, true, true, false, false],
+  ],
+  ['[line.startsWith(line), line.endsWith(line)]', [true, true]],
+  ["(line + ' ').trim().slice(0, -2).trimEnd().length", 89_998],
+])('%s is as in JavaScript', (expression, value) => {
+  const lines = `function onRound() { const line = 'x'.repeat(90000); send(1, 'push', ${expression}) }`
+  expect(sentBy(lines)).toEqual(value)
+})
+
+test.each([
+  'Array(1000).fill(a).includes(b)',
+  'Array(1000).fill(a).sort()',
+  'having(Array(1000).fill(a), b)',
+  'for (const i of range(1000)) if (a === b) break',
+  'for (const i of range(1000)) if (b < a) break',
+  'for (const i of range(1000)) switch (a) { case b: }',
+])('%s pays for the length of its strings', (line) => {
+  const lines = (length: number) =>
+    `function onRound() { const a = 'x'.repeat(${length}), b = a + 'y'; ${line} }`
+  expect(() => sentBy(lines(999))).not.toThrow()
+  expect(() => sentBy(lines(99_999))).toThrow('too-many-steps')
+})

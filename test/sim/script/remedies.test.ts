@@ -144,6 +144,11 @@ test.each([
     "send(1, 'push', [JSON.stringify(range(500))])",
     'Line 4: This string is too large: 1,000 at most. Only a line to print',
   ],
+  ['function Member() {}\nMember.count = 0', 'Use a variable, or a `static` field of a class.'],
+  ['function Member() {}\nMember.count ??= 0', 'Use a variable, or a `static` field of a class.'],
+  [`JSON.parse('{"' + 'x'.repeat(1001) + '":1}')`, 'This string is too large'],
+  ["new Set(['x'.repeat(1001)])", 'This string is too large'],
+  ["new Map().has('x'.repeat(1001))", 'This string is too large'],
   ['class A {}\nmemberList = new A()', 'Use a plain object'],
 ])('%j crashes, and says %s', (lines, advice) => {
   expect(messagesOf(lines)).toEqual([expect.stringContaining(advice)])

@@ -35,6 +35,15 @@ test.each([
     'Keep the objects in another variable',
   ],
   ['class Node { onMessage() {} }', 'Add a top-level `function onMessage(…)`'],
+  [
+    'class Node { onMessage() {} }; const node = new Node(), onMessage = node.onMessage.bind(node)',
+    '`function onMessage(…) { node.onMessage(…) }`',
+  ],
+  [
+    'const create = () => ({ start() {} }); const { start } = create()',
+    '`function start() { node.start() }`',
+  ],
+  ['let onMessage = null; onMessage = () => {}', 'because it is a variable'],
   ['let timer = 0', 'when to call `onTimer`'],
   [onMessage('seeds.push(from)'), 'Changes to `seeds` are lost'],
   ['function onTimer() {}', 'variable `timer`'],
@@ -57,6 +66,7 @@ test.each([
 })
 
 test.each([
+  'const start = Date.now()',
   onMessage('body && body.list?.push(1); delete memberList[from]; from++'),
   onMessage('const { memberList: theirs } = body; let timer = 0'),
   onMessage("if (kind !== 'ack') send(from, body.replyKind, null)"),

@@ -45,6 +45,7 @@ export type DiagnosticCode =
   | 'no-this'
   | 'no-private'
   | 'no-setter'
+  | 'function-field'
   | 'not-a-class'
   | 'wrong-access'
   | 'stored-function'

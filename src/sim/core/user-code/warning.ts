@@ -25,4 +25,5 @@ export type WarningCode =
   | 'own-beliefs'
   | 'record-as-stamp'
   | 'handler-as-method'
+  | 'handler-as-variable'
   | 'will-crash'
