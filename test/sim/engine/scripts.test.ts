@@ -61,10 +61,23 @@ function onOneThread(scenario: Scenario) {
   return { chunks: engine.run(endTick(scenario, ROUNDS)), crashes: engine.crashes }
 }
 
+const LINKED_INSTANCES = `class Link { constructor(ring) { this.ring = ring } }
+const ring = []
+for (const i of range(30)) ring.push(new Link(ring))
+ring.forEach((link, i) => { link.next = ring[(i + 1) % ring.length] })
+let memberList = {}, turn = ring[0]
+function onRound() {
+  turn = turn.next
+  memberList[self] = turn.ring.indexOf(turn)
+  send((self + 1) % nodes, 'push', memberList[self])
+}
+function onMessage(from, kind, body) { memberList[from] = body }`
+
 describe('scripted nodes', () => {
   test.each([
     ['a Map', MAP_SCENARIO],
     ['classes', { ...MAP_SCENARIO, code: { text: submission('node-class'), declares: {} } }],
+    ['a ring of instances', { ...MAP_SCENARIO, code: { text: LINKED_INSTANCES, declares: {} } }],
   ])('with %s give one digest in workers, on one thread and from a checkpoint', async (_, written) => {
     const scenario = scenarioOf(written)
     const { chunks, crashes } = await inThreads(scenario)
