@@ -38,9 +38,9 @@ export const workersAsText = (root: string): Plugin => ({
 
 const hashOf = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
 
-/** Escapes anything that would close the enclosing script element. */
+/** Escapes anything that would close the enclosing script element, and NUL, which an HTML parser replaces. */
 const asInline = (code: string): string =>
-  code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--')
+  code.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--').replaceAll('\0', '\\x00')
 
 export const intoOneFile = (root: string): Plugin => ({
   name: 'into-one-file',
