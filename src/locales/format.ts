@@ -58,7 +58,7 @@ export function createFormat(tag: string): Format {
       ]
         .filter(Boolean)
         .join(' '),
-    list: (items) => list.format(items),
+    list: (items) => joinWithSpaces(list.formatToParts(items).map((part) => part.value)),
     plural: (count, one, other) => (plurals.select(count) === 'one' ? one : other),
   }
 }
@@ -92,6 +92,21 @@ function unitFormat(
 function spaced(format: Intl.NumberFormat, value: number): string {
   const parts = format.formatToParts(value).filter((part) => part.type !== 'literal')
   return parts.map((part) => (part.type === 'unit' ? `\u00a0${part.value}` : part.value)).join('')
+}
+
+const HAN_BESIDE_LATIN = /\p{Script=Han}[\wφ]|[\wφ]\p{Script=Han}/u
+
+/** Joins texts, with a space wherever a Chinese character would touch a letter or a digit. */
+function joinWithSpaces(pieces: readonly string[]): string {
+  return pieces.reduce((text, piece) => {
+    const seam = text.slice(-1) + piece.slice(0, 1)
+    return HAN_BESIDE_LATIN.test(seam) ? `${text} ${piece}` : text + piece
+  }, '')
+}
+
+/** A template tag for Chinese sentences whose values may be Chinese or Latin, such as 心跳 and incarnation. */
+export function withSpaces(texts: TemplateStringsArray, ...values: readonly string[]): string {
+  return joinWithSpaces(texts.flatMap((text, index) => [text, values[index] ?? '']))
 }
 
 /** A logged duration, to tenths of a second, or to whole seconds from a minute up. */

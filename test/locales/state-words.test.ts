@@ -28,6 +28,10 @@ test.each([
   ['可疑 for a suspect', /疑似|'被怀疑'/],
   ['过期 for a stale member', /陈旧/],
   ['暂停 for a pause', /冻结|卡住/],
+  ['误报 for a false positive', /误判|错判/],
+  ['全员互发心跳 for all-to-all heartbeats', /全互联/],
+  ['监视者 for a watcher', /监控者/],
+  ['代码 for a script', /脚本/],
 ])('it is always %s', (_, synonyms) => {
   expect(linesWith(synonyms)).toEqual([])
 })

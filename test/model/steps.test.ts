@@ -49,7 +49,7 @@ test('a timeout is a step of its own, before which the entry is still alive', as
   expect(run.frame.beliefs[3]).toBe(STALE)
   await pressStep(run, -1)
   expect(run.frame.beliefs[3]).not.toBe(STALE)
-  expect(await pressStep(run, 1, zh)).toBe('n0 持有的 n3 的时间戳距今已超过 0.75 秒，于是把它标记为过期。')
+  expect(await pressStep(run, 1, zh)).toBe('n0 记录的 n3 时间戳距今已超过 0.75 秒，于是把它标记为过期。')
 })
 
 test.each([

@@ -32,10 +32,10 @@ export const zh: LessonText = {
   practiceHint: '只数一个节点的 ping 和 ack，而不是整个集群的。集群变大，这两个数会变吗？',
   modelAnswer: '约 2 条，与 32 个节点时相同。每个节点每轮发送一个 ping，平均也应答一个。',
   notes: {
-    aim: '全互联心跳每轮需要 n(n − 1) 条消息，SWIM 只需约 2n 条。每个节点的负载恒定，集群才能扩大。',
+    aim: '全员互发心跳每轮需要 n(n − 1) 条消息，SWIM 只需约 2n 条。每个节点的负载恒定，集群才能扩大。',
     mistakes: [
       {
-        answer: '全互联心跳是 32 条',
+        answer: '全员互发心跳是 32 条',
         reply: '节点不给自己发心跳。接着可以问总数是多少，1000 个节点时又是多少。',
       },
       { answer: 'SWIM 是 1 条', reply: 'ack 也是消息。平均每个节点每轮被 ping 一次。' },

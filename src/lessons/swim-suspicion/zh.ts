@@ -46,7 +46,7 @@ export const zh: LessonText = {
   modelAnswer:
     '不能。n5 暂停 15 秒，但 7 秒后就被判定失效。暂停的节点无法反驳，所以怀疑机制只能应对短暂的暂停。',
   notes: {
-    aim: 'SWIM 用两道防线避免误判：间接探测应对有问题的路径，怀疑机制应对变慢的成员。incarnation 编号决定各种说法的先后。',
+    aim: 'SWIM 用两道防线避免误报：间接探测应对有问题的路径，怀疑机制应对变慢的成员。incarnation 编号决定各种说法的先后。',
     mistakes: [
       {
         answer: 'ping 收不到 ack，就立即怀疑 n5',

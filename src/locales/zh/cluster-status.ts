@@ -12,7 +12,7 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
       waiting: '等待中',
       split: '网络分区',
       healing: '有误报',
-      overlooked: '有故障未被发现',
+      overlooked: '有故障未检测到',
       outOfDate: '判断已过时',
       suspecting: '有怀疑',
       leaving: '离开中',
@@ -26,7 +26,7 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
       `${nodes.length === 1 ? `${nodes.map(nodeName)} ` : `${number(nodes.length)} 个节点`}已恢复，但仍被部分节点视为失效。`,
     suspecting: '有运行中的节点被怀疑，它仍可反驳。',
     leaving: '有节点已离开，但仍在部分节点的列表中。',
-    healing: '部分并未宕机的节点被误判为失效。',
+    healing: '部分并未宕机的节点被误报为失效。',
     overlooked: '部分节点尚未检测到已宕机的成员。',
     meeting: '部分成员列表还不完整。',
     unmet: (observer, member) => `${nodeName(observer)} 尚未发现 ${nodeName(member)}。`,
@@ -45,10 +45,10 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
     falseAlarms: '当前误报',
     oldest: {
       timestamp: '未过期的最旧时间戳距今',
-      heartbeat: '被认为存活的成员的最长静默',
+      heartbeat: '被认为存活的成员的最长沉默时间',
     },
     lastAcked: '距上次 ack 最久',
-    oldestOf: (observer, member) => `${nodeName(observer)} 中的 ${nodeName(member)}`,
+    oldestOf: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)}`,
     noneTrusted: '–',
     noticed: ({ node, truth, observers, detected, suspicious, unaware }) => {
       const states = { up: '在运行', frozen: '已暂停', down: '已宕机', left: '已离开' }

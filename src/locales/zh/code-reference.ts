@@ -30,7 +30,7 @@ export const zhBuiltins: ByName<ReferenceEntry> = {
   beginRound: { written: 'beginRound()', means: '下一轮立即开始。' },
   newGeneration: {
     written: 'newGeneration()',
-    means: '本进程的代号（generation），大于该节点此前所有进程的代号。',
+    means: '本进程的世代号（generation），大于该节点此前所有进程的世代号。',
   },
   send: { written: 'send(member, kind, body)', means: '发送一条消息。' },
   pick: { written: 'pick(list, count, purpose)', means: '从列表中随机选出若干项。' },

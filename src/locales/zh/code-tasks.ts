@@ -6,7 +6,7 @@ import type { ByName, TaskText } from '../types.ts'
 
 export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScriptTests> => ({
   heading: '节点正在运行自定义代码',
-  whatBroke: '我破坏了什么？',
+  whatBroke: '我改坏了什么？',
   withoutIt: '运行内置协议',
   task: '找出错误',
   tasks: '找出代码中的错误',
@@ -16,7 +16,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
   cannotRun: '你的代码还不能运行。',
   fixed: '已修复：问题不再出现，集群仍能检测到宕机。',
   grading: {
-    running: '正在运行测试 …',
+    running: '正在运行测试…',
     summary: (passed, total) => `${number(total)} 项测试中通过了 ${number(passed)} 项。`,
     outOfDate: '结果已过时：代码或设置已修改。',
     status: { passed: '通过', failed: '未通过', skipped: '未运行', pending: '等待中' },
@@ -80,7 +80,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
   },
   differsIn: (differing, runs) =>
     `${number(runs)} 次运行中有 ${number(differing)} 次与内置协议不同。这不一定是错误。`,
-  trying: (runs) => `正在小集群中注入随机故障：已测试 ${number(runs)} 次 …`,
+  trying: (runs) => `正在小集群中注入随机故障：已测试 ${number(runs)} 次…`,
   over: (invariants, runs) =>
     invariants === 0
       ? `没有：在 ${number(runs)} 次带随机故障的运行中，所有不变量都成立，集群的行为与内置协议一致。`
@@ -92,7 +92,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     settings: (settings) => `它的设置：${settings.join('，')}。`,
     expected: '预期',
     actual: '你的代码',
-    stamp: (node, kind, member) => `${node} 记录的 ${member} 的${kind}`,
+    stamp: (node, kind, member) => `${node} 记录的 ${member} ${kind}`,
     belief: (node, member) => `${node} 对 ${member} 的判断`,
     sent: (node) => `${node} 发送给`,
     message: (to, bytes) => `${to}（${number(bytes)}\u00a0字节）`,
@@ -163,7 +163,7 @@ export const zhTasks: ByName<TaskText> = {
   backward: {
     title: '只接受旧的更新',
     seen: '列表在传播，却没有任何条目被更新。',
-    hint: '逐行查看节点处理消息的过程，查看每个成员的 isNewer。',
+    hint: '逐行查看节点处理消息的过程，留意每个成员的 isNewer。',
   },
   thrifty: {
     title: '扇出不起作用',

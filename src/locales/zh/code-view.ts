@@ -1,11 +1,11 @@
 /** The Code view and its editor, in Chinese. */
 
 import type { enCodeView } from '../en/code-view.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> => ({
-  noScript: (protocol) => `${protocol} 还没有对应的代码。请在设置中选择其他协议。`,
+  noScript: (protocol) => withSpaces`${protocol}还没有对应的代码。请在设置中选择其他协议。`,
   notModelled: (settings) => `本次运行没有对应的代码。该协议的代码只与采用以下设置的运行一致：${settings}。`,
   lines: '协议的代码，逐行运行',
   keys: '上下键逐行移动，按住 Shift 跳到下一处变化。左右键切换到上一次或下一次调用。Tab 键进入行号。',
@@ -125,12 +125,12 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
     previousLine: '上一行（F9）',
     nextLine: '下一行（F10）',
     call: (call) => `${call}。`,
-    adds: (line, name) => `第 ${line} 行加入了 ${name}。`,
+    adds: (line, name) => `第 ${line} 行添加了 ${name}。`,
     drops: (line, name) => `第 ${line} 行移除了 ${name}。`,
     changes: (line, name) => `第 ${line} 行修改了 ${name} 的条目。`,
     believes: (line, name, belief) => `第 ${line} 行把 ${name} 标记为 ${belief}。`,
     rewritten: (line, name) => `第 ${line} 行再次为 ${name} 写入相同的值。`,
-    'not-added': (line, name) => `由于第 ${line} 行的条件，${name} 没有被加入。`,
+    'not-added': (line, name) => `由于第 ${line} 行的条件，${name} 没有被添加。`,
     'not-changed': (line, name) => `由于第 ${line} 行的条件，${name} 的条目保持不变。`,
     'not-dropped': (line, name) => `由于第 ${line} 行的条件，${name} 没有被移除。`,
     untouched: (name) => `没有任何一行改动 ${name} 的条目。`,
@@ -204,7 +204,7 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
         here: '因为消息太多，只有广播和转发才使用它。',
       },
       Call: {
-        there: '建立 RPC 连接的占位函数。回复从未被填写或读取，所以这是推模式。',
+        there: '建立 RPC 连接的占位函数。应答从未被填写或读取，所以这是推模式。',
         here: '通过模拟网络发送。增加了拉和推拉，用于比较。',
       },
       Receive: {

@@ -34,7 +34,7 @@ export const zhControls: typeof enControls = {
     showLast: '查看最后一次检测',
     showOne: '查看一例',
     notes: {
-      already: '停止之前已被判定失效',
+      already: '宕机之前已被判定失效',
       fromCrash: '从宕机算起，不含暂停',
       nearlyStale: '宕机之前，它的条目就快过期了',
       partlyStale: '宕机之前，它的条目已过期或即将过期',
@@ -51,7 +51,7 @@ export const zhControls: typeof enControls = {
     falsePositives: '误报总数',
     falsePositivesTitle: '节点放弃了并未宕机的成员的次数',
     suspicions: (count) => `错误的怀疑：${count}`,
-    notYet: '尚未全部发现',
+    notYet: '未全部检测到',
     allAfter: (time) => `${time}后全部检测到`,
     before: (value) => `调整前：${value}`,
     at: (value, time) => `${value}（${time}时）`,

@@ -1,7 +1,7 @@
 /** Details of a node or a message, in Chinese. */
 
 import type { enNode, enSwim } from '../en/details.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
@@ -13,7 +13,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     ended: '该进程已结束，没有任何判断。',
     mistaken: (wrong, undetected) => {
       const sentences = []
-      if (wrong > 0) sentences.push(`它误判了 ${number(wrong)} 个成员。`)
+      if (wrong > 0) sentences.push(`它对 ${number(wrong)} 个成员的判断有误。`)
       if (undetected > 0) sentences.push(`它尚未检测到 ${number(undetected)} 个没有响应的成员。`)
       return sentences.join('') || '它的判断全部正确。'
     },
@@ -35,28 +35,28 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     entries: {
       heading: (node) => `其他节点中 ${nodeName(node)} 的条目`,
       rule: {
-        timestamp: (timeout) => `时间戳超过 ${timeout}（T_fail）未更新，条目即过期。`,
+        timestamp: (timeout) => `时间戳距今超过 ${timeout}（T_fail），条目即过期。`,
         heartbeat: (timeout) => `心跳计数超过 ${timeout}（T_fail）未增加，条目即过期。`,
       },
       runOn: '运行到下一个事件',
     },
   },
-  faultOn: (fault, node) => `${fault} ${nodeName(node)}`,
+  faultOn: (fault, node) => `${fault}：${nodeName(node)}`,
   message: {
     sent: (kind, ago, bytes) => `${kind}，${ago}前发出，${number(bytes)} 字节`,
     carries: '消息中',
     held: (receiver) => `${receiver} 现有`,
     isNew: '▲ 新',
     empty: '该消息不含条目。',
-    opaque: '该消息由脚本发送，内容不是成员列表。',
+    opaque: '该消息由自定义代码发送，内容不是成员列表。',
     actions: '操作',
   },
   members: {
-    held: (node) => `${nodeName(node)} 持有的 n0 的谣言`,
+    held: (node) => `${nodeName(node)} 持有的 n0 谣言`,
     caption: (observer, time) => `${nodeName(observer)} 在 ${time}时的判断`,
     member: '成员',
     none: '–',
-    follow: (member, stamp) => `跟踪 ${nodeName(member)} 的${stamp}`,
+    follow: (member, stamp) => withSpaces`跟踪 ${nodeName(member)} 的${stamp}`,
     followTitle: '跟踪它在集群中的传播',
   },
   tableView: {

@@ -69,7 +69,7 @@ export const zhErrors = (
     missing: ({ name }) => `操作缺少字段：${label(name)}。请补充。`,
     'no-such-action': () => '该计划已不存在。',
     'call-unsupported': () =>
-      '此协议不能指定通信对象。只有时间戳 Gossip、心跳计数器、谣言传播、反熵、push-sum 和 SWIM 可以指定。',
+      '此协议不能指定通信对象。只有时间戳协议、心跳计数、谣言传播、反熵、push-sum 和 SWIM 可以指定。',
     'call-only-unsupported': () =>
       'SWIM 和转发不经随机选择也会发送更新，因此无法只保留指定的联系。请去掉“only”。',
     'call-without-draw': () => '指定通信对象是代替一次随机选择，而广播和轮询探测不做这种选择。',

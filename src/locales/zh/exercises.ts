@@ -17,7 +17,7 @@ export const zhExerciseTitles: ByName<LessonHeading> = {
 export const zhExercises: typeof enExercises = {
   one: (seed) => `习题，种子 ${seed}`,
   leave: '退出习题',
-  drawing: '正在生成题目 …',
+  drawing: '正在生成题目…',
   onGraph: '请在图上填表，然后检查。',
   check: '检查',
   right: '正确',

@@ -52,7 +52,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
     rumour: {
       title: '谣言会漏掉多少节点？',
       about:
-        '节点连续向 k 个已经知情的节点发送过谣言后，就停止传播。与 Demers 的模型一样，回复在本轮内到达。',
+        '节点连续向 k 个已经知情的节点发送过谣言后，就停止传播。与 Demers 的模型一样，应答在本轮内到达。',
       answer: ({ first, last }) =>
         `k = ${first.x} 时，${tenths(first.y)}% 的节点始终没有收到；k = ${last.x} 时只有 ${tenths(last.y)}%。`,
     },

@@ -1,7 +1,7 @@
 /** The fault menu, its forms and the timeline of scheduled faults, in Chinese. */
 
 import type { enFaultMenu } from '../en/fault-menu.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> => {
@@ -18,7 +18,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
         first === last
           ? nodeName(first)
           : `一个 Worker 及其中 ${number(nodes.length)} 个节点（${nodeName(first)} 至 ${nodeName(last)}）`
-      return `${who}已崩溃（${message}）。其他节点继续运行。`
+      return withSpaces`${who}已崩溃（${message}）。其他节点继续运行。`
     },
     inForce: {
       label: '当前故障',
@@ -29,7 +29,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       splitTitle: '把集群分成互不连通的两半',
       heal: '修复',
       healAll: '修复所有链路',
-      correct: '校正',
+      correct: '校准',
       speedUp: '恢复全速',
     },
     lanes: {

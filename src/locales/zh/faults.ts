@@ -51,7 +51,7 @@ const FAULTS: ByName<FaultEntry> = {
   freeze: {
     name: '暂停进程',
     does: '进程暂停（如长时间的垃圾回收），到达的消息排队等待。',
-    expect: '其他节点会认为它失效。恢复后，它在处理完积压消息之前也可能误判其他节点。',
+    expect: '其他节点会认为它失效。恢复后，它在处理完积压消息之前也可能误报其他节点失效。',
   },
   thaw: {
     name: '恢复进程',
@@ -63,7 +63,9 @@ const FAULTS: ByName<FaultEntry> = {
     does: '节点的运行速度降为几分之一。',
     expect: '它的应答和每一轮都会变慢，双方都可能误报。',
     of: ({ node, every }, { number }) =>
-      every === 1 ? `${nodeLabel(node)} 恢复正常速度` : `${nodeLabel(node)} 慢 ${number(Number(every))} 倍`,
+      every === 1
+        ? `${nodeLabel(node)} 恢复正常速度`
+        : `${nodeLabel(node)} 降速至 1/${number(Number(every))}`,
   },
   leave: {
     name: '离开',
@@ -135,7 +137,7 @@ const FAULTS: ByName<FaultEntry> = {
     name: '丢包',
     does: '按比例随机丢弃消息。',
     expect: '丢失的内容很快会重新发送，少量丢包只会稍慢。要看到误报，可提高丢包率，或在设置里缩短超时。',
-    of: (action, { number }) => `丢包 ${number(Number(action.percent))} %${linksLabel(action)}`,
+    of: (action, { number }) => `丢包 ${number(Number(action.percent))}%${linksLabel(action)}`,
   },
   latency: {
     name: '改变延迟',
@@ -147,29 +149,29 @@ const FAULTS: ByName<FaultEntry> = {
         : `延迟 ${lasting(action.minTicks)}–${lasting(action.maxTicks)}${linksLabel(action)}`,
   },
   spikes: {
-    name: '延迟抖动',
+    name: '延迟突增',
     does: '一部分消息的延迟大幅增加。',
     expect: '迟到的旧信息会被忽略，因为以新的为准；等待应答的节点可能超时。',
     of: (action, { number, lasting }) =>
-      `${number(Number(action.percent))} % 延迟 ${lasting(action.ticks)}${linksLabel(action)}`,
+      `${number(Number(action.percent))}% 消息延迟 ${lasting(action.ticks)}${linksLabel(action)}`,
   },
   reorder: {
     name: '消息乱序',
     does: '一部分消息晚于后发的消息到达。',
     expect: '合并列表与顺序无关，没有影响；等待应答的节点可能超时。',
-    of: (action, { number }) => `${number(Number(action.percent))} % 乱序${linksLabel(action)}`,
+    of: (action, { number }) => `${number(Number(action.percent))}% 消息乱序${linksLabel(action)}`,
   },
   duplicates: {
     name: '消息重复',
     does: '一部分消息到达两次。',
     expect: '没有影响：合并是幂等的。',
-    of: (action, { number }) => `${number(Number(action.percent))} % 重复${linksLabel(action)}`,
+    of: (action, { number }) => `${number(Number(action.percent))}% 消息重复${linksLabel(action)}`,
   },
   garble: {
     name: '消息损坏',
     does: '一部分消息中，某个成员的条目有一个比特翻转。',
     expect: '远超当前时间的时间戳会让宕机成员一直显示为存活，除非拒收这类时间戳。',
-    of: (action, { number }) => `${number(Number(action.percent))} % 损坏${linksLabel(action)}`,
+    of: (action, { number }) => `${number(Number(action.percent))}% 消息损坏${linksLabel(action)}`,
   },
   cut: {
     name: '切断链路',
@@ -184,16 +186,16 @@ const FAULTS: ByName<FaultEntry> = {
     of: ({ from, to, transport }) => `切断 ${nodeLabel(from)} → ${nodeLabel(to)}${transportLabel(transport)}`,
   },
   firewall: {
-    name: '置于防火墙之后',
+    name: '置于防火墙后',
     does: '它能主动联系其他节点并收到同一连接上的应答，但其他节点无法主动联系它。',
     expect: '在 SWIM 中，它会反复被怀疑并反复反驳；push 模式下它收不到任何消息。',
-    of: ({ node, transport }) => `防火墙 ${nodeLabel(node)}${transportLabel(transport)}`,
+    of: ({ node, transport }) => `将 ${nodeLabel(node)} 置于防火墙后${transportLabel(transport)}`,
   },
   partition: {
     name: '网络分区',
     does: '一部分成员与其余成员之间的消息全部丢弃。',
     expect:
-      '双方互相认为对方失效。彼此移除后，多数协议只能通过种子节点重新汇合；Serf 还会尝试重连失效的成员。',
+      '双方互相认为对方失效。彼此移除后，多数协议只能通过种子节点重新合并；Serf 还会尝试重连失效的成员。',
     of: (action) => `网络分区：${membersLabel(action.members)} 与其余成员${transportLabel(action.transport)}`,
   },
   heal: {
@@ -212,13 +214,13 @@ const FAULTS: ByName<FaultEntry> = {
     name: '逐条切断链路',
     does: '逐条切断链路，再按不同顺序恢复。',
     expect: '出现不断变化的部分分区。',
-    of: (action, { number }) => `逐条切断 ${number(Number(action.percent))} % 的链路`,
+    of: (action, { number }) => `逐条切断 ${number(Number(action.percent))}% 的链路`,
   },
   drop: {
     name: '丢弃',
     does: '这条消息丢失。',
     expect: '下一轮会重新发送同样的信息。',
-    of: (action) => `丢弃${messageLabel(action)}`,
+    of: (action) => `丢弃 ${messageLabel(action)}`,
   },
   delay: {
     name: '延迟',
@@ -230,20 +232,20 @@ const FAULTS: ByName<FaultEntry> = {
     name: '立即送达',
     does: '这条消息立即到达。',
     expect: '它的信息先于其他消息到达。',
-    of: (action) => `立即送达${messageLabel(action)}`,
+    of: (action) => `立即送达 ${messageLabel(action)}`,
   },
   duplicate: {
     name: '复制',
     does: '这条消息到达两次。',
     expect: '第二份没有影响。',
-    of: (action) => `复制${messageLabel(action)}`,
+    of: (action) => `复制 ${messageLabel(action)}`,
   },
   flip: {
     name: '比特翻转',
     does: '这条消息中，某个成员的条目有一个比特翻转。',
     expect: '翻转高位会产生未来的时间戳，从而掩盖宕机。',
     of: (action, { number }) =>
-      `${messageLabel(action)}中 ${nodeLabel(action.subject)} 的第 ${number(Number(action.bit))} 位翻转`,
+      `翻转 ${messageLabel(action)}中 ${nodeLabel(action.subject)} 条目的第 ${number(Number(action.bit))} 位`,
   },
 }
 
@@ -262,7 +264,7 @@ export const zhFaultFields: ByName<ParameterText> = {
   aheadMs: { label: '超前', hint: '负数表示落后。' },
   ppt: { label: '漂移', hint: '时钟走快的百分比；负数表示走慢。' },
   from: { label: '发送方', hint: '留空表示全部节点。' },
-  only: { label: '仅我指定的联系', hint: '该轮中其他节点不发起联系，但仍会更新自己的条目并回复。' },
+  only: { label: '仅我指定的联系', hint: '该轮中其他节点不发起联系，但仍会更新自己的条目并应答。' },
   to: { label: '接收方', hint: '留空表示全部节点。' },
   transport: { label: '影响对象', hint: 'TCP 会重传丢失的内容，但需要双向连通。' },
   percent: { label: '比例', hint: '受影响消息的百分比。' },

@@ -1,10 +1,7 @@
 /** What the graph, its caption and the panel say while an update is followed, in Chinese. */
 import type { enFollowing } from '../en/following.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
-
-/** A node's name is set off from the Chinese text before it. */
-const spaced = (update: string): string => update.replace(/^\w/, ' $&')
 
 export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> => ({
   backTo: (round) => `回到第 ${number(round)} 轮`,
@@ -12,30 +9,30 @@ export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> 
   only: '只看传播',
   onlyTitle: '只停在把所跟踪的更新带给新节点的消息上',
 
-  update: (member, stamp) => `${nodeName(member)} 的${spaced(stamp)}`,
-  nextUpdate: (member, kind) => `${nodeName(member)} 的下一个${spaced(kind)}`,
+  update: (member, stamp) => withSpaces`${nodeName(member)} 的${stamp}`,
+  nextUpdate: (member, kind) => withSpaces`${nodeName(member)} 的下一个${kind}`,
   rumour: '谣言',
   orNewer: (update) => `${update}（或更新的值）`,
   newer: (update) => `${update}（更新的值也算）`,
   it: '',
 
-  originDown: (update, origin) => `没有节点持有${spaced(update)}，且 ${nodeName(origin)} 已宕机。`,
-  awaited: (update) => `正在跟踪${spaced(update)}，还没有节点收到。`,
+  originDown: (update, origin) => withSpaces`没有节点持有${update}，且 ${nodeName(origin)} 已宕机。`,
+  awaited: (update) => withSpaces`正在跟踪${update}，还没有节点收到。`,
   awaitedRefutation: (update, origin) =>
-    `正在跟踪${spaced(update)}。${nodeName(origin)} 反驳怀疑时会增大它。`,
-  nobody: (update) => `没有节点持有${spaced(update)}。`,
-  got: (nodes, update) => `${nodes.map(nodeName).join('、')} 收到了${spaced(update)}。`,
-  manyGot: (count, update) => `又有 ${number(count)} 个节点收到了${spaced(update)}。`,
+    withSpaces`正在跟踪${update}。${nodeName(origin)} 反驳怀疑时会增大它。`,
+  nobody: (update) => withSpaces`没有节点持有${update}。`,
+  got: (nodes, update) => withSpaces`${nodes.map(nodeName).join('、')} 收到了${update}。`,
+  manyGot: (count, update) => withSpaces`又有 ${number(count)} 个节点收到了${update}。`,
   byReply: (node) => `${nodeName(node)} 是从应答中收到的。`,
   manyByReply: (count) => `其中 ${number(count)} 个是从应答中收到的。`,
-  noneGot: (update) => `本轮没有新的节点收到${spaced(update)}。`,
-  count: (count, up, update) => `目前 ${number(count)} / ${number(up)} 个节点已收到${spaced(update)}。`,
+  noneGot: (update) => withSpaces`本轮没有新的节点收到${update}。`,
+  count: (count, up, update) => withSpaces`目前 ${number(count)} / ${number(up)} 个节点已收到${update}。`,
   countAfter: (count, up, elapsed) =>
     `${number(elapsed)} 轮后，${number(count)} / ${number(up)} 个节点已收到。`,
   all: (up, update, took) =>
-    `全部 ${number(up)} 个节点都已收到${spaced(update)}${took === null ? '' : `，用了 ${number(took)} 轮`}。`,
-  tells: (from, to, update) => `${nodeName(from)} 把${spaced(update)}传给 ${nodeName(to)}。`,
-  replies: (from, to, update) => `${nodeName(from)} 在应答中把${spaced(update)}传给 ${nodeName(to)}。`,
+    withSpaces`全部 ${number(up)} 个节点都已收到${update}${took === null ? '' : `，用了 ${number(took)} 轮`}。`,
+  tells: (from, to, update) => withSpaces`${nodeName(from)} 把${update}传给 ${nodeName(to)}。`,
+  replies: (from, to, update) => withSpaces`${nodeName(from)} 在应答中把${update}传给 ${nodeName(to)}。`,
   relays: (node) => `${nodeName(node)} 本轮刚刚收到。`,
 
   labels: {
@@ -59,5 +56,5 @@ export const zhFollowing = ({ number }: Format): ReturnType<typeof enFollowing> 
     wasted: '无效联系：双方都已有',
     rounds: '几轮后收到',
   },
-  holders: (update) => `已收到${spaced(update).replace(/\d$/, '$& ')}的节点`,
+  holders: (update) => withSpaces`已收到${update}的节点`,
 })

@@ -107,7 +107,7 @@ export const zhGlossary: ByName<GlossaryEntry> = {
     word: '间接探测',
     means: 'ping 没有收到 ack 时，节点请其他几个节点代为 ping 该成员（ping-req）。',
   },
-  allToAll: { word: '全互联心跳', means: '每个节点向其他所有节点发送心跳，每轮共 n(n − 1) 条消息。' },
+  allToAll: { word: '全员互发心跳', means: '每个节点向其他所有节点发送心跳，每轮共 n(n − 1) 条消息。' },
   partition: { word: '网络分区', means: '把节点分成互不连通的几组的网络故障。' },
   seedNode: { word: '种子节点', means: '其他节点预先知道其地址的节点，用于加入集群和重新找到彼此。' },
   lifeguard: {

@@ -1,6 +1,6 @@
 /** The member lists on the graph and its legend, in Chinese. */
 import type { enGraph } from '../en/graph.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
@@ -21,7 +21,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       localTime: '本地时间',
       phi: 'φ',
       left: (time) => `剩 ${time}`,
-      last: (name, value) => `最新${name} ${value}`,
+      last: (name, value) => withSpaces`最新${name} ${value}`,
       phiOf: (value, threshold) => `φ ${value}，阈值 ${threshold}`,
       phiRises: (value, threshold, time) => `φ ${value}，${time}后达到 ${threshold}`,
       phiDue: (value, threshold) => `φ ${value} ≥ ${threshold}，尚未检查`,
@@ -29,7 +29,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       running: '运行中',
       isRunning: '正在运行',
       thinks: '认为',
-      waits: (time, awaited) => `再等 ${time}：${awaited}`,
+      waits: (time, awaited) => `等${awaited}，剩 ${time}`,
       expires: (timestamp, time) => `t=${timestamp}，${time}后过期`,
       awaited: {
         counter: (next) => `心跳 ${next}`,
@@ -42,7 +42,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       monitor: '监控节点',
       outOf: (reports, majority) => `${number(reports)}/${number(majority)}`,
       reportsNeeded: (reports, majority) => `已有 ${number(reports)}/${number(majority)} 份下线报告`,
-      ownTimeout: '还需自己超时',
+      ownTimeout: '待本节点超时',
       majority: '多数节点已确认',
       timed: (state, timer) => `${state} · ${timer}`,
       state: '状态',
@@ -71,7 +71,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       label: '图例',
       more: '更多图例',
       ring: '圆环：其他节点的判断',
-      timeLeft: '长条：剩余时间',
+      timeLeft: '横条：剩余时间',
       bars: '竖条：每个成员一条',
       changed: '刚刚更新',
       isNew: '对接收方是新条目',

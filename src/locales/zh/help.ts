@@ -56,7 +56,7 @@ export const zhGuide: typeof enGuide = {
   press: (button) => `点击“${button}”。`,
   measure: '测一测',
   killAndMeasure: (node) => `终止 ${nodeName(node)} 测一测`,
-  healthy: '用健康的集群自由尝试',
+  healthy: '在正常集群中自由尝试',
   explains: {
     start: () => '这些节点是服务器，没有谁负责指挥。其中一个宕机了，其他节点怎样发现？',
     merge: () => '列表记录最后一次确知各节点存活的时间。收到列表副本的节点保留较新的时间戳。',
@@ -65,18 +65,18 @@ export const zhGuide: typeof enGuide = {
     kill: () => '如果有节点宕机呢？其他节点不会收到通知。',
     rewound: ({ node }) => `此时 ${nodeName(node)} 尚未被终止。`,
     wait: ({ node, timeout }) =>
-      `${nodeName(node)} 不再写入时间戳。其他节点会等到它最后的时间戳距今 ${timeout}。注意它们的列表。`,
+      `${nodeName(node)} 不再写入时间戳。其他节点会等待，直到它最后的时间戳距今 ${timeout}。注意它们的列表。`,
     due: ({ node, timeout }) => `${nodeName(node)} 的时间戳距今已有 ${timeout}，即将超时。`,
     noticed: ({ node, timeout }) =>
-      `${timeout}没有新的时间戳，各节点便自行将 ${nodeName(node)} 标记为过期，即推定它已失效。`,
-    pick: ({ timeout }) => `${timeout}没有新时间戳，节点就被推定为失效。一个时间戳多久才能传遍所有节点？`,
+      `${timeout}内没有新时间戳，各节点便自行将 ${nodeName(node)} 标记为过期，即推定它已失效。`,
+    pick: ({ timeout }) => `${timeout}内没有新时间戳，节点就被推定为失效。一个时间戳多久才能传遍所有节点？`,
     follow: ({ node }) => `${nodeName(node)} 每轮都会写入一个时间戳。`,
     spread: ({ node }) =>
-      `节点会告诉它联系的节点，以及联系它的节点。数一数 ${nodeName(node)} 的时间戳几轮能传遍。`,
+      `两个节点一联系，知道的一方就告诉另一方。数一数 ${nodeName(node)} 的时间戳几轮能传遍。`,
     shorten: () => '一个时间戳要好几轮才能传遍所有节点。如果节点不等这么久呢？',
     mistaken: () => '已用这个超时从头重新运行。有正常的节点被推定为失效，这叫作误报。',
     accused: ({ node, observer, timeout }) =>
-      `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 持有的它的时间戳距今已超过 ${timeout}，于是推定它已失效。`,
+      `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是推定它已失效。`,
     recovered: ({ node, observer }) =>
       `${nodeName(node)} 的时间戳只是迟到了，${nodeName(observer)} 重新认为它存活。如果 ${nodeName(observer)} 多等一会儿呢？`,
     lengthen: ({ timeout }) => `即使等 ${timeout}，仍有时间戳来得太晚，所以还有误报。`,

@@ -1,7 +1,7 @@
 /** The matrix, and the account of one node's belief about another, in Chinese. */
 
 import type { enHeartbeats, enMatrix } from '../en/matrix.ts'
-import { type Format, formatProbability } from '../format.ts'
+import { type Format, formatProbability, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
@@ -17,7 +17,7 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
       rumour: '每行是一个节点。',
       age: '每行是一个节点的局部视图：它知道的成员，以及各条目的年龄。',
     },
-    value: (name) => `每行是一个节点的列表。数字是关于各成员的${name}。`,
+    value: (name) => withSpaces`每行是一个节点的列表。数字是关于各成员的${name}。`,
     timeLeft: '横条：距过期的剩余时间。',
 
     followed: '紫色单元格已有所跟踪的更新。',

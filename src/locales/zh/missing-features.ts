@@ -15,7 +15,7 @@ export const zhMissingFeatures: Readonly<Record<MissingFeature, { name?: string;
     remedy: '请写成方法，例如 `size() { … }`，或使用 `class`。',
   },
   'global-this': { name: '方法之外的 `this`', remedy: '请用 `self` 表示节点编号，用顶层变量保存状态。' },
-  async: { name: '`async`、`await`、`Promise`', remedy: '请调用 `send(…)`，并在 `onMessage` 中处理回复。' },
+  async: { name: '`async`、`await`、`Promise`', remedy: '请调用 `send(…)`，并在 `onMessage` 中处理应答。' },
   timeout: {
     name: '`setTimeout`',
     remedy: '请在开头声明 `let timer`，设置 `timer = elapsed() + 500`，并把代码放进 `function onTimer()`。',

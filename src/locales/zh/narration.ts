@@ -1,14 +1,20 @@
 /** The caption below the graph, and the words for wrong verdicts, in Chinese. */
 import type { enNarration } from '../en/narration.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 const AWAITED = {
-  nothing: 'SWIM 宣告某个成员失效后，便不再联系它。',
+  nothing: 'SWIM 判定某个成员失效后，便不再联系它。',
   message: '各侧都在等待另一侧的消息。',
   removal: '过期的成员不会被联系。种子节点要等被移除之后，才会被重试。',
-  seed: '大家仍然知道种子节点，联系一次种子节点就可能让各侧重新会合。',
+  seed: '大家仍然知道种子节点，联系一次种子节点就可能让各侧重新合并。',
 }
+
+/** A suspicion can still be refuted, so a wrong one is no false positive (误报). */
+const SUSPICIONS = ['可疑', '主观下线']
+
+/** Turns a stamp such as "心跳 3" into the statement "心跳为 3". */
+const stated = (stamp: string): string => stamp.replace(/ (?=-?\d)/, '为 ')
 
 export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNarration> => {
   const updated = (count: number): string =>
@@ -17,14 +23,14 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
     nodes.length > 2 ? `${number(nodes.length)} ${unit}` : `${nodes.map(nodeName).join(' 和 ')} `
   return {
     verdicts: {
-      label: (state) => `误判为${state}`,
+      label: (state) => `${SUSPICIONS.includes(state) ? '错标' : '误报'}为${state}`,
       truths: { running: '在运行', paused: '仅暂停', cutOff: '被隔离', back: '已恢复' },
-      inWords: (truth) => `误判：实际${truth}`,
-      wrongly: (belief) => `${belief}，属于误判`,
+      inWords: (truth) => `有误：实际${truth}`,
+      wrongly: (belief) => `${belief}，判断有误`,
       summary: (observers, members) =>
-        `${named(observers, '个节点')}误判了并未宕机的 ${named(members, '个成员').trim()}。`,
-      echo: (node) => `“${nodeName(node)} 已失效”的旧消息还在流传：节点刚把它加回来，又误将它删除。`,
-      legend: '误判：该成员此刻未宕机',
+        `${named(observers, '个节点')}对 ${named(members, '个成员')}的判断有误：对方并未宕机。`,
+      echo: (node) => `“${nodeName(node)} 已失效”的旧消息还在流传：节点刚把它加回来，又错误地将它移除。`,
+      legend: '有误：该成员此刻未宕机',
     },
     narration: {
       phases: { pick: '选择：', send: '发送：', merge: '合并：', reply: '应答：' },
@@ -35,15 +41,15 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       replying: (replies) => `${number(replies)} 条应答正在返回。`,
       merging: (messages, count) => `${number(messages)} 条消息到达，${updated(count)}。`,
       held: (node, stamp, lowest, highest) =>
-        `${nodeName(node)} 当前为${stamp}，其他节点持有 ${lowest === highest ? lowest : `${lowest} 至 ${highest}`}。`,
+        withSpaces`${nodeName(node)} 当前的${stated(stamp)}，其他节点记录的是 ${lowest === highest ? lowest : `${lowest} 至 ${highest}`}。`,
       outdone: (node, stamp, holders, others) =>
-        `其余 ${number(others)} 个节点中，${number(holders)} 个持有的值高于 ${nodeName(node)} 自己的${stamp}。`,
+        withSpaces`其余 ${number(others)} 个节点中，${number(holders)} 个记录的值高于 ${nodeName(node)} 自己的${stamp}。`,
       partitioned: (sides) => `网络已分区：${sides.map(number).join(' + ')} 个节点。`,
       across: (alive, suspected, entries) => {
         if (entries === 0) return '各侧互不知道对方的存在。'
         if (alive + suspected === 0) return '各侧互相认为对方已失效，其实只是被隔离。'
         if (alive === 0) return '每个节点都已怀疑联系不上的节点，或认为它们已失效。'
-        if (alive === entries) return '还没有节点检测到。'
+        if (alive === entries) return '还没有节点检测到分区。'
         return `各侧正在放弃对方：${number(entries)} 个条目中，${number(alive)} 个仍为存活。`
       },
       apart: (groups, awaited) =>

@@ -13,7 +13,7 @@ const UNITS: ByUnit = {
   factor: '倍',
   px: '像素',
 }
-const EXAMPLES: ByUnit = { ms: '500 毫秒或 2 秒', percent: '5 %', member: '3 或 n3' }
+const EXAMPLES: ByUnit = { ms: '500 毫秒或 2 秒', percent: '5%', member: '3 或 n3' }
 
 export const zhNumbers: typeof enNumbers = {
   withUnit: (number, unit = 'count') => `${number}\u00a0${UNITS[unit] ?? ''}`.trim(),

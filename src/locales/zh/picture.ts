@@ -27,7 +27,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   round: (round) => `${format.number(round)} 轮后`,
   actually: { running: '实际在运行', paused: '实际已暂停', killed: '实际已宕机', left: '实际已离开' },
   shades: {
-    timestamp: (node) => `节点的紫色越浓，它持有的 ${nodeName(node)} 的时间戳越新。`,
+    timestamp: (node) => `节点的紫色越浓，它记录的 ${nodeName(node)} 时间戳越新。`,
     counter: (node) => `节点的紫色越浓，它的 ${nodeName(node)} 条目越新。`,
     phi: (node) => `节点的紫色越浓，它对 ${nodeName(node)} 的 φ 越低。`,
     state: (node) => `紫色节点认为 ${nodeName(node)} 存活。`,
@@ -39,7 +39,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
     shares: '节点的紫色越浓，它的估计值越接近真实平均值。',
   },
   distances: {
-    timestamp: (node) => `节点越靠外，它持有的 ${nodeName(node)} 的时间戳越旧。`,
+    timestamp: (node) => `节点越靠外，它记录的 ${nodeName(node)} 时间戳越旧。`,
     counter: (node) => `节点越靠外，它越久没见到 ${nodeName(node)} 的心跳增长。`,
     phi: (node) => `节点越靠外，它对 ${nodeName(node)} 的 φ 越高。`,
     state: (node) => `同一环带中的节点对 ${nodeName(node)} 的判断相同。`,

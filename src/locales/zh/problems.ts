@@ -122,11 +122,11 @@ export const zhProblems: ExerciseText = {
     oneTooMany: '可行，但多用了一个监视者：宕机的节点本身也算一个。',
     oneTooFew: '这样一个节点可能和它的全部监视者一起宕机。',
     rate: 'k 取能检测到每次宕机的最小值时，整个集群每秒发送多少条消息？',
-    allToAll: '全互联心跳每秒需要多少条消息？',
+    allToAll: '全员互发心跳每秒需要多少条消息？',
     rateRule: '节点数乘以每个节点发出的心跳数，再除以周期。',
     perPeriod: '这是每个周期的消息数，还要除以周期长度。',
     oneNode: '这只是一个节点的消息数。请计入所有节点。',
-    acks: '你把回复也算上了。心跳没有回复。',
+    acks: '你把应答也算上了。心跳没有应答。',
     toItself: '节点不向自己发送心跳。',
     pairs: '你数的是节点对。每对节点之间两个方向都有心跳。',
     earliest: '宕机后最快多久能检测到？',
@@ -135,7 +135,7 @@ export const zhProblems: ExerciseText = {
     fromCrash: '你从宕机时开始计时了。超时从最后一次心跳算起，最多早一个周期。',
     fromMissed: '你从第一次缺失的心跳开始计时了。超时从最后一次收到的心跳算起。',
     why: (nodes, watchers, period) =>
-      `宕机节点的 ${watchers} 个监视者中，最多有 ${watchers - 1} 个也宕机。每 ${period} 秒，环发送 ${nodes} × ${watchers} 条消息，全互联发送 ${nodes} × ${nodes - 1} 条。最后一次心跳最多比宕机早 ${period} 秒。`,
+      `宕机节点的 ${watchers} 个监视者中，最多有 ${watchers - 1} 个也宕机。每 ${period} 秒，环发送 ${nodes} × ${watchers} 条消息，全员互发则发送 ${nodes} × ${nodes - 1} 条。最后一次心跳最多比宕机早 ${period} 秒。`,
     watch: (crashes) => `${crashes} 个相邻节点同时宕机。连第一个（n1）也会被检测到。`,
   },
   probes: {

@@ -164,9 +164,9 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
           .filter(Boolean)
           .join(''),
       phi: ({ carrier, threshold }) =>
-        `每一轮，各节点增加自己的心跳计数，并${carrier === 'gossip' ? '通过 Gossip 传播' : '直接与其他成员交换'}。节点会学习每个成员的心跳通常多久到达一次。心跳逾期越久，怀疑度 φ 越高。φ 超过 ${number(Number(threshold))}，该成员即被视为失效。`,
+        `每一轮，各节点增加自己的心跳计数，并${carrier === 'gossip' ? '通过 Gossip 传播' : '直接与其他成员交换'}。节点会学习每个成员的心跳通常多久到达一次。心跳逾期越久，怀疑程度 φ 越高。φ 超过 ${number(Number(threshold))}，该成员即被视为失效。`,
       redis: (_params, timeout) =>
-        `节点互相 ping，并在 ping 及其应答（PONG）中捎带其他成员的状态。${timeout}未应答 ping 的成员被标记为主观下线（PFAIL）。多数节点都怀疑它之后，它被判定为客观下线（FAIL），并通知所有节点。`,
+        `节点互相 ping，并在 ping 及其应答（PONG）中捎带其他成员的状态。${timeout}未应答 ping 的成员被标记为主观下线 (PFAIL)。多数节点都怀疑它之后，它被判定为客观下线 (FAIL)，并通知所有节点。`,
       rumour: (params) =>
         [
           'n0 最先持有一条谣言。',
@@ -185,7 +185,7 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
       'anti-entropy': (params) =>
         `每一轮，各节点${exchanges('副本', params)}。对每个键，保留较新的版本。删除以墓碑的形式传播，墓碑在 ${duration(Number(params.tombstoneMs))}后被丢弃。${undetected}`,
       'push-sum': (params) =>
-        `各节点最初的和是自己的值，权重为 1。每一轮，它把两者的一半发给${peers(params)}，对方将其累加。“和”除以“权重”会趋近所有值的平均数。${undetected}`,
+        `各节点最初的和是自己的值，权重为 1。每一轮，它把两者的一半发给${peers(params)}，对方将其累加。“和”除以“权重”会趋近所有值的平均值。${undetected}`,
       'peer-sampling': ({ viewSize, exchange, policy }) =>
         `各节点最多知道 ${number(Number(viewSize))} 个其他节点，即它的局部视图。每一轮，它向其中一个发出提议，内含关于自己的新条目${Number(viewSize) < 4 ? '' : '和视图的一部分'}${exchange === 'push' ? '' : '，并收到对方的提议'}。条目的年龄随每次交换增长，视图过长时会丢弃${dropped[String(policy)]}。${undetected}`,
     },

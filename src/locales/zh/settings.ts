@@ -139,7 +139,7 @@ export const zhParameters: ByName<ParameterText> = {
   },
   carrier: { label: '心跳发送方式', hint: '随 Gossip 计数列表传播，或每轮直接发送。' },
   monitors: {
-    label: '每个成员的监控者数',
+    label: '每个成员的监视者数',
     hint: '与 Pekko 相同：每个节点向这么多个成员请求心跳，并通过 Gossip 传播不可达的成员。设为 0 时，每个节点向所有节点发送心跳。',
   },
   threshold: { label: 'φ 阈值', hint: 'φ 达到此值时，成员标记为过期。' },
@@ -193,7 +193,7 @@ export const zhParameters: ByName<ParameterText> = {
   updatesPerMessage: { label: '每条消息的更新数', hint: '最大数量；0 表示以 1400 字节为限。' },
   gossipIntervalMs: { label: 'Gossip 间隔', hint: '除由 ping 捎带外，单独发送更新的间隔；0 表示从不。' },
   gossipNodes: { label: 'Gossip 节点数', hint: '每次 Gossip 发给多少个成员。' },
-  gossipToDeadMs: { label: '向失效成员 Gossip 的时长', hint: '失效成员在列表中保留这么久，以便反驳误判。' },
+  gossipToDeadMs: { label: '向失效成员 Gossip 的时长', hint: '失效成员在列表中保留这么久，以便它反驳误报。' },
   pushPullMs: { label: 'push-pull 间隔', hint: '与另一个成员交换完整列表的间隔；0 表示从不。' },
   deadReclaimMs: {
     label: '失效节点名回收时间',

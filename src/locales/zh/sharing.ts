@@ -15,7 +15,7 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
       edit: (what, when) => `修改：${when}${what}`,
       removal: (what, when) => `删除：${when}${what}`,
     },
-    script: (script) => `脚本 ${format.number(script)}`,
+    script: (script) => `代码 ${format.number(script)}`,
     seen: (duration) => `已运行 ${duration}`,
     current: '当前分支',
     go: '打开',

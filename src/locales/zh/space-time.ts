@@ -1,20 +1,20 @@
 /** The space–time diagram, in Chinese. */
 
 import type { enSpaceTime } from '../en/space-time.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> => ({
   label: '时空图：每个节点一条泳道，时间向右，箭头表示消息',
   keys: '上下方向键滚动泳道，+ 和 − 缩放，0 跟随光标。可通过表格跳转到各个事件。',
   key: {
-    stamps: (member, stamp) => `横线：各节点持有的 ${nodeName(member)} 的${stamp}。`,
+    stamps: (member, stamp) => `横线：各节点记录的 ${nodeName(member)} ${stamp}。`,
     incarnations: (member) => `横线：各节点对 ${nodeName(member)} 的判断（#：incarnation 编号）。`,
     beliefs: (member) => `横线：各节点对 ${nodeName(member)} 的判断。`,
     news: (member) => `紫色箭头：${nodeName(member)} 的更新。`,
     lost: '×：丢失。',
-    wrong: '!：误判。',
-    followed: (stamp) => `紫色粗线：正在跟踪的${stamp}。浅色：其余的。`,
+    wrong: '!：判断有误。',
+    followed: (stamp) => withSpaces`紫色粗线：正在跟踪的${stamp}。浅色：其余的。`,
     pair: (observer, member) => `${nodeName(observer)} 对 ${nodeName(member)} 的判断。`,
     silence: {
       timestamp: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳有多旧。`,
@@ -54,7 +54,7 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     ],
     phi: (node, time, threshold) => [
       `${nodeName(node)} 已有 ${time}未收到新心跳：φ 超过 ${number(threshold)}`,
-      `${nodeName(node)}：静默 ${time}，φ > ${number(threshold)}`,
+      `${nodeName(node)}：沉默 ${time}，φ > ${number(threshold)}`,
     ],
     probe: (node, time) => [`${nodeName(node)}：${time}内无 ack`, `${nodeName(node)}：无 ack`],
     suspicion: (node, time) => [
@@ -90,7 +90,7 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     tooLate: (time) => [`“我仍存活”晚到了 ${time}`, `“存活”晚到 ${time}`, '“存活”迟到', '“存活”'],
   },
   silence: {
-    label: '一个成员的静默时长与超时的对比图，时间向右',
+    label: '一个成员的沉默时长与超时的对比图，时间向右',
     tally: (observer, member, count) =>
       `图中 ${nodeName(observer)} 对 ${nodeName(member)} 的误报（!）：${number(count)} 次`,
     nothing: (observer, member) => `图中没有 ${nodeName(observer)} 记录的 ${nodeName(member)} 条目`,

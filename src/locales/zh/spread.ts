@@ -1,7 +1,7 @@
 /** Following an update and the Spread view, in Chinese. */
 
 import type { enSpread } from '../en/spread.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 
 export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
   const chain = (names: readonly string[]): string =>
@@ -12,7 +12,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
   return {
     followed: {
       stop: '停止跟踪',
-      followNext: (stamp) => `跟踪它的下一个${stamp}`,
+      followNext: (stamp) => withSpaces`跟踪它的下一个${stamp}`,
       notYet: (name) => `${name} 尚未收到。`,
       itself: (name) => `传播从 ${name} 开始。`,
       unknown: (name) => `${name} 已收到；来源已不在内存中。`,
@@ -27,8 +27,8 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
     },
     spread: {
       heading: '传播',
-      nothing: (stamp) => `跟踪一个${stamp}，查看每轮后有多少节点收到。`,
-      follow: (name, stamp) => `跟踪 ${name} 的下一个${stamp}`,
+      nothing: (stamp) => withSpaces`跟踪一个${stamp}，查看每轮后有多少节点收到。`,
+      follow: (name, stamp) => withSpaces`跟踪 ${name} 的下一个${stamp}`,
       detection: {
         heading: '故障检测',
         crashed: (name) => `${name} 发生了宕机。时空图显示各节点何时检测到。`,
@@ -95,16 +95,16 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       storm: {
         heading: '消息风暴',
         messages: '发出的消息',
-        gossip: (count) => `push gossip：${number(count)}`,
+        gossip: (count) => `push Gossip：${number(count)}`,
         sent: (messages, gossip) =>
-          `上一轮共发出 ${number(messages)} 条消息，push gossip 每轮发 ${number(gossip)} 条。`,
+          `上一轮共发出 ${number(messages)} 条消息，push Gossip 每轮发 ${number(gossip)} 条。`,
         limit: '下一轮的消息会占用过多内存，运行到此结束。',
         risk: '如要继续，请先保存：此标签页可能会耗尽内存。',
         goOn: '仍要继续',
       },
       ages: {
         heading: '时间戳有多旧',
-        summary: (count, share) => `最近 ${number(count)} 轮，运行中成员的记录有 ${share}被标记为过期。`,
+        summary: (count, share) => `最近 ${number(count)} 轮，运行中成员的记录有 ${share} 被标记为过期。`,
         axis: '时间戳距今多久',
         bar: (from, to, share) => `距今 ${from}到 ${to}：占 ${share}`,
         timeout: (time) => `超时：${time}`,

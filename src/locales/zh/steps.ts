@@ -1,7 +1,7 @@
 /** The captions of single steps, in Chinese. */
 import type { Nodes } from '../en/steps.ts'
 import type { Messages } from '../en.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { MAX_NAMED, nodeName } from '../node-name.ts'
 
 export const zhSteps = ({ number }: Format): Messages['steps'] => {
@@ -91,17 +91,17 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     },
     took: (node, newer) =>
       newer === 0
-        ? `其中没有比 ${nodeName(node)} 更新的条目。`
+        ? `对 ${nodeName(node)} 来说，其中没有较新的条目。`
         : `${nodeName(node)} 采纳 ${number(newer)} 个较新的条目。`,
     agreed: (node) => `其中捎带的状态与 ${nodeName(node)} 的列表一致。`,
     ignored: (node, newer, ignored) =>
       `其中 ${number(newer)} 个条目较新，但 ${nodeName(node)} 忽略了 ${number(ignored)} 个。`,
     updated: (node, member, column, old, now) =>
-      `${nodeName(node)} 更新 ${nodeName(member)} 的${column}：${old} → ${now}。`,
+      withSpaces`${nodeName(node)} 更新 ${nodeName(member)} 的${column}：${old} → ${now}。`,
     replyOnItsWay: '应答正在途中。',
     duplicate: '这是网络产生的重复消息。',
     newerStamp: (from, to, member, stamp) =>
-      `${names(to)} 从 ${names(from)} 收到 ${nodeName(member)} 较新的${stamp}。`,
+      withSpaces`${names(to)} 从 ${names(from)} 收到 ${nodeName(member)} 较新的${stamp}。`,
     refutes: (node, isSuspicion, incarnation) =>
       `${nodeName(node)} 用 incarnation 编号 ${incarnation} 反驳${isSuspicion ? '怀疑' : '关于自己的说法'}，这是只有它自己能提高的版本号。`,
     ackIsNotEnough: '仅凭 ack 不能消除怀疑，还需要更高的 incarnation 编号（版本号）。',
@@ -112,15 +112,16 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     },
     stillCalled: {
       seed: (member) => `这是种子重试：${nodeName(member)} 虽已被放弃，但它是种子节点，也许还会回来。`,
-      reconnect: (member) => `${nodeName(member)} 虽已被宣告失效，但节点会不时重试失效的成员。`,
+      reconnect: (member) => `${nodeName(member)} 虽已被判定失效，但节点会不时重试失效的成员。`,
     },
     sentEarlier: (node) => `这是 ${nodeName(node)} 宕机之前发出的。`,
     waits: (observer, member, time) => `${nodeName(observer)} 还会再等 ${nodeName(member)} ${time}。`,
     wakes: (node, to) =>
-      `${nodeName(node)} ${to.length === 0 ? '没有发送消息' : `向 ${names(to)} 发送消息`}，没有加入或移除任何成员。`,
+      `${nodeName(node)} ${to.length === 0 ? '没有发送消息' : `向 ${names(to)} 发送消息`}，没有添加或移除任何成员。`,
     reunion: '两侧恢复了联系。',
     marks,
-    adds: (observers, members, belief) => `${names(observers)} 加入 ${names(members)}，状态为${belief}`,
+    adds: (observers, members, belief) =>
+      `${names(observers)} 把 ${names(members)} 加入列表，状态为${belief}`,
     timer: (observers) => `${names(observers)} 的计时器到期`,
     piggyback: () => '消息还顺路带来了更新（捎带）',
     operator: () => '运维人员下达命令',
@@ -131,7 +132,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       members.length === 1 ? `把它标记为${belief}` : `把它们标记为${belief}`,
     reasons: {
       timestamp: (observers, members, age) =>
-        `${names(observers)} 持有的 ${names(members)} 的时间戳距今已超过 ${age}`,
+        `${names(observers)} 记录的 ${names(members)} 时间戳距今已超过 ${age}`,
       counter: (observers, members, time) =>
         `${names(observers)} 已超过 ${time}没见到 ${names(members)} 的新心跳`,
       phi: (observers, members, threshold, value) =>
@@ -144,15 +145,16 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
         `${names(observers)} 曾被暂停，${time}内没读到 ${names(members)} 的 ack`,
       unrefuted: (observers, members, time) =>
         `${names(observers)} ${time === null ? '未能及时' : `在 ${time}内没有`}听到 ${names(members)} 的反驳`,
-      expired: (observers, members, time) => `${names(observers)} 认定 ${names(members)} 失效已至少 ${time}`,
+      expired: (observers, members, time) => `${names(observers)} 判定 ${names(members)} 失效已至少 ${time}`,
       unanswered: (observers, members, time) =>
         `${names(observers)} 已超过 ${time}没得到 ${names(members)} 的应答`,
       forgotten: (observers, members) => `${names(observers)} 已移除 ${names(members)}，无从判断心跳的新旧`,
-      newStamp: (observers, members, stamp) => `${names(observers)} 得到 ${names(members)} 的新${stamp}`,
+      newStamp: (observers, members, stamp) =>
+        withSpaces`${names(observers)} 得到 ${names(members)} 的新${stamp}`,
       incarnation: (members, now, old) =>
         `消息带有 ${names(members)} 更高的 incarnation 编号（版本号）：${old} → ${now}`,
-      rejoinByPing: () => '已被宣告失效的成员发来 ping，视为重新加入',
-      rejoin: (_observers, members) => `消息称已被宣告失效的 ${names(members)} 存活，视为重新加入`,
+      rejoinByPing: () => '已被判定失效的成员发来 ping，视为重新加入',
+      rejoin: (_observers, members) => `消息称已被判定失效的 ${names(members)} 存活，视为重新加入`,
       majority: (observers, members) => `${names(observers)} 发现多数节点都联系不上 ${names(members)}`,
     },
     timeToRefute: (member, time) => `${nodeName(member)} 有 ${time}的时间反驳。`,
@@ -163,7 +165,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       tcp: '改用 TCP 再试',
       nack: (helper, to) => `${nodeName(helper)} 也没收到 ack，于是向 ${names(to)} 发送 nack。`,
       ping: (node, to, time) =>
-        `计时器促使 ${nodeName(node)} ping ${names(to)}。连接新建时，或对方沉默 ${time}后，它都会这样做。`,
+        `计时器到期，${nodeName(node)} 向 ${names(to)} 发送 ping。新建连接时或对方沉默 ${time}后，Redis 都会发送 ping。`,
     },
     labels: {
       'ping-req': (_prober, target) => `ping-req：试试 ${nodeName(target)}`,

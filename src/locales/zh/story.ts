@@ -6,22 +6,22 @@ import { MAX_NAMED } from '../node-name.ts'
 export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> => ({
   kept: (node, member, changes, repeats) => {
     const changed = changes === 0 ? '没有变化' : `变化了 ${number(changes)} 次`
-    const repeated = repeats === 0 ? '' : `，有 ${number(repeats)} 条消息重复了它最后的值`
+    const repeated = repeats === 0 ? '' : `，有 ${number(repeats)} 条消息带来的仍是它最后的值`
     return `${member} 宕机后，${node} 一直没有移除它。该条目${changed}${repeated}。`
   },
   takenBack: (node, member, count) =>
     count === 1
       ? `${node} 移除了 ${member}，随后又把它加了回来。`
-      : `${node} 移除了 ${member} ${number(count)} 次，每次都又把它加了回来。`,
-  setBack: (node, member) => `一条消息使 ${node} 记录的 ${member} 值变小，随后 ${node} 移除了 ${member}。`,
+      : `${node} 先后 ${number(count)} 次移除 ${member}，每次又都把它加了回来。`,
+  setBack: (node, member) => `一条消息使 ${node} 为 ${member} 记录的值变小，随后 ${node} 移除了 ${member}。`,
   timedOut: (node, member, silence, repeats) =>
-    `条目最后一次变化 ${silence}后，${node} 移除了 ${member}。${repeats === 0 ? '' : `其间有 ${number(repeats)} 条消息重复了它的值。`}`,
+    `条目 ${silence}没有变化，随后 ${node} 移除了 ${member}。${repeats === 0 ? '' : `其间有 ${number(repeats)} 条消息带来的仍是同一个值。`}`,
   ignored: (node, member, count) =>
     `${node} 处理了 ${number(count)} 条来自 ${member} 或带有其较新值的消息，却没有把 ${member} 列为存活。`,
   ignoredUpdates: (node, member, count) =>
     `${node} 处理了 ${number(count)} 条带有 ${member} 较新值的消息，却保留旧值，随后移除了 ${member}。`,
   neverTold: (node, member, since, isAllRead) =>
-    `${since ? `从 ${since}起，` : ''}${node} 没有收到来自 ${member} ${isAllRead ? '或带有其较新值' : ''}的消息。`,
+    `${since ? `从 ${since}起，` : ''}${node} 没有处理过来自 ${member} ${isAllRead ? '或带有其较新值' : ''}的消息。`,
   sentTo: (sender, receivers) => {
     if (receivers.length === 0) return `${sender} 没有发送消息。`
     if (receivers.length > MAX_NAMED) return `${sender} 联系过 ${number(receivers.length)} 个节点。`
@@ -37,9 +37,9 @@ export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> =>
       const cause = from === null ? `${node} ` : `${from} 的消息`
       if (before === null || after === null || before === after)
         return `${cause}把 ${member} 加入列表${after === null ? '' : `，值为 ${after}`}。`
-      return `${cause}把 ${before} 改为 ${after}。`
+      return `${cause}把值从 ${before} 改为 ${after}。`
     },
-    repeated: ({ from, offered }) => `${from} 的消息重复了 ${offered}。`,
+    repeated: ({ from, offered }) => `${from} 的消息带来的仍是 ${offered}。`,
     dropped: ({ node, member, from }) =>
       `${node} ${from === null ? '' : `处理 ${from} 的消息时`}移除 ${member}。`,
     'put-back': ({ node, member, from, after }) =>
@@ -51,6 +51,6 @@ export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> =>
       return `${message}${after === null ? '条目仍然缺失' : `条目仍为 ${after}`}。`
     },
     'last-sent': ({ node }) => `${node} 发出最后一条消息。`,
-    'last-round': ({ node }) => `${node} 运行检查前的最后一轮。`,
+    'last-round': ({ node }) => `${node} 在检查前运行了最后一轮。`,
   },
 })

@@ -1,6 +1,6 @@
 /** What the side panel suggests trying with each protocol and in a large cluster, in Chinese. */
 import type { enSuggestions } from '../en/suggestions.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 
 export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestions> => ({
   protocols: {
@@ -39,7 +39,7 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
     swim: {
       holds:
         '每个节点记录谁还存活，并用 ping 询问“你还在吗？”。incarnation 是一个版本号，成员靠增大它来否认自己已失效。',
-      question: 'ping 没有回应会怎样？',
+      question: 'ping 没有应答会怎样？',
     },
     'anti-entropy': {
       holds: '每个节点持有键 a、b、c 的一份副本。值的版本就是它写入的时间。',
@@ -62,8 +62,8 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
   lesson: '学习相关课程',
   size: {
     timeout: (timeout, stamp) =>
-      `这个规模下超时为 ${timeout}，因为${stamp}传遍所有节点需要更久。超时太短，运行中的节点会被误判为失效。`,
-    question: (nodes, stamp) => `一个${stamp}传遍 ${number(nodes)} 个节点需要几轮？`,
+      withSpaces`这个规模下超时为 ${timeout}，因为${stamp}传遍所有节点需要更久。超时太短，运行中的节点会被误报为失效。`,
+    question: (nodes, stamp) => withSpaces`一个${stamp}传遍 ${number(nodes)} 个节点需要几轮？`,
     answer: (nodes, rounds) =>
       `${number(nodes)} 个节点用了 ${number(rounds)} 轮。收到的节点都会继续传播，所以节点数加倍只多一轮左右。`,
     follow: '跟踪一个',
