@@ -111,10 +111,10 @@ export const zhCodeErrors = ({ number }: Format) => {
       `这里需要 ${figure(minimum)} 到 ${figure(maximum)} 之间的整数，而不是 ${figure(value)}。${Number(value) % 1 ? '请用 `Math.floor` 取整。' : '请先用 `if` 检查。'}`,
     'no-entry': ({ index, length }, piece) => {
       if (Number(index) % 1)
-        return `${code(piece)}：列表中没有第 ${figure(index)} 项。请用 \`Math.floor\` 取整。`
+        return `${code(piece)}：列表中没有下标 ${figure(index)}。请用 \`Math.floor\` 取整。`
       return length === 0
         ? `${code(piece)}：列表为空。请先检查它的 \`length\`。`
-        : `${code(piece)}：列表中没有第 ${figure(index)} 项。请使用 0 到 ${figure(Number(length) - 1)} 的下标。`
+        : `${code(piece)}：列表中没有下标 ${figure(index)}。请使用 0 到 ${figure(Number(length) - 1)} 的下标。`
     },
     'no-method': (values, piece) => {
       const { name, found, meant: other, className } = values
@@ -157,7 +157,7 @@ export const zhCodeErrors = ({ number }: Format) => {
     'not-a-member': ({ value, maximum }) =>
       `这条消息把${code(value)}当作成员发送。请使用 0 到 ${figure(maximum)} 的整数。`,
     'not-entries': ({ node, fields }) =>
-      `节点 ${node} 运行内置协议。请发送由 ${code(`{ ${fields} }`)} 对象组成的列表，且各字段均为数字。`,
+      `节点 ${node} 运行内置协议。请发送由${code(`{ ${fields} }`)}对象组成的列表，且各字段均为数字。`,
     'unknown-kind': ({ name, kinds }) =>
       `接收方运行的是内置协议，其中没有名为${code(name)}的消息类型。请使用以下类型之一：${kinds}。`,
     'unknown-transport': ({ name }) =>
