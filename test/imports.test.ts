@@ -58,6 +58,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'fflate',
     'tinyglobby',
     'tinypool',
+    'yaml',
     'sirv',
     '@polka',
   ],

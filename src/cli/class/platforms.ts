@@ -1,84 +1,111 @@
 /** Finds the student in the name that a learning platform gives to a file or folder of its download. */
-
-import { hasScriptName } from '../../formats/script-file.ts'
+import { parse } from 'yaml'
+import { canvasNamesIn } from './canvas.ts'
+import { isFolderNode, MEGABYTE, type TreeNode } from './file-tree.ts'
 
 export interface Identity {
   readonly name: string
   /** Null if the platform gives only a name. */
   readonly id: string | null
+  /** Whether only a platform would name a file in this way. */
+  readonly isCertain: boolean
 }
 
 /** `Ada Lovelace_123_assignsubmission_file` is a folder, or the start of a file's name. */
 const MOODLE = /^(?<name>.*?)_(?<id>\d+)_assignsubmission_/
 /** `123-456 - Ada Lovelace - Feb 1, 2027 1015 AM`, once for each attempt. */
 const BRIGHTSPACE = /^(?<id>\d+)-\d+ - (?<name>.+?) - /
+/** Counts only beside the metadata, because a student may number attempts in the same way. */
 const GRADESCOPE = /^(?<name>submission_(?<id>\d+))$/
+export const GRADESCOPE_METADATA = 'submission_metadata.yml'
 /** `Lab 3_alovelace_attempt_2027-02-01-10-15-00_gossip.js`. The first group is the assignment and the user name. */
 const BLACKBOARD = /^(.+?_.+?)_attempt_\d{4}(-\d\d){5}/
+/** The receipt for an attempt, which has a line such as `Name: Ada Lovelace (alovelace)`. */
+const BLACKBOARD_RECEIPT = /_attempt_\d{4}(-\d\d){5}\.txt$/
 /** `anon_Qk7Ze_456_gossip.js`, with `LATE` before it if it was. */
 const CANVAS_ANONYMOUS = /^(late_)?(?<name>anon_(?<id>[a-z\d]+))_(\d+_|(link|text)\.html$)/i
-/**
- * `lovelaceada_123_456_gossip.js`, with `LATE` after the name if it was. 456 identifies the upload. A group's name may
- * have underscores, and may end in a small number, as `team_1` does.
- */
-const CANVAS =
-  /^(?<name>.+?(_\d\d?(?=_\d{2,}_\d{2,}_))?)_(late_)?(?<id>\d+)_((?<upload>\d+)_|(link|text)\.html$)/i
 
-/** What unpacking a zip file twice adds to the folder's name. */
-const COPY_NUMBER = / \(?\d\)?$/
+const MAX_METADATA_BYTES = 20 * MEGABYTE
 
 /** Returns the student in a name that only a platform would give. */
-export function identityIn(name: string): Identity | undefined {
+export function identityIn(name: string, isInGradescope = false): Identity | undefined {
   const user = BLACKBOARD.exec(name)?.[1]
-  if (user) return { name: user.slice(user.lastIndexOf('_') + 1), id: null }
-  return matchOf(name, [MOODLE, BRIGHTSPACE, GRADESCOPE, CANVAS_ANONYMOUS])
+  if (user) return { name: user.slice(assignmentIn([user]).length), id: null, isCertain: true }
+  const patterns = [MOODLE, BRIGHTSPACE, CANVAS_ANONYMOUS, ...(isInGradescope ? [GRADESCOPE] : [])]
+  const groups = patterns.map((pattern) => pattern.exec(name)?.groups).find(Boolean)
+  return groups && { name: groups.name ?? '', id: groups.id ?? null, isCertain: true }
 }
 
-/**
- * Returns the students of the names in one folder. Anyone may write a name like Canvas's, such as
- * `lab_3_2027_report.pdf`, so those count only if they outnumber the scripts with other names.
- */
-export function identitiesIn(names: readonly string[]): Map<string, Identity> {
-  const canvasNames = names.filter((name) => CANVAS.test(name) && !identityIn(name))
-  const otherScripts = names.filter((name) => hasScriptName(name) && !CANVAS.test(name) && !identityIn(name))
-  const isCanvas = canvasNames.length > otherScripts.length && hasDistinctUploads(canvasNames)
-  const assignment = commonPrefix(names.flatMap((name) => BLACKBOARD.exec(name)?.[1] ?? []))
+/** Returns the students of the files and folders in one folder, by the names of those. */
+export function identitiesIn(nodes: readonly TreeNode[]): Map<string, Identity> {
+  const names = nodes.map(({ name }) => name)
+  const metadata = nodes.find(({ name }) => name === GRADESCOPE_METADATA)
+  const submitters = submittersIn(textOf(metadata))
+  const assignment = assignmentInReceipt(nodes) ?? assignmentIn(names.flatMap(blackboardPart))
   const identities = new Map<string, Identity>()
+  for (const { fileName, name, id } of canvasNamesIn(names.filter((name) => !identityIn(name))))
+    identities.set(fileName, { name, id, isCertain: false })
   for (const name of names) {
-    // Both the assignment and a user name may have underscores.
-    const user = BLACKBOARD.exec(name)?.[1]?.slice(assignment.length)
-    const identity = user ? { name: user, id: null } : identityIn(name)
-    const found = identity ?? (isCanvas ? matchOf(name, [CANVAS]) : undefined)
-    if (found) identities.set(name, found)
+    const identity = identityIn(name, metadata !== undefined)
+    if (!identity) continue
+    const [part] = blackboardPart(name)
+    const user = part?.startsWith(assignment) ? part.slice(assignment.length) : identity.name
+    identities.set(name, submitters.get(name) ?? { ...identity, name: user })
   }
   return identities
 }
 
 /** Returns a name without its extension, which an archive shares with the folder that it was unpacked to. */
 export function stemOf(name: string): string {
-  return name.replace(/(?<=.)\.[a-z][a-z\d]{0,4}$/i, '')
+  return name.replace(/(?<=.)(\.tar)?\.[a-z][a-z\d]{0,4}$/i, '')
 }
 
-function matchOf(fileName: string, patterns: readonly RegExp[]): Identity | undefined {
-  const { name, id } = patterns.map((pattern) => pattern.exec(fileName)?.groups).find(Boolean) ?? {}
-  return name === undefined || id === undefined ? undefined : { name, id }
+function blackboardPart(name: string): string[] {
+  return BLACKBOARD.exec(name)?.slice(1, 2) ?? []
 }
 
-/** In `lab_3_2027_ada` and `lab_3_2027_bob`, 2027 cannot be the number of an upload. */
-function hasDistinctUploads(names: readonly string[]): boolean {
-  const stems = new Map<string, string>()
-  return names.every((name) => {
-    const match = CANVAS.exec(name)
-    if (!match?.groups?.upload) return true
-    const stem = stemOf(name).replace(COPY_NUMBER, '')
-    const first = stems.get(match[0]) ?? stem
-    stems.set(match[0], first)
-    return first === stem
-  })
+/** Both the assignment and a user name may have underscores, and the receipt tells where one ends. */
+function assignmentInReceipt(nodes: readonly TreeNode[]): string | undefined {
+  const receipt = nodes.find(({ name }) => BLACKBOARD_RECEIPT.test(name))
+  const [part] = blackboardPart(receipt?.name ?? '')
+  const user = /\(([^()]+)\)\s*$/.exec(textOf(receipt).split('\n', 1)[0] ?? '')?.[1]
+  return user && part?.endsWith(`_${user}`) ? part.slice(0, -user.length) : undefined
 }
 
-/** Returns what all the names begin with, up to an underscore. */
-function commonPrefix([first = '', ...others]: readonly string[]): string {
+/** Returns what all the names begin with, up to an underscore, but leaves the `s` to the user name `s_101`. */
+function assignmentIn(parts: readonly string[]): string {
+  const [first = ''] = parts
   const prefixes = [...first.matchAll(/_/g)].map(({ index }) => first.slice(0, index + 1))
-  return prefixes.findLast((prefix) => others.every((name) => name.startsWith(prefix))) ?? ''
+  const shared = prefixes.findLast((prefix) => parts.every((part) => part.startsWith(prefix))) ?? ''
+  const leavesNumbers = parts.every((part) => /^\d+$/.test(part.slice(shared.length)))
+  return leavesNumbers ? shared.replace(/(?<=_)[a-z]+_$/i, '') : shared
+}
+
+type Metadata = Record<string, { ':submitters': Record<string, string | undefined>[] }>
+
+/** Reads Gradescope's metadata. A group shares a row. If the text is damaged, the rows keep the folders' names. */
+function submittersIn(text: string): Map<string, Identity> {
+  const identities = new Map<string, Identity>()
+  try {
+    // This schema keeps an id's leading zeros.
+    const metadata: Metadata = parse(text, { schema: 'failsafe', logLevel: 'error' }) ?? {}
+    for (const [folder, { ':submitters': people }] of Object.entries(metadata)) {
+      const name = people.map((person) => person[':name']).join('; ')
+      const id = people.map((person) => person[':sid'] || person[':email'] || folder).join('; ')
+      if (name) identities.set(folder, { name, id, isCertain: true })
+    }
+    return identities
+  } catch {
+    return new Map()
+  }
+}
+
+/** Returns no text if the file is missing, too large or unreadable. */
+function textOf(node: TreeNode | undefined): string {
+  if (!node || isFolderNode(node) || node.size > MAX_METADATA_BYTES) return ''
+  try {
+    return new TextDecoder().decode(node.read())
+  } catch {
+    return ''
+  }
 }

@@ -1,45 +1,29 @@
-/** Divides the `grade` command's arguments among students: a platform's download, a folder for each, or single files. */
+/** Divides the `grade` command's arguments among students, and says what it had to assume. */
+import { existsSync } from 'node:fs'
 import { dirname, join, resolve, sep } from 'node:path'
+import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Context } from '../context.ts'
 import { readBytes } from '../input.ts'
 import { expandPatterns } from '../paths.ts'
-import { isOtherArchive, type Submission, submissionOf } from '../submission.ts'
+import { type Submission, submissionOf } from '../submission.ts'
+import { type TreeNode, treeAt } from './file-tree.ts'
+import { filesIn, NOT_A_SCRIPT, type OnSkip, submissionsIn } from './hand-in.ts'
 import {
-  type FolderNode,
-  isFolderNode,
-  isZip,
-  MEGABYTE,
-  openZip,
-  type TreeNode,
-  treeAt,
-  visibleChildren,
-} from './file-tree.ts'
-import {
-  filesIn,
-  isScript,
-  MAX_STUDENT_ZIP_BYTES,
-  NOT_A_SCRIPT,
-  type OnSkip,
-  submissionsIn,
-} from './hand-in.ts'
-import { type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
+  countOwners,
+  type Item,
+  isContainer,
+  isFromPlatform,
+  itemsOf,
+  type OnNote,
+  type Owner,
+  ownerNamed,
+  ownerOf,
+} from './layout.ts'
+import { GRADESCOPE_METADATA, type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
 
-export interface Student extends Identity {
+export interface Student extends Pick<Identity, 'name' | 'id'> {
   /** Never empty. */
   readonly submissions: readonly Submission[]
-}
-
-/** A file or folder, and whose it is. */
-interface Item {
-  readonly node: TreeNode
-  readonly owner: Owner | null
-  /** Why this zip file, which may be the whole class, cannot be opened. */
-  readonly problem?: string
-}
-
-interface Owner extends Identity {
-  /** Tells namesakes apart, and the same student in two downloads. */
-  readonly key: string
 }
 
 interface HandIn {
@@ -50,49 +34,41 @@ interface HandIn {
   readonly nodes: TreeNode[]
 }
 
-const MAX_DOWNLOAD_BYTES = 1000 * MEGABYTE
-
-/** What one person's project has at its top, and a class's download does not. */
-const PROJECT_FILE = /^(\.git|\.github|\.gitignore|package\.json|src|docs?|tests?)$/
-
-/** Returns each student once, in the order of the arguments. Files that get no row are named on standard error. */
-export async function findStudents(args: readonly string[], context: Context): Promise<Student[]> {
-  const onSkip: OnSkip = (path, reason) => context.stderr(`Skipped ${path}: ${reason}\n`)
+/**
+ * Returns each student once, in the order of the arguments. Files that get no row are named on standard error.
+ * In a gradebook, a lone file without a script is a student's too.
+ */
+export async function findStudents(
+  args: readonly string[],
+  context: Context,
+  { isGradebook = false } = {},
+): Promise<Student[]> {
+  const onNote: OnNote = (note) => context.stderr(`${showControls(note)}\n`)
+  const onSkip: OnSkip = (path, reason) => onNote(`Skipped ${path}: ${reason}`)
   const roots = expandPatterns(args).map(treeAt)
-  // A lone folder or zip file with a name like Canvas's may be the whole class.
-  const identities = identitiesIn(
-    roots.filter((root) => roots.length > 1 || !isContainer(root)).map(({ name }) => name),
-  )
-  const students = new Map<string, HandIn>()
-  const studentOf = (owner: Owner): HandIn => {
-    const student = students.get(owner.key) ?? { owner, nodes: [], submissions: [] }
-    students.set(owner.key, student)
-    return student
-  }
-  const add = ({ node, owner, problem }: Item): void => {
-    if (!owner) onSkip(node.path, NOT_A_SCRIPT)
-    else if (problem === undefined) studentOf(owner).nodes.push(node)
-    else {
-      context.stderr(`${node.path}: ${problem}\n`)
-      studentOf(owner).submissions.push({ path: node.path, problem })
-    }
-  }
-  for (const root of roots) {
-    const owner = ownerInPath(root.path) ?? ownerOf(root, identities.get(root.name) ?? identityIn(root.name))
-    if (!isContainer(root)) {
-      studentOf(owner ?? ownerNamed(root.path, root)).submissions.push(
-        await readNamedFile(root.path, context),
-      )
+  const items = itemsOfArguments(roots, onNote, isGradebook)
+  const handIns = new Map<string, HandIn>()
+  for (const item of withoutUnpackedCopies(items, onNote)) {
+    const { node, author, problem } = item
+    const owner = item.owner ?? (isGradebook ? author : null)
+    if (!owner) {
+      onSkip(node.path, NOT_A_SCRIPT)
       continue
     }
-    const items = owner ? [{ node: root, owner }] : itemsOfArgument(root, roots.length)
-    for (const item of items) add(item)
+    const handIn = handIns.get(owner.key) ?? { owner, nodes: [], submissions: [] }
+    handIns.set(owner.key, handIn)
+    if (problem !== undefined) {
+      onNote(`${node.path}: ${problem}`)
+      handIn.submissions.push({ path: node.path, problem })
+    } else if (isContainer(node) || !roots.includes(node)) handIn.nodes.push(node)
+    else handIn.submissions.push(await readNamedFile(node.path, context))
   }
-  return [...students.values()].map(({ owner: { name, id }, nodes, submissions }) => ({
-    name,
-    id,
-    submissions: nodes.length > 0 ? [...submissions, ...submissionsIn(nodes, onSkip)] : submissions,
-  }))
+  return [...handIns.values()].map((handIn) => {
+    const { owner, nodes, submissions } = handIn
+    if (nodes.length > 0) submissions.push(...submissionsIn(nodes, onSkip))
+    if (isGradebook && mayBeSeveralStudents(handIn, handIns.size)) onNote(describeMerge(handIn, roots))
+    return { name: owner.name, id: owner.id, submissions }
+  })
 }
 
 /** A file that the command line names always gets a row. It may be standard input or a pipe. */
@@ -104,96 +80,80 @@ async function readNamedFile(path: string, context: Context): Promise<Submission
   }
 }
 
-function itemsOfArgument(root: TreeNode, argumentCount: number): Item[] {
-  const items = itemsOf(root)
-  const isUnnamed = items.every(({ node, owner }) => !owner?.id && !identityIn(node.name))
-  if (argumentCount === 1 || !isUnnamed || countOwners(items) > 1) return items
-  // In `class/*`, the argument names the student better than a folder inside it does.
-  return items.map((item) => ({ ...item, owner: ownerNamed(root.path, root) }))
-}
-
-/** Looks inside a folder or zip file that may be a class, one student's work, or a wrapper around either. */
-function itemsOf(node: TreeNode): Item[] {
-  const whole = { node, owner: ownerNamed(isFolderNode(node) ? node.name : stemOf(node.name), node) }
-  let folder: FolderNode
-  try {
-    folder = isFolderNode(node)
-      ? node
-      : openZip(node, node.depth === 0 ? MAX_DOWNLOAD_BYTES : MAX_STUDENT_ZIP_BYTES)
-  } catch (error) {
-    return [{ ...whole, problem: (error as Error).message }]
-  }
-  if (isProject(folder)) return [whole]
-  const items = itemsOfClass(folder)
-  const [only, ...others] = items.filter(({ owner }) => owner)
-  if (!only) return [whole]
-  if (others.length > 0 || identityIn(only.node.name)) return items
-  // The only folder or zip file is a wrapper, unless Canvas named it after its one student.
-  const hasCanvasName = only.owner?.id !== null
-  if (!isContainer(only.node)) return hasCanvasName ? items : [whole]
-  const inner = itemsOf(only.node)
-  if (hasCanvasName && countOwners(inner) < 2) return items
-  return [...items.filter((item) => item !== only), ...inner]
-}
-
-/** Unless the platform's name says whose it is, each folder, archive and script is a student's. */
-function itemsOfClass(folder: FolderNode): Item[] {
-  const children = visibleChildren(folder)
-  const identities = identitiesIn(children.map(({ name }) => name))
-  return children.flatMap((node): Item | Item[] => {
-    if (isFolderNode(node) && !identityIn(node.name) && holdsStudents(node)) return itemsOfClass(node)
-    const owner = ownerOf(node, identities.get(node.name))
-    if (owner) return { node, owner }
-    if (isFolderNode(node)) return { node, owner: ownerNamed(node.name, node) }
-    const isWork = isZip(node) || isOtherArchive(node.name) || isScript(node)
-    return { node, owner: isWork ? ownerNamed(stemOf(node.name), node) : null }
+function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradebook: boolean): Item[] {
+  // A lone folder or zip file with a name like Canvas's may be the whole class.
+  const identities = identitiesIn(roots.filter((root) => roots.length > 1 || !isContainer(root)))
+  return roots.flatMap((root): Item | Item[] => {
+    const owner = ownerInPath(root.path) ?? ownerOf(root, identities.get(root.name) ?? identityIn(root.name))
+    const whole = { node: root, owner: owner ?? ownerNamed(root.path, root) }
+    if (owner || !isContainer(root)) return whole
+    const items = itemsOf(root, onNote, roots.length === 1)
+    // Even a class without any script has a row.
+    if (!isGradebook && countOwners(items) === 0) return whole
+    if (roots.length === 1 || items.some(({ owner }) => owner && isFromPlatform(owner))) return items
+    // In `class/*`, the argument names the student better than a folder inside it does.
+    if (countOwners(items) < 2) return items.map((item) => ({ ...item, owner: whole.owner }))
+    if (isGradebook)
+      onNote(
+        `Took ${root.path} for several students' work. If it is one student's, give only the folder around it.`,
+      )
+    return items
   })
-}
-
-/** Whether a folder is a class or a section of one: it has students that a platform named, or several clones. */
-function holdsStudents(folder: FolderNode): boolean {
-  const children = visibleChildren(folder)
-  const names = children.map(({ name }) => name)
-  if (names.some(identityIn)) return true
-  const ids = new Set([...identitiesIn(names).values()].map(({ id }) => id))
-  const folders = children.filter(isFolderNode)
-  return ids.size > 1 || folders.filter(isClone).length > 1 || folders.some(holdsStudents)
-}
-
-function isClone({ children }: FolderNode): boolean {
-  return children.some(({ name }) => name === '.git')
-}
-
-/** A teacher may keep the class in a repository too, but that has zip files or several scripts. */
-function isProject(folder: FolderNode): boolean {
-  if (!folder.children.some(({ name }) => PROJECT_FILE.test(name)) || holdsStudents(folder)) return false
-  const files = visibleChildren(folder)
-    .filter(({ name }) => !PROJECT_FILE.test(name))
-    .flatMap(filesIn)
-  return !files.some(isZip) && files.filter(isScript).length <= 1
-}
-
-function isContainer(node: TreeNode): boolean {
-  return isFolderNode(node) || isZip(node)
-}
-
-function countOwners(items: readonly Item[]): number {
-  return new Set(items.flatMap(({ owner }) => owner?.key ?? [])).size
-}
-
-function ownerOf({ path }: Pick<TreeNode, 'path'>, identity: Identity | undefined): Owner | null {
-  return identity ? { ...identity, key: join(dirname(path), `${identity.name}_${identity.id}`) } : null
-}
-
-/** `ada.js`, `ada.zip` and the folder `ada` are the same student's. */
-function ownerNamed(name: string, node: TreeNode): Owner {
-  const isWholeName = isFolderNode(node) || (name === node.path && !isZip(node))
-  return { name, id: null, key: resolve(isWholeName ? node.path : stemOf(node.path)) }
 }
 
 /** A pattern may reach into a student's folder. */
 function ownerInPath(path: string): Owner | null {
   const folders = dirname(join(path)).split(sep)
-  const index = folders.findIndex(identityIn)
-  return ownerOf({ path: folders.slice(0, index + 1).join(sep) }, identityIn(folders[index] ?? ''))
+  for (const [index, name] of folders.entries()) {
+    const folder = folders.slice(0, index + 1).join(sep)
+    const identity = identityIn(name, existsSync(join(dirname(folder), GRADESCOPE_METADATA)))
+    if (identity) return ownerOf({ path: folder }, identity)
+  }
+  return null
+}
+
+/** Leaves out whatever a download's zip file has that was also unpacked beside it. */
+function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Item[] {
+  const zips = new Set<string>()
+  const kept = items.filter(({ node, owner }) => {
+    const zip = zipAround(node.path)
+    if (zip === undefined) return true
+    // Only a platform's name is sure to be the same student's in a folder of another name.
+    const place = resolve(owner && isFromPlatform(owner) ? dirname(zip) : stemOf(zip)) + sep
+    const isCopy = ({ name, path }: TreeNode): boolean =>
+      name === node.name && zipAround(path) === zipAround(zip) && resolve(path).startsWith(place)
+    if (!items.some((other) => isCopy(other.node))) return true
+    zips.add(zip)
+    return false
+  })
+  for (const zip of zips)
+    onNote(
+      `Skipped the files in ${zip} that are also unpacked beside it. To grade those instead, give only the zip file.`,
+    )
+  return kept
+}
+
+/** Returns the path of the innermost zip file that a path goes through. */
+function zipAround(path: string): string | undefined {
+  return /^.*\.zip(?=[\\/].)/i.exec(path)?.[0]
+}
+
+function mayBeSeveralStudents({ owner, nodes, submissions }: HandIn, studentCount: number): boolean {
+  const isOneCanvasUpload = owner.id !== null && nodes.length === 1
+  if (owner.isCertain || isOneCanvasUpload) return false
+  if (new Set(submissions.flatMap(({ text }) => text ?? [])).size > 1) return true
+  // A folder with `ada.js` and `bob.pdf` looks like one with a script and its report.
+  return studentCount === 1 && nodes.some((node) => isContainer(node) && filesIn(node).length > 1)
+}
+
+function describeMerge({ owner, nodes, submissions }: HandIn, roots: readonly TreeNode[]): string {
+  const folder = owner.id === null ? nodes.find(isContainer) : undefined
+  if (!folder || roots.includes(folder)) {
+    const paths = folder?.path ?? submissions.map(({ path }) => path).join(', ')
+    return `Took ${paths} for one student's work. If not, grade the files one at a time, or leave out --csv.`
+  }
+  const remedy = zipAround(folder.path)
+    ? 'unpack the zip file, and give that path instead.'
+    : `run: grade --csv "${folder.path}"`
+  return `Took ${folder.path} for one student's work. If it holds several students, ${remedy}`
 }

@@ -78,7 +78,7 @@ export function gradeCommand(context: Context): Command {
       ),
     )
     .action(async (paths: readonly string[], options: Options) => {
-      const students = await findStudents(paths, context)
+      const students = await findStudents(paths, context, { isGradebook: options.csv })
       const files = await withProgress(context, (onProgress) =>
         gradeFiles(students, options, context, onProgress),
       )

@@ -1,6 +1,6 @@
 /** Who gets a row, for the downloads of each platform. The names are invented. */
 import { readdirSync, symlinkSync, truncateSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { describe, expect, test, vi } from 'vitest'
 import { findStudents } from '../../../src/cli/class/students.ts'
 import { labelOf } from '../../../src/cli/grade-report.ts'
@@ -17,9 +17,15 @@ const SOUND_ZIP = zipOf({ 'gossip.js': SOUND })
 
 const saveZip = (files: Files): string => join(folderWith({ 'all.zip': zipOf(files) }), 'all.zip')
 
+const ZIPS: Files = {
+  'A.zip': zipOf({ 'Ada_1_assignsubmission_file/g.js': SOUND, 'Bob_2_assignsubmission_file/g.js': SOUND }),
+  'B.zip': zipOf({ 'Cy_3_assignsubmission_file/g.js': SOUND }),
+  'dl.zip': zipOf({ 'ada.js': SOUND, 'bob.js': SOUND }),
+}
+
 function filled(names: readonly string[]): Files {
   const contentOf = (name: string) =>
-    name.endsWith('.zip') ? SOUND_ZIP : name.endsWith('.js') ? SOUND : 'Text'
+    name.endsWith('.zip') ? (ZIPS[name] ?? SOUND_ZIP) : name.endsWith('.js') ? SOUND : 'Text'
   return Object.fromEntries(names.map((name) => [name, name.endsWith('/') ? '' : contentOf(name)]))
 }
 
@@ -28,7 +34,7 @@ const renamed = (files: Files, rename: (name: string) => string): Files =>
 
 /** Returns for each student the number of scripts, or the cause of having none. */
 async function studentsIn(...args: string[]): Promise<[string, number | string][]> {
-  const students = await findStudents(args, { stderr() {} })
+  const students = await findStudents(args, { stderr() {} }, { isGradebook: true })
   return students.map(({ name, id, submissions }) => [
     labelOf(name, id),
     submissions[0].problem ?? submissions.length,
@@ -137,6 +143,59 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
     ['lab-tquill/.git/HEAD', 'lab-tquill/docs/report.pdf', 'lab-tquill/src/gossip.js'],
     { 'lab-tquill': 1 },
   ],
+  'a zip file for each section': [['A.zip', 'B.zip'], { 'Ada (1)': 1, 'Bob (2)': 1, 'Cy (3)': 1 }],
+  'a download beside its unpacked folder, which lacks a student': [
+    ['A.zip', 'A/Ada_1_assignsubmission_file/g.js'],
+    { 'Ada (1)': 1, 'Bob (2)': 1 },
+  ],
+  'a download unpacked in place': [
+    ['A.zip', 'Ada_1_assignsubmission_file/g.js', 'Bob_2_assignsubmission_file/g.js'],
+    { 'Ada (1)': 1, 'Bob (2)': 1 },
+  ],
+  'plain scripts, both zipped and unpacked': [['dl.zip', 'dl/ada.js', 'dl/bob.js'], { ada: 1, bob: 1 }],
+  'Canvas with a backup and an unpacked archive': [
+    [
+      'ada_101_9001_gossip.js',
+      'ada_101_9001_gossip.js.bak',
+      'bob_102_9002_r.pdf',
+      'cy_103_9003_lab.tar.gz',
+      'cy_103_9003_lab/g.js',
+    ],
+    { 'ada (101)': 1, 'bob (102)': NO_SCRIPT, 'cy (103)': 1 },
+  ],
+  'scripts that only look like Canvas': [
+    ['lab_3_20270001_ada.js', 'lab_3_20270002_bob.js', 'Lab_3_20270003_cy.js'],
+    { lab_3_20270001_ada: 1, lab_3_20270002_bob: 1, Lab_3_20270003_cy: 1 },
+  ],
+  'Canvas with numbered groups': [
+    ['team_101_109_9010_g.js', 'team_102_110_9011_g.js'],
+    { 'team_101 (109)': 1, 'team_102 (110)': 1 },
+  ],
+  'Canvas with numbers in a group’s name and in a file’s': [
+    ['ada_107_9007_g.js', 'lee_108_9008_2027_g.js', 'team_101_109_9010_g.js', 'team_102_110_link.html'],
+    { 'ada (107)': 1, 'lee (108)': 1, 'team_101 (109)': 1, 'team_102 (110)': NO_SCRIPT },
+  ],
+  'Blackboard with user names that begin alike': [
+    ['Lab_3_s_101_attempt_2027-02-01-10-15-00_g.js', 'Lab_3_s_102_attempt_2027-02-01-10-15-00_g.js'],
+    { s_101: 1, s_102: 1 },
+  ],
+  sections: [
+    ['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js', 'B/di/a.pdf'],
+    { ada: 1, bob: 1, cy: 1, di: NO_SCRIPT },
+  ],
+  'a class beside the solution': [
+    ['class/ada/g.js', 'class/bob/g.js', 'solution.js'],
+    { ada: 1, bob: 1, solution: 1 },
+  ],
+  'numbered attempts': [['ada/submission_1/g.js', 'ada/submission_2/g.js', 'bob/g.js'], { ada: 2, bob: 1 }],
+  'numbered attempts by everyone': [
+    ['ada/submission_1/g.js', 'ada/submission_2/g.js', 'bob/submission_3/g.js'],
+    { ada: 2, bob: 1 },
+  ],
+  'scripts among documents': [
+    ['ada.js', 'ada.pdf', 'bob.js', 'cy.pdf', 'di.docx', 'marks.csv', 'README.md'],
+    { ada: 1, bob: 1, cy: NO_SCRIPT, di: NO_SCRIPT },
+  ],
   'a teacher’s repository around a download': [
     ['.gitignore', 'lab/ada/gossip.js', 'lab/bob/gossip.js'],
     { ada: 1, bob: 1 },
@@ -171,6 +230,91 @@ test('a pattern that reaches into a download finds the same students', async () 
       ['Odo Brandt (202)', 1],
       ['Tova Quill (201)', 1],
     ])
+})
+
+test('a download and its unpacked folder may both be arguments', async () => {
+  const folder = folderWith(filled(['A.zip', 'A/Ada_1_assignsubmission_file/g.js']))
+  expect(Object.fromEntries(await studentsIn(join(folder, '*')))).toEqual({ 'Ada (1)': 1, 'Bob (2)': 1 })
+})
+
+test('Blackboard’s receipt tells where the user name begins', async () => {
+  const folder = folderWith({
+    'Lab_cs_ada_attempt_2027-02-01-10-15-00.txt': 'Name: Ada Lovelace (cs_ada)\r\nAssignment: Lab',
+    'Lab_cs_bob_attempt_2027-02-01-10-15-00_g.js': SOUND,
+  })
+  expect(Object.fromEntries(await studentsIn(folder))).toEqual({ cs_ada: NO_SCRIPT, cs_bob: 1 })
+})
+
+test('Gradescope’s metadata names the students, unless it is damaged', async () => {
+  const metadata = `---
+submission_1:
+  :submitters:
+  - :name: Ada Lovelace
+    :sid: 007
+  :created_at: 2027-02-01 10:15:00.000000000 Z
+submission_2:
+  :submitters:
+  - :name: Bob
+    :sid: '8'
+  - :name: Cy
+    :sid:
+    :email: cy@example.edu
+`
+  const scripts = filled(['submission_1/g.js', 'submission_2/g.js', 'submission_3/g.js'])
+  const namesWith = async (text: string) =>
+    (await studentsIn(saveZip({ ...scripts, 'submission_metadata.yml': text }))).map(([name]) => name)
+  expect(await namesWith(metadata)).toEqual([
+    'Ada Lovelace (007)',
+    'Bob; Cy (8; cy@example.edu)',
+    'submission_3',
+  ])
+  expect(await namesWith(`${metadata}[`)).toEqual(['submission_1', 'submission_2', 'submission_3'])
+})
+
+test.each([
+  [['ada.js', 'bob.pdf'], 0],
+  [['ada.pdf', 'bob.pdf'], 1],
+])('of %j, each has a row in the CSV, and only the first in the JSON', async (names, code) => {
+  const args = ['grade', '--tests', 'join', folderWith(filled(names))]
+  const csv = await cli([...args, '--csv'])
+  expect(csv.stdout.split('\n').slice(1)).toEqual([
+    expect.stringMatching(/^ada,/),
+    expect.stringMatching(/^bob,.*,0,0,,"No script was handed in, only bob\.pdf\."$/),
+  ])
+  expect(csv.code).toBe(1)
+  const json = await cli([...args, '--json'])
+  expect(JSON.parse(json.stdout).scripts.map(({ file }) => basename(file))).toEqual([names[0]])
+  expect(json.code).toBe(code)
+})
+
+describe('standard error', () => {
+  const different = (...names: string[]): Files =>
+    Object.fromEntries(names.map((name) => [name, name.endsWith('.js') ? `${SOUND} // ${name}` : 'Text']))
+
+  async function notesAbout(path: string): Promise<string> {
+    let notes = ''
+    await findStudents([path], { stderr: (text) => (notes += text) }, { isGradebook: true })
+    return notes
+  }
+
+  test('says what to type if a student may be a section', async () => {
+    const folder = folderWith(different('A/ada.js', 'A/bob.js', 'B/cy.js'))
+    const section = join(folder, 'A')
+    expect(await notesAbout(folder)).toBe(
+      `Took ${section} for one student's work. If it holds several students, run: grade --csv "${section}"\n`,
+    )
+    expect(Object.fromEntries(await studentsIn(section))).toEqual({ ada: 1, bob: 1 })
+  })
+
+  test.each([
+    [['class/ada.js', 'class/bob.js', 'solution.js'], /class for one student's.*unpack the zip file/],
+    [['class/ada.js', 'class/bob.pdf'], /class for one student's/],
+    [['lab_3_2701_ada.js', 'lab_3_2702_bob.js', 'hw_1_2703_cy.js'], /ada\.js, .*bob\.js for one student's/],
+    [['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js'], /for sections/],
+    [['Ada_1_assignsubmission_file/a.js', 'Ada_1_assignsubmission_file/b.js'], /^$/],
+  ])('says what was assumed about %j', async (names, note) => {
+    expect(await notesAbout(saveZip(different(...names)))).toMatch(note)
+  })
 })
 
 test.skipIf(process.platform === 'win32')('a link back up, or to nothing, loses nobody', async () => {
