@@ -121,6 +121,7 @@ function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
     const children = visibleChildren(inside)
     if (children.some(isWork)) return false
     const students = children.filter((child) => filesIn(child).some(isWork))
+    if (students.length === 0) return false
     sections.push(students.map(({ name }) => name.toLowerCase().replace(ATTEMPT_NUMBER, '')))
   }
   const names = sections.flat()

@@ -192,6 +192,10 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
     ['ada/submission_1/g.js', 'ada/submission_2/g.js', 'bob/submission_3/g.js'],
     { ada: 2, bob: 1 },
   ],
+  'two versions beside an empty folder': [
+    ['ada/new/g.js', 'ada/old/g.js', 'bob/'],
+    { ada: 2, bob: NO_SCRIPT },
+  ],
   'scripts among documents': [
     ['ada.js', 'ada.pdf', 'bob.js', 'cy.pdf', 'di.docx', 'marks.csv', 'README.md'],
     { ada: 1, bob: 1, cy: NO_SCRIPT, di: NO_SCRIPT },
