@@ -103,7 +103,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         `${nodeName(node)} is running, but is no longer listed as alive by ${number(noticed)} of ${count(others, 'other node', 'other nodes')}.`,
       failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }: Failure): string => {
         const what = `${nodeName(node)} is ${isFrozen ? 'paused' : 'down'}`
-        if (observers === 0) return `${what}, and no running node knows it.`
+        if (observers === 0) return `${what}, and no running node has an entry for it.`
         const sure = noticed - suspicious
         if (isFrozen && sure > 0)
           return `${number(sure)} of ${count(observers, 'node', 'nodes')} ${plural(sure, 'takes', 'take')} ${nodeName(node)} for dead, although it is only paused.`

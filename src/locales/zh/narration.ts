@@ -80,7 +80,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         `${nodeName(node)} 仍在运行，但其余 ${number(others)} 个节点中有 ${number(noticed)} 个不再认为它存活。`,
       failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }) => {
         const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已宕机'}`
-        if (observers === 0) return `${what}，没有运行中的节点知道它。`
+        if (observers === 0) return `${what}，运行中的节点都没有它的条目。`
         if (isFrozen && noticed > suspicious)
           return `${nodeName(node)} 只是暂停，但 ${number(observers)} 个节点中有 ${number(noticed - suspicious)} 个认为它已失效。`
         if (believers === 0 && suspicious > 0) {
