@@ -112,6 +112,8 @@ export const enSteps = ({ number, plural, list }: Format) => {
       newer === 0
         ? `Nothing in it is new to ${nodeName(node)}.`
         : `${nodeName(node)} takes ${entries(newer)}.`,
+    changed: (node: number, count: number): string =>
+      `${nodeName(node)} changes ${number(count)} ${plural(count, 'entry', 'entries')}.`,
     agreed: (node: number): string => `The states that it carries match ${nodeName(node)}’s list.`,
     ignored: (node: number, newer: number, ignored: number): string =>
       `It has ${entries(newer)}, but ${nodeName(node)} ignores ${ignored === newer ? plural(newer, 'it', 'them') : number(ignored)}.`,

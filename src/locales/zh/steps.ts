@@ -93,6 +93,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       newer === 0
         ? `对 ${nodeName(node)} 来说，其中没有较新的条目。`
         : `${nodeName(node)} 采纳 ${number(newer)} 个较新的条目。`,
+    changed: (node, count) => `${nodeName(node)} 修改 ${number(count)} 个条目。`,
     agreed: (node) => `其中捎带的状态与 ${nodeName(node)} 的列表一致。`,
     ignored: (node, newer, ignored) =>
       `其中 ${number(newer)} 个条目较新，但 ${nodeName(node)} 忽略了 ${number(ignored)} 个。`,

@@ -58,6 +58,11 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
   return sentences.join(t.steps.space)
 }
 
+/** A script may lower a stamp, so what it changes is not called newer. */
+function runsScript({ schedule }: Run, node: number): boolean {
+  return scriptForNode(schedule.scenario, node) !== undefined
+}
+
 function distinct(nodes: readonly number[]): number[] {
   return [...new Set(nodes)].sort((a, b) => a - b)
 }
@@ -72,7 +77,8 @@ function describeMessages(context: Context): string[] {
   const focus = subjectOf(run).member
   const onlyBringsStamp = ({ learned, changes, part }: Happening): boolean =>
     learned.includes(focus) && changes.every(({ member }) => member !== focus) && part?.probe.target !== focus
-  if (happenings.length > 1 && happenings.every(onlyBringsStamp)) {
+  const isBuiltIn = !happenings.some(({ node }) => runsScript(run, node))
+  if (isBuiltIn && happenings.length > 1 && happenings.every(onlyBringsStamp)) {
     const [from, to] = [happenings.map(({ from }) => from), happenings.map(({ node }) => node)]
     return [t.steps.newerStamp(distinct(from), distinct(to), focus, stampName(run.protocol, t))]
   }
@@ -174,6 +180,8 @@ function describeMerge(context: Context): string[] {
   if (!merge || merge.isLost || merge.rows === null) return []
   const { flight, rows, merged, changed, changes } = merge
   const { to } = flight
+  const took = (count: number): string =>
+    t.steps[runsScript(run, to) && count > 0 ? 'changed' : 'took'](to, count)
   if (merged.drains) {
     // A receiver may ignore a newer entry: one in a pull request, or one that is too old or too far ahead.
     const newer = rows.filter(({ isNew }) => isNew)
@@ -182,7 +190,7 @@ function describeMerge(context: Context): string[] {
     // The entry that brings a member back has its own sentence, and the others would distract from it.
     if (step.happenings.some(revives)) return []
     const taken = changed.filter((member) => member !== to).length
-    return taken === 0 && rows.length === 0 ? [] : [t.steps.took(to, taken)]
+    return taken === 0 && rows.length === 0 ? [] : [took(taken)]
   }
   if (run.protocol.stamp === 'incarnation' && step.happenings[0].learned.includes(to))
     return [describeRefutation(context, merge)]
@@ -193,7 +201,7 @@ function describeMerge(context: Context): string[] {
   const isAllAgreed = rows.length > 0 && rows.every(({ isAgreed }) => isAgreed)
   if (isPing && isAllAgreed && old === null) return [t.steps.agreed(to)]
   if (hasVerdicts || old === null) return []
-  if (changed.length > 1) return [t.steps.took(to, changed.length)]
+  if (changed.length > 1) return [took(changed.length)]
   const row = merged.row(to, old.member)
   const column = old.state === row.state ? 'value' : 'state'
   return [t.steps.updated(to, old.member, merged.headings[column], old[column], row[column])]
@@ -222,8 +230,7 @@ function describeChanges({ run, t, step, before, after }: Context): string[] {
       return { text: steps.operator, isVague: true }
     // The presenter's explanation applies only to the built-in protocol. A script may change a belief for any
     // reason.
-    const isScripted = scriptForNode(run.schedule.scenario, happening.node) !== undefined
-    return isScripted ? null : explain(source, happening, change, after.frame)
+    return runsScript(run, happening.node) ? null : explain(source, happening, change, after.frame)
   }
   const verdicts = step.happenings.flatMap((happening) =>
     happening.changes.map((change) => ({

@@ -2,6 +2,7 @@
  * Explains what a call did to one member's entry. A condition counts as deciding if reversing it, and running the call
  * again, changes what happens to the entry. That holds however the script is written.
  */
+import { LIVE, SUSPECT } from '../../core/members/belief.ts'
 import { entryFor } from '../../core/records/round-details.ts'
 import type { CallId } from '../../core/user-code/call-id.ts'
 import { snapshotValue } from '../line-recorder.ts'
@@ -68,16 +69,18 @@ export function explainEntry(subject: CallToExplain, member: number): EntryExpla
     return { ...facts, outcome: 'changed', writeStep: changedAt, deciding }
   }
 
-  const isListed = after.stamp !== null
+  const hasStamp = after.stamp !== null
   const isMessage = subject.call.does === 'message'
-  const refusal = (outcome: EntryExplanation['outcome'], deciding: Condition[]): EntryExplanation | null =>
-    deciding.length === 0
-      ? null
-      : { ...facts, outcome: isListed ? outcome : 'not-added', writeStep: null, deciding }
+  const refusal = (outcome: EntryExplanation['outcome'], deciding: Condition[]): EntryExplanation | null => {
+    if (deciding.length === 0) return null
+    // A script may keep the stamp of a member that it has dropped.
+    const ifUnlisted = hasStamp ? 'not-changed' : 'not-added'
+    return { ...facts, outcome: isListed(after) ? outcome : ifUnlisted, writeStep: null, deciding }
+  }
   const changesStamp: Effect = ({ after: { stamp } }) => stamp !== null && stamp !== after.stamp
   const writes: Effect = (trial) => changesStamp(trial) || trial.writtenAt !== null
   const changesStatus: Effect = ({ after: { stamp, belief } }) =>
-    (stamp !== null) !== isListed || belief !== after.belief
+    (stamp !== null) !== hasStamp || belief !== after.belief
 
   // A message is expected to update the entry, and a round to drop it.
   if (isMessage) {
@@ -87,7 +90,7 @@ export function explainEntry(subject: CallToExplain, member: number): EntryExpla
     const refused = find(changesStatus)
     if (refused.length > 0) return refusal('not-dropped', refused)
   }
-  if (writtenAt !== null && isListed) {
+  if (writtenAt !== null && hasStamp) {
     const deciding = allowing(writtenAt, (trial) => trial.writtenAt === null)
     return { ...facts, outcome: 'rewritten', writeStep: writtenAt, deciding }
   }
@@ -101,6 +104,10 @@ export function explainEntry(subject: CallToExplain, member: number): EntryExpla
     refusal('not-changed', changesTable(actual) ? [] : find(changesTable)) ??
     untouched
   )
+}
+
+function isListed({ stamp, belief }: Entry): boolean {
+  return belief === null ? stamp !== null : belief === LIVE || belief === SUSPECT
 }
 
 /** A loop's test, or `id === self`, is passed on the way to most lines, and explains none of them. */

@@ -200,6 +200,14 @@ describe('a round', () => {
     expect(sweep(statements, 'let beliefs = {}').sentence).toBe('Line 5 marks n2 SUSPECT.')
   })
 
+  test.each([
+    ['LIVE', 500, 'Because of line 5, n2 is not dropped.'],
+    ['STALE', 60, 'Because of line 5, the entry for n2 stays as it is.'],
+  ])('a member that keeps its stamp and stays %s', (belief, timeout, sentence) => {
+    const statements = `for (const id in memberList) beliefs[id] = time - memberList[id] > ${timeout} ? STALE : LIVE`
+    expect(sweep(statements, `let beliefs = { 2: ${belief} }`).sentence).toBe(sentence)
+  })
+
   test('no condition is blamed where none could drop the entry', () => {
     const { marks, sentence } = sweep(
       'for (const id in memberList) if (Number(id) === self) memberList[id]++',
