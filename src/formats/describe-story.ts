@@ -56,8 +56,8 @@ function summaryOf(story: Story, timeBase: TimeBase, t: Messages): string {
           story.sinceTick > 0 ? timeOf(story.sinceTick) : null,
           story.isAllRead,
         ),
-        t.story.sentTo(node, story.nodeSentTo.map(nodeName)),
-        t.story.sentTo(member, story.memberSentTo.map(nodeName)),
+        t.story.reached(node, story.nodeReached?.map(nodeName) ?? null, true),
+        t.story.reached(member, story.memberReached?.map(nodeName) ?? null, false),
       ].join(t.steps.space)
   }
 }

@@ -31,8 +31,6 @@ export interface LoggedCall {
 export interface EntryLog {
   /** Since the node last started. */
   readonly calls: readonly LoggedCall[]
-  /** What the member itself sent. */
-  readonly sentByMember: readonly { readonly tick: number; readonly to: number }[]
   /** Those of all nodes, in order. */
   readonly acts: readonly Act[]
 }
@@ -51,7 +49,6 @@ const NO_ENTRY: EntryState = { value: ABSENT, belief: UNKNOWN }
 /** The scenario must have run this far without an error. */
 export function logEntry(scenario: Scenario, { node, member, tick: lastTick }: Subject): EntryLog {
   const calls: UnplacedCall[] = []
-  const sentByMember: { tick: number; to: number }[] = []
   /** Read when a message is sent, because its receiver may change the body. */
   const offers = new Map<string, number | null>()
 
@@ -84,9 +81,8 @@ export function logEntry(scenario: Scenario, { node, member, tick: lastTick }: S
       },
       sent(message, isGarbled) {
         recorder.sent(message, isGarbled)
-        const { to, seq, body, sentTick } = message
+        const { to, seq, body } = message
         if (owner === node) calls.at(-1)?.sentTo.push(to)
-        if (owner === member && sentTick <= lastTick) sentByMember.push({ tick: sentTick, to })
         if (to === node) offers.set(`${owner}/${seq}`, valueIn(body, member, lists))
       },
     }
@@ -101,7 +97,7 @@ export function logEntry(scenario: Scenario, { node, member, tick: lastTick }: S
   // The trace has one act for each call, in the same order.
   const own = acts.filter((act) => act.node === node && ['up', 'wake', 'deliver'].includes(act.kind))
   const placed = own.map((act, index) => ({ ...(calls[index] as UnplacedCall), position: act.after }))
-  return { calls: placed.slice(own.findLastIndex(({ kind }) => kind === 'up')), sentByMember, acts }
+  return { calls: placed.slice(own.findLastIndex(({ kind }) => kind === 'up')), acts }
 }
 
 /**

@@ -47,9 +47,9 @@ type Plot =
       readonly sinceTick: number
       /** Whether every message since then was a member list. */
       readonly isAllRead: boolean
-      /** Whom the node and the member have sent to since then. */
-      readonly nodeSentTo: readonly number[]
-      readonly memberSentTo: readonly number[]
+      /** Who has read a message of the node, and of the member, since then. Null if it has sent none. */
+      readonly nodeReached: readonly number[] | null
+      readonly memberReached: readonly number[] | null
     }
 
 export type Story = Plot & {
@@ -133,8 +133,8 @@ function missing(wrong: Case): Story {
     kind: 'never-told',
     sinceTick,
     isAllRead: later.every(({ from, offered }) => from === null || offered !== null),
-    nodeSentTo: distinct(later.flatMap(({ sentTo }) => sentTo)),
-    memberSentTo: distinct(wrong.sentByMember.flatMap(({ tick, to }) => (tick >= sinceTick ? to : []))),
+    nodeReached: reachedBy(wrong, entry.node, since),
+    memberReached: reachedBy(wrong, entry.member, since),
   } as const
   const lastSend = calls.findLast(({ sentTo }) => sentTo.length > 0)
   const hasFallenSilent = lastSend && entry.tick - lastSend.tick > RECENT_TICKS
@@ -143,6 +143,13 @@ function missing(wrong: Case): Story {
     ...faults,
     hasFallenSilent ? momentOf('last-sent', lastSend) : undefined,
   ])
+}
+
+function reachedBy({ acts }: Case, sender: number, since: number): number[] | null {
+  const later = acts.filter(({ after }) => after > since)
+  const deliveries = later.filter(({ kind, from }) => kind === 'deliver' && from === sender)
+  const hasSent = later.some(({ node, sent }) => node === sender && sent.length > 0)
+  return hasSent || deliveries.length > 0 ? distinct(deliveries.map(({ node }) => node)) : null
 }
 
 function recentlyDropped(wrong: Case, drop: LoggedCall): Story {

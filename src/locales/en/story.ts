@@ -30,15 +30,18 @@ export const enStory = ({ number, plural, list }: Format) => {
     timedOut: (node: string, member: string, silence: string, repeats: number): string =>
       `${node} dropped ${member} ${silence} after the entry last changed.${repeats === 0 ? '' : ` Meanwhile, ${messages(repeats)} repeated its value.`}`,
     ignored: (node: string, member: string, count: number): string =>
-      `${node} read ${messages(count)} from ${member} or with a newer value for it, and did not list ${member}.`,
+      `${node} read ${messages(count)} with news of ${member}. It still did not list ${member}.`,
     ignoredUpdates: (node: string, member: string, count: number): string =>
       `${node} read ${messages(count)} with a newer value for ${member}, kept the old value, and then dropped ${member}.`,
     neverTold: (node: string, member: string, since: string | null, isAllRead: boolean): string =>
-      `${since ? `Since ${since}, ` : ''}${node} has read no message from ${member}${isAllRead ? ' or with a newer value for it' : ''}.`,
-    sentTo: (sender: string, receivers: readonly string[]): string => {
-      if (receivers.length === 0) return `${sender} sent nothing.`
-      if (receivers.length > MAX_NAMED) return `${sender} sent to ${number(receivers.length)} nodes.`
-      return `${sender} sent to ${list(receivers)}.`
+      `Since ${since ?? 'the start'}, ${node} has read no message from ${member}.${isAllRead ? ` No other message had a newer value for ${member}.` : ''}`,
+    /** Follows `neverTold`. `receivers` is null if the sender sent nothing. */
+    reached: (sender: string, receivers: readonly string[] | null, isFirst: boolean): string => {
+      const subject = isFirst ? `In that time, ${sender}` : sender
+      if (receivers === null) return `${subject} sent nothing.`
+      if (receivers.length === 0) return `${subject} reached nobody.`
+      if (receivers.length > MAX_NAMED) return `${subject} reached ${number(receivers.length)} nodes.`
+      return `${subject} reached ${list(receivers)}.`
     },
     moments: {
       killed: ({ member }: MomentFacts): string => `${member} is killed.`,
@@ -49,14 +52,14 @@ export const enStory = ({ number, plural, list }: Format) => {
       changed: ({ node, member, from, before, after }: MomentFacts): string => {
         const cause = from === null ? node : `A message from ${from}`
         if (before === null || after === null || before === after)
-          return `${cause} adds ${member}${after === null ? '' : ` with ${after}`}.`
+          return `${cause} adds ${member}${after === null ? '' : ` with the value ${after}`}.`
         return `${cause} turns ${before} into ${after}.`
       },
       repeated: ({ from, offered }: MomentFacts): string => `A message from ${from} repeats ${offered}.`,
       dropped: ({ node, member, from }: MomentFacts): string =>
         `${node} drops ${member}${from === null ? '' : ` on reading a message from ${from}`}.`,
       'put-back': ({ node, member, from, after }: MomentFacts): string =>
-        `${from === null ? node : `A message from ${from}`} puts ${member} back${after === null ? '' : ` with ${after}`}.`,
+        `${from === null ? node : `A message from ${from}`} puts ${member} back${after === null ? '' : ` with the value ${after}`}.`,
       ignored: ({ member, from, offered, before, after }: MomentFacts): string => {
         const message = `A message from ${from} ${offered === null ? 'arrives' : `has ${offered} for ${member}`}.`
         if (before !== after) return `${message} ${member} is still not listed as alive.`

@@ -17,15 +17,17 @@ export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> =>
   timedOut: (node, member, silence, repeats) =>
     `条目 ${silence}没有变化，随后 ${node} 移除了 ${member}。${repeats === 0 ? '' : `其间有 ${number(repeats)} 条消息带来的仍是同一个值。`}`,
   ignored: (node, member, count) =>
-    `${node} 处理了 ${number(count)} 条来自 ${member} 或带有其较新值的消息，却没有把 ${member} 列为存活。`,
+    `${node} 处理了 ${number(count)} 条带有 ${member} 新信息的消息。它仍然没有把 ${member} 列为存活。`,
   ignoredUpdates: (node, member, count) =>
     `${node} 处理了 ${number(count)} 条带有 ${member} 较新值的消息，却保留旧值，随后移除了 ${member}。`,
   neverTold: (node, member, since, isAllRead) =>
-    `${since ? `从 ${since}起，` : ''}${node} 没有处理过来自 ${member} ${isAllRead ? '或带有其较新值' : ''}的消息。`,
-  sentTo: (sender, receivers) => {
-    if (receivers.length === 0) return `${sender} 没有发送消息。`
-    if (receivers.length > MAX_NAMED) return `${sender} 联系过 ${number(receivers.length)} 个节点。`
-    return `${sender} 联系过 ${list(receivers)}。`
+    `从${since ? ` ${since}` : '一开始'}起，${node} 没有处理过来自 ${member} 的消息。${isAllRead ? `其他消息中也没有 ${member} 较新的值。` : ''}`,
+  reached: (sender, receivers, isFirst) => {
+    const subject = isFirst ? `在此期间，${sender}` : sender
+    if (receivers === null) return `${subject} 没有发送消息。`
+    if (receivers.length === 0) return `${subject} 的消息都没有送达。`
+    if (receivers.length > MAX_NAMED) return `${subject} 的消息送达了 ${number(receivers.length)} 个节点。`
+    return `${subject} 的消息送达了 ${list(receivers)}。`
   },
   moments: {
     killed: ({ member }) => `${member} 被终止。`,

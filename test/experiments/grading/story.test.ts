@@ -76,18 +76,24 @@ test.each([
   [
     'never-calls-seeds',
     'partition',
-    /^never-told: Since 22 s, n1 .* n3 .* n1 sent to n0 and n2\. n3 sent to n4 and n5/,
+    /^never-told: Since 22 s, n1 .* from n3\. No other .* In that time, n1 reached n0 and n2\. n3 reached n4 and n5/,
   ],
   [
     'zombie',
     'crash',
-    /^taken-back: n0 dropped n5 and took it back 9 times.*\[23100\] A message from n3 puts n5 back/,
+    /^taken-back: n0 dropped n5 and took it back 9 times.*\[23100\] A message from n3 puts n5 back with the value 19750/,
   ],
   ['bans', 'restart', /^ignored: n3 read 22 messages .* n0\. \[50350\]/],
   ['equal-refreshes', 'crash', /^kept: n0 has not dropped n5 .* 84 messages repeated.*\[45000\]/],
 ])('%s fails %s with its story', (name, labTest, expected) => {
   const failure = failureOf(submission(`stories/${name}`), labTest)
   expect(told(failure)).toMatch(expected)
+  expectTrueToTrace(failure)
+})
+
+test('a message that the partition stopped does not count as contact', () => {
+  const failure = failureOf(script({ timeout: 2000, callsSeeds: 'Date.now() < 45000' }), 'partition')
+  expect(told(failure)).toMatch(/^never-told: .* n1 reached n0 and n2\. n3 reached n4 and n5\. /)
   expectTrueToTrace(failure)
 })
 
@@ -116,7 +122,7 @@ slowTest.each([
     'unread bodies',
     { body: 'wrapped', callsSeeds: false },
     'partition',
-    /^never-told: .* no message from n\d\. /,
+    /^never-told: .* no message from n\d\. In that time/,
   ],
 ])('the story of %s says only what is known', (_, options, labTest, expected) => {
   const failure = failureOf(script(options), labTest)
@@ -125,7 +131,7 @@ slowTest.each([
 })
 
 test.each([
-  ['mute', /^never-told: n0 has read no message from n1 .* n0 sent nothing/],
+  ['mute', /^never-told: Since the start, n0 has read no message from n1\. .* n0 sent nothing/],
   ['unstamped', /^timed-out: .* 16 messages repeated its value/],
   ['backward', /^ignored: n1 read 1 message /],
   ['credulous', /^taken-back: n1 dropped n2, and then took it back/],
@@ -226,8 +232,13 @@ function expectTrueToTrace({ scenario, story, finding, position }: FailingCase):
     expect(laterChanges(drops()[0].at).filter(({ to }) => to === LIVE)).toHaveLength(story.times)
   if (story.kind === 'set-back') expect(moments[0].after).toBeLessThan(moments[0].before)
   if (story.kind === 'timed-out') expect(moments.at(-1).tick - moments[0].tick).toBe(story.silentTicks)
-  if (story.kind === 'never-told')
+  if (story.kind === 'never-told') {
     expect(own.filter(({ from, tick }) => from === member && tick > story.sinceTick)).toEqual([])
+    expect(story.memberReached ?? []).not.toContain(node)
+    const read = acts.filter(({ kind, tick }) => kind === 'deliver' && tick >= story.sinceTick)
+    for (const receiver of story.nodeReached ?? [])
+      expect(read.some((act) => act.from === node && act.node === receiver)).toBe(true)
+  }
   for (const t of [en, zh])
     expect(JSON.stringify(describeStory(story, scenario.params, t))).not.toMatch(
       /null|undefined|Infinity|NaN/,
