@@ -94,8 +94,8 @@ export function App({ run }: RunProps) {
   const prepareForEdit = async (): Promise<void> => {
     main.current?.scrollIntoView({ block: 'center' })
     if (!run.store.get().scenario.code) return
-    const { leaveAnyFailingRun } = await loadWithRetry(() => import('./playground/script/failing-run.ts'))
-    await leaveAnyFailingRun(page)
+    const { leaveFailingRun } = await loadWithRetry(() => import('./playground/script/failing-run.ts'))
+    await leaveFailingRun(page)
   }
   return (
     <div

@@ -20,7 +20,7 @@ test('the skeleton fails the first test, and an edit survives the way back from 
   await expect(editor).toContainText('function Receive')
   await button(page, 'Run tests').click()
   await expect(page.getByText('0 of 9 tests passed.')).toBeVisible()
-  await expect(page.locator('.own-text-shown')).toContainText(/Every node must learn.*hint.*Lesson 1/)
+  await expect(page.locator('.own-text-shown')).toContainText(/hint.*Every node must learn.*Lesson 1/)
   expect(await violations(page)).toEqual([])
   await button(page, 'Show me').click()
   await expect(page.locator('.story-moments [aria-current=step]')).toContainText('The entry stays missing')
@@ -58,6 +58,7 @@ test('a failure and its story fit a laptop, and stay through a lesson and a relo
     for (const part of [
       page.locator('.script-tests'),
       page.locator('.story-moments'),
+      page.locator('.story-actions summary'),
       button(page, 'Back to my run'),
     ])
       await expect(part).toBeInViewport({ ratio: 1 })
@@ -104,6 +105,20 @@ test('Drafts keeps a script that was replaced, also after a reload', async ({ pa
   await button(page, 'Drafts').click()
   await button(page, /^Restore the script of .*1 line/).click()
   await expect(editor).toHaveText('// mine')
+})
+
+test('a new setting outlasts a reload, and Play runs it although the editor is closed', async ({ page }) => {
+  await openPage(page, '/?at=lab')
+  await button(page, 'Script settings').click()
+  await button(page, 'Add a setting').click()
+  await page.getByLabel('Name of the setting').fill('friends')
+  await button(page, 'Close the editor').click()
+  await expect.poll(() => page.url()).toContain('#run=')
+  await page.reload()
+  await expect(button(page, 'Open the editor')).toBeVisible()
+  await button(page, 'Next round').click()
+  await page.getByTitle('Change settings').click()
+  await expect(page.getByRole('spinbutton', { name: 'friends' })).toBeVisible()
 })
 
 test('a .js file opens in the editor, and its numbers are shown as it stores them', async ({ page }) => {

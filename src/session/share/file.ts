@@ -16,7 +16,7 @@ export interface SavedRun extends SharedRun {
   readonly failedTest?: FailedTest | undefined
 }
 
-/** The test whose failure `grade` saved. The page runs it again, so the file need not be believed. */
+/** The test whose failure was saved, by `grade` or from the lab. The page runs it again, so the file need not be believed. */
 export interface FailedTest {
   readonly name: string
   /** The coding task that the test belongs to. */

@@ -1,11 +1,11 @@
 /** Saves a session to a file and opens one. */
 import type { Result } from '../../sim/core/result.ts'
 import type { Run, RunHandle } from '../session.ts'
-import { parseRunFile, type SavedRun, serializeRunFile } from './file.ts'
+import { type FailedTest, parseRunFile, type SavedRun, serializeRunFile } from './file.ts'
 
 /** Returns the run with all its branches as a file's text. Shows an error if it is too long to open again. */
-export function saveFile(run: RunHandle): Result<string> {
-  return run.reportError(serializeRunFile(run.saved()))
+export function saveFile(run: RunHandle, failedTest?: FailedTest): Result<string> {
+  return run.reportError(serializeRunFile({ ...run.saved(), failedTest }))
 }
 
 /**

@@ -2,7 +2,12 @@
 
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { type Code, CUSTOM_PROTOCOL, readCode } from '../../sim/core/user-code/custom-protocol.ts'
+import {
+  type Code,
+  CUSTOM_PROTOCOL,
+  type CustomDeclaration,
+  readCode,
+} from '../../sim/core/user-code/custom-protocol.ts'
 import { type ReplacedText, replacedTexts, saveText } from './replaced-texts.ts'
 import { readJson, type StorageArea, save, type WorkFile } from './storage.ts'
 import { taskOfSource } from './task-sources.ts'
@@ -128,6 +133,22 @@ export function saveOwnCode(code: Code, base: Code): void {
     write: (storage) => storage.setItem(PROTOCOL_KEY, JSON.stringify(code)),
     toFile: (text) => fileOfText({ name: PROTOCOL_KEY, text }),
   })
+}
+
+const EDITED_DECLARATION_KEY = 'gossip-playground-edited-declaration'
+
+/** Whether the saved protocol's declaration is an edit of this one that has not run yet. */
+export function isEditedDeclaration(declares: CustomDeclaration | undefined): boolean {
+  return (
+    declares !== undefined && JSON.stringify(readJson(EDITED_DECLARATION_KEY)) === JSON.stringify(declares)
+  )
+}
+
+/** Saves which declaration the user has edited, or null if there is no such edit. */
+export function saveEditedDeclaration(declares: CustomDeclaration | null): void {
+  const text = JSON.stringify(declares)
+  if (text !== JSON.stringify(readJson(EDITED_DECLARATION_KEY) ?? null))
+    save(EDITED_DECLARATION_KEY, (storage) => storage.setItem(EDITED_DECLARATION_KEY, text))
 }
 
 const SETTINGS_KEY = 'gossip-playground-protocol-settings'

@@ -6,8 +6,11 @@ export function recordKey(record: object): string {
   return JSON.stringify(Object.entries(record).sort())
 }
 
+/** Returns a string that is equal for equal scenarios. */
+export function scenarioKey({ params, actions, code, ...rest }: Scenario): string {
+  return [rest, params, code ?? {}, ...actions].map(recordKey).join()
+}
+
 export function sameScenario(one: Scenario, other: Scenario): boolean {
-  const keyed = ({ params, actions, code, ...rest }: Scenario): string =>
-    [rest, params, code ?? {}, ...actions].map(recordKey).join()
-  return one === other || keyed(one) === keyed(other)
+  return one === other || scenarioKey(one) === scenarioKey(other)
 }

@@ -2,26 +2,17 @@
 import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
 import type { ScriptCheckResult } from '../../../experiments/page/script-check.ts'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
-import type { RunState } from '../../../session/state.ts'
 import { isMessage } from '../../../session/steps/steps.ts'
 import { saveDraft } from '../../../session/storage/drafts.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
-import type { Scenario } from '../../../sim/core/scenario.ts'
+import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
 import { settingValuesOf } from '../../../views/code/editor/custom-script.ts'
 import { draftCode } from '../../../views/code/editor/run-draft.ts'
 import { waitForLessonToClose } from '../../lessons/student-run.ts'
 import type { Page } from '../../page.ts'
-import { type Detour, labOf, setDetour } from './lab-state.ts'
+import { currentDetour, labOf, setDetour } from './lab-state.ts'
 
 export type ViolatedInvariant = ScriptCheckResult['broken'][number]
-
-/** Whether the run that is shown belongs to the detour. */
-export function isOnDetour(detour: Detour | undefined, { branch, branches }: RunState): detour is Detour {
-  if (!detour?.branches.includes(branch)) return false
-  // The tab may since have opened another link, whose branches have the same numbers.
-  const first = branches[detour.branches[0] as number]?.scenario
-  return first?.code?.text === detour.scenario.code?.text && first?.nodes === detour.scenario.nodes
-}
 
 /** Opens a failing case on a step, by default the deciding one, with the script beside it. */
 export async function showCase(
@@ -78,29 +69,26 @@ async function openFailingRun(
   tick: number,
 ): Promise<boolean> {
   const { run } = page
-  const earlier = labOf(page).get().detours[bench]
-  const current = isOnDetour(earlier, run.store.get()) ? earlier : null
-  if (current && sameScenario(run.store.get().wantedScenario, scenario)) {
-    setDetour(page, bench, { ...current, name })
+  const state = run.store.get()
+  const current = currentDetour(page)
+  const detour = { bench, name, home: current ? current.home : state.branch }
+  const read = run.reportError(readScenario(scenario, run.loadRegistry))
+  if (!read.ok) return false
+  if (current && sameScenario(state.wantedScenario, read.value)) {
+    setDetour(page, state, detour)
     return true
   }
-  const { branch, branches } = run.store.get()
-  // Undo can return to an earlier failing run, which is no more the user's own than this one.
-  const visited = [branches.length, ...(current?.branches ?? [])]
+  setDetour(page, { branch: state.branches.length, wantedScenario: read.value }, detour)
   // Without an undo step, a run that was never played would be discarded, and there would be no way back.
-  const opening = run.load(scenario, { tick, isUndoable: true, viewState: { twin: null } })
-  setDetour(page, bench, { name, scenario, branches: visited, home: current ? current.home : branch })
-  const { ok } = await opening
-  if (!ok) setDetour(page, bench, earlier)
-  return ok
+  return (await run.load(scenario, { tick, isUndoable: true, viewState: { twin: null } })).ok
 }
 
 /** Returns to the user's own run. Whatever they have done to the script or its settings meanwhile goes with them. */
-export async function leaveFailingRun(page: Page, bench: string): Promise<void> {
+export async function leaveFailingRun(page: Page): Promise<void> {
   const { run, editor } = page
-  const detour = labOf(page).get().detours[bench]
+  const detour = currentDetour(page)
+  if (!detour) return
   const { scenario, branches } = run.store.get()
-  if (!isOnDetour(detour, run.store.get())) return
   const home = detour.home === null ? undefined : branches[detour.home]
   if (home) {
     const homeText = home.scenario.code?.text
@@ -112,13 +100,10 @@ export async function leaveFailingRun(page: Page, bench: string): Promise<void> 
     )
     const params = { ...home.scenario.params, ...Object.fromEntries(changed) }
     if (changed.length > 0) await run.load({ ...home.scenario, params })
-  } else await run.load({ ...scenario, actions: [] })
-  setDetour(page, bench, undefined)
-}
-
-/** Like `leaveFailingRun`, whichever tests the run belongs to. */
-export async function leaveAnyFailingRun(page: Page): Promise<void> {
-  for (const bench of Object.keys(labOf(page).get().detours)) await leaveFailingRun(page, bench)
+  } else if ((await run.load({ ...scenario, actions: [] })).ok) {
+    // If the test has no faults, this looks like a continuation of its run.
+    setDetour(page, run.store.get(), undefined)
+  }
 }
 
 /** Opens the editor again if a lesson has closed it. */

@@ -1,5 +1,5 @@
 /** Shows why a test failed: the run, and the story of its wrong entry, whose moments each open their step. */
-import { useEffect } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
 import { describeFailingCase } from '../../../formats/describe-grade.ts'
 import { describeStory } from '../../../formats/describe-story.ts'
@@ -17,9 +17,11 @@ interface Props extends RunProps {
   readonly tests: ScriptTests
   readonly name: string
   readonly failure: FailingCase
+  /** The hint, which shares a row with the buttons. */
+  readonly children: ReactNode
 }
 
-export function FailureStory({ run, tests, name, failure }: Props) {
+export function FailureStory({ run, tests, name, failure, children }: Props) {
   const page = usePage()
   const t = useMessages()
   const story = failure.story && describeStory(failure.story, failure.scenario.params, t)
@@ -37,7 +39,11 @@ export function FailureStory({ run, tests, name, failure }: Props) {
   }, [page, lacksStep, current])
   // The failing run has the old script, which would replace the new one.
   const canShow = isShown || !tests.isOutOfDate
-  const show = (position?: number): void => void showCase(page, tests.bench, name, failure, position)
+  const [isOpening, setOpening] = useState(false)
+  const show = (position?: number): void => {
+    if (!isShown) setOpening(true)
+    void showCase(page, tests.bench, name, failure, position).finally(() => setOpening(false))
+  }
   return (
     <>
       <p className={story ? 'script-failure note' : 'script-failure'}>
@@ -64,12 +70,13 @@ export function FailureStory({ run, tests, name, failure }: Props) {
         </>
       )}
       <div className="story-actions">
-        {canShow && !isShown && (
-          <button type="button" onClick={() => show()}>
-            {t.ownText.show}
+        {children}
+        {(isOpening || (canShow && !isShown)) && (
+          <button type="button" disabled={isOpening} onClick={() => show()}>
+            {isOpening ? t.transport.computing : t.ownText.show}
           </button>
         )}
-        <BackButton tests={tests} />
+        {!isOpening && <BackButton tests={tests} />}
       </div>
     </>
   )

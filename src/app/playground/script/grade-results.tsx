@@ -5,7 +5,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { usePage } from '../../page.ts'
 import { BackButton } from './back-button.tsx'
 import { FailureStory } from './failure-story.tsx'
-import { LabHelp } from './lab-help.tsx'
+import { LabHint, LabLessons } from './lab-help.tsx'
 import { changeResults } from './lab-state.ts'
 import type { ScriptTests } from './use-script-tests.ts'
 
@@ -24,6 +24,10 @@ export function GradeResults({ run, grade, tests }: Props) {
     grade.tests.find(({ name }) => name === tests.selected) ?? grade.tests.find(({ failure }) => failure)
   // A task has a hint of its own, and a test's hint would lead away from an error in the code.
   const hasHelp = grade.tests[0]?.name !== 'symptom' && open?.failure && open.failure.finding.code !== 'error'
+  const helped = hasHelp && open.name !== 'symptom' ? open.name : null
+  const goal = open && <p>{open.name === 'symptom' ? lab.symptomGoal : lab.tests[open.name].goal}</p>
+  // On a laptop there is no room for the goal above a story.
+  const hasStory = Boolean(open?.failure?.story)
   return (
     <>
       <ul className="script-tests" data-out-of-date={tests.isOutOfDate || undefined}>
@@ -46,9 +50,14 @@ export function GradeResults({ run, grade, tests }: Props) {
       </ul>
       {open && (
         <div key={open.name} className="own-text-shown script-case" data-status={open.status}>
-          <p>{open.name === 'symptom' ? lab.symptomGoal : lab.tests[open.name].goal}</p>
-          {open.failure && <FailureStory run={run} tests={tests} name={open.name} failure={open.failure} />}
-          {hasHelp && open.name !== 'symptom' && <LabHelp test={open.name} />}
+          {!hasStory && goal}
+          {open.failure && (
+            <FailureStory run={run} tests={tests} name={open.name} failure={open.failure}>
+              {helped && <LabHint test={helped} />}
+            </FailureStory>
+          )}
+          {hasStory && goal}
+          {helped && <LabLessons test={helped} />}
         </div>
       )}
       {!open?.failure && <BackButton tests={tests} />}

@@ -21,16 +21,22 @@ interface Props {
   readonly test: LabTest
 }
 
-export function LabHelp({ test }: Props) {
+export function LabHint({ test }: Props) {
   const t = useMessages()
   return (
-    <div className="lab-help">
-      <details>
-        <summary>{t.lessons.challenges.hint}</summary>
-        <p>
-          <InlineCode>{t.lab.tests[test].hint}</InlineCode>
-        </p>
-      </details>
+    <details>
+      <summary>{t.lessons.challenges.hint}</summary>
+      <p>
+        <InlineCode>{t.lab.tests[test].hint}</InlineCode>
+      </p>
+    </details>
+  )
+}
+
+export function LabLessons({ test }: Props) {
+  const t = useMessages()
+  return (
+    <div className="lab-lessons">
       {LESSONS[test].map((lesson) => (
         <RouteLink key={lesson} to={{ lesson }}>
           {t.lab.lesson(titleOf(lesson, t))}

@@ -2,8 +2,11 @@
 import { version } from '../../../../package.json'
 import type { Grade } from '../../../experiments/grading/grade.ts'
 import type { ScriptCheckResult } from '../../../experiments/page/script-check.ts'
+import type { RunState } from '../../../session/state.ts'
 import { readTabValue, writeTabValue } from '../../../session/storage/storage.ts'
 import { createStore, type Store, watchPart } from '../../../session/store.ts'
+import { digestOfText } from '../../../sim/core/records/digest.ts'
+import { recordKey, scenarioKey } from '../../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { saveSettingsOf } from '../../../views/code/editor/custom-script.ts'
@@ -23,18 +26,17 @@ export interface Results {
 
 /** A visit to a run that fails a test or violates an invariant. */
 export interface Detour {
+  readonly bench: string
   /** The test or the invariant. */
   readonly name: string
-  readonly scenario: Scenario
-  /** The failing run's branch, and those that the user has made from it. */
-  readonly branches: readonly number[]
   /** The user's own branch; null if the failing run came from a file. */
   readonly home: number | null
 }
 
-/** Both records have one entry for each **bench**: a task's name, a protocol's name, or `SAVED_FAILURE`. */
 export interface LabState {
+  /** By **bench**: a task's name, a protocol's name, or `SAVED_FAILURE`. */
   readonly results: Readonly<Record<string, Results | undefined>>
+  /** By run. A detour stays after the user has left it, because Undo and the list of branches lead back to it. */
   readonly detours: Readonly<Record<string, Detour | undefined>>
   /** Whether a lesson has closed the editor. */
   readonly reopensEditor: boolean
@@ -60,9 +62,29 @@ export function changeResults(page: Page, bench: string, change: Partial<Results
   if (results) setResults(page, bench, { ...results, ...change })
 }
 
-export function setDetour(page: Page, bench: string, detour: Detour | undefined): void {
+type RunOnBranch = Pick<RunState, 'branch' | 'wantedScenario'>
+
+/** The branch's number is not enough: the tab may since have opened another link, whose branches have the same ones. */
+function keyOf({ branch, wantedScenario }: RunOnBranch): string {
+  return `${branch} ${digestOfText(scenarioKey(wantedScenario))}`
+}
+
+/** Returns the detour that the run belongs to, or null if the run is the user's own. */
+export function detourOf({ detours }: LabState, state: RunState): Detour | null {
+  const detour = state.wantedScenario.code && detours[keyOf(state)]
+  if (!detour) return null
+  const hasWayBack =
+    detour.home === null || state.branches[detour.home]?.scenario.protocol === state.wantedScenario.protocol
+  return hasWayBack ? detour : null
+}
+
+export function currentDetour(page: Page): Detour | null {
+  return detourOf(labOf(page).get(), page.run.store.get())
+}
+
+export function setDetour(page: Page, run: RunOnBranch, detour: Detour | undefined): void {
   const lab = labOf(page)
-  lab.set({ detours: { ...lab.get().detours, [bench]: detour } })
+  lab.set({ detours: { ...lab.get().detours, [keyOf(run)]: detour } })
 }
 
 function createLab(page: Page): Store<LabState> {
@@ -77,20 +99,29 @@ function createLab(page: Page): Store<LabState> {
     lesson = next
   })
 
-  // An edit of a failing run starts a branch, which still has the test's faults.
   let last = run.store.get()
   run.store.watch(() => {
     const [before, now] = [last, run.store.get()]
     last = now
-    if (now.branch < before.branches.length) return
-    const { protocol, nodes, actions } = now.wantedScenario
-    for (const [bench, detour] of Object.entries(lab.get().detours)) {
-      if (!detour?.branches.includes(before.branch) || protocol !== detour.scenario.protocol) continue
-      if (nodes === detour.scenario.nodes || actions.length > 0)
-        setDetour(page, bench, { ...detour, branches: [...detour.branches, now.branch] })
-    }
+    if (now.wantedScenario === before.wantedScenario || !continuesRun(before, now)) return
+    const detour = detourOf(lab.get(), before)
+    if (detour && !detourOf(lab.get(), now)) setDetour(page, now, detour)
   })
   return lab
+}
+
+/** Whether a change only gives the run another fault or setting, so that a failing run still has the test's faults. */
+function continuesRun(before: RunState, now: RunState): boolean {
+  const [old, next] = [before.wantedScenario, now.wantedScenario]
+  if (next.code?.text !== old.code?.text) return false
+  if (now.branch < before.branches.length) return now.branch === before.branch
+  return now.branches[now.branch]?.parent === before.branch || keepsFaults(old, next)
+}
+
+function keepsFaults(old: Scenario, next: Scenario): boolean {
+  if (old.actions.length === 0) return next.actions.length === 0 && next.nodes === old.nodes
+  const faults = new Set(old.actions.map(recordKey))
+  return next.actions.some((action) => faults.has(recordKey(action)))
 }
 
 /** Another version may have other tests, so its results are not read. */

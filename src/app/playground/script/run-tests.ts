@@ -32,7 +32,7 @@ export async function runTests(page: Page, task?: string): Promise<void> {
   const { run, editor } = page
   const bench = task ?? run.protocol.name
   const draft = draftOf(run, editor.get())
-  const diagnostic = await loadDraft(page, bench)
+  const diagnostic = await loadDraft(page)
   const { scenario } = run.store.get()
   const isTestable = diagnostic === null && scenario.code !== undefined
   const subject = isTestable ? subjectOf(scenario) : null
@@ -43,7 +43,7 @@ export async function runTests(page: Page, task?: string): Promise<void> {
 /** Shows the test of the file that has just been opened. Its reason and story come from running it again. */
 export function openSavedFailure(page: Page, { name, task }: FailedTest): void {
   const { run } = page
-  const { scenario, branch } = run.store.get()
+  const { scenario } = run.store.get()
   const tests = LAB_TESTS.filter((test) => test === name)
   const isKnown =
     task === undefined
@@ -53,7 +53,7 @@ export function openSavedFailure(page: Page, { name, task }: FailedTest): void {
   const draft = draftOf(run, { ...page.editor.get(), code: null })
   const subject = subjectOf(scenario)
   setResults(page, SAVED_FAILURE, { subject, draft, outcome: null, diagnostic: null, selected: name })
-  setDetour(page, SAVED_FAILURE, { name, scenario, branches: [branch], home: null })
+  setDetour(page, run.store.get(), { bench: SAVED_FAILURE, name, home: null })
   startWorker(page, SAVED_FAILURE, { scenario, task, tests, seed: scenario.seed })
   page.open({ kind: 'editor' })
 }
@@ -77,14 +77,13 @@ function startWorker(page: Page, bench: string, request: GradeRequest | null): v
 }
 
 /** Returns to the user's own run, and loads the editor's draft if it is not running yet. Returns its first error. */
-async function loadDraft(page: Page, bench: string): Promise<Diagnostic | null> {
+export async function loadDraft(page: Page): Promise<Diagnostic | null> {
   const { run, editor } = page
   const code = draftCode(run, editor.get())
   if (!code) return null
   const compiled = compile(code.text, code.declares ? customDeclarationOf(code.declares) : run.protocol)
   if (!compiled.ok) return compiled.diagnostics[0] ?? null
-  await leaveFailingRun(page, SAVED_FAILURE)
-  await leaveFailingRun(page, bench)
+  await leaveFailingRun(page)
   const running = run.store.get().scenario.code
   const edited = { ...code, members: running?.members ?? code.members }
   if (JSON.stringify(edited) !== JSON.stringify(running)) await runDraft(run, edited)

@@ -11,12 +11,14 @@ import { usePage } from '../../page.ts'
 import { reopenEditor } from './failing-run.ts'
 import { runTests } from './run-tests.ts'
 import { ScriptResults, TestSummary } from './script-results.tsx'
+import { useStoredEdit } from './stored-edit.ts'
 import { useScriptTests } from './use-script-tests.ts'
 
 export function ScriptPanel({ run }: RunProps) {
   const page = usePage()
   const isLab = useRun(run, ({ scenario }) => scenario.protocol === CUSTOM_PROTOCOL)
   useEffect(() => void reopenEditor(page), [page])
+  useStoredEdit(run)
   return isLab ? <Lab run={run} /> : <ListingCheck run={run} />
 }
 

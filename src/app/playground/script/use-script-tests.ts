@@ -11,8 +11,7 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { draftCode } from '../../../views/code/editor/run-draft.ts'
 import type { EditorState } from '../../../views/shell.ts'
 import { usePage } from '../../page.ts'
-import { isOnDetour } from './failing-run.ts'
-import { type Detour, type LabState, labOf, SAVED_FAILURE } from './lab-state.ts'
+import { type Detour, detourOf, type LabState, labOf, SAVED_FAILURE } from './lab-state.ts'
 import { draftOf, subjectOf } from './run-tests.ts'
 
 export interface ScriptTests {
@@ -50,9 +49,9 @@ interface Stores {
 
 export function readScriptTests(run: RunHandle, { lab, editor, state }: Stores, task?: string): ScriptTests {
   const { scenario } = state
-  const bench = task ?? (isOnDetour(lab.detours[SAVED_FAILURE], state) ? SAVED_FAILURE : scenario.protocol)
+  const detour = detourOf(lab, state)
+  const bench = task ?? (detour?.bench === SAVED_FAILURE ? SAVED_FAILURE : scenario.protocol)
   const results = lab.results[bench]
-  const detour = isOnDetour(lab.detours[bench], state) ? lab.detours[bench] : null
   const isRunning = results?.subject === subjectOf(scenario)
   const isSameDraft = results?.draft === draftOf(run, editor)
   const isChanged = results !== undefined && (!isSameDraft || (results.subject !== null && !isRunning))

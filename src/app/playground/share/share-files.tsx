@@ -12,6 +12,7 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
 import { usePage } from '../../page.ts'
+import { currentDetour } from '../script/lab-state.ts'
 import { download, runFileName } from './download.ts'
 import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'
@@ -26,7 +27,9 @@ export function ShareFiles({ run }: RunProps) {
     await openAnyFiles(page, files)
   }
   const save = (): void => {
-    const text = saveFile(run)
+    const isLab = run.store.get().scenario.code?.declares !== undefined
+    const detour = isLab && currentDetour(page)
+    const text = saveFile(run, detour ? { name: detour.name } : undefined)
     if (text.ok) download(runFileName(peek(run), 'json'), [text.value], 'application/json')
     // The error appears on the page, behind the dialog.
     else page.close('share')

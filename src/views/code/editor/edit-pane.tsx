@@ -70,7 +70,7 @@ function ScriptEditor({ run, line: firstLine, children, beforeRun }: Props) {
     show: (source) => editor.current?.follow(source),
   })
   const { protocol, declares, form, error } = useDeclarationEditor(run)
-  useSavedProtocol(text, declares, isFollowed)
+  useSavedProtocol(text, declares, isFollowed, scenario.code?.declares)
   const code = { text, ...(declares && { declares }) }
   useLayoutEffect(() => {
     shell.editor.set({ code })

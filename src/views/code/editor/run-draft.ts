@@ -1,7 +1,14 @@
 /** Runs the script as the user has edited it, from the editor or from the tests. */
 
 import type { Run, RunHandle } from '../../../session/session.ts'
-import { draftKeyOf, readDraft, readOwnCode, settleDraft } from '../../../session/storage/drafts.ts'
+import {
+  draftKeyOf,
+  isEditedDeclaration,
+  readDraft,
+  readOwnCode,
+  saveEditedDeclaration,
+  settleDraft,
+} from '../../../session/storage/drafts.ts'
 import { parametersOf } from '../../../sim/core/parameters/cluster-parameters.ts'
 import { type Params, readValue } from '../../../sim/core/parameters/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
@@ -25,12 +32,23 @@ export function draftCode(run: RunHandle, editor: EditorState): Code | undefined
   return code && { ...code, ...editor.code }
 }
 
-/** Returns the scenario's script with its stored draft, and the declaration that was saved with that draft. */
+/** Returns the scenario's script with the stored edits of its text and its declaration. */
 export function savedCode({ code }: Scenario): Code | undefined {
-  const text = code ? readDraft(code.text) : null
-  if (!code || text === null) return code
+  if (!code) return undefined
+  const draft = readDraft(code.text)
+  if (draft === null && !isEditedDeclaration(code.declares)) return code
+  const text = draft ?? code.text
   const own = code.declares && readOwnCode()
   return own?.text === text ? own : { ...code, text }
+}
+
+/** Whether the scenario's script has stored edits that have not run. A built-in listing is no such script. */
+export function hasStoredEdit(scenario: Scenario): boolean {
+  return !isSameScript(savedCode(scenario), scenario.code)
+}
+
+function isSameScript(one: Code | undefined, other: Code | undefined): boolean {
+  return one?.text === other?.text && JSON.stringify(one?.declares) === JSON.stringify(other?.declares)
 }
 
 /** Starts the scenario again with an edited script, as a new branch. */
@@ -39,8 +57,10 @@ export async function runDraft(run: RunHandle, code: Code): ReturnType<Run['load
   const params = code.declares ? settingsFor(code.declares, scenario, run.registry) : scenario.params
   // The draft must move as soon as the scenario changes: the user can type on while the workers start.
   const unwatch = run.store.watch(() => {
-    if (run.store.get().scenario.code?.text !== code.text) return
+    const running = run.store.get().scenario.code
+    if (running === scenario.code || running?.text !== code.text) return
     unwatch()
+    if (isEditedDeclaration(scenario.code?.declares)) saveEditedDeclaration(null)
     settleDraft(scenario.protocol, draftKeyOf(scenario), code.text)
   })
   return run.load({ ...scenario, params, code }).finally(unwatch)

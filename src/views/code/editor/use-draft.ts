@@ -1,7 +1,7 @@
 /** Connects the editor's text to its stored draft. */
 import { useEffect, useRef, useState } from 'react'
 import { useStored } from '../../../model/use-stored.ts'
-import { readDraft, saveDraft, saveOwnCode } from '../../../session/storage/drafts.ts'
+import { readDraft, saveDraft, saveEditedDeclaration, saveOwnCode } from '../../../session/storage/drafts.ts'
 import type { Code, CustomDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
 
 interface Options {
@@ -62,6 +62,7 @@ export function useSavedProtocol(
   text: string,
   declares: CustomDeclaration | undefined,
   isFollowed: boolean,
+  running: CustomDeclaration | undefined,
 ): void {
   const latest = useRef<Code>(undefined)
   useEffect(() => {
@@ -69,6 +70,9 @@ export function useSavedProtocol(
     latest.current = { text, members: '', declares }
     if (!base || !declares) return
     const isEditedHere = text === base.text ? declares !== base.declares : !isFollowed
-    if (isEditedHere) saveOwnCode(latest.current, base)
-  }, [text, declares, isFollowed])
+    if (!isEditedHere) return
+    saveOwnCode(latest.current, base)
+    const isRunning = JSON.stringify(declares) === JSON.stringify(running)
+    saveEditedDeclaration(running && !isRunning ? running : null)
+  }, [text, declares, isFollowed, running])
 }

@@ -5,6 +5,7 @@ import { leaveFailingRun, reopenEditor, showCase } from '../../../../src/app/pla
 import { labOf } from '../../../../src/app/playground/script/lab-state.ts'
 import { openInEditor } from '../../../../src/app/playground/script/open-lab.ts'
 import { openSavedFailure, runTests } from '../../../../src/app/playground/script/run-tests.ts'
+import { runStoredEdit } from '../../../../src/app/playground/script/stored-edit.ts'
 import { readScriptTests } from '../../../../src/app/playground/script/use-script-tests.ts'
 import { startOver } from '../../../../src/app/playground/start-over.ts'
 import { gradeScript } from '../../../../src/experiments/grading/grade.ts'
@@ -12,10 +13,16 @@ import * as scriptCheck from '../../../../src/experiments/page/script-check.ts'
 import { en } from '../../../../src/locales/en.ts'
 import { stepAtCursor } from '../../../../src/model/simulated/current-step.ts'
 import { readTracedCluster } from '../../../../src/model/traced/cluster.ts'
-import { saveOwnCode } from '../../../../src/session/storage/drafts.ts'
+import { openFile, saveFile } from '../../../../src/session/share/saving.ts'
+import {
+  readDraft,
+  saveDraft,
+  saveEditedDeclaration,
+  saveOwnCode,
+} from '../../../../src/session/storage/drafts.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../../src/sim/engine/traced/local-run.ts'
-import { runDraft } from '../../../../src/views/code/editor/run-draft.ts'
+import { hasStoredEdit, savedCode } from '../../../../src/views/code/editor/run-draft.ts'
 import { submission } from '../../../experiments/grading/submissions.ts'
 import { TIMEOUT_MS } from '../../../support/cases.ts'
 import { openLocalRun } from '../../../support/open-run.ts'
@@ -88,6 +95,7 @@ async function setPatience(page, patience: number) {
 test.each([
   ['zombie', 'crash', /^n3 sends “gossip” to n0\..* n0 marks n5 alive\.$/],
   ['compares-with-undefined', 'join', /^n1 sends “gossip” to n0\.$/],
+  ['overwrites', 'accuracy', /^n5 sends “gossip” to n0\. n0 changes 4 entries\./],
   ['equal-refreshes', 'crash', /^n0 sends to n\d, and adds or drops no member\.$/],
 ])('each moment of %s opens its own step', async (name, test, caption) => {
   labTest = test
@@ -101,8 +109,11 @@ test.each([
     if (kind !== 'killed') expect(stepAtCursor(run).happenings).toMatchObject([{ node, from: from ?? -1 }])
   }
   await showCase(page, 'own', test, failure)
-  run.player.draw(0, false)
-  expect(readTracedCluster(run, en).caption().text).toMatch(caption)
+  // The message's contents arrive later.
+  await vi.waitFor(() => {
+    run.player.draw(0, false)
+    expect(readTracedCluster(run, en).caption().text).toMatch(caption)
+  })
   expect(page.editor.get().line).not.toBeNull()
   expect(run.store.get().branches).toHaveLength(2)
 })
@@ -120,7 +131,7 @@ test('after a lesson, the editor, the results and the way back are there', async
   await reopenEditor(page)
   expect(page.editor.get().line).not.toBeNull()
   expect(testsOf(page)).toEqual(before)
-  await leaveFailingRun(page, 'own')
+  await leaveFailingRun(page)
   expect(scenarioIn(page).actions).toEqual([])
 })
 
@@ -151,7 +162,7 @@ test('an edit and a setting made in the failing run go back with the user, and i
   const page = await failingLab()
   const { code } = scenarioIn(page)
   const text = `// edited\n${code.text}`
-  await runDraft(page.run, { ...code, text })
+  saveDraft(code.text, text)
   await setPatience(page, 3000)
   expect(testsOf(page).detour).not.toBeNull()
   await runTests(page)
@@ -179,4 +190,89 @@ test('a saved failure is tested again, and leaves the user’s own results alone
   )
   await page.run.undo()
   expect(testsOf(page)).toMatchObject({ grade, isOutOfDate: false })
+})
+
+test('Undo returns to the failing run together with its way back', async () => {
+  const page = await failingLab()
+  const { detour, grade } = testsOf(page)
+  await leaveFailingRun(page)
+  await page.run.undo()
+  expect(scenarioIn(page).actions).not.toEqual([])
+  expect(testsOf(page).detour).toEqual(detour)
+  await showCase(page, 'own', 'crashes', grade.tests[0].failure)
+  await runTests(page)
+  expect([page.run.store.get().branch, scenarioIn(page).actions]).toEqual([0, []])
+})
+
+test('a failing run stays one after a later Show me, and with a fault or a node of the user’s', async () => {
+  const page = await failingLab()
+  await page.run.inject({ kind: 'kill', node: 1 })
+  await page.run.inject({ kind: 'join', node: 6, through: 2 })
+  const { branch } = page.run.store.get()
+  labTest = 'crash'
+  await runTests(page)
+  await showCase(page, 'own', 'crash', testsOf(page).grade.tests[0].failure)
+  await page.run.switchBranch(branch)
+  expect(testsOf(page).detour).toMatchObject({ name: 'crashes', home: 0 })
+})
+
+test.each([
+  ['another script', 'bans', []],
+  ['another script and a fault', 'bans', [{ kind: 'kill', node: 1, at: 7 }]],
+  ['the same script and another fault', 'zombie', [{ kind: 'kill', node: 1, at: 7 }]],
+])('a file with %s that is opened during Show me is the user’s own run', async (_, name, actions) => {
+  const page = await failingLab()
+  const opened = scenarioOf({ ...own(name), actions })
+  await openFile(page.run, saveFile(openRun(opened)).value)
+  expect(testsOf(page).detour).toBeNull()
+  await runTests(page)
+  expect(scenarioIn(page)).toEqual(opened)
+  expect(readDraft(own('zombie').code.text)).toBeNull()
+})
+
+test('a file that is saved during Show me opens as a failure', async () => {
+  const left = await failingLab()
+  const page = openPage(openRun(own('bans')))
+  const opened = await openFile(page.run, saveFile(left.run, { name: 'crashes' }).value)
+  openSavedFailure(page, opened.value.failedTest)
+  await vi.waitFor(() => expect(testsOf(page).grade.tests).toEqual(testsOf(left).grade.tests))
+  await leaveFailingRun(page)
+  expect([scenarioIn(page).actions, testsOf(page).detour]).toEqual([[], null])
+})
+
+test('an edit runs after the editor has closed, or opens it at its error', async () => {
+  const page = openPage(openRun(own('zombie')))
+  const { text } = scenarioIn(page).code
+  expect(hasStoredEdit(scenarioIn(page))).toBe(false)
+  saveDraft(text, `\nlet = \n${text}`)
+  expect(await runStoredEdit(page)).toEqual({ ok: false })
+  expect([page.editor.get().line, scenarioIn(page).code.text]).toEqual([2, text])
+  saveDraft(text, `// edited\n${text}`)
+  expect(hasStoredEdit(scenarioIn(page))).toBe(true)
+  expect(await runStoredEdit(page)).toEqual({ ok: true })
+  expect(scenarioIn(page).code.text).toBe(`// edited\n${text}`)
+  expect(hasStoredEdit(scenarioIn(page))).toBe(false)
+})
+
+test('a draft of a built-in listing is not played', () => {
+  const builtIn = scenarioOf({})
+  saveDraft(builtIn.protocol, '// old')
+  expect(hasStoredEdit(builtIn)).toBe(false)
+})
+
+test('an edited declaration is kept until it runs, but only for the declaration that was edited', async () => {
+  const scenario = own('zombie')
+  const { code } = scenario
+  const withDefault = (value: number) => ({
+    ...code,
+    declares: { ...code.declares, settings: [{ ...code.declares.settings[0], default: value }] },
+  })
+  saveOwnCode(withDefault(3000), code)
+  saveEditedDeclaration(code.declares)
+  expect(savedCode(scenario)).toEqual(withDefault(3000))
+  expect(savedCode({ ...scenario, code: withDefault(4000) })).toEqual(withDefault(4000))
+  const page = openPage(openRun(scenario))
+  await runStoredEdit(page)
+  expect(scenarioIn(page).code).toEqual(withDefault(3000))
+  expect(savedCode(scenario)).toEqual(code)
 })
