@@ -8,7 +8,7 @@ import { inProject } from '../../scripts/project.mjs'
 import { slowTest } from '../support/cases.ts'
 
 const OPTIONS =
-  '--ignoreConfig --noEmit --strict --skipLibCheck --allowImportingTsExtensions --target es2023 --jsx react-jsx --types vite/client'
+  '--ignoreConfig --noEmit --strict --noUncheckedIndexedAccess --skipLibCheck --allowImportingTsExtensions --target es2023 --jsx react-jsx --types vite/client'
 
 function runTool(tool: string, options: readonly string[], cwd = inProject('.')) {
   return spawnSync(process.execPath, [inProject(tool), ...options], { encoding: 'utf8', cwd })

@@ -1,9 +1,12 @@
 import { expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { capabilitiesOf } from '../../src/model/capabilities.ts'
+import { withComparisonCommands } from '../../src/session/comparison/commands.ts'
 import { antiEntropy } from '../../src/sim/protocols/anti-entropy.ts'
 import { timestamps } from '../../src/sim/protocols/timestamps.ts'
 import { legendOf, simulated, VIEW_NAMES, whyUnsupported } from '../../src/views/registry.ts'
+import { openLocalRun } from '../support/open-run.ts'
+import { scenarioOf } from '../support/play.ts'
 
 test('a comparison has the legend of the view that both runs show', () => {
   expect(legendOf({ view: 'compare', beside: null, compared: 'spread' })).toBe(null)
@@ -11,7 +14,9 @@ test('a comparison has the legend of the view that both runs show', () => {
 })
 
 test('a view gets a comparison run with the commands that it is wrapped in', () => {
-  const wrapped = Object.create({ simulation: {} })
+  const open = () => openLocalRun(scenarioOf({ nodes: 3 }))
+  const wrapped = withComparisonCommands(open(), open())
+  expect(wrapped.simulation).toBe(wrapped)
   expect(simulated(() => null)({ run: wrapped }).props.run).toBe(wrapped)
 })
 

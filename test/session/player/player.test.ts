@@ -5,6 +5,7 @@ import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { turn } from '../../support/dummy-worker.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
+import { openPage } from '../../support/page.ts'
 import { endTick, scenarioOf } from '../../support/play.ts'
 import { digestFromStart, openSmallRun, scenario } from '../../support/small-run.ts'
 
@@ -87,7 +88,7 @@ describe('the longest seek that a link allows', () => {
       if (settledRounds === settled) return
       most = Math.max(most, settledRounds - settled)
       settled = settledRounds
-      if (computing) togglePlay(run)
+      if (computing) togglePlay(openPage(run))
       else run.player.draw(16, true)
     })
     await run.player.seek(FURTHEST_TICK)
@@ -125,7 +126,7 @@ test('pressing Play during a link’s long seek plays from the target', async ()
   onTestFinished(() => clock.mockRestore())
   player.draw(16, true)
   expect(player.store.get()).toMatchObject({ cursorTick: 0, computing: true, destinationTick: 2150 })
-  togglePlay(run)
+  togglePlay(openPage(run))
   player.draw(16, true)
   expect(player.store.get()).toMatchObject({ cursorTick: 0, playing: true })
   goOn()
