@@ -92,7 +92,7 @@ export function earlierAnswers(name: string, lesson: Lesson): StoredAnswers {
 export function storedPractice(name: string): PracticeResult {
   const { practice, found } = read(name)
   if (!isReplaced(name)) return practice
-  // An answer belongs to the task that was replaced, but whoever skipped that one has skipped the exercise.
+  // An answer belongs to the task that was replaced, but a student who skipped that one has skipped the exercise.
   return found ?? (practice === false ? false : '')
 }
 
