@@ -11,16 +11,19 @@ import { typefaceLicence } from './scripts/vite/typeface-licence.ts'
 import { workers } from './scripts/vite/worker-options.ts'
 
 const isPlayground = (id: string): boolean =>
-  /src\/(model|views|ui|session|app\/(?!lessons|experiments))/.test(id) && !id.includes('views/code/editor/')
+  /src\/(model|views|ui|session|app\/(?!lessons|experiments|thumbnails\/))/.test(id) &&
+  !id.includes('views/code/')
 
 /**
  * One chunk for the first screen, and one for each page. A module goes to the first chunk that needs it. The code
- * editor, the script compiler and the languages are left out, and so load when they are first used.
+ * editor, the script compiler, the languages and the thumbnails are left out, and so load when they are first used.
  */
 const CHUNKS = [
   { name: 'page', tags: ['$initial' as const] },
   // What the languages import. In a later chunk it would make the first words wait for all of that chunk.
   { name: 'format', test: /src\/(locales\/(format|fault-labels)|sim\/core\/input\/input-path)\.ts/ },
+  // A deflated link waits for this before the page starts.
+  { name: 'deflate', test: /src\/session\/share\/deflate\.ts/ },
   { name: 'playground', test: isPlayground },
   { name: 'lessons', test: /src\/app\/lessons\/(?!exercises)/ },
   // Lessons and exercises come with their texts in every language, so they load only when one is opened.

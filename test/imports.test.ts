@@ -25,7 +25,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'lessons/exercises': ['sim/core', 'sim/protocols', 'sim/trace', 'lessons', 'locales'],
   'sim/invariants': [...MODEL, 'sim/engine', 'sim/script'],
   'sim/engine': ['sim/core', 'sim/protocols', 'sim/faults', 'sim/script'],
-  session: [...MODEL, 'sim/engine', 'sim/script', 'gifenc', 'mediabunny'],
+  session: [...MODEL, 'sim/engine', 'sim/script', 'fflate', 'gifenc', 'mediabunny'],
   // A user's script can access only what is passed to it.
   'sim/script': ['sim/core', 'acorn'],
   experiments: ['sim/invariants', ...MODEL, 'sim/engine', 'sim/script'],
@@ -34,7 +34,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   // Nodes that join real clusters also run in the terminal.
   interop: ['sim/core', 'sim/protocols', 'sim/engine', 'node:', '@msgpack'],
   // The page reads configuration files too, so this part may not use Node.
-  'interop/config': ['sim/core', 'sim/engine', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
+  'interop/config': ['formats', 'sim/core', 'sim/engine', 'experiments', 'locales', 'jsonc-parser', 'yaml'],
   // And logs.
   'interop/logs': ['sim/core', 'sim/trace', 'sim/engine', 'locales'],
   cli: [
@@ -55,6 +55,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'locales',
     'node:',
     'commander',
+    'csv-parse',
     'fflate',
     'tinyglobby',
     'tinypool',

@@ -30,7 +30,7 @@ jobs:
       - run: npm ci --engine-strict
       - run: npm test
 
-  # `npm test` tries only a few random cases, and skips the slow tests.
+  # `npm test` tries only a few random cases, and skips the slow tests and the search for unused code.
   properties:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -41,6 +41,7 @@ jobs:
           node-version: 'lts/*'
           cache: npm
       - run: npm ci --engine-strict
+      - run: npx knip --no-progress
       - run: npx vitest run
         env:
           TEST_SAMPLE: 0.1

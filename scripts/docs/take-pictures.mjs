@@ -1,4 +1,5 @@
-// `npm run pictures`: takes the manual's pictures and records the README's animation. Given names, it takes only those.
+// `npm run pictures`: takes the manual's pictures, the README's animation and the galleries' thumbnails. Given
+// names, it takes only those. `gallery` stands for all thumbnails.
 import '../setup/check-node-version.mjs'
 import { writeFileSync } from 'node:fs'
 import { chromium } from '@playwright/test'
@@ -10,11 +11,13 @@ import { serve } from '../testing/serve-page.mjs'
 import { recordAnimation } from './pictures/animation.mjs'
 import { NAMES, PICTURES, pathOf } from './pictures/list.mjs'
 import { takeScreenshot } from './pictures/screenshot.mjs'
+import { THUMBNAILS } from './pictures/thumbnail.mjs'
 
-const wanted = process.argv.slice(2)
-const unknown = wanted.find((name) => !NAMES.includes(name))
+const known = [...NAMES, ...THUMBNAILS.keys()]
+const wanted = process.argv.slice(2).flatMap((name) => (name === 'gallery' ? [...THUMBNAILS.keys()] : name))
+const unknown = wanted.find((name) => !known.includes(name))
 if (unknown !== undefined)
-  giveUp(`There is no picture called "${unknown}". Choose from: ${NAMES.join(', ')}.`)
+  giveUp(`There is no picture called "${unknown}". Choose from: gallery, ${known.join(', ')}.`)
 if (!buildIfNeeded()) giveUp('The page could not be built. See the messages above.')
 
 const { urls, close } = await serve({ port: 0 })
@@ -27,14 +30,23 @@ const browser = await chromium.launch({
 const newPage = (options) =>
   browser.newPage({ baseURL: urls[0], locale: 'en', serviceWorkers: 'block', ...options })
 
-for (const name of wanted.length > 0 ? wanted : NAMES) {
+/**
+ * Saves a picture of the manual, and returns its size in bytes.
+ * @param {string} name
+ */
+async function takeForManual(name) {
+  const picture = PICTURES[name]
+  const bytes = picture ? await takeScreenshot(newPage, picture) : await recordAnimation(newPage)
+  writeFileSync(inProject(pathOf(name)), bytes)
+  return bytes.length
+}
+
+for (const name of wanted.length > 0 ? wanted : known) {
   try {
-    const picture = PICTURES[name]
-    const bytes = picture ? await takeScreenshot(newPage, picture) : await recordAnimation(newPage)
-    writeFileSync(inProject(pathOf(name)), bytes)
-    console.log(`${pathOf(name)}: ${Math.round(bytes.length / 1000)} kB`)
+    const size = await (THUMBNAILS.get(name)?.(newPage) ?? takeForManual(name))
+    console.log(`${name}: ${Math.round(size / 1000)} kB`)
   } catch (error) {
-    console.error(`${pathOf(name)} was not taken. ${error}`)
+    console.error(`${name} was not taken. ${error}`)
     process.exitCode = 1
   }
 }

@@ -23,13 +23,13 @@ const smokeFiles = () =>
 const checks = {
   'Type check': () => runTool('node_modules/typescript/bin/tsc', ['-b']),
   Lint: () => runTool('node_modules/@biomejs/biome/bin/biome', ['check', '--error-on-warnings']),
-  'Unused files, exports and packages': () => knip([]),
 }
 
 /** @type {Record<string, () => boolean | 'no browser'>} */
 const steps = isFull
   ? {
       ...checks,
+      'Unused files, exports and packages': () => knip([]),
       'Source files that only tests use': () => knip(['--production', '--files']),
       [`Unit tests (sample ${process.env.TEST_SAMPLE})`]: () => vitest([]),
       'The package, Firefox and WebKit': project('portability'),

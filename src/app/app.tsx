@@ -6,7 +6,8 @@ import { lacksAgeChart } from '../model/simulated/ages.ts'
 import { useRun, useShown } from '../model/use-run.ts'
 import { loadWithRetry } from '../session/downloads.ts'
 import type { RunProps } from '../session/session.ts'
-import { spreadsRumour } from '../session/subject/followed.ts'
+import { spreadsRumour } from '../session/topic/followed.ts'
+import { visitOf } from '../session/visits.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
 import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
@@ -78,6 +79,10 @@ export function App({ run }: RunProps) {
   const editorLine = useStore(page.editor, ({ line }) => (canEdit ? line : null))
   // biome-ignore lint/correctness/useExhaustiveDependencies: a lesson brings its own run and view.
   useEffect(() => () => page.close('editor'), [page, lesson])
+  // After a reload, the user can leave a lesson before its panel has taken up the visit.
+  useEffect(() => {
+    if (lesson === null && visitOf(run.store.get(), 'lesson')) void run.leave('lesson')
+  }, [run, lesson])
   const Content = pageName === 'playground' ? null : PAGE_COMPONENTS[pageName]
   const main = useRef<HTMLElement>(null)
   const content = useRef<HTMLElement>(null)

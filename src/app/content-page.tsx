@@ -1,6 +1,6 @@
 /** The parts that the Lessons and Experiments pages share: their frame, their cards and the document's title. */
 import './content-page.css'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react'
 import { useMessages } from '../ui/messages.ts'
 import { usePage } from './page.ts'
 import type { PAGES, Route } from './route.ts'
@@ -47,19 +47,21 @@ export function ContentPage({ heading, parent, children }: Props) {
   )
 }
 
-interface CardProps {
+interface CardProps extends ComponentProps<'li'> {
   readonly to: Partial<Route>
   readonly title: string | undefined
   readonly about: string | undefined
   /** A short remark, such as the duration. */
-  readonly remark?: string | undefined
+  readonly remark?: ReactNode
+  readonly picture?: ReactNode
 }
 
 /** An item of a list with the class `cards`. */
-export function LinkCard({ to, title, about, remark }: CardProps) {
+export function LinkCard({ to, title, about, remark, picture, ...attributes }: CardProps) {
   return (
-    <li>
+    <li {...attributes}>
       <RouteLink to={to}>
+        {picture}
         <strong>{title}</strong>
         <span>{about}</span>
         {remark && <small>{remark}</small>}

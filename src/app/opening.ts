@@ -4,11 +4,8 @@
  */
 
 import { capabilitiesOf } from '../model/capabilities.ts'
-import { defaultScenario, type Run } from '../session/session.ts'
+import { defaultScenario, type RunHandle } from '../session/session.ts'
 import type { Router } from './route.ts'
-
-/** At this tick every list is full, and the next message has rows that win and rows that lose. */
-export const OPENING = { nodes: 5, tick: 40 } as const
 
 export interface Opening {
   /** Keeps the five-node run replaceable until someone steps, plays or changes it. */
@@ -19,7 +16,7 @@ export interface Opening {
   claimForProgram(): Promise<unknown> | null
 }
 
-export function createOpening(run: Run, route: Router): Opening {
+export function createOpening(run: RunHandle, route: Router): Opening {
   let isOffered = false
   let handover: Promise<unknown> | null = null
   const isUnclaimed = (): boolean => {

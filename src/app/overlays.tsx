@@ -26,10 +26,10 @@ export function Overlays({ run }: SessionProps) {
   const { dialogs, recording, logs } = useMessages()
   const { simulation } = useShown(run)
   const open = useStore(page.dialogs)
-  const subject = open.share?.subject ?? null
+  const content = open.share?.content ?? null
   const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
   // A lesson's logs come with the page, so its link will do.
-  const shared = subject === 'run' && !simulation && isLesson ? 'page' : subject
+  const shared = content === 'run' && !simulation && isLesson ? 'page' : content
   const runHeading = simulation ? dialogs.share : logs.share.heading
   const shareHeading =
     shared === 'run' ? runHeading : recording.share.headings[shared === 'page' ? 'page' : 'lesson']
@@ -59,7 +59,7 @@ export function Overlays({ run }: SessionProps) {
         close={() => page.close('share')}
       >
         <DownloadNotice />
-        {shared !== null && <SharePanel run={run} subject={shared} />}
+        {shared !== null && <SharePanel run={run} content={shared} />}
       </Dialog>
       <Dialog heading={dialogs.help} open={!!open.help} className="tall" close={() => page.close('help')}>
         <HelpText />

@@ -2,9 +2,8 @@
 
 import type { LessonJson } from '../formats/lesson.ts'
 import type { PracticeSlider, QuestionPhase } from '../lessons/lesson.ts'
-import type { Run } from '../session/session.ts'
+import type { RunHandle } from '../session/session.ts'
 import type { Store, Watched } from '../session/store.ts'
-import type { ViewState } from '../session/view-state.ts'
 import type { InputError } from '../sim/core/result.ts'
 import { type Shell, useShell, type ViewDialog, type ViewRequest } from '../views/shell.ts'
 import type { FormState } from './experiments/form-state.ts'
@@ -15,14 +14,14 @@ import type { Preferences } from './preferences.ts'
 import type { Router } from './route.ts'
 
 /** What to share: the run, the Lessons or Experiments page that is showing, or a custom lesson. */
-export type ShareSubject = 'run' | 'page' | LessonJson
+export type ShareContent = 'run' | 'page' | LessonJson
 
 /** Every dialog, with what it needs to open. `overlays.tsx` renders them. */
 type DialogRequest =
   | ViewDialog
   | { readonly kind: 'settings' }
   | { readonly kind: 'help' }
-  | { readonly kind: 'share'; readonly subject: ShareSubject }
+  | { readonly kind: 'share'; readonly content: ShareContent }
   /** With files, the dialog reads them. */
   | { readonly kind: 'logs'; readonly files?: readonly File[] }
 
@@ -57,15 +56,6 @@ interface CourseState {
   readonly fileWarning: { readonly fragment: string; readonly warning: InputError | undefined } | null
 }
 
-/** The finding of a log that was last simulated. */
-interface Hypothesis {
-  readonly title: string
-  /** The caption of its run. Another run drops the caption, and the title then no longer applies. */
-  readonly caption: string | null
-  /** Its branch, and the user's own branch and view state to return to. */
-  readonly detour: { readonly branch: number; readonly own: number; readonly viewState: ViewState } | null
-}
-
 /** The side panel's prompt, for the live region. */
 export interface Prompt {
   readonly text: string
@@ -86,7 +76,7 @@ interface BackupOffer {
 
 export interface Page extends Shell {
   /** The session, for commands. A component renders from its `run` prop, through `useLive`. */
-  readonly run: Run
+  readonly run: RunHandle
   readonly route: Router
   readonly preferences: Store<Preferences>
   readonly language: Watched<PageLanguage>
@@ -99,10 +89,9 @@ export interface Page extends Shell {
   readonly guide: Store<GuideState>
   readonly course: Store<CourseState>
   readonly forms: Store<FormState>
-  readonly hypothesis: Store<Hypothesis>
   readonly prompt: Store<Prompt>
   readonly backups: Store<{ readonly offer: BackupOffer | null }>
-  /** Returns the state of a feature whose code loads later. `create` runs once for each page. */
+  /** Returns a feature's own state. `create` runs once for each page. */
   feature<State>(create: (page: Page) => State): State
 }
 

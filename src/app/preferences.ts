@@ -1,5 +1,6 @@
 /** The user's language and theme, which all tabs share. */
 
+import { rgb } from 'd3'
 import { LANGUAGES, type Language, pickLanguage } from '../locales/language.ts'
 import { readJson, save } from '../session/storage/storage.ts'
 import { createStore, type Store } from '../session/store.ts'
@@ -19,10 +20,10 @@ const KEY = 'gossip-playground'
 export function openPreferences(themeOverride?: Theme): Store<Preferences> {
   const store = createStore(readPreferences(themeOverride))
   const dark = matchMedia('(prefers-color-scheme: dark)')
+  const systemTheme = (): Theme => (dark.matches || isDarkForced() ? 'dark' : 'light')
   const applyTheme = (): void => {
     const { theme } = store.get()
-    const system = dark.matches ? 'dark' : 'light'
-    document.documentElement.dataset.theme = theme === 'system' ? system : theme
+    document.documentElement.dataset.theme = theme === 'system' ? systemTheme() : theme
   }
   store.watch(applyTheme)
   dark.addEventListener('change', applyTheme)
@@ -41,6 +42,18 @@ export function openPreferences(themeOverride?: Theme): Store<Preferences> {
       reread()
     },
   }
+}
+
+/**
+ * On a light system, Chromium's forced dark mode ignores the page's opt-out, and would leave dark arrows on a dark
+ * stage. It shows in the system colours.
+ */
+function isDarkForced(): boolean {
+  const probe = document.documentElement.appendChild(document.createElement('div'))
+  Object.assign(probe.style, { display: 'none', colorScheme: 'only light', backgroundColor: 'Canvas' })
+  const { r: red } = rgb(getComputedStyle(probe).backgroundColor)
+  probe.remove()
+  return red < 128
 }
 
 function readPreferences(themeOverride: Theme | undefined): Preferences {

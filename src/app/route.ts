@@ -165,3 +165,8 @@ export function createRouter(browser: Window): Router {
 }
 
 type HistoryMethod = 'pushState' | 'replaceState'
+
+/** Await this after navigating away from a lesson, which returns to the student's run once React has removed its panel. */
+export function waitForLessonToClose(): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve))
+}

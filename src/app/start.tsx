@@ -7,6 +7,7 @@ import '../ui/base.css'
 import '../ui/controls/button.css'
 import '../ui/controls/field.css'
 import { createRoot } from 'react-dom/client'
+import { OPENING } from '../session/opening.ts'
 import { withHandover } from '../session/rerun/handover.ts'
 import { openRun, type Run, type RunOptions } from '../session/session.ts'
 import { isRunFragment } from '../session/share/link.ts'
@@ -21,6 +22,7 @@ import { DEFAULT_VIEW } from '../views/registry.ts'
 import { createApi } from './api/api.ts'
 import { App } from './app.tsx'
 import { repairPageUrl } from './browser/forwarded-url.ts'
+import { inflateFor } from './browser/inflate-for.ts'
 import { hasServiceWorker, registerServiceWorker } from './browser/offline.ts'
 import { setUpPrinting } from './browser/printing.ts'
 import { setUpSessionRestore } from './browser/session-restore.ts'
@@ -29,7 +31,6 @@ import { surviveTranslation } from './browser/translation.ts'
 import { openLinkedRuns, syncUrl } from './browser/url-sync.ts'
 import { createPage } from './create-page.ts'
 import { listenToHost } from './embed/host.ts'
-import { OPENING } from './opening.ts'
 import type { Page } from './page.ts'
 import { openPageLanguage } from './page-language.ts'
 import { PageProvider } from './page-provider.tsx'
@@ -59,6 +60,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const isOpening = !isEmbedded && !isRunFragment(fragment)
   const run = openRun(fragment, {
     ...cluster,
+    inflate: await inflateFor(fragment),
     startPreview: withHandover(cluster.startPreview, cluster.startEngine),
     opening: isOpening ? OPENING : undefined,
     viewState: { ...viewState, view: DEFAULT_VIEW.name },

@@ -1,6 +1,8 @@
 /** What a command needs from its process. Tests pass their own, so that commands run in process. */
 export interface Context {
   stdout(text: string): void
+  /** Standard output for a file whose encoding and control characters must stay as they are. */
+  stdoutBytes(bytes: Uint8Array): void
   stderr(text: string): void
   /** Standard error with control characters intact, if `stderr` escapes them. Never for a user's text. */
   rawStderr?(text: string): void

@@ -5,6 +5,7 @@ import type { FailingCase } from '../experiments/grading/failing-case.ts'
 import type { Figures, Grade } from '../experiments/grading/grade.ts'
 import { describeFailingCase } from '../formats/describe-grade.ts'
 import { describeStory, type StoryText } from '../formats/describe-story.ts'
+import { failureViewAt } from '../formats/failure-view.ts'
 import type { Messages } from '../locales/index.ts'
 import { rootBranch } from '../session/branches.ts'
 import { type FailedTest, serializeRunFile } from '../session/share/file.ts'
@@ -17,6 +18,7 @@ import { unchangedTemplate } from '../sim/script/templates.ts'
 import { findWarnings } from '../sim/script/warnings.ts'
 import { CliError, reasonOf, unwrap } from './errors.ts'
 import { alignColumns } from './output.ts'
+import type { Obstacle } from './submission.ts'
 
 export interface Row {
   readonly file: string
@@ -44,9 +46,15 @@ export interface StudentRow extends Row {
   readonly studentId: string | null
   /** The other students who handed in the same script. */
   readonly identicalTo: readonly string[]
+  readonly isLate: boolean
+  /** The limit of the machine that left the script without a mark, if any. */
+  readonly limit: Limit | null
 }
 
-export function ungradedRow(file: string, reason: string): Row {
+export type Limit = 'time limit' | 'out of memory' | 'process lost' | Obstacle
+
+/** The row of a file on which no test ran. */
+export function untestedRow(file: string, reason: string): Row {
   return { file, passed: false, reason, tests: [], figures: null, warnings: [], unchanged: null }
 }
 
@@ -88,8 +96,9 @@ function explanationOf({ reason, tests }: Row): string {
   return [reason, story.summary, ...moments].join(' ')
 }
 
-function linkTo({ scenario, finding, position }: FailingCase): string {
-  const viewState = { selected: finding.node, focus: 'member' in finding ? finding.member : finding.node }
+function linkTo(failure: FailingCase): string {
+  const { scenario, position } = failure
+  const viewState = failureViewAt(failure, position)
   return writeFragment({ scenario, tick: position, viewState, digest: null }, LOCAL_REGISTRY)
 }
 
@@ -130,11 +139,37 @@ export function labelOf(name: string, id: string | null): string {
 
 const MAX_LISTED_STUDENTS = 2
 
-export function notesOf({ unchanged, identicalTo }: StudentRow): string[] {
+export function notesOf({ limit, isLate, unchanged, identicalTo }: StudentRow): string[] {
+  const notes: string[] = []
+  if (limit) notes.push(`not graded: ${limit}`)
+  if (isLate) notes.push('late')
+  if (unchanged) notes.push(`unchanged ${unchanged}`)
   const listed = identicalTo.slice(0, MAX_LISTED_STUDENTS)
   const more = identicalTo.length > listed.length ? ` and ${identicalTo.length - listed.length} more` : ''
-  const notes = unchanged ? [`unchanged ${unchanged}`] : []
-  return listed.length > 0 ? [...notes, `identical to ${listed.join(', ')}${more}`] : notes
+  if (listed.length > 0) notes.push(`identical to ${listed.join(', ')}${more}`)
+  return notes
+}
+
+/** Returns what standard error ends with, or nothing if every row passed. */
+export function summaryOf(rows: readonly StudentRow[], timeout: number): string {
+  const failed = rows.filter(({ passed, limit }) => !passed && !limit)
+  const ungraded = rows.filter(({ limit }) => limit)
+  const lines = failed.length > 0 ? [`${failed.length} of ${rows.length} failed.`] : []
+  if (ungraded.length === 0) return lines.join('')
+  lines.push(`${ungraded.length} of ${rows.length} could not be graded:`)
+  for (const { student, studentId, limit, file } of ungraded) {
+    const place = limit === 'unreadable file' || limit === 'unopened archive' ? ` ${file}` : ''
+    lines.push(showControls(`  ${labelOf(student, studentId)}: ${limit}${place}`))
+  }
+  const remedies = new Set(ungraded.flatMap(({ limit }) => (limit ? remedyFor(limit, timeout) : [])))
+  return [...lines, ...remedies].join('\n')
+}
+
+function remedyFor(limit: Limit, timeout: number): string {
+  if (limit === 'time limit') return `To give them more than ${timeout} s, raise --timeout.`
+  if (limit === 'unreadable file') return 'Check that the files exist, and that you may read them.'
+  if (limit === 'unopened archive') return 'Replace each archive with the files in it, and grade again.'
+  return 'To give each script more memory, lower --jobs.'
 }
 
 const HEADINGS = [
@@ -158,11 +193,12 @@ export function tableOf(rows: readonly StudentRow[]): string[] {
 }
 
 function cellsOf(row: StudentRow): string[] {
-  const { file, student, studentId, passed, tests, figures } = row
+  const { file, student, studentId, passed, limit, tests, figures } = row
+  const result = passed ? 'pass' : 'FAIL'
   return [
     showControls(file),
     student === file ? '' : showControls(labelOf(student, studentId)),
-    passed ? 'pass' : 'FAIL',
+    limit ? '-' : result,
     tests.length > 0 ? `${passedCount(row)}/${tests.length}` : '',
     typeof figures?.detectionMs === 'number' ? `${(figures.detectionMs / 1000).toFixed(2)} s` : '',
     figures?.messagesPerNodePerSecond.toFixed(1) ?? '',

@@ -80,7 +80,7 @@ export function reportOf(result: Result): object {
       const { member, startMs, durationMs, worst, reporters, ending, isPlanned, isOngoing } = outage
       const removedMs = outage.removedMs ?? outage.earlierRemoval?.timeMs
       return {
-        member: describe.subject(member),
+        member: describe.mention(member),
         start: isoOf(startMs),
         beganEarlier: outage.beganEarlier,
         end: durationMs === undefined ? null : isoOf(startMs + durationMs),
@@ -99,7 +99,7 @@ export function reportOf(result: Result): object {
       return {
         ...finding,
         outages: finding.outages.map((outage) => positions.get(outage)),
-        members: finding.members.map(describe.subject),
+        members: finding.members.map(describe.mention),
         others: names(finding.others),
         hearsay: finding.hearsay && names(finding.hearsay),
         lostWith: finding.lostWith && names(finding.lostWith),

@@ -16,6 +16,7 @@ async function main(): Promise<void> {
   process.stdout.on('error', () => interrupt())
   process.exitCode = await runCli(process.argv.slice(2), {
     stdout: (output) => void process.stdout.write(output),
+    stdoutBytes: (bytes) => void process.stdout.write(bytes),
     stderr: (output) => void process.stderr.write(output),
     stdin: () => process.stdin,
     isTerminal: process.stderr.isTTY === true && process.env.TERM !== 'dumb',

@@ -4,6 +4,7 @@ import { decodeText } from '../formats/encoding.ts'
 import { readScenarioFile } from '../formats/reader.ts'
 import { looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
 import { TASK_PROTOCOL } from '../lessons/tasks.ts'
+import { inflate } from '../session/share/deflate.ts'
 import { readFragment } from '../session/share/link.ts'
 import type { Result } from '../sim/core/result.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
@@ -20,8 +21,11 @@ import { CliError, unwrap } from './errors.ts'
 /** A report may quote the code. */
 const REPORT_NAME = /\.(md|tex|rtf|html?)$/i
 
+/** What kept us from seeing whether a file has a script. */
+export type Obstacle = 'unreadable file' | 'unopened archive'
+
 /** A file's text, or why it has none. */
-export type Submission = { readonly path: string } & (
+export type Submission = { readonly path: string; readonly obstacle?: Obstacle } & (
   | { readonly text: string; readonly problem?: undefined }
   | { readonly text?: undefined; readonly problem: string }
 )
@@ -29,7 +33,7 @@ export type Submission = { readonly path: string } & (
 export const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
 
 export function submissionOf(path: string, bytes: Result<Uint8Array>): Submission {
-  if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE }
+  if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE, obstacle: 'unopened archive' }
   if (!bytes.ok) return { path, problem: describeError(bytes.error) }
   const decoded = decodeText(bytes.value)
   if (!decoded.ok) return { path, problem: 'The file is not readable text. Save it as plain text in UTF-8.' }
@@ -65,7 +69,7 @@ export function holdsScript({ path, text = '' }: Submission): boolean {
 
 /** A script may have a link in a comment. */
 function holdsLink(text: string, path: string): boolean {
-  if (!/(#|%(25)*23)run(=|%|&#)/i.test(text)) return false
+  if (!/(#|%(25)*23)runz?(=|%|&#)/i.test(text)) return false
   if (text.includes('memberList') && parses(text)) return false
   return REPORT_NAME.test(path) || !looksLikeScript(text)
 }
@@ -73,7 +77,7 @@ function holdsLink(text: string, path: string): boolean {
 function scenarioIn(text: string, path: string, protocol: string): Scenario {
   if (/\.jsonc?$/i.test(path) || /^\s*\{\s*"/.test(text))
     return unwrap(readScenarioFile(text, LOCAL_REGISTRY)).scenario
-  if (holdsLink(text, path)) return unwrap(readFragment(text, LOCAL_REGISTRY)).scenario
+  if (holdsLink(text, path)) return unwrap(readFragment(text, LOCAL_REGISTRY, inflate)).scenario
   if (/^\s*(<|%PDF|https?:)/.test(text))
     throw new CliError('The file is not a script, and has no link to a run.')
   return scenarioWith(withUnixLineEndings(text), protocol)

@@ -79,6 +79,9 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
   'call-too-large': ({ maximum }) => `A partner can be chosen only in a cluster of up to ${maximum} nodes.`,
   'too-many-actions': ({ value, maximum }) => `A scenario can have ${maximum} actions, not ${value}.`,
   'too-many-branches': ({ maximum }) => `A saved run can have ${maximum} branches.`,
+  'link-cut-short': () => 'The link was cut short.',
+  'link-damaged': () => 'The link was changed on its way, and cannot be read.',
+  'link-inflates-too-far': ({ maximum }) => `Uncompressed, the link has more than ${maximum} characters.`,
   'too-long': ({ maximum }) => `The text is longer than the limit of ${maximum} characters.`,
 }
 
@@ -92,8 +95,8 @@ export function describeError({ code, values }: InputError): string {
   const position =
     line === undefined ? '' : `line ${line}${column === undefined ? '' : `, column ${column}`}: `
   // "action 1, node must be…" does not need the name twice.
-  const isSubject = name !== '' && sentence.startsWith(`${name} `) && where.endsWith(String(name))
-  const located = isSubject
+  const startsWithName = name !== '' && sentence.startsWith(`${name} `) && where.endsWith(String(name))
+  const located = startsWithName
     ? where + sentence.slice(String(name).length)
     : where === '' || where === name
       ? sentence

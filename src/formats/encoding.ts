@@ -17,8 +17,8 @@ export function decodeText(bytes: Uint8Array): Result<string> {
   return err('unknown-encoding', positionIn(lossy, lossy.indexOf(REPLACEMENT)))
 }
 
-/** JSON starts with an ASCII character, so UTF-16 shows even without a byte order mark. */
-function unicodeEncodingOf([first, second]: Uint8Array): string {
+/** A text that starts with an ASCII character, as JSON does, shows UTF-16 even without a byte order mark. */
+export function unicodeEncodingOf([first, second]: Uint8Array): string {
   if ((first === 0xff && second === 0xfe) || second === 0) return 'utf-16le'
   return (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8'
 }

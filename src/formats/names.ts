@@ -1,16 +1,17 @@
 /** Matches a name as it was written against the names that exist. */
+import { editDistance } from '../sim/core/edit-distance.ts'
+import { perObject } from '../sim/core/per-object.ts'
 
 /** Longer text is no misspelling of any name. */
 const MAX_LENGTH = 200
 
-const foldedNames = new WeakMap<readonly string[], readonly string[]>()
+const foldedNames = perObject((names: readonly string[]) => names.map(fold))
 
 /** Returns the name that the text spells, whatever its case, spaces, hyphens and underscores. */
 export function matchName<Name extends string>(text: unknown, names: readonly Name[]): Name | undefined {
   if (typeof text !== 'string') return undefined
   if (names.includes(text as Name)) return text as Name
-  const folded = foldedNames.get(names) ?? names.map(fold)
-  foldedNames.set(names, folded)
+  const folded = foldedNames(names)
   const written = fold(text)
   const at = folded.indexOf(written)
   return at === folded.lastIndexOf(written) && text.length <= MAX_LENGTH ? names[at] : undefined
@@ -30,26 +31,18 @@ export function nearestName(text: unknown, names: readonly string[]): string | u
   return candidates.filter(({ isClose }) => isClose).sort((a, b) => a.distance - b.distance)[0]?.name
 }
 
+/** Stricter than `nearestName`, for a text among other valid names: two slips, or an ending such as a unit. */
+export function isMisspelling(text: string, name: string): boolean {
+  if (text === name || Math.abs(text.length - name.length) > 6) return false
+  const [written, meant] = [fold(text), fold(name)]
+  if (written.startsWith(meant)) return true
+  return Math.abs(written.length - meant.length) <= 2 && editDistance(written, meant) <= 2
+}
+
 function fold(text: string): string {
   return text
     .slice(0, MAX_LENGTH)
     .normalize('NFKC')
     .toLowerCase()
     .replace(/[\s_\p{Pd}\p{Cf}]/gu, '')
-}
-
-/** The Levenshtein distance, with a swap of two neighbours counted as one edit. */
-function editDistance(a: string, b: string): number {
-  const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)]
-  const at = (i: number, j: number): number => rows[i]?.[j] ?? Number.POSITIVE_INFINITY
-  for (let i = 1; i <= a.length; i++) {
-    const row = [i]
-    rows.push(row)
-    for (let j = 1; j <= b.length; j++) {
-      const replace = at(i - 1, j - 1) + (a[i - 1] === b[j - 1] ? 0 : 1)
-      const swap = a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? at(i - 2, j - 2) + 1 : replace
-      row.push(Math.min(replace, swap, at(i - 1, j) + 1, at(i, j - 1) + 1))
-    }
-  }
-  return at(a.length, b.length)
 }

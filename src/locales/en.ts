@@ -37,6 +37,7 @@ import { enPlaylist } from './en/playlist.ts'
 import { enChoices, enProtocolNames } from './en/protocol-names.ts'
 import { enIntro, enProtocols } from './en/protocols.ts'
 import { enReplay } from './en/replay.ts'
+import { enSentences } from './en/sentences.ts'
 import { enParameters, enSettings } from './en/settings.ts'
 import { enEmbedding, enExportNames, enSharing } from './en/sharing.ts'
 import { enShell, enTime } from './en/shell.ts'
@@ -60,6 +61,7 @@ export const en = {
   format,
   ...enShell(format),
   ...enGraph(format),
+  sentences: enSentences(format),
   ...enNarration(format),
   picture: enPicture(format),
   steps: enSteps(format),

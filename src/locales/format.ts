@@ -12,6 +12,8 @@ export interface Format {
   seconds(ms: number): string
   /** Seconds with one decimal, for sentences that change while they are read. */
   roughly(ms: number): string
+  /** Like `roughly`, but rounded up, and never zero: a timer that has not fired has time left. */
+  countdown(ms: number): string
   /** Seconds with up to three decimals. */
   exactSeconds(ms: number): string
   /** A parameter's value, in ms or s, whichever is shorter. */
@@ -48,6 +50,7 @@ export function createFormat(tag: string): Format {
     percent: (share) => percent.format(share),
     seconds: (ms) => seconds(ms / 1000),
     roughly: (ms) => roughly(ms / 1000),
+    countdown: (ms) => roughly(Math.max(1, Math.ceil(ms / 100)) / 10),
     exactSeconds: (ms) => exactly(ms / 1000),
     duration: (ms) => (ms < 1000 ? milliseconds(ms) : exactly(ms / 1000)),
     longDuration: (ms) =>

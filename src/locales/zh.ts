@@ -40,6 +40,7 @@ import { zhPlaylist } from './zh/playlist.ts'
 import { zhChoices, zhProtocolNames } from './zh/protocol-names.ts'
 import { zhIntro, zhProtocols } from './zh/protocols.ts'
 import { zhReplay } from './zh/replay.ts'
+import { zhSentences } from './zh/sentences.ts'
 import { zhParameters, zhSettings } from './zh/settings.ts'
 import { zhEmbedding, zhExportNames, zhSharing } from './zh/sharing.ts'
 import { zhShell, zhTime } from './zh/shell.ts'
@@ -60,6 +61,7 @@ export const zh: Messages = {
   format,
   ...zhShell(format),
   ...zhGraph(format),
+  sentences: zhSentences(format),
   ...zhNarration(format),
   picture: zhPicture(format),
   steps: zhSteps(format),

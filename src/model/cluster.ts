@@ -7,6 +7,7 @@
 import type { Pair } from '../session/view-state.ts'
 import { BELIEFS } from '../sim/core/members/belief.ts'
 import type { MessageKind } from '../sim/core/protocol.ts'
+import type { BeliefBlocks } from '../sim/core/records/round-sample.ts'
 import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
 import type { Capabilities } from './capabilities.ts'
 import type { MemberLists, Merge, MessageRow, RowChanges } from './lists/member-lists.ts'
@@ -42,6 +43,13 @@ export interface Cluster extends Capabilities {
   readonly focus: number
   /** Whether the run is about a failure: the focus member has stopped, or a member has been wrongly accused. */
   isAboutFailure?(): boolean
+  /**
+   * Whether the topic is a failure or an accusation: the focus member is not running or is accused, or the network
+   * is split. Cards then say what a node waits for, and no node is shaded.
+   */
+  readonly isFocusInTrouble: boolean
+  /** Set on the first screen, where nothing is emphasised because the user has done nothing yet. */
+  readonly isUntouched?: boolean
   readonly selected: number | null
   select(node: number | null): void
 
@@ -191,6 +199,8 @@ export function isNewHolder({ origin, round, rounds }: Spread, node: number): bo
 export interface Overview {
   /** Counts of the beliefs about the focus member at the cursor. */
   readonly counts: DetectionCounts & { readonly round: number }
+  /** A sample of the beliefs about all members. Computed only while the matrix has a block selected. */
+  readonly blocks: BeliefBlocks | undefined
   /**
    * Sentences that explain what the graph cannot show. They change seldom, so a screen reader can announce
    * them.
@@ -291,11 +301,6 @@ export function isDown({ observes, state }: Cluster, node: number): boolean {
   return !observes(node) && state(node) !== 'paused'
 }
 
-/** Whether the picture is about a partition's sides. The focus member then has no colour, or it would seem to lead one. */
-export function isAboutSides({ network, spread, detectsFailures, observes, focus }: Cluster): boolean {
-  return network.sides !== null && spread === null && detectsFailures && observes(focus)
-}
-
 /** Returns the member to highlight: the selected one or, for real logs at an event, the focus member. */
 export function markedMember({ selected, event, focus }: Cluster): number | null {
   return selected ?? (event ? focus : null)
@@ -319,6 +324,14 @@ export function countBeliefs({ order, observes, belief }: Cluster, member: numbe
 export function wrongVerdict(cluster: Cluster, observer: number, member: number): WrongVerdict | null {
   return cluster.checkVerdict(observer, member, cluster.belief(observer, member))
 }
+
+/** The members that each running node is wrong about. */
+export const mistakesOf = perMoment((cluster) =>
+  cluster.order.filter(cluster.observes).map((node) => ({
+    node,
+    members: cluster.order.filter((member) => wrongVerdict(cluster, node, member)),
+  })),
+)
 
 /** The fraction of its path at which a message that the network drops is drawn as lost. */
 export const LOST_AT = 0.5

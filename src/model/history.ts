@@ -115,7 +115,7 @@ export interface Arrow {
   /** The position just after its end, where that is known more exactly than by its tick. */
   readonly position?: number
   /** Why it concerns the focus member: it brought news of it, probed it, or was lost on the way to or from it. */
-  readonly topic?: 'news' | 'probe' | 'loss' | undefined
+  readonly role?: 'news' | 'probe' | 'loss' | undefined
   /** The probe of the focus member that it is part of. Such a message can also bring news. */
   readonly probe?: { readonly prober: number; readonly startTick: number } | undefined
   /** In a race: what it says, from the longest wording to the shortest. Empty if another arrow says it. */

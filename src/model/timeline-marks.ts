@@ -6,6 +6,7 @@
 import type { Messages } from '../locales/index.ts'
 import { beliefName, DEAD, STALE, SUSPECT } from '../sim/core/members/belief.ts'
 import { LEFT } from '../sim/core/records/event.ts'
+import { clockAt, type TimeBase } from '../sim/core/time/clock.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
 import { groupEvents, type LogEvent } from '../sim/trace/queries/event-groups.ts'
 import type { IconName } from '../ui/icon.tsx'
@@ -35,7 +36,11 @@ export const FALSE_POSITIVE_RANK = 4
  * Returns at most one mark per line of the event log. Nodes that go down together share a mark. Convergence
  * after mere false positives gets none, because a check mark would present it as a success.
  */
-export function timelineMarks(events: readonly ClusterEvent[], t: Messages): TimelineMark[] {
+export function timelineMarks(
+  events: readonly ClusterEvent[],
+  t: Messages,
+  timeBase: TimeBase,
+): TimelineMark[] {
   const ended = new Map<string, number>()
   for (const item of events)
     if (item.kind === 'down') ended.set(endKey(item), (ended.get(endKey(item)) ?? 0) + 1)
@@ -45,7 +50,7 @@ export function timelineMarks(events: readonly ClusterEvent[], t: Messages): Tim
     if (first.kind === 'down') ended.delete(endKey(first))
     if (together === 0) return []
     const content =
-      more.length === 0 ? eventMark(first, t, together) : falsePositivesMark([first, ...more], t)
+      more.length === 0 ? eventMark(first, t, together, timeBase) : falsePositivesMark([first, ...more], t)
     return content === null ? [] : [{ ...content, key: `${i} ${first.kind}`, tick: first.tick, event: first }]
   })
 }
@@ -77,7 +82,7 @@ function falsePositivesMark(
   return { look: 'alarm', icon: 'alarm', text, rank: FALSE_POSITIVE_RANK }
 }
 
-function eventMark(item: LogEvent, t: Messages, together: number): MarkContent | null {
+function eventMark(item: LogEvent, t: Messages, together: number, timeBase: TimeBase): MarkContent | null {
   const { ends, happened, transport, views } = t
   switch (item.kind) {
     case 'down': {
@@ -122,7 +127,9 @@ function eventMark(item: LogEvent, t: Messages, together: number): MarkContent |
     case 'false-alarm':
       return falsePositivesMark([item], t)
     case 'agreed':
-      return item.isRecovery ? null : { look: 'ok', icon: 'check', text: transport.agreed, rank: 3 }
+      if (item.isRecovery) return null
+      // Without its time, or in green, the mark would be read as the cluster's present state.
+      return { look: 'plain', icon: 'check', text: transport.agreed(clockAt(item.tick, timeBase)), rank: 3 }
     default:
       return null
   }

@@ -2,7 +2,7 @@
 
 import type { RoundSamples } from '../session/samples/round-samples.ts'
 import type { Run } from '../session/session.ts'
-import { subjectOf } from '../session/subject/subject.ts'
+import { topicOf } from '../session/topic/topic.ts'
 import { detectsFailures } from '../sim/core/protocol.ts'
 import type { Scenario } from '../sim/core/scenario.ts'
 import { clockAt } from '../sim/core/time/clock.ts'
@@ -38,9 +38,9 @@ export interface TradeOff {
   readonly scenario: Scenario
   /** The simulated time at the drawn position, in ms. */
   readonly atMs: number
-  /** Null if the subject has no crash. */
+  /** Null if the topic has no crash. */
   readonly detection: Detection | null
-  /** Whether the subject has no detection time, and its standing false positives are shown instead. */
+  /** Whether the topic has no detection time, and its standing false positives are shown instead. */
   readonly showsStanding: boolean
   /** The false positives so far; null if they are not known. */
   readonly falsePositives: FalsePositives | null
@@ -56,7 +56,7 @@ export function tradeOffOf(run: Run): TradeOff | null {
   const { trace, frame, samples } = run
   const atMs = clockAt(frame.tick, runTimeBase(run))
   const { scenario } = run.store.get()
-  const { kind, member } = subjectOf(run)
+  const { kind, member } = topicOf(run)
   const figures: Figures = samples
     ? sampledTradeOff(run, samples)
     : {
@@ -76,7 +76,7 @@ export function tradeOffOf(run: Run): TradeOff | null {
  */
 export function overallTradeOffOf(run: Run): TradeOff | null {
   const tradeOff = tradeOffOf(run)
-  const { kind } = subjectOf(run)
+  const { kind } = topicOf(run)
   if (tradeOff === null || tradeOff.detection !== null) return tradeOff
   if (kind === 'member' || kind === 'network') return { ...tradeOff, showsStanding: true }
   return { ...tradeOff, detection: latestDetection(run), showsStanding: false }

@@ -6,7 +6,7 @@
 import { err, ok, type Result } from '../sim/core/result.ts'
 import type { Action, Scenario } from '../sim/core/scenario.ts'
 import type { Place } from './player/player-state.ts'
-import type { SubjectState } from './subject/subject-reducer.ts'
+import type { TopicState } from './topic/topic-reducer.ts'
 import type { ViewState } from './view-state.ts'
 
 /** How an action created a branch: it was added, replaced another, or was removed. */
@@ -77,7 +77,7 @@ export interface UndoStep {
   readonly twin: object | null
   /** What opening another run cleared from the view state, and returning restores. */
   readonly cleared?: Pick<ViewState, 'caption'>
-  readonly subject: SubjectState
+  readonly topic: TopicState
   readonly returnPlace: Place | null
   /** The edit; null if the step switched the branch or the comparison. */
   readonly change: ScheduleChange | null

@@ -17,6 +17,7 @@ import { createCommands } from './commands/command-queue.ts'
 import { createRunHistory, type History } from './commands/history.ts'
 import { createReconciler } from './commands/reconciler.ts'
 import { createScheduleCommands, type ScheduleCommands } from './commands/schedule-commands.ts'
+import { createVisitCommands, type VisitCommands } from './commands/visit-commands.ts'
 import { createIncidentCommands, type IncidentCommands, withIncidents } from './incident/commands.ts'
 import type { Replay } from './incident/replay.ts'
 import type { Controls } from './player/controls.ts'
@@ -31,14 +32,14 @@ import type { RoundSamples } from './samples/round-samples.ts'
 import type { StartWorkers } from './samples/runner.ts'
 import { runsOriginalRule, stormPauseAfter } from './script/original-rule.ts'
 import { firstScriptCrash } from './script/script-crash.ts'
-import { isRunFragment, readFragment, type SharedRun } from './share/link.ts'
+import { type Inflate, isRunFragment, readFragment, type SharedRun } from './share/link.ts'
 import { createShareCommands, type ShareCommands } from './share/share-commands.ts'
 import { initialRunState, type RunState } from './state.ts'
 import { positionAfterAction } from './steps/steps.ts'
 import { createCounter, createStore, type Watched } from './store.ts'
-import { watchAccusations } from './subject/accused.ts'
-import { followedIn } from './subject/followed.ts'
-import { subjectOf } from './subject/subject.ts'
+import { watchAccusations } from './topic/accused.ts'
+import { followedIn } from './topic/followed.ts'
+import { topicOf } from './topic/topic.ts'
 import { createViewState, type ViewState, type ViewStateStore } from './view-state.ts'
 
 /**
@@ -79,7 +80,8 @@ interface Common
     IncidentCommands,
     RerunCommands,
     ScheduleCommands,
-    ShareCommands {
+    ShareCommands,
+    VisitCommands {
   /** The protocols, faults and node count of a run with a full trace, as in a lesson or a comparison. */
   readonly registry: Registry
   /** What `load`, links and files accept: large clusters too. */
@@ -175,7 +177,7 @@ export interface RunOptions {
   readonly shared?: SharedRun
   /** Whether the page chose this run. A file or link then replaces it, unless it has been used. */
   readonly isOpening?: boolean
-  /** Set for a second run, which takes its subject from the page's. */
+  /** Set for a second run, which takes its topic from the page's. */
   readonly isFollower?: boolean
   /** An error to show from the start, such as a broken link. */
   readonly error?: InputError | null
@@ -227,7 +229,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const history = withIncidents(parts, createRunHistory(parts))
   const shown = () => {
     const { trace, schedule, protocol } = run
-    const focus = subjectOf({ ...run, frame: cursor.frameAtCursor() }).member
+    const focus = topicOf({ ...run, frame: cursor.frameAtCursor() }).member
     const { followsFocus } = cursor.store.get()
     return {
       trace,
@@ -262,6 +264,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
     ...createIncidentCommands(parts, announce),
     ...createRerunCommands(parts),
     ...createScheduleCommands(parts, positionAfter),
+    ...createVisitCommands(parts),
     ...sharing,
     undo: (by) => commands.run(() => history.undo(by)),
     redo: (by) => commands.run(() => history.redo(by)),
@@ -346,16 +349,20 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
 export function openRun(
   fragment: string,
   {
+    inflate,
     isConfirmed,
     opening,
     ...options
   }: Omit<RunOptions, 'scenario' | 'shared' | 'error'> & {
+    readonly inflate?: Inflate | undefined
     readonly isConfirmed?: boolean
     readonly opening?: { readonly nodes: number; readonly tick: number } | undefined
   },
 ): Run {
   const { registry, device = DEFAULT_DEVICE } = options
-  const read = isRunFragment(fragment) ? readFragment(fragment, withLargeClusters(registry, device)) : null
+  const read = isRunFragment(fragment)
+    ? readFragment(fragment, withLargeClusters(registry, device), inflate)
+    : null
   if (!read?.ok) {
     const scenario = defaultScenario(registry, opening?.nodes)
     const start = opening && { shared: { scenario, tick: opening.tick, viewState: {}, digest: null } }

@@ -14,6 +14,20 @@ export interface MemoryQuestion {
   answer(opens: boolean): void
 }
 
+/** A visit to another run. It is plain data, so that it can be stored for a reload. */
+export interface Visit {
+  /** A lesson or another part of the course, a script's failing run, or the simulation of a finding in logs. */
+  readonly kind: 'lesson' | 'failure' | 'finding'
+  /** The branch to return to; null if the visited run came from a file. */
+  readonly home: number | null
+  /** The visited run and its continuations. A lesson lists none, because it goes on whichever run is shown. */
+  readonly branches: readonly number[]
+  /** The test or invariant that fails, or the finding's title. */
+  readonly name?: string
+  /** The results that a failed test is among. */
+  readonly bench?: string
+}
+
 /** Immutable. */
 export interface RunState {
   readonly status: 'starting' | 'ready' | 'failed'
@@ -35,6 +49,8 @@ export interface RunState {
   readonly branches: readonly Branch[]
   /** The current branch. */
   readonly branch: number
+  /** Latest last. `visitOf` finds those that are under way. */
+  readonly visits: readonly Visit[]
   /** The undo stack, latest last. */
   readonly history: readonly UndoStep[]
   /** The redo stack, latest last. Any other change clears it. */
@@ -66,6 +82,7 @@ export function initialRunState(scenario: Scenario): RunState {
     isUsed: false,
     branches: [rootBranch(0, scenario)],
     branch: 0,
+    visits: [],
     history: [],
     undone: [],
     protocolSettings: {},

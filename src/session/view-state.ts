@@ -6,13 +6,13 @@ import type { CallStep } from '../sim/trace/queries/handler-calls.ts'
 import { createStore, type Watched } from './store.ts'
 import {
   type Followed,
-  reduceSubject,
-  type SubjectEvent,
-  type SubjectState,
-  subjectStateOf,
-  TOPICS,
-  type Topic,
-} from './subject/subject-reducer.ts'
+  reduceTopic,
+  TOPIC_KINDS,
+  type TopicEvent,
+  type TopicKind,
+  type TopicState,
+  topicStateOf,
+} from './topic/topic-reducer.ts'
 
 /** What one node believes of another: a cell of the matrix. */
 export interface Pair {
@@ -109,8 +109,8 @@ function readRawComparison(raw: unknown): object | undefined {
   return changes || name ? (raw as object) : undefined
 }
 
-function readTopic(raw: unknown): Topic | undefined {
-  return TOPICS.find((topic) => topic === raw)
+function readTopic(raw: unknown): TopicKind | undefined {
+  return TOPIC_KINDS.find((topic) => topic === raw)
 }
 
 const STORY_PARTS = ['news', 'probes', 'losses', 'values', 'brackets', 'faults'] as const
@@ -172,7 +172,7 @@ interface Field<T> {
   readonly stays: boolean
 }
 
-/** One entry per field. Links and files list the fields in this order. `SubjectState` describes its own four. */
+/** One entry per field. Links and files list the fields in this order. `TopicState` describes its own four. */
 const TABLE = {
   selected: field<number | null>({ initial: null, read: readNode, stays: false }),
   /** The main view. The page supplies the default, since only it knows the views. */
@@ -213,7 +213,7 @@ const TABLE = {
   story: field<StoryOptions | null>({ initial: null, read: readStory, stays: false }),
   /** The chart that the Spread view shows first, at the stage's size. */
   chart: field<string | null>({ initial: null, read: readView, stays: false }),
-  topic: field<Topic | null>({ initial: null, read: readTopic, stays: false }),
+  topic: field<TopicKind | null>({ initial: null, read: readTopic, stays: false }),
   /** The wrongly accused member that is the focus while no other has been chosen or has failed. See `watchAccusations`. */
   accused: field<number | null>({ initial: null, read: readNode, stays: false }),
 }
@@ -226,13 +226,13 @@ export type ViewState = { readonly [Name in FieldName]: (typeof TABLE)[Name]['in
 const FIELDS: { readonly [Name in FieldName]: Field<ViewState[Name]> } = TABLE
 export const VIEW_STATE_KEYS = Object.keys(TABLE) as FieldName[]
 
-type WithoutSubject = Partial<ViewState> & { readonly [Name in keyof SubjectState]?: never }
+type WithoutTopic = Partial<ViewState> & { readonly [Name in keyof TopicState]?: never }
 
 export interface ViewStateStore extends Watched<ViewState> {
   /** Merges a change, and clears fields that conflict with it. */
-  set(change: WithoutSubject): void
-  /** Reports what happened to the reducer that decides the selection and the subject. */
-  dispatch(event: SubjectEvent): void
+  set(change: WithoutTopic): void
+  /** Reports what happened to the reducer that decides the selection and the topic. */
+  dispatch(event: TopicEvent): void
   /** Applies a part of a stored view state, such as a lesson's evidence. Omitted fields stay as they are. */
   load(saved: Partial<ViewState>): void
   /** Applies the view state of a link or file. Omitted fields return to their defaults. */
@@ -248,7 +248,7 @@ export function createViewState(page: Partial<ViewState> = {}): ViewStateStore {
   const first = normalize({ ...(collect((name) => FIELDS[name].initial) as ViewState), ...page })
   const store = createStore(first)
   const merge = (change: Partial<ViewState>): void => store.set(normalize({ ...store.get(), ...change }))
-  const reduce = (event: SubjectEvent): SubjectState => reduceSubject(subjectStateOf(store.get()), event)
+  const reduce = (event: TopicEvent): TopicState => reduceTopic(topicStateOf(store.get()), event)
   const set = (change: Partial<ViewState>): void => {
     const now = store.get()
     // Whatever starts or ends a comparison, such as undo, also switches the mode.
@@ -287,7 +287,7 @@ export function compactViewState(viewState: Partial<ViewState>): Partial<ViewSta
 }
 
 /** Returns the change that enters or leaves compare mode and keeps showing the same view. */
-function switchMode({ view, compared }: ViewState, isOn: boolean): WithoutSubject {
+function switchMode({ view, compared }: ViewState, isOn: boolean): WithoutTopic {
   if (isOn === (view === COMPARE)) return {}
   return isOn ? { view: COMPARE, compared: view || null } : { view: compared ?? '', compared: null }
 }

@@ -60,7 +60,6 @@ export const CONTAINERS = {
   'max-width-md': MAX_WIDTH_MD,
   'max-width-lg': '(width <= 52rem)',
   'max-width-xl': `(not ${MIN_WIDTH_XL})`,
-  'max-height-xs': '(height <= 30rem)',
 }
 
 /** The layouts for `@media`. */

@@ -6,6 +6,7 @@ import { type Capabilities, capabilitiesOf, useCapabilities } from '../model/cap
 import { useViewState } from '../model/use-run.ts'
 import type { RunProps, SessionHandle, SessionProps } from '../session/session.ts'
 import { COMPARE, type ViewState } from '../session/view-state.ts'
+import { DialogLoading } from '../ui/overlays/dialog.tsx'
 import { GraphView } from './graph/graph-view.tsx'
 import { lazy } from './lazy.tsx'
 
@@ -49,7 +50,10 @@ const Matrix = lazy(async () => (await import('./matrix/matrix-view.tsx')).Matri
 const SpaceTime = lazy(async () => (await import('./space-time/space-time-view.tsx')).SpaceTimeView)
 const Spread = lazy(async () => (await import('./spread/spread-view.tsx')).SpreadView)
 const Events = lazy(async () => (await import('./compare/events.tsx')).ComparedEvents)
-const Code = lazy(async () => (await import('./code/code-view.tsx')).CodeView)
+/** It brings CodeMirror, which is half as large as the first screen. */
+const Code = lazy(async () => (await import('./code/code-view.tsx')).CodeView, DialogLoading, {
+  prefetch: false,
+})
 const Table = lazy(async () => (await import('./table/table-view.tsx')).TableView)
 
 /** All views. Every one but the first is loaded lazily. */

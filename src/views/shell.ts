@@ -1,7 +1,9 @@
 /** What the page offers its views: one command to open things, and the state that views share with the shell. */
 import { createContext, useContext } from 'react'
 import type { TimelineMark } from '../model/timeline-marks.ts'
+import type { GestureKey } from '../session/rerun/commands.ts'
 import type { Store } from '../session/store.ts'
+import type { MainParameter } from '../sim/core/parameters/main-parameter.ts'
 import type { Variation } from '../sim/core/scenario-variation.ts'
 import type { Code } from '../sim/core/user-code/custom-protocol.ts'
 import type { StagePictures } from './canvas/stage-pictures.tsx'
@@ -40,11 +42,25 @@ interface GraphState {
   readonly partition: { readonly sideA: ReadonlySet<number> | null } | null
 }
 
+/** The slider beside the picture, for a view that draws its value. Calls with the same gesture are one undo step. */
+export interface OfferedSlider {
+  readonly range: MainParameter
+  readonly value: number
+  describe(value: number): string
+  /** Moves the thumb. The run follows at once if it is short enough. */
+  drag(value: number, gesture: GestureKey): void
+  change(value: number, gesture: GestureKey): void
+  /** Keeps the picture on its focus member, although the new runs may accuse another. */
+  holdTopic(): void
+}
+
 export interface Shell {
   open(request: ViewRequest): void
   close(kind: 'editor'): void
   readonly editor: Store<EditorState>
   readonly graph: Store<GraphState>
+  /** The protocol's slider, unless it is absent or locked, and whether a view's handle is dragging it. */
+  readonly timeout: Store<{ readonly slider: OfferedSlider | null; readonly isDragged: boolean }>
   readonly pictures: Store<StagePictures>
   /** The marks that a view adds to the timeline. */
   readonly timeline: Store<{ readonly marks: readonly TimelineMark[] }>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { OPENING } from '../../src/app/opening.ts'
+import { OPENING } from '../../src/session/opening.ts'
 import { defaultScenario, type Run } from '../../src/session/session.ts'
 import { stepAt } from '../../src/session/steps/steps.ts'
 import { ABSENT } from '../../src/sim/core/members/belief.ts'

@@ -35,7 +35,7 @@ test('two pages share no state', () => {
 test('a navigation closes every dialog but the one that reads logs', () => {
   const page = newPage()
   page.open({ kind: 'settings' })
-  page.open({ kind: 'share', subject: 'run' })
+  page.open({ kind: 'share', content: 'run' })
   page.open({ kind: 'logs', files: [] })
   page.route.update({ at: 'playlist' })
   expect(openDialogs(page)).toEqual(['settings', 'share', 'logs'])

@@ -4,8 +4,8 @@
  */
 import type { Page } from '@playwright/test'
 import { launchBrowser } from './browser.ts'
+import type { ContenderName } from './page/contender.ts'
 import type { Plan, Sample } from './page/page.ts'
-import type { SubjectName } from './page/subject.ts'
 import { openSite } from './site.ts'
 import { median } from './statistics.ts'
 import { formatTable, verdict } from './table.ts'
@@ -19,7 +19,7 @@ const PLANS: readonly Plan[] = [
 const WARMING = { first: 1, next: 0, warmUp: 1, rounds: 1, steps: 1 }
 /** The factor by which a brief measurement is shorter. */
 const BRIEF = 4
-const SUBJECTS: readonly SubjectName[] = ['ours', 'bare', 'local']
+const CONTENDERS: readonly ContenderName[] = ['ours', 'bare', 'local']
 const TIMES = ['readyMs', 'firstMs', 'earlyMs', 'roundMs', 'stepMs'] as const
 const NAMES = {
   readyMs: 'ready',
@@ -82,16 +82,16 @@ function briefly({ warmUp, rounds, steps, ...early }: Plan): Plan {
   return { ...early, warmUp: part(warmUp), rounds: part(rounds), steps: part(steps) }
 }
 
-type Samples = Record<SubjectName, Sample[]>
+type Samples = Record<ContenderName, Sample[]>
 
 async function sampleInTurns(page: Page, url: string, plan: Plan, repeats: number): Promise<Samples> {
   const samples: Samples = { ours: [], bare: [], local: [] }
   // The first iteration only warms the browser's caches.
   for (let repeat = -1; repeat < repeats; repeat++)
-    for (const name of SUBJECTS) {
+    for (const name of CONTENDERS) {
       await page.goto(url)
       await page.waitForTimeout(REST_MS)
-      const sample = await page.evaluate(([subject, what]) => window.measure(subject, what), [
+      const sample = await page.evaluate(([contender, what]) => window.measure(contender, what), [
         name,
         repeat < 0 ? { ...plan, ...WARMING } : plan,
       ] as const)
@@ -101,7 +101,7 @@ async function sampleInTurns(page: Page, url: string, plan: Plan, repeats: numbe
 }
 
 function figureOf(nodes: number, time: (typeof TIMES)[number], samples: Samples): EngineFigure {
-  const middle = (name: SubjectName): number => median(samples[name].map((sample) => sample[time]))
+  const middle = (name: ContenderName): number => median(samples[name].map((sample) => sample[time]))
   const [oursMs, bareMs, localMs] = [middle('ours'), middle('bare'), middle('local')]
   const ratio = oursMs / bareMs
   return { nodes, time, oursMs, bareMs, localMs, ratio, passes: ratio <= BARS[time] }

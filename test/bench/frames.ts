@@ -18,13 +18,13 @@ const VIEWS = ['graph', 'matrix', 'space-time', 'spread', 'table'] as const
 type ViewName = (typeof VIEWS)[number]
 
 /** What the page shows during a measurement. */
-interface Subject {
+interface Setup {
   readonly nodes: number
   readonly view: ViewName
   readonly beside: ViewName | null
 }
 
-export interface FrameFigures extends Subject {
+export interface FrameFigures extends Setup {
   readonly frames: number
   readonly p50Ms: number
   readonly p95Ms: number
@@ -35,13 +35,13 @@ export interface FrameFigures extends Subject {
   readonly roundsPerSecond: number
 }
 
-/** The median of several measurements of one subject. */
-export interface SubjectFigures extends FrameFigures {
+/** The median of several measurements of one setup. */
+export interface SetupFigures extends FrameFigures {
   readonly passes: boolean
 }
 
 /** Each view alone, and every two of them, at 64 nodes; the graph alone at 12 and 256. */
-const SUBJECTS: readonly Subject[] = [
+const SETUPS: readonly Setup[] = [
   ...VIEWS.map((view) => ({ nodes: 64, view, beside: null })),
   ...VIEWS.flatMap((view, at) => VIEWS.slice(at + 1).map((beside) => ({ nodes: 64, view, beside }))),
   { nodes: 12, view: 'graph', beside: null },
@@ -49,24 +49,20 @@ const SUBJECTS: readonly Subject[] = [
 ]
 
 /**
- * Plays push-pull on the built page at `url`, prints the frame figures and returns them. Each subject is
- * measured `repeats` times, interleaved so that machine load affects all equally. `only` filters the subjects
+ * Plays push-pull on the built page at `url`, prints the frame figures and returns them. Each setup is
+ * measured `repeats` times, interleaved so that machine load affects all equally. `only` filters the setups
  * by a substring of their name, such as "matrix" or "256".
  */
-export async function benchFrames(
-  url: string,
-  repeats: number,
-  only = '',
-): Promise<readonly SubjectFigures[]> {
-  const subjects = SUBJECTS.filter((subject) => nameOf(subject).includes(only))
-  const measured = subjects.map((): FrameFigures[] => [])
+export async function benchFrames(url: string, repeats: number, only = ''): Promise<readonly SetupFigures[]> {
+  const setups = SETUPS.filter((setup) => nameOf(setup).includes(only))
+  const measured = setups.map((): FrameFigures[] => [])
   const browser = await launchBrowser()
   try {
     for (let repeat = 0; repeat < repeats; repeat++)
-      for (const [at, subject] of subjects.entries()) {
+      for (const [at, setup] of setups.entries()) {
         const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en' })
-        await prepare(page, url, subject)
-        measured[at]?.push({ ...subject, ...(await measureFrames(page)) })
+        await prepare(page, url, setup)
+        measured[at]?.push({ ...setup, ...(await measureFrames(page)) })
         await page.close()
       }
   } finally {
@@ -77,12 +73,12 @@ export async function benchFrames(
   return figures
 }
 
-function nameOf({ nodes, view, beside }: Subject): string {
+function nameOf({ nodes, view, beside }: Setup): string {
   return `${nodes} ${beside === null ? view : `${view} + ${beside}`}`
 }
 
 /** Opens the page with its views and starts playback. */
-async function prepare(page: Page, url: string, { nodes, view, beside }: Subject): Promise<void> {
+async function prepare(page: Page, url: string, { nodes, view, beside }: Setup): Promise<void> {
   await page.goto(url)
   await page.locator('.position b').waitFor()
   await page.evaluate(
@@ -109,7 +105,7 @@ async function prepare(page: Page, url: string, { nodes, view, beside }: Subject
 }
 
 /** Measures the frames during playback. */
-export async function measureFrames(page: Page): Promise<Omit<FrameFigures, keyof Subject>> {
+export async function measureFrames(page: Page): Promise<Omit<FrameFigures, keyof Setup>> {
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable')
   const before = await workOf(session)
@@ -149,7 +145,7 @@ export async function workOf(session: CDPSession): Promise<{ taskMs: number; scr
   return { taskMs: ms('TaskDuration'), scriptMs: ms('ScriptDuration') }
 }
 
-function medianOf(measured: readonly FrameFigures[]): SubjectFigures {
+function medianOf(measured: readonly FrameFigures[]): SetupFigures {
   const first = measured[0] as FrameFigures
   const of = (key: Exclude<keyof FrameFigures, 'view' | 'beside'>): number =>
     median(measured.map((figures) => figures[key]))
@@ -166,7 +162,7 @@ function medianOf(measured: readonly FrameFigures[]): SubjectFigures {
   }
 }
 
-function print(figures: readonly SubjectFigures[], repeats: number): void {
+function print(figures: readonly SetupFigures[], repeats: number): void {
   console.log(
     `\nThe page's frames: push-pull played at ${ROUNDS_PER_SECOND} rounds/s and 1440×900, medians of ${repeats}; the bar is p95 of at most ${BAR_MS} ms\n`,
   )

@@ -62,7 +62,7 @@ function timeLoad(page: Page, nodes: number): Promise<number> {
 }
 
 function timeDrag(page: Page): Promise<number[]> {
-  return page.getByRole('slider', { name: 'Timeout' }).evaluate(async (slider, values) => {
+  return page.getByRole('slider', { name: 'Timeout', exact: true }).evaluate(async (slider, values) => {
     // React ignores an input event after an ordinary assignment.
     const setValue = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set
     const times: number[] = []

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { ALL_FORMATS, BufferSource, Input } from 'mediabunny'
+import { openShare } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const SCENARIO = {
@@ -14,7 +15,7 @@ async function openForm(page: Page) {
   await expect.poll(async () => (await call(page, 'state')).tick).toBe(10)
   // This waits for the nodes' own workers, which the tests count.
   await call(page, 'step', 0)
-  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await openShare(page, 'Animation')
   await page.getByLabel('From round').fill('2')
   await page.getByLabel('To round').fill('6')
   await page.getByLabel('Played at').selectOption('8')

@@ -3,7 +3,7 @@ import { expectOpening, startComparing } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
-const slider = (page: Page, name: string) => page.getByRole('slider', { name })
+const slider = (page: Page, name: string) => page.getByRole('slider', { name, exact: true })
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }))
 

@@ -74,7 +74,7 @@ test('a presenter goes from a false positive to its observer, and back a round b
   page,
 }) => {
   const caption = page.locator('.stage-caption')
-  await page.getByRole('slider', { name: 'Timeout' }).fill('750')
+  await page.getByRole('slider', { name: 'Timeout', exact: true }).fill('750')
   await nodeOf(page, 3).press('p')
   await buttonOf(page, 'Show one').click()
   const observer = await page.locator('.graph-node[aria-pressed="true"]').getAttribute('data-node')

@@ -1,39 +1,78 @@
 /** The code view: stepping through the executed lines of a call by mouse and keyboard. */
+import { SWIM } from '../../src/sim/script/listings/swim.ts'
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
 import { violations } from './axe.ts'
-import { showView } from './controls.ts'
+import { showPractice, showView } from './controls.ts'
+import { expectInListing } from './editor.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 /** Returns the 1-based number of the first line that contains a substring. */
 const lineOf = (piece: string): number => TIMESTAMPS.split('\n').findIndex((line) => line.includes(piece)) + 1
 
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const listingOf = (page: Page) => page.getByRole('textbox', { name: 'The running script' })
+const markedIn = (page: Page) => page.locator('.cm-marked')
+const sentenceOf = (page: Page) => page.locator('.step-sentence')
+const numberOf = (page: Page, line: number) =>
+  page.locator('.cm-lineNumbers').getByText(String(line), { exact: true })
+
 async function openCode(page: Page): Promise<void> {
   await openPage(page)
   await call(page, 'step', 8)
   await showView(page, 'code')
-  await expect(page.locator('.code-text [aria-current=step]'), 'a line is highlighted').toBeVisible()
+  await expect(listingOf(page)).toBeVisible()
 }
 
-test("stepping through a message line by line produces the node's actual member list", async ({ page }) => {
+/** Opens the first line of the next call, which is n0's round. */
+async function openCall(page: Page): Promise<void> {
   await openCode(page)
-  const caption = page.locator('.code-bar strong')
-  await expect(caption).toHaveText(/^n\d+ reads a message from n\d+$/)
-  const text = page.getByRole('group', { name: 'The protocol as it runs, line by line' })
-  await text.focus()
-  const said = page.locator('.code-step-summary')
-  await expect(said).toContainText(`Line ${lineOf("kind === 'request'")}, in onMessage`)
-  await expect(said).toContainText("const asks = kind === 'request'")
-  await expect(said).toContainText(/asks = (true|false)/)
-  const lit = page.locator('.code-text [aria-current=step]')
-  for (let line = 0; line < 6 && !(await lit.innerText()).includes('for (const id of range'); line++)
-    await page.keyboard.press('ArrowDown')
-  await expect(said).toContainText(`Line ${lineOf('const isNewer') - 1}, in Receive`)
-  await expect(said).toContainText(`Called from line ${lineOf('Receive(list)')}, in onMessage`)
-  await page.keyboard.press('End')
-  const node = Number(/^n(\d+)/.exec((await caption.textContent()) ?? '')?.[1])
-  const cells = page.locator('.code-values tbody td:nth-child(2)')
+  await button(page, 'Next call').click()
+  await expect(markedIn(page)).toContainText('memberList[self] = max(now(), memberList[self])')
+}
+
+test("Next step marks a listing's line, and its last line leaves the node's actual member list", async ({
+  page,
+}) => {
+  await openCode(page)
+  await button(page, 'Next step').click()
+  const sentence = sentenceOf(page)
+  await expect(sentence).toContainText(/^n\d+ reads a message from n\d+\./)
+  await expect(markedIn(page)).toHaveText('memberList[id] = list[id]')
+  await expect(markedIn(page)).toHaveAttribute('data-note', /^memberList\[\d+\]: \w+ → \d+$/)
+  const member = /\d+/.exec(await markedIn(page).getAttribute('data-note'))?.[0]
+  await expect(page.getByRole('columnheader', { name: 'highlighted' })).toContainText(`n${member}`)
+  await expect(sentence, 'a screen reader gets the mark').toContainText(
+    `Line ${lineOf('memberList[id] = list[id]')}, memberList[id] = list[id], memberList[`,
+  )
+  expect(await violations(page)).toEqual([])
+  await listingOf(page).press('F10')
+  await expect(markedIn(page)).toHaveText('beliefs[id] = LIVE')
+  await numberOf(page, lineOf('if (hasLearned')).click()
+  await expect(markedIn(page)).toContainText('if (hasLearned')
+  const node = Number(/^n(\d+)/.exec(await sentence.innerText())?.[1])
   const { timestamps } = await call(page, 'frame')
-  expect((await cells.allInnerTexts()).map((cell) => Number(cell.replace(',', '')))).toEqual(timestamps[node])
+  const cells = page.getByRole('row', { name: /^memberList/ }).getByRole('cell')
+  await expect(cells).toHaveText(timestamps[node].map(String))
+})
+
+test('a listing cannot be typed in, keeps no key from the page, and can be searched', async ({ page }) => {
+  await openCode(page)
+  const listing = listingOf(page)
+  await expect(listing).toHaveAttribute('aria-readonly', 'true')
+  const firstLine = page.locator('.cm-line').first()
+  await firstLine.dblclick()
+  await page.keyboard.insertText('mine')
+  for (const key of ['Backspace', 'Enter']) await page.keyboard.press(key)
+  await page.keyboard.press(']')
+  await expect(markedIn(page), 'the key for Next step').toBeVisible()
+  await page.keyboard.press('ControlOrMeta+Home')
+  await expect(firstLine).toHaveText(TIMESTAMPS.split('\n')[0])
+  await page.keyboard.press('Tab')
+  await expect(listing).not.toBeFocused()
+  await firstLine.click()
+  await page.keyboard.press('ControlOrMeta+f')
+  await page.keyboard.type('pick seeds')
+  await expect(page.getByRole('textbox', { name: 'Find' })).toHaveValue('pick seeds')
 })
 
 test('a detection opens on its verdict, and a lost message on no line', async ({ page }) => {
@@ -41,86 +80,81 @@ test('a detection opens on its verdict, and a lost message on no line', async ({
   await call(page, 'load', { nodes: 5, actions: [{ at: 50, kind: 'kill', node: 2 }] })
   await call(page, 'seek', 235)
   await showView(page, 'code')
-  const next = page.getByRole('button', { name: 'Next step' })
-  await next.click()
-  await expect(page.locator('.code-bar')).toContainText('no code runs')
+  await button(page, 'Next step').click()
+  await expect(sentenceOf(page)).toContainText('no code runs')
+  await expect(markedIn(page)).toHaveCount(0)
   await expect(page.locator('.code')).toHaveAttribute('data-step-nodes', '0 2')
-  await next.click()
-  await expect(page.locator('.code-step-summary')).toContainText('beliefs[2] = STALE')
+  await button(page, 'Next step').click()
+  await expect(markedIn(page)).toHaveAttribute('data-note', /beliefs\[2\]: LIVE → STALE/)
 })
 
-test('after following the first call by keyboard, the keys step from line to line', async ({ page }) => {
-  await openPage(page)
-  await showView(page, 'code')
-  await page.getByRole('button', { name: 'Step through the first call' }).press('Enter')
-  await expect(page.locator('.code-step-summary')).toContainText('Line ')
-  const before = await page.locator('.code-step-summary').textContent()
-  await page.keyboard.press('ArrowDown')
-  await expect(page.locator('.code-step-summary')).not.toHaveText(before ?? '')
+test('a link opens at its line, and the editor marks the same one', async ({ page }) => {
+  await openCall(page)
+  await listingOf(page).press('F10')
+  await expect(markedIn(page)).toHaveText('onAlarm()')
+  const link = await call(page, 'link')
+  await page.goto('about:blank')
+  await openPage(page, link)
+  await expect(markedIn(page)).toHaveText('onAlarm()')
+  await button(page, 'Edit the code').click()
+  await expect(page.locator('.edit-pane .cm-marked')).toHaveText('onAlarm()')
+  await page.keyboard.type('§')
+  await expect(
+    page.getByRole('button', { name: new RegExp(`^Line ${lineOf('  onAlarm()')}:`) }),
+    'the text cursor is on that line',
+  ).toBeVisible()
 })
 
 test('a word in the code shows its explanation on hover and by keyboard', async ({ page }) => {
-  await openCode(page)
-  await page.locator('.code-text').getByText('tFailMs', { exact: true }).first().hover()
-  await expect(page.getByRole('tooltip')).toContainText('tFailMs = 5,000')
-  await page.locator('.code-text').focus()
-  await page.keyboard.press('ArrowRight')
-  await page.getByText('Names on this line').click()
+  await openCall(page)
+  await markedIn(page).getByText('now', { exact: true }).hover()
+  await expect(page.getByRole('tooltip')).toContainText('now()')
+  await button(page, 'Reference').press('Enter')
+  await page.getByText('Names on this line').press('Enter')
   await expect(page.locator('.code-line-help')).toContainText('The member list: for each member')
 })
 
-test('the keys step into the next call and back, and the whole page shows the same moment', async ({
+test('the arrow keys step through a node’s lines and calls, and the whole page shows the same moment', async ({
   page,
 }) => {
-  await openCode(page)
-  const caption = page.locator('.code-bar strong')
-  const first = (await caption.textContent()) as string
-  await page.locator('.code-text').focus()
-  await page.keyboard.press('ArrowRight')
-  await expect(caption).toHaveText('n0 wakes')
+  await openCall(page)
+  const sentence = sentenceOf(page)
+  await expect(sentence).toContainText('n0 wakes')
   await expect(page.getByRole('heading', { name: 'n0', exact: true }), 'the node is selected').toBeVisible()
-  const lit = page.locator('.code-text [aria-current=step]')
-  await expect(lit).toContainText('memberList[self] = max(now(), memberList[self])')
-  await page.keyboard.press('Shift+ArrowDown')
-  await expect(page.locator('.code-step-summary')).toContainText('alarm = Infinity')
-  await page.keyboard.press('Home')
+  const { tick } = await call(page, 'state')
+  await page.keyboard.press('ArrowDown')
+  await expect(markedIn(page)).toHaveText('onAlarm()')
+  await page.keyboard.press('ArrowRight')
+  await expect(sentence).toContainText('n0 reads a message')
+  await expect(markedIn(page)).toContainText('const asks')
+  expect((await call(page, 'state')).tick).toBeGreaterThan(tick)
   await page.keyboard.press('ArrowUp')
-  await expect(caption).toHaveText(first)
-  await expect(page.getByRole('slider', { name: 'Step' })).toHaveAttribute(
-    'aria-valuetext',
-    /^step (\d+) of \1$/,
-  )
+  await expect(sentence).toContainText('n0 wakes')
+  await expect(markedIn(page), 'the last line of the previous call').toContainText('Gossip()')
 })
 
-test('clicking a line, or choosing its number by keyboard, jumps to its next execution in any call', async ({
-  page,
-}) => {
+test('a line’s number, or Ctrl+F10, goes to its next execution in any call', async ({ page }) => {
   await openCode(page)
-  const said = page.locator('.code-step-summary')
-  const caption = page.locator('.code-bar strong')
-  const line = (piece: string) => page.locator(`.code-text [data-line="${lineOf(piece)}"]`)
-  await line('beliefs[id] = isLive').click()
-  await expect(said).toContainText(`Line ${lineOf('beliefs[id] = isLive')}, in onAlarm`)
-  await expect(caption).toHaveText(/wakes$/)
-  const step = page.getByRole('slider', { name: 'Step' })
-  const first = Number(await step.inputValue())
-  await line('beliefs[id] = isLive').click()
-  await expect.poll(async () => Number(await step.inputValue()), 'for the next member').toBeGreaterThan(first)
-  await page.locator('.code-text').focus()
-  await page.keyboard.press('Tab')
-  await page.keyboard.press('ArrowDown')
-  await page.keyboard.press('Enter')
-  await expect(said).toContainText(`Line ${lineOf('beliefs[id] = isLive') + 1}, in onAlarm`)
-  await line('memberList[self] = now()').click()
-  await expect(page.getByText(`Line ${lineOf('memberList[self] = now()')} does not run`)).toBeVisible()
-  await expect(said).toContainText(`Line ${lineOf('beliefs[id] = isLive') + 1}, in onAlarm`)
+  const sentence = sentenceOf(page)
+  const line = lineOf('const age')
+  await numberOf(page, line).click()
+  await expect(sentence).toContainText(`n0 wakes. Line ${line},`)
+  await expect(page.locator('.step-values')).toContainText('id = 1')
+  await numberOf(page, line).click()
+  await expect(page.locator('.step-values'), 'for the next member').toContainText('id = 2')
+  await page.locator('.cm-line', { hasText: 'const limit' }).click()
+  await page.keyboard.press('Control+F10')
+  await expect(sentence).toContainText(`Line ${line + 2},`)
+  await numberOf(page, lineOf('memberList[self] = now()')).click()
+  await expect(sentence).toContainText(`Line ${lineOf('memberList[self] = now()')} does not run`)
+  await expect(sentence).toContainText(`Line ${line + 2},`)
 })
 
 test('the notice that a line does not run soon appears only where the search was made', async ({ page }) => {
   await openCode(page)
   const line = lineOf('memberList[self] = now()')
   const missed = page.getByText(`Line ${line} does not run`)
-  const look = () => page.locator(`.code-text [data-line="${line}"]`).click()
+  const look = () => numberOf(page, line).click()
   await look()
   await expect(missed).toBeVisible()
   await call(page, 'step', 1)
@@ -137,15 +171,28 @@ test('the notice that a line does not run soon appears only where the search was
   await expect(missed, 'while playback continues').toBeHidden()
 })
 
-test('the notes on the original are shown beside the script, with no axe violations', async ({ page }) => {
+test('the notes on the original lead to their functions, with no axe violations', async ({ page }) => {
   await openCode(page)
   expect(await violations(page)).toEqual([])
-  await page.getByRole('button', { name: 'The original' }).click()
-  const block = page.locator('.code-block', { hasText: 'function selectRandomNode' })
-  await expect(block.getByRole('note')).toContainText('deletes by the timestamp instead of the id')
+  await button(page, 'The original').click()
+  const note = page.getByRole('note').filter({ has: button(page, 'selectRandomNode') })
+  await expect(note).toContainText('deletes by the timestamp instead of the id')
+  await note.getByRole('button').click()
+  await expect(page.locator('.cm-line', { hasText: 'function selectRandomNode' })).toBeInViewport()
   expect(await violations(page)).toEqual([])
   await call(page, 'load', { params: { snapshot: true } })
   await expect(page.getByText('matches only runs with these settings: Snapshot replies: off')).toBeVisible()
+})
+
+test('a printed listing has all its lines', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { protocol: 'swim' })
+  await showView(page, 'code')
+  await expect(listingOf(page)).toBeVisible()
+  await page.emulateMedia({ media: 'print' })
+  await expect(page.locator('.cm-line')).toHaveCount(SWIM.split('\n').length)
+  const hidden = await page.locator('.cm-scroller').evaluate((box) => box.scrollHeight - box.clientHeight)
+  expect(hidden).toBe(0)
 })
 
 test('the script is edited by keyboard, shows diagnostics, and runs on all nodes as a branch', async ({
@@ -188,11 +235,11 @@ test('the script is edited by keyboard, shows diagnostics, and runs on all nodes
 })
 
 test('a link with a custom script shows a notice and the script', async ({ page }) => {
-  const text = TIMESTAMPS.replace('list[id] > memberList[id]', 'list[id] >= memberList[id]')
+  const text = `// Mine.\n${TIMESTAMPS}`
   await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: { code: { text } } }))}`)
   const notice = page.getByRole('alert').filter({ hasText: 'execute a custom script' })
   await notice.getByRole('button', { name: 'Show the script' }).click()
-  await expect(page.locator('.code-text')).toContainText('list[id] >= memberList[id]')
+  await expect(listingOf(page)).toContainText('// Mine.')
   await expect(notice).toHaveCount(0)
 })
 
@@ -213,9 +260,9 @@ test('failures of an edited script are found in other runs, and each opens at it
 test('an exercise provides a buggy script and detects when it is fixed', async ({ page }) => {
   test.setTimeout(120_000)
   await openPage(page)
-  await page.getByRole('link', { name: 'Lessons' }).click()
+  await showPractice(page)
   await page.getByRole('link', { name: /^To the millisecond/ }).click()
-  await expect(page.locator('.code-text')).toContainText('age < tFailMs')
+  await expect(listingOf(page)).toContainText('age < tFailMs')
   await page.getByRole('button', { name: 'Edit the code' }).click()
   const editor = page.getByRole('textbox', { name: 'Script editor' })
   await editor.focus()
@@ -245,7 +292,8 @@ test('the view links to the exercises, and an invalid script gets a diagnostic, 
   const tasks = page.getByRole('list', { name: 'Find the bug in the code' })
   await expect(tasks.getByRole('listitem')).toHaveCount(10)
   await tasks.getByRole('link', { name: /^Only old updates/ }).click()
-  await expect(page.locator('.code-text')).toContainText('list[id] < memberList[id]', { timeout: 20_000 })
+  await expect(page.getByRole('heading', { name: 'Only old updates' })).toBeVisible({ timeout: 20_000 })
+  await expectInListing(page, 'list[id] < memberList[id]')
   await page.getByRole('button', { name: 'Edit the code' }).click()
   await expect(page.getByRole('textbox', { name: 'Script editor' })).toBeFocused()
   await page.keyboard.type('nowhere ')
@@ -260,7 +308,7 @@ test('the view links to the exercises, and an invalid script gets a diagnostic, 
     for (let line = 1; line < 9; line++) await page.keyboard.press('ArrowDown')
     await expect(here).toHaveText('9', { timeout: 2000 })
   }).toPass()
-  await page.getByRole('link', { name: 'Lessons' }).first().click()
+  await showPractice(page)
   await page.getByRole('link', { name: /^Fanout has no effect/ }).click()
   await expect(page.getByRole('heading', { name: 'Fanout has no effect' })).toBeVisible({ timeout: 20_000 })
   await page.getByRole('button', { name: 'Edit the code' }).click()
@@ -272,22 +320,12 @@ test('on a laptop an exercise leaves room for the code and its explanation', asy
   await openPage(page, '/?lesson=challenge-text-backward')
   const change = page.getByRole('button', { name: 'Edit the code' })
   await expect(change).toBeVisible()
-  await page.getByRole('button', { name: 'Step through the first call' }).click()
-  await expect(page.locator('.code-values')).toBeInViewport({ ratio: 0.9 })
+  await button(page, 'Next call').click()
+  await expect(page.locator('.step-table')).toBeInViewport({ ratio: 0.9 })
   await change.click()
   await expect(page.getByRole('button', { name: 'Output' })).toBeInViewport({ ratio: 1 })
   const lines = await page.locator('.code-editor').boundingBox()
   expect(lines?.height).toBeGreaterThan(400)
-})
-
-test('the editor opens at the line that was being followed', async ({ page }) => {
-  await openCode(page)
-  const said = await page.locator('.code-step-summary').textContent()
-  const line = /Line (\d+)/.exec(said ?? '')?.[1]
-  await page.getByRole('button', { name: 'Edit the code' }).click()
-  await expect(page.getByRole('textbox', { name: 'Script editor' })).toBeFocused()
-  await page.keyboard.type('§')
-  await expect(page.getByRole('button', { name: new RegExp(`^Line ${line}:`) })).toBeVisible()
 })
 
 test("a wrong script is tested, its divergence is shown, and the user's run can be restored", async ({
@@ -312,10 +350,9 @@ test("a wrong script is tested, its divergence is shown, and the user's run can 
   await expect(page.getByText(/The first difference is in round \d+/)).toContainText(
     'Next with the built-in protocol: n0 hears of n1.',
   )
-  await expect(page.locator('.code-bar strong'), 'the responsible call').toContainText('n0 reads a message')
-  const said = page.locator('.code-step-summary')
-  await expect(said, 'the responsible line').toContainText(`Line ${lineOf('const isNewer')}, in Receive`)
-  await expect(said).toContainText('isNewer = ')
+  await expect(sentenceOf(page), 'the responsible call').toContainText('n0 reads a message')
+  await expect(markedIn(page).first(), 'the responsible line').toContainText('const isNewer')
+  await expect(markedIn(page).first()).toHaveAttribute('data-note', /isNewer = /)
   const nodes = async () => (await call(page, 'state')).nodes.length
   const back = page.getByRole('button', { name: 'Back to my run' })
   await back.click()
@@ -356,12 +393,12 @@ test('a custom protocol has its own messages, settings and form, and persists in
   await page.getByRole('button', { name: 'Next round' }).click()
   await page.getByRole('button', { name: 'Close the editor' }).click()
   await showView(page, 'code')
-  await expect(page.locator('.code-text')).toContainText('pick(seeds, friends)')
+  await expect(listingOf(page)).toContainText('pick(seeds, friends)')
   await page.getByTitle('Change settings').click()
   await page.getByRole('spinbutton', { name: 'friends' }).fill('3')
   await page.getByRole('button', { name: 'Start new run' }).click()
   await expect(page.getByRole('dialog')).toHaveCount(0)
-  await expect(page.locator('.code-text'), 'changing a setting keeps the script').toContainText('friends')
+  await expect(listingOf(page), 'changing a setting keeps the script').toContainText('friends')
 
   await openPage(page)
   await page.getByTitle('Change settings').click()

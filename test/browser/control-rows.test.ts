@@ -3,7 +3,7 @@ import { expect, openPage, test } from './fixture.ts'
 test('on a phone, the settings of Your turn take one row', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 })
   await openPage(page, '/?lesson=patience&at=3-ask')
-  await expect(page.getByRole('slider', { name: 'Timeout' })).toBeVisible()
+  await expect(page.getByRole('slider', { name: 'Timeout', exact: true })).toBeVisible()
   const select = await page.locator('.control-bar select').boundingBox()
   const chip = await page.locator('.control-bar .chip').boundingBox()
   expect(chip.y).toBeLessThan(select.y + select.height / 2)

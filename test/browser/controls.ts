@@ -40,6 +40,12 @@ export async function showPage(page: Page | Frame, name: (typeof PAGES)[number])
   await page.locator('.navigation > *').nth(PAGES.indexOf(name)).click()
 }
 
+/** Opens the list of exercises, challenges and coding tasks. */
+export async function showPractice(page: Page) {
+  await showPage(page, 'lessons')
+  await page.getByRole('link', { name: 'Terms and practice' }).first().click()
+}
+
 /** Opens the form for a custom experiment. */
 export async function openExperimentForm(page: Page) {
   await showPage(page, 'experiments')
@@ -53,4 +59,10 @@ export async function expectOpening(page: Page) {
   // The guide has this step only under the opening's settings, without faults.
   await expect(page.locator('html')).toHaveAttribute('data-guide', 'start')
   await expect(page.locator('.guide')).toBeVisible()
+}
+
+/** Opens Share, and unfolds the parts with these headings. */
+export async function openShare(page: Page, ...parts: readonly string[]) {
+  await page.locator('.share').click()
+  for (const part of parts) await page.locator('.share-part > summary', { hasText: part }).click()
 }

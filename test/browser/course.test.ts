@@ -11,7 +11,12 @@ test('the course shows stored progress, and a term leads to the glossary and bac
   await page.goto('/?page=lessons')
   await expect(page.locator('.course-lesson')).toHaveCount(LESSONS.length)
   await expect(page.locator('.course-next')).toContainText(`1 of ${LESSONS.length} done1.2 Push and pull`)
-  await expect(page.locator('.course-done')).toHaveCount(2)
+  await expect(page.locator('.course-lesson', { has: page.locator('.course-done') })).toContainText(['1.1'])
+  const practice = page.getByRole('link', { name: /^Terms and practice · 1 of \d+ done$/ })
+  await practice.click()
+  await expect(page.getByRole('heading', { name: '2. Heartbeats and timeouts' })).toBeFocused()
+  await expect(page.locator('.course-done')).toHaveCount(1)
+  expect(await violations(page)).toEqual([])
   await expect(page.getByRole('link', { name: /^Buried alive\s*done$/ })).toBeVisible()
   await page.getByRole('link', { name: 'clock skew', exact: true }).click()
   const entry = page.locator('.course-glossary .wanted')
@@ -19,7 +24,9 @@ test('the course shows stored progress, and a term leads to the glossary and bac
   await expect(entry).toBeFocused()
   expect(await violations(page)).toEqual([])
   await page.goBack()
-  await expect(page.getByRole('link', { name: 'Clock skew', exact: true })).toBeInViewport()
+  await expect(page.getByRole('heading', { name: '2.7 Clock skew' })).toBeInViewport()
+  await page.goBack()
+  await expect(practice).toBeInViewport()
 })
 
 test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', async ({ page }) => {
@@ -41,7 +48,7 @@ test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', a
 
   await page.getByRole('link', { name: 'Lessons' }).click()
   await expect(page.locator('.course-lesson', { hasText: '1 of 2 answered' })).toContainText('2.7')
-  await page.getByRole('link', { name: 'Clock skew', exact: true }).click()
+  await page.getByRole('link', { name: /^2.7 Clock skew/ }).click()
   await expect(page.getByRole('list', { name: 'Question 2 of 2' })).toBeVisible()
 
   await page.goto('/?lesson=clock&at=3-ask')
@@ -176,6 +183,7 @@ test('every page of the course fits a narrow phone, in both languages', async ({
   await page.setViewportSize({ width: 320, height: 640 })
   const pages = {
     beyond: '.course-lesson',
+    practice: '.course-practice',
     teach: '.course-notes',
     lab: '.course-plan',
     glossary: '.course-glossary',

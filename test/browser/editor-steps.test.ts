@@ -1,6 +1,7 @@
 /** The editor and the run: the marked line, playing an edit, and the undo history. */
 import { submission } from '../experiments/grading/submissions.ts'
 import { violations } from './axe.ts'
+import { showPractice } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -18,15 +19,14 @@ test('Show me marks the deciding line, keys go line by line, and an edit runs wi
 }) => {
   test.setTimeout(120_000)
   await page.setViewportSize({ width: 1366, height: 650 })
-  await openLab(page, submission('stories/zombie'))
+  await openLab(page, submission('stories/zombie').replace('time > memberList', 'time >= memberList'))
   await button(page, 'Run tests').click()
   await button(page, 'Failed crash').click({ timeout: 40_000 })
   await button(page, 'Show me').click()
   const marked = page.locator('.cm-marked')
-  await expect(marked.first()).toHaveAttribute('data-note', 'undefined === undefined is true')
-  await expect(page.locator('.step-sentence')).toContainText(
-    /Line 30 adds n5.*undefined === undefined is true/,
-  )
+  await expect(marked).toHaveAttribute('data-note', /^\d+ >= \d+ is true$/)
+  await expect(page.locator('.step-sentence')).toContainText(/\d+ >= \d+ is true/)
+  await expect(page.locator('.step-sentence strong'), 'no other line is cited').toHaveCount(0)
   const table = page.locator('.step-table')
   await expect(table.getByRole('rowheader')).toHaveText(['member', 'memberList', 'lastHeard', 'body'])
   await expect(table.getByRole('columnheader', { name: 'highlighted' })).toContainText('n5')
@@ -34,13 +34,13 @@ test('Show me marks the deciding line, keys go line by line, and an edit runs wi
     await expect(part).toBeInViewport({ ratio: 0.99 })
   expect(await violations(page)).toEqual([])
 
-  const entry = table.locator('td.focus-member').first()
-  await expect(entry).toHaveText('–')
+  const lastHeard = table.locator('td.focus-member').nth(1)
+  const heardBefore = await lastHeard.innerText()
   await editorOf(page).press('F10')
   await expect(marked).toHaveText('memberList[id] = time')
-  await expect(entry).toHaveText(/^\d+$/)
   await button(page, 'Next line (F10)').click()
   await expect(marked).toContainText('lastHeard[id]')
+  await expect(lastHeard).not.toHaveText(heardBefore)
   await page.keyboard.press('ArrowUp')
   await expect(marked).toHaveText('memberList[id] = time')
 
@@ -52,6 +52,28 @@ test('Show me marks the deciding line, keys go line by line, and an edit runs wi
   await expect(editorOf(page)).toContainText('// mine')
   await call(page, 'seek', 900)
   expect((await stateOf(page)).nodes.map(({ truth }) => truth)).toEqual(Array(6).fill('up'))
+})
+
+test('Show me marks the line that made up a value, and none if the fault is something missing', async ({
+  page,
+}) => {
+  test.setTimeout(120_000)
+  const showMe = async (name: string, failed: string) => {
+    await editorOf(page).press('ControlOrMeta+a')
+    await page.keyboard.insertText(submission(name))
+    await button(page, 'Run tests').click()
+    await button(page, failed).click({ timeout: 40_000 })
+    await button(page, 'Show me').click({ timeout: 40_000 })
+  }
+  await openPage(page, '/?at=lab')
+  await showMe('stories/restamps-received', 'Failed crash')
+  await expect(page.locator('.cm-marked')).toHaveText(/list\[id\] = Date.now\(\)/)
+  await expect(page.locator('.step-sentence strong')).toHaveCount(0)
+
+  await showMe('stories/first-peer', 'Failed join')
+  await expect(page.locator('.story-summary')).toContainText('it has sent only to n1')
+  await expect(page.locator('.step-table')).toBeVisible()
+  await expect(page.locator('.cm-marked, .step-sentence strong')).toHaveCount(0)
 })
 
 test('an edit with an error stops the buttons and keys, but not a program', async ({ page }) => {
@@ -79,7 +101,7 @@ test('the undo history outlasts closing the editor, a lesson and Start over', as
     await expect(editorOf(page)).toHaveText('let memberList = {} // mine')
   }
   await button(page, 'Close the editor').click()
-  await page.getByRole('link', { name: 'Lessons' }).click()
+  await showPractice(page)
   await page.getByRole('link', { name: /^Only old updates/ }).click()
   await button(page, 'Edit the code').click()
   await editorOf(page).pressSequentially('// task')

@@ -14,14 +14,15 @@ async function startTyping(page: Page) {
   return editor
 }
 
-test('the editor is loaded only when it is opened', async ({ page }) => {
+test('the editor is loaded only when code is opened', async ({ page }) => {
   const requests: string[] = []
   page.on('request', (request) => requests.push(request.url()))
-  const editorScripts = () => requests.filter((url) => /edit-pane-.*\.js$/.test(url))
+  const editorScripts = () => requests.filter((url) => /\/editor-.*\.js$/.test(url))
   await openPage(page)
-  await showView(page, 'code')
+  await showView(page, 'matrix')
   await page.waitForLoadState('networkidle')
   expect(editorScripts()).toEqual([])
+  await showView(page, 'code')
   await page.getByRole('button', { name: 'Edit the code' }).click()
   await expect(page.getByRole('textbox', { name: 'Script editor' })).toBeFocused()
   expect(editorScripts()).toHaveLength(1)

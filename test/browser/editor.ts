@@ -9,7 +9,7 @@ const EDIT_BUTTON = '.code-bar > .quiet:not(.round)'
 export async function openEditor(page: Page | Frame): Promise<Locator> {
   await showView(page, 'code')
   await page.locator(EDIT_BUTTON).first().click()
-  const editor = page.locator('.cm-content')
+  const editor = page.locator('.edit-pane .cm-content')
   await expect(editor).toBeFocused()
   return editor
 }
@@ -24,4 +24,14 @@ export async function expectWorkingEditor(page: Page | Frame): Promise<void> {
   await expect(editor).toHaveCount(0)
   await page.locator(EDIT_BUTTON).first().click()
   await expect(editor).toHaveText('my draft')
+}
+
+/** Checks the end of the Code view's script, and returns to its start. The editor draws only the lines near the screen. */
+export async function expectInListing(page: Page, code: string): Promise<void> {
+  const listing = page.locator('.code .cm-content')
+  await expect(async () => {
+    await listing.press('ControlOrMeta+End')
+    await expect(listing).toContainText(code, { timeout: 2000 })
+  }).toPass()
+  await listing.press('ControlOrMeta+Home')
 }

@@ -4,6 +4,7 @@ import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { buildFileIfNeeded, oneFile } from '../../scripts/build/build-page.mjs'
 import { inProject } from '../../scripts/project.mjs'
+import { openShare } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 /** The embedding script from the docs. */
@@ -34,7 +35,7 @@ const host = async (page: Page, frame: string, script = documented()) => {
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
 }
 
-test("a host page steps the run, kills a node and reads the other nodes' beliefs @smoke", async ({
+test("a host page steps the run, kills a node and reads the other nodes' beliefs", async ({
   page,
   baseURL,
 }) => {
@@ -267,7 +268,7 @@ test('at any frame width the timeline fills its row and a fault can be injected'
 test('the embed code from Share contains the current run', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 6)
-  await page.getByRole('button', { name: 'Share' }).click()
+  await openShare(page, 'Embed')
   await page.getByLabel('Width').fill('600')
   const line = await page.getByLabel('Embed code').inputValue()
   const [, src = ''] = /src="([^"]*)" width="600" height="640"/.exec(line) ?? []

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { violations } from './axe.ts'
+import { showPractice } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const WAIT = { timeout: 30_000 }
@@ -102,7 +103,7 @@ test('a demo that the student leaves at once does not play their own run', async
   await call(page, 'step', 3)
   const { tick } = await call(page, 'state')
   const digest = await call(page, 'digest')
-  await page.getByRole('link', { name: 'Lessons' }).click()
+  await showPractice(page)
   await page.locator('a[href*="lesson=exercise-endgame"]').click()
   await page.getByRole('button', { name: 'Check' }).click(WAIT)
   const watch = page.getByRole('button', { name: 'Watch it happen' })

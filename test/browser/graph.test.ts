@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { combinations } from '../support/sample.ts'
 import { violations } from './axe.ts'
+import { openShare } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
@@ -119,9 +120,9 @@ test('the opening screen has one prompt, at most 27 controls, and a legend of at
   await expect(entries).toContainText([/link/, /bar/])
   await expect(button(page, 'Split')).toBeVisible()
   await call(page, 'step', 8)
-  for (const name of ['More symbols', 'Zoom in (I)', 'converged'])
+  for (const name of ['More symbols', 'Zoom in (I)', /^converged at/])
     await expect(button(page, name).first()).toBeVisible()
-  await expect(entries).toHaveText([/who called whom/, /link/, /bars/])
+  await expect(entries).toHaveText([/who called whom/, /link/])
   expect(await entries.count()).toBeLessThanOrEqual(5)
   await expect(page.locator('html')).toHaveCSS('overscroll-behavior-x', 'none')
   await button(page, '5 nodes').click()
@@ -183,7 +184,7 @@ test('Next step follows a killed node to its timeout, until the keyboard lets ev
   await expect(caption(page)).toContainText('n2 has had no ack (reply) from n3')
 })
 
-test('after a kill, every node and the panel show what the survivors hold @smoke', async ({ page }) => {
+test('after a kill, every node and the panel show what the survivors hold', async ({ page }) => {
   await openPage(page, '/')
   await call(page, 'step', 8)
   await page.locator('.graph-node').nth(3).click()
@@ -192,9 +193,9 @@ test('after a kill, every node and the panel show what the survivors hold @smoke
   await call(page, 'seek', 130)
   const rows = page.locator('.member-entries tbody tr')
   await expect(rows).toHaveText(Array(11).fill(/^n\d+1\.75alive 0\.50\ss$/))
-  await expect(page.locator('.graph-text .list', { hasText: /^n3t=1\.750\.5\ss( left)?n\d+$/ })).toHaveCount(
-    11,
-  )
+  await expect(
+    page.locator('.graph-text .list', { hasText: /^still thinks n3 is alivegives up in 0\.5\ssn\d+$/ }),
+  ).toHaveCount(11)
   await call(page, 'step', 3)
   await expect(rows).toHaveText(Array(11).fill(/stale$/))
   await expect(page.locator('.event-log')).not.toContainText('first')
@@ -238,14 +239,14 @@ test('zooming brings the tables back by wheel, keys and button', async ({ page }
     await expect(graph).toHaveAttribute('data-level', 'table', { timeout: 500 })
   }).toPass()
   await button(page, 'Show the whole cluster').click()
-  await expect(graph).toHaveAttribute('data-level', 'strip')
+  await expect(graph).toHaveAttribute('data-level', 'card')
   for (const key of 'iii') await page.keyboard.press(key)
   await expect(graph).toHaveAttribute('data-level', 'table')
   await page.keyboard.press('Tab')
   await page.locator('.graph-node').nth(11).focus()
   await expect(page.locator('.graph-node').nth(11), 'the view follows the keyboard').toBeInViewport()
   for (const key of 'ooo') await page.keyboard.press(key)
-  await expect(graph).toHaveAttribute('data-level', 'strip')
+  await expect(graph).toHaveAttribute('data-level', 'card')
 })
 
 const centresOf = (page) =>
@@ -383,18 +384,19 @@ test('a presentation keeps the steps and Kill, and gives the graph three quarter
   await page.setViewportSize(HALL)
   await openPage(page, linkTo({ scenario: { nodes: 5, params: OPENING }, tick: 80, present: true }))
   await page.locator('.graph-node').nth(3).click()
+  await expect(page.locator('.graph-key')).toContainText('timestamp for n3')
   await button(page, 'Kill n3').click()
   await expect(button(page, 'Restart n3')).toBeInViewport({ ratio: 1 })
   for (const name of ['Next round', 'Next step'])
     await expect(button(page, name)).toBeInViewport({ ratio: 1 })
-  await expect(page.locator('.graph-key')).toContainText('timestamp for n3')
+  await expect(page.locator('.graph-text')).toContainText('still thinks n3 is alive')
   expect((await page.locator('.captioned').boundingBox()).height).toBeGreaterThanOrEqual(0.75 * HALL.height)
 })
 
 test('an exported picture has the numbers, the round and the legend', async ({ page }) => {
   await openPage(page, linkTo({ scenario: { nodes: 5, params: OPENING }, tick: 80 }))
   await expect(caption(page)).toContainText('1.75')
-  await button(page, 'Share').click()
+  await openShare(page, 'Picture')
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: /SVG/ }).click(),

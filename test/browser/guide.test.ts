@@ -113,7 +113,7 @@ for (const [width, height] of [
           expect.soft(await page.locator('.captioned').boundingBox()).toEqual(stage)
           // This prompt says to watch the lists.
           if (step === 'wait') await expect(page.locator('.graph-text .list').first()).toBeVisible()
-          if (step === 'mistaken') await expect(page.locator('.graph-text')).toContainText('stale')
+          if (step === 'mistaken') await expect(page.locator('.graph-text')).toContainText(/dead”?\s*wrong/)
           if (step === 'recovered' && width > 390)
             await expect(page.locator('.age-chart .chart')).toBeInViewport({ ratio: 0.99 })
           if (step === 'shorten' && width <= 390)

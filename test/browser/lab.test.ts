@@ -23,7 +23,7 @@ test('the skeleton fails the first test, and an edit survives the way back from 
   await expect(page.locator('.own-text-shown')).toContainText(/hint.*Every node must learn.*Lesson 1/)
   expect(await violations(page)).toEqual([])
   await button(page, 'Show me').click()
-  await expect(page.locator('.story-moments [aria-current=step]')).toContainText('The entry stays missing')
+  await expect(page.locator('.story-moments [aria-current=step]')).toContainText('entry stays missing')
 
   await editor.focus()
   await page.keyboard.insertText('// mine\n')
@@ -54,6 +54,8 @@ test('a failure and its story fit a laptop, and stay through a lesson and a relo
   const expectFailureInView = async () => {
     await expect(page.locator('.story-moments [aria-current=step]')).toContainText('n3 puts n5 back')
     await expect(page.locator('[data-rule=single-step]')).toContainText('n3 sends “gossip” to n0')
+    await expect(page.locator('.step-table')).toBeVisible()
+    await expect(page.locator('.cm-marked, .step-sentence strong')).toHaveCount(0)
     await expect(page.locator('.cm-editor')).toBeVisible()
     for (const part of [
       page.locator('.script-tests'),
@@ -74,6 +76,26 @@ test('a failure and its story fit a laptop, and stay through a lesson and a relo
   await button(page, 'Back to my run').click()
   await expect(button(page, 'Show me')).toBeVisible()
   await expect(page.getByRole('button', { name: /1 fault/ })).toHaveCount(0)
+})
+
+test('on a phone, Show me has the story and the marked line in view together', async ({ page }) => {
+  test.setTimeout(120_000)
+  await page.setViewportSize({ width: 390, height: 664 })
+  const text = submission('stories/compares-with-undefined')
+  const scenario = { protocol: 'own', nodes: 6, code: { text, declares: {} } }
+  await openPage(page, `/${writeLink('run', JSON.stringify({ scenario }))}`)
+  await button(page, 'Run tests').click()
+  await expect(page.getByText(/of 9 tests passed/)).toBeVisible({ timeout: 60_000 })
+  await button(page, 'Failed join').click()
+  await button(page, 'Show me').click()
+  const marked = page.locator('.cm-marked').first()
+  await expect(marked).toContainText('time > memberList[id]')
+  for (const part of [marked, page.locator('.story-summary'), page.locator('.story-moments')]) {
+    await expect(part).toBeInViewport({ ratio: 0.99 })
+    const [box, bar] = [await part.boundingBox(), await page.locator('footer').boundingBox()]
+    expect(box.y + box.height, 'above the playback bar').toBeLessThanOrEqual(bar.y)
+  }
+  expect(await violations(page)).toEqual([])
 })
 
 test('a file of grade --failures opens with its test, reason and story', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { showView } from './controls.ts'
+import { openShare, showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 
@@ -74,7 +74,7 @@ test('dots are selected, walked, zoomed and given faults like the nodes of a sma
   await page.keyboard.press('i')
   await expect.poll(async () => (await dot.boundingBox())?.width).toBeGreaterThan(2 * box.width)
   await expect(dot).toBeInViewport()
-  await page.locator('.share').click()
+  await openShare(page, 'Picture')
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: /SVG/ }).click(),

@@ -62,7 +62,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await playRounds(10)
   await expectFrame('detection', /^n3 is down. 4 of 4/, /n3 detected by all after\s*1\.8\ss/)
 
-  const timeout = page.getByRole('slider', { name: 'Timeout' })
+  const timeout = page.getByRole('slider', { name: 'Timeout', exact: true })
   await timeout.press('Home')
   await timeout.press('ArrowRight')
   await expectFrame('short-timeout', /wrong about n0/, /0\.3\ss.*before: 1\.8\ss/)

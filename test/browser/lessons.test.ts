@@ -6,7 +6,7 @@ import { loadMessages } from '../../src/locales/index.ts'
 import { scenarioOf } from '../support/play.ts'
 import { atNight } from '../support/sample.ts'
 import { violations } from './axe.ts'
-import { showPage, switchToChinese } from './controls.ts'
+import { showPractice, showView, switchToChinese } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
 import { outcomeOf } from './lesson-outcome.ts'
@@ -237,6 +237,7 @@ test('a step by message in a lesson shows the whole merge in the panel', async (
   await openPage(page, '/?lesson=patience&at=3-ask')
   await expect(page.locator('.your-turn')).toBeVisible()
   await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
+  await showView(page, 'graph')
   // The first steps are messages to the killed node, which merges nothing.
   const caption = page.locator('.caption-words').first()
   await expect(async () => {
@@ -396,7 +397,7 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await page.getByRole('button', { name: 'Finish' }).click()
   await page.getByRole('button', { name: 'Next lesson' }).waitFor()
 
-  await showPage(page, 'lessons')
+  await showPractice(page)
   await page.getByRole('link', { name: 'One slow link' }).click()
   await expect(page.getByRole('heading', { name: 'One slow link' })).toBeVisible()
   await expect(page.locator('.chip'), 'its run has begun').toContainText('SWIM')

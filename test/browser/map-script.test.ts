@@ -17,6 +17,7 @@ test('a script with a Map gives the same digest as in Node, also on a branch in 
   expect(await call(page, 'digest')).toBe(digestOf(play(scenarioOf({ ...MAP_SCENARIO, actions }), 90)))
 
   await showView(page, 'code')
-  await expect(page.locator('.code-values')).toContainText('Set { ')
-  await expect(page.locator('.code-values tbody th')).toHaveText([/n0/, /n2/, /n4/])
+  await page.getByRole('button', { name: 'Next call' }).click()
+  const list = page.getByRole('row', { name: /^memberList/ }).getByRole('cell')
+  await expect(list).toHaveText([/\d/, '–', /\d/, '–', /\d/])
 })

@@ -46,7 +46,7 @@ test('Back, Forward and reload move between the pages and keep the run', async (
 test('Back leaves a lesson, and Forward and reload return to its question', async ({ page }) => {
   const expectOwnRun = await playOwnRun(page)
   await showPage(page, 'lessons')
-  await page.getByRole('link', { name: /^Clock skew/ }).click()
+  await page.getByRole('link', { name: '2.7 Clock skew' }).click()
   await expect(page).toHaveTitle('Clock skew · Gossip Playground')
   await expect(current(page)).toHaveText('Lessons')
   await page.getByRole('button', { name: 'Run without a prediction' }).click()

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { serve } from '../../scripts/testing/serve-page.mjs'
-import { openExperimentForm, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
+import { openExperimentForm, showPage, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { expectWorkingEditor } from './editor.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -45,6 +45,11 @@ test('after one visit the whole page works without its server', async ({ page })
     await expect(page.locator('dialog[open] section, dialog[open] form').first()).toBeVisible()
     await page.keyboard.press('Escape')
   }
+  for (const gallery of ['lessons', 'experiments'] as const) {
+    await showPage(page, gallery)
+    await expect(page.locator('.thumbnail path').first()).toBeAttached()
+  }
+  await showPage(page, 'playground')
   await openExperimentForm(page)
   await page.locator('.measure-form .prime').click()
   await expect(page.locator('.measure-chart .series .marker').first()).toBeVisible({ timeout: 60_000 })

@@ -5,7 +5,7 @@ import { buildFileIfNeeded, oneFile } from '../../scripts/build/build-page.mjs'
 import { inProject } from '../../scripts/project.mjs'
 import { scenarioOf } from '../support/play.ts'
 import { digestFromStart } from '../support/small-run.ts'
-import { showPage, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
+import { openShare, showPage, showView, switchToChinese, VIEW_NAMES } from './controls.ts'
 import { expectWorkingEditor } from './editor.ts'
 import { expect, test } from './fixture.ts'
 
@@ -74,7 +74,7 @@ for (const { where, open } of places)
     }
     await expectWorkingEditor(frame)
     await showPage(frame, 'lessons')
-    await expect(frame.getByRole('link', { name: /^Clock skew/ })).toBeVisible()
+    await expect(frame.getByRole('link', { name: '2.7 Clock skew' }).locator('circle').first()).toBeVisible()
     await showPage(frame, 'playground')
     await switchToChinese(frame)
     await expect(frame.getByRole('tab').first()).toHaveText(/\p{Script=Han}/u)
@@ -85,7 +85,7 @@ for (const { where, open } of places)
 
 test('the single-file build exports a GIF, and an MP4 or the reason why not', async ({ page }) => {
   await page.goto(pathToFileURL(inProject(oneFile)).href)
-  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await openShare(page, 'Animation')
   await page.getByLabel('To round').fill('1')
   await page.getByLabel('Played at').selectOption('16')
   const status = page.locator('.share-animation').getByRole('status')

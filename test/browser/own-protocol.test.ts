@@ -6,7 +6,7 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { STARTER_SCRIPT } from '../../src/sim/script/templates.ts'
 import { violations } from './axe.ts'
 import { showView } from './controls.ts'
-import { openEditor } from './editor.ts'
+import { expectInListing, openEditor } from './editor.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const OFF_BY_ONE = `let memberList = perMember(ABSENT)
@@ -102,7 +102,7 @@ test('a computed kind is shown by its name, and the workers agree with one threa
   await expect(page.locator('main')).toContainText(/hello [01]/)
 })
 
-test('the first crash pauses the run and marks its line, in the editor and the debugger', async ({
+test('the first crash pauses the run and marks its line, in the editor and the Code view', async ({
   page,
 }) => {
   await openScript(page)
@@ -116,8 +116,8 @@ test('the first crash pauses the run and marks its line, in the editor and the d
   await expect(page.locator('.cm-marked')).toContainText('!== ABSENT')
   await expect(page.locator('.step-values')).toContainText('i = 5')
   await showView(page, 'code')
-  await expect(page.locator('.code-text [aria-current]')).toHaveAttribute('data-line', '6')
-  await expect(page.locator('.code-step-summary')).toContainText('no entry 5')
+  await expect(page.locator('.code .cm-marked')).toContainText('!== ABSENT')
+  await expect(page.locator('.code .code-diagnostics')).toContainText('no entry 5')
   await expect(page.getByRole('alert')).toHaveCount(0)
 })
 
@@ -143,7 +143,7 @@ test('a program’s playback goes on past a crash', async ({ page }) => {
 
 test('text that is pasted while the tests start stays', async ({ page }) => {
   await openPage(page, '/?lesson=challenge-text-backward')
-  await expect(page.locator('.code-text')).toContainText('list[id] < memberList[id]')
+  await expectInListing(page, 'list[id] < memberList[id]')
   await button(page, 'Edit the code').click()
   const editor = page.locator('.cm-content')
   await expect(editor).toBeFocused()

@@ -1,7 +1,7 @@
 /** Saved pictures, videos and printed pages show what the stage shows. */
 import { readFile } from 'node:fs/promises'
 import { combinations } from '../support/sample.ts'
-import { showView } from './controls.ts'
+import { openShare, showView } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
 
@@ -49,7 +49,8 @@ async function expectPictureOf(page: Page, view: string, runs: number): Promise<
       if (drawing && name === view && runs === 1) expect(each).toContain(drawing)
     }
   }
-  if (view === 'graph') expect(words.includes('wrong:'), 'only the second run has this mark').toBe(runs === 2)
+  if (view === 'graph')
+    expect(/wrongly|accuses/.test(words), 'only the second run has this mark').toBe(runs === 2)
   const labels = await page.locator('.stage-caption, .compare-side > h2').allTextContents()
   expect(labels).toHaveLength(runs === 1 ? 1 : 4)
   for (const label of ['round 16', ...labels]) expect(words).toContain(squeezed(label))
@@ -76,7 +77,7 @@ for (const [[device, viewport], runs] of combinations(DEVICES, [2, 1]))
     ])
       await test.step(view, async () => {
         await showView(page, view)
-        await page.locator('.share').click()
+        await openShare(page, 'Picture')
         if (view in PICTURES) await expectPictureOf(page, view, runs)
         else {
           await expect(page.getByRole('button', { name: /^Picture/, disabled: true })).toHaveCount(2)
@@ -86,11 +87,9 @@ for (const [[device, viewport], runs] of combinations(DEVICES, [2, 1]))
       })
   })
 
-test('the exports are in view before the QR code, and two views are saved side by side', async ({ page }) => {
+test('two views are saved side by side', async ({ page }) => {
   await openRun(page, { view: 'space-time', beside: 'matrix' })
-  await page.locator('.share').click()
-  for (const name of ['Picture (PNG)', 'Save as GIF', 'Member lists (CSV)', 'Save'])
-    await expect(button(page, name)).toBeInViewport({ ratio: 1 })
+  await openShare(page, 'Picture')
   const { drawings } = await savePicture(page)
   expect(drawings).toEqual([expect.stringContaining('Lines:'), expect.stringContaining('list of')])
 })

@@ -1,6 +1,6 @@
 /** The page as a classroom gets it from the teacher's laptop: an insecure context, which lacks many browser APIs. */
 import { fileURLToPath } from 'node:url'
-import { openExperimentForm, showView, VIEW_NAMES } from './controls.ts'
+import { openExperimentForm, openShare, showView, VIEW_NAMES } from './controls.ts'
 import { expectWorkingEditor } from './editor.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
@@ -31,7 +31,7 @@ async function copyWith(page: Page, name: string): Promise<string> {
 
 test('a link and an embed code are copied', async ({ page }) => {
   await openPage(page)
-  await button(page, 'Share').click()
+  await openShare(page, 'Embed')
   expect(await copyWith(page, 'Copy')).toBe(await call(page, 'link'))
   expect(await copyWith(page, 'Copy the code')).toMatch(/^<iframe src="http:\/\/classroom\.test/)
 })
@@ -51,7 +51,7 @@ test('answers are copied, or shown if the browser refuses', async ({ page }) => 
 test('the page says what to press for a file that the browser blocks', async ({ page }) => {
   const advice = page.getByRole('dialog', { name: 'Finish saving in your browser' })
   await openPage(page)
-  await button(page, 'Share').click()
+  await openShare(page, 'Picture')
   await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'PNG' }).click()])
   await expect(advice).toHaveCount(0)
   const svg = page.getByRole('button', { name: 'SVG' })
@@ -68,7 +68,7 @@ test('the page says what to press for a file that the browser blocks', async ({ 
 test('the views, exports, experiments, large clusters and logs work', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 3)
-  await button(page, 'Share').click()
+  await openShare(page, 'Animation')
   await page.getByLabel('To round').fill('1')
   await page.getByLabel('Played at').selectOption('16')
   const status = page.locator('.share-animation').getByRole('status')

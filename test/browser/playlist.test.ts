@@ -132,6 +132,7 @@ test('a playlist opens from its link and from its file, beside the run, and can 
   await addStops(page, 'one', 'two')
   await button(page, 'Share playlist').click()
   const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue()
+  await page.locator('.share-part > summary', { hasText: 'File' }).click()
   const downloading = page.waitForEvent('download')
   await button(page, 'Save as a file').click()
   const buffer = await readFile(await (await downloading).path())

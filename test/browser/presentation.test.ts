@@ -70,9 +70,7 @@ test.describe('in a lecture hall', () => {
     await openPage(page, '/?lesson=noticing')
     await expect(page.locator('.graph-node')).toHaveCount(6)
     await page.keyboard.press('p')
-    const values = page
-      .locator('.graph-text .list text')
-      .filter({ hasText: /^(last timestamp |t=)\d+\.\d\d/ })
+    const values = page.locator('.graph-text .list text').filter({ hasText: /^has timestamp \d+\.\d\d/ })
     const sizes = () =>
       values.evaluateAll((texts: SVGTextElement[]) =>
         texts.map(

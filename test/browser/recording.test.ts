@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { BufferSource, Input, WEBM } from 'mediabunny'
+import { openShare } from './controls.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 
 const tickOf = async (page: Page): Promise<number> => (await call(page, 'state')).tick
@@ -114,7 +115,7 @@ test('a saved file opens elsewhere on the same frame, by button and by drop', as
   await call(page, 'seek', 333)
   const digest = await call(page, 'digest')
   const frame = await call(page, 'frame')
-  await page.getByRole('button', { name: 'Share' }).click()
+  await openShare(page, 'File')
   const downloading = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Save', exact: true }).click()
   const path = await (await downloading).path()
@@ -171,7 +172,7 @@ test('the URL tracks the run without adding history entries', async ({ page }) =
 test('the trace and the picture are exported as files', async ({ page }) => {
   await openPage(page)
   await call(page, 'step', 8)
-  await page.getByRole('button', { name: 'Share' }).click()
+  await openShare(page, 'Export', 'Picture')
   const heads: Record<string, string> = {
     'Events (JSON lines)': '{"scenario"',
     'Vector clocks (ShiViz)': 'n0 {"n0":1}',
@@ -190,7 +191,7 @@ test('the trace and the picture are exported as files', async ({ page }) => {
 
 test('a caption typed in Share is on the stage and in the picture, until it is cleared', async ({ page }) => {
   await openPage(page)
-  await page.getByRole('button', { name: 'Share', exact: true }).click()
+  await openShare(page, 'Picture')
   const savePicture = async () => {
     const downloading = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Picture (SVG)' }).click()

@@ -11,7 +11,8 @@ test('a task fails with one case, which opens at its moment', async ({ page }) =
   await expect(failure).toContainText('the newest that it has seen, but is ABSENT', { timeout: 30_000 })
   const node = /(n\d) reads a list/.exec(await failure.innerText())?.[1]
   await page.getByRole('button', { name: 'Show me' }).click()
-  await expect(page.locator('.code-bar strong')).toContainText(`${node} reads a message`)
+  await expect(page.locator('.step-sentence')).toContainText(`${node} reads a message`)
+  await expect(page.locator('.cm-marked').first(), 'the bug').toContainText('list[id] < memberList[id]')
   await expect(page.locator(':is(.lesson, .code-bar) .prime')).toHaveText(['Run tests'])
   await page.getByRole('button', { name: 'Back to my run' }).click()
   await expect.poll(async () => (await call(page, 'state')).nodes.length).toBe(8)

@@ -14,7 +14,7 @@ const TICK = 240
 /** A coordinator and the four nodes that are up. */
 const WORKERS = 5
 
-const timeoutOf = (page: Page) => page.getByRole('slider', { name: 'Timeout' })
+const timeoutOf = (page: Page) => page.getByRole('slider', { name: 'Timeout', exact: true })
 
 /** What the page's link holds: the scenario, the position and the view state. */
 async function sharedOf(page: Page) {

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { showView } from './controls.ts'
+import { openShare, showView } from './controls.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
 test('a node’s next timestamp is followed from its creation, also through a link', async ({
@@ -82,7 +82,7 @@ test('a pair is chosen by keyboard, is described in words, opens from a link and
   await expect(stage).toHaveAccessibleDescription(/each node’s timestamp/)
   await openPage(page, link)
   await expect(stage).toHaveAccessibleDescription(description)
-  await page.locator('.share').click()
+  await openShare(page, 'Picture')
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Picture (SVG)' }).click()
   expect(await readFile(await (await download).path(), 'utf8')).toContain('n0 detects the failure after')

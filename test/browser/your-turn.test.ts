@@ -1,3 +1,4 @@
+import { showPractice } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 test.use({ sharesContext: false, permissions: ['clipboard-read', 'clipboard-write'] })
@@ -30,7 +31,7 @@ test('a skipped task is reported, and can still be done', async ({ page }) => {
   await expect(page.locator('.chip')).toContainText('20 nodes')
   await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
   // The task is done exactly when the figure beside the slider reads 0.
-  const slider = page.getByRole('slider', { name: 'Timeout' })
+  const slider = page.getByRole('slider', { name: 'Timeout', exact: true })
   const [detection, falsePositives] = [0, 1].map((at) => page.locator('.trade-off .value').nth(at))
   do {
     await expect(status).toContainText('Not done yet')
@@ -146,7 +147,7 @@ test('a lesson that an earlier release stored as finished stays so, and is not c
   await button(page, 'Check').click()
   await expect(page.locator('.lesson-feedback')).toContainText('too high')
   await page.getByRole('link', { name: 'Lessons' }).click()
-  await expect(page.locator('.course-lesson').first().locator('> small')).toContainText('done')
+  await expect(page.locator('.course-lesson').first().locator('small')).toContainText('done')
 })
 
 test('an answer to an earlier version of a question is shown with the result, and copied', async ({
@@ -202,7 +203,7 @@ test('fault options do not carry over to the next challenge', async ({ page }) =
   await field.fill('-6')
   await field.press('Enter')
   await expect(page.locator('.lesson')).toContainText('Play on')
-  await page.getByRole('link', { name: 'Lessons' }).click()
+  await showPractice(page)
   await page.getByRole('link', { name: 'Disagreement' }).click()
   await expect(page.locator('.position b')).toHaveText('round 20')
   await page.getByRole('button', { name: 'Break something' }).click()

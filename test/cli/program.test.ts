@@ -6,6 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { inProject, root } from '../../scripts/project.mjs'
 import type { Context } from '../../src/cli/context.ts'
 import { createProgram } from '../../src/cli/program.ts'
+import { slowTest } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 
 const commands = createProgram({} as Context).commands.map((command) => command.name())
@@ -93,18 +94,22 @@ test('the same seed gives the same report, and another seed another', async () =
   expect(await spread('--seed 3')).not.toBe(await spread('--seed 4'))
 })
 
-test("npm run lab reads from the caller's folder, and falls back to the project root", () => {
-  const caller = mkdtempSync(join(tmpdir(), 'caller-'))
-  onTestFinished(() => rmSync(caller, { recursive: true }))
-  writeFileSync(join(caller, 'scenario.json'), '{ "nodes": 3 }')
-  // The environment that npm sets up for a script.
-  const env = { ...process.env, INIT_CWD: caller, npm_lifecycle_event: 'lab' }
-  const run = (path: string) =>
-    execFileSync(process.execPath, ['scripts/cli/any-command.mjs', 'run', path], {
-      cwd: root,
-      env,
-      stdio: 'pipe',
-    })
-  expect(JSON.parse(String(run('scenario.json')))).toMatchObject({ nodes: 3 })
-  expect(() => run('package.json')).toThrow('package.json: There is no field called "name".')
-}, 60_000)
+slowTest(
+  "npm run lab reads from the caller's folder, and falls back to the project root",
+  () => {
+    const caller = mkdtempSync(join(tmpdir(), 'caller-'))
+    onTestFinished(() => rmSync(caller, { recursive: true }))
+    writeFileSync(join(caller, 'scenario.json'), '{ "nodes": 3 }')
+    // The environment that npm sets up for a script.
+    const env = { ...process.env, INIT_CWD: caller, npm_lifecycle_event: 'lab' }
+    const run = (path: string) =>
+      execFileSync(process.execPath, ['scripts/cli/any-command.mjs', 'run', path], {
+        cwd: root,
+        env,
+        stdio: 'pipe',
+      })
+    expect(JSON.parse(String(run('scenario.json')))).toMatchObject({ nodes: 3 })
+    expect(() => run('package.json')).toThrow('package.json: There is no field called "name".')
+  },
+  60_000,
+)

@@ -177,18 +177,18 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
   const queue = emptyQueue<string>()
   const limit = retransmitLimit(mult, nodes, { dialect: dialectOf(dialect) })
   const given = fields.has('queue') ? fields.names('queue') : []
-  for (const name of given) enqueue(queue, subjectOf(name), name, 0)
+  for (const name of given) enqueue(queue, topicOf(name), name, 0)
   const lengths = fields.has('messages') ? numbers(fields, 'messages') : []
   for (const [i, bytes] of lengths.entries()) enqueue(queue, i, `message ${i}`, bytes)
   for (const [name, transmits] of Object.entries(fields.object('transmits')))
-    enqueue(queue, subjectOf(name), name, 0, transmits as number)
+    enqueue(queue, topicOf(name), name, 0, transmits as number)
   const drain = (given: Reader): number => {
     const allowance = { overhead: given.number('overhead'), bytes: given.number('limit') }
     return takeBroadcasts(queue, { ...allowance, transmits: limit, count: Number.POSITIVE_INFINITY }).length
   }
   switch (request.string('type')) {
     case 'enqueue-names':
-      for (const name of request.names('names')) enqueue(queue, subjectOf(name), name, 0)
+      for (const name of request.names('names')) enqueue(queue, topicOf(name), name, 0)
       // The vectors list the queue in reverse sending order.
       compareList(wanted, 'order', queue.updates)
       break
@@ -226,7 +226,7 @@ export function conformQueue({ dialect, initial, event, expected }: Vector): voi
 const subjects: string[] = []
 
 /** Messages with the same name have the same subject. */
-function subjectOf(name: string): number {
+function topicOf(name: string): number {
   if (!subjects.includes(name)) subjects.push(name)
   return 1000 + subjects.indexOf(name)
 }

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { slowTest } from '../support/cases.ts'
 import { conformPhi, PHI_DIALECTS } from './accrual.ts'
 import { COUNTER_DIALECTS, conformCounters } from './counters.ts'
 import { conformHeartbeat, HEARTBEAT_DIALECTS } from './heartbeat.ts'
@@ -56,7 +57,7 @@ for (const folder of others ? [own, others] : [own])
         if (conform) {
           test(vector.name, () => conform(vector))
           if (folder === own)
-            test(`${vector.name}: fails when mutated`, () => {
+            slowTest(`${vector.name}: fails when mutated`, () => {
               for (const other of altered(vector))
                 expect(() => conform(other), JSON.stringify(other)).toThrow()
             })

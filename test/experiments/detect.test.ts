@@ -36,11 +36,11 @@ describe('a simulated memberlist cluster detects failures like a real one', () =
     TIMEOUT_MS,
   )
 
-  test(
+  slowTest(
     'with three nodes, where none can confirm, the suspicion timeout is the minimum',
     async () => {
       const { firstSuspicion, firstDead } = await detect(
-        `--protocol swim --nodes 3 --trials ${IS_FULL ? 60 : 12} --param dialect=memberlist --quiet-rounds 1`,
+        '--protocol swim --nodes 3 --trials 60 --param dialect=memberlist --quiet-rounds 1',
       )
       expect((firstDead?.mean ?? 0) - (firstSuspicion?.mean ?? 0)).toBeCloseTo(4, 2)
     },
@@ -123,8 +123,8 @@ describe('the detect experiment', () => {
     expect(allDead?.mean).toBeCloseTo(20 - 0.5, 0)
   })
 
-  test('finds false positives under message loss', async () => {
-    const line = `--protocol swim --nodes 8 --trials 1 --rounds 1 --quiet-rounds ${IS_FULL ? 300 : 120}`
+  slowTest('finds false positives under message loss', async () => {
+    const line = '--protocol swim --nodes 8 --trials 1 --rounds 1 --quiet-rounds 300'
     expect((await detect(line)).falseAlarmsPerNodeHour).toBe(0)
     const { falseAlarmsPerNodeHour, falseDeathsPerNodeHour } = await detect(
       `${line} --loss 20 --param indirectChecks=0`,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { detectInLargeCluster } from '../../src/experiments/detect.ts'
-import { IS_FULL, nightly } from '../support/cases.ts'
+import { IS_FULL, nightly, slowTest } from '../support/cases.ts'
 import { scenarioOf } from '../support/play.ts'
 
 /** Three hundred failures in a large cluster take half a minute, and longer on a busy machine. */
@@ -37,7 +37,7 @@ test('every failure in a large-cluster trial is detected', () => {
   expect(quiet.messages).toEqual({ sent: 2, received: 2 })
 })
 
-test('a node that already believed the victim dead does not count as detecting it', () => {
+slowTest('a node that already believed the victim dead does not count as detecting it', () => {
   const halves = crowdOf(16, 'paper', [{ at: 0, kind: 'partition', members: '0-7' }])
   const { found } = detectInLargeCluster(halves, { trials: 2, rounds: 60, quietRounds: 1 })
   for (const { firstSuspicion, firstDead } of found) expect(firstSuspicion).toBeLessThan(firstDead ?? 0)

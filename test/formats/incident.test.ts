@@ -6,11 +6,12 @@ import { MAX_INCIDENT_EVENTS, writeIncident } from '../../src/formats/incident.t
 import { readScenarioFile } from '../../src/formats/reader.ts'
 import { SCHEMAS } from '../../src/formats/schemas.ts'
 import { anonymize, buildIncident } from '../../src/interop/logs/incident.ts'
-import { readLogs, textFile } from '../../src/interop/logs/read.ts'
+import { readLogs } from '../../src/interop/logs/read.ts'
 import recorded from '../../src/lessons/real-logs/incident.json' with { type: 'json' }
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { type Incident, isLoggedBelief, type LoggedEvent } from '../../src/sim/trace/incident.ts'
 import { contentOf, errorOf } from '../support/files.ts'
+import { textFile } from '../support/text-file.ts'
 
 const FOLDER = inProject('test/interop/captures/serf-outage')
 const read = await readLogs(

@@ -11,6 +11,7 @@ import { positionOf } from '../../src/views/matrix/axes.ts'
 import { FIRST_CELL, fittedLayout } from '../../src/views/matrix/geometry.ts'
 import { matrixScene } from '../../src/views/matrix/picture.ts'
 import { pairPicture } from '../../src/views/matrix/scene.ts'
+import { slowTest } from '../support/cases.ts'
 import { drawGraph } from '../support/graph.ts'
 import { lightPalette } from '../support/light-palette.ts'
 import { readMatrix } from '../support/matrix.ts'
@@ -116,7 +117,7 @@ describe.each(pictures)('the picture of $name', ({ name, scenario, tick, choose 
     expectGolden(`${view}-${name}`, await draw(await open()))
   })
 
-  test('is identical however the cursor got there', async () => {
+  slowTest('is identical however the cursor got there', async () => {
     const run = await open()
     const first = [await graphOf(run), matrixOf(run)]
     for (const away of [tick + 137, 0, tick - 15]) {

@@ -4,6 +4,7 @@ import { defaultSettings, SYSTEMS } from '../../src/experiments/advisor/systems.
 import { MAX_CONFIG_LENGTH, readConfig, settingsOf } from '../../src/interop/config/read.ts'
 import { writeConfig } from '../../src/interop/config/write.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { slowTest } from '../support/cases.ts'
 
 /** Each system with its settings as `key=value@line`, then the errors as `code@line` and the warnings as `(code@line)`. */
 function summary(text: string): string {
@@ -337,7 +338,7 @@ test('no text of the file is in the result', () => {
   expect(JSON.stringify(config)).not.toContain('hunter2')
 })
 
-test('oversized and deeply nested text gets an error', () => {
+slowTest('oversized and deeply nested text gets an error', () => {
   expect(summary('#'.repeat(MAX_CONFIG_LENGTH + 1))).toBe('too-long')
   expect(summary('x'.repeat(300_001))).toBe('too-long')
   expect(summary(`${'# note\n'.repeat(40_000)}phi_convict_threshold: 9`)).toBe(

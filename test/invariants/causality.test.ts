@@ -94,7 +94,7 @@ function tryCone(
 describe('the causal cone of a step', () => {
   invariant(
     'is the transitive closure of process order and messages',
-    CASES.law,
+    CASES.invariant,
     {},
     ({ scenario, rounds }, rng) => {
       const chunks = play(scenario, rounds)

@@ -1,6 +1,7 @@
 /** Elapsed time is not the time of day: timeouts measured on a settable clock cause false positives. */
 import { describe, expect, test } from 'vitest'
 import { LIVE } from '../../src/sim/core/members/belief.ts'
+import { someOf } from '../support/cases.ts'
 import { hear, play, scenarioOf } from '../support/play.ts'
 
 /** Counts the false positives after 40 rounds in which the only fault is a wall clock step. */
@@ -34,7 +35,7 @@ describe('a step of the wall clock', () => {
     ['central', { tFailMs: 3000 }],
   ] as const
 
-  test.each(detectors)('has no effect on %s %j', (protocol, params) => {
+  test.each(someOf(detectors, 3))('has no effect on %s %j', (protocol, params) => {
     for (const aheadMs of [60_000, -60_000]) expect(alarms(protocol, params, aheadMs)).toBe(0)
   })
 

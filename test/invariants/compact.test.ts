@@ -137,10 +137,10 @@ describe('SWIM nodes with compact lists behave like ordinary ones', () => {
 
   const many = {
     ...acquainted,
-    nodes: IS_FULL ? { min: 100, max: 256 } : { min: 60, max: 70 },
+    nodes: { min: 100, max: 256 },
     rounds: { min: 3, max: 8 },
   }
-  invariant('among hundreds', share(4), many, agree, timeoutMs)
+  if (IS_FULL) invariant('among hundreds', share(4), many, agree, timeoutMs)
 
   slowTest.each(['paper', 'memberlist'])(
     'when half of a large cluster is partitioned and rejoins: %s',

@@ -15,7 +15,7 @@ import {
   type PlainEvent,
   type TraceDivergence,
 } from '../../src/sim/trace/queries/divergence.ts'
-import { share, TIMEOUT_MS } from '../support/cases.ts'
+import { share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { drawScenario } from '../support/numbered-scenarios.ts'
 import { digestOf, endTick, hear, play, traceOf } from '../support/play.ts'
 
@@ -54,7 +54,7 @@ function compared(number: number, differenceIn: (scenario: Scenario) => Partial<
   return { here, there, divergence, varied: made.value, scenario }
 }
 
-test(
+slowTest(
   'an identical comparison run never diverges',
   () => {
     fc.assert(

@@ -5,7 +5,7 @@ import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { DATA_INVARIANTS } from '../../src/sim/invariants/data.ts'
 import { PARTIAL_VIEW_INVARIANTS } from '../../src/sim/invariants/partial-views.ts'
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
-import { share, TIMEOUT_MS } from '../support/cases.ts'
+import { share, slowTest, TIMEOUT_MS } from '../support/cases.ts'
 import { drawListingCase, protocolListingOf } from '../support/listings.ts'
 
 /** Returns the first invariant that one of the cases violates with the line replaced, if any. */
@@ -26,7 +26,7 @@ function firstViolation(
       LOCAL_REGISTRY,
       invariants,
     )
-    if (violation) return `${violation.law}: ${violation.message}, in case ${number}`
+    if (violation) return `${violation.invariant}: ${violation.message}, in case ${number}`
   }
 }
 
@@ -51,10 +51,12 @@ const BUGS = [
 ]
 
 test('every invariant about data has a planted bug', () => {
-  expect(new Set(BUGS.map(([law]) => law))).toEqual(new Set(OWN_INVARIANTS.map(({ name }) => name)))
+  expect(new Set(BUGS.map(([invariant]) => invariant))).toEqual(
+    new Set(OWN_INVARIANTS.map(({ name }) => name)),
+  )
 })
 
-test.each(BUGS)('%s fails in %s if `%s` becomes `%s`', (law, protocol, line, planted) => {
-  const only = OWN_INVARIANTS.filter(({ name }) => name === law)
-  expect(firstViolation(protocol, 60, only, line, planted)).toMatch(new RegExp(`^${law}:`))
+slowTest.each(BUGS)('%s fails in %s if `%s` becomes `%s`', (invariant, protocol, line, planted) => {
+  const only = OWN_INVARIANTS.filter(({ name }) => name === invariant)
+  expect(firstViolation(protocol, 60, only, line, planted)).toMatch(new RegExp(`^${invariant}:`))
 })

@@ -128,7 +128,7 @@ test(
         for (const round of [trace.rounds, 90, 30]) insistOnAll(trace, subject.whole(), round)
       }),
       {
-        numRuns: CASES.law,
+        numRuns: CASES.invariant,
         examples: [MIDDLE_BUDGET, SMALL_BUDGET, 1_000_000].map((budget) => [budget, REWRITTEN]),
       },
     )

@@ -26,7 +26,7 @@ const memories = ({ hosts }: FastEngine) =>
   hosts.map((host) => host && structuredClone({ memory: host.memory(), members: host.members() }))
 
 describe('the fast engine matches the traced engine', () => {
-  invariant('round by round', CASES.law, { actions: 10 }, ({ scenario: any, rounds }) => {
+  invariant('round by round', CASES.invariant, { actions: 10 }, ({ scenario: any, rounds }) => {
     const scenario = known(any)
     const whole = createLocalEngine({ scenario, registry, records: false })
     const fast = createFastEngine({ scenario, registry })

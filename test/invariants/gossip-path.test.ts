@@ -170,7 +170,7 @@ function isBefore(a: Infection['offset'], b: Infection['offset']): boolean {
 describe('the spread of a stamp', () => {
   invariant(
     'exists for exactly the nodes that have the stamp, at any position',
-    CASES.law,
+    CASES.invariant,
     {},
     ({ scenario, rounds }, rng) => {
       const chunks = play(scenario, rounds)

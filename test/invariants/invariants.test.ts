@@ -12,7 +12,7 @@ const { faults } = LOCAL_REGISTRY
 
 describe('in every run', () => {
   for (const { sentence, protocols, check } of INVARIANTS)
-    invariant(sentence, CASES.law, { protocols }, ({ scenario, rounds }) => {
+    invariant(sentence, CASES.invariant, { protocols }, ({ scenario, rounds }) => {
       const chunks = play(scenario, rounds)
       check({ scenario, rounds, chunks, faults, protocol: findProtocol(scenario, LOCAL_REGISTRY) })
     })

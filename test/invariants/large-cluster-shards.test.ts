@@ -80,7 +80,7 @@ const OF_SOME_MESSAGES = registry.faults.filter(({ fields }) => fields.some(({ n
 describe.each(['timestamps', 'heartbeats', 'swim', 'rumour'])(
   'a large cluster of %s is the same when sharded',
   (protocol) => {
-    test.each(OF_SOME_MESSAGES)('when $kind hits every second message', ({ kind }) =>
+    test.each(someOf(OF_SOME_MESSAGES, 1))('when $kind hits every second message', ({ kind }) =>
       agree(scenarioOf({ protocol, nodes: 8, actions: [{ at: 0, kind, percent: 50 }] }), 20, 2),
     )
   },

@@ -113,7 +113,7 @@ describe('an action', () => {
     expect(digestOf(chunks)).toBe(digestOf(play(next, rounds + 1)))
   })
 
-  invariant('in the round that comes next does so, too', CASES.law, {}, async (one, rng) => {
+  invariant('in the round that comes next does so, too', CASES.invariant, {}, async (one, rng) => {
     const { scenario, rounds } = one
     const { next, at } = act(scenario, rounds, rng)
     const run = createLocalRun(scenario, registry)

@@ -9,7 +9,7 @@ import type { Run } from '../../src/session/session.ts'
 import { DEAD, STALE, SUSPECT, UNKNOWN } from '../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { cloneFrame, type Frame } from '../../src/sim/trace/frame.ts'
-import { IS_FULL, IS_NIGHTLY, share, slowShare, slowTest, TIMEOUT_MS } from '../support/cases.ts'
+import { IS_FULL, IS_NIGHTLY, share, slowShare, slowTest, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { invariant } from '../support/invariant.ts'
 import { TEXT_CHECKS, textChecksFor } from '../support/page-text/checks.tsx'
 import { momentsOf } from '../support/page-text/moments.ts'
@@ -20,7 +20,7 @@ const RUNS = IS_NIGHTLY ? share(200) : slowShare(40)
 const SIZES = { nodes: { min: 1, max: IS_FULL ? 6 : 5 }, rounds: { min: 3, max: IS_FULL ? 24 : 8 } }
 
 describe('the page’s statements are true after every round of any run', () => {
-  for (const { name, holds } of LOCAL_REGISTRY.protocols)
+  for (const { name, holds } of someOf(LOCAL_REGISTRY.protocols, 4))
     invariant(
       `of ${name}`,
       // A node table has far fewer statements than a member list.

@@ -280,7 +280,7 @@ function firstCaught(name: string, invariant: string): FuzzCase | null {
 function search(bug: Bug, invariant: string): FuzzCase | null {
   for (let number = 0; number < MAX_SCHEDULES; number++) {
     const schedule = generateFuzzCase(SEED, number, REGISTRY)
-    if (checkFuzzCase(schedule, REGISTRY, only(invariant), playWith(bug)).violation?.law === invariant)
+    if (checkFuzzCase(schedule, REGISTRY, only(invariant), playWith(bug)).violation?.invariant === invariant)
       return schedule
   }
   return null

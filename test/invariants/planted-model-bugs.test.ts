@@ -13,6 +13,7 @@ import { AGREEMENT_INVARIANTS, REAL_SYSTEM_INVARIANTS } from '../../src/sim/inva
 import { INVARIANTS } from '../../src/sim/invariants/registry.ts'
 import { byStream, messageTo, PUSH_PULL } from '../../src/sim/protocols/swim/messages.ts'
 import type { PlainState } from '../../src/sim/protocols/swim/state.ts'
+import { slowTest } from '../support/cases.ts'
 import { type Bug, playPlanted } from '../support/planted.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -309,14 +310,14 @@ const PLANTED: Readonly<Record<string, Planted>> = {
 }
 
 describe('a deviation from the real systems is caught:', () => {
-  test.each(Object.entries(PLANTED))('%s', (_name, { invariant, scenario, bug }) => {
+  slowTest.each(Object.entries(PLANTED))('%s', (_name, { invariant, scenario, bug }) => {
     const schedule = { scenario: scenarioOf(scenario), rounds: 60 }
     const selected = INVARIANTS.filter(({ name }) => name === invariant)
     const violationOf = (planted: Bug) =>
       checkFuzzCase(schedule, LOCAL_REGISTRY, selected, (one) => playPlanted(one, LOCAL_REGISTRY, planted))
         .violation
     expect(violationOf({})).toBe(null)
-    expect(violationOf(bug)?.law).toBe(invariant)
+    expect(violationOf(bug)?.invariant).toBe(invariant)
   })
 
   test('there is one for each of their invariants', () => {

@@ -14,7 +14,7 @@ import { digestOf, endTick, hear, play, scenarioOf } from '../support/play.ts'
 const params = { spread: 'relay' }
 const listing = protocolListingOf('timestamps')
 
-test.each([
+slowTest.each([
   [5, 2847],
   [12, 46_104],
 ])('%i nodes send %i messages in 40 rounds, with or without a trace', (nodes, messages) => {
@@ -48,7 +48,9 @@ test.each([
     params,
     code: { text: listing.text.replace(right, wrong), members: '' },
   })
-  expect(checkFuzzCase({ scenario, rounds: 4 }, LOCAL_REGISTRY, INVARIANTS).violation?.law).toBe('relayed')
+  expect(checkFuzzCase({ scenario, rounds: 4 }, LOCAL_REGISTRY, INVARIANTS).violation?.invariant).toBe(
+    'relayed',
+  )
 })
 
 test('a 25th node is refused, in a scenario and as a join', () => {

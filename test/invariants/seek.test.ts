@@ -10,7 +10,7 @@ const SEEKS = 500
 
 /** A run with some kills and restarts, so that frames differ in more than timestamps. */
 function anyScenario(run: number) {
-  const rng = createRng(run, 0, 0, 'seek law')
+  const rng = createRng(run, 0, 0, 'seek')
   const nodes = 2 + rng.below(9)
   const actions = Array.from({ length: 8 }, () => ({
     at: rng.below(ROUNDS * 10),
@@ -40,7 +40,7 @@ test(sentence, { timeout: TIMEOUT_MS }, () => {
       straight.push(frameDigest(played))
     }
     const sought = trace.firstFrame()
-    const rng = createRng(run, 1, 0, 'seek law')
+    const rng = createRng(run, 1, 0, 'seek')
     for (let seek = 0; seek < SEEKS; seek++) {
       const tick = rng.below(last + 1)
       trace.seek(sought, tick)

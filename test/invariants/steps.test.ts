@@ -5,7 +5,7 @@ import { readMemberLists } from '../../src/model/lists/rows.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
 import { cloneFrame } from '../../src/sim/trace/frame.ts'
-import { slowShare } from '../support/cases.ts'
+import { slowShare, someOf } from '../support/cases.ts'
 import { insist, invariant } from '../support/invariant.ts'
 import { openLocalRun, stateOf } from '../support/open-run.ts'
 import { pressStep } from '../support/steps.ts'
@@ -52,7 +52,7 @@ function expectNamed(run, { observer, member, belief }, caption) {
   )
 }
 
-for (const { name } of DECLARATIONS.filter(detectsFailures)) {
+for (const { name } of someOf(DECLARATIONS.filter(detectsFailures), 2)) {
   const options = { protocols: [name], nodes: { min: 2, max: 6 }, rounds: { min: 4, max: 20 } }
 
   invariant(

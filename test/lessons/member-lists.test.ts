@@ -46,7 +46,7 @@ test('every other table shows the paused node as suspect when it resumes', () =>
   expect([0, 1, 2, 3, 4].map((observer) => beliefs[observer * nodes + 5])).toEqual(Array(5).fill(SUSPECT))
 })
 
-test.each(LESSONS)('$name points at no row, since a phone shows strips instead', async ({ load }) => {
+test.each(LESSONS)('$name points at no row, since a phone shows cards instead', async ({ load }) => {
   const [, { en, zh }] = await load()
   for (const text of [en, zh].flatMap(({ questions, practice }) => [
     ...questions.map(({ scene }) => scene),

@@ -3,6 +3,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { readCluster } from '../../src/model/read.ts'
 import { OBSERVER_DOWN } from '../../src/sim/core/records/round-sample.ts'
+import { someOf } from '../support/cases.ts'
 import { columnFrom, openLocalCluster } from '../support/local-cluster.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -24,7 +25,7 @@ const CASES = ['timestamps', 'swim'].flatMap((protocol) =>
   [12, 300].flatMap((nodes) => Object.keys(FAULTS).map((fault) => ({ protocol, nodes, fault }))),
 )
 
-test.each(CASES)('$nodes nodes of $protocol with $fault', async ({ protocol, nodes, fault }) => {
+test.each(someOf(CASES, 2))('$nodes nodes of $protocol with $fault', async ({ protocol, nodes, fault }) => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }), { startWorkers })
   const states = new Set<string>()
   const captions = new Set<string>()

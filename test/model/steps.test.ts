@@ -7,6 +7,7 @@ import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { STALE } from '../../src/sim/core/members/belief.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
+import { someOf } from '../support/cases.ts'
 import { PROTOCOL_LISTINGS } from '../support/listings.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -125,7 +126,7 @@ describe('SWIM', () => {
     )
   })
 
-  test.each(['paper', 'memberlist', 'serf'])(
+  test.each(someOf(['paper', 'memberlist', 'serf'], 1))(
     'reaches a suspicion in fewer than ten steps: %s',
     async (dialect) => {
       for (let seed = 1; seed <= 8; seed++) {

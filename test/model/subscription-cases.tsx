@@ -1,7 +1,9 @@
 /** Components that must compile, and some that must not. `subscriptions.test.ts` runs the compiler on this file. */
+
+import { usePage } from '../../src/app/page.ts'
 import { useLive, useLiveValue } from '../../src/model/use-run.ts'
 import { type LiveProps, peek, type RunProps, type SessionProps } from '../../src/session/session.ts'
-import { subjectOf } from '../../src/session/subject/subject.ts'
+import { topicOf } from '../../src/session/topic/topic.ts'
 
 const Child = ({ run }: LiveProps) => run.frame.tick
 
@@ -9,7 +11,7 @@ export function Subscribed({ run: handle }: RunProps) {
   const run = useLive(handle)
   const rounds = useLiveValue(handle, ({ trace }) => trace.rounds)
   const rewind = () => handle.player.seek(peek(handle).frame.tick - 1)
-  return [run.frame.tick, subjectOf(run), rounds, rewind, <Child key="child" run={run} />]
+  return [run.frame.tick, topicOf(run), rounds, rewind, <Child key="child" run={run} />]
 }
 
 export function Unsubscribed({ run }: RunProps) {
@@ -21,7 +23,7 @@ export function Unsubscribed({ run }: RunProps) {
     // @ts-expect-error
     run.schedule,
     // @ts-expect-error
-    subjectOf(run),
+    topicOf(run),
     // @ts-expect-error
     <Child key="child" run={run} />,
   ]
@@ -30,4 +32,10 @@ export function Unsubscribed({ run }: RunProps) {
 export function UnsubscribedSession({ run }: SessionProps) {
   // @ts-expect-error
   return run.simulation?.frame
+}
+
+export function FromPage() {
+  const { run } = usePage()
+  // @ts-expect-error
+  return run.frame
 }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { en as t } from '../../src/locales/en.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
+import { slowTest } from '../support/cases.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { FIGURES } from '../support/page-text/failures.tsx'
 import { scenarioOf } from '../support/play.ts'
@@ -69,7 +70,7 @@ test('SWIM explains its false positives after a heal for as long as they rise', 
   expect(await echoTicks('paper', 380)).toEqual({ ticks, falsePositives: 49 })
 })
 
-test.each([
+slowTest.each([
   ['paper', 200],
   ['paper', 700],
   ['memberlist', 380],

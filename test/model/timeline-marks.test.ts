@@ -31,7 +31,10 @@ describe('marks on the timeline', () => {
     const actions = [20, 20, 20, 30].map((at, node) => ({ at, kind: 'kill', node }))
     const scenario = scenarioOf({ nodes: 6, actions })
     const kills = clusterEventsOf(traceOf(scenario, play(scenario, 4))).filter(({ kind }) => kind === 'down')
-    expect(timelineMarks(kills, en).map(({ text }) => text)).toEqual(['3 nodes killed', 'n3 killed'])
+    expect(timelineMarks(kills, en, scenario.params).map(({ text }) => text)).toEqual([
+      '3 nodes killed',
+      'n3 killed',
+    ])
   })
 
   test('are all placed before any gets a label', () => {

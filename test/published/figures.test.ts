@@ -12,6 +12,7 @@ import { sweepRows } from '../../src/experiments/sweep/table.ts'
 import { createSimulation, simulate } from '../../src/index.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
+import { slowTest } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { contentOf } from '../support/files.ts'
 
@@ -66,7 +67,7 @@ describe.each(releases)('release %s', (_, { rules, scenario, link, savedRun, rep
           expect(sweepRows(opened.plan, opened.found)).toMatchObject(table.rows)
       })
 
-      test('is measured again with the same figures from a plan that names its edition', async () => {
+      slowTest('is measured again with the same figures from a plan that names its edition', async () => {
         const out = join(folder, `${rules}-${plan.measure}.jsonl`)
         const { stdout } = await cli(['sweep', '-', '--out', out], {
           stdin: JSON.stringify({ rules, ...plan }),
@@ -96,7 +97,7 @@ describe('files with bare ticks under a φ preset', () => {
     },
   )
 
-  test('sweep measures the same plan again, and keeps a copy of the old results', async () => {
+  slowTest('sweep measures the same plan again, and keeps a copy of the old results', async () => {
     const out = join(folder, 'old.jsonl')
     writeFileSync(out, results)
     const { code, stderr } = await cli(['sweep', '-', '--out', out], { stdin: results.split('\n')[0] })

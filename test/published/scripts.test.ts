@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { readScenario } from '../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../src/sim/engine/traced/local-engine.ts'
+import { slowTest } from '../support/cases.ts'
 import { protocolListingOf } from '../support/listings.ts'
 
 const RELEASED_REDIS = readFileSync(join(import.meta.dirname, 'redis-listing-ef7b05c8.txt'), 'utf8')
@@ -56,11 +57,11 @@ const redis = {
   ],
 }
 
-test('the released Redis listing gives the result of the protocol under the edition of its link', () => {
+slowTest('the released Redis listing gives the result of the protocol under the edition of its link', () => {
   expect(outcomeOf({ ...redis, code: { text: RELEASED_REDIS } }, 20, 5)).toEqual(outcomeOf(redis, 20, 5))
 })
 
-test.each(['', '0'])(
+slowTest.each(['', '0'])(
   'the released Redis listing runs in a file without an edition, on nodes "%s"',
   (members) => {
     expect(outcomeOf({ ...redis, code: { text: RELEASED_REDIS, members } }, 20).crashes).toEqual([])

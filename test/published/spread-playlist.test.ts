@@ -1,7 +1,7 @@
 /** A playlist of 1.3.0 that read a detection off Spread still leads to it. The browser suite presses the button. */
 import { expect, test } from 'vitest'
 import { crashToShow } from '../../src/model/crash-story.ts'
-import { subjectOf } from '../../src/session/subject/subject.ts'
+import { topicOf } from '../../src/session/topic/topic.ts'
 import { showDetection } from '../../src/views/spread/curve-section.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
@@ -18,7 +18,7 @@ test.each([display, {}, { selected: 1 }])(
     const crash = crashToShow(run)
     showDetection(run, crash)
     const { view: next, story } = run.viewState.get()
-    expect([next, subjectOf(run).member, run.shownTick, crash.givenUp.size]).toEqual([
+    expect([next, topicOf(run).member, run.shownTick, crash.givenUp.size]).toEqual([
       'space-time',
       3,
       asked,

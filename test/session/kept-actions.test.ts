@@ -3,6 +3,7 @@ import { baselineOf, rerunWithBaseline } from '../../src/app/playground/controls
 import { withSetting } from '../../src/app/playground/controls/changes.ts'
 import { adaptActions, settingsDraftOf } from '../../src/app/playground/settings/settings-draft.ts'
 import { drawAt, openLocalRun, stateOf } from '../support/open-run.ts'
+import { openPage } from '../support/page.ts'
 import { scenarioOf } from '../support/play.ts'
 import file from './calls-then-kill.json' with { type: 'json' }
 
@@ -14,9 +15,11 @@ test('another timeout keeps every action, also a call or a fault on one message,
   await run.act({ at: 10, kind: 'drop', from: 0, seq: 1 })
   const { actions } = stateOf(run).scenario
   await drawAt(run, 200)
-  await rerunWithBaseline(run, (base) => withSetting(base, 'tFailMs', 3000, run.registry))
+  const page = openPage(run)
+  await rerunWithBaseline(page, (base) => withSetting(base, 'tFailMs', 3000, run.registry))
   expect(stateOf(run).scenario).toMatchObject({ params: { tFailMs: 3000 }, actions })
-  expect(baselineOf(run).detection).toMatchObject({ node: 3 })
+  expect(baselineOf(page).detection).toMatchObject({ node: 3 })
+  expect(baselineOf(openPage(run)), 'another page has its own').toBeNull()
 })
 
 test('the settings warn that a new loss replaces the one that the slider has started', () => {

@@ -4,37 +4,40 @@ import { en } from '../../src/locales/en.ts'
 import { stepAtCursor } from '../../src/model/simulated/current-step.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { stepsOf } from '../../src/session/steps/steps.ts'
-import { subjectOf } from '../../src/session/subject/subject.ts'
+import { topicOf } from '../../src/session/topic/topic.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
+import { someOf } from '../support/cases.ts'
 import { drawAt, openLocalRun, stateOf } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 import { stepUntil } from '../support/steps.ts'
 
 const KILL = { at: 100, kind: 'kill', node: 3 }
 
-test.each(DECLARATIONS.filter(detectsFailures).map(({ name }) => name))(
-  '%s: every event about a belief leads to the step that changes it',
-  async (protocol) => {
-    const actions = [KILL, { at: 500, kind: 'partition', members: '0-1' }, { at: 750, kind: 'heal' }]
-    const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
-    const run = openLocalRun(scenarioOf({ protocol, nodes: 5, params, actions }))
-    await drawAt(run, 1000)
-    const events = run.events.filter((event) => 'to' in event)
-    expect(events.length).toBeGreaterThan(2)
-    for (const event of events) {
-      const { tick, node, observer } = event
-      await run.player.showStep(event)
-      run.player.draw(0, false)
-      const changers = stepAtCursor(run).happenings.filter(
-        (each) => each.tick === tick && each.changes.some(({ member }) => member === node),
-      )
-      expect(changers.map((each) => each.node)).toContainEqual(observer ?? expect.any(Number))
-      expect(subjectOf(run).member).toBe(node)
-      expect(readTracedCluster(run, en).caption().text).toContain(`n${node}`)
-    }
-  },
-)
+test.each(
+  someOf(
+    DECLARATIONS.filter(detectsFailures).map(({ name }) => name),
+    2,
+  ),
+)('%s: every event about a belief leads to the step that changes it', async (protocol) => {
+  const actions = [KILL, { at: 500, kind: 'partition', members: '0-1' }, { at: 750, kind: 'heal' }]
+  const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
+  const run = openLocalRun(scenarioOf({ protocol, nodes: 5, params, actions }))
+  await drawAt(run, 1000)
+  const events = run.events.filter((event) => 'to' in event)
+  expect(events.length).toBeGreaterThan(2)
+  for (const event of events) {
+    const { tick, node, observer } = event
+    await run.player.showStep(event)
+    run.player.draw(0, false)
+    const changers = stepAtCursor(run).happenings.filter(
+      (each) => each.tick === tick && each.changes.some(({ member }) => member === node),
+    )
+    expect(changers.map((each) => each.node)).toContainEqual(observer ?? expect.any(Number))
+    expect(topicOf(run).member).toBe(node)
+    expect(readTracedCluster(run, en).caption().text).toContain(`n${node}`)
+  }
+})
 
 test('an event without a step is shown just after it', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5, actions: [KILL] }))

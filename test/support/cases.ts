@@ -3,7 +3,7 @@ import { combinations, IS_FULL, IS_NIGHTLY, share, slowShare, TIMEOUT_MS } from 
 
 export { combinations, IS_FULL, IS_NIGHTLY, share, slowShare, TIMEOUT_MS }
 
-/** A test that needs many trials or a very large cluster. It runs in the full suite only. */
+/** A test that needs many trials, a long run or a very large cluster. It runs in the full suite only. */
 export const slowTest = test.runIf(IS_FULL)
 
 /** A statistical test whose bound holds only for a sample that is too slow for the full suite. */
@@ -13,7 +13,7 @@ export const CASES = {
   /** A property of a single function. */
   plain: share(200, 25),
   /** An invariant over a whole run. */
-  law: share(120),
+  invariant: share(120),
   /** An invariant that needs several runs of one scenario. */
   costly: share(40),
 }

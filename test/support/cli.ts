@@ -13,6 +13,9 @@ export async function cli(
     stdout: (text) => {
       stdout += text
     },
+    stdoutBytes: (bytes) => {
+      stdout += Buffer.from(bytes).toString()
+    },
     stderr: (text) => {
       stderr += text
     },

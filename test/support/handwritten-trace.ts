@@ -9,10 +9,8 @@ import {
   FROZE,
   GARBLED,
   headWord,
-  highWord,
   JUDGE,
   LEARN,
-  lowWord,
   MOVED,
   NOTE,
   PAUSE,
@@ -24,6 +22,7 @@ import {
   WAKE,
 } from '../../src/sim/core/records/event.ts'
 import { createTrace, type Trace } from '../../src/sim/trace/trace.ts'
+import { highWord, lowWord } from './words.ts'
 
 /** The size of every message in these traces. */
 export const WRITTEN_BYTES = 8

@@ -1,4 +1,5 @@
 import { createRun, type Run, type RunOptions } from '../../src/session/session.ts'
+import { parseRunFile } from '../../src/session/share/file.ts'
 import type { Scenario } from '../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../src/sim/engine/traced/local-run.ts'
@@ -24,4 +25,10 @@ export function stateOf(run: Run) {
 export async function drawAt(run: Run, tick: number): Promise<void> {
   await run.player.seek(tick)
   run.player.draw(0, false)
+}
+
+/** Opens a run file, or shows its error. */
+export async function openFile(run, text: string, instead = false) {
+  const read = run.reportError(parseRunFile(text, run.loadRegistry))
+  return read.ok ? run.openSaved(read.value, instead) : read
 }

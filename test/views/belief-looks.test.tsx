@@ -81,6 +81,18 @@ describe('the matrix', () => {
     await drawAt(run, 150)
     expect(names(({ isInMenu }) => !isInMenu)).toEqual(['live', 'stale', 'wrong', 'down', 'state frozen'])
   })
+
+  test('keeps a mark in the legend until the cursor stops', async () => {
+    const run = await open(FAILING, 50)
+    const seen = new Set(['killed'])
+    const names = () => matrixLegendItems(run, en, seen).map(({ name }) => name)
+    void run.player.play()
+    await expect.poll(() => run.player.store.get().playing).toBe(true)
+    expect(names()).toContain('down')
+    await run.player.pause()
+    await drawAt(run, 50)
+    expect(names()).not.toContain('down')
+  })
 })
 
 describe('the space–time diagram', () => {
@@ -132,7 +144,7 @@ test.each([
   ['swim', 'suspicion', 'suspect'],
 ])('with %s, the first to notice a failure is marked as a %s', async (protocol, look, belief) => {
   const run = await open({ protocol, nodes: 5, actions: [{ ...KILL, at: 200 }] }, 600)
-  const marks = timelineMarks(describedEvents(run, run.events), en)
+  const marks = timelineMarks(describedEvents(run, run.events), en, run.schedule.timeBase)
   const first = marks.find(({ event }) => event.kind === 'first-noticed')
   expect(first.look).toBe(look)
   expect(eventSign(first.event)).toEqual({ belief })

@@ -7,6 +7,7 @@ import { timelineMarks } from '../../src/model/timeline-marks.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
+import { slowTest } from '../support/cases.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { FIGURES, PROPERTIES } from '../support/page-text/failures.tsx'
 import { plain, textsOf } from '../support/page-text/render.tsx'
@@ -123,7 +124,7 @@ test('a short timeout does not partition the network', async () => {
     expect((await pageAt(run, tick)).status).toMatch(/^False positives/)
 })
 
-test('the caption tells what the sides of a healed partition wait for, and their reunion', async () => {
+slowTest('the caption tells what the sides of a healed partition wait for, and their reunion', async () => {
   const run = open(
     { ...OPENING, nodes: 12 },
     { at: 100, kind: 'partition', members: '0-5' },
@@ -152,7 +153,7 @@ async function captionsOf(run, fromTick, toTick) {
   return captions.join(' ')
 }
 
-test.each([
+slowTest.each([
   ['a crash', OPENING, [split(100, 10), act('kill', 109)]],
   ['a pause', OPENING, [split(100, 10), { ...act('freeze', 105), forTicks: 400 }]],
   ['a restart', { protocol: 'heartbeats' }, [act('kill', 400), act('restart', 650), split(660, 5)]],
@@ -176,7 +177,7 @@ test.each([OPENING, { protocol: 'swim' }])(
     await drawAt(run, 600)
     const { last, counts } = tradeOffOf(run).detection
     expect(counts.unaware).toBe(1)
-    const marks = timelineMarks(describedEvents(run, run.events), t)
+    const marks = timelineMarks(describedEvents(run, run.events), t, run.schedule.timeBase)
     expect(marks.filter(({ look }) => look === 'ok')).toMatchObject([{ tick: last.tick }])
 
     await vi.waitUntil(() => emit.mock.lastCall)

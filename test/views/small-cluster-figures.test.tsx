@@ -52,7 +52,7 @@ test('a node counts only once it has joined', async () => {
 test('the legend for a wrong verdict also fits a member that failed and is back', async () => {
   const run = await runTo(201, { ...KILLED, actions: [KILL, { at: 200, kind: 'restart', node: 3 }] })
   expect(createVerdictCheck(run, run.frame)(0, 3, run.frame.beliefs[3])).toBe('back')
-  expect(t.verdicts.legend).toBe('wrong: the member is not down')
+  expect(t.verdicts.legend).toBe('accuses a member that is not down')
 })
 
 const PAUSED_OBSERVER = {

@@ -1,6 +1,6 @@
 /** What the stage says about the opening run is true, and names its cause. */
 import { expect, test } from 'vitest'
-import { Figures } from '../../src/app/playground/controls/figures.tsx'
+import { Figures } from '../../src/app/playground/controls/trade-off-figures.tsx'
 import { NodeDetails, NodeList } from '../../src/app/playground/node/node-panel.tsx'
 import { RunPanel } from '../../src/app/playground/run-panel.tsx'
 import { en as t } from '../../src/locales/en.ts'
@@ -14,6 +14,7 @@ import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { RunFigures } from '../../src/views/compare/run-figures.tsx'
 import { pictureKey } from '../../src/views/graph/picture-key.ts'
 import { drawnLinks } from '../../src/views/graph/styles.ts'
+import { slowTest } from '../support/cases.ts'
 import { drawGraph, textsOf } from '../support/graph.ts'
 import { openLocalRun } from '../support/open-run.ts'
 import { markupOf, plain } from '../support/page-text/render.tsx'
@@ -137,7 +138,7 @@ test.each([
   expect(panel).toContain(readCluster(run, t).lists.row(0, 0).value)
 })
 
-test.each([
+slowTest.each([
   ['ring', [kill(3)]],
   // n4 starts to watch n2 only when it has given n3 up.
   ['ring', [kill(3), kill(2)]],

@@ -100,7 +100,9 @@ describe('with a short timeout', () => {
     const events = describedEvents(run, run.events)
     const [, ...recoveries] = events.filter(({ kind }) => kind === 'agreed')
     expect(recoveries.length).toBeGreaterThan(3)
-    expect(timelineMarks(events, t).filter(({ icon }) => icon === 'check')).toHaveLength(1)
+    expect(
+      timelineMarks(events, t, run.schedule.timeBase).filter(({ icon }) => icon === 'check'),
+    ).toHaveLength(1)
     expect(events.filter((item) => eventIcon(item) === 'check')).toHaveLength(1)
   })
 })
@@ -110,26 +112,26 @@ describe('a paused node that is taken for dead', () => {
     const run = await runAt(140, 1500, [PAUSE])
     const areas = areasByLevel(run)
     const at = (level) => drawGraph(run, { area: areas.get(level) })
-    // Each of the four accusers has a label. Among dots, the accused has one sign instead.
-    for (const level of areas.keys())
-      expect(alarmMarks(await at(level)), level).toHaveLength(level === 'dot' ? 1 : 4)
+    // Each of the four accusers has a label or a sign. Among tiny dots, the accused has one sign instead.
+    for (const level of areas.keys()) expect(alarmMarks(await at(level)), level).toHaveLength(4)
+    expect(alarmMarks(await drawGraph(run, { area: { width: 75, height: 50 } }))).toHaveLength(1)
     expect(textsOf(labelsAt(await at('table'), 0))).toContain('wrongly stale')
     expect(textsOf(labelsAt(await drawGraph(run, SCREENS.phone), 0))).toContain('wrongly stale')
-    expect(textsOf(labelsAt(await at('number'), 0)).join()).toMatch(/n4,.*stale/)
+    expect(textsOf(labelsAt(await at('number'), 0)).join()).toMatch(/^“n4 (is )?dead”,wrong/)
     run.viewState.set({ arrange: 'age' })
     expect(alarmMarks(await drawGraph(run))).toHaveLength(4)
     run.viewState.set({ arrange: 'links', observer: 0 })
     expect(textsOf(labelsAt(await drawGraph(run), 4)).join()).toContain('wrongly stale,actually paused')
   })
 
-  test('has its sign on each strip, and its word in the row below', async () => {
-    const run = await runAt(160, 2000, [PAUSE], 12)
-    const { input, scene } = await drawGraph(run)
-    expect(input.level).toBe('strip')
+  test('is named on each of eleven cards, with the reason', async () => {
+    const { input, scene } = await drawGraph(await runAt(160, 2000, [PAUSE], 12))
+    expect(input.level).toBe('card')
     expect(
-      scene.shapes.filter(({ fill, width, height }) => fill === 'paper' && width === height),
+      textsOf(flattenScene(scene))
+        .join()
+        .match(/presumes n4 dead,wrong: only paused/g),
     ).toHaveLength(11)
-    expect(textsOf(flattenScene(scene)).filter((text) => text === 'wrongly stale')).toHaveLength(11)
   })
 
   test('is not called detected, and its return earns no tick', async () => {
@@ -139,7 +141,9 @@ describe('a paused node that is taken for dead', () => {
     )
     await drawAt(run, 250)
     expect(verdictsIn(run)).toEqual([])
-    const marks = timelineMarks(describedEvents(run, run.events), t).filter(({ tick }) => tick >= PAUSE.at)
+    const marks = timelineMarks(describedEvents(run, run.events), t, run.schedule.timeBase).filter(
+      ({ tick }) => tick >= PAUSE.at,
+    )
     expect(marks.map(({ text }) => text)).toContain('n4 taken for dead')
     expect(marks.filter(({ icon, text }) => icon === 'check' || text.includes('detect'))).toEqual([])
   })
@@ -148,8 +152,10 @@ describe('a paused node that is taken for dead', () => {
 test('converging after a failure or a partition keeps its tick', async () => {
   for (const action of [KILL, { ...SPLIT, forTicks: 80 }]) {
     const run = await runAt(250, 1500, [action])
-    const marks = timelineMarks(describedEvents(run, run.events), t)
-    expect(marks.filter(({ text, tick }) => text === 'converged' && tick > action.at)).toHaveLength(1)
+    const marks = timelineMarks(describedEvents(run, run.events), t, run.schedule.timeBase)
+    expect(
+      marks.filter(({ text, tick }) => text.startsWith('converged at') && tick > action.at),
+    ).toHaveLength(1)
   }
 })
 

@@ -88,6 +88,11 @@ export const PICTURES = {
     run: { scenario: KILLED, tick: 140 },
     size: [900, 640],
   },
+  sentences: {
+    shows: '4 nodes are wrong about 3 members',
+    run: { scenario: { nodes: 12, params: { ...FIVE_NODES.params, tFailMs: 750 } }, tick: 130 },
+    size: [900, 640],
+  },
   merge: {
     shows: 'n1 takes 1 newer entry',
     run: { scenario: FIVE_NODES, tick: 60 },
@@ -185,7 +190,7 @@ export const PICTURES = {
     margin: 6,
   },
   listing: {
-    shows: 'in Receive',
+    shows: 'Line 59',
     run: { scenario: FIVE_NODES, tick: 60, view: 'code' },
     steps: [NEXT_STEP],
     crop: 'body',
@@ -195,7 +200,7 @@ export const PICTURES = {
     run: { scenario: FIVE_NODES, tick: 60, view: 'code' },
     steps: [
       { press: 'Edit the code' },
-      { click: '.cm-line:has-text("id === self ||")', key: 'End' },
+      { click: '.edit-pane .cm-line:has-text("id === self ||")', key: 'End' },
       { key: 'Shift+Home', type: 'if (memberList[id] = ABSENT) continue' },
       // Closes the suggestions.
       { click: '.code-editor-heading' },

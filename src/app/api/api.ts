@@ -5,7 +5,7 @@ import { capabilitiesOf } from '../../model/capabilities.ts'
 import { NO_ACTION } from '../../session/commands/schedule-commands.ts'
 import { failedDownloads, retryDownloads } from '../../session/downloads.ts'
 import type { Replay } from '../../session/incident/replay.ts'
-import type { RunHandle } from '../../session/session.ts'
+import { peek, type RunHandle } from '../../session/session.ts'
 import { FURTHEST_TICK, type SharedRun } from '../../session/share/link.ts'
 import { readInteger } from '../../sim/core/parameters/parameter.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
@@ -46,7 +46,8 @@ function drivesRun(name: keyof Playground, [argument]: readonly unknown[]): bool
 
 const lacksWorkers = (): boolean => failedDownloads.get().some(({ kind }) => kind === 'cluster')
 
-export function createApi({ run, language, opening }: Page): Playground {
+export function createApi({ run: handle, language, opening }: Page): Playground {
+  const run = peek(handle)
   let reader: typeof Reader
   let readerLoad: Promise<void> | null = null
   const loadReader = async (): Promise<void> => {

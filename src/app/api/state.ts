@@ -3,7 +3,7 @@
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run } from '../../session/session.ts'
-import type { Followed } from '../../session/subject/subject-reducer.ts'
+import type { Followed } from '../../session/topic/topic-reducer.ts'
 import { ABSENT, BELIEFS, type Belief, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { tableOf } from '../../sim/core/members/holding.ts'
 import { type Truth, truthAfter } from '../../sim/core/members/truth.ts'

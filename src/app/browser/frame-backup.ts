@@ -5,13 +5,13 @@
  */
 
 import { pageSettings } from '../../session/page-parts.ts'
-import type { Session } from '../../session/session.ts'
+import type { SessionHandle } from '../../session/session.ts'
 import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
 import { listTabKeys, readTabValue, writeTabValue } from '../../session/storage/storage.ts'
 import { digestOfText } from '../../sim/core/records/digest.ts'
-import { waitForLessonToClose } from '../lessons/student-run.ts'
 import type { Page } from '../page.ts'
-import { type Route, routeUrl } from '../route.ts'
+import { type Route, routeUrl, waitForLessonToClose } from '../route.ts'
+import { withOlderVisits } from './older-visits.ts'
 
 interface FrameBackup {
   readonly key: string
@@ -19,7 +19,7 @@ interface FrameBackup {
   save(saved: SavedRun): void
 }
 
-interface StoredBackup {
+interface StoredBackup extends Pick<SavedRun, 'visits'> {
   readonly place: Route
   readonly file: string
 }
@@ -45,7 +45,8 @@ export function setUpFrameBackup(page: Page, restoredKey: string | undefined): F
       if (restoredKeys.length === 0 && !isChanged()) return
       const file = serializeRunFile(saved)
       if (!file.ok) return
-      const backup: StoredBackup = { place: page.route.get(), file: file.value }
+      const { visits } = page.run.store.get()
+      const backup: StoredBackup = { place: page.route.get(), file: file.value, visits }
       if (!writeTabValue(key, JSON.stringify(backup))) return
       for (const old of restoredKeys) writeTabValue(old, null)
     },
@@ -53,7 +54,7 @@ export function setUpFrameBackup(page: Page, restoredKey: string | undefined): F
 }
 
 /** Returns a test for whether the run has changed since a person first touched the page. Moving the cursor is no change. */
-function watchForChanges(run: Session): () => boolean {
+function watchForChanges(run: SessionHandle): () => boolean {
   const work = (): readonly unknown[] => {
     const { wantedScenario, branches } = run.store.get()
     const { caption, twin } = run.viewState.get()
@@ -120,17 +121,18 @@ async function restoreBackup({ run, route }: Page, key: string): Promise<boolean
   const stored = readTabValue(key)
   // Another frame with this link has taken it.
   if (stored === null) return true
-  const { place, file } = JSON.parse(stored) as StoredBackup
+  const { place, file, visits } = JSON.parse(stored) as StoredBackup
   const saved = run.reportError(parseRunFile(file, run.loadRegistry))
   if (!saved.ok) return false
   // As after a reload, the branches come first, and a lesson then finds its own among them.
   if (routeUrl(place).href !== routeUrl(route.get()).href) {
     route.navigate({})
-    await waitForLessonToClose(run)
+    await waitForLessonToClose()
   }
   // The backup may come from a frame with other controls or another language.
   const viewState = { ...saved.value.viewState, ...pageSettings(run.viewState.get()) }
-  const opened = await run.openSaved({ ...saved.value, viewState })
+  const whole = visits ? { ...saved.value, visits } : withOlderVisits(saved.value, place.lesson !== null)
+  const opened = await run.openSaved({ ...whole, viewState })
   if (opened.ok) route.navigate(place)
   return opened.ok
 }

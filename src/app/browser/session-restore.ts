@@ -3,11 +3,12 @@
 import { checkBranchLimit, rootBranch } from '../../session/branches.ts'
 import { pageSettings } from '../../session/page-parts.ts'
 import { megabytesToConfirm } from '../../session/samples/limits.ts'
-import { defaultScenario, type Run } from '../../session/session.ts'
-import { type SavedRun, serializeRunFile } from '../../session/share/file.ts'
-import { openFile } from '../../session/share/saving.ts'
+import { defaultScenario, peek, type RunHandle } from '../../session/session.ts'
+import { parseRunFile, type SavedRun, serializeRunFile } from '../../session/share/file.ts'
+import { ok } from '../../sim/core/result.ts'
 import type { Page } from '../page.ts'
 import { setUpFrameBackup } from './frame-backup.ts'
+import { withOlderVisits } from './older-visits.ts'
 import { openPastedLinks } from './pasted-link.ts'
 import { clearTabSnapshot, type TabSnapshot, writeTabSnapshot } from './session-snapshot.ts'
 
@@ -30,8 +31,7 @@ export function setUpSessionRestore(page: Page, snapshot: TabSnapshot | null): S
   let isBack = false
   let former: readonly string[] = []
   if (snapshot?.isEditing) page.editor.set({ line: 1 })
-  // The file also contains the run that the URL has already opened.
-  void (snapshot?.file ? openFile(run, snapshot.file, true) : run.opened).finally(() => {
+  void (snapshot ? restoreBranches(page, snapshot) : run.opened).finally(() => {
     isBack = true
   })
   const backup = parent === window ? null : setUpFrameBackup(page, snapshot?.backupKey)
@@ -81,14 +81,22 @@ export function setUpSessionRestore(page: Page, snapshot: TabSnapshot | null): S
   }
 }
 
+/** The file also contains the run that the URL has already opened. */
+async function restoreBranches({ run, route }: Page, { file, visits }: TabSnapshot): Promise<unknown> {
+  const read = file ? run.reportError(parseRunFile(file, run.loadRegistry)) : ok(run.saved())
+  if (!read.ok) return
+  const saved = visits ? { ...read.value, visits } : withOlderVisits(read.value, route.get().lesson !== null)
+  return file || saved.visits?.length ? run.openSaved(saved, true) : run.opened
+}
+
 /** A round that has not been reached yet may be the one that crashes the tab. */
-function reachedTick(run: Run): number {
+function reachedTick(run: RunHandle): number {
   const { scenario, wantedScenario } = run.store.get()
-  return scenario === wantedScenario ? Math.min(run.wantedTick, run.player.store.get().cursorTick) : 0
+  return scenario === wantedScenario ? Math.min(peek(run).wantedTick, run.player.store.get().cursorTick) : 0
 }
 
 /** An added branch to reopen on, because a large cluster may crash the tab again. Null if there is no room for it. */
-function smallCluster(run: Run): Partial<SavedRun> | null {
+function smallCluster(run: RunHandle): Partial<SavedRun> | null {
   const { branches } = run.saved()
   if (!checkBranchLimit(branches).ok) return null
   const small = rootBranch(branches.length, defaultScenario(run.registry))
@@ -129,6 +137,7 @@ function saveSession(
     address: location.hash,
     fragment: fragment.ok ? fragment.value : location.hash,
     file: written?.ok ? written.value : null,
+    visits: written?.ok === false ? [] : run.store.get().visits,
     guide: page.guide.get(),
     isEditing: route.get().lesson === null && page.editor.get().line !== null,
   })

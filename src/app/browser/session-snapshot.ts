@@ -1,4 +1,6 @@
 /** Stores a snapshot of the tab's run in sessionStorage. */
+
+import type { Visit } from '../../session/state.ts'
 import { readTabValue, writeTabValue } from '../../session/storage/storage.ts'
 import type { GuideState } from '../playground/guide/guide-state.ts'
 
@@ -22,8 +24,9 @@ export interface TabSnapshot {
   readonly fragment: string
   /** The run as a file, if it has several branches or is too long for a link. */
   readonly file: string | null
-  /** Missing from the snapshots of earlier releases. */
+  /** The next two are missing from the snapshots of earlier releases. */
   readonly guide?: GuideState
+  readonly visits?: readonly Visit[]
   /** Whether the editor was open, outside a lesson. */
   readonly isEditing?: boolean
   /** Where a frame has backed up the same run. */
@@ -59,6 +62,7 @@ export function clearTabSnapshot(): void {
 export function writeTabSnapshot(snapshot: Omit<TabSnapshot, 'place'>): boolean {
   const isStored = writeTabValue(KEY, JSON.stringify({ ...snapshot, place: currentPath() }))
   // If it is too large, retry without the other branches. The URL remains as the fallback.
-  if (!isStored && snapshot.file !== null) writeTabSnapshot({ ...snapshot, file: null, backupKey: undefined })
+  if (!isStored && snapshot.file !== null)
+    writeTabSnapshot({ ...snapshot, file: null, visits: [], backupKey: undefined })
   return isStored && snapshot.file !== null
 }

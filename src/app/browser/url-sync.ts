@@ -2,8 +2,9 @@
 import { capabilitiesOf } from '../../model/capabilities.ts'
 import { pageSettings } from '../../session/page-parts.ts'
 import { isRunFragment, readFragment } from '../../session/share/link.ts'
-import { waitForRestore } from '../lessons/student-run.ts'
 import type { Page } from '../page.ts'
+import { waitForLessonToClose } from '../route.ts'
+import { inflateFor } from './inflate-for.ts'
 import type { SessionRestore } from './session-restore.ts'
 
 /** The URL is updated after this much quiet, because browsers reject more than a few changes a second. */
@@ -59,8 +60,8 @@ export function syncUrl(
 /** Opens the run of a link within the page, such as an experiment's trial. The user's run stays as a branch. */
 export function openLinkedRuns({ run, route }: Page): void {
   const open = async (fragment: string): Promise<void> => {
-    await waitForRestore(run)
-    const read = run.reportError(readFragment(fragment, run.loadRegistry))
+    await waitForLessonToClose()
+    const read = run.reportError(readFragment(fragment, run.loadRegistry, await inflateFor(fragment)))
     if (!read.ok) return
     await run.openLink({
       ...read.value,
@@ -71,7 +72,6 @@ export function openLinkedRuns({ run, route }: Page): void {
     const { fragment } = route.get()
     if (!isRunFragment(fragment)) return
     route.update({ fragment: '' })
-    // Deferred, so that an open lesson has closed and begun to restore the user's run.
-    setTimeout(() => void open(fragment))
+    void open(fragment)
   })
 }

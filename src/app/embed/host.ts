@@ -2,6 +2,8 @@
  * The embedding protocol. The host posts `PING` until it receives `PONG` with a port. Over that port it calls
  * the methods of `window.playground` and receives events. Only the parent window and the opener are accepted.
  */
+
+import { peek } from '../../session/session.ts'
 import { watchPart } from '../../session/store.ts'
 import type { Playground } from '../api/api.ts'
 import { playgroundStateOf } from '../api/state.ts'
@@ -16,7 +18,7 @@ const RETRY_WINDOW_MS = 2000
 
 /** Starts listening for a host page. */
 export function listenToHost(page: Page, api: Playground): void {
-  const { run } = page
+  const run = peek(page.run)
   const listeners: MessagePort[] = []
   // A busy page answers a whole backlog of retries at once, and a host keeps the first or the last of those
   // ports. The ones in between are spare.

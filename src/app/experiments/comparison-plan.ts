@@ -2,6 +2,7 @@
 import { planText, readPlan } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
 import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
+import { peek } from '../../session/session.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
 import type { ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
@@ -17,7 +18,7 @@ const TRIALS = 100
 export function openComparisonExperiment({ run, route, forms }: Page, change: Variation | null): void {
   if (!run.simulation) return
   const { registry } = run
-  const scenario = withSteadyLoss(run.store.get().scenario, lossAtCursor(run))
+  const scenario = withSteadyLoss(run.store.get().scenario, lossAtCursor(peek(run)))
   const raw = comparisonPlan(scenario, change, registry)
   if (readPlan(raw, registry).ok) {
     // The form is filled in from the new plan.

@@ -59,7 +59,7 @@ export function ExperimentProgress({ progress }: Props) {
       <button
         type="button"
         aria-haspopup="dialog"
-        onClick={() => page.open({ kind: 'share', subject: 'page' })}
+        onClick={() => page.open({ kind: 'share', content: 'page' })}
       >
         {measure.share}
       </button>

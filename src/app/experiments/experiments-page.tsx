@@ -7,6 +7,7 @@ import { attempt, rootField } from '../../formats/field.ts'
 import { readWrittenPlan } from '../../formats/plan.ts'
 import { useLiveValue, useRun } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
+import { inflate } from '../../session/share/deflate.ts'
 import { readLink } from '../../session/share/link.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
@@ -16,6 +17,7 @@ import { lazy } from '../../views/lazy.tsx'
 import { ContentPage, LinkCard } from '../content-page.tsx'
 import { usePage } from '../page.ts'
 import { lossAtCursor, withSteadyLoss } from '../playground/controls/loss.ts'
+import { thumbnailsFrom } from '../thumbnail.tsx'
 import { type FormName, fillFormsFromPlan, formDiffersFromPlan, formOf } from './form-state.ts'
 import { formRoute, planRoute } from './links.ts'
 import { MAX_PAGE_BLOCKS, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
@@ -31,6 +33,8 @@ import './experiments-page.css'
 const TimeoutForm = lazy(async () => (await import('./timeout/timeout-form.tsx')).TimeoutForm, undefined, {
   prefetch: false,
 })
+
+const Thumbnail = thumbnailsFrom(() => import('../thumbnails/experiment-thumbnails.json'))
 
 /** Shows what the address names, and runs the plan in it. */
 export function ExperimentsPage({ run }: RunProps) {
@@ -78,10 +82,18 @@ function QuestionList({ latest, error }: QuestionListProps) {
           {error === 'too-large' ? measure.planTooLarge : errors[error.code](error.values)}
         </p>
       )}
-      <ul className="cards">
+      <ul className="cards gallery">
         {QUESTIONS.map(({ name, text }) => {
           const { title, about } = experiments.questions[name]
-          return <LinkCard key={name} to={planRoute(text)} title={title} about={about} />
+          return (
+            <LinkCard
+              key={name}
+              to={planRoute(text)}
+              title={title}
+              about={about}
+              picture={<Thumbnail name={name} />}
+            />
+          )
         })}
       </ul>
       <h3>{experiments.own}</h3>
@@ -207,7 +219,7 @@ interface LinkedPlan {
 
 function readLinkedPlan(fragment: string, registry: Registry): LinkedPlan {
   if (fragment === '') return {}
-  const link = readLink(fragment)
+  const link = readLink(fragment, inflate)
   if (!link.ok) return { error: link.error }
   const plan = readPlan(link.value, registry)
   if (!plan.ok) return { error: plan.error }

@@ -7,6 +7,7 @@ import { wrapText } from '../../ui/draw/pen.ts'
 import { withTypeface } from '../../ui/draw/typeface.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { download } from '../playground/share/download.ts'
+import { SharePart } from '../playground/share/share-link.tsx'
 import type { MeasurementProgress } from './measurement.ts'
 
 /** Downloads the results as CSV, JSON or SVG, each of which includes the plan, or the plan alone. */
@@ -19,8 +20,7 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
     if (picture) download('measured.svg', [picture], 'image/svg+xml')
   }
   return (
-    <section>
-      <h3>{recording.share.file}</h3>
+    <SharePart heading={recording.share.file} isOpenAtFirst>
       <p className="hint">{measure.planHint}</p>
       <fieldset className="row" disabled={state === 'running'}>
         <button
@@ -50,7 +50,7 @@ export function ResultDownloads({ progress }: { readonly progress: MeasurementPr
           {measure.json}
         </button>
       </fieldset>
-    </section>
+    </SharePart>
   )
 }
 

@@ -14,13 +14,12 @@ import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { closeMenu, Menu } from '../../ui/overlays/menu.tsx'
 import { lazy } from '../../views/lazy.tsx'
-import { waitForLessonToClose } from '../lessons/student-run.ts'
 import { usePage } from '../page.ts'
 import { ControlBar } from '../playground/controls/control-bar.tsx'
 import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
 import { startOver } from '../playground/start-over.ts'
 import { THEMES } from '../preferences.ts'
-import { PAGES } from '../route.ts'
+import { PAGES, waitForLessonToClose } from '../route.ts'
 import { RouteLink } from '../route-link.tsx'
 import './header.css'
 
@@ -56,7 +55,7 @@ export function Header({ run }: SessionProps) {
         type="button"
         className="share"
         title={isPlayground ? t.header.shareTitle : undefined}
-        onClick={() => page.open({ kind: 'share', subject: isPlayground ? 'run' : 'page' })}
+        onClick={() => page.open({ kind: 'share', content: isPlayground ? 'run' : 'page' })}
       >
         <Icon name="share" />
         <span className="word">{t.header.share}</span>
@@ -82,7 +81,7 @@ function StartOver() {
     // This also closes the playlist editor, which takes the guide's place.
     page.route.navigate({})
     // Undo should return to the user's run, not to the lesson's.
-    if (wasInLesson) await waitForLessonToClose(page.run)
+    if (wasInLesson) await waitForLessonToClose()
     startOver(page)
   }
   return (

@@ -12,7 +12,8 @@ export function addKeyListener(
   let taken: string | null = null
   const handle = (event: KeyboardEvent, isTaken: (key: string) => boolean): void => {
     const key = keyName(event)
-    const command = event.defaultPrevented || event.altKey || !isTaken(key) ? null : commandOf(event, key)
+    const hasAlt = event.altKey && !isTypedWithAlt(event)
+    const command = event.defaultPrevented || hasAlt || !isTaken(key) ? null : commandOf(event, key)
     if (command === null) return
     event.preventDefault()
     event.stopPropagation()
@@ -44,6 +45,11 @@ export function addKeyListener(
     capturing,
   )
   return () => controller.abort()
+}
+
+/** Many layouts need Option for a bracket, or AltGr, which Windows reports as Ctrl and Alt. */
+export function isTypedWithAlt({ altKey, key }: Pick<KeyboardEvent, 'altKey' | 'key'>): boolean {
+  return altKey && (key === '[' || key === ']')
 }
 
 /** Symbols that other layouts put elsewhere, by their physical key on the layout that the help describes. */

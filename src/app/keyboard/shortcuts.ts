@@ -1,7 +1,7 @@
 /** The page's keyboard shortcuts. */
 
 import { capabilitiesOf } from '../../model/capabilities.ts'
-import type { Run, Session } from '../../session/session.ts'
+import { peek, type Run, type Session } from '../../session/session.ts'
 import { err } from '../../sim/core/result.ts'
 import { ZOOM_STEP } from '../../views/graph/use-zoom.ts'
 import { addMoment } from '../lessons/custom/playlist.ts'
@@ -18,7 +18,7 @@ import {
   togglePresenting,
   toggleSplitView,
 } from '../playground/commands.ts'
-import { addKeyListener } from './key-listener.ts'
+import { addKeyListener, isTypedWithAlt } from './key-listener.ts'
 
 type KeyCommands<Target> = Readonly<Record<string, (run: Target, page: Page) => void>>
 
@@ -79,11 +79,12 @@ const OWN_UNDO = '[data-own-undo]'
 
 /** Installs the page's shortcuts. Returns a function that removes them. */
 export function installShortcuts(page: Page): () => void {
-  const { run } = page
-  return addKeyListener(({ ctrlKey, metaKey, shiftKey, repeat, target }, key) => {
+  const run = peek(page.run)
+  return addKeyListener((event, key) => {
+    const { ctrlKey, metaKey, shiftKey, repeat, target } = event
     if (page.route.get().page !== 'playground' && !ON_EVERY_PAGE.has(key)) return null
     const hasOwnUndo = target instanceof Element && target.closest(OWN_UNDO) !== null
-    if (ctrlKey || metaKey)
+    if (metaKey || (ctrlKey && !isTypedWithAlt(event)))
       return key === 'z' && !hasOwnUndo ? () => void (shiftKey ? run.redo() : run.undo()) : null
     const isCommon = Object.hasOwn(COMMANDS, key)
     if (!isCommon && !Object.hasOwn(SIMULATION_COMMANDS, key)) return null

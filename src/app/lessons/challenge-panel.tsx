@@ -41,9 +41,9 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const { challenges: t } = lessons
   const text = challengeMessages[challenge.name]
   const title = text?.title ?? ''
-  const isLoaded = useChallengeRun(run, challenge, { title, home: lessons.home })
+  const isLoaded = useChallengeRun(run, challenge, title)
   useShellPreparing(!isLoaded)
-  useSubject(run, challenge, isLoaded)
+  useTopic(run, challenge, isLoaded)
   const { goal, figures, actions, withstands, controlFigures } = useGoal(run, challenge, isLoaded)
   const reachedTick = goal?.isReached ? goal.tick : null
   const isWon = reachedTick !== null && withstands === true
@@ -100,7 +100,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
         {isWon ? (
           <>
             <NextSteps after={CHALLENGE_PREFIX + challenge.name} />
-            <button type="button" onClick={() => page.open({ kind: 'share', subject: 'run' })}>
+            <button type="button" onClick={() => page.open({ kind: 'share', content: 'run' })}>
               {messages.dialogs.share}
             </button>
           </>
@@ -140,7 +140,7 @@ function GoToMiss({ run, miss: { tick, figures } }: { readonly run: RunHandle; r
 }
 
 /** An action, or new settings, would turn the page away from the member or the update that the challenge names. */
-function useSubject(run: RunHandle, { viewState: { focus, followed } }: Challenge, isLoaded: boolean): void {
+function useTopic(run: RunHandle, { viewState: { focus, followed } }: Challenge, isLoaded: boolean): void {
   const scenario = useRun(run, (state) => state.scenario)
   useEffect(() => {
     if (!isLoaded) return

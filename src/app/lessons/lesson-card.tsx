@@ -1,10 +1,10 @@
 /**
  * The body of an open lesson: the progress bar, the current question or the closing exercise, and navigation.
  */
-import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
+import { type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react'
 import type { Lesson, Question } from '../../lessons/lesson.ts'
 import { keepUnits, type LessonText, type QuestionText } from '../../lessons/lesson-text.ts'
-import { useViewState } from '../../model/use-run.ts'
+import { useRun, useViewState } from '../../model/use-run.ts'
 import { useStored } from '../../model/use-stored.ts'
 import type { RunProps } from '../../session/session.ts'
 import { CopyButton } from '../../ui/controls/copy-button.tsx'
@@ -25,7 +25,7 @@ import {
 } from './course/answered.ts'
 import { readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
-import { isPlaylist, type LessonState, phasesOf } from './lesson-state.ts'
+import { isPlaylist, type LessonState, parseScenario, phasesOf } from './lesson-state.ts'
 import { SelectedList, SelectedNodePanel } from './panel-parts.tsx'
 import { PracticeCard } from './practice-card.tsx'
 import { PracticeSummary } from './practice-feedback.tsx'
@@ -50,6 +50,10 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
   const asked = lesson.questions[question]
   const text = texts.questions[question]
   const step = asked?.form.kind === 'none' ? 'stop' : 'question'
+  // Another value of a setting leaves the answer to compare with. About another protocol it says nothing.
+  const protocol = useRun(run, ({ scenario }) => scenario.protocol)
+  const askedProtocol = useMemo(() => asked && parseScenario(asked, run).protocol, [asked, run])
+  const isOtherProtocol = isAway && protocol !== askedProtocol
   const isPractice = !asked || (asked.offersSliders && phase === 'why')
   // A caption has no answer to keep back.
   useShellStep(isPractice ? 'practice' : step, asked && text?.question ? phase : undefined)
@@ -92,7 +96,7 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
         ))}
       </ol>
       {/* Where the lesson offers the sliders, another run is what it asks for. */}
-      {isAway && !isPractice && (
+      {isAway && (!isPractice || (asked && isOtherProtocol)) && (
         <div className="lesson-away" role="status">
           <p>{lessons.away}</p>
           <button type="button" onClick={session.returnToLesson}>
@@ -100,10 +104,10 @@ export function LessonCard({ run, lesson, texts, session, sheet, finish, ending 
           </button>
         </div>
       )}
-      {asked && text && step === 'stop' && (
+      {asked && text && !isOtherProtocol && step === 'stop' && (
         <StopCard question={asked} texts={text} session={session} state={state} />
       )}
-      {asked && text && step === 'question' && (
+      {asked && text && !isOtherProtocol && step === 'question' && (
         <QuestionCard
           key={question}
           run={run}

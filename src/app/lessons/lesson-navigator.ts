@@ -4,11 +4,12 @@
  */
 
 import type { KeyStep, Question, QuestionLogs } from '../../lessons/lesson.ts'
+import { replaceView } from '../../session/page-parts.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
+import { openScenarioBranch } from './lesson-branch.ts'
 import { showEvidence } from './lesson-evidence.ts'
 import { type LessonContext, readQuestionOutcome } from './lesson-state.ts'
-import { applyLessonView, openScenarioBranch } from './student-run.ts'
 
 export interface LessonNavigator {
   /** Returns whether a run is still being loaded. */
@@ -27,8 +28,8 @@ export interface LessonNavigator {
   nextPause(): KeyStep | undefined
   /** Pauses on that step. */
   pauseOn(step: KeyStep): void
-  /** Cancels any pending navigation. Resolves when a run that was being opened is in place. */
-  cancel(): Promise<unknown>
+  /** Cancels any pending navigation. */
+  cancel(): void
 }
 
 /** `branchName` returns the branch name for a question's run. */
@@ -99,7 +100,7 @@ export function createLessonNavigator(
     isLoading = false
     roundsRead = -1
     // Keep a view that the student has switched to for watching the run.
-    if (hasSwitched || phase !== 'run' || viewed !== at) applyLessonView(run, lessonView)
+    if (hasSwitched || phase !== 'run' || viewed !== at) replaceView(run, lessonView)
     viewed = at
     player.setSpeed(roundsPerSecond)
   }
@@ -197,7 +198,6 @@ export function createLessonNavigator(
     cancel() {
       latestRequest++
       endComparison()
-      return loading
     },
   }
   return nav
@@ -219,7 +219,7 @@ async function showLogs(
   await run.openIncident(phase === 'ask' ? asked : answered, context.showsLogs())
   const { replay, trace } = run
   if (!isCurrent() || replay === null) return
-  if (phase === 'ask' || at !== store.get().question) applyLessonView(run, question.viewState)
+  if (phase === 'ask' || at !== store.get().question) replaceView(run, question.viewState)
   const outcome = readQuestionOutcome(question, { scenario: run.store.get().scenario, trace })
   store.set({ isAway: false, outcomes: store.get().outcomes.with(at, outcome) })
   replay.showEvent((phase === 'run' ? asked : replay.incident).events.length - 1)

@@ -3,6 +3,7 @@
  * panel.
  */
 import { peek } from '../../session/session.ts'
+import { inflate } from '../../session/share/deflate.ts'
 import './lesson-panel.css'
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 import { EXERCISE_PREFIX } from '../../lessons/exercises/list.ts'
@@ -39,7 +40,6 @@ import { isPlaylist, type LessonState } from './lesson-state.ts'
 import { NextSteps } from './next-steps.tsx'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './progress.ts'
-import { waitForRestore } from './student-run.ts'
 
 const ChallengePanel = lazy(async () => (await import('./challenge-panel.tsx')).ChallengePanel)
 // Like a lesson, an exercise comes with its text in every language, so it is fetched only when opened.
@@ -118,8 +118,7 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
   // An effect event, because switching the language must not restart the lesson.
   const branchNames = useEffectEvent((ownTitle: string) => {
     const heading = messages.lessonTitles[name]?.title ?? ownTitle
-    const branchName = (question: number): string => lessons.branch(heading, question + 1)
-    return { branchName, studentBranchName: lessons.home }
+    return (question: number): string => lessons.branch(heading, question + 1)
   })
   const latestMessages = useRef(messages)
   latestMessages.current = messages
@@ -128,14 +127,13 @@ function ActiveLesson({ run, name }: LessonPanelProps) {
     let isMounted = true
     const start = async (): Promise<void> => {
       const found = await findLesson(page, name)
-      await waitForRestore(peek(run))
       if (!isMounted) return
       if (found === null) return page.route.navigate({}, { replace: true })
       const at = readLessonPosition(page.route.get().at, found.lesson)
       const storedAs = answersName(name, name === CUSTOM_LESSON ? page.route.get().fragment : '')
       const guesses = storedAnswers(storedAs, found.lesson).map((answer) => answer?.guess ?? null)
       const started = startLesson(peek(run), found.lesson, {
-        ...branchNames(found.title),
+        branchName: branchNames(found.title),
         at,
         guesses,
         onFinish: () => markCompleted(page, name),
@@ -214,7 +212,7 @@ async function findLesson(
 ): Promise<Omit<OpenLesson, 'session' | 'sheet'> | null> {
   if (name === CUSTOM_LESSON) {
     const { fragment } = route.get()
-    const read = run.reportError(readCustomLessonFragment(fragment, run.registry))
+    const read = run.reportError(readCustomLessonFragment(fragment, run.registry, inflate))
     if (!read.ok) return null
     const { fileWarning } = course.get()
     const warning = fileWarning?.fragment === fragment ? fileWarning.warning : undefined

@@ -9,7 +9,6 @@ import { NEVER } from '../../sim/core/time/clock.ts'
 import { showEvidence } from './lesson-evidence.ts'
 import { createLessonNavigator, type LessonNavigator } from './lesson-navigator.ts'
 import { createLessonContext, type LessonContext, type LessonState, phasesOf } from './lesson-state.ts'
-import { saveStudentRun } from './student-run.ts'
 
 export interface LessonSession extends Watched<LessonState> {
   guess(answer: Answer): void
@@ -21,7 +20,7 @@ export interface LessonSession extends Watched<LessonState> {
   back(): void
   /** Returns whether all questions are done. */
   isOver(): boolean
-  /** Ends the closing exercise, and returns to the answer that shows the lesson's point. */
+  /** Ends the closing exercise. A run that the student has changed stays. Otherwise the lesson's final picture returns. */
   finish(): void
   /** Switches between classroom mode and single-student mode. */
   setInClass(inClass: boolean): void
@@ -34,8 +33,6 @@ export interface LessonSession extends Watched<LessonState> {
 interface LessonSessionOptions {
   /** Returns the branch name for a question's run. */
   branchName(question: number): string
-  /** The temporary branch name of the student's own run. */
-  readonly studentBranchName: string
   /** The position to start at. */
   readonly at?: { readonly question: number; readonly phase: QuestionPhase }
   /** The guesses of an earlier visit. Those of questions that are still to be asked are ignored. */
@@ -55,15 +52,24 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
   store.set({
     guesses: lesson.questions.map((_, i) => (i < answered ? (options.guesses?.[i] ?? null) : null)),
   })
-  const restore = saveStudentRun(run, options.studentBranchName, context.scenarios)
+  void run.visit({ kind: 'lesson' })
   const nav = createLessonNavigator(context, options.branchName)
   const goTo = (change: Partial<LessonState>): void => {
     store.set(change)
     void nav.show()
   }
+  let hasOwnResult = false
   const finish = (): void => {
     options.onFinish?.()
-    goTo({ question: lesson.questions.length, isFinished: true, phase: 'reveal', isAway: false })
+    hasOwnResult = currentQuestion() === null && !context.isRunLoaded() && !nav.isLoading()
+    const finished = {
+      question: lesson.questions.length,
+      isFinished: true,
+      phase: 'reveal',
+      isAway: false,
+    } as const
+    if (hasOwnResult) store.set(finished)
+    else goTo(finished)
   }
   const leaveQuestion = (): void => {
     const { question, inClass } = store.get()
@@ -96,7 +102,8 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
     back() {
       const { question, phase, isFinished } = store.get()
       const phases = phasesAt(question)
-      if (isFinished) goTo({ isFinished: false, phase: 'ask' })
+      if (isFinished && hasOwnResult) store.set({ isFinished: false, phase: 'ask' })
+      else if (isFinished) goTo({ isFinished: false, phase: 'ask' })
       else if (phase === 'why' && phases.includes('reveal')) store.set({ phase: 'reveal' })
       else if (phase !== 'ask' && phases.includes('ask')) goTo({ phase: 'ask' })
       else if (question > 0) goTo({ question: question - 1, phase: phasesAt(question - 1).at(-1) })
@@ -107,11 +114,11 @@ export function startLesson(run: Run, lesson: Lesson, options: LessonSessionOpti
     setInClass: (inClass) => store.set({ inClass }),
     returnToLesson: () => void nav.show(),
     async leave() {
-      const cancelled = nav.cancel().then(() => (context.showsLogs() ? run.closeIncident(true) : undefined))
+      nav.cancel()
       stopFollowing()
       run.player.pause()
       run.player.hold(null)
-      await restore(cancelled)
+      await run.leave('lesson', context.scenarios)
     },
   }
 }

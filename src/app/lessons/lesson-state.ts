@@ -43,7 +43,7 @@ export interface LessonState {
   readonly isPaused: boolean
   /** Classroom mode: the lesson advances without a guess. */
   readonly inClass: boolean
-  /** Whether the student has finished. A question's answer then replaces the closing exercise's run. */
+  /** Whether the student has finished. A question's answer then replaces the closing exercise's run, if that is unchanged. */
   readonly isFinished: boolean
 }
 
@@ -101,6 +101,7 @@ export function createLessonContext(
   }
 }
 
+/** Only valid scenarios get into a lesson or a playlist. */
 export function parseScenario({ scenario }: Pick<LessonSetup, 'scenario'>, run: RunHandle): Scenario {
   const read = readScenario(scenario, run.registry)
   if (!read.ok) throw new Error(`invalid lesson scenario: ${read.error.code}`)

@@ -8,6 +8,7 @@ import { ContentPage, LinkCard } from '../content-page.tsx'
 import { usePage } from '../page.ts'
 import { GlossaryPage } from './course/glossary-page.tsx'
 import { PlanPage } from './course/plan-page.tsx'
+import { PracticePage } from './course/practice-page.tsx'
 import { Syllabus } from './course/syllabus.tsx'
 import { TeacherPage } from './course/teacher-page.tsx'
 import { completedLessons, TASK_PREFIX } from './progress.ts'
@@ -17,6 +18,7 @@ export function LessonsPage() {
   const plan = PLANS.find(({ name }) => name === page)
   if (plan) return <PlanPage plan={plan} />
   if (page === 'glossary') return <GlossaryPage />
+  if (page === 'practice') return <PracticePage />
   if (page === 'teach') return <TeacherPage />
   return page === 'tasks' ? <TaskList /> : <Syllabus />
 }

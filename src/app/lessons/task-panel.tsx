@@ -36,7 +36,7 @@ function OpenTask({ run, task }: OpenProps) {
   const taskText = taskMessages[task.name]
   const title = taskText?.title ?? ''
   const experiment = useMemo(() => taskExperiment(task), [task])
-  useChallengeRun(run, experiment, { title, home: lessons.home })
+  useChallengeRun(run, experiment, title)
   const text = useRun(run, ({ scenario }) => scenario.code?.text)
   const tests = useScriptTests(run, task.name)
   const isFixed = tests.grade?.passed === true

@@ -6,7 +6,7 @@ import { stepAtCursor } from '../../model/simulated/current-step.ts'
 import type { EventFeed } from '../../model/simulated/event-feed.ts'
 import type { PlayerState } from '../../session/player/player-state.ts'
 import type { Run } from '../../session/session.ts'
-import { subjectOf } from '../../session/subject/subject.ts'
+import { topicOf } from '../../session/topic/topic.ts'
 import { clockAt, roundOf } from '../../sim/core/time/clock.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
@@ -93,10 +93,10 @@ function isInCaption(run: Run, event: LogEvent): boolean {
   const isFirst = event.kind === 'first-noticed' || (event.kind === 'declared' && !event.wrongly)
   if (!isFirst && event.kind !== 'all-noticed' && event.kind !== 'all-declared') return false
   const { node } = event
-  const subject = subjectOf(run)
-  if (subject.kind === 'update') return false
+  const topic = topicOf(run)
+  if (topic.kind === 'update') return false
   const step = stepAtCursor(run)
-  if (!step) return subject.kind === 'member' && subject.member === node && !isRunning(run.frame, node)
+  if (!step) return topic.kind === 'member' && topic.member === node && !isRunning(run.frame, node)
   return step.happenings.some(
     ({ tick, changes }) => tick === event.tick && changes.some(({ member }) => member === node),
   )

@@ -34,7 +34,7 @@ export function Notices({ run }: SessionProps) {
         {status === 'failed' && !failure && (
           <Notice text={t.news.failed} label={t.later.again} act={() => location.reload()} />
         )}
-        {crash && <Notice text={t.acting.crashNotice(crash.nodes, crash.message)} subject={crash} />}
+        {crash && <Notice text={t.acting.crashNotice(crash.nodes, crash.message)} cause={crash} />}
         {error && !isStorm && <ErrorNotice error={error} dismiss={() => run.dismiss()} />}
       </div>
     </>
@@ -62,7 +62,7 @@ function ScriptNotice({ run, isHidden }: RunProps & { readonly isHidden: boolean
         text={crashText}
         label={codeView.showCrash}
         act={() => debugCrash(page, run, crash)}
-        subject={crashText}
+        cause={crashText}
         onDismiss={markSeen}
       />
     )
@@ -71,6 +71,8 @@ function ScriptNotice({ run, isHidden }: RunProps & { readonly isHidden: boolean
       text={codeView.customScriptNotice}
       label={codeView.showScript}
       act={() => showView(run.viewState, 'code')}
+      cause={text}
+      onDismiss={markSeen}
     />
   )
 }
@@ -83,7 +85,7 @@ interface ErrorProps {
 /** Shows an error and how to fix it. */
 export function ErrorNotice({ error, dismiss }: ErrorProps) {
   const t = useMessages()
-  return <Notice text={t.errors[error.code](error.values)} subject={error} onDismiss={dismiss} />
+  return <Notice text={t.errors[error.code](error.values)} cause={error} onDismiss={dismiss} />
 }
 
 /** Says that a script's messages have multiplied, and leads to the script. */
@@ -107,7 +109,7 @@ function StormNotice({ run, storm }: SessionProps & { readonly storm: InputError
       text={canGoOn ? `${text} ${t.spread.storm.risk}` : text}
       label={t.codeView.showScript}
       act={showScript}
-      subject={storm}
+      cause={storm}
       onDismiss={run.dismiss}
     >
       {canGoOn && (

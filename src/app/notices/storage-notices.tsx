@@ -48,7 +48,7 @@ function UnsavedNotice() {
       text={codeView.storage.unsaved}
       label={codeView.storage.download}
       act={downloadUnsaved}
-      subject="unsaved"
+      cause="unsaved"
     />
   )
 }
@@ -66,7 +66,7 @@ function ReplacedNotice() {
       text={storage.replaced}
       label={storage.download}
       act={() => downloadFile(fileOfText(replaced))}
-      subject={digest}
+      cause={digest}
       onDismiss={() => writeTabValue(DISMISSED_KEY, digest)}
     >
       <button type="button" className="quiet" onClick={() => discardReplaced(replaced)}>

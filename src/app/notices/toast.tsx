@@ -1,6 +1,7 @@
 /** The toasts that offer to repeat faults, to reopen the logs or to load a new version. */
 import { useRun, useShown, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { visitOf } from '../../session/visits.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { PHONE } from '../../ui/layouts.ts'
@@ -9,7 +10,6 @@ import { Notice } from '../../ui/overlays/notice.tsx'
 import { newVersion } from '../browser/offline.ts'
 import { usePage } from '../page.ts'
 import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
-import { returnToLogs } from './simulated-finding.ts'
 import './notices.css'
 
 /** During a presentation or a lesson, only what concerns the run on the stage is shown. */
@@ -36,22 +36,19 @@ function ClosedIncident({ run }: SessionProps) {
   const closed = useRun(run, ({ replay, closedReplay }) => (replay ? null : closedReplay))
   // Leaving a lesson restores the user's run, which would close the logs again.
   const isLesson = useStore(page.route, ({ lesson }) => lesson !== null)
-  const caption = useViewState(run, (viewState) => viewState.caption)
-  const hypothesis = useStore(page.hypothesis)
+  const finding = useRun(run, (state) => visitOf(state, 'finding')?.name)
   if (closed === null || isLesson) return null
   const reopen = (): void => {
     page.route.navigate({})
-    void returnToLogs(page)
+    void run.leave('finding')
+    void run.reopenIncident()
   }
-  const isSimulating = caption !== null && caption === hypothesis.caption
-  const text = isSimulating ? t.replay.simulating(hypothesis.title) : t.replay.closed
-  return <Notice isToast subject={closed} text={text} label={t.replay.reopen} act={reopen} />
+  const text = finding ? t.replay.simulating(finding) : t.replay.closed
+  return <Notice isToast cause={closed} text={text} label={t.replay.reopen} act={reopen} />
 }
 
 function NewVersion() {
   const { isThere: text, load } = useMessages().newVersion
   const isThere = useStore(newVersion, (version) => version.isThere)
-  return (
-    isThere && <Notice isToast subject="version" text={text} label={load} act={() => location.reload()} />
-  )
+  return isThere && <Notice isToast cause="version" text={text} label={load} act={() => location.reload()} />
 }

@@ -90,7 +90,7 @@ export function clearSchedule(run: RunHandle): void {
 }
 
 /** Selects the next faster or slower speed. */
-export function changeSpeed({ controls }: Session, by: 1 | -1): void {
+export function changeSpeed({ controls }: SessionHandle, by: 1 | -1): void {
   const { speeds, speed } = controls
   const next = speeds[Math.max(speeds.indexOf(speed) + by, 0)]
   if (next !== undefined) controls.setSpeed(next)

@@ -7,8 +7,8 @@ import { lacksAgeChart } from '../../model/simulated/ages.ts'
 import { useLive, useLiveValue, useRun, useViewState } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
-import { spreadsRumour } from '../../session/subject/followed.ts'
-import { subjectOf } from '../../session/subject/subject.ts'
+import { spreadsRumour } from '../../session/topic/followed.ts'
+import { topicOf } from '../../session/topic/topic.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { CUSTOM_PROTOCOL } from '../../sim/core/user-code/custom-protocol.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
@@ -20,7 +20,7 @@ import { EventLog } from '../../views/events/event-log.tsx'
 import { marksOf } from '../../views/graph/marks.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { legendOf, shownView, supportedViews } from '../../views/registry.ts'
-import { Figures } from './controls/figures.tsx'
+import { Figures } from './controls/trade-off-figures.tsx'
 import { Fold } from './fold.tsx'
 import '../../views/panel/member-list.css'
 import { ClusterSummary } from '../../views/panel/cluster-summary.tsx'
@@ -55,15 +55,15 @@ export function RunPanel({ run }: RunProps) {
   const isEditing = useStore(page.route, ({ at }) => at === PLAYLIST)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const hasPrompt = (guided || isSuggesting) && canGuide && !isEditing
-  const hasTwoParts = useLiveValue(run, differsFromSubject)
-  const subjectKind = useLiveValue(run, (live) => subjectOf(live).kind)
-  const isFollowing = subjectKind === 'update'
+  const hasTwoParts = useLiveValue(run, differsFromTopic)
+  const topicKind = useLiveValue(run, (live) => topicOf(live).kind)
+  const isFollowing = topicKind === 'update'
   const { hasAllPairs } = useCapabilities(run)
   const figures = <Figures run={run} />
   const headedFigures = (
     <>
       <hr />
-      {!isFollowing && <SubjectHeading run={run} />}
+      {!isFollowing && <TopicHeading run={run} />}
       {figures}
     </>
   )
@@ -75,12 +75,12 @@ export function RunPanel({ run }: RunProps) {
         <PresentedEvidence run={run} />
       </>
     )
-  // A followed update has its own heading, and stays on top. Any other subject joins its chart, under the node's buttons.
+  // A followed update has its own heading, and stays on top. Any other topic joins its chart, under the node's buttons.
   const isUnderNode = hasTwoParts && !isFollowing
   const top = !isUnderNode && figures
   const isAboveNode = hasTwoParts && isFollowing
   // The network's figures would otherwise seem to be the selected node's.
-  const hasNetworkOnTop = subjectKind === 'network' && !isUnderNode && detectsFailures(run.protocol)
+  const hasNetworkOnTop = topicKind === 'network' && !isUnderNode && detectsFailures(run.protocol)
   const hasRuleAboveNode = isAboveNode || (hasNetworkOnTop && selected !== null)
   // Where the pairs cannot be shown, sentences say what they would.
   const status = !hasAllPairs && <SampleStatus run={run} />
@@ -115,28 +115,28 @@ export function RunPanel({ run }: RunProps) {
 }
 
 /** Whether the panel has a node's buttons, and figures or a chart about something else. */
-function differsFromSubject(run: Run): boolean {
-  const { kind, member } = subjectOf(run)
+function differsFromTopic(run: Run): boolean {
+  const { kind, member } = topicOf(run)
   const { selected, present } = run.viewState.get()
   if (kind !== 'update' && !detectsFailures(run.protocol)) return false
   // In a presentation the figures follow the buttons, so the network's would seem to be that node's.
   return (selected !== null && selected !== member) || (present && kind === 'network')
 }
 
-function SubjectHeading({ run: handle }: RunProps) {
+function TopicHeading({ run: handle }: RunProps) {
   const run = useLive(handle)
   const { about } = useMessages().controls.figures
-  const { kind, member } = subjectOf(run)
+  const { kind, member } = topicOf(run)
   return (
-    <h2 className="subject-heading">
+    <h2 className="topic-heading">
       <Names>{kind === 'network' ? about.network : about.member(member)}</Names>
     </h2>
   )
 }
 
-/** A rumour is always the subject, so its tables need not give way to it. */
+/** A rumour is always the topic, so its tables need not give way to it. */
 function followsChosenUpdate(run: Run): boolean {
-  return subjectOf(run).kind === 'update' && !spreadsRumour(run.protocol)
+  return topicOf(run).kind === 'update' && !spreadsRumour(run.protocol)
 }
 
 /** A presentation has room for one: the step's table, or else the chart. The chart explains a false positive better. */
@@ -203,7 +203,7 @@ function DefaultList({ run: handle }: RunProps) {
   const isUnseen = !useViewState(run, isEmbedded) && (isOnGraph || isFollowing)
   const { up } = run.frame
   if (!hasAllPairs || (selected !== null && up[selected] === 1)) return null
-  const focus = subjectOf(run).member
+  const focus = topicOf(run).member
   return (
     <section className={isUnseen ? 'node-list repeated' : 'node-list'}>
       <NodeList run={run} node={up[focus] === 1 ? focus : Math.max(0, up.indexOf(1))} isUnseen={isUnseen} />

@@ -1,9 +1,10 @@
 /** The ways back to a run that the user knows. Each is one undo step. */
+
+import { OPENING } from '../../session/opening.ts'
 import { defaultScenario, type SessionHandle } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { DEFAULT_VIEW } from '../../views/registry.ts'
-import { OPENING } from '../opening.ts'
 import type { Page } from '../page.ts'
 import { closeGuide, FRESH_GUIDE } from './guide/guide-state.ts'
 

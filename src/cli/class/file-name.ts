@@ -8,16 +8,40 @@ const CODE_PAGE_850 =
 /** A common Chinese character in GBK. In code page 850, hardly any letter has such a byte after it. */
 const CHINESE = /[\xb0-\xf7][\xa1-\xfe]/
 
+/** Words of GBK's most common characters. Some, such as 郑伟, are valid UTF-8 too. */
+const CHINESE_WORDS = /(?<![A-Za-z])([\xb0-\xd7][\xa1-\xfe]){2,}(?![A-Za-z])/g
+
+type Decoder = (bytes: Buffer) => string
+
 /** Reads UTF-8, GBK or code page 850. */
 export function decodeFileName(bytes: Buffer): string {
-  // macOS stores accents as characters of their own.
-  if (isUtf8(bytes)) return bytes.toString().normalize()
-  // Part by part, so that a folder has the same name whatever is in it.
-  return bytes.toString('latin1').split('/').map(decodeLegacy).join('/')
+  return isUtf8(bytes) ? decodeUtf8(bytes) : legacyDecoderFor(bytes)(bytes)
 }
 
-function decodeLegacy(binary: string): string {
-  const chinese = CHINESE.test(binary) && new TextDecoder('gb18030').decode(Buffer.from(binary, 'latin1'))
-  if (chinese && !chinese.includes('\ufffd')) return chinese
-  return binary.replace(/[\x80-\xff]/g, (byte) => CODE_PAGE_850.charAt(byte.charCodeAt(0) - 0x80))
+/** Finds the one encoding of names that do not declare any. macOS writes UTF-8 without saying so. */
+export function decoderFor(names: readonly Buffer[]): Decoder {
+  const binary = names.map((name) => name.toString('latin1')).join('/')
+  const bytes = Buffer.from(binary, 'latin1')
+  const isAllChinese = !/[\x80-\xff]/.test(binary.replace(CHINESE_WORDS, ''))
+  return isUtf8(bytes) && !isAllChinese ? decodeUtf8 : legacyDecoderFor(bytes)
+}
+
+function legacyDecoderFor(bytes: Buffer): Decoder {
+  const isChinese = CHINESE.test(bytes.toString('latin1')) && !decodeGbk(bytes).includes('\ufffd')
+  return isChinese ? decodeGbk : decodeCodePage850
+}
+
+function decodeUtf8(bytes: Buffer): string {
+  // macOS stores accents as characters of their own.
+  return bytes.toString().normalize()
+}
+
+function decodeGbk(bytes: Buffer): string {
+  return new TextDecoder('gb18030').decode(bytes)
+}
+
+function decodeCodePage850(bytes: Buffer): string {
+  return bytes
+    .toString('latin1')
+    .replace(/[\x80-\xff]/g, (byte) => CODE_PAGE_850.charAt(byte.charCodeAt(0) - 0x80))
 }

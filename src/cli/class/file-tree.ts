@@ -27,6 +27,9 @@ export interface FolderNode extends Place {
 
 export type TreeNode = FileNode | FolderNode
 
+/** The system cannot read a file, which says nothing about what is in it. */
+export class ReadError extends CliError {}
+
 export const MEGABYTE = 1_000_000
 const MAX_ZIP_DEPTH = 4
 const MAX_FOLDER_DEPTH = 100
@@ -46,6 +49,15 @@ export function isZip(node: TreeNode): boolean {
   return !isFolderNode(node) && /\.zip$/i.test(node.name)
 }
 
+export function isContainer(node: TreeNode): boolean {
+  return isFolderNode(node) || isZip(node)
+}
+
+/** Returns the visible files at any depth, without opening zip files. */
+export function filesIn(node: TreeNode): FileNode[] {
+  return isFolderNode(node) ? visibleChildren(node).flatMap(filesIn) : [node]
+}
+
 /** Returns the tree at a path. If there is no such file, reading it says so. */
 export function treeAt(path: string): TreeNode {
   const place = { name: basename(resolve(path)), path }
@@ -59,7 +71,7 @@ function diskFile(place: Place, location: Buffer): FileNode {
     try {
       return readFileSync(location)
     } catch (error) {
-      throw new CliError(`Cannot read ${place.path}: ${reasonOf(error)}.`)
+      throw new ReadError(`Cannot read ${place.path}: ${reasonOf(error)}.`)
     }
   }
   return { ...place, size: existsSync(location) ? statSync(location).size : 0, depth: 0, read }

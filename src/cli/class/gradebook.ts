@@ -1,16 +1,28 @@
 /** Sums up a class by student: whose scripts are identical, which file counts, and the CSV for a gradebook. */
 import { type CsvValue, spreadsheetLines } from '../../experiments/csv.ts'
-import { labelOf, notesOf, passedCount, type Row, type StudentRow } from '../grade-report.ts'
-import type { Student } from './students.ts'
+import {
+  type Limit,
+  labelOf,
+  notesOf,
+  passedCount,
+  type Row,
+  type StudentRow,
+  untestedRow,
+} from '../grade-report.ts'
+import type { Obstacle } from '../submission.ts'
+import type { Student, StudentFile } from './students.ts'
 
 export interface GradedFile {
   readonly student: Student
+  readonly submission: StudentFile
   readonly row: Row
+  readonly limit: Limit | null
   /** The script, or the file's text if it holds none. Absent if the file is unreadable. */
   readonly text: string | undefined
 }
 
 export interface Mark {
+  readonly student: Student
   readonly row: StudentRow
   /** How many of the student's files were graded. */
   readonly fileCount: number
@@ -24,8 +36,10 @@ export function studentRows(files: readonly GradedFile[]): StudentRow[] {
   const authors = new Map<string | undefined, Set<Student>>()
   for (const { student, text } of files)
     if (text !== undefined) authors.set(text, (authors.get(text) ?? new Set<Student>()).add(student))
-  return files.map(({ student, row, text }) => ({
+  return files.map(({ student, submission, row, limit, text }) => ({
     ...row,
+    limit,
+    isLate: submission.isLate,
     student: student.name,
     studentId: student.id,
     identicalTo: [...(authors.get(text) ?? [])]
@@ -34,16 +48,37 @@ export function studentRows(files: readonly GradedFile[]): StudentRow[] {
   }))
 }
 
-/** Returns one mark for each student: that of the file that passes the most tests. */
-export function marksOf(files: readonly GradedFile[]): Mark[] {
-  const byStudent = new Map<Student, { readonly best: number; readonly fileCount: number }>()
-  for (const [index, file] of files.entries()) {
-    const { best, fileCount } = byStudent.get(file.student) ?? { best: index, fileCount: 0 }
-    const isBest = isBetter(file, files[best] as GradedFile)
-    byStudent.set(file.student, { best: isBest ? index : best, fileCount: fileCount + 1 })
-  }
+/** Returns one mark for each student. A file with one of the `obstacles` is not graded, like one that ran out of time. */
+export function marksOf(files: readonly GradedFile[], obstacles: readonly Obstacle[]): Mark[] {
   const rows = studentRows(files)
-  return [...byStudent.values()].map(({ best, fileCount }) => ({ row: rows[best] as StudentRow, fileCount }))
+  return [...filesByStudent(files)].map(([student, own]) => {
+    const row = rows[files.indexOf(fileThatCounts(own))] as StudentRow
+    const mark = { student, row, fileCount: own.length }
+    const unread = student.unread.find(({ obstacle }) => obstacle && obstacles.includes(obstacle))
+    if ((row.passed && !row.unchanged) || !unread?.obstacle) return mark
+    const ungraded = untestedRow(unread.path, `Not graded. ${unread.problem}`)
+    return { ...mark, row: { ...row, ...ungraded, limit: unread.obstacle } }
+  })
+}
+
+/** Returns the scripts from zip files that do no better than the student's other files, and so get no row. */
+export function unusedSpares(files: readonly GradedFile[]): GradedFile[] {
+  return [...filesByStudent(files).values()].flatMap((own) => {
+    const counted = fileThatCounts(own)
+    return own.filter((file) => file.submission.isSpare && file !== counted)
+  })
+}
+
+function filesByStudent(files: readonly GradedFile[]): Map<Student, GradedFile[]> {
+  const groups = new Map<Student, GradedFile[]>()
+  for (const file of files) groups.set(file.student, [...(groups.get(file.student) ?? []), file])
+  return groups
+}
+
+/** The best file counts. But unless it passed every test, a file that was not graded might have been better. */
+function fileThatCounts(files: readonly GradedFile[]): GradedFile {
+  const best = files.reduce((best, file) => (isBetter(file, best) ? file : best))
+  return best.row.passed ? best : (files.find(({ limit }) => limit) ?? best)
 }
 
 /** A template or a helper file beside the student's own protocol must not take its place. */
@@ -51,22 +86,28 @@ function isBetter(a: GradedFile, b: GradedFile): boolean {
   const isOwnWork = ({ row, text = '' }: GradedFile): boolean =>
     row.unchanged === null && /memberList|onRound|onMessage/.test(text)
   if (isOwnWork(a) !== isOwnWork(b)) return isOwnWork(a)
-  return passedCount(a.row) > passedCount(b.row)
+  if (passedCount(a.row) !== passedCount(b.row)) return passedCount(a.row) > passedCount(b.row)
+  if (a.submission.isLate !== b.submission.isLate) return b.submission.isLate
+  return !a.submission.isSpare && Boolean(b.submission.isSpare)
 }
 
-/** A test's column has 1 if it passed, and otherwise 0. */
+/** A test's column has 1 if it passed, and otherwise 0. The marks of a script that was not graded are empty. */
 export function gradebookCsv(marks: readonly Mark[], testNames: readonly string[]): string {
-  const lines = marks.map(({ row, fileCount }): CsvValue[] => [
-    asCell(row.student),
-    asCell(row.studentId ?? ''),
-    row.file,
-    passedCount(row),
-    ...testNames.map((test) =>
+  const lines = marks.map(({ row, fileCount }): CsvValue[] => {
+    const passes = testNames.map((test) =>
       Number(row.tests.some(({ name, status }) => name === test && status === 'passed')),
-    ),
-    [...notesOf(row), ...(fileCount > 1 ? [`best of ${fileCount} files`] : [])].join('; '),
-    row.reason,
-  ])
+    )
+    const notes = notesOf(row)
+    if (fileCount > 1 && !row.limit) notes.push(`best of ${fileCount} files`)
+    return [
+      asCell(row.student),
+      asCell(row.studentId ?? ''),
+      row.file,
+      ...[passedCount(row), ...passes].map((mark) => (row.limit ? null : mark)),
+      notes.join('; '),
+      row.reason,
+    ]
+  })
   const headings = ['Student', 'ID', 'File', 'Passed', ...testNames, 'Note', 'Reason']
   return `\ufeff${spreadsheetLines([headings, ...lines]).join('\n')}\n`
 }

@@ -3,17 +3,18 @@ import { MAX_FILE_BYTES, TOO_LONG } from '../../formats/reader.ts'
 import { hasScriptName } from '../../formats/script-file.ts'
 import { ok } from '../../sim/core/result.ts'
 import { CliError } from '../errors.ts'
-import { holdsScript, isOtherArchive, OTHER_ARCHIVE, type Submission, submissionOf } from '../submission.ts'
+import { holdsScript, isOtherArchive, type Submission, submissionOf } from '../submission.ts'
 import {
   describeSize,
   type FileNode,
-  isFolderNode,
+  filesIn,
   isZip,
   MEGABYTE,
   openZip,
+  ReadError,
   type TreeNode,
-  visibleChildren,
 } from './file-tree.ts'
+import { BLACKBOARD_RECEIPT } from './platforms.ts'
 
 export const MAX_STUDENT_ZIP_BYTES = 100 * MEGABYTE
 /** These three hold for all of a student's zip files together, so that nobody can hold up the class. */
@@ -21,8 +22,10 @@ const MAX_UNPACKED_BYTES = 200 * MEGABYTE
 const MAX_UNPACKED_FILES = 10_000
 const MAX_UNPACKED_SCRIPTS = 50
 
-/** A project's own tooling, such as `eslint.config.js` or `gossip.test.js`. */
-const TOOL_SCRIPT = /\.(config|test|spec)\.[cm]?js$/i
+/** A project's own tooling, such as `eslint.config.js`. */
+const CONFIG_SCRIPT = /\.config\.[cm]?js$/i
+/** Usually a test of the script, but some students give the script itself such a name. */
+const TEST_SCRIPT = /\.(test|spec)\.[cm]?js$/i
 const MAX_LISTED_NAMES = 3
 
 /** Is told about each file that gets no row. */
@@ -30,11 +33,18 @@ export type OnSkip = (path: string, reason: string) => void
 
 export const NOT_A_SCRIPT = 'it is not a script.'
 
+export type FoundSubmission = Submission & {
+  /** Whether it is in a zip file beside a script that is not. It may well be a backup. */
+  readonly isSpare?: boolean
+}
+
 interface Findings {
   readonly scripts: Submission[]
-  /** The archives that could not be read. */
-  readonly problems: { readonly path: string; readonly problem: string }[]
+  /** The archives and other files that could not be read. */
+  readonly problems: Submission[]
   readonly others: FileNode[]
+  /** Whatever has an obstacle, whether or not it gets a row. */
+  readonly unread: Submission[]
 }
 
 /** How much has been taken from the student's zip files. */
@@ -45,49 +55,78 @@ interface Usage {
 }
 
 /** Returns a student's scripts. If there is none, returns one submission with the cause, so that nobody is overlooked. */
-export function submissionsIn(nodes: readonly TreeNode[], onSkip: OnSkip): Submission[] {
+export function submissionsIn(
+  nodes: readonly TreeNode[],
+  onSkip: OnSkip,
+): { readonly rows: FoundSubmission[]; readonly unread: Submission[] } {
   const found = noFindings()
-  const zips: FileNode[] = []
-  for (const file of nodes.flatMap(filesIn)) {
-    if (isZip(file)) zips.push(file)
-    else addFile(file, found)
-  }
+  const files = nodes.flatMap(filesIn)
+  for (const file of files) if (!isZip(file)) addFile(file, found)
+  const unzipped = found.scripts.filter(isNotTest)
   const usage = { bytes: 0, files: 0, scripts: 0 }
-  for (const zip of zips) addZip(zip, found, usage)
+  for (const zip of files.filter(isZip)) addZip(zip, found, usage)
 
-  const { scripts, problems, others } = found
+  const { problems, others, unread } = found
+  const scripts = found.scripts.some(isNotTest) ? found.scripts.filter(isNotTest) : found.scripts
   const rows = scripts.length > 0 ? scripts : [problems.shift() ?? noScript(nodes, others.splice(0))]
-  for (const { path, problem } of problems) onSkip(path, problem)
-  for (const { path } of others) onSkip(path, NOT_A_SCRIPT)
-  return rows
+  for (const { path, problem = '' } of problems) onSkip(path, problem)
+  for (const { path } of others) if (!BLACKBOARD_RECEIPT.test(path)) onSkip(path, NOT_A_SCRIPT)
+  for (const test of found.scripts) if (!scripts.includes(test)) onSkip(test.path, 'it is named like a test.')
+  const isSpare = (row: Submission): boolean => unzipped.length > 0 && !unzipped.includes(row)
+  return { rows: rows.map((row) => ({ ...row, isSpare: isSpare(row) })), unread }
 }
 
 /** Whether a file is meant as a script, unlike a report that was handed in with it. */
 export function isScript(file: FileNode): boolean {
-  return hasScriptName(file.name) ? !TOOL_SCRIPT.test(file.name) : holdsScript(readSubmission(file))
+  return isScriptGiven(file, () => readSubmission(file))
 }
 
-export function filesIn(node: TreeNode): FileNode[] {
-  return isFolderNode(node) ? visibleChildren(node).flatMap(filesIn) : [node]
+function isScriptGiven(file: FileNode, submission: () => Submission): boolean {
+  if (CONFIG_SCRIPT.test(file.name)) return false
+  return (hasScriptName(file.name) && isNotTest(file)) || holdsScript(submission())
+}
+
+/** Gives the benefit of the doubt to zip files inside it, and to more data than a student's zip files may hold. */
+export function mayHoldScript(node: TreeNode): boolean {
+  const files = filesIn(node)
+  return (
+    (files.length > 1 && totalSize(files) > MAX_UNPACKED_BYTES) || files.some(isZip) || files.some(isScript)
+  )
+}
+
+function isNotTest({ path }: { readonly path: string }): boolean {
+  return !TEST_SCRIPT.test(path)
+}
+
+function totalSize(files: readonly FileNode[]): number {
+  return files.reduce((sum, { size }) => sum + size, 0)
 }
 
 function noFindings(): Findings {
-  return { scripts: [], problems: [], others: [] }
+  return { scripts: [], problems: [], others: [], unread: [] }
 }
 
 function readSubmission({ path, size, read }: FileNode): Submission {
   try {
     return submissionOf(path, size > MAX_FILE_BYTES ? TOO_LONG : ok(read()))
   } catch (error) {
-    return { path, problem: (error as Error).message }
+    return unreadFile(path, error)
   }
+}
+
+export function unreadFile(path: string, error: unknown): Submission {
+  const obstacle = error instanceof ReadError ? 'unreadable file' : 'unopened archive'
+  return { path, problem: (error as Error).message, obstacle }
 }
 
 /** Returns whether the file is a script. */
 function addFile(file: FileNode, found: Findings): boolean {
-  const isFound = isScript(file)
-  if (isFound) found.scripts.push(readSubmission(file))
-  else if (isOtherArchive(file.name)) found.problems.push({ path: file.path, problem: OTHER_ARCHIVE })
+  const submission = readSubmission(file)
+  const isFound = isScriptGiven(file, () => submission)
+  if (submission.obstacle) found.unread.push(submission)
+  if (isFound) found.scripts.push(submission)
+  else if (isOtherArchive(file.name) || submission.obstacle === 'unreadable file')
+    found.problems.push(submission)
   else found.others.push(file)
   return isFound
 }
@@ -98,7 +137,9 @@ function addZip(zip: FileNode, found: Findings, usage: Usage): void {
   try {
     unpack(zip, inside, usage)
   } catch (error) {
-    found.problems.push({ path: zip.path, problem: (error as Error).message })
+    const submission = unreadFile(zip.path, error)
+    found.problems.push(submission)
+    found.unread.push(submission)
     return
   }
   // The zip file may have been unpacked beside itself.
@@ -107,13 +148,14 @@ function addZip(zip: FileNode, found: Findings, usage: Usage): void {
   found.scripts.push(...inside.scripts.filter(isNew))
   found.problems.push(...inside.problems)
   found.others.push(...inside.others)
+  found.unread.push(...inside.unread)
 }
 
 function unpack(zip: FileNode, found: Findings, usage: Usage): void {
   checkUsage(usage)
   const files = filesIn(openZip(zip, MAX_STUDENT_ZIP_BYTES))
   usage.files += files.length
-  usage.bytes += files.reduce((sum, { size }) => sum + size, 0)
+  usage.bytes += totalSize(files)
   checkUsage(usage)
   for (const file of files) {
     if (isZip(file)) addZip(file, found, usage)

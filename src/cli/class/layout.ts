@@ -1,9 +1,18 @@
-/** Works out whose each thing in a folder or zip file is: a platform's download, sections, or something for each student. */
+/**
+ * Works out whose each thing in a folder or zip file is.
+ *
+ * 1. What a platform named is that student's, however deep it lies.
+ * 2. Otherwise each script, folder and archive is a student's. Sections are opened, and so is a lone folder or zip file,
+ *    unless it holds one student's work.
+ * 3. Backups and handouts are known by a generic name, and are nobody's.
+ */
 import { dirname, join, resolve } from 'node:path'
 import { hasScriptName } from '../../formats/script-file.ts'
-import { isOtherArchive } from '../submission.ts'
+import { isOtherArchive, OTHER_ARCHIVE, type Submission } from '../submission.ts'
 import {
   type FolderNode,
+  filesIn,
+  isContainer,
   isFolderNode,
   isZip,
   MEGABYTE,
@@ -11,17 +20,19 @@ import {
   type TreeNode,
   visibleChildren,
 } from './file-tree.ts'
-import { filesIn, isScript, MAX_STUDENT_ZIP_BYTES } from './hand-in.ts'
+import { isScript, MAX_STUDENT_ZIP_BYTES, mayHoldScript, NOT_A_SCRIPT, unreadFile } from './hand-in.ts'
 import { GRADESCOPE_METADATA, type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
 
 /** A file or folder, and whose it is. */
 export interface Item {
   readonly node: TreeNode
   readonly owner: Owner | null
-  /** Who a file without a script, such as `cy.pdf`, is named after. It counts only in a gradebook. */
+  /** Why it gets no row, unless it has an owner. */
+  readonly skipReason?: string
+  /** Who something without a script, such as `cy.pdf`, is named after. It counts only in a gradebook. */
   readonly author?: Owner
-  /** Why this zip file, which may be the whole class, cannot be opened. */
-  readonly problem?: string
+  /** The row of this zip file, which may be the whole class, if it cannot be opened. */
+  readonly unread?: Submission
 }
 
 export interface Owner extends Identity {
@@ -34,16 +45,22 @@ export type OnNote = (note: string) => void
 
 const MAX_DOWNLOAD_BYTES = 1000 * MEGABYTE
 
+const NOT_A_STUDENT = "its name is not a student's. If it is someone's work, rename it after them."
+
 /** What one person's project has at its top, and a class's download does not. */
 const PROJECT_FILE = /^(\.git|\.github|\.gitignore|package\.json|src|docs?|tests?)$/
 /** What is kept beside a class's work. A script among these is a tool's, such as `eslint.config.js`. */
 const TEACHERS_FILE = /^(readme|licen[cs]e|index)\b|\.(csv|tsv|xlsx?|ods|json|ya?ml|log|sh|[cm]?js)$/i
+const PICTURE = /\.(png|jpe?g|gif|svg|webp|avif|heic|bmp|tiff?)$/i
 /** The end of `part1` or `submission_2`. */
 const ATTEMPT_NUMBER = /(?<!\d)\d\d?$/
+/** Words for a version or a part of someone's work, and for the teacher's material. */
+const GENERIC_NAME =
+  /^(draft|final|old|new|backup|v|version|part|code|src|report|handout|assignment|task|instruction|screenshot|picture|image|img|figure|fig|asset)s?[ _-]?\d{0,2}$/i
 
 /**
  * Looks inside a folder or zip file that may be a class, one student's work, or a wrapper around either.
- * With a single script, it is taken for one student's unless it `isClass`.
+ * With a single script, or only versions of one, it is taken for one student's unless it `isClass`.
  */
 export function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Item[] {
   const whole = wholeItem(node)
@@ -51,61 +68,104 @@ export function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Item[]
   try {
     folder = open(node)
   } catch (error) {
-    return [{ ...whole, problem: (error as Error).message }]
+    return [{ ...whole, unread: unreadFile(node.path, error) }]
   }
   if (isProject(folder)) return [whole]
   const items = itemsOfClass(folder, onNote)
+  if (!isClass && areVersions(items)) return [whole]
   const owned = items.filter(({ owner }) => owner)
   const owner = owned[0]?.owner
   if (!owner) return isClass && items.some(({ author }) => author) ? items : [whole]
   if (countOwners(items) > 1 || owner.isCertain) return items
+  if (!owned.every(({ node }) => isContainer(node))) {
+    // An archive that cannot be opened may hold another student's script.
+    const hasRival = items.some(
+      ({ node, author }) => author && author.key !== owner.key && isArchive(node) && !contentsOf(node),
+    )
+    return owner.platform || isClass || hasRival ? items : [whole]
+  }
   // The only folder or zip file is a wrapper, unless Canvas named it after its one student.
-  const hasCanvasName = owner.id !== null
-  if (!owned.every(({ node }) => isContainer(node))) return hasCanvasName || isClass ? items : [whole]
   const inner = owned.flatMap(({ node }) => itemsOf(node, onNote))
   const isWrapper = countOwners(inner) > 1
-  if (hasCanvasName && !isWrapper) return items
+  if (owner.platform && !isWrapper) return items
   const others = items.filter(({ owner }) => !owner)
   return [...(isWrapper ? others.map(withoutAuthor) : others), ...inner]
+}
+
+/** Whether a name, such as `old.zip` or `screenshots`, is not a person's. */
+export function isGenericName(name: string): boolean {
+  return GENERIC_NAME.test(stemOf(name))
+}
+
+function areVersions(items: readonly Item[]): boolean {
+  const work = items.filter(({ node, owner }) => owner || hasScript(node))
+  return work.length > 1 && work.every(({ node }) => isGenericName(node.name))
 }
 
 function wholeItem(node: TreeNode): Item {
   return { node, owner: ownerNamed(isFolderNode(node) ? node.name : stemOf(node.name), node) }
 }
 
-/** Unless the platform's name says whose it is, each folder, archive and file is a student's. */
 function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): Item[] {
   const children = visibleChildren(folder)
   const identities = identitiesIn(children)
-  const hasSections = !isSection && identities.size === 0 && isDividedIntoSections(children)
+  const unnamed = children.filter(({ name }) => !identities.has(name))
+  const work = unnamed.filter(hasScript)
+  const hasUnzippedWork = work.some((node) => !isZip(node))
+  const extras = unnamed.filter(
+    (node) => isGenericName(node.name) && (!work.includes(node) || (isZip(node) && hasUnzippedWork)),
+  )
+  const candidates = children.filter((node) => work.includes(node) || !extras.includes(node))
+  const hasSections = !isSection && identities.size === 0 && isDividedIntoSections(candidates)
   if (hasSections)
     onNote(`Took the folders in ${folder.path} for sections, and each folder in those for a student.`)
+  const sources = work.filter((node) => isSourceOf(node, work))
+  const areScriptsLoose = hasUnzippedWork && work.every((node) => !isContainer(node) || extras.includes(node))
+
   const items = children.flatMap((node): Item | Item[] => {
     const owner = ownerOf(node, identities.get(node.name))
     if (owner) return { node, owner }
     const inside = contentsOf(node)
-    if (inside && (hasSections || holdsStudents(inside))) return itemsOfClass(inside, onNote, true)
-    if (isFolderNode(node) || isZip(node) || isOtherArchive(node.name) || isScript(node))
-      return wholeItem(node)
-    const isStudents = !hasSections && !TEACHERS_FILE.test(node.name)
-    return { node, owner: null, author: isStudents ? ownerNamed(stemOf(node.name), node) : undefined }
+    if (inside && ((hasSections && work.includes(node)) || holdsStudents(inside)))
+      return itemsOfClass(inside, onNote, true)
+    // Several such zip files are students' own, beside the files that they were given to start from.
+    if (inside && sources.length === 1 && sources.includes(node))
+      return itemsOfClass(unwrapped(inside), onNote, true)
+    const isDocument = !isFolderNode(node) && !isArchive(node) && !work.includes(node)
+    const isAside = isDocument || (areScriptsLoose && !work.includes(node) && isArchiveOrPictures(node))
+    if (extras.includes(node)) return { node, owner: null, skipReason: NOT_A_STUDENT }
+    if (!isAside) return wholeItem(node)
+    const isStudents = !isDocument || (!hasSections && !TEACHERS_FILE.test(node.name))
+    const author = (isStudents && wholeItem(node).owner) || undefined
+    return { node, owner: null, author, skipReason: describeLackOfScript(node) }
   })
   // A platform names every student's file.
-  const isNamed = items.some(({ owner }) => owner && isFromPlatform(owner))
+  const isNamed = items.some(({ owner }) => owner?.platform)
   return isNamed ? items.map((item) => (children.includes(item.node) ? withoutAuthor(item) : item)) : items
 }
 
 function withoutAuthor(item: Item): Item {
-  return { ...item, author: undefined }
+  return isFolderNode(item.node) || isArchive(item.node) ? item : { ...item, author: undefined }
 }
 
-/** Whether a folder is a class or a section of one: it has students that a platform named, or several clones. */
-function holdsStudents(folder: FolderNode): boolean {
-  const children = visibleChildren(folder)
-  if (children.some(({ name }) => identityIn(name) || name === GRADESCOPE_METADATA)) return true
-  const ids = new Set([...identitiesIn(children).values()].map(({ id }) => id))
-  const folders = children.filter(isFolderNode)
-  return ids.size > 1 || folders.filter(isClone).length > 1 || folders.some(holdsStudents)
+function isArchive(node: TreeNode): boolean {
+  return isZip(node) || (!isFolderNode(node) && isOtherArchive(node.name))
+}
+
+function isArchiveOrPictures(node: TreeNode): boolean {
+  if (!isFolderNode(node)) return isArchive(node)
+  const files = filesIn(node)
+  return files.length > 0 && files.every(({ name }) => PICTURE.test(name))
+}
+
+function describeLackOfScript(node: TreeNode): string {
+  if (!isContainer(node)) return isOtherArchive(node.name) ? OTHER_ARCHIVE : NOT_A_SCRIPT
+  try {
+    open(node)
+    return 'it has no script.'
+  } catch (error) {
+    return (error as Error).message
+  }
 }
 
 /**
@@ -121,7 +181,7 @@ function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
     const children = visibleChildren(inside)
     if (children.some(isWork)) return false
     const students = children.filter((child) => filesIn(child).some(isWork))
-    if (students.length === 0) return false
+    if (students.every(({ name }) => isGenericName(name))) return false
     sections.push(students.map(({ name }) => name.toLowerCase().replace(ATTEMPT_NUMBER, '')))
   }
   const names = sections.flat()
@@ -134,6 +194,32 @@ function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
   )
 }
 
+/** Whether a folder is a download or holds one: it has students that a platform named, or several clones. */
+function holdsStudents(folder: FolderNode | null): boolean {
+  if (!folder) return false
+  const children = visibleChildren(folder)
+  if (children.some(({ name }) => identityIn(name) || name === GRADESCOPE_METADATA)) return true
+  const ids = new Set([...identitiesIn(children).values()].map(({ id }) => id))
+  const folders = children.filter(isFolderNode)
+  return ids.size > 1 || folders.filter(isClone).length > 1 || folders.some(holdsStudents)
+}
+
+/** Whether it is the zip file that most of the other work in its folder was unpacked from. One name may be chance. */
+function isSourceOf(zip: TreeNode, work: readonly TreeNode[]): boolean {
+  if (!isZip(zip)) return false
+  const names = new Set(unwrapped(open(zip)).children.map(({ name }) => name))
+  const others = work.filter(
+    (node) => node !== zip && !(isFolderNode(node) && node.name === stemOf(zip.name)),
+  )
+  const shared = others.filter(({ name }) => names.has(name)).length
+  return shared > 1 && 2 * shared > others.length
+}
+
+function unwrapped(folder: FolderNode): FolderNode {
+  const [first, second] = visibleChildren(folder)
+  return first && !second && isFolderNode(first) ? first : folder
+}
+
 function isClone({ children }: FolderNode): boolean {
   return children.some(({ name }) => name === '.git')
 }
@@ -142,13 +228,23 @@ function hasProjectFile({ children }: FolderNode): boolean {
   return children.some(({ name }) => PROJECT_FILE.test(name))
 }
 
-/** A teacher may keep the class in a repository too, but that has zip files or several scripts. */
+/** A teacher may keep the class in a repository too, but that has several scripts, or zip files that are not backups. */
 function isProject(folder: FolderNode): boolean {
   if (!hasProjectFile(folder) || holdsStudents(folder)) return false
   const files = visibleChildren(folder)
     .filter(({ name }) => !PROJECT_FILE.test(name))
     .flatMap(filesIn)
-  return !files.some(isZip) && files.filter(isScript).length <= 1
+  const isBackup = (zip: TreeNode): boolean =>
+    folder.children.includes(zip) &&
+    isGenericName(zip.name) &&
+    !holdsStudents(contentsOf(zip)) &&
+    filesIn(folder).some(isScript)
+  return files.filter(isZip).every(isBackup) && files.filter(isScript).length <= 1
+}
+
+function hasScript(node: TreeNode): boolean {
+  const contents = isContainer(node) ? contentsOf(node) : node
+  return contents !== null && mayHoldScript(contents)
 }
 
 /** @throws a `CliError` if it is not a zip file that can be read. */
@@ -157,21 +253,13 @@ function open(node: TreeNode): FolderNode {
   return openZip(node, node.depth === 0 ? MAX_DOWNLOAD_BYTES : MAX_STUDENT_ZIP_BYTES)
 }
 
-/** Returns null for a plain file, and for an unreadable zip file, whose row gives the cause. */
+/** Returns null for a plain file, and for an unreadable zip file. */
 function contentsOf(node: TreeNode): FolderNode | null {
   try {
     return isContainer(node) ? open(node) : null
   } catch {
     return null
   }
-}
-
-export function isContainer(node: TreeNode): boolean {
-  return isFolderNode(node) || isZip(node)
-}
-
-export function isFromPlatform({ id, isCertain }: Identity): boolean {
-  return isCertain || id !== null
 }
 
 export function countOwners(items: readonly Item[]): number {
@@ -185,5 +273,5 @@ export function ownerOf({ path }: Pick<TreeNode, 'path'>, identity: Identity | u
 /** `ada.js`, `ada.zip` and the folder `ada` are the same student's. */
 export function ownerNamed(name: string, node: TreeNode): Owner {
   const isWholeName = isFolderNode(node) || (name === node.path && !isZip(node))
-  return { name, id: null, isCertain: false, key: resolve(isWholeName ? node.path : stemOf(node.path)) }
+  return { name, id: null, key: resolve(isWholeName ? node.path : stemOf(node.path)) }
 }

@@ -3,12 +3,19 @@ import { parse } from 'yaml'
 import { canvasNamesIn } from './canvas.ts'
 import { isFolderNode, MEGABYTE, type TreeNode } from './file-tree.ts'
 
+export type Platform = 'Moodle' | 'Canvas' | 'Blackboard' | 'Brightspace' | 'Gradescope'
+
 export interface Identity {
   readonly name: string
   /** Null if the platform gives only a name. */
   readonly id: string | null
+  readonly platform?: Platform
+  /** What Blackboard's user name may be. Without a receipt, `Lab_j_smith` is j_smith's or smith's. */
+  readonly userNames?: readonly string[]
   /** Whether only a platform would name a file in this way. */
-  readonly isCertain: boolean
+  readonly isCertain?: boolean
+  /** Whether the name marks this upload as late. */
+  readonly isLate?: boolean
 }
 
 /** `Ada Lovelace_123_assignsubmission_file` is a folder, or the start of a file's name. */
@@ -21,19 +28,42 @@ export const GRADESCOPE_METADATA = 'submission_metadata.yml'
 /** `Lab 3_alovelace_attempt_2027-02-01-10-15-00_gossip.js`. The first group is the assignment and the user name. */
 const BLACKBOARD = /^(.+?_.+?)_attempt_\d{4}(-\d\d){5}/
 /** The receipt for an attempt, which has a line such as `Name: Ada Lovelace (alovelace)`. */
-const BLACKBOARD_RECEIPT = /_attempt_\d{4}(-\d\d){5}\.txt$/
+export const BLACKBOARD_RECEIPT = /_attempt_\d{4}(-\d\d){5}\.txt$/
 /** `anon_Qk7Ze_456_gossip.js`, with `LATE` before it if it was. */
-const CANVAS_ANONYMOUS = /^(late_)?(?<name>anon_(?<id>[a-z\d]+))_(\d+_|(link|text)\.html$)/i
+const CANVAS_ANONYMOUS = /^(?<late>late_)?(?<name>anon_(?<id>[a-z\d]+))_(\d+_|(link|text)\.html$)/i
+
+const PATTERNS: readonly (readonly [Platform, RegExp])[] = [
+  ['Moodle', MOODLE],
+  ['Brightspace', BRIGHTSPACE],
+  ['Canvas', CANVAS_ANONYMOUS],
+  ['Gradescope', GRADESCOPE],
+]
 
 const MAX_METADATA_BYTES = 20 * MEGABYTE
 
 /** Returns the student in a name that only a platform would give. */
 export function identityIn(name: string, isInGradescope = false): Identity | undefined {
   const user = BLACKBOARD.exec(name)?.[1]
-  if (user) return { name: user.slice(assignmentIn([user]).length), id: null, isCertain: true }
-  const patterns = [MOODLE, BRIGHTSPACE, CANVAS_ANONYMOUS, ...(isInGradescope ? [GRADESCOPE] : [])]
-  const groups = patterns.map((pattern) => pattern.exec(name)?.groups).find(Boolean)
-  return groups && { name: groups.name ?? '', id: groups.id ?? null, isCertain: true }
+  if (user)
+    return {
+      name: user.slice(assignmentIn([user]).length),
+      id: null,
+      platform: 'Blackboard',
+      userNames: sharedPrefixes([user]).map((prefix) => user.slice(prefix.length)),
+      isCertain: true,
+    }
+  for (const [platform, pattern] of PATTERNS) {
+    const groups = pattern.exec(name)?.groups
+    if (groups && (platform !== 'Gradescope' || isInGradescope))
+      return {
+        name: groups.name ?? '',
+        id: groups.id ?? null,
+        platform,
+        isCertain: true,
+        isLate: groups.late !== undefined,
+      }
+  }
+  return undefined
 }
 
 /** Returns the students of the files and folders in one folder, by the names of those. */
@@ -41,23 +71,28 @@ export function identitiesIn(nodes: readonly TreeNode[]): Map<string, Identity> 
   const names = nodes.map(({ name }) => name)
   const metadata = nodes.find(({ name }) => name === GRADESCOPE_METADATA)
   const submitters = submittersIn(textOf(metadata))
-  const assignment = assignmentInReceipt(nodes) ?? assignmentIn(names.flatMap(blackboardPart))
+  const parts = names.flatMap(blackboardPart)
+  const known = assignmentInReceipt(nodes)
+  const assignment = known ?? assignmentIn(parts)
+  const prefixes = known === undefined ? sharedPrefixes(parts) : [known]
   const identities = new Map<string, Identity>()
-  for (const { fileName, name, id } of canvasNamesIn(names.filter((name) => !identityIn(name))))
-    identities.set(fileName, { name, id, isCertain: false })
+  for (const { node, name, id, late } of canvasNamesIn(nodes.filter(({ name }) => !identityIn(name))))
+    identities.set(node.name, { name, id, platform: 'Canvas', isLate: late !== undefined })
   for (const name of names) {
     const identity = identityIn(name, metadata !== undefined)
     if (!identity) continue
     const [part] = blackboardPart(name)
     const user = part?.startsWith(assignment) ? part.slice(assignment.length) : identity.name
-    identities.set(name, submitters.get(name) ?? { ...identity, name: user })
+    const fitting = prefixes.flatMap((prefix) => (part?.startsWith(prefix) ? part.slice(prefix.length) : []))
+    const userNames = fitting.length > 0 ? fitting : identity.userNames
+    identities.set(name, submitters.get(name) ?? { ...identity, name: user, userNames })
   }
   return identities
 }
 
 /** Returns a name without its extension, which an archive shares with the folder that it was unpacked to. */
 export function stemOf(name: string): string {
-  return name.replace(/(?<=.)(\.tar)?\.[a-z][a-z\d]{0,4}$/i, '')
+  return name.replace(/(?<=.)(\.(tar|test|spec))?\.([a-z][a-z\d]{0,4}|7z)$/i, '')
 }
 
 function blackboardPart(name: string): string[] {
@@ -72,11 +107,16 @@ function assignmentInReceipt(nodes: readonly TreeNode[]): string | undefined {
   return user && part?.endsWith(`_${user}`) ? part.slice(0, -user.length) : undefined
 }
 
-/** Returns what all the names begin with, up to an underscore, but leaves the `s` to the user name `s_101`. */
-function assignmentIn(parts: readonly string[]): string {
+/** Returns whatever all the names begin with, up to an underscore. */
+function sharedPrefixes(parts: readonly string[]): string[] {
   const [first = ''] = parts
   const prefixes = [...first.matchAll(/_/g)].map(({ index }) => first.slice(0, index + 1))
-  const shared = prefixes.findLast((prefix) => parts.every((part) => part.startsWith(prefix))) ?? ''
+  return prefixes.filter((prefix) => parts.every((part) => part.startsWith(prefix)))
+}
+
+/** Returns the longest shared prefix, but leaves the `s` to the user name `s_101`. */
+function assignmentIn(parts: readonly string[]): string {
+  const shared = sharedPrefixes(parts).at(-1) ?? ''
   const leavesNumbers = parts.every((part) => /^\d+$/.test(part.slice(shared.length)))
   return leavesNumbers ? shared.replace(/(?<=_)[a-z]+_$/i, '') : shared
 }
@@ -92,7 +132,7 @@ function submittersIn(text: string): Map<string, Identity> {
     for (const [folder, { ':submitters': people }] of Object.entries(metadata)) {
       const name = people.map((person) => person[':name']).join('; ')
       const id = people.map((person) => person[':sid'] || person[':email'] || folder).join('; ')
-      if (name) identities.set(folder, { name, id, isCertain: true })
+      if (name) identities.set(folder, { name, id, platform: 'Gradescope', isCertain: true })
     }
     return identities
   } catch {

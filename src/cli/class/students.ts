@@ -6,13 +6,12 @@ import type { Context } from '../context.ts'
 import { readBytes } from '../input.ts'
 import { expandPatterns } from '../paths.ts'
 import { type Submission, submissionOf } from '../submission.ts'
-import { type TreeNode, treeAt } from './file-tree.ts'
-import { filesIn, NOT_A_SCRIPT, type OnSkip, submissionsIn } from './hand-in.ts'
+import { filesIn, isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
+import { type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
 import {
   countOwners,
   type Item,
-  isContainer,
-  isFromPlatform,
+  isGenericName,
   itemsOf,
   type OnNote,
   type Owner,
@@ -21,17 +20,26 @@ import {
 } from './layout.ts'
 import { GRADESCOPE_METADATA, type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
 
-export interface Student extends Pick<Identity, 'name' | 'id'> {
+export interface Student extends Pick<Identity, 'name' | 'id' | 'platform' | 'userNames'> {
   /** Never empty. */
-  readonly submissions: readonly Submission[]
+  readonly submissions: readonly StudentFile[]
+  /** The files that could not be looked into, and so may hold a better script. */
+  readonly unread: readonly Submission[]
+}
+
+export type StudentFile = FoundSubmission & {
+  /** Puts the files of all students in the order given. */
+  readonly position: number
+  readonly isLate: boolean
+}
+
+interface OrderedItem extends Item {
+  readonly position: number
 }
 
 interface HandIn {
   readonly owner: Owner
-  /** What gets a row in any case, such as a file that the command line names. */
-  readonly submissions: Submission[]
-  /** What is still to be searched for scripts. */
-  readonly nodes: TreeNode[]
+  readonly items: OrderedItem[]
 }
 
 /**
@@ -46,29 +54,61 @@ export async function findStudents(
   const onNote: OnNote = (note) => context.stderr(`${showControls(note)}\n`)
   const onSkip: OnSkip = (path, reason) => onNote(`Skipped ${path}: ${reason}`)
   const roots = expandPatterns(args).map(treeAt)
-  const items = itemsOfArguments(roots, onNote, isGradebook)
+  const items = withoutUnpackedCopies(itemsOfArguments(roots, onNote, isGradebook), onNote)
   const handIns = new Map<string, HandIn>()
-  for (const item of withoutUnpackedCopies(items, onNote)) {
-    const { node, author, problem } = item
+  for (const [position, item] of items.entries()) {
+    const { node, author, unread, skipReason = '' } = item
     const owner = item.owner ?? (isGradebook ? author : null)
     if (!owner) {
-      onSkip(node.path, NOT_A_SCRIPT)
+      onSkip(node.path, skipReason)
       continue
     }
-    const handIn = handIns.get(owner.key) ?? { owner, nodes: [], submissions: [] }
+    if (unread) onNote(`${node.path}: ${unread.problem}`)
+    const handIn = handIns.get(owner.key) ?? { owner, items: [] }
+    handIn.items.push({ ...item, position })
     handIns.set(owner.key, handIn)
-    if (problem !== undefined) {
-      onNote(`${node.path}: ${problem}`)
-      handIn.submissions.push({ path: node.path, problem })
-    } else if (isContainer(node) || !roots.includes(node)) handIn.nodes.push(node)
-    else handIn.submissions.push(await readNamedFile(node.path, context))
   }
-  return [...handIns.values()].map((handIn) => {
-    const { owner, nodes, submissions } = handIn
-    if (nodes.length > 0) submissions.push(...submissionsIn(nodes, onSkip))
-    if (isGradebook && mayBeSeveralStudents(handIn, handIns.size)) onNote(describeMerge(handIn, roots))
-    return { name: owner.name, id: owner.id, submissions }
-  })
+  const students: Student[] = []
+  for (const handIn of handIns.values()) {
+    const { submissions, unread } = await filesOf(handIn, roots, context, onSkip)
+    const doubt = isGradebook && doubtAbout(handIn, submissions, roots, handIns.size === 1)
+    if (doubt) onNote(doubt)
+    const { name, id, platform, userNames } = handIn.owner
+    students.push({ name, id, platform, userNames, submissions, unread })
+  }
+  return students
+}
+
+async function filesOf(
+  { items }: HandIn,
+  roots: readonly TreeNode[],
+  context: Context,
+  onSkip: OnSkip,
+): Promise<Pick<Student, 'submissions' | 'unread'>> {
+  const files: StudentFile[] = []
+  const toSearch: TreeNode[] = []
+  for (const item of items) {
+    const { node, unread } = item
+    if (unread) files.push(fileOf(unread, item))
+    else if (isContainer(node) || !roots.includes(node)) toSearch.push(node)
+    else files.push(fileOf(await readNamedFile(node.path, context), item))
+  }
+  const unreadNamed = files.filter(({ obstacle }) => obstacle)
+  if (toSearch.length === 0) return { submissions: files, unread: unreadNamed }
+  const { rows, unread } = submissionsIn(toSearch, onSkip)
+  for (const found of rows) {
+    const item = items.find(({ node }) => isWithin(found.path, node.path)) as OrderedItem
+    files.push(fileOf(found, item))
+  }
+  return { submissions: files, unread: [...unreadNamed, ...unread] }
+}
+
+function fileOf(submission: FoundSubmission, { position, owner }: OrderedItem): StudentFile {
+  return { ...submission, position, isLate: owner?.isLate ?? false }
+}
+
+function isWithin(path: string, place: string): boolean {
+  return join(resolve(path), sep).startsWith(join(resolve(place), sep))
 }
 
 /** A file that the command line names always gets a row. It may be standard input or a pipe. */
@@ -76,29 +116,35 @@ async function readNamedFile(path: string, context: Context): Promise<Submission
   try {
     return submissionOf(path, await readBytes(path, context, false))
   } catch (error) {
-    return { path, problem: (error as Error).message }
+    return { path, problem: (error as Error).message, obstacle: 'unreadable file' }
   }
 }
 
 function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradebook: boolean): Item[] {
   // A lone folder or zip file with a name like Canvas's may be the whole class.
   const identities = identitiesIn(roots.filter((root) => roots.length > 1 || !isContainer(root)))
-  return roots.flatMap((root): Item | Item[] => {
+  const divided = new Map<TreeNode, Item[]>()
+  const all = roots.flatMap((root): Item | Item[] => {
     const owner = ownerInPath(root.path) ?? ownerOf(root, identities.get(root.name) ?? identityIn(root.name))
     const whole = { node: root, owner: owner ?? ownerNamed(root.path, root) }
     if (owner || !isContainer(root)) return whole
     const items = itemsOf(root, onNote, roots.length === 1)
     // Even a class without any script has a row.
     if (!isGradebook && countOwners(items) === 0) return whole
-    if (roots.length === 1 || items.some(({ owner }) => owner && isFromPlatform(owner))) return items
+    if (roots.length === 1 || items.some(({ owner }) => owner?.platform)) return items
     // In `class/*`, the argument names the student better than a folder inside it does.
     if (countOwners(items) < 2) return items.map((item) => ({ ...item, owner: whole.owner }))
-    if (isGradebook)
-      onNote(
-        `Took ${root.path} for several students' work. If it is one student's, give only the folder around it.`,
-      )
+    divided.set(root, items)
     return items
   })
+  // Among single students' folders, one with several loose scripts may be a student's too.
+  if (isGradebook && divided.size < roots.length)
+    for (const [{ path }, items] of divided)
+      if (items.some(({ node, owner }) => owner && !isContainer(node)))
+        onNote(
+          `Took ${path} for several students' work. If it is one student's, give only the folder around it.`,
+        )
+  return all
 }
 
 /** A pattern may reach into a student's folder. */
@@ -119,9 +165,11 @@ function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Item[] {
     const zip = zipAround(node.path)
     if (zip === undefined) return true
     // Only a platform's name is sure to be the same student's in a folder of another name.
-    const place = resolve(owner && isFromPlatform(owner) ? dirname(zip) : stemOf(zip)) + sep
+    const place = owner?.platform ? dirname(zip) : stemOf(zip)
     const isCopy = ({ name, path }: TreeNode): boolean =>
-      name === node.name && zipAround(path) === zipAround(zip) && resolve(path).startsWith(place)
+      name === node.name &&
+      zipAround(path) === zipAround(zip) &&
+      (dirname(path) === dirname(zip) || isWithin(path, place))
     if (!items.some((other) => isCopy(other.node))) return true
     zips.add(zip)
     return false
@@ -138,22 +186,36 @@ function zipAround(path: string): string | undefined {
   return /^.*\.zip(?=[\\/].)/i.exec(path)?.[0]
 }
 
-function mayBeSeveralStudents({ owner, nodes, submissions }: HandIn, studentCount: number): boolean {
-  const isOneCanvasUpload = owner.id !== null && nodes.length === 1
-  if (owner.isCertain || isOneCanvasUpload) return false
-  if (new Set(submissions.flatMap(({ text }) => text ?? [])).size > 1) return true
+/** Says what was assumed about a student whom no platform named, and what to do if that is wrong. */
+function doubtAbout(
+  { owner, items }: HandIn,
+  submissions: readonly Submission[],
+  roots: readonly TreeNode[],
+  isOnlyStudent: boolean,
+): string | null {
+  // A hand-written name such as `lab_3_2701_ada.js` has the form of Canvas's, but with a tiny id.
+  if (owner.isCertain || (owner.id !== null && owner.id.length > 1)) return null
+  const nodes = items.map(({ node }) => node)
+  const folder = nodes.find(isContainer)
+  const scripts = submissions.flatMap(({ path, text }) => (text === undefined ? [] : path))
   // A folder with `ada.js` and `bob.pdf` looks like one with a script and its report.
-  return studentCount === 1 && nodes.some((node) => isContainer(node) && filesIn(node).length > 1)
+  const files = isOnlyStudent && folder ? filesIn(folder).map(({ path }) => path) : []
+  if (mayBeSeveralPeoples(scripts) || mayBeSeveralPeoples(files))
+    return `Took ${folder?.path ?? scripts.join(', ')} for one student's work. ${remedyFor(folder, roots)}`
+  const [node] = nodes
+  if (!node || scripts.length > 0 || isFolderNode(node) || roots.includes(node)) return null
+  return `Took ${node.path} for the work of a student without a script. If it is not, move it out of the folder.`
 }
 
-function describeMerge({ owner, nodes, submissions }: HandIn, roots: readonly TreeNode[]): string {
-  const folder = owner.id === null ? nodes.find(isContainer) : undefined
-  if (!folder || roots.includes(folder)) {
-    const paths = folder?.path ?? submissions.map(({ path }) => path).join(', ')
-    return `Took ${paths} for one student's work. If not, grade the files one at a time, or leave out --csv.`
-  }
-  const remedy = zipAround(folder.path)
-    ? 'unpack the zip file, and give that path instead.'
-    : `run: grade --csv "${folder.path}"`
-  return `Took ${folder.path} for one student's work. If it holds several students, ${remedy}`
+/** Files that differ first in a name such as `old.zip` or `draft` are versions of one person's work. */
+function mayBeSeveralPeoples(paths: readonly string[]): boolean {
+  const parts = [...new Set(paths)].map((path) => path.split(sep))
+  const fork = parts[0]?.findIndex((name, depth) => parts.some((other) => other[depth] !== name)) ?? 0
+  return parts.filter((names) => !isGenericName(names[fork] ?? '')).length > 1
+}
+
+function remedyFor(folder: TreeNode | undefined, roots: readonly TreeNode[]): string {
+  if (!folder || roots.includes(folder)) return 'If not, grade the files one at a time.'
+  const remedy = zipAround(folder.path) ? 'unpack the zip file, and give that path' : 'give that path'
+  return `If it holds several students, ${remedy} instead.`
 }

@@ -5,7 +5,7 @@
 import { crc32 } from 'node:zlib'
 import { Inflate } from 'fflate'
 import { CliError } from '../errors.ts'
-import { decodeFileName } from './file-name.ts'
+import { decodeFileName, decoderFor } from './file-name.ts'
 
 export interface ZipEntry {
   /** With forward slashes. A folder's name ends in one. */
@@ -28,13 +28,15 @@ const UNICODE_PATH_FIELD = 0x7075
 /** Stands for a number that is in the Zip64 field. */
 const IN_ZIP64_FIELD = 0xffffffff
 const ENCRYPTED_FLAG = 1
+const UTF8_FLAG = 0x800
 const STORED = 0
 const DEFLATED = 8
 /** Deflate expands at most about a thousandfold, so a chunk yields at most 4 MB. */
 const CHUNK_BYTES = 4096
 
 interface Header {
-  readonly name: string
+  readonly name: Buffer
+  readonly isUtf8: boolean
   readonly flags: number
   readonly method: number
   readonly checksum: number
@@ -46,8 +48,10 @@ interface Header {
 /** Lists the entries without unpacking any. */
 export function readZip(bytes: Uint8Array): ZipEntry[] {
   const zip = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
-  return orDamaged(() => readDirectory(zip)).map((header) => ({
-    name: header.name,
+  const headers = orDamaged(() => readDirectory(zip))
+  const decodeUnflagged = decoderFor(headers.filter(({ isUtf8 }) => !isUtf8).map(({ name }) => name))
+  return headers.map((header) => ({
+    name: (header.isUtf8 ? decodeFileName : decodeUnflagged)(header.name).replaceAll('\\', '/'),
     size: header.size,
     read: () => orDamaged(() => unpack(zip, header)),
   }))
@@ -100,10 +104,12 @@ function readHeader(header: Buffer, fields: ReadonlyMap<number, Buffer>): Header
     return value === IN_ZIP64_FIELD && zip64 ? readUInt64(zip64, 8 * zip64Count++) : value
   }
   // The Unicode path follows a version and a checksum.
-  const name = fields.get(UNICODE_PATH_FIELD)?.subarray(5) ?? header.subarray(DIRECTORY_HEADER_BYTES)
+  const unicodePath = fields.get(UNICODE_PATH_FIELD)?.subarray(5)
+  const flags = header.readUInt16LE(8)
   return {
-    name: decodeFileName(name).replaceAll('\\', '/'),
-    flags: header.readUInt16LE(8),
+    name: unicodePath ?? header.subarray(DIRECTORY_HEADER_BYTES),
+    isUtf8: unicodePath !== undefined || (flags & UTF8_FLAG) !== 0,
+    flags,
     method: header.readUInt16LE(10),
     checksum: header.readUInt32LE(16),
     // In the order of the Zip64 field.

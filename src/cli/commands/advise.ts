@@ -99,7 +99,6 @@ async function run(path: string | undefined, options: Options, context: Context)
   const system = SYSTEMS.find((one) => one.id === id) ?? config.systems[0]?.system
   if (system === undefined)
     throw new CliError('Give a configuration file, or --system to start from its defaults.')
-  for (const warning of config.warnings) context.stderr(`note: ${describeConfigWarning(warning, messages)}\n`)
   for (const { system: other } of config.systems)
     if (other !== system)
       context.stderr(
@@ -135,6 +134,7 @@ async function run(path: string | undefined, options: Options, context: Context)
 async function loadConfig(path: string, systemId: string | undefined, context: Context): Promise<Config> {
   const bytes = unwrap(await readBytes(path, context, false), nameOf(path))
   const config = readConfig(unwrap(decodeText(bytes), nameOf(path)), systemId)
+  for (const warning of config.warnings) context.stderr(`note: ${describeConfigWarning(warning, messages)}\n`)
   if (config.errors.length === 0) return config
   throw new CliError(
     `${nameOf(path)}: ${config.errors.map((one) => describeConfigError(one, messages)).join(' ')}`,

@@ -1,38 +1,34 @@
 /** The `grade` command: runs the page's tests on students' scripts, and prints a row for each. */
+import { existsSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { Command, Option } from 'commander'
-import { Tinypool } from 'tinypool'
-import { type Grade, gradeScript } from '../../experiments/grading/grade.ts'
 import { BASIC_TESTS, LAB_TESTS, type LabTest } from '../../experiments/grading/test-names.ts'
-import type { OnProgress } from '../../experiments/progress.ts'
-import { withUnixLineEndings } from '../../formats/script-file.ts'
 import { TASKS } from '../../lessons/tasks.ts'
 import { enTasks } from '../../locales/en/code-tasks.ts'
-import { loadMessages } from '../../locales/index.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
-import type { Scenario } from '../../sim/core/scenario.ts'
-import { type GradedFile, gradebookCsv, marksOf, studentRows } from '../class/gradebook.ts'
-import { findStudents, type Student } from '../class/students.ts'
+import { type GradedFile, gradebookCsv, marksOf, studentRows, unusedSpares } from '../class/gradebook.ts'
+import { findStudents } from '../class/students.ts'
 import type { Context } from '../context.ts'
 import { CliError, EXIT_FAILURE } from '../errors.ts'
-import { rowOf, type StudentRow, saveFailures, tableOf, ungradedRow } from '../grade-report.ts'
+import { type GradingOptions, gradeFiles } from '../grade-files.ts'
+import { type StudentRow, saveFailures, summaryOf, tableOf } from '../grade-report.ts'
 import { countOption, parseDecimal, seedOption } from '../options.ts'
 import { alignColumns, examples, printReport } from '../output.ts'
+import { expandPatterns } from '../paths.ts'
 import { withProgress } from '../progress-bar.ts'
-import { loadSubmission, type Submission } from '../submission.ts'
+import type { PrintSheet } from '../sheet/fill.ts'
 
-interface Options {
-  readonly task?: string
-  readonly tests?: readonly LabTest[]
-  readonly seed: number
+interface Options extends GradingOptions {
   readonly failures?: string
   readonly json?: boolean
   readonly csv?: boolean
-  readonly jobs: number
-  readonly timeout: number
+  readonly fill?: string
+  readonly column?: string
+  readonly points?: number
 }
 
 const MAX_TIMEOUT_MS = 86_400_000
+const MAX_POINTS = 100_000
 
 const OMITTED_TESTS = LAB_TESTS.slice(BASIC_TESTS.length)
 const OMITTED_TESTS_NOTE = `${OMITTED_TESTS.length} of the ${LAB_TESTS.length} tests were not run: ${OMITTED_TESTS.join(', ')}. To run them too, add --tests all.\n`
@@ -61,6 +57,14 @@ export function gradeCommand(context: Context): Command {
     .option('--json', 'print every test and figure as JSON')
     .addOption(new Option('--csv', 'print one row for each student, for a gradebook').conflicts('json'))
     .addOption(
+      new Option(
+        '--fill <sheet>',
+        "print a learning platform's exported sheet, with the marks filled in",
+      ).conflicts(['json', 'csv']),
+    )
+    .option('--column <heading>', 'the column to fill: its heading, or the start of it')
+    .option('--points <n>', 'the mark for passing every test (default: one point a test)', parsePoints)
+    .addOption(
       countOption('jobs', 'scripts at a time', {
         default: Math.min(8, availableParallelism()),
         maximum: 1024,
@@ -72,27 +76,60 @@ export function gradeCommand(context: Context): Command {
       'after',
       examples(
         'grade --tests all --csv submissions.zip > marks.csv',
+        'grade --tests all --fill export.csv --column "Gossip lab" --points 10 submissions.zip > import.csv',
         'grade submissions/*.js',
         'grade --tests all --seed 2718 --failures failed submissions',
         'grade --task undead --json fixes/*.js',
       ),
     )
-    .action(async (paths: readonly string[], options: Options) => {
-      const students = await findStudents(paths, context, { isGradebook: options.csv })
-      const files = await withProgress(context, (onProgress) =>
-        gradeFiles(students, options, context, onProgress),
-      )
-      const marks = options.csv ? marksOf(files) : null
-      const rows = marks?.map(({ row }) => row) ?? studentRows(files)
-      const failed = rows.filter(({ passed }) => !passed).length
-      if (marks) context.stdout(gradebookCsv(marks, testNamesOf(rows, options)))
-      else if (options.json)
-        printReport(context, { task: options.task ?? null, seed: options.seed, scripts: rows })
-      else printTable(rows, context)
-      if (options.task === undefined && options.tests === undefined) context.stderr(OMITTED_TESTS_NOTE)
-      if (options.failures !== undefined) saveFailures(rows, options.failures, options.task)
-      if (failed > 0) throw new CliError(`${failed} of ${rows.length} failed.`, EXIT_FAILURE)
-    })
+    .action((paths: readonly string[], options: Options) => grade(paths, options, context))
+}
+
+async function grade(paths: readonly string[], options: Options, context: Context): Promise<void> {
+  const printSheet = await openSheet(paths, options, context)
+  const isGradebook = options.csv === true || printSheet !== null
+  const students = await findStudents(paths, context, { isGradebook })
+  const graded = await withProgress(context, (onProgress) =>
+    gradeFiles(students, options, context, onProgress),
+  )
+  const marks = marksOf(graded, printSheet ? ['unreadable file', 'unopened archive'] : ['unreadable file'])
+  const rows = isGradebook ? marks.map(({ row }) => row) : fileRows(graded, context)
+
+  let filled: number | undefined
+  if (printSheet) filled = printSheet(marks)
+  else if (options.csv) context.stdout(gradebookCsv(marks, testNamesOf(rows, options)))
+  else if (options.json) printJson(rows, options, context)
+  else printTable(rows, context)
+  if (options.task === undefined && options.tests === undefined) context.stderr(OMITTED_TESTS_NOTE)
+  if (options.failures !== undefined) saveFailures(rows, options.failures, options.task)
+  const summary = [filled === 0 ? 'No row was filled.' : '', summaryOf(rows, options.timeout)]
+    .join(' ')
+    .trim()
+  if (summary) throw new CliError(summary, EXIT_FAILURE)
+}
+
+function fileRows(files: readonly GradedFile[], context: Context): StudentRow[] {
+  const spares = unusedSpares(files)
+  for (const { row } of spares)
+    context.stderr(`Skipped ${showControls(row.file)}: another of the student's files counts.\n`)
+  return studentRows(files).filter((_, index) => !spares.includes(files[index] as GradedFile))
+}
+
+/** Checks the sheet and the paths before any grading starts. Returns null without `--fill`. */
+async function openSheet(
+  paths: readonly string[],
+  { fill, column, points }: Options,
+  context: Context,
+): Promise<PrintSheet | null> {
+  if (fill === undefined) {
+    if (column === undefined && points === undefined) return null
+    throw new CliError('--column and --points need --fill, with the sheet that your platform exported.')
+  }
+  const { prepareSheet } = await import('../sheet/fill.ts')
+  const printSheet = await prepareSheet({ path: fill, heading: column, points }, context)
+  const missing = expandPatterns(paths).find((path) => path !== '-' && !existsSync(path))
+  if (missing !== undefined) throw new CliError(`Cannot find ${missing}.`)
+  return printSheet
 }
 
 /** A task's tests are known only from a script that ran. */
@@ -101,77 +138,15 @@ function testNamesOf(rows: readonly StudentRow[], { task, tests = BASIC_TESTS }:
   return [...new Set(rows.flatMap((row) => row.tests.map(({ name }) => name)))]
 }
 
+function printJson(rows: readonly StudentRow[], { task, seed }: Options, context: Context): void {
+  const scripts = rows.map(({ limit, isLate, ...script }) => script)
+  printReport(context, { task: task ?? null, seed, scripts })
+}
+
 function printTable(rows: readonly StudentRow[], context: Context): void {
   context.stdout(`${tableOf(rows).join('\n')}\n`)
   for (const { file, warnings } of rows)
     for (const { message } of warnings) context.stderr(`${showControls(`${file}: ${message}`)}\n`)
-}
-
-async function gradeFiles(
-  students: readonly Student[],
-  { task, tests, seed, jobs, timeout }: Options,
-  context: Context,
-  onProgress?: OnProgress,
-): Promise<GradedFile[]> {
-  const files = students.flatMap((student) =>
-    student.submissions.map((submission) => ({ student, submission })),
-  )
-  const t = await loadMessages('en')
-  const threads = Math.min(jobs, files.length)
-  const filename = context.workerFile
-  // A thread that runs out of memory can end the whole process, so the scripts run in child processes.
-  const pool = filename
-    ? new Tinypool({
-        filename,
-        name: 'gradeScript',
-        runtime: 'child_process',
-        serialization: 'advanced',
-        env: process.env as Record<string, string>,
-        minThreads: threads,
-        maxThreads: threads,
-      })
-    : null
-  const runTests = async (scenario: Scenario): Promise<Grade> => {
-    const request = { scenario, task, tests, seed }
-    const signal = AbortSignal.timeout(Math.round(timeout * 1000))
-    return pool ? pool.run(request, { signal }) : gradeScript(request)
-  }
-  // The tests are deterministic, so identical scripts share one run of them.
-  const grades = new Map<string, Promise<Grade>>()
-  const gradeFile = async (student: Student, submission: Submission): Promise<GradedFile> => {
-    let text = submission.text && withUnixLineEndings(submission.text)
-    try {
-      const scenario = loadSubmission(submission, task !== undefined)
-      text = scenario.code?.text
-      const key = JSON.stringify(scenario)
-      const grade = grades.get(key) ?? runTests(scenario)
-      grades.set(key, grade)
-      return { student, text, row: rowOf(submission.path, scenario, await grade, t) }
-    } catch (error) {
-      // Whatever happens to one script or its process, the others are still graded.
-      return { student, text, row: ungradedRow(submission.path, describeAbort(error as Error, timeout)) }
-    }
-  }
-  const graded: GradedFile[] = []
-  const queue = files.entries()
-  let done = 0
-  const work = async (): Promise<void> => {
-    for (const [index, { student, submission }] of queue) {
-      graded[index] = await gradeFile(student, submission)
-      done++
-      onProgress?.(done, files.length)
-    }
-  }
-  await Promise.all(Array.from({ length: threads }, work))
-  await pool?.destroy()
-  return graded
-}
-
-function describeAbort({ name, message }: Error, timeout: number): string {
-  if (name === 'AbortError') return `The tests took more than ${timeout} s. To allow more, raise --timeout.`
-  return message === 'Worker exited unexpectedly'
-    ? 'The process that ran the tests died, probably for lack of memory.'
-    : message
 }
 
 /** Returns the tests in the lab's order. A repeated option adds to the earlier ones. */
@@ -183,6 +158,15 @@ function parseTests(text: string, earlier: readonly LabTest[] = []): LabTest[] {
       `There is no test called "${unknown}". --tests takes all, or some of ${LAB_TESTS.join(',')}.`,
     )
   return LAB_TESTS.filter((test) => names.includes('all') || names.includes(test) || earlier.includes(test))
+}
+
+function parsePoints(text: string): number {
+  const points = parseDecimal(text, { minimum: 0.01, maximum: MAX_POINTS })
+  if (points === null)
+    throw new CliError(
+      `--points must be a number from 0.01 to ${MAX_POINTS}, such as 10 or 2.5, not "${text}".`,
+    )
+  return points
 }
 
 /** Returns seconds. */

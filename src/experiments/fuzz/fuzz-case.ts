@@ -14,7 +14,7 @@ import { type FinishedRun, type Invariant, InvariantViolation } from '../../sim/
 /** The invariant that a run violated. */
 export interface Violation {
   /** The invariant's name, or "exception" if the run threw. */
-  readonly law: string
+  readonly invariant: string
   readonly message: string
   /** The tick of the violation, or 0 if unknown. */
   readonly tick: number
@@ -51,22 +51,22 @@ export function checkFuzzCase(
 ):
   | { readonly played: FinishedRun; readonly violation: null }
   | { readonly played: null; readonly violation: Violation } {
-  let law = EXCEPTION
+  let invariant = EXCEPTION
   try {
     const played = play(schedule, registry)
     for (const { name, protocols, check } of invariants) {
       if (protocols && !protocols.includes(schedule.scenario.protocol)) continue
-      law = name
+      invariant = name
       check(played)
     }
     return { played, violation: null }
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error)
     const storm = readStorm(error)
-    if (storm) return { played: null, violation: { law: NO_STORM, message, tick: storm.values.tick } }
+    if (storm) return { played: null, violation: { invariant: NO_STORM, message, tick: storm.values.tick } }
     return {
       played: null,
-      violation: { law, message, tick: error instanceof InvariantViolation ? error.tick : 0 },
+      violation: { invariant, message, tick: error instanceof InvariantViolation ? error.tick : 0 },
     }
   }
 }
@@ -80,7 +80,7 @@ export function shrink(
   play: FuzzCaseRunner = runFuzzCase,
 ): FuzzCase {
   const breaks = (candidate: FuzzCase): boolean =>
-    checkFuzzCase(candidate, registry, invariants, play).violation?.law === invariant
+    checkFuzzCase(candidate, registry, invariants, play).violation?.invariant === invariant
   let smallest = schedule
   for (let size = Math.max(1, schedule.scenario.actions.length >> 1); size >= 1; ) {
     const smaller = withoutChunks(smallest, size).find(breaks)

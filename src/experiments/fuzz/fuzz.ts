@@ -32,6 +32,7 @@ import { checkFuzzCase, type FuzzCase, generateFuzzCase, shrink, withRandomCalls
 
 /** A violated invariant, with a minimal set of faults. */
 interface Counterexample {
+  /** The invariant's name. The key is public. */
   readonly law: string
   readonly message: string
   /** The number of the fuzz case that violated it. */
@@ -80,10 +81,10 @@ export function runFuzzer(
   const check = (number: number, schedule: FuzzCase): FinishedRun | null => {
     const { played, violation } = checkFuzzCase(schedule, registry, invariants)
     if (violation) {
-      const minimal = shrink(schedule, registry, invariants, violation.law)
-      broken.push(
-        describe(number, minimal, checkFuzzCase(minimal, registry, invariants).violation ?? violation),
-      )
+      const minimal = shrink(schedule, registry, invariants, violation.invariant)
+      const { invariant, message, tick } = checkFuzzCase(minimal, registry, invariants).violation ?? violation
+      const faults = minimal.scenario.actions.length
+      broken.push({ law: invariant, message, schedule: number, faults, link: fuzzCaseLink(minimal, tick) })
     }
     return played
   }
@@ -122,20 +123,6 @@ export function withRelay({ scenario, rounds }: FuzzCase): FuzzCase | null {
 
 function lastDigest({ chunks }: FinishedRun): Digest {
   return chunks.at(-1)?.digest ?? EMPTY_DIGEST
-}
-
-function describe(
-  number: number,
-  schedule: FuzzCase,
-  { law, message, tick }: { readonly law: string; readonly message: string; readonly tick: number },
-): Counterexample {
-  return {
-    law,
-    message,
-    schedule: number,
-    faults: schedule.scenario.actions.length,
-    link: fuzzCaseLink(schedule, tick),
-  }
 }
 
 /** Returns the URL fragment that opens a fuzz case at the round containing `tick`. */

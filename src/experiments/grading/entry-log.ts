@@ -1,10 +1,12 @@
-/** Runs a failing case again, and logs what one node did with its entry for one member. */
+/** Runs a failing case again, and logs what every node did with its entries for a few members. */
 import { ABSENT, type Members, UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
+import type { CallId } from '../../sim/core/user-code/call-id.ts'
 import { createNodeRecorder, type NodeRecorder } from '../../sim/engine/node/node-recorder.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { createLocalEngine } from '../../sim/engine/traced/local-engine.ts'
+import { type MemberTable, numbersFor, tablesIn } from '../../sim/script/explain/member-tables.ts'
 import { type Act, readActs } from '../../sim/trace/queries/acts.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 
@@ -14,76 +16,100 @@ interface EntryState {
   readonly belief: number
 }
 
-/** The node starts, wakes or reads a message. */
+/** A node starts, wakes or reads a message. */
 export interface LoggedCall {
+  readonly id: CallId
+  readonly member: number
   readonly tick: number
   /** The position just after the call. */
   readonly position: number
   /** The sender of the message that it read, or null. */
   readonly from: number | null
-  /** That message's value for the member: ABSENT if it has none, and null unless its body is a member list. */
+  /** The call that sent that message. */
+  readonly sending: LoggedCall | null
+  /** That message's value for the member: ABSENT if it has none, and null unless its body holds a member list. */
   readonly offered: number | null
+  /** The numbers that seem to be the member's in that message, whether or not they come from a member list. */
+  readonly carried: readonly number[]
+  /** The members that the message seems to name. */
+  readonly named: readonly number[]
   readonly before: EntryState
   readonly after: EntryState
   readonly sentTo: readonly number[]
 }
 
 export interface EntryLog {
-  /** Since the node last started. */
-  readonly calls: readonly LoggedCall[]
+  /** Returns a node's calls since it last started, with its entry for a logged member. */
+  callsOf(node: number, member: number): readonly LoggedCall[]
   /** Those of all nodes, in order. */
   readonly acts: readonly Act[]
 }
 
-interface Subject {
-  readonly node: number
-  readonly member: number
-  /** The last tick to log. */
-  readonly tick: number
-}
-
-type UnplacedCall = Omit<LoggedCall, 'position'> & { readonly sentTo: number[] }
+type OpenCall = { -readonly [Key in keyof LoggedCall]: LoggedCall[Key] } & { sentTo: number[] }
+type Offer = Pick<LoggedCall, 'from' | 'sending' | 'offered' | 'carried' | 'named'>
 
 const NO_ENTRY: EntryState = { value: ABSENT, belief: UNKNOWN }
+const NO_OFFER: Offer = { from: null, sending: null, offered: null, carried: [], named: [] }
+const UNPLACED: CallId = { kind: 'wake', node: -1, tick: -1, from: -1, seq: -1 }
 
-/** The scenario must have run this far without an error. */
-export function logEntry(scenario: Scenario, { node, member, tick: lastTick }: Subject): EntryLog {
-  const calls: UnplacedCall[] = []
+/** The scenario must have run up to `lastTick` without an error. */
+export function logEntries(scenario: Scenario, members: readonly number[], lastTick: number): EntryLog {
+  /** By node, then by call, then in the order of `members`. */
+  const logs: OpenCall[][][] = Array.from({ length: scenario.nodes }, () => [])
   /** Read when a message is sent, because its receiver may change the body. */
-  const offers = new Map<string, number | null>()
+  const offers = new Map<string, readonly Offer[]>()
 
-  const recordOf = (owner: number): NodeRecorder => {
-    const recorder = createNodeRecorder(owner, scenario.nodes)
-    /** The owner's values before and after its latest call. */
+  const recordOf = (node: number): NodeRecorder => {
+    const recorder = createNodeRecorder(node, scenario.nodes)
+    /** The node's values before and after its latest call. */
     let lists: readonly Float64Array[] = []
-    let entry = NO_ENTRY
-    const log = (tick: number, members: Members, from: number | null, offered: number | null): void => {
-      lists = [...lists.slice(-1), members.stamps.slice()]
-      if (owner !== node) return
-      const after = { value: members.stamps[member] ?? ABSENT, belief: members.beliefs[member] ?? UNKNOWN }
-      calls.push({ tick, from, offered, before: entry, after, sentTo: [] })
-      entry = after
+    let latest: OpenCall[] = []
+    const log = (tick: number, { stamps, beliefs }: Members, read: readonly Offer[] = []): void => {
+      lists = [...lists.slice(-1), stamps.slice()]
+      latest = members.map((member, index) => ({
+        id: UNPLACED,
+        member,
+        tick,
+        position: tick,
+        ...(read[index] ?? NO_OFFER),
+        before: latest[index]?.after ?? NO_ENTRY,
+        after: { value: stamps[member] ?? ABSENT, belief: beliefs[member] ?? UNKNOWN },
+        sentTo: [],
+      }))
+      logs[node]?.push(latest)
     }
     return {
       ...recorder,
-      began(tick, members) {
-        recorder.began(tick, members)
-        entry = NO_ENTRY
-        log(tick, members, null, null)
+      began(tick, list) {
+        recorder.began(tick, list)
+        latest = []
+        log(tick, list)
       },
-      woke(tick, members) {
-        recorder.woke(tick, members)
-        log(tick, members, null, null)
+      woke(tick, list) {
+        recorder.woke(tick, list)
+        log(tick, list)
       },
-      read(tick, message, members) {
-        recorder.read(tick, message, members)
-        log(tick, members, message.from, offers.get(`${message.from}/${originalSeq(message.seq)}`) ?? null)
+      read(tick, message, list) {
+        recorder.read(tick, message, list)
+        const { from, seq } = message
+        const offer = offers.get(`${from}/${originalSeq(seq)}`)
+        log(tick, list, offer ?? members.map(() => ({ ...NO_OFFER, from })))
       },
       sent(message, isGarbled) {
         recorder.sent(message, isGarbled)
-        const { to, seq, body } = message
-        if (owner === node) calls.at(-1)?.sentTo.push(to)
-        if (to === node) offers.set(`${owner}/${seq}`, valueIn(body, member, lists))
+        const tables = tablesIn(message.body, scenario.nodes)
+        const named = tables.flatMap((table) => [...table.keys()])
+        for (const call of latest) call.sentTo.push(message.to)
+        offers.set(
+          `${node}/${message.seq}`,
+          latest.map((sending) => ({
+            from: node,
+            sending,
+            offered: valueIn(tables, sending.member, lists),
+            carried: numbersFor(tables, sending.member),
+            named,
+          })),
+        )
       },
     }
   }
@@ -94,24 +120,42 @@ export function logEntry(scenario: Scenario, { node, member, tick: lastTick }: S
     .run(endTick)
     .flatMap(({ words }) => readActs(words))
     .filter(({ tick }) => tick <= lastTick)
-  // The trace has one act for each call, in the same order.
-  const own = acts.filter((act) => act.node === node && ['up', 'wake', 'deliver'].includes(act.kind))
-  const placed = own.map((act, index) => ({ ...(calls[index] as UnplacedCall), position: act.after }))
-  return { calls: placed.slice(own.findLastIndex(({ kind }) => kind === 'up')), acts }
+  const placed = logs.map((log, node) => placeCalls(log, node, acts))
+  return {
+    acts,
+    callsOf: (node, member) => (placed[node] ?? []).flatMap((calls) => calls[members.indexOf(member)] ?? []),
+  }
+}
+
+/** The trace has one act for each call, in the same order. Returns the calls since the node last started. */
+function placeCalls(log: readonly OpenCall[][], node: number, acts: readonly Act[]): OpenCall[][] {
+  let count = 0
+  let start = 0
+  for (const { kind, node: actor, tick, from, seq, after } of acts) {
+    if (actor !== node || (kind !== 'up' && kind !== 'wake' && kind !== 'deliver')) continue
+    if (kind === 'up') start = count
+    for (const call of log[count++] ?? []) {
+      call.id = { kind, node, tick, from, seq }
+      call.position = after
+    }
+  }
+  return log.slice(start, count)
 }
 
 /**
- * Returns a body's value for a member, or null unless the body is the sender's member list or a part of it. Its shape
+ * Returns a body's value for a member, or null unless the body holds the sender's member list or a part of it. Its shape
  * alone would not tell, since a list of ids looks the same.
  */
-function valueIn(body: unknown, member: number, sendersLists: readonly Float64Array[]): number | null {
-  if (typeof body !== 'object' || body === null || body instanceof Set) return null
-  const entries: [unknown, unknown][] = body instanceof Map ? [...body] : Object.entries(body)
-  let found = ABSENT
-  for (const [key, value] of entries) {
-    if (value === undefined || value === null || value === ABSENT) continue
-    if (typeof value !== 'number' || !sendersLists.some((list) => list[Number(key)] === value)) return null
-    if (Number(key) === member) found = value
-  }
-  return found
+function valueIn(
+  tables: readonly MemberTable[],
+  member: number,
+  sendersLists: readonly Float64Array[],
+): number | null {
+  const listedValue = (table: MemberTable, id: number): number | undefined =>
+    table.get(id)?.find((number) => sendersLists.some((list) => list[id] === number))
+  const lists = tables.filter((table) =>
+    [...table.keys()].every((id) => listedValue(table, id) !== undefined),
+  )
+  const value = lists.map((table) => listedValue(table, member)).find((one) => one !== undefined)
+  return value ?? (lists.length > 0 && lists.length === tables.length ? ABSENT : null)
 }

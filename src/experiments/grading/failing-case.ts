@@ -1,7 +1,11 @@
 /** Turns a test's finding into a case that can be shown: its story, and the step that decided it. */
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
-import { type LoggedCall, logEntry } from './entry-log.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
+import { createCallReplay } from '../../sim/engine/traced/call-replay.ts'
+import { type LoggedCall, logEntries } from './entry-log.ts'
+import type { Case } from './moments.ts'
 import { type Story, tellStory } from './story.ts'
 import type { Finding } from './test-run.ts'
 
@@ -24,13 +28,28 @@ export function explainFinding(scenario: Scenario, finding: Finding): FailingCas
   if ('limit' in finding || finding.code === 'error')
     return { scenario, finding, story: null, position: tick + 1 }
   const entry = { tick, node, member: 'member' in finding ? finding.member : node }
-  const log = logEntry(scenario, entry)
+  const log = logEntries(scenario, [entry.member, node], tick)
+  const logged = log.callsOf(node, entry.member)
   // The entry may have changed again in the same tick.
-  const found = log.calls.findLastIndex((call) => call.tick === tick && shows(call, finding))
-  const calls = found < 0 ? log.calls : log.calls.slice(0, found + 1)
-  const story = STORY_CODES.includes(finding.code) ? tellStory(scenario, entry, { ...log, calls }) : null
+  const found = logged.findLastIndex((call) => call.tick === tick && shows(call, finding))
+  const calls = found < 0 ? logged : logged.slice(0, found + 1)
+  const story = STORY_CODES.includes(finding.code)
+    ? tellStory({ ...log, scenario, entry, calls, replay: createReplay(scenario) })
+    : null
   const deciding = story ? story.moments[story.deciding] : calls.at(-1)
   return { scenario, finding, story, position: deciding?.position ?? tick + 1 }
+}
+
+function createReplay(scenario: Scenario): Case['replay'] {
+  const replay = createCallReplay(scenario, LOCAL_REGISTRY)
+  const script = { text: scenario.code?.text ?? '', base: scenarioDeclaration(scenario, LOCAL_REGISTRY) }
+  return ({ id, member }, inspect) => {
+    let result: ReturnType<typeof inspect> | null = null
+    replay.visit(id, (call, state, env) => {
+      result = inspect({ ...script, call, env, copyState: () => structuredClone(state) }, member)
+    })
+    return result
+  }
 }
 
 /** Whether a call in the finding's tick is the one that the test objects to. */

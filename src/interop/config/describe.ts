@@ -57,6 +57,7 @@ export function describeConfigWarning(warning: ConfigWarning, messages: AdviceMe
   const { timeout } = messages
   if (warning.code === 'overruled') return describeConfigError({ code: warning.guess }, messages)
   if (warning.code === 'outside') return timeout.warnings.outside(warning.line, warning.wrapper)
+  if ('name' in warning) return timeout.warnings.misspelt(warning.line, warning.name, warning.setting.key)
   return timeout.warnings[warning.code](warning.line, 'setting' in warning ? warning.setting.key : '')
 }
 

@@ -7,6 +7,7 @@ import { ignoredByChart } from './charts.ts'
 import { PLACEHOLDER, tidy, withoutComments, withoutTemplates } from './clean.ts'
 import type { Entry } from './entries.ts'
 import { type Form, formsOf } from './forms.ts'
+import { findMisspelt } from './misspelt.ts'
 import { parseConfig, parseOutline } from './parse.ts'
 import { lacksClusterMode, namesValkey } from './redis.ts'
 import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
@@ -59,6 +60,7 @@ export type ConfigWarning =
   | { readonly code: 'detector' | 'operator' | 'tempo' | 'assumed'; readonly line: number }
   | { readonly code: 'overruled'; readonly line: number; readonly guess: Guess }
   | AtSetting<'overridden' | 'default' | 'ignored' | 'chart'>
+  | (AtSetting<'misspelt'> & { readonly name: string })
   | { readonly code: 'outside'; readonly line: number; readonly wrapper: string }
 
 export interface Config {
@@ -143,7 +145,9 @@ export function readConfig(input: string, chosenId?: string): Config {
   const isNamed = isUnknown ? chosenId !== undefined : detected.some(({ id }) => id === chosenId)
   if (guess && !isNamed) return fail({ code: guess })
   if (isUnknown) detected.push(...SYSTEMS.filter(({ id }) => id === chosenId))
-  if (detected.length === 0) return fail({ code: 'unknown-system' })
+  const likely = SYSTEMS.filter((one) => detected.includes(one) || isMarked(one.id, code))
+  const misspelt = findMisspelt(likely.length > 0 ? likely : SYSTEMS, source.entries, code)
+  if (detected.length === 0) return { ...fail({ code: 'unknown-system' }), warnings: misspelt }
 
   const errors: ConfigError[] = []
   const warnings: ConfigWarning[] = isUnknown ? [{ code: 'assumed', line: 1 }] : []
@@ -170,7 +174,7 @@ export function readConfig(input: string, chosenId?: string): Config {
   return {
     systems,
     errors,
-    warnings: [...warnings, ...dropped, ...ignored].sort((a, b) => a.line - b.line),
+    warnings: [...warnings, ...dropped, ...ignored, ...misspelt].sort((a, b) => a.line - b.line),
     isJson: JSON_KEY.test(code),
     wrapper,
     isValkey: namesValkey(code, original),

@@ -1,5 +1,6 @@
 /** Outages, findings, clock problems and refusals as text, so that the page and the command say the same. */
 import type { enLogFindings } from '../../locales/en/log-findings.ts'
+import { distinct, groupBy, largest } from '../../sim/core/lists.ts'
 import type { Incident, LoggedEvent } from '../../sim/trace/incident.ts'
 import type { LogRefusal } from './errors.ts'
 import { type Finding, SHOWN_KINDS } from './findings/finding.ts'
@@ -7,7 +8,6 @@ import { type Observation, observationsOf } from './findings/observations.ts'
 import { longestOf, type Row } from './findings/outage-table.ts'
 import { hasKnownLength, type Outage } from './findings/outages.ts'
 import type { Occasion } from './findings/quotes.ts'
-import { distinct, groupBy, largest } from './lists.ts'
 import { LOG_SYSTEMS, usesUdp } from './parsing/systems.ts'
 import type { Inversion } from './time/inversions.ts'
 import { isoOf } from './time/time.ts'
@@ -29,7 +29,7 @@ export interface Note {
 
 export interface Describer {
   /** Names a member in a sentence. One that is known only by its file is "the writer of FILE". */
-  subject(member: number): string
+  mention(member: number): string
   /** A time of day, with its date if the logs span several days. */
   clock(timeMs: number): string
   row(row: Row): RowText
@@ -53,13 +53,13 @@ export function createDescriber(
     const [, month, day, time = ''] = isoOf(timeMs).split(/[-T.]/)
     return spansDays ? t.dated(Number(month), Number(day), time) : time
   }
-  const subject = (member: number): string => {
+  const mention = (member: number): string => {
     const { unnamed, merged = false } = members[member] ?? {}
     return unnamed ? t.writerOf(nameOf(member), merged) : nameOf(member)
   }
   const isUnnamed = (member: number): boolean => members[member]?.unnamed === true
   const names = (list: readonly number[]): string => t.names(list.map(nameOf))
-  const subjects = (list: readonly number[]): string => t.names(list.map(subject))
+  const mentions = (list: readonly number[]): string => t.names(list.map(mention))
   const linesOf = (evidence: readonly number[]) => evidence.map((event) => events[event] as LoggedEvent)
   const periodOf = (lines: readonly LoggedEvent[]) => ({
     count: lines.length,
@@ -93,7 +93,7 @@ export function createDescriber(
       member:
         involved.length > 1 && involved.some(isUnnamed)
           ? table.outages(outages.length)
-          : table.member(subject(longest.member), involved.length, outages.length),
+          : table.member(mention(longest.member), involved.length, outages.length),
       began: beganEarlier ? table.before(clock(startMs)) : clock(startMs),
       lasted: lengthOfRow(outages),
       worst: table.worst(
@@ -115,8 +115,8 @@ export function createDescriber(
     const outvoted = warnings.find(({ detail }) => detail === 'outvoted')
     const [title, text] = t.kinds[kind]({
       ...found,
-      who: subjects(found.members),
-      others: subjects(found.others),
+      who: mentions(found.members),
+      others: mentions(found.others),
       otherCount: found.others.length,
       at: periodOf(linesOf(evidence)).from,
       outageCount: outages.length,
@@ -143,13 +143,13 @@ export function createDescriber(
     const lastKinds = new Map(lines.map((line) => [line.observer, line.kind]))
     const [title, text] = t.observations[kind]({
       ...periodOf(lines),
-      who: subjects(distinct(lines.map(({ observer }) => observer))),
+      who: mentions(distinct(lines.map(({ observer }) => observer))),
       whom: names(distinct(lines.flatMap((line) => line.subject ?? []))),
       durationMs,
       usesUdp: usesUdp(system),
       isSeveral: lines.filter((line) => line.kind === kind).length > 1,
       lastOk: lastOk && clock(lastOk.timeMs),
-      notOk: subjects(
+      notOk: mentions(
         distinct([...lastKinds].flatMap(([host, last]) => (last === 'cluster-down' ? host : []))),
       ),
     })
@@ -173,10 +173,10 @@ export function createDescriber(
     const lost = distinct(open.flatMap(({ outages }) => outages.map(({ member }) => member)))
     const needed = distinct(open.flatMap(({ logsNeeded = [] }) => logsNeeded))
     const named = lost.filter((member) => !isUnnamed(member))
-    return open.length > 0 ? t.advice(subjects(named.length > 0 ? named : lost), names(needed)) : ''
+    return open.length > 0 ? t.advice(mentions(named.length > 0 ? named : lost), names(needed)) : ''
   }
 
-  return { subject, clock, row, finding, notes, advice }
+  return { mention, clock, row, finding, notes, advice }
 }
 
 export function describeInversion(

@@ -1,8 +1,9 @@
 /** Builds the incident of one pool from the logs and the user's corrections, with a summary of the import. */
+
+import { groupBy } from '../../sim/core/lists.ts'
 import type { Incident, LoggedEvent, LoggedMember, LoggedSystem } from '../../sim/trace/incident.ts'
 import { isAccusation } from './findings/accusations.ts'
 import type { PlacedLine } from './findings/quotes.ts'
-import { groupBy } from './lists.ts'
 import { hostIdOf, type LogEvent } from './members/attribute.ts'
 import {
   canonicalNames,

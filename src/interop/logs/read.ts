@@ -6,10 +6,11 @@
  * sample of the others are kept. So memory grows with the events, not with the text.
  * attribute.ts then works out who wrote each line.
  */
+
+import { groupBy } from '../../sim/core/lists.ts'
 import type { LoggedSystem } from '../../sim/trace/incident.ts'
 import { LogError, type LogLimits, type LogRefusal, PAGE_LIMITS } from './errors.ts'
 import { bestQuotes, type Quote } from './findings/quotes.ts'
-import { groupBy } from './lists.ts'
 import { attribute, type LogEvent } from './members/attribute.ts'
 import type { NamedWriter } from './members/identify.ts'
 import { withOwnRefutations } from './members/own-refutations.ts'
@@ -229,12 +230,6 @@ export async function readLogs(
   const system = mostSpecific(summaries.map((file) => file.system && productOf(file.system, [file])))
   if (lines > 0) return { ok: false, error: { code: 'no-times', lines } }
   return { ok: false, error: { code: 'no-events', system }, quotes: bestQuotes(value.others) }
-}
-
-/** Pasted text as a file. */
-export function textFile(name: string, text: string): LogFile {
-  const blob = new Blob([text])
-  return { name, size: blob.size, stream: () => blob.stream() }
 }
 
 /** Numbers a repeated name, since every host's file may be called consul.log. */

@@ -27,7 +27,7 @@ export const en: LessonText = {
     },
   ],
   practice:
-    'Of these 20 nodes, only n3 has failed. Drag the Timeout slider up until the whole run has no false positives. See how much later n3’s failure is detected.',
+    'Of these 20 nodes, only n3 has failed. Drag the timeout’s line to the right until the whole run has no false positives. The last few are too rare for a bar. See how much later n3’s failure is detected.',
   modelAnswer:
     'The timeout must exceed the greatest age that a healthy node’s timestamp reaches. Here that is about three times the original 5 seconds. Each second that you add delays the detection of n3 by a second.',
   notes: {
@@ -43,7 +43,7 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'While it runs, the verdicts marked “wrongly” or “!”. Then the bars to the right of the timeout, which add up to the answer.',
+      'While it runs, the cards and tags that say “wrong”. Then the bars to the right of the timeout, which add up to the answer.',
       'The timeout is in the same place, but with 40 nodes the ages have moved to the right of it.',
     ],
   },

@@ -11,6 +11,8 @@ import { en } from './en.ts'
 import { zh } from './zh.ts'
 
 const TICKS_PER_ROUND = 4
+/** No timestamp is older than the timeout yet, so no stale entry gives the answer away. */
+const ASKED_ROUND = 5
 const FROM_ROUND = 30
 const TO_ROUND = 80
 /** The closing exercise opens so long after its kill that even the slider's longest timeout has run out. */
@@ -49,7 +51,7 @@ const healthy = (nodes: number): Omit<Question, 'claim'> => ({
   },
   viewState: { view: 'graph' },
   roundsPerSecond: 8,
-  askedTick: FROM_ROUND * TICKS_PER_ROUND,
+  askedTick: ASKED_ROUND * TICKS_PER_ROUND,
   lastRound: TO_ROUND,
   form: { kind: 'number', unit: 'percent', minimum: 0, maximum: 100, step: 1 },
   end: endAtTick(TO_ROUND * TICKS_PER_ROUND),
@@ -82,6 +84,7 @@ export const lesson: Lesson = {
   practice: {
     ...healthy(20),
     scenario: { ...healthy(20).scenario, actions: [KILL] },
+    viewState: AGES,
     startTick: PRACTICE_ROUND * TICKS_PER_ROUND,
     // Rewinding to before the first false positive, or choosing another protocol, does not find the timeout.
     isDone: (played, tick) =>

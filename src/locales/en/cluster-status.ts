@@ -65,7 +65,6 @@ export const enClusterStatus = ({ number, percent, plural }: Format) => ({
     },
     lastAcked: 'Longest since last ack',
     oldestOf: (observer: number, member: number): string => `${nodeName(member)} at ${nodeName(observer)}`,
-    noneTrusted: '–',
     /** For a node that is down or paused. Counts of zero are omitted. */
     noticed: (notice: Noticed): string => {
       const { node, truth, observers, detected, suspicious, unaware } = notice

@@ -20,6 +20,17 @@ const KINDS: Readonly<Record<string, string>> = {
   function: 'a function',
 }
 
+/** What lacks a field, unless it is a list. */
+const OWNERS: Readonly<Record<string, string>> = {
+  record: 'This object',
+  text: 'A string',
+  map: 'A Map',
+  set: 'A Set',
+}
+
+/** What a loop has made too much of, unless it is steps. */
+const UNITS: Readonly<Record<string, string>> = { list: 'entries', line: 'characters', messages: 'messages' }
+
 const CHARACTERS: Readonly<Record<string, string>> = {
   quote: 'a curly quote',
   'full-width': 'full-width punctuation',
@@ -70,12 +81,20 @@ export const enCodeErrors = ({ number, plural }: Format) => {
     const reason = length === 0 ? 'the list is empty' : `the list has no entry ${figure(index ?? 'NaN')}`
     return ` It may come from ${code(read)} in line ${figure(readLine)}, where ${reason}.`
   }
+  const endlessLoop = ({ what, maximum }: Values): string =>
+    `This loop was stopped at the limit of ${figure(maximum)} ${UNITS[String(what)] ?? 'steps'}. Is it an infinite loop? Check that each pass brings it closer to its end.`
   const sentences: Readonly<Record<DiagnosticCode, (values: Values, piece: string) => string>> = {
     syntax: (_, piece) =>
       piece === ''
         ? 'The script ends unexpectedly. Is a bracket missing?'
         : `${code(piece)} is not expected here. Is a bracket, a comma or an operator missing before it?`,
-    'no-end': (_, piece) => `${code(piece)} is never closed. Add the closing mark.`,
+    'no-end': ({ closer, indentLine }, piece) => {
+      if (closer === undefined) return `${code(piece)} is never closed. Add the closing mark.`
+      if (closer === '`') return 'This template string is never closed. Add the closing backtick.'
+      const problem = `This ${code(piece)} is never closed.`
+      if (indentLine === undefined) return `${problem} Add the missing ${code(closer)}.`
+      return `${problem} The indentation first disagrees with the brackets in line ${figure(indentLine)}. Add the missing ${code(closer)}, probably before that line.`
+    },
     'too-long': ({ maximum }) =>
       `The script is too long: ${figure(maximum)} characters at most. Delete unused code and long comments.`,
     'too-deep': () => 'This is nested too deeply. Split it into several functions.',
@@ -83,6 +102,8 @@ export const enCodeErrors = ({ number, plural }: Format) => {
       `${code(piece)} is not part of this language. ${enMissingFeatures[feature as MissingFeature].remedy}`,
     otherwise: ({ wrote, write }) => `Write ${code(write)} here, not ${code(wrote)}.`,
     'lonely-else': () => 'Put `else` right after the `}` of an `if (…) { … }`.',
+    'lonely-super': () =>
+      '`super` needs a class with `extends`. Write `super(…)` only in its constructor, and `super.name(…)` in its methods.',
     'wrong-character': ({ wrote, write, kind }) =>
       `${code(wrote)} is ${CHARACTERS[String(kind)]}. Write ${code(write)} instead.`,
     invisible: ({ character }) =>
@@ -130,6 +151,11 @@ export const enCodeErrors = ({ number, plural }: Format) => {
         ? `${code(piece)}: the list is empty. Check its \`length\` first.`
         : `${code(piece)}: the list has no entry ${figure(index)}. Use an index from 0 to ${figure(Number(length) - 1)}.`
     },
+    'no-field': ({ name, found, meant: other, fields, errorLine }) => {
+      const owner = OWNERS[String(found)] ?? 'A list'
+      const effect = errorLine ? `, which leads to an error in line ${figure(errorLine)}` : ''
+      return `${owner} has no ${code(name)}${effect}. ${meant(other, `It has \`${fields}\`. Use one of those, or set ${code(name)} first.`)}`
+    },
     'no-method': (values, piece) => {
       const { name, found, meant: other, className } = values
       const problem = `In ${code(piece)} there is ${KINDS[String(found)]}, which has no method ${code(name)}.`
@@ -139,11 +165,15 @@ export const enCodeErrors = ({ number, plural }: Format) => {
         return `${problem}${source(values)} ${remedyForKind(values)}`
       return `${problem} ${meant(other, 'Print the value with `console.log` to see what it is.')}`
     },
+    'not-inherited': ({ name, className }) =>
+      `The parent class${className ? ` ${code(className)}` : ''} has no method ${code(name)}. Define it there, or call it with \`this\` instead of \`super\`.`,
+    'super-call': () =>
+      'Call `super(…)` exactly once in the constructor of a class with `extends`, before it uses `this` or returns.',
     'no-this': (_, piece) =>
       `In ${code(piece)}, \`this\` is \`undefined\`, because the function was not called on an object. Use an arrow function, as in \`(x) => this.update(x)\`.`,
-    'no-private': ({ name, found }, piece) =>
+    'no-private': ({ name, found, meant: other }, piece) =>
       found === undefined
-        ? `${code(name)} is private. Declare it in the class, and use it only inside that class.`
+        ? `${code(name)} is ${other ? 'not declared' : 'private'}. ${meant(other, 'Declare it in the class, and use it only inside that class.')}`
         : `In ${code(piece)} there is ${KINDS[String(found)]} without ${code(name)}. Use a field without \`#\` for what you send or copy.`,
     'no-setter': (_, piece) =>
       `${code(piece)} cannot be changed. Add a \`set\` accessor, or assign to a field.`,
@@ -162,10 +192,10 @@ export const enCodeErrors = ({ number, plural }: Format) => {
     'too-many-calls': () =>
       'Too many nested calls. Does a function call itself forever? Add a case in which it returns.',
     'too-large': ({ what, maximum }) => {
-      const [subject, remedy] = SIZES[String(what)] ?? []
+      const [noun, remedy] = SIZES[String(what)] ?? []
       return maximum === undefined
-        ? `${subject} is too large, or contains itself. ${remedy}`
-        : `${subject} is too large: ${figure(maximum)} at most. ${remedy}`
+        ? `${noun} is too large, or contains itself. ${remedy}`
+        : `${noun} is too large: ${figure(maximum)} at most. ${remedy}`
     },
     'no-receiver': (values, piece) =>
       `In ${code(piece)} the receiver is ${KINDS[String(values.found)]}.${source(values)} Check for it first, as in ${code(`if (peer !== ${values.found === 'nothing' ? 'null' : 'undefined'}) send(peer, …)`)}.`,
@@ -201,6 +231,6 @@ export const enCodeErrors = ({ number, plural }: Format) => {
     },
     /** Formats a diagnostic, prefixed with its line number. */
     diagnostic: ({ code: of, line, piece, values }: Diagnostic): string =>
-      `${line > 0 ? `Line ${number(line)}: ` : ''}${sentences[of](values, piece)}`,
+      `${line > 0 ? `Line ${number(line)}: ` : ''}${values.isLoop ? endlessLoop(values) : sentences[of](values, piece)}`,
   }
 }

@@ -146,6 +146,7 @@ export const enKeywords: ByName<ReferenceEntry> = {
     means: 'JavaScript’s maths functions. Math.random() follows the run’s random seed.',
   },
   Date: { written: 'Date.now()', means: 'The time on the node’s own clock, in ms.' },
+  performance: { written: 'performance.now()', means: 'The node’s monotonic clock in ms, like elapsed().' },
   console: { written: 'console.log(value, …)', means: 'Prints to the output, with the node and the time.' },
   undefined: {
     written: 'undefined',

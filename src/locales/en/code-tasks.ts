@@ -52,7 +52,7 @@ export const enScriptTests = ({ number, plural, list }: Format) => ({
         `${list(nodes)} paused at ${when} and later resumed`,
       restart: (nodes: readonly string[], when: string): string => `${list(nodes)} restarted at ${when}`,
       offset: (nodes: readonly string[], ahead: string): string =>
-        `the ${plural(nodes.length, 'clock', 'clocks')} of ${list(nodes)} ${ahead} ahead`,
+        `the ${plural(nodes.length, 'clock', 'clocks')} of ${list(nodes)} ahead by ${ahead}`,
       loss: (percent: number): string => `${number(percent)}% loss`,
       latency: (shortest: string, longest: string): string => `a latency of ${shortest} to ${longest}`,
       partition: (side: readonly string[]): string => `with ${list(side)} cut off from the rest`,

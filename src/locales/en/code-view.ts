@@ -7,8 +7,6 @@ export const enCodeView = ({ number }: Format) => ({
     `${protocol} has no script yet. Choose another protocol in the settings.`,
   notModelled: (settings: string): string =>
     `There is no script for this run. The protocol’s script matches only runs with these settings: ${settings}.`,
-  lines: 'The protocol as it runs, line by line',
-  keys: 'Down and up step through the lines; with Shift they jump to the next change. Right and left go to the next and previous call. Tab moves to the line numbers.',
   starts: (node: number): string => `${nodeName(node)} starts`,
   wakes: (node: number): string => `${nodeName(node)} wakes`,
   crashes: (node: number): string => `${nodeName(node)} crashes`,
@@ -16,44 +14,25 @@ export const enCodeView = ({ number }: Format) => ({
   crashedBecause: (node: number, why: string): string =>
     `${nodeName(node)} crashed. ${why.replaceAll('`', '')}`,
   reads: (node: number, from: number): string => `${nodeName(node)} reads a message from ${nodeName(from)}`,
-  pause: 'Pause to step through the code',
   noLinesRan: 'None of these lines ran.',
-  notRead: 'No message is read, so no code runs',
-  begin: 'Step through the first call',
-  previousCall: 'Previous call (←)',
-  nextCall: 'Next call (→)',
-  previousLine: 'Previous line (↑)',
-  nextLine: 'Next line (↓)',
-  nextChange: 'Next change',
-  nextChangeTitle: 'Go to the next line that changes or sends something (Shift ↓)',
-  runToLine: (line: number): string => `Line ${number(line)}: go to its next execution`,
+  notRead: 'No message is read, so no code runs.',
   lineNotReached: (line: number): string => `Line ${number(line)} does not run in the next 100 rounds.`,
-  step: 'Step',
-  stepOf: (step: number, steps: number): string => `step ${number(step)} of ${number(steps)}`,
-  lineOf: (line: number, routine: string): string =>
-    routine === '' ? `Line ${number(line)}` : `Line ${number(line)}, in ${routine}`,
-  calledFrom: (line: number, routine: string): string => `Called from line ${number(line)}, in ${routine}`,
-  calledOutside: 'Called by the cluster',
-  thenCalls: (name: string): string => `Calls ${name}`,
-  returned: (value: string): string => `Returned ${value}`,
   randomDraw: (result: number, sides: number): string =>
     `Random: ${number(result)} (0 to ${number(sides - 1)})`,
   sends: (names: string): string => `Sends to ${names}`,
-  ends: (routine: string): string => `${routine} ends`,
-  nothing: 'Changes nothing',
   deleted: 'deleted',
   perMember: (count: number): string => `${number(count)} values`,
   member: 'member',
-  nodeState: (node: number): string => `What ${nodeName(node)} knows`,
-  inFunction: (routine: string): string => `In ${routine}`,
-  next: (call: string): string => `Next, ${call}.`,
   edit: 'Edit the code',
   tasks: 'Ten small tasks',
   editorHeading: 'Edit the protocol',
   closeEditor: 'Close the editor',
   editor: 'Script editor',
+  listing: 'The running script',
   editorKeys:
-    'Tab indents, or accepts a suggestion. To leave the editor, press Escape and then Tab. Ctrl+Space suggests names, Ctrl+F searches, and F8 goes to the next error. F10 and F9 step through the marked call.',
+    'Tab indents, or accepts a suggestion. To leave the editor, press Escape and then Tab. Ctrl+Space suggests names, Ctrl+F searches, and F8 goes to the next error.',
+  stepKeys:
+    'F10 and F9 step through the run line by line. Ctrl+F10, or a click on a line’s number, goes to the next execution of that line.',
   storage: {
     saved: 'Your script stays in this browser.',
     unsaved: 'Your work is not saved: this browser’s storage is full or disabled.',
@@ -94,12 +73,12 @@ export const enCodeView = ({ number }: Format) => ({
   },
   /** The tooltip of a name that refers to a parameter of the run. */
   setting: (label: string, hint: string): string => `${label}. ${hint}`,
-  more: (lines: number): string => (lines === 1 ? '1 more line' : `${number(lines)} more lines`),
   namesOnLine: 'Names on this line',
   noNames: 'This line uses no built-in names.',
   continueEditing: 'Continue editing',
   draftNotRunning: 'The running script does not include your latest edits. They are saved.',
   panels: {
+    original: 'The original',
     output: 'Output',
     declaration: 'Script settings',
     reference: 'Reference',
@@ -135,8 +114,11 @@ export const enCodeView = ({ number }: Format) => ({
   shownStep: {
     variables: 'Variables',
     variablesOf: (node: number): string => `Variables of ${nodeName(node)}`,
-    howTo: 'Pause and select a running node to see its variables. After an edit, press Play first.',
+    howTo: 'To see a node’s variables, press Next step, or pause and select it.',
+    playFirst: 'Press Play to run your edit first.',
     lineByLine: 'Line by line',
+    previousCall: 'Previous call',
+    nextCall: 'Next call',
     previousLine: 'Previous line (F9)',
     nextLine: 'Next line (F10)',
     call: (call: string): string => `${call}. `,
@@ -187,7 +169,6 @@ export const enCodeView = ({ number }: Format) => ({
   truncated: (steps: number): string =>
     `The call continues, but only its first ${number(steps)} steps are recorded.`,
   original: {
-    show: 'The original',
     source:
       'The playground implements a short Chinese article, “Implementing the gossip protocol in Go”. Its code is a sketch that does not compile.',
     there: 'Original:',

@@ -23,6 +23,9 @@ export const enControls = {
   sliders,
   /** What a slider affects. It follows the value. */
   scopes: { wholeRun: 'for the whole run', fromNow: 'from now' },
+  /** The name of a slider's handle in a picture. */
+  handle: (slider: string): string => `${slider} line`,
+  dragIt: 'Drag to run again with another value',
   all: 'All settings',
   rerunning: 'Running again',
   baseline: (label: string, value: string): string => `The past was run again. Before: ${label} ${value}.`,

@@ -57,7 +57,7 @@ const lecture: PlanText = {
 const lab: PlanText = {
   title: 'Lab plan',
   about: 'Students predict, calculate, break and repair a failure detector. Prints as a handout.',
-  lead: 'Heartbeats and timeouts in 90 minutes, after the lecture or chapter 1. Work in pairs at one browser, and swap at each step. Everything below is in chapter 2 of the Lessons page, which marks what you have done.',
+  lead: 'Heartbeats and timeouts in 90 minutes, after the lecture or chapter 1. Work in pairs at one browser, and swap at each step. Everything below is in chapter 2 of the Lessons page or its “Terms and practice”, which mark what you have done.',
   steps: {
     predict: {
       title: 'Predict',
@@ -103,6 +103,10 @@ export const enCourse = ({ number, plural }: Format) => ({
   answered: (count: number, questions: number): string => `${number(count)} of ${number(questions)} answered`,
   count: (done: number, lessons: number): string => `${number(done)} of ${number(lessons)}`,
   terms: 'Terms',
+  practiceHeading: 'Terms and practice',
+  practiceLink: (done: number, all: number): string =>
+    done === 0 ? 'Terms and practice' : `Terms and practice · ${number(done)} of ${number(all)} done`,
+  labAsks: 'Can your own protocol survive crashes, partitions and wrong clocks?',
   /** On a learning platform, when a lesson was finished inside another lesson's entry. */
   openEntry: (title: string): string =>
     `To have “${title}” marked as completed, open its own entry in the course menu, in this browser. In another browser, first open the entry that you are in now. You need not repeat the lesson.`,

@@ -93,6 +93,8 @@ export const enErrors = (
     'too-long-for-link': () => 'This run is too long for a link. Save it as a file instead.',
     'link-cut-short': () =>
       'This link was cut short: part of it is missing. Copy all of it, or ask the sender for a file instead.',
+    'link-inflates-too-far': ({ maximum }) =>
+      `Uncompressed, this link is longer than the limit of ${figure(maximum)} characters. Ask the sender for a file.`,
     'link-damaged': () =>
       'This link was changed on its way and cannot be read. Ask the sender for it again, or for a file.',
     'other-digest': () =>

@@ -22,33 +22,11 @@ export const enGraph = ({ number, plural }: Format) => {
       localTime: 'local time',
       phi: 'φ',
       left: (time: string): string => `${time} left`,
-      last: (name: string, value: string): string => `last ${name} ${value}`,
-      phiOf: (value: string, threshold: string): string => `φ ${value}, threshold ${threshold}`,
-      phiRises: (value: string, threshold: string, time: string): string =>
-        `φ ${value} reaches ${threshold} in ${time}`,
-      phiDue: (value: string, threshold: string): string => `φ ${value} ≥ ${threshold}, next check due`,
       /** φ has passed the threshold, but the node looks at it only once a round. */
       checkDue: 'check due',
       running: 'running',
-      isRunning: 'is running',
-      /** Before the member's name, so that a row is not taken for a name tag. */
-      thinks: 'thinks',
-      waits: (time: string, awaited: string): string => `waits ${time} for ${awaited}`,
-      expires: (timestamp: string, time: string): string => `t=${timestamp} expires in ${time}`,
-      awaited: {
-        counter: (next: number): string => `heartbeat ${next}`,
-        heartbeat: 'a heartbeat',
-        refutation: 'a refutation',
-        reply: 'a reply',
-      },
-      trustsMonitor: 'relies on the monitor',
-      trustsWatcher: 'waits for a failure notice',
       monitor: 'monitor',
       outOf: (reports: number, majority: number): string => `${number(reports)} of ${number(majority)}`,
-      reportsNeeded: (reports: number, majority: number): string =>
-        `has ${number(reports)} of ${number(majority)} failure reports`,
-      ownTimeout: 'needs its own timeout',
-      majority: 'a majority agreed',
       /** A belief with its timer. */
       timed: (state: string, timer: string): string => `${state} · ${timer}`,
       state: 'state',
@@ -82,7 +60,6 @@ export const enGraph = ({ number, plural }: Format) => {
       more: 'More symbols',
       ring: 'ring: what others believe',
       timeLeft: 'bar: time left',
-      bars: 'bars: one for each member',
       changed: 'just changed',
       isNew: 'new to the receiver',
       refused: 'struck out: not newer, so ignored',

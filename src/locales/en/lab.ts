@@ -48,7 +48,7 @@ export const enLab = {
     },
     partition: {
       goal: 'Once the network is whole again, both halves must find each other, even if the first seed has died.',
-      hint: 'Each half has dropped the other, so nobody calls across. Now and then, gossip to one of the `seeds`, even if it is not in your list. Any seed can die, so choose it at random each time.',
+      hint: 'If each half has dropped the other, nobody calls across. Now and then, gossip to one of the `seeds`, even if it is not in your list. Any seed can die, so choose it at random each time.',
     },
     clocks: {
       goal: 'The lists must be right even if the nodes’ clocks are minutes apart.',

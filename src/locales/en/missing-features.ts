@@ -4,8 +4,8 @@ import type { MissingFeature } from '../../sim/core/user-code/diagnostic.ts'
 /** The Language reference lists those that have a name. */
 export const enMissingFeatures: Readonly<Record<MissingFeature, { name?: string; remedy: string }>> = {
   inheritance: {
-    name: '`extends`, `super`',
-    remedy: 'Write one class with a field such as `kind`, or keep the other object in a field.',
+    name: 'Extending `Map`, `Set` or `Array`',
+    remedy: 'Keep one in a field instead. A class can extend your own classes and `Error`.',
   },
   prototype: { name: 'Prototypes', remedy: 'Write a `class`, and put the methods inside it.' },
   overload: {

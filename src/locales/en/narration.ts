@@ -44,11 +44,12 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         `${named(observers, 'nodes')} ${are(observers.length)} wrong about ${named(members, 'members')}, which ${plural(members.length, 'has', 'have')} not failed.`,
       echo: (node: number): string =>
         `Old news that ${nodeName(node)} is dead keeps going round: nodes add ${nodeName(node)} back, then wrongly drop it again.`,
-      legend: 'wrong: the member is not down',
+      legend: 'accuses a member that is not down',
     },
     narration: {
       phases: { pick: 'Choosing:', send: 'Sending:', merge: 'Merging:', reply: 'Replying:' },
       starting: (nodes: number): string => `Starting ${count(nodes, 'node', 'nodes')} …`,
+      opening: 'A list tells its node who is alive. When a bar runs out, the node gives up on that member.',
       start: 'No message has been sent yet.',
       picking: (nodes: number): string => `${count(nodes, 'node picks', 'nodes pick')} whom to contact.`,
       sending: (messages: number): string => `${count(messages, 'message is', 'messages are')} in flight.`,
@@ -87,6 +88,8 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} still ${plural(behind, 'lists', 'list')} it as failed.`,
       /** Names a node, and says so if its outage is no failure. */
       alone: (node: number): string => `${nodeName(node)} is the only running node.`,
+      uncounted: (paused: readonly number[]): string =>
+        `${named(paused, 'nodes')} ${are(paused.length)} paused, and not counted.`,
       noGoodbye: 'This protocol sends no goodbye.',
       removed: (node: number, removed: number, others: number): string =>
         `${nodeName(node)} is down. ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its stale entry.`,

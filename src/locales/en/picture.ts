@@ -37,10 +37,6 @@ export const enPicture = (format: Format) => ({
     timestamp: (node: number): string =>
       `The more purple a node, the newer its timestamp for ${nodeName(node)}.`,
     counter: (node: number): string => `The more purple a node, the fresher its entry for ${nodeName(node)}.`,
-    phi: (node: number): string => `The more purple a node, the lower its φ for ${nodeName(node)}.`,
-    state: (node: number): string => `Purple nodes list ${nodeName(node)} as alive.`,
-    incarnation: (node: number): string =>
-      `Purple nodes list ${nodeName(node)} as alive, deep purple ones in its latest incarnation.`,
     rumour: 'Deep purple nodes spread the rumour, and faint ones have stopped.',
     informed: 'Purple nodes have heard the rumour.',
     followed: (node: number): string => `Purple nodes have the followed update from ${nodeName(node)}.`,

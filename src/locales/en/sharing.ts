@@ -47,6 +47,7 @@ export const enSharing = (format: Format) => ({
     copy: 'Copy',
     copied: 'Copied',
     copyRefused: 'The browser does not let this page copy. Select the text and copy it yourself.',
+    codeHeading: 'QR code',
     code: 'QR code of the link',
     enlarge: 'Enlarge for the class',
     shrink: 'Shrink',
@@ -55,8 +56,8 @@ export const enSharing = (format: Format) => ({
     fileHelp: 'One file with all branches. To open it, you can also drop it on the page.',
     save: 'Save',
     open: 'Open …',
-    export: 'Export',
-    exportHelp: 'The run so far, for other tools.',
+    export: 'Export for other tools',
+    exportHelp: 'The run so far.',
     shivizParser: 'Parser expression for ShiViz:',
     picture: 'Picture',
     pictureHelp: (views: readonly string[]): string =>

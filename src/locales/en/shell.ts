@@ -98,7 +98,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       /** For running nodes: a false positive, or the result of a partition. */
       falseAlarm: (node: number): string => `${nodeName(node)} suspected`,
       falseAlarms: (count: number): string => `${nodes(count)} suspected`,
-      agreed: 'converged',
+      agreed: (ms: number): string => `converged at ${roughly(ms)}`,
       ways: 'More controls',
       recording: 'More controls; recording a video',
       computing: 'Computing …',

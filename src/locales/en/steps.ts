@@ -10,7 +10,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
       ? list(nodes.map(nodeName))
       : list([...nodes.slice(0, 2).map(nodeName), `${number(nodes.length - 2)} other nodes`])
   const by = (nodes: Nodes, one: string, other: string): string => (nodes.length === 1 ? one : other)
-  /** The subject with its verb: "n0 asks", "n0 and n1 ask". */
+  /** The nodes with their verb: "n0 asks", "n0 and n1 ask". */
   const does = (nodes: Nodes, one: string, other = one.replace(/s$/, '')): string =>
     `${names(nodes)} ${by(nodes, one, other)}`
   const its = (nodes: Nodes): string => by(nodes, 'its', 'their')
@@ -120,6 +120,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
     updated: (node: number, member: number, column: string, old: string, now: string): string =>
       `${nodeName(node)} updates its ${column} for ${nodeName(member)}: ${old} → ${now}.`,
     replyOnItsWay: 'The reply is on its way.',
+    showReply: 'Show the reply',
     duplicate: 'This is a duplicate that the network made.',
     newerStamp: (from: Nodes, to: Nodes, member: number, stamp: string): string =>
       `${does(to, 'receives')} a newer ${stamp} for ${nodeName(member)} from ${names(from)}.`,

@@ -121,6 +121,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         `Line ${line}: this looks like Tempo, but the defaults here are Loki’s. Add those of Tempo’s that you have not set: retransmit_factor 2, gossip_interval 1s and gossip_nodes 2.`,
       chart: (line: number, key: string): string =>
         `Line ${line}: this ${key} is ignored, because the Helm chart does not pass its block on.`,
+      misspelt: (line: number, name: string, key: string): string =>
+        `Line ${line}: ${name} was not read. Did you mean ${key}?`,
       ignored: (line: number, key: string): string =>
         `Line ${line}: this ${key} was not read as a gossip setting, so the default applies.`,
     },

@@ -49,7 +49,6 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
     },
     lastAcked: '距上次 ack 最久',
     oldestOf: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)}`,
-    noneTrusted: '–',
     noticed: ({ node, truth, observers, detected, suspicious, unaware }) => {
       const states = { up: '在运行', frozen: '已暂停', down: '已宕机', left: '已离开' }
       const what = `${nodeName(node)} ${states[truth]}`

@@ -19,6 +19,8 @@ const KINDS: Readonly<Record<string, string>> = {
   function: '函数',
 }
 
+const UNITS: Readonly<Record<string, string>> = { list: '个条目', line: '个字符', messages: '条消息' }
+
 const CHARACTERS: Readonly<Record<string, string>> = {
   quote: '弯引号',
   'full-width': '全角标点',
@@ -63,18 +65,28 @@ export const zhCodeErrors = ({ number }: Format) => {
     const reason = length === 0 ? '列表为空' : `列表中没有下标 ${figure(index ?? 'NaN')}`
     return `它可能来自第 ${figure(readLine)} 行的${code(read)}，当时${reason}。`
   }
+  const endlessLoop = ({ what, maximum }: Values): string =>
+    `这个循环达到 ${figure(maximum)} ${UNITS[String(what)] ?? '步'}的上限，已被停止。它是死循环吗？请检查每次迭代是否让它更接近结束。`
   const sentences: Readonly<Record<DiagnosticCode, (values: Values, piece: string) => string>> = {
     syntax: (_, piece) =>
       piece === ''
         ? '代码没有写完。是否缺少括号？'
         : `这里不能出现${code(piece)}。前面是否缺少括号、逗号或运算符？`,
-    'no-end': (_, piece) => `以${code(piece)}开头的内容没有结尾。请补上结束符号。`,
+    'no-end': ({ closer, indentLine }, piece) => {
+      if (closer === undefined) return `以${code(piece)}开头的内容没有结尾。请补上结束符号。`
+      if (closer === '`') return '这个模板字符串没有结尾。请补上结束的反引号。'
+      const problem = `这个${code(piece)}没有闭合。`
+      if (indentLine === undefined) return `${problem}请补上${code(closer)}。`
+      return `${problem}缩进从第 ${figure(indentLine)} 行起与括号不一致。请补上${code(closer)}，位置很可能在该行之前。`
+    },
     'too-long': ({ maximum }) => `代码过长：最多 ${figure(maximum)} 个字符。请删除无用的代码和过长的注释。`,
     'too-deep': () => '这里嵌套过深。请拆成几个函数。',
     'not-in-language': ({ feature }, piece) =>
       `这门语言中没有${code(piece)}。${zhMissingFeatures[feature as MissingFeature].remedy}`,
     otherwise: ({ wrote, write }) => `这里应写${code(write)}，而不是${code(wrote)}。`,
     'lonely-else': () => '请让 `else` 紧跟在 `if (…) { … }` 的 `}` 之后。',
+    'lonely-super': () =>
+      '`super` 只能用于带 `extends` 的类。请只在其构造函数中写 `super(…)`，在其方法中写 `super.name(…)`。',
     'wrong-character': ({ wrote, write, kind }) =>
       `${code(wrote)}是${CHARACTERS[String(kind)]}。请改用半角的${code(write)}。`,
     invisible: ({ character }) => `这里有一个不可见字符 ${character}。请删除它，或重新输入这一行。`,
@@ -116,6 +128,11 @@ export const zhCodeErrors = ({ number }: Format) => {
         ? `${code(piece)}：列表为空。请先检查它的 \`length\`。`
         : `${code(piece)}：列表中没有下标 ${figure(index)}。请使用 0 到 ${figure(Number(length) - 1)} 的下标。`
     },
+    'no-field': ({ name, found, meant: other, fields, errorLine }) => {
+      const owner = found === 'record' ? '这个对象' : KINDS[found === 'table' ? 'list' : String(found)]
+      const effect = errorLine ? `，导致第 ${figure(errorLine)} 行出错` : ''
+      return `${owner}没有${code(name)}${effect}。${meant(other, `它有 \`${fields}\`。请使用其中之一，或先给${code(name)}赋值。`)}`
+    },
     'no-method': (values, piece) => {
       const { name, found, meant: other, className } = values
       const problem = `${code(piece)}中的值是${KINDS[String(found)]}，它没有方法${code(name)}。`
@@ -125,11 +142,15 @@ export const zhCodeErrors = ({ number }: Format) => {
         return problem + source(values) + remedyForKind(values)
       return problem + meant(other, '请用 `console.log` 打印这个值，看看它是什么。')
     },
+    'not-inherited': ({ name, className }) =>
+      `父类${className ? code(className) : ''}没有方法${code(name)}。请在父类中定义它，或用 \`this\` 代替 \`super\` 来调用。`,
+    'super-call': () =>
+      '在带 `extends` 的类的构造函数中，请在使用 `this` 或返回之前调用 `super(…)`，且只调用一次。',
     'no-this': (_, piece) =>
       `${code(piece)}中的 \`this\` 是 \`undefined\`，因为这个函数不是通过对象调用的。请使用箭头函数，例如 \`(x) => this.update(x)\`。`,
-    'no-private': ({ name, found }, piece) =>
+    'no-private': ({ name, found, meant: other }, piece) =>
       found === undefined
-        ? `${code(name)}是私有的。请在类中声明它，并且只在该类内部使用。`
+        ? `${code(name)}${other ? '没有声明' : '是私有的'}。${meant(other, '请在类中声明它，并且只在该类内部使用。')}`
         : `${code(piece)}中的值是${KINDS[String(found)]}，它没有${code(name)}。要发送或复制的内容，请使用不带 \`#\` 的字段。`,
     'no-setter': (_, piece) => `${code(piece)}不能修改。请添加 \`set\` 访问器，或给字段赋值。`,
     'function-field': (_, piece) =>
@@ -145,10 +166,10 @@ export const zhCodeErrors = ({ number }: Format) => {
       `运行超过 ${figure(maximum)} 步，已被停止。是否存在死循环？请检查每个循环能否结束。`,
     'too-many-calls': () => '函数调用层数过多。是否存在无限递归？请加上直接返回的情形。',
     'too-large': ({ what, maximum }) => {
-      const [subject, remedy] = SIZES[String(what)] ?? []
+      const [noun, remedy] = SIZES[String(what)] ?? []
       return maximum === undefined
-        ? `${subject}过大，或包含了自身。${remedy}`
-        : `${subject}过大：最多 ${figure(maximum)}。${remedy}`
+        ? `${noun}过大，或包含了自身。${remedy}`
+        : `${noun}过大：最多 ${figure(maximum)}。${remedy}`
     },
     'no-receiver': (values, piece) =>
       `${code(piece)}的接收方是${KINDS[String(values.found)]}。${source(values)}请先检查，例如${code(`if (peer !== ${values.found === 'nothing' ? 'null' : 'undefined'}) send(peer, …)`)}。`,
@@ -184,6 +205,6 @@ export const zhCodeErrors = ({ number }: Format) => {
     },
     /** Formats a diagnostic, prefixed with its line number. */
     diagnostic: ({ code: of, line, piece, values }: Diagnostic): string =>
-      `${line > 0 ? `第 ${number(line)} 行：` : ''}${sentences[of](values, piece).trim()}`,
+      `${line > 0 ? `第 ${number(line)} 行：` : ''}${values.isLoop ? endlessLoop(values) : sentences[of](values, piece).trim()}`,
   }
 }

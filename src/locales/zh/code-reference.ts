@@ -109,6 +109,7 @@ export const zhKeywords: ByName<ReferenceEntry> = {
     means: 'JavaScript 的数学函数。Math.random() 由本次运行的随机种子决定。',
   },
   Date: { written: 'Date.now()', means: '节点本地时钟的时间，单位毫秒。' },
+  performance: { written: 'performance.now()', means: '节点单调时钟的读数，单位毫秒，与 elapsed() 相同。' },
   console: { written: 'console.log(value, …)', means: '打印到输出区，并注明节点和时间。' },
   undefined: { written: 'undefined', means: '对象或 Map 中没有某个键时得到的值。' },
   delete: { written: 'delete object[key]', means: '删除一项。对于 Map，请写 map.delete(key)。' },

@@ -19,6 +19,8 @@ export const zhControls: typeof enControls = {
     loss: '丢包率',
   },
   scopes: { wholeRun: '作用于整个运行', fromNow: '从现在起' },
+  handle: (slider: string): string => `${slider}线`,
+  dragIt: '拖动后用新的值重新运行',
   all: '全部设置',
   rerunning: '正在重新运行',
   baseline: (label, value) => `已从头重新运行。调整前：${label} ${value}。`,

@@ -50,7 +50,7 @@ const lecture: PlanText = {
 const lab: PlanText = {
   title: '实验课教案',
   about: '学生动手预测、计算、破坏并修复故障检测器。可打印为讲义。',
-  lead: '用 90 分钟练习心跳与超时，安排在课堂讲授或第 1 章之后。两人一组共用一个浏览器，每一步轮换操作。以下内容都在“课程”页面的第 2 章，完成后页面会自动标记。',
+  lead: '用 90 分钟练习心跳与超时，安排在课堂讲授或第 1 章之后。两人一组共用一个浏览器，每一步轮换操作。以下内容都在“课程”页面的第 2 章及其“术语与练习”中，完成后页面会自动标记。',
   steps: {
     predict: {
       title: '预测',
@@ -98,6 +98,10 @@ export const zhCourse = ({ number }: Format): ReturnType<typeof enCourse> => ({
   answered: (count, questions) => `已答 ${number(count)} / ${number(questions)} 题`,
   count: (done, lessons) => `${number(done)} / ${number(lessons)}`,
   terms: '术语',
+  practiceHeading: '术语与练习',
+  practiceLink: (done, all) =>
+    done === 0 ? '术语与练习' : `术语与练习 · 已完成 ${number(done)} / ${number(all)}`,
+  labAsks: '你自己写的协议能应对宕机、分区和时钟偏差吗？',
   openEntry: (title) =>
     `请在本浏览器中从课程目录打开“${title}”，平台才会将它记为已完成。若换用其他浏览器，请先打开当前这一项。无需重做本课。`,
   onlyInBrowser:

@@ -1,6 +1,6 @@
 /** The member lists on the graph and its legend, in Chinese. */
 import type { enGraph } from '../en/graph.ts'
-import { type Format, withSpaces } from '../format.ts'
+import type { Format } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
@@ -21,29 +21,10 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       localTime: '本地时间',
       phi: 'φ',
       left: (time) => `剩 ${time}`,
-      last: (name, value) => withSpaces`最新${name} ${value}`,
-      phiOf: (value, threshold) => `φ ${value}，阈值 ${threshold}`,
-      phiRises: (value, threshold, time) => `φ ${value}，${time}后达到 ${threshold}`,
-      phiDue: (value, threshold) => `φ ${value} ≥ ${threshold}，尚未检查`,
       checkDue: '待检查',
       running: '运行中',
-      isRunning: '正在运行',
-      thinks: '认为',
-      waits: (time, awaited) => `等${awaited}，剩 ${time}`,
-      expires: (timestamp, time) => `t=${timestamp}，${time}后过期`,
-      awaited: {
-        counter: (next) => `心跳 ${next}`,
-        heartbeat: '下一次心跳',
-        refutation: '对方的反驳',
-        reply: '对方的应答',
-      },
-      trustsMonitor: '以监控节点为准',
-      trustsWatcher: '等待故障通知',
       monitor: '监控节点',
       outOf: (reports, majority) => `${number(reports)}/${number(majority)}`,
-      reportsNeeded: (reports, majority) => `已有 ${number(reports)}/${number(majority)} 份下线报告`,
-      ownTimeout: '待本节点超时',
-      majority: '多数节点已确认',
       timed: (state, timer) => `${state} · ${timer}`,
       state: '状态',
       timer: '计时器',
@@ -72,7 +53,6 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       more: '更多图例',
       ring: '圆环：其他节点的判断',
       timeLeft: '横条：剩余时间',
-      bars: '竖条：每个成员一条',
       changed: '刚刚更新',
       isNew: '对接收方是新条目',
       refused: '划掉：不比已有的新，已忽略',

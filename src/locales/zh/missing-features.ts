@@ -4,8 +4,8 @@ import type { MissingFeature } from '../../sim/core/user-code/diagnostic.ts'
 /** The Language reference lists those that have a name. */
 export const zhMissingFeatures: Readonly<Record<MissingFeature, { name?: string; remedy: string }>> = {
   inheritance: {
-    name: '`extends`、`super`',
-    remedy: '请只写一个类，用 `kind` 之类的字段区分，或把另一个对象存入字段。',
+    name: '继承 `Map`、`Set` 或 `Array`',
+    remedy: '请改为把它存入字段。类可以继承你自己的类和 `Error`。',
   },
   prototype: { name: '原型（prototype）', remedy: '请写一个 `class`，把方法放在其中。' },
   overload: { name: '第二个构造函数', remedy: '请只写一个，并使用默认值：`constructor(id, time = 0)`。' },

@@ -30,11 +30,12 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       summary: (observers, members) =>
         `${named(observers, '个节点')}对 ${named(members, '个成员')}的判断有误：对方并未宕机。`,
       echo: (node) => `“${nodeName(node)} 已失效”的旧消息还在流传：节点刚把它加回来，又错误地将它移除。`,
-      legend: '有误：该成员此刻未宕机',
+      legend: '指控了并未宕机的成员',
     },
     narration: {
       phases: { pick: '选择：', send: '发送：', merge: '合并：', reply: '应答：' },
       starting: (nodes) => `正在启动 ${number(nodes)} 个节点…`,
+      opening: '每个节点靠自己的列表判断谁还存活。横条耗尽时，节点就放弃那个成员。',
       start: '尚未发送任何消息。',
       picking: (nodes) => `${number(nodes)} 个节点选择通信对象。`,
       sending: (messages) => `${number(messages)} 条消息正在传输。`,
@@ -64,6 +65,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       back: (node, behind, others) =>
         `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个仍认为它已失效。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
+      uncounted: (paused) => `${named(paused, '个节点')}已暂停，未计入。`,
       noGoodbye: '此协议不发送离开通知。',
       removed: (node, removed, others) =>
         `${nodeName(node)} 已宕机。${number(others)} 个节点中，${number(removed)} 个已移除它的过期条目。`,

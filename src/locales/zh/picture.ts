@@ -29,9 +29,6 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   shades: {
     timestamp: (node) => `节点的紫色越浓，它记录的 ${nodeName(node)} 时间戳越新。`,
     counter: (node) => `节点的紫色越浓，它的 ${nodeName(node)} 条目越新。`,
-    phi: (node) => `节点的紫色越浓，它对 ${nodeName(node)} 的 φ 越低。`,
-    state: (node) => `紫色节点认为 ${nodeName(node)} 存活。`,
-    incarnation: (node) => `紫色节点认为 ${nodeName(node)} 存活，浓紫色的持有其最新的 incarnation 编号。`,
     rumour: '浓紫色节点正在传播谣言，淡紫色节点已停止传播。',
     informed: '紫色节点已收到谣言。',
     followed: (node) => `紫色节点已收到所跟踪的 ${nodeName(node)} 的更新。`,

@@ -90,7 +90,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     },
     falseAlarm: (node) => `${nodeName(node)} 被怀疑`,
     falseAlarms: (count) => `${number(count)} 个节点被怀疑`,
-    agreed: '已收敛',
+    agreed: (ms) => `曾在 ${roughly(ms)}时收敛`,
     ways: '更多操作',
     recording: '更多操作；正在录制视频',
     computing: '正在计算…',

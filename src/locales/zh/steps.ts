@@ -99,6 +99,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       `其中 ${number(newer)} 个条目较新，但 ${nodeName(node)} 忽略了 ${number(ignored)} 个。`,
     updated: (node, member, column, old, now) =>
       withSpaces`${nodeName(node)} 更新 ${nodeName(member)} 的${column}：${old} → ${now}。`,
+    showReply: '查看应答',
     replyOnItsWay: '应答正在途中。',
     duplicate: '这是网络产生的重复消息。',
     newerStamp: (from, to, member, stamp) =>

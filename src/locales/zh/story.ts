@@ -22,13 +22,43 @@ export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> =>
     `${node} 处理了 ${number(count)} 条带有 ${member} 较新值的消息，却保留旧值，随后移除了 ${member}。`,
   neverTold: (node, member, since, isAllRead) =>
     `从${since ? ` ${since}` : '一开始'}起，${node} 没有处理过来自 ${member} 的消息。${isAllRead ? `其他消息中也没有 ${member} 较新的值。` : ''}`,
-  reached: (sender, receivers, isFirst) => {
-    const subject = isFirst ? `在此期间，${sender}` : sender
-    if (receivers === null) return `${subject} 没有发送消息。`
-    if (receivers.length === 0) return `${subject} 的消息都没有送达。`
-    if (receivers.length > MAX_NAMED) return `${subject} 的消息送达了 ${number(receivers.length)} 个节点。`
-    return `${subject} 的消息送达了 ${list(receivers)}。`
+  traffic: (sender, count, called, reached, isFirst) => {
+    const opening = isFirst ? `在此期间，${sender}` : sender
+    const some = (names: readonly string[]): string =>
+      names.length > MAX_NAMED ? `${number(names.length)} 个节点` : list(names)
+    if (count === 0) return `${opening} 没有发送消息。`
+    const sent = `${opening} 发送了 ${number(count)} 条消息`
+    return reached.length === 0
+      ? `${sent}，都没有送达，目标是 ${some(called)}。`
+      : `${sent}，送达了 ${some(reached)}。`
   },
+  missesUpdate: '那次变化没有让超时重新计时。',
+  staysSplit: '两侧之间没有任何联系。',
+  unanswered: (node, member, count) =>
+    `${node} 处理了 ${number(count)} 条来自 ${member} 的消息，却从未回复，也没有把 ${member} 列为存活。`,
+  couldTell: (teller, node, member) =>
+    teller === member ? `${teller} 没有联系 ${node}。` : `${teller} 本可以把 ${member} 的信息告诉 ${node}。`,
+  neverCalled: (teller, node, since, called) =>
+    `${teller} 的列表中有 ${node}，但从${since ? ` ${since}` : '一开始'}起，它只向${called.length > MAX_NAMED ? `其他 ${number(called.length)} 个节点` : ` ${list(called)} `}发送过消息。`,
+  leftOut: (teller, node, member, count, named) => {
+    const names = named.length > MAX_NAMED ? `其他 ${number(named.length)} 个成员` : ` ${list(named)}`
+    const last = named.length === 0 ? '不含任何成员' : `只含有${names}`
+    const sender = teller === member ? `${teller} ` : `${teller} 的列表中有 ${member}，但它`
+    return `${sender}发给 ${node} 的 ${number(count)} 条消息都不含 ${member}。最后一条${last}。`
+  },
+  notPassedOn: (teller, node, member, count) =>
+    `${teller} 的列表中有 ${member}，但它发来的 ${number(count)} 条消息都没有让 ${node} 得知 ${member} 的情况。`,
+  sameValue: (member, value, count) =>
+    `${member} 从未发出自己的新值：${number(count)} 条消息中，它的值都是 ${value}。`,
+  sentDropped: (teller, member, receiver, value) =>
+    `${teller} 已经移除了 ${member}，却仍在发送它的条目。于是旧值 ${value} 又回到了 ${receiver}。`,
+  line: (line, reason) =>
+    reason ? `第 ${line} 行：${reason.text} 为 ${reason.result}。` : `见第 ${line} 行。`,
+  timeout: {
+    unchecked: (member) => `这一轮没有执行任何能移除 ${member} 的超时检查。`,
+    stuck: (member) => `这一轮检查了超时，但为 ${member} 计的时长没有增长。`,
+  },
+  notRefused: (node, dropped) => `这个值并不比 ${node} 移除时的 ${dropped} 新，却没有任何移除记录把它挡住。`,
   moments: {
     killed: ({ member }) => `${member} 被终止。`,
     restarted: ({ member }) => `${member} 重启。`,
@@ -41,16 +71,26 @@ export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> =>
         return `${cause}把 ${member} 加入列表${after === null ? '' : `，值为 ${after}`}。`
       return `${cause}把值从 ${before} 改为 ${after}。`
     },
+    arrived: ({ member, from, offered }) =>
+      offered === null ? `${from} 的消息到达。` : `${from} 的消息中，${member} 的值为 ${offered}。`,
+    restamped: ({ node, member, from, offered, after }) =>
+      `${from} 的消息中，${member} 的值为 ${offered}，${node} 却记录了 ${after}。`,
     repeated: ({ from, offered }) => `${from} 的消息带来的仍是 ${offered}。`,
     dropped: ({ node, member, from }) =>
       `${node} ${from === null ? '' : `处理 ${from} 的消息时`}移除 ${member}。`,
     'put-back': ({ node, member, from, after }) =>
-      `${from === null ? `${node} ` : `${from} 的消息`}把 ${member} 加了回来${after === null ? '' : `，值为 ${after}`}。`,
-    ignored: ({ member, from, offered, before, after }) => {
+      `${from === null ? `${node} ` : `${from} 的消息`}把 ${member} 加回了 ${node} 的列表${after === null ? '' : `，值为 ${after}`}。`,
+    ignored: ({ node, member, from, offered, before, after }) => {
       const message =
         offered === null ? `${from} 的消息到达。` : `${from} 的消息中，${member} 的值为 ${offered}。`
       if (before !== after) return `${message}${member} 仍未被列为存活。`
-      return `${message}${after === null ? '条目仍然缺失' : `条目仍为 ${after}`}。`
+      return `${message}${node} 的${after === null ? '条目仍然缺失' : `条目仍为 ${after}`}。`
+    },
+    'not-listed': ({ node, member }) => `${node} 的下一轮没有把 ${member} 列为存活。`,
+    sent: ({ node, member, to, offered, after }) => {
+      if (offered === null) return `${node} 向 ${to} 发送消息。`
+      const held = after === null || after === offered ? '' : `，而它自己记录的是 ${after}`
+      return `${node} 告诉 ${to}，${member} 的值为 ${offered}${held}。`
     },
     'last-sent': ({ node }) => `${node} 发出最后一条消息。`,
     'last-round': ({ node }) => `${node} 在检查前运行了最后一轮。`,

@@ -81,6 +81,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       tempo: (line) =>
         `第 ${line} 行：这像是 Tempo 的配置，但这里用的是 Loki 的默认值。请为未设置的项补上 Tempo 的默认值：retransmit_factor 为 2，gossip_interval 为 1s，gossip_nodes 为 2。`,
       chart: (line, key) => `第 ${line} 行：Helm chart 不会传递这个配置块，因此此处的 ${key} 被忽略。`,
+      misspelt: (line, name, key) => `第 ${line} 行：未读取 ${name}。是否应为 ${key}？`,
       ignored: (line, key) => `第 ${line} 行：此处的 ${key} 未被识别为 Gossip 设置，因此使用默认值。`,
     },
     fields: {

@@ -2,7 +2,7 @@
 
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
-import { type Subject, subjectOf } from '../../session/subject/subject.ts'
+import { type Topic, topicOf } from '../../session/topic/topic.ts'
 import { ABSENT, LIVE } from '../../sim/core/members/belief.ts'
 import { tableOf } from '../../sim/core/members/holding.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -83,7 +83,7 @@ export function sampleFacts(source: Source, sample: RoundSample, counts: Detecti
 function readCommon(run: Run, counts: DetectionCounts) {
   const sizes = once(() => sideSizes(actualSides(run)))
   return {
-    subject: subjectOf(run),
+    topic: topicOf(run),
     /** The beliefs about the focus member. */
     counts,
     downReason: counts.truth === 'down' ? run.frame.reason[counts.node] : null,
@@ -95,9 +95,9 @@ function readCommon(run: Run, counts: DetectionCounts) {
 
 function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
   const { frame } = run
-  const common = readCommon(run, detectionCountsOf(frame, subjectOf(run).member))
-  const { subject, counts, isSplit } = common
-  const focus = subject.member
+  const common = readCommon(run, detectionCountsOf(frame, topicOf(run).member))
+  const { topic, counts, isSplit } = common
+  const focus = topic.member
   const { caller, lastMove, cursorTick } = run.player.store.get()
   const followed = run.store.get().status === 'starting' ? null : spread
   const isSlowRound = !followed && !reading && lastMove === 'slow-round' && run.shownTick < cursorTick
@@ -107,7 +107,7 @@ function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
   // While the focus member's failure is still being detected, that is more urgent than the sides of a whole network.
   const isAboutSides = (): boolean =>
     !isSplit() &&
-    subject.kind !== 'member' &&
+    topic.kind !== 'member' &&
     detectsFailures(run.protocol) &&
     (counts.truth === 'up' || isDetectedByAll(counts)) &&
     echoed() === null
@@ -122,12 +122,12 @@ function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
     phase: isSlowRound ? readPhase(run) : null,
     /** The running nodes, apart from the focus member. */
     others,
-    isAboutMember: subject.kind === 'member' || !isRunning(frame, focus),
+    isAboutMember: topic.kind === 'member' || !isRunning(frame, focus),
     isAboutSides,
     healing: once(() => (isAboutSides() ? readHealing(run) : null)),
     verdicts,
     echoed,
-    comeback: () => (isSplit() ? null : readComeback(run, subject, verdicts())),
+    comeback: () => (isSplit() ? null : readComeback(run, topic, verdicts())),
     nextTimeoutMs() {
       const believers = others.filter((node) => frame.beliefs[node * frame.nodes + focus] === LIVE)
       const waitsMs = believers.flatMap((node) => lists.row(node, focus).leftMs ?? [])
@@ -221,7 +221,7 @@ function readWrongVerdicts(run: Run, focus: number) {
 /** A member's comeback is news only while there is no false positive. */
 function readComeback(
   { frame }: Run,
-  { kind, member: focus }: Subject,
+  { kind, member: focus }: Topic,
   { members, returned }: ReturnType<typeof readWrongVerdicts>,
 ) {
   const [other] = kind === 'run' ? returned : []

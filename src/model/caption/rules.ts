@@ -8,6 +8,7 @@
  */
 
 import type { Messages } from '../../locales/index.ts'
+import { showsOpening } from '../../session/opening.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
@@ -39,9 +40,9 @@ const RULES = [
     const outcomes = describeOutcomes(run, t, reading?.step)
     return outcomes.length > 0 && join(t, ...outcomes, rest())
   }),
-  rule('calls-planned', 'trace', ({ reading, plan, subject: { kind, member } }, t, rest) => {
+  rule('calls-planned', 'trace', ({ reading, plan, topic: { kind, member } }, t, rest) => {
     if (reading || plan.calls.length === 0) return null
-    // The plan takes the place of a routine caption, but not of the subject that the calls steer.
+    // The plan takes the place of a routine caption, but not of the topic that the calls steer.
     const isInPlan = plan.calls.some(({ node, to }) => node === member || to === member)
     const isRoutine = kind === 'run' || (kind === 'member' && isInPlan)
     return isRoutine ? join(t, ...plan.sentences) : join(t, rest(), ...plan.sentences)
@@ -81,6 +82,7 @@ const RULES = [
     return status === 'starting' && t.narration.starting(scenario.nodes)
   }),
   rule('nothing-sent', 'trace', ({ run }, t) => run.frame.tick === 0 && t.narration.start),
+  rule('first-screen', 'trace', ({ run }, t) => showsOpening(run) && t.narration.opening),
   rule('nobody-up', 'trace', ({ run }, t) => !run.frame.up.includes(1) && t.views.nobody),
   rule('message-storm', 'trace', ({ run }, t) => {
     // A fault takes over the caption, and the storm keeps its chart.
@@ -89,23 +91,23 @@ const RULES = [
   }),
 
   // A partition. It does not explain a member that has stopped, so that member is still described.
-  rule('split-sides', 'trace', ({ run, subject, isSplit, sizes }, t) => {
-    if (!isSplit() || subject.kind === 'member') return null
-    if (!detectsFailures(run.protocol) || !isRunning(run.frame, subject.member)) return null
+  rule('split-sides', 'trace', ({ run, topic, isSplit, sizes }, t) => {
+    if (!isSplit() || topic.kind === 'member') return null
+    if (!detectsFailures(run.protocol) || !isRunning(run.frame, topic.member)) return null
     const { alive, suspected, entries } = countAcross(run)
     return `${t.narration.partitioned(sizes())} ${t.narration.across(alive, suspected, entries)}`
   }),
   rule('split-member', 'trace', ({ isSplit, sizes }, t, rest) => {
     return isSplit() && `${t.narration.partitioned(sizes())} ${rest()}`
   }),
-  rule('split-large-cluster', 'samples', ({ subject, isSplit, sizes }, t, rest) => {
-    return subject.kind === 'network' && isSplit() && join(t, t.narration.partitioned(sizes()), rest())
+  rule('split-large-cluster', 'samples', ({ topic, isSplit, sizes }, t, rest) => {
+    return topic.kind === 'network' && isSplit() && join(t, t.narration.partitioned(sizes()), rest())
   }),
 
   // What a pause or a partition has left behind
-  rule('member-resumed', 'trace', ({ run, subject, isSplit }, t) => {
-    const expired = isSplit() || subject.kind === 'network' ? 0 : countExpiredOnResume(run, subject.member)
-    return expired > 0 && t.narration.resumed(subject.member, expired)
+  rule('member-resumed', 'trace', ({ run, topic, isSplit }, t) => {
+    const expired = isSplit() || topic.kind === 'network' ? 0 : countExpiredOnResume(run, topic.member)
+    return expired > 0 && t.narration.resumed(topic.member, expired)
   }),
   rule('sides-reunited', 'trace', ({ healing }, t) => {
     const sides = healing()
@@ -121,12 +123,12 @@ const RULES = [
     const sides = healing() ?? (isAboutSides() && counts.detected > 0 ? separateGroups(run) : null)
     return sides?.stage === 'apart' && t.narration.apart(sides.sizes, sides.awaited)
   }),
-  rule('partition-ended', 'simulated', ({ run, subject, isSplit }, t, rest) => {
-    const hasEnded = subject.kind === 'network' && !isSplit() && hasPartitionEnded(run)
+  rule('partition-ended', 'simulated', ({ run, topic, isSplit }, t, rest) => {
+    const hasEnded = topic.kind === 'network' && !isSplit() && hasPartitionEnded(run)
     return hasEnded && join(t, t.narration.whole, rest())
   }),
 
-  // Wrong verdicts. They replace the caption of a running focus member, unless that is the subject.
+  // Wrong verdicts. They replace the caption of a running focus member, unless that is the topic.
   rule('member-back', 'simulated', ({ comeback }, t) => {
     const back = comeback()
     return back && t.narration.back(back.member, back.behind, back.observers)
@@ -136,10 +138,10 @@ const RULES = [
     if (member === null) return null
     return isAboutMember ? `${rest()} ${t.verdicts.echo(member)}` : t.verdicts.echo(member)
   }),
-  rule('others-accused', 'trace', ({ subject, isSplit, echoed, verdicts, isAboutMember }, t, rest) => {
+  rule('others-accused', 'trace', ({ topic, isSplit, echoed, verdicts, isAboutMember }, t, rest) => {
     if (isSplit() || echoed() !== null) return null
     const { observers, members } = verdicts()
-    if (members.every((member) => member === subject.member)) return null
+    if (members.every((member) => member === topic.member)) return null
     const summary = t.verdicts.summary(observers, members)
     return isAboutMember ? `${rest()} ${summary}` : summary
   }),
@@ -147,6 +149,13 @@ const RULES = [
   // The focus member
   rule('protocol-status', 'trace', ({ run }, t) => {
     return presenterFor(run.protocol).describeStatus?.({ run, frame: run.frame, t })
+  }),
+  // Tables and Matrix show a paused node's list, which the counts below leave out.
+  rule('paused-uncounted', 'trace', ({ run: { frame }, counts }, t, rest) => {
+    const paused = [...frame.frozen.keys()].filter(
+      (node) => node !== counts.node && frame.up[node] === 1 && !isRunning(frame, node),
+    )
+    return paused.length > 0 && join(t, rest(), t.narration.uncounted(paused))
   }),
   rule('left-silently', 'trace', ({ run, downReason }, t, rest) => {
     const isSilent = presenterFor(run.protocol).leavesSilently && !run.schedule.scenario.code

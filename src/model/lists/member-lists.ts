@@ -1,4 +1,5 @@
 /** Member lists as rows of text and bars. The graph and the panel share them. */
+import type { Wording } from '../../locales/en/sentences.ts'
 import type { MessageEntry } from '../../sim/core/records/round-details.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
@@ -29,10 +30,12 @@ export interface MemberListRow {
 export interface EntrySummary {
   /** Its number, marked so that it is not taken for a duration, as in "t=2.75". Empty if it has none that matters. */
   readonly number: string
-  /** What the observer waits for, as in "waits 1.2 s for a reply", or else what its belief rests on. May be empty. */
-  readonly evidence: string
+  /** What the observer waits for, as in "gives up in 1.2 s", or else what its belief rests on. May be empty. */
+  readonly evidence: Wording
+  /** What makes this protocol give up on a member that is running and reachable, if that is known. */
+  readonly misledBy?: 'lateUpdate' | 'failedPing' | 'clocks' | undefined
   /** The ways to word its running timer, longest first, as in "1.2 s left". Empty if none is running. */
-  readonly timer: readonly string[]
+  readonly timer: Wording
 }
 
 export interface Headings {
@@ -73,7 +76,8 @@ export interface MemberLists {
   readonly ageMs: StampAge | null
   /** Describes a row in a few words, to be shown next to a message's entry for the same member. */
   inWords(observer: number, member: number): string
-  summary(observer: number, row: MemberListRow): EntrySummary
+  /** The evidence of a member that `isInTrouble` is its timer, and that of any other its stamp. */
+  summary(observer: number, row: MemberListRow, isInTrouble: boolean): EntrySummary
   /** An extra remark about an entry, such as SWIM's count of confirmations. Usually empty. */
   remark(observer: number, member: number): string
   /** A sentence that explains when an entry times out; null if the protocol has no single rule for that. */

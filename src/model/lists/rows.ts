@@ -7,9 +7,9 @@ import type { MessageEntry } from '../../sim/core/records/round-details.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { NO_TIMEOUT, type Timeout } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
-import { formatStamp, hasMeaningfulAge, isTimestamp, stampAges } from '../presenters/stamps.ts'
+import { formatStamp, hasMeaningfulAge, stampAges } from '../presenters/stamps.ts'
+import { summaryOf } from '../presenters/summary.ts'
 import { tableLists } from '../presenters/tables/lists.ts'
-import { timerTexts } from '../presenters/timers.ts'
 import { createVerdictCheck } from '../verdicts.ts'
 import { idsUpTo, type MemberListRow, type MemberLists, NOT_LISTED, type StampAge } from './member-lists.ts'
 
@@ -43,9 +43,6 @@ export function readMemberLists(
     stamp(observer, member) === ABSENT ? null : ageOfPair(observer * nodes + member)
   const { headings, members = idsUpTo(nodes), drains = false, rule = null, remark = () => '' } = columns
   const { capacity = null, title = t.lists.of } = columns
-  const markStamp = isTimestamp(run.protocol) ? t.picture.timestamp : t.picture.counter
-  const describeValue = (value: string): string =>
-    drains ? t.lists.last(headings.value, value) : `${headings.value} ${value}`
   const heldBy = (observer: number): readonly number[] =>
     members.filter((member) => beliefs[observer * nodes + member] !== UNKNOWN)
   return {
@@ -62,15 +59,7 @@ export function readMemberLists(
     stamp,
     stampText,
     stateText,
-    summary(observer, entry) {
-      const hasStamp = entry.value !== NOT_LISTED
-      const plain = {
-        number: hasStamp && drains ? markStamp(entry.value) : '',
-        evidence: hasStamp ? describeValue(entry.value) : '',
-        timer: timerTexts(entry.leftMs, t),
-      }
-      return { ...plain, ...columns.summary?.(observer, entry) }
-    },
+    summary: (observer, entry, isInTrouble) => summaryOf(source, columns, observer, entry, isInTrouble),
     hasNotes: true,
     ageMs: hasMeaningfulAge(run.protocol) ? ageMs : null,
     belief: (observer, member) => beliefs[observer * nodes + member] as number,

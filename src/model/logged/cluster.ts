@@ -58,6 +58,7 @@ export function readLoggedCluster(replay: Replay, t: Messages): Cluster {
     holdsLeft: (observer, member) => frame.belief(observer, member) === 'left',
     left: () => null,
     detectsFailures: true,
+    isFocusInTrouble: true,
     witnesses: frame.witnesses,
     topology: { shape: 'mesh', pairs: () => null, knowsAddress: () => false },
     metric: {

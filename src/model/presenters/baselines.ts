@@ -7,7 +7,7 @@ import { isRunning } from '../../sim/trace/frame.ts'
 import type { MemberListRow } from '../lists/member-lists.ts'
 import { DEFAULT_PRESENTER, timeoutColumns } from './defaults.ts'
 import { NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
-import { describeWait, silenceTimer, timeLeft } from './timers.ts'
+import { silenceTimer, timeLeft } from './timers.ts'
 
 const MONITOR = 0
 
@@ -38,11 +38,10 @@ export const central: Partial<Presenter> = {
       // Only the monitor has a timeout. The others adopt its verdicts.
       timeout: (observer, member) => (observer === MONITOR && timeout?.(observer, member)) || NO_TIMEOUT,
       summary(observer, row) {
-        const { lists } = source.t
+        const { trustsMonitor, noHeartbeat } = source.t.sentences
+        if (row.belief === DEAD) return { evidence: noHeartbeat, misledBy: undefined }
         const isTold = observer !== MONITOR && row.member !== MONITOR && isAwaited(observer, row)
-        return {
-          evidence: isTold ? lists.trustsMonitor : describeWait(row, lists.awaited.heartbeat, source.t),
-        }
+        return isTold ? { evidence: trustsMonitor } : {}
       },
     }
   },
@@ -76,10 +75,11 @@ export const ring: Partial<Presenter> = {
     remark: (observer, member) =>
       ringNeighbours(source, observer, -1).found.includes(member) ? source.t.lists.watched : '',
     summary(observer, row) {
-      const { lists } = source.t
+      const { untilTold, noHeartbeat } = source.t.sentences
+      if (row.belief === DEAD) return { evidence: noHeartbeat, misledBy: undefined }
       const isTold =
         isAwaited(observer, row) && !ringNeighbours(source, observer, -1).found.includes(row.member)
-      return { evidence: isTold ? lists.trustsWatcher : describeWait(row, lists.awaited.heartbeat, source.t) }
+      return isTold ? { evidence: untilTold } : {}
     },
   }),
   topology(source) {

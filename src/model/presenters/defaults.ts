@@ -9,10 +9,10 @@ import { neighboursOf, topologyOf } from '../../sim/core/network/topology.ts'
 import { topologyNameOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
+import { clamp } from '../../ui/draw/geometry.ts'
 import { countdownMetric, stateMetric } from './metrics.ts'
 import { type Columns, NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
 import { hasMeaningfulAge, isTimestamp, stampAges, stampName } from './stamps.ts'
-import { describeWait } from './timers.ts'
 
 /**
  * Returns T_fail in ms if the protocol detects failures by that timeout alone; otherwise null. Also null if
@@ -40,8 +40,15 @@ export const DEFAULT_PRESENTER: Presenter = {
     if (failMs === null || !lists.drains) return stateMetric(source, entries)
     const kind = isTimestamp(run.protocol) ? 'timestamp' : 'counter'
     const metric = countdownMetric(entries, {
-      limitLabel: t.picture.timeout(t.format.exactSeconds(failMs)),
-      halfLabel: t.format.exactSeconds(failMs / 2),
+      // The member's own entry has no timer, but is shaded like any other of the same age.
+      used: (node) =>
+        node === focus
+          ? clamp((lists.ageMs?.(node, node) ?? 0) / failMs, 0, 1)
+          : 1 - (lists.left(node, focus) ?? 1),
+      valueAt: (node) => lists.ageMs?.(node, focus) ?? null,
+      limit: { name: 'tFailMs', value: failMs },
+      limitLabel: (ms) => t.picture.timeout(t.format.exactSeconds(ms)),
+      circleLabel: t.format.exactSeconds,
       steps: failMs / run.schedule.scenario.params.roundMs,
       shadeKey: t.picture.shades[kind](focus),
       distanceKey: t.picture.distances[kind](focus),
@@ -148,12 +155,6 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
       if (beliefs[observer * nodes + member] !== LIVE) return NO_TIMEOUT
       const leftMs = Math.max(0, failMs - ageMs(observer * nodes + member))
       return { left: Math.min(1, leftMs / failMs), leftMs }
-    },
-    summary(observer, row) {
-      if (row.leftMs === null) return {}
-      if (!isCounter) return { evidence: lists.expires(row.value, format.roughly(row.leftMs)) }
-      const stamp = stamps[observer * nodes + row.member] as number
-      return { evidence: describeWait(row, lists.awaited.counter(stamp + 1), t) }
     },
     cells(observer, member) {
       const pair = observer * nodes + member

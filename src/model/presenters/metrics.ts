@@ -6,6 +6,7 @@ import { nodeName } from '../../locales/node-name.ts'
 import { LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import {
   type DialCircle,
+  type DialScale,
   type FocusEntries,
   LIMIT,
   type Metric,
@@ -27,12 +28,18 @@ function distanceOutside(belief: number): number | null {
 }
 
 interface Countdown extends Pick<Metric, 'name' | 'shadeKey' | 'distanceKey'> {
-  readonly limitLabel: string
-  readonly halfLabel: string
+  /** The parameter that sets the limit, and its value. */
+  readonly limit: { readonly name: string; readonly value: number }
+  limitLabel(value: number): string
+  circleLabel(value: number): string
+  /** The number that a node compares with the limit, also after it has given up. Null if that is unknown. */
+  valueAt(node: number): number | null
   /** The number of distinct values between the centre and the limit, such as the rounds in a timeout. */
   readonly steps: number
-  /** The share of the limit that a node's entry has used up. Defaults to that of its timer. */
-  used?(node: number): number
+  /** The share of its timeout that a node's entry has used up. */
+  used(node: number): number
+  /** The share of the limit that it has reached, if the limit is not a time. */
+  reached?(node: number): number
 }
 
 /**
@@ -40,24 +47,40 @@ interface Countdown extends Pick<Metric, 'name' | 'shadeKey' | 'distanceKey'> {
  * node.
  */
 export function countdownMetric({ focus, lists, belief }: FocusEntries, options: Countdown): Metric {
-  const { used = (node) => 1 - (lists.left(node, focus) ?? 1), ...countdown } = options
+  const { used, reached = used, limit, limitLabel, circleLabel, valueAt, steps, ...countdown } = options
+  const rescaled = ({ axis, line, value }: DialScale): Pick<Metric, 'distance' | 'step' | 'circles'> => {
+    const share = limit.value / axis
+    return {
+      distance(node) {
+        if (belief(node) === LIVE) return LAST_LIVE * reached(node) * share
+        const outside = distanceOutside(belief(node))
+        if (outside === null) return null
+        // A node keeps its place when the circle is pulled past it.
+        const own = Math.min(outside, (LAST_LIVE * (valueAt(node) ?? 0)) / axis)
+        return Math.max(own, outside + LIMIT * (share - 1))
+      },
+      step: (LAST_LIVE * share) / steps,
+      circles: [
+        { distance: LAST_LIVE / 2, label: circleLabel(axis / 2) },
+        { distance: (LIMIT * line) / axis, label: limitLabel(value), isTimeout: true },
+      ],
+    }
+  }
   return {
     ...countdown,
     centre: focus,
     // Most entries are recent, so the square root devotes most of the range of shades to small ages.
     shade: (node) => (belief(node) === LIVE ? 1 - 0.94 * Math.sqrt(used(node)) : 0),
     text: (node) => lists.row(node, focus).brief,
-    distance: (node) => (belief(node) === LIVE ? LAST_LIVE * used(node) : distanceOutside(belief(node))),
-    step: LAST_LIVE / countdown.steps,
-    circles: [
-      { distance: LAST_LIVE / 2, label: countdown.halfLabel },
-      { distance: LIMIT, label: countdown.limitLabel, isTimeout: true },
-    ],
+    ...rescaled({ axis: limit.value, line: limit.value, value: limit.value }),
+    limit: { ...limit, rescaled },
     zones: [],
   }
 }
 
-const ALIVE_BAND = 0.34
+const ALIVE_BAND = { from: 0.03, middle: 0.34, to: 0.5 }
+/** The circle between the nodes that list the member as alive and those that suspect it. */
+const SUSPECT_CIRCLE = 0.62
 const SUSPECT_BAND = { from: 0.68, to: LAST_LIVE }
 
 interface States {
@@ -77,23 +100,27 @@ export function bandsOf({
   belief,
   left,
   word,
-}: States): Pick<Metric, 'distance' | 'step' | 'circles' | 'zones'> {
+}: States): Pick<Metric, 'distance' | 'step' | 'band' | 'circles' | 'zones'> {
   const givenUp = beliefs.find((each) => each !== LIVE && each !== SUSPECT)
   const circles: DialCircle[] = [{ distance: LIMIT, isTimeout: true }]
-  const zones = [{ distance: ALIVE_BAND, label: word(LIVE) }]
+  const zones = [{ distance: (ALIVE_BAND.to + SUSPECT_CIRCLE) / 2, label: word(LIVE) }]
   if (beliefs.includes(SUSPECT)) {
-    circles.push({ distance: 0.5 })
+    circles.push({ distance: SUSPECT_CIRCLE })
     zones.push({ distance: 0.76, label: word(SUSPECT) })
   }
   if (givenUp !== undefined) zones.push({ distance: GIVEN_UP, label: word(givenUp) })
   return {
     distance(node) {
-      if (belief(node) === LIVE) return ALIVE_BAND
+      if (belief(node) === LIVE) return ALIVE_BAND.middle
       if (belief(node) !== SUSPECT) return distanceOutside(belief(node))
       const { from, to } = SUSPECT_BAND
       return to - (to - from) * (left(node) ?? 1)
     },
     step: 0.14,
+    band(node) {
+      if (belief(node) === LIVE) return [ALIVE_BAND.from, ALIVE_BAND.to]
+      return belief(node) === SUSPECT && left(node) === null ? [SUSPECT_BAND.from, SUSPECT_BAND.to] : null
+    },
     circles,
     zones,
   }
@@ -108,9 +135,10 @@ export function stateMetric({ run, t }: Source, entries: FocusEntries): Metric {
     ...bandsOf({ beliefs: run.protocol.beliefs, belief, left, word }),
     name: t.picture.arrange.belief,
     centre: focus,
-    shade: (node) => (belief(node) === LIVE ? 0.45 : 0),
+    // A belief is no update, so nothing spreads.
+    shade: () => 0,
     text: (node) => lists.stateText(belief(node)),
-    shadeKey: t.picture.shades.state(focus),
+    shadeKey: '',
     distanceKey: t.picture.distances.state(focus),
   }
 }

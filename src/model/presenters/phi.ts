@@ -8,7 +8,6 @@ import { DEFAULT_PRESENTER } from './defaults.ts'
 import { countdownMetric } from './metrics.ts'
 import { phiDuring, phiIn, phiRules, phiTimeoutMs } from './phi-values.ts'
 import { NO_TIMEOUT, type Presenter, type Source } from './presenter.ts'
-import { timerTexts } from './timers.ts'
 
 const rulesOf = ({ run }: Source): PhiRules => phiRules(run.schedule.scenario.params) as PhiRules
 
@@ -57,16 +56,20 @@ export const phi: Partial<Presenter> = {
         const silence = silenceOf(observer, member)
         return silence ? { left: clamp(silence.leftMs / silence.limitMs, 0, 1), leftMs: null } : NO_TIMEOUT
       },
-      summary(observer, { member, detail }) {
-        if (detail === '') return {}
-        const leftMs = silenceOf(observer, member)?.leftMs ?? null
+      summary(observer, { member, belief, detail }, _held, isInTrouble) {
+        if (belief !== LIVE || observer === member) return {}
+        // A node that does not monitor the member has no φ for it.
+        if (detail === '') return { evidence: t.sentences.untilTold }
         const threshold = t.format.number(rules.threshold)
         const number = `${t.lists.phi} ${detail}`
-        if (leftMs === null) return { number, evidence: t.lists.phiOf(detail, threshold) }
+        const leftMs = silenceOf(observer, member)?.leftMs
         if (leftMs === 0)
-          return { number, evidence: t.lists.phiDue(detail, threshold), timer: [t.lists.checkDue] }
-        const evidence = t.lists.phiRises(detail, threshold, t.format.roughly(leftMs))
-        return { number, evidence, timer: timerTexts(leftMs, t) }
+          return { number, evidence: t.sentences.phiDue(detail, threshold), timer: [t.lists.checkDue] }
+        const evidence = t.sentences.phi(detail, threshold)
+        // During the acceptable pause φ stands still, so only the time shows what the node waits for.
+        const isFlat = isInTrouble && leftMs !== undefined && detail === t.format.tenths(0)
+        const rising = isFlat ? [t.sentences.phiRises(detail, leftMs)] : []
+        return { number, evidence: [...rising, ...evidence], timer: [number] }
       },
       cells(observer, member, { state, belief }) {
         const value = phiOf(observer, member)
@@ -111,12 +114,15 @@ export const phi: Partial<Presenter> = {
         ? null
         : phiIn(frame, node * frame.nodes + entries.focus, rules, run.schedule.monotonicOf(node))
     return countdownMetric(entries, {
-      used: (node) => clamp((phiAt(node) ?? 0) / threshold, 0, 1),
+      used: (node) => 1 - (entries.lists.left(node, entries.focus) ?? 1),
+      reached: (node) => clamp((phiAt(node) ?? 0) / threshold, 0, 1),
       name: lists.phi,
-      limitLabel: picture.threshold(format.number(threshold)),
-      halfLabel: `${lists.phi} ${format.number(threshold / 2)}`,
+      valueAt: phiAt,
+      limit: { name: 'threshold', value: threshold },
+      limitLabel: (value) => picture.threshold(format.number(value)),
+      circleLabel: (value) => `${lists.phi} ${format.number(value)}`,
       steps: 20,
-      shadeKey: picture.shades.phi(entries.focus),
+      shadeKey: picture.shades.counter(entries.focus),
       distanceKey: picture.distances.phi(entries.focus),
     })
   },

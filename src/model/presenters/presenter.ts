@@ -5,12 +5,13 @@
 
 import type { ComponentType } from 'react'
 import type { Messages } from '../../locales/index.ts'
-import type { LiveProps } from '../../session/session.ts'
+import type { LiveProps, Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import type { ScenarioParams } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { MessageEntry, SuspicionTimer } from '../../sim/core/records/round-details.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
 import type { HeldEntry } from '../../sim/trace/queries/silences.ts'
+import type { Figure } from '../figures/figure.ts'
 import type { EntrySummary, Headings, MemberListRow, MemberLists, Merge } from '../lists/member-lists.ts'
 import type { ProtocolChart, SampleRounds } from './chart.ts'
 import type { TablePresenter, TableSource } from './tables/presenter.ts'
@@ -42,7 +43,7 @@ export interface Presenter {
    */
   readonly isEpidemic?: true
   /** An extra row in the cluster summary, shown only with a full trace. */
-  readonly SummaryRow?: ComponentType<LiveProps>
+  figure?(run: Run, t: Messages): Figure | null
   /** Replaces the default cluster summary, which compares the nodes' beliefs with their actual states. */
   readonly Summary?: ComponentType<LiveProps>
   /** The protocol's own charts in the Spread view. */
@@ -138,7 +139,13 @@ export interface Columns {
   cells?(observer: number, member: number, plain: MemberListRow): Partial<MemberListRow>
   stateText?(belief: number): string | undefined
   inWords?(row: MemberListRow): string
-  summary?(observer: number, row: MemberListRow): Partial<EntrySummary>
+  /** `held` is the evidence that names the entry's stamp. */
+  summary?(
+    observer: number,
+    row: MemberListRow,
+    held: EntrySummary['evidence'],
+    isInTrouble: boolean,
+  ): Partial<EntrySummary>
   remark?(observer: number, member: number): string
   readonly rule?: string
 }
@@ -176,7 +183,11 @@ export interface Metric {
    * are scattered over a band this wide, so that they do not all lie on one circle.
    */
   readonly step: number
+  /** If a node's value is a whole band, the distances between which a large cluster scatters it instead. */
+  band?(node: number): readonly [from: number, to: number] | null
   readonly circles: readonly DialCircle[]
+  /** The parameter that the timeout circle stands for, if the distance is a share of it. */
+  readonly limit?: DialLimit
   /** The labels of the zones between the circles. */
   readonly zones: readonly { readonly distance: number; readonly label: string }[]
   /**
@@ -187,6 +198,19 @@ export interface Metric {
   /** The sentences below the graph that explain what the shade and the distance mean. */
   readonly shadeKey: string
   readonly distanceKey: string
+}
+
+interface DialLimit {
+  readonly name: string
+  readonly value: number
+  /** Returns the dial with `axis` at the distance LIMIT, and the circle at `line` under the label of `value`. */
+  rescaled(to: DialScale): Pick<Metric, 'distance' | 'step' | 'circles'>
+}
+
+export interface DialScale {
+  readonly axis: number
+  readonly line: number
+  readonly value: number
 }
 
 /** A number that grows while an observer hears nothing new from a member: an age in ms, or φ. */

@@ -6,16 +6,16 @@
 import { ABSENT, DEAD, REMOVED, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { NOT_LISTED } from '../lists/member-lists.ts'
-import { LastAcked } from './last-acked.tsx'
+import { lastAcked } from './last-acked.ts'
 import { noteOf } from './notes.ts'
 import type { Presenter } from './presenter.ts'
-import { describeWait, silenceTimer, timeLeft } from './timers.ts'
+import { silenceTimer, timeLeft } from './timers.ts'
 
 /** The share of the timeout after which an unanswered ping gets a bar. */
 const LATE_SHARE = 0.2
 
 export const redis: Partial<Presenter> = {
-  SummaryRow: LastAcked,
+  figure: lastAcked,
   marksOwnRow: true,
   leavesSilently: true,
   hidesStamps: true,
@@ -69,18 +69,15 @@ export const redis: Partial<Presenter> = {
           brief: state,
         }
       },
-      summary(observer, row) {
-        const { member, belief, value } = row
-        if (value === NOT_LISTED) return {}
-        if (belief === DEAD) return { evidence: t.lists.majority }
-        const reports = reportsOf(observer, member, belief)
-        const waiting = describeWait(row, t.lists.awaited.reply, t)
-        if (reports === 0) return { evidence: waiting }
-        if (waiting !== '') return { number: value, evidence: waiting }
-        const majority = majorityAt(observer)
+      summary(observer, { member, belief, value, leftMs }) {
+        const { majority, reports, suspectsIn, untilPingFails } = t.sentences
+        if (value === NOT_LISTED) return { evidence: [] }
+        if (belief === DEAD) return { evidence: majority, misledBy: 'failedPing' }
+        const count = reportsOf(observer, member, belief)
+        const number = count > 0 ? value : ''
+        if (belief === SUSPECT) return { number, evidence: reports(count, majorityAt(observer)) }
         // No number of reports convicts a member that the node does not suspect itself.
-        if (belief !== SUSPECT && reports >= majority) return { number: value, evidence: t.lists.ownTimeout }
-        return { number: value, evidence: t.lists.reportsNeeded(reports, majority) }
+        return { number, evidence: leftMs === null ? untilPingFails : suspectsIn(leftMs) }
       },
     }
   },

@@ -3,7 +3,6 @@
  * its nodes hold (a table or a partial view), and the protocol's own overrides.
  */
 
-import { createElement } from 'react'
 import { REMOVED, STALE } from '../../sim/core/members/belief.ts'
 import type { Holding } from '../../sim/core/members/holding.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
@@ -19,12 +18,10 @@ import { startedFrame } from './started-frame.ts'
 import { swim } from './swim.ts'
 import { presentKeys } from './tables/keys.ts'
 import { frameWithShares, presentShares } from './tables/shares.ts'
-import { TableSummary } from './tables/summary.tsx'
 
 function ofTable(table: NonNullable<Presenter['table']>): Partial<Presenter> {
   return {
     table,
-    Summary: ({ run }) => createElement(TableSummary, { run, present: table }),
     metric: (source) => progressMetric(source, table(source)),
     describeStatus: (source) => table(source).status(),
     charts: (source, sample) => table(source).charts(sample),

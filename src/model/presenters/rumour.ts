@@ -4,7 +4,7 @@
  */
 
 import type { Run } from '../../session/session.ts'
-import { RUMOUR } from '../../session/subject/followed.ts'
+import { RUMOUR } from '../../session/topic/followed.ts'
 import { ABSENT, LIVE, REMOVED, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
 import { stateMetric } from './metrics.ts'

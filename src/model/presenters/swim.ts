@@ -14,19 +14,20 @@ import {
   REMOVED,
   SUSPECT,
 } from '../../sim/core/members/belief.ts'
+import { LEFT } from '../../sim/core/records/event.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
 import { idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
-import { LastAcked } from './last-acked.tsx'
+import { lastAcked } from './last-acked.ts'
 import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter, type Reason, type Source } from './presenter.ts'
 import { formatStamp } from './stamps.ts'
-import { describeWait, timeLeft } from './timers.ts'
+import { timeLeft } from './timers.ts'
 
 export const swim: Partial<Presenter> = {
-  SummaryRow: LastAcked,
+  figure: lastAcked,
   // A node raises its own incarnation number only to refute a suspicion, so that change is worth
   // highlighting.
   marksOwnRow: true,
@@ -40,18 +41,23 @@ export const swim: Partial<Presenter> = {
         return timeLeft({ run, frame }, run.details.timerOf(observer, member, frame.tick))
       },
       cells: (_observer, _member, { leftMs, state }) => ({
-        detail: leftMs === null ? '' : t.format.roughly(leftMs),
+        detail: leftMs === null ? '' : t.format.countdown(leftMs),
         brief: state,
       }),
-      summary(_observer, row) {
-        const { member, value } = row
+      summary(observer, { member, belief, value, leftMs }, held, isInTrouble) {
+        const { noAnswer, hasLeft, givesUp, untilPingFails } = t.sentences
+        const isGone = frame.up[member] !== 1 && frame.reason[member] === LEFT
+        if (isFailed(belief) && isGone) return { evidence: hasLeft(member) }
+        if (isFailed(belief)) return { evidence: noAnswer(member), misledBy: 'failedPing' }
         // An incarnation number says nothing until the member has refuted a suspicion, unless a lesson asks about it.
         const hasRefuted = idsUpTo(frame.nodes).some(
           (node) => (frame.stamps[node * frame.nodes + member] as number) > 0,
         )
-        if (value !== NOT_LISTED && (hasRefuted || run.viewState.get().oneRow))
-          return { number: t.picture.counter(value) }
-        return { evidence: describeWait(row, t.lists.awaited.refutation, t) }
+        const isAsked = run.viewState.get().oneRow
+        const number = value !== NOT_LISTED && (hasRefuted || isAsked) ? t.picture.counter(value) : ''
+        if (leftMs !== null) return { number, evidence: givesUp(leftMs) }
+        if (number !== '' && (isAsked || !isInTrouble)) return { number, evidence: held }
+        return { number, evidence: belief === LIVE && observer !== member ? untilPingFails : [] }
       },
       remark(observer, member) {
         const note = (name: string): number => noteOf({ run, frame }, name, observer, member) ?? 0
@@ -64,19 +70,17 @@ export const swim: Partial<Presenter> = {
   },
 
   metric(source, entries) {
-    const { focus, lists, belief, stamp, newest } = entries
+    const { lists, stamp, newest } = entries
     const metric = stateMetric(source, entries)
     // Incarnation numbers are all 0 until a refutation, so hide them until then.
     if (newest() <= 0) return metric
     const { picture } = source.t
     return {
       ...metric,
-      shade: (node) => (belief(node) === LIVE && stamp(node) === newest() ? 1 : metric.shade(node)),
       text: (node) =>
         stamp(node) === ABSENT
           ? metric.text(node)
           : picture.incarnation(metric.text(node), lists.stampText(stamp(node))),
-      shadeKey: picture.shades.incarnation(focus),
     }
   },
 

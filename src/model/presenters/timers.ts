@@ -1,5 +1,4 @@
 /** Reads a node's running timer for a member, where the trace alone cannot tell when that runs out. */
-import type { Messages } from '../../locales/index.ts'
 import { LIVE } from '../../sim/core/members/belief.ts'
 import type { SuspicionTimer } from '../../sim/core/records/round-details.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
@@ -20,18 +19,6 @@ export function timeLeft(
   const leftMs = Math.max(0, deadlineMs - clockAt(frame.tick, params))
   const wholeMs = Math.max(1, deadlineMs - clockAt(timer.startTick, params))
   return { left: Math.min(1, leftMs / wholeMs), leftMs }
-}
-
-/** Returns the ways to word the time that is left, longest first. */
-export function timerTexts(leftMs: number | null, { format, lists }: Messages): readonly string[] {
-  if (leftMs === null) return []
-  const time = format.roughly(leftMs)
-  return [lists.left(time), time]
-}
-
-/** Says how much longer an entry's timer waits for something. Empty if none is running. */
-export function describeWait({ leftMs }: Timeout, awaited: string, { format, lists }: Messages): string {
-  return leftMs === null ? '' : lists.waits(format.roughly(leftMs), awaited)
 }
 
 /** Returns the timer with which an observer waits to hear from a member that it believes alive. */

@@ -3,7 +3,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
-import { followedIn, spreadsRumour } from '../../session/subject/followed.ts'
+import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
 import { ABSENT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import { SAMPLED } from '../capabilities.ts'
@@ -17,9 +17,10 @@ import { describeStamp } from '../presenters/stamps.ts'
 import { memberListsOf } from '../read-lists.ts'
 import { describeNodeState } from '../simulated/actual-state.ts'
 import { describeVerdict } from '../simulated/beliefs.ts'
-import { followingMetric, simulatedParts } from '../simulated/cluster.ts'
+import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.ts'
 import { newestStamp, stampIndexIn } from './counts.ts'
 import { observerCounts, type SampledRun } from './failures.ts'
+import { wasAccusedRecently } from './false-positives.ts'
 import { spreadInSamples } from './spread.ts'
 import { describeStatus } from './status.ts'
 
@@ -46,15 +47,20 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
     },
   )
   const parts = simulatedParts(run, t)
+  const isAccused = counts.detected > 0 || wasAccusedRecently(sampled, sample)
+  const isFocusInTrouble =
+    parts.detectsFailures && (parts.network.sides !== null || !parts.observes(focus) || isAccused)
+  const ownMetric = isFocusInTrouble ? unshaded(metric) : metric
   return {
     ...SAMPLED,
     ...parts,
     moment: [sample, run.schedule, parts.network.sides, stamp, spread && samples.version],
     focus,
+    isFocusInTrouble,
     belief: (observer, member) => (member === focus ? belief(observer) : UNKNOWN),
     checkVerdict: lists.checkVerdict,
     left: lists.left,
-    metric: spread ? followingMetric(run, t, metric, spread) : metric,
+    metric: spread ? followingMetric(run, t, metric, spread) : ownMetric,
     lists: null,
     changes: () => NO_CHANGES,
     spread,
@@ -71,6 +77,7 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
     merge: null,
     overview: {
       counts,
+      blocks: sample.blocks,
       status: () => describeStatus({ ...sampled, protocol, frame }, sample, t),
     },
     describe: (node) => describeNode(run, sample, lists, node, t),

@@ -1,7 +1,7 @@
 /** Counts the beliefs, stamps and messages in a large cluster's round sample. */
 
 import { ABSENT, BELIEFS } from '../../sim/core/members/belief.ts'
-import { perObject } from '../../sim/core/per-object.ts'
+import { latestPerObject, perObject } from '../../sim/core/per-object.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import { type DetectionCounts, detectionFromCounts } from '../../sim/trace/queries/detection.ts'
 
@@ -21,17 +21,11 @@ export function countByBelief(beliefs: Uint8Array): readonly number[] {
   return counts
 }
 
-const holders = new WeakMap<RoundSample, { readonly stamp: number; readonly count: number }>()
-
 /** Counts the nodes that hold a stamp of the sample's member, or a newer one. */
-export function countHolders(sample: RoundSample, stamp: number): number {
-  const known = holders.get(sample)
-  if (known?.stamp === stamp) return known.count
+export const countHolders = latestPerObject((sample: RoundSample, stamp: number): number => {
   const first = stampIndexIn(sample, stamp)
-  const count = sample.has.filter((index) => index >= first).length
-  holders.set(sample, { stamp, count })
-  return count
-}
+  return sample.has.filter((index) => index >= first).length
+})
 
 /** Returns the index of the sample's first stamp that is at least as new as `stamp`. ABSENT matches none. */
 export function stampIndexIn({ stamps }: RoundSample, stamp: number): number {

@@ -1,5 +1,6 @@
 /** Counts a large cluster's false positives. Its samples show one member once a round, so a count is a lower bound. */
 
+import { ACCUSATION_ROUNDS } from '../../session/topic/topic.ts'
 import { isFailed, LIVE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { LEFT } from '../../sim/core/records/event.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
@@ -39,6 +40,15 @@ const mistakesInRound = perSample((run, sample) => {
   const before = run.samples.at(sample.round - 1)
   return before?.member === sample.member ? mistakesBetween(run, before, sample) : null
 })
+
+/** Whether one of the last few rounds had a false positive about the focus member. */
+export function wasAccusedRecently(run: SampledRun, now: RoundSample): boolean {
+  return [...Array(ACCUSATION_ROUNDS).keys()].some((back) => {
+    const sample = run.samples.at(now.round - back)
+    const mistakes = sample?.member === now.member ? mistakesInRound(run, sample) : null
+    return mistakes !== null && mistakes.givenUp + mistakes.suspected > 0
+  })
+}
 
 /** What a count of false positives was taken from. */
 export interface Coverage {

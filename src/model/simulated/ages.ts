@@ -60,18 +60,21 @@ const charts = perTrace((trace) => {
   return { known, close: trace.listen({ cut: forget, restore: forget }) }
 })
 
-/** Returns null if there is nothing to plot. `spotlit` is the observer in the step that is shown. */
-export function readAges(source: Source, member: number, spotlit?: number): Ages | null {
+/**
+ * Returns null if there is nothing to plot. `spotlit` is the observer in the step that is shown. The axes are laid out
+ * for `axisLimit`, by default the run's own limit.
+ */
+export function readAges(source: Source, member: number, spotlit?: number, axisLimit?: number): Ages | null {
   const { known } = charts(source.run.trace)
-  const key = `${member} ${spotlit} ${source.run.frame.tick}`
+  const key = `${member} ${spotlit} ${axisLimit} ${source.run.frame.tick}`
   if (!known.has(key)) {
     known.clear()
-    known.set(key, computeAges(source, member, spotlit))
+    known.set(key, computeAges(source, member, spotlit, axisLimit))
   }
   return known.get(key) ?? null
 }
 
-function computeAges(source: Source, member: number, spotlit: number | undefined): Ages | null {
+function computeAges(source: Source, member: number, spotlit?: number, axisLimit?: number): Ages | null {
   const measure = ageMeasureOf(source)
   if (measure === null) return null
   const { trace, frame, schedule } = source.run
@@ -80,14 +83,17 @@ function computeAges(source: Source, member: number, spotlit: number | undefined
   const unit = kind === 'phi' ? 1 : params.roundMs
   // The axes change only by doubling, so that a slider visibly moves the limit and not the lines.
   let top = MIN_TOP * unit
-  while (limit > MAX_LIMIT_SHARE * top) top *= 2
+  while ((axisLimit ?? limit) > MAX_LIMIT_SHARE * top) top *= 2
   const rounds = kind === 'phi' ? PHI_WINDOW_ROUNDS : Math.min(MAX_WINDOW_ROUNDS, (2 * top) / unit)
 
   const outages = outagesAt(trace, frame.tick).filter(({ node }) => node === member)
   const latest = outages.at(-1)
   // Nothing more happens to a crashed member once all have detected it, so the window stays on its detection.
   const detectedTick = latest?.endTick === null && latest.kind !== 'pause' ? latest.detectedTick : null
-  const endTick = Math.min(frame.tick, (detectedTick ?? frame.tick) + 2 * trace.ticksPerRound)
+  // The crash is in its middle if possible, so that another timeout leaves the window where it is.
+  const centredTick = (latest?.tick ?? 0) + (rounds / 2) * trace.ticksPerRound
+  const restingTick = Math.max(centredTick, (detectedTick ?? frame.tick) + 2 * trace.ticksPerRound)
+  const endTick = Math.min(frame.tick, restingTick)
   const endRound = Math.ceil(endTick / trace.ticksPerRound)
   const fromRound = Math.max(endRound - rounds, trace.heldFrom(endRound))
   if (trace.missing({ from: fromRound, to: endRound }) !== null) return null

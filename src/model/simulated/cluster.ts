@@ -9,6 +9,7 @@ import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run } from '../../session/session.ts'
 import { readNode } from '../../session/view-state.ts'
 import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
+import { latestPerObject } from '../../sim/core/per-object.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
@@ -81,25 +82,22 @@ function actualState({ up, frozen, reason }: Frame, node: number): ActualState {
   return reason[node] === LEFT ? 'left' : 'killed'
 }
 
-const networks = new WeakMap<FaultSchedule, { readonly tick: number; readonly network: Network }>()
-
-function networkAt(schedule: FaultSchedule, tick: number): Network {
-  const known = networks.get(schedule)
-  if (known?.tick === tick) return known.network
+const networkAt = latestPerObject((schedule: FaultSchedule, tick: number): Network => {
   const cuts = createCuts(schedule)
-  let network = WHOLE_NETWORK
-  if (cuts.any(tick)) {
-    // Treat every node as up, so that a killed node keeps its side and leaves no hole in the partition's
-    // border.
-    const sides = cutSides(schedule, tick, new Uint8Array(schedule.scenario.nodes).fill(1))
-    network = {
-      sides: sides.includes(1) ? sides : null,
-      cutLinks: cuts.linksAt(tick).map(({ low, high }) => [low, high]),
-      isCut: (from, to) => cuts.isCut(from, to, tick),
-    }
+  if (!cuts.any(tick)) return WHOLE_NETWORK
+  // Treat every node as up, so that a killed node keeps its side and leaves no hole in the partition's
+  // border.
+  const sides = cutSides(schedule, tick, new Uint8Array(schedule.scenario.nodes).fill(1))
+  return {
+    sides: sides.includes(1) ? sides : null,
+    cutLinks: cuts.linksAt(tick).map(({ low, high }) => [low, high]),
+    isCut: (from, to) => cuts.isCut(from, to, tick),
   }
-  networks.set(schedule, { tick, network })
-  return network
+})
+
+/** Removes a metric's shades, which would single out a node that has nothing to do with the topic. */
+export function unshaded(metric: Metric): Metric {
+  return { ...metric, shade: () => 0 }
 }
 
 /** While an update is followed, the dial's radius covers a multiple of this many rounds. */
@@ -132,7 +130,9 @@ export function followingMetric(run: Run, t: Messages, metric: Metric, spread: S
       return round === null ? null : (LIMIT * round) / rounds
     },
     step: LIMIT / rounds,
+    band: () => null,
     circles,
+    limit: undefined,
     zones: [],
     distanceKey: t.picture.distances.spread,
   }

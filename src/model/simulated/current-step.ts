@@ -4,7 +4,7 @@ import type { Run } from '../../session/session.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { type Step, stepAt } from '../../session/steps/steps.ts'
-import { subjectOf } from '../../session/subject/subject.ts'
+import { topicOf } from '../../session/topic/topic.ts'
 import { isSteppingMessages } from '../lists/merge.ts'
 
 /** Returns the step that ends at the cursor; null unless the cursor got there by single-stepping. */
@@ -13,7 +13,7 @@ export function stepAtCursor(run: Run): Step | null {
   const { cursorTick, followsFocus } = run.player.store.get()
   // A delivery of the followed update is shown by itself, even if the focus member's steps would group it.
   const keepsToFocus = followsFocus && deliveryAt(run, cursorTick) === null
-  return stepAt(run, cursorTick, keepsToFocus ? subjectOf(run).member : null)
+  return stepAt(run, cursorTick, keepsToFocus ? topicOf(run).member : null)
 }
 
 /** Returns the last node that changes its belief about a member in the step at the cursor. */

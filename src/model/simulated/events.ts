@@ -50,7 +50,9 @@ export function simulatedEvents(run: Run, feed: EventFeed, t: Messages): Events 
     marks(withScheduled) {
       const shown = withScheduled ? events : unscheduled(events, run.schedule.scenario.actions)
       // A check mark would present a storm as a success.
-      const marks = timelineMarks(shown, t).filter(({ event }) => event?.kind !== 'agreed' || !isStorm(run))
+      const marks = timelineMarks(shown, t, timeBase).filter(
+        ({ event }) => event?.kind !== 'agreed' || !isStorm(run),
+      )
       return withScheduled ? [...marks, ...faultMarks(feed)] : marks
     },
   }

@@ -1,7 +1,7 @@
 /** Computes the spread of the followed update, for the views to highlight. */
 
 import type { Run } from '../../session/session.ts'
-import type { Followed } from '../../session/subject/subject-reducer.ts'
+import type { Followed } from '../../session/topic/topic-reducer.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { spreadOf } from '../../sim/trace/queries/infection.ts'

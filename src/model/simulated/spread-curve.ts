@@ -1,7 +1,7 @@
 /** The dissemination curve (how many nodes had the followed stamp in each round) and its description. */
 
 import type { Messages } from '../../locales/index.ts'
-import type { Followed } from '../../session/subject/subject-reducer.ts'
+import type { Followed } from '../../session/topic/topic-reducer.ts'
 import type { SpreadTheory } from '../../sim/core/math/spread-theory.ts'
 import {
   type Infection,

@@ -3,12 +3,13 @@
 import { greatest } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
+import { showsOpening } from '../../session/opening.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt, spreadingUpdate } from '../../session/steps/deliveries.ts'
 import { type Happening, happeningsOf } from '../../session/steps/happenings.ts'
 import { isInTrouble } from '../../session/steps/steps.ts'
-import { followedIn } from '../../session/subject/followed.ts'
-import { isAboutFailure, subjectOf } from '../../session/subject/subject.ts'
+import { followedIn } from '../../session/topic/followed.ts'
+import { isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
 import { ABSENT, beliefName } from '../../sim/core/members/belief.ts'
 import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'
@@ -22,7 +23,7 @@ import type { FocusEntries } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeNodeState } from '../simulated/actual-state.ts'
 import { beliefsShown, describeCell } from '../simulated/beliefs.ts'
-import { followingMetric, simulatedParts } from '../simulated/cluster.ts'
+import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
 import { retriesSeeds } from './seed-retries.ts'
@@ -38,7 +39,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const capabilities = tracedCapabilities(protocol)
   const followed = followedIn(run)
   const spread = followed && tracedSpread(run, followed)
-  const focus = subjectOf(run).member
+  const focus = topicOf(run).member
 
   const stamp = (node: number): number => stamps[node * nodes + focus] as number
   let newest = ABSENT
@@ -52,6 +53,10 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     newest: () => newest,
   }
   const metric = presenter.metric({ run, frame, t }, entries)
+  const parts = simulatedParts(run, t)
+  const isFocusInTrouble = parts.detectsFailures && (parts.network.sides !== null || isTroubled(run, focus))
+  const isUntouched = showsOpening(run)
+  const ownMetric = isFocusInTrouble || isUntouched ? unshaded(metric) : metric
   const reading = readStep(run, t)
   const step = reading && {
     ...showStep(run, t, reading),
@@ -67,7 +72,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
 
   return {
     ...capabilities,
-    ...simulatedParts(run, t),
+    ...parts,
     ...choosingParts(run),
     moment: [
       trace,
@@ -78,14 +83,17 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
       focus,
       followed,
       caller,
+      isUntouched,
     ],
     focus,
+    isFocusInTrouble,
+    isUntouched,
     belief,
     checkVerdict: lists.checkVerdict,
     left: lists.left,
-    metric: spread ? followingMetric(run, t, metric, spread) : metric,
+    metric: spread ? followingMetric(run, t, metric, spread) : ownMetric,
     lists,
-    changes: () => step?.changes ?? changesInRound(run, t, lists),
+    changes: () => (isUntouched ? NO_CHANGES : (step?.changes ?? changesInRound(run, t, lists))),
     spread,
     messages: () => tracedMessages(run, lists, focus),
     calls: () => (isChoosing(run) ? [] : tracedCalls(run)),

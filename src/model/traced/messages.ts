@@ -4,7 +4,7 @@
 
 import { range } from 'd3'
 import type { Run } from '../../session/session.ts'
-import { followedIn } from '../../session/subject/followed.ts'
+import { followedIn } from '../../session/topic/followed.ts'
 import { hasStamps } from '../../sim/core/members/holding.ts'
 import { GONE } from '../../sim/core/records/event.ts'
 import { createRoundIndex, perKey } from '../../sim/trace/derived.ts'

@@ -1,7 +1,7 @@
 /** Reads from a full trace how far the followed update has spread. */
 import type { Run } from '../../session/session.ts'
-import { spreadsRumour } from '../../session/subject/followed.ts'
-import type { Followed } from '../../session/subject/subject-reducer.ts'
+import { spreadsRumour } from '../../session/topic/followed.ts'
+import type { Followed } from '../../session/topic/topic-reducer.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { type Infection, spreadOf, withinRounds } from '../../sim/trace/queries/infection.ts'
 import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'

@@ -9,8 +9,10 @@ import { kindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { wasPausedDuring } from '../../session/steps/probes.ts'
+import { replyTo } from '../../session/steps/reply.ts'
 import { isMessage, revives } from '../../session/steps/steps.ts'
-import { subjectOf } from '../../session/subject/subject.ts'
+import { topicOf } from '../../session/topic/topic.ts'
+import { distinct } from '../../sim/core/lists.ts'
 import { SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT } from '../../sim/core/records/event.ts'
@@ -18,8 +20,6 @@ import type { Action } from '../../sim/core/scenario.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
-import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
-import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { believedSidesOf } from '../../sim/trace/queries/sides.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import type { Merge } from '../lists/member-lists.ts'
@@ -63,10 +63,6 @@ function runsScript({ schedule }: Run, node: number): boolean {
   return scriptForNode(schedule.scenario, node) !== undefined
 }
 
-function distinct(nodes: readonly number[]): number[] {
-  return [...new Set(nodes)].sort((a, b) => a - b)
-}
-
 /**
  * Describes the step's messages, with one sentence for each group that has the same outcome and the same
  * probe.
@@ -74,7 +70,7 @@ function distinct(nodes: readonly number[]): number[] {
 function describeMessages(context: Context): string[] {
   const { run, t, step, after } = context
   const { happenings } = step
-  const focus = subjectOf(run).member
+  const focus = topicOf(run).member
   const onlyBringsStamp = ({ learned, changes, part }: Happening): boolean =>
     learned.includes(focus) && changes.every(({ member }) => member !== focus) && part?.probe.target !== focus
   const isBuiltIn = !happenings.some(({ node }) => runsScript(run, node))
@@ -148,16 +144,8 @@ function explainAck({ t, step, after: { frame } }: Context): string[] {
   return isUneventful && step.happenings.some(leavesSuspicion) ? [t.steps.ackIsNotEnough] : []
 }
 
-/** Other messages may arrive first, so the reply to a request is not always the next step. */
-function announceReply({ run: { trace, protocol }, t, step }: Context): string[] {
-  const [{ kind, node, from, tick, flight }, another] = step.happenings
-  const shapeOf = (message?: InFlightMessage) => protocol.messageKinds[message?.kind ?? -1]?.shape
-  if (another || kind !== 'deliver' || shapeOf(flight) !== 'ask') return []
-  const round = Math.floor(tick / trace.ticksPerRound)
-  const reply = messagesSentBetween(trace, round, round).find(
-    (sent) => sent.sentTick === tick && sent.from === node && sent.to === from && shapeOf(sent) === 'answer',
-  )
-  return reply && reply.loss?.tick !== tick ? [t.steps.replyOnItsWay] : []
+function announceReply({ run, t, step }: Context): string[] {
+  return replyTo(run, step) ? [t.steps.replyOnItsWay] : []
 }
 
 /** Marks the message that joins two sides which had given each other up in a partition. */

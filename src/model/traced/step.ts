@@ -5,7 +5,7 @@ import { kindName, shortKindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { isInTrouble, isMessage, type Step } from '../../session/steps/steps.ts'
-import { subjectOf } from '../../session/subject/subject.ts'
+import { topicOf } from '../../session/topic/topic.ts'
 import { LIVE } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
@@ -35,7 +35,7 @@ const [frameBefore, frameAfter] = [createFrameReader(), createFrameReader()]
  * to it. The result does not depend on whether the user has that restriction switched on.
  */
 export function memberInTrouble(run: Run): number | null {
-  const member = subjectOf(run).member
+  const member = topicOf(run).member
   const canFollow = run.kind === 'trace' && detectsFailures(run.protocol)
   return canFollow && isInTrouble(run.frame, member) ? member : null
 }
@@ -57,7 +57,7 @@ export function readStep(run: Run, t: Messages): StepReading | null {
   const after = readMemberLists(run, t, frameAfter(run.trace, step.after))
   const [first, second] = step.happenings
   const merge = second || first.kind === 'wait' ? null : mergeOf(run, t, first, before, after)
-  return { step: withMemberFirst(step, subjectOf(run).member), before, after, merge }
+  return { step: withMemberFirst(step, topicOf(run).member), before, after, merge }
 }
 
 type Arrival = Pick<Happening, 'kind' | 'from' | 'node'>

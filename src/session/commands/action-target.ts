@@ -6,7 +6,7 @@ import type { Truth } from '../../sim/core/members/truth.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { transitionsOf } from '../../sim/trace/queries/process-events.ts'
 import type { Watched } from '../store.ts'
-import type { Target } from '../subject/subject-reducer.ts'
+import type { Target } from '../topic/topic-reducer.ts'
 
 interface ActedRun {
   readonly store: Watched<{ readonly wantedScenario: Scenario }>

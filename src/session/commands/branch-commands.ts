@@ -28,7 +28,7 @@ export interface BranchCommands {
   /** Validates and opens an untrusted scenario. */
   load(raw: unknown, opening?: Opening): Promise<Result<Scenario>>
   /** Like `load`, but if the scenario shares its past with the current one, the cursor stays within that past. */
-  continueWith(scenario: Scenario): Promise<Result<Scenario>>
+  continueWith(scenario: Scenario, name: string): Promise<Result<Scenario>>
   /** Opens a cluster without faults that has another number of nodes. */
   resize(nodes: number): Promise<void>
   /** Opens a cluster without faults that runs the protocol of `initial`, with its settings unless the user has their own. */
@@ -37,10 +37,6 @@ export interface BranchCommands {
   setProtocolSettings(protocolSettings: ProtocolSettings): void
   /** Switches to a branch, at the position where it was left. */
   switchBranch(branch: number): Promise<void>
-  /**
-   * Keeps only the first `branches` branches and `steps` undo steps. The current branch must be among them.
-   */
-  forget(branches: number, steps: number): void
   /** Names a branch, or clears its name with null. */
   rename(branch: number, name: string | null): void
 }
@@ -48,7 +44,9 @@ export interface BranchCommands {
 interface Opening {
   /** The position to open at. Defaults to the start. */
   readonly tick?: number
-  /** Whether to discard the current run, unless it has an undo history. */
+  /** The new branch's name. */
+  readonly name?: string
+  /** Whether to discard the current run, unless it has an undo history or a visit. */
   readonly instead?: boolean
   /** Whether to keep the current run even if it was never played. */
   readonly isUndoable?: boolean
@@ -62,27 +60,22 @@ interface Opening {
 }
 
 export function createBranchCommands(parts: CommandContext): BranchCommands {
-  const { registry, loadRegistry, store, cursor, commands, wanted, reportError } = parts
-  const switchTo = (branch: Branch, branches = wanted.branches): Promise<void> => {
-    cursor.store.set({ playing: false })
-    store.set(closingIncident(store.get()))
-    return wanted.push({ ...toBranch(parts, branch), branches })
-  }
+  const { registry, loadRegistry, store, commands, wanted, reportError } = parts
   return {
     async load(raw, opening) {
       const read = reportError(readScenario(raw, loadRegistry))
       return read.ok ? commands.run(() => openScenario(parts, read.value, opening)) : read
     },
-    continueWith: (scenario) =>
+    continueWith: (scenario, name) =>
       commands.run(async () => {
         const fork = divergence(wanted.scenario, scenario, registry.faults)
-        if (fork === -1) return openScenario(parts, scenario)
+        if (fork === -1) return openScenario(parts, scenario, { name })
         const { branches } = wanted
         const capacity = reportError(checkBranchLimit(branches))
         if (!capacity.ok) return capacity
         const tick = Math.min(Math.floor(wanted.tick), fork ?? NEVER)
-        const branch = { ...rootBranch(branches.length, scenario), cursorTick: tick, seenTick: tick }
-        await switchTo(branch, [...branches, branch])
+        const branch = { ...rootBranch(branches.length, scenario), name, cursorTick: tick, seenTick: tick }
+        await switchTo(parts, branch, [...branches, branch])
         return ok(scenario)
       }),
     resize: (nodes) => commands.run(() => openCluster(parts, { ...wanted.scenario, nodes })),
@@ -95,16 +88,23 @@ export function createBranchCommands(parts: CommandContext): BranchCommands {
     switchBranch: (id) =>
       commands.run(async () => {
         const { branch, branches } = store.get()
-        if (id !== branch && branches[id]) await switchTo(branches[id])
+        if (id !== branch && branches[id]) await switchTo(parts, branches[id])
         else await wanted.caughtUp()
       }),
-    forget(count, steps) {
-      const { branches, history } = store.get()
-      const kept = history.slice(0, steps).filter(({ branch }) => branch < count)
-      store.set({ branches: branches.slice(0, count), history: kept, undone: [] })
-    },
     rename: (branch, name) => store.set({ branches: updateBranch(store.get().branches, branch, { name }) }),
   }
+}
+
+/** Pauses, and switches to a branch as one undo step. */
+export function switchTo(
+  parts: CommandContext,
+  branch: Branch,
+  branches = parts.wanted.branches,
+): Promise<void> {
+  const { store, cursor, wanted } = parts
+  cursor.store.set({ playing: false })
+  store.set(closingIncident(store.get()))
+  return wanted.push({ ...toBranch(parts, branch), branches })
 }
 
 /** Returns the change that switches to a branch, at the position where it was left. */
@@ -121,8 +121,9 @@ export function openBranches(
   shown: number,
   { tick, instead = false, isSwitch = false, isUndoable = isSwitch }: Opening = {},
 ): Result<Scenario> {
-  const discards =
-    !isUndoable && store.get().history.length === 0 && (instead || isUntouched(wanted.branches))
+  const { history, visits } = store.get()
+  const isNeeded = isUndoable || history.length > 0 || visits.length > 0
+  const discards = !isNeeded && (instead || isUntouched(wanted.branches))
   const kept = discards ? [] : wanted.branches
   const capacity = reportError(checkBranchLimit(kept, added.length))
   if (!capacity.ok) return capacity
@@ -172,7 +173,8 @@ export async function openScenario(
   scenario: Scenario,
   opening?: Opening,
 ): Promise<Result<Scenario>> {
-  const opened = openBranches(parts, [rootBranch(0, scenario)], 0, opening)
+  const branch = { ...rootBranch(0, scenario), name: opening?.name ?? null }
+  const opened = openBranches(parts, [branch], 0, opening)
   if (opened.ok && opening?.viewState) parts.viewState.load(opening.viewState)
   await parts.wanted.caughtUp()
   return opened

@@ -2,7 +2,7 @@
 
 import { type Branch, checkBranchLimit, popUndoStep, pushUndoStep, type UndoStep } from '../branches.ts'
 import { comparisonOf, readComparison } from '../comparison/comparison.ts'
-import type { Actor } from '../subject/subject-reducer.ts'
+import type { Actor } from '../topic/topic-reducer.ts'
 import { openScenario, toBranch } from './branch-commands.ts'
 import type { Change, CommandContext } from './reconciler.ts'
 import { toSchedule } from './schedule-commands.ts'
@@ -61,10 +61,10 @@ export function createRunHistory(parts: CommandContext): History {
     })
     if (step.cleared) viewState.set(step.cleared)
     const isOtherRun = step.cleared !== undefined || step.scenario.protocol !== back.scenario.protocol
-    // A setting or a comparison did not change the subject, so neither does undoing it.
+    // A setting or a comparison did not change the topic, so neither does undoing it.
     if (isOtherRun || (step.change && !step.gesture)) {
       // An update belongs to its run, so it returns with that run, also for a program.
-      viewState.dispatch({ type: 'undo', saved: step.subject, by: isOtherRun ? 'person' : by })
+      viewState.dispatch({ type: 'undo', saved: step.topic, by: isOtherRun ? 'person' : by })
       cursor.store.set({ returnPlace: step.returnPlace })
     }
     await caughtUp

@@ -6,7 +6,7 @@ import { type Action, checkSupported, type Registry, type Scenario } from '../..
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { scaleUp } from '../samples/scale-up.ts'
 import { runsOriginalRule } from '../script/original-rule.ts'
-import { spreadsRumour } from '../subject/followed.ts'
+import { spreadsRumour } from '../topic/followed.ts'
 
 /** A protocol's parameters, and the size that they were chosen for. */
 export type Settings = Pick<Scenario, 'nodes' | 'params'>

@@ -11,7 +11,7 @@ import type { PlayerState } from '../player/player-state.ts'
 import type { Recorder } from '../recording/recorder.ts'
 import type { RunState } from '../state.ts'
 import type { Store } from '../store.ts'
-import { subjectStateOf } from '../subject/subject-reducer.ts'
+import { topicStateOf } from '../topic/topic-reducer.ts'
 import type { ViewStateStore } from '../view-state.ts'
 import { type Commands, createCommandQueue, type Enqueue } from './command-queue.ts'
 
@@ -73,12 +73,6 @@ export interface Wanted {
   readonly read: Enqueue
 }
 
-/** A wanted state to roll back to, and the waiting commands that are part of it. */
-interface Snapshot {
-  readonly change: Change
-  readonly standing: readonly object[]
-}
-
 /** Creates the wanted state of a run that opens at `firstTick`. Its nodes start after `after`. */
 export function createReconciler(
   { store, viewState }: Pick<CommandContext, 'store' | 'viewState'>,
@@ -87,91 +81,22 @@ export function createReconciler(
   after: unknown,
 ): Wanted {
   const { cursor } = recorder
-  const enqueue = createCommandQueue()
-  let pass = new AbortController()
-  /** The wanted position; null once the cursor is there. */
-  let destination: number | null = null
-  /** The position that came with the wanted scenario; null once the cursor has arrived in that scenario. */
-  let openingTick: number | null = recorder.restingTick(store.get().scenario, firstTick)
-  let refinedTick: number | null = null
-  let isRerun = false
-  const onCaughtUp: ((outcome: Promise<void>) => void)[] = []
-
-  /** The commands that wait in `confirm`. A rollback drops those whose changes it undoes. */
-  let standing: readonly object[] = []
-
-  const snapshot = (): Snapshot => {
+  const snapshot = (): Change => {
     const { branch, branches, history, undone } = store.get()
     const { scenario, tick, seenTick } = wanted
     const { twin } = viewState.get()
-    return { change: { branch, branches, history, undone, scenario, tick, seenTick, twin }, standing }
+    return { branch, branches, history, undone, scenario, tick, seenTick, twin }
   }
-  /** The latest wanted state whose scenario was recorded. */
-  let lastWorking: Snapshot = { change: {}, standing }
-
-  const reconcile = async (tick: number, change: Change, signal: AbortSignal): Promise<void> => {
-    if (signal.aborted) return
-    const state = snapshot()
-    const isRecorded = await recorder.record(wanted.scenario, tick, isRerun, signal)
-    if (isRecorded) lastWorking = state
-    if (signal.aborted) return
-    if (!isRecorded) {
-      standing = standing.filter((command) => lastWorking.standing.includes(command))
-      void wanted.set(lastWorking.change)
-      store.set({ error: err('no-cluster').error })
-      return
-    }
-    isRerun = false
-
-    const { recording } = cursor
-    const arrive = (reached: number): void => {
-      if (!signal.aborted) {
-        refinedTick = reached === tick && change.refine ? change.refine() : null
-        setDestination(null)
-        cursor.arrive(refinedTick ?? reached, change.lastMove)
-      } else if (reached === tick && recording === cursor.recording && isOnTheWay(tick)) {
-        // Steps may come faster than their rounds, and the picture should still move.
-        if (tick >= (openingTick ?? 0)) openingTick = null
-        cursor.arrive(tick, change.lastMove)
-      }
-    }
-    await cursor.reach(tick, () => !signal.aborted, arrive)
-  }
-  const isOnTheWay = (tick: number): boolean => {
-    const { cursorTick, playing } = cursor.store.get()
-    return !playing && wanted.scenario === store.get().scenario && cursorTick < tick && tick <= wanted.tick
-  }
-  const setDestination = (tick: number | null): void => {
-    destination = tick
-    if (tick === null) openingTick = null
-    cursor.isBehind = tick !== null
-  }
-
-  const startPass = (tick: number, change: Change): void => {
-    pass.abort()
-    pass = new AbortController()
-    const { signal } = pass
-    setDestination(tick)
-    refinedTick = null
-    const outcome = enqueue(() => reconcile(tick, change, signal))
-    const finish = (): void => {
-      if (signal.aborted) return
-      setDestination(null)
-      for (const resolve of onCaughtUp.splice(0)) resolve(outcome)
-    }
-    void outcome.then(finish, finish)
-  }
-  const caughtUp = (): Promise<void> =>
-    wanted.isPending ? new Promise((resolve) => onCaughtUp.push(resolve)) : Promise.resolve()
+  const rollback = createRollback(snapshot, (change) => void wanted.set(change))
+  const passes = createPasses(store, recorder, rollback)
+  const { enqueue, caughtUp } = passes
 
   const wanted: Wanted = {
     get scenario() {
       return store.get().wantedScenario
     },
     get tick() {
-      const { cursorTick, lastTick } = cursor.store.get()
-      if (destination !== null) return Math.min(destination, lastTick)
-      return cursorTick === refinedTick ? Math.ceil(cursorTick) : cursorTick
+      return passes.wantedTick()
     },
     get nowTick() {
       return wanted.tick === cursor.store.get().cursorTick ? cursor.nowTick : Math.ceil(wanted.tick)
@@ -186,7 +111,7 @@ export function createReconciler(
       return updateBranch(branches, branch, { scenario, cursorTick: tick, seenTick })
     },
     get isPending() {
-      return destination !== null
+      return passes.isPending()
     },
     undoStep(isLeaving) {
       const { scenario, tick } = wanted
@@ -197,7 +122,7 @@ export function createReconciler(
         cursorTick: tick,
         twin,
         change: null,
-        subject: subjectStateOf(viewState.get()),
+        topic: topicStateOf(viewState.get()),
         returnPlace: cursor.store.get().returnPlace,
         ...(isLeaving && { cleared: { caption } }),
       }
@@ -213,14 +138,12 @@ export function createReconciler(
         refine,
         ...rest
       } = change
-      if (wanted.scenario === store.get().scenario) lastWorking = snapshot()
+      if (wanted.scenario === store.get().scenario) rollback.keep()
       const fromTick = wanted.tick
       const kept = rescale(fromTick, wanted.scenario, scenario)
       const target = tick === undefined ? kept : recorder.restingTick(scenario, tick)
       cursor.seenTick = seenTick ?? wanted.seenTick
-      if (change.scenario) openingTick = target
-      if (transition) isRerun = transition === 'rerun'
-      startPass(target, change)
+      passes.start(target, change)
       // A stamp means nothing in another protocol.
       const isOtherProtocol = scenario.protocol !== wanted.scenario.protocol
       if (isOtherProtocol) viewState.dispatch({ type: 'follow', update: null })
@@ -245,31 +168,132 @@ export function createReconciler(
       const history = pushUndoStep(store.get().history, { ...back, ...step })
       return wanted.set({ ...change, history, undone: [] })
     },
-    stop() {
-      if (destination === null || destination === openingTick) return
-      const { scenario } = store.get()
-      const shownTick = rescale(cursor.store.get().cursorTick, scenario, wanted.scenario)
-      startPass(openingTick ?? shownTick, {})
-    },
+    stop: passes.stop,
     caughtUp,
-    async confirm(result) {
-      const command = {}
-      standing = [...standing, command]
-      try {
-        await caughtUp()
-        return !result.ok || standing.includes(command) ? result : err('no-cluster')
-      } finally {
-        standing = standing.filter((other) => other !== command)
-      }
-    },
+    confirm: (result) => rollback.confirm(result, caughtUp()),
     async read(work) {
       while (wanted.isPending) await caughtUp()
       return enqueue(work)
     },
   }
   void enqueue(async () => after)
-  startPass(openingTick, {})
+  passes.start(recorder.restingTick(wanted.scenario, firstTick), { scenario: wanted.scenario })
   return wanted
+}
+
+/** Runs the passes, each of which records the wanted scenario and then moves the cursor to the wanted position. */
+function createPasses(store: Store<RunState>, recorder: Recorder, rollback: Rollback) {
+  const { cursor } = recorder
+  const enqueue = createCommandQueue()
+  let pass = new AbortController()
+  /** The wanted position; null once the cursor is there. */
+  let destination: number | null = null
+  /** The position that came with the wanted scenario; null once the cursor has arrived in that scenario. */
+  let openingTick: number | null = null
+  let refinedTick: number | null = null
+  let isRerun = false
+  const onCaughtUp: ((outcome: Promise<void>) => void)[] = []
+
+  const isPending = (): boolean => destination !== null
+  const wantedTick = (): number => {
+    const { cursorTick, lastTick } = cursor.store.get()
+    if (destination !== null) return Math.min(destination, lastTick)
+    return cursorTick === refinedTick ? Math.ceil(cursorTick) : cursorTick
+  }
+  const reconcile = async (tick: number, change: Change, signal: AbortSignal): Promise<void> => {
+    if (signal.aborted) return
+    const state = rollback.snapshot()
+    const isRecorded = await recorder.record(store.get().wantedScenario, tick, isRerun, signal)
+    if (isRecorded) rollback.keep(state)
+    if (signal.aborted) return
+    if (!isRecorded) {
+      rollback.restore()
+      store.set({ error: err('no-cluster').error })
+      return
+    }
+    isRerun = false
+
+    const { recording } = cursor
+    const arrive = (reached: number): void => {
+      if (!signal.aborted) {
+        refinedTick = reached === tick && change.refine ? change.refine() : null
+        setDestination(null)
+        cursor.arrive(refinedTick ?? reached, change.lastMove)
+      } else if (reached === tick && recording === cursor.recording && isOnTheWay(tick)) {
+        // Steps may come faster than their rounds, and the picture should still move.
+        if (tick >= (openingTick ?? 0)) openingTick = null
+        cursor.arrive(tick, change.lastMove)
+      }
+    }
+    await cursor.reach(tick, () => !signal.aborted, arrive)
+  }
+  const isOnTheWay = (tick: number): boolean => {
+    const { cursorTick, playing } = cursor.store.get()
+    const { scenario, wantedScenario } = store.get()
+    return !playing && wantedScenario === scenario && cursorTick < tick && tick <= wantedTick()
+  }
+  const setDestination = (tick: number | null): void => {
+    destination = tick
+    if (tick === null) openingTick = null
+    cursor.isBehind = tick !== null
+  }
+
+  const start = (tick: number, change: Change): void => {
+    if (change.scenario) openingTick = tick
+    if (change.transition) isRerun = change.transition === 'rerun'
+    pass.abort()
+    pass = new AbortController()
+    const { signal } = pass
+    setDestination(tick)
+    refinedTick = null
+    const outcome = enqueue(() => reconcile(tick, change, signal))
+    const finish = (): void => {
+      if (signal.aborted) return
+      setDestination(null)
+      for (const resolve of onCaughtUp.splice(0)) resolve(outcome)
+    }
+    void outcome.then(finish, finish)
+  }
+  const caughtUp = (): Promise<void> =>
+    isPending() ? new Promise((resolve) => onCaughtUp.push(resolve)) : Promise.resolve()
+  const stop = (): void => {
+    if (destination === null || destination === openingTick) return
+    const { scenario, wantedScenario } = store.get()
+    const shownTick = rescale(cursor.store.get().cursorTick, scenario, wantedScenario)
+    start(openingTick ?? shownTick, {})
+  }
+  return { enqueue, isPending, wantedTick, start, stop, caughtUp }
+}
+
+type Rollback = ReturnType<typeof createRollback>
+
+/** Keeps a wanted state to roll back to, and the waiting commands that are part of it. */
+function createRollback(getState: () => Change, setState: (change: Change) => void) {
+  /** The commands that wait in `confirm`. A rollback drops those whose changes it undoes. */
+  let standing: readonly object[] = []
+  /** The latest wanted state whose scenario was recorded. */
+  let lastWorking = { change: {} as Change, standing }
+  const snapshot = () => ({ change: getState(), standing })
+  return {
+    snapshot,
+    keep(state = snapshot()) {
+      lastWorking = state
+    },
+    restore() {
+      standing = standing.filter((command) => lastWorking.standing.includes(command))
+      setState(lastWorking.change)
+    },
+    async confirm<T>(result: Result<T>, caughtUp: Promise<void>): Promise<Result<T>> {
+      const command = {}
+      standing = [...standing, command]
+      try {
+        await caughtUp
+        return !result.ok || standing.includes(command) ? result : err('no-cluster')
+      } finally {
+        standing = standing.filter((other) => other !== command)
+      }
+    },
+  }
 }
 
 /** Returns the same point of the same round in another scenario. */

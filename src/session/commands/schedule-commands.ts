@@ -7,7 +7,7 @@ import { checkBranchLimit, rootBranch, type ScheduleChange } from '../branches.t
 import { afterRevision, readComparison } from '../comparison/comparison.ts'
 import { firstDifference } from '../recording/divergence.ts'
 import type { GestureKey } from '../rerun/commands.ts'
-import type { Actor } from '../subject/subject-reducer.ts'
+import type { Actor } from '../topic/topic-reducer.ts'
 import { actionTarget } from './action-target.ts'
 import { type ActionEdit, type Edited, repeatedAction, withEdits } from './edit-actions.ts'
 import type { Change, CommandContext } from './reconciler.ts'
@@ -55,7 +55,7 @@ export function createScheduleCommands(
 ): ScheduleCommands {
   const { registry, store, viewState, cursor, commands, wanted, reportError } = parts
 
-  /** A new action becomes the subject. One that is scheduled for later does not interrupt a followed update. */
+  /** A new action becomes the topic. One that is scheduled for later does not interrupt a followed update. */
   const focusOn = (action: Action, isDue: boolean, by: Actor): void => {
     const target = actionTarget(parts, action)
     if (isDue) viewState.dispatch({ type: 'act', target, by })
@@ -103,7 +103,7 @@ export function createScheduleCommands(
       change,
       gesture,
     )
-    // A slider's gesture changes a setting, whose effect on the present subject is the point.
+    // A slider's gesture changes a setting, whose effect on the present topic is the point.
     if (change.kind === 'act' && !gesture) focusOn(action, isDue, by)
     return edited
   }

@@ -76,9 +76,9 @@ export function openComparisonRun(first: Run, scenario: Scenario, startEngine?: 
       ]
       known = next
       player.pause()
-      // As a gesture, the edits leave the subject alone. The main run has already decided it.
+      // As a gesture, the edits leave the topic alone. The main run has already decided it.
       const done = await run.reviseBy(() => edits, {})
-      // The subject may be a node that has only now joined this run.
+      // The topic may be a node that has only now joined this run.
       sharing.refresh()
       return done.ok && sameScenario(done.value, next)
     },
@@ -114,7 +114,7 @@ function besideMessages(position: number): number {
   return Number.isInteger(position) ? position : position + NUDGE
 }
 
-/** Gives both runs one selection and subject, as far as each has those nodes. */
+/** Gives both runs one selection and topic, as far as each has those nodes. */
 function shareViewState(first: Run, second: Run): { refresh(): void; end(): void } {
   // What a smaller run had to leave out must not be cleared in the larger one.
   let isCopying = false

@@ -1,12 +1,12 @@
 /** The player's state, and the encoding of its speed in links and files. */
 
 import { NEVER } from '../../sim/core/time/clock.ts'
-import type { SubjectState } from '../subject/subject-reducer.ts'
+import type { TopicState } from '../topic/topic-reducer.ts'
 
-/** A position, and the subject and the selection there. */
+/** A position, and the topic and the selection there. */
 export interface Place {
   readonly tick: number
-  readonly subject: SubjectState
+  readonly topic: TopicState
 }
 
 /** Immutable plain data. */

@@ -1,16 +1,19 @@
 /** The player moves the cursor: by steps, to a position, to the next event, or continuously. */
 
 import type { InputError } from '../../sim/core/result.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
 import { NEVER } from '../../sim/core/time/clock.ts'
 import type { MessageStorm } from '../../sim/core/user-code/message-storm.ts'
 import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import type { CommandContext } from '../commands/reconciler.ts'
 import { nextChosenStep } from '../steps/chosen-exchanges.ts'
 import { nextDelivery } from '../steps/deliveries.ts'
 import type { StepSource } from '../steps/happenings.ts'
+import { arrivalOf } from '../steps/reply.ts'
 import { goToStep, type Moment } from '../steps/show-step.ts'
 import type { Watched } from '../store.ts'
-import { explicitMember, type Followed, subjectStateOf } from '../subject/subject-reducer.ts'
+import { explicitMember, type Followed, topicStateOf } from '../topic/topic-reducer.ts'
 import type { Controls } from './controls.ts'
 import { type Breakpoint, createPlaybackLoop } from './playback-loop.ts'
 import { type EventFilter, type PlayerState, SPEEDS } from './player-state.ts'
@@ -25,8 +28,10 @@ export interface Player extends Controls {
   step(rounds: number): Promise<void>
   /** Advances by one round, animated slowly enough to follow. */
   nextRound(): Promise<void>
-  /** Moves by messages and timeouts, backward if negative; see `steps/steps.ts`. */
+  /** Moves by messages and timeouts, backward if negative; see `steps/steps.ts`. A step back undoes a step. */
   stepMessage(steps: number): Promise<void>
+  /** Shows the step in which a message arrives, or is lost. */
+  showArrival(message: InFlightMessage): Promise<void>
   /** Sets whether those steps keep to the focus member while it is in trouble. */
   setFollowsFocus(followsFocus: boolean): void
   /** Starts picking a partner for a node, or stops with null. */
@@ -36,9 +41,9 @@ export interface Player extends Controls {
   seek(tick: number): Promise<void>
   /** Shows a change of belief as Next step would, and focuses its member. A large cluster shows its round. */
   showStep(moment: Moment): Promise<void>
-  /** Like `showStep` or `seek`, but makes a moment's member the subject and remembers the way back. */
+  /** Like `showStep` or `seek`, but makes a moment's member the topic and remembers the way back. */
   revisit(target: Moment | number): Promise<void>
-  /** Returns to the position and the subject from before the first `revisit`. */
+  /** Returns to the position and the topic from before the first `revisit`. */
   returnToPlace(): Promise<void>
   /** Sets the kind of event to jump to. */
   setEventFilter(news: EventFilter): void
@@ -59,6 +64,16 @@ export interface Player extends Controls {
   /** Makes playback wait at a tick until the comparison run has caught up. */
   await(awaitedTick: number): void
 }
+
+interface TakenStep {
+  readonly scenario: Scenario
+  readonly from: number
+  readonly to: number
+  /** Whether `from` was shown as a step, and not as the end of a round or a pause. */
+  readonly wasStep: boolean
+}
+
+const MAX_TAKEN = 1000
 
 /** Creates a player. `shown` returns the run at the cursor, and the member and update that its steps follow. */
 export function createPlayer(
@@ -105,6 +120,23 @@ export function createPlayer(
   }
   const goTo = (moment: Moment, isWanted: () => boolean): Promise<void> =>
     goToStep({ cursor, viewState }, shown(), moment, isWanted)
+  /** The steps that led to the cursor, so that Back can undo them. They are dropped when the cursor is elsewhere. */
+  let taken: TakenStep[] = []
+  const dropStaleSteps = (): void => {
+    const last = taken.at(-1)
+    if (last?.to !== store.get().cursorTick || last.scenario !== wanted.scenario) taken = []
+  }
+  const stepTo = async (position: number, isWanted: () => boolean): Promise<void> => {
+    const { cursorTick: from, lastMove } = store.get()
+    dropStaleSteps()
+    await cursor.moveTo(position, isWanted, 'message')
+    const to = store.get().cursorTick
+    if (to <= from) return
+    taken = [
+      ...taken.slice(1 - MAX_TAKEN),
+      { scenario: wanted.scenario, from, to, wasStep: lastMove === 'message' },
+    ]
+  }
   const player: Player = {
     store,
     speeds: SPEEDS,
@@ -136,6 +168,12 @@ export function createPlayer(
       await search(async (isWanted) => {
         cursor.stopSlowRound()
         for (let left = Math.abs(steps); left > 0 && isWanted(); left--) {
+          dropStaleSteps()
+          const undone = steps < 0 ? taken.pop() : undefined
+          if (undone) {
+            await cursor.moveTo(undone.from, isWanted, undone.wasStep ? 'message' : 'other')
+            continue
+          }
           const source = shown()
           const delivery =
             source.update && (await nextDelivery(cursor, source.update, Math.sign(steps), isWanted))
@@ -147,8 +185,14 @@ export function createPlayer(
             stops.length > 0
               ? Math.min(...stops)
               : await nextStep(cursor, source, Math.sign(steps), source.member, isWanted)
-          await cursor.moveTo(next, isWanted, 'message')
+          await stepTo(next, isWanted)
         }
+      })
+    },
+    async showArrival(message) {
+      await search(async (isWanted) => {
+        const position = await arrivalOf(cursor, shown(), message, isWanted)
+        if (position !== null) await stepTo(position, isWanted)
       })
     },
     setCaller: (caller) => store.set({ caller }),
@@ -162,7 +206,7 @@ export function createPlayer(
     },
     async revisit(target) {
       const { scenario, tick } = wanted
-      const place = store.get().returnPlace ?? { tick, subject: subjectStateOf(viewState.get()) }
+      const place = store.get().returnPlace ?? { tick, topic: topicStateOf(viewState.get()) }
       await (typeof target === 'number' ? player.seek(target) : player.showStep(target))
       if (scenario !== wanted.scenario) return
       if (wanted.tick < place.tick) store.set({ returnPlace: place })
@@ -175,7 +219,7 @@ export function createPlayer(
     async returnToPlace() {
       const { returnPlace } = store.get()
       if (returnPlace === null) return
-      viewState.load(returnPlace.subject)
+      viewState.load(returnPlace.topic)
       await player.seek(returnPlace.tick)
     },
     runToEvent: () =>

@@ -1,4 +1,7 @@
 /** The page's cache of message contents and suspicion timers, fetched from the engine a round at a time. */
+
+import { groupBy } from '../../sim/core/lists.ts'
+import { perObject } from '../../sim/core/per-object.ts'
 import { MANUAL_COPY } from '../../sim/core/records/event.ts'
 import {
   type MessageEntry,
@@ -50,7 +53,7 @@ export function createDetails(
   onFetched: () => void,
 ): Details {
   const rounds = new Map<number, IndexedRound>()
-  const unpacked = new WeakMap<MessageVersion, readonly MessageEntry[]>()
+  const unpacked = perObject(({ entries }: MessageVersion) => unpackEntries(entries))
   const capacity = Math.min(MAX_ROUNDS, Math.floor(MAX_PAIRS / (nodes * nodes)))
   let version = 0
   let cuts = 0
@@ -85,10 +88,7 @@ export function createDetails(
       const round = roundOf(Math.floor(tick / ticksPerRound))
       if (round === null) return null
       const found = round.messages.get(messageKey(nodes, from, seq))?.findLast((one) => one.tick < position)
-      if (found === undefined) continue
-      const entries = unpacked.get(found) ?? unpackEntries(found.entries)
-      unpacked.set(found, entries)
-      return entries
+      if (found) return unpacked(found)
     }
     return seq >= MANUAL_COPY ? contentOf({ ...flight, seq: seq - MANUAL_COPY }, bornTick + 1) : []
   }
@@ -111,10 +111,4 @@ export function createDetails(
     },
     idle: async () => fetching ?? undefined,
   }
-}
-
-function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => number): Map<number, Item[]> {
-  const groups = new Map<number, Item[]>()
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item])
-  return groups
 }

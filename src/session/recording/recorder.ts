@@ -12,7 +12,7 @@ import { createSampleRecording } from '../samples/sample-recording.ts'
 import type { SampleView } from '../samples/sampler.ts'
 import { closingIncident, type RunState } from '../state.ts'
 import type { Store } from '../store.ts'
-import { sampledMember } from '../subject/subject.ts'
+import { sampledMember } from '../topic/topic.ts'
 import type { ViewState, ViewStateStore } from '../view-state.ts'
 import { divergence } from './divergence.ts'
 import {

@@ -77,33 +77,76 @@ const REPLAY_DELAY_MS = 250
 const REPLAY_LINGER_MS = 3000
 
 export function createSampler(options: SamplerOptions): Sampler {
-  const { view, block, workers, startWorkers = startClusterWorkers } = options
-  const { nodes, params } = options.scenario
+  const { scenario, startWorkers = startClusterWorkers } = options
+  const { nodes, params } = scenario
   const store = createSampleStore()
+  let schedule = scheduleOf(scenario, FAULTS)
+  let events = processEventsOf(schedule)
+  let settledEvents: readonly ClusterEvent[] | null = null
+  let version = 0
+  const onDetails = (): void => {
+    version++
+    options.onDetails()
+  }
+  const onChange = (): void => {
+    settledEvents = null
+    version++
+    options.onChange()
+  }
+  const refresh = (): void => backfill.refresh()
+  const clusters = createClusters({ ...options, onChange, onDetails }, store, refresh)
+  const backfill = createBackfill(options, store, clusters)
+  const theories = createTheories(nodes, startWorkers, onDetails)
+
+  return {
+    ...clusters,
+    store,
+    get version() {
+      return version
+    },
+    get progress() {
+      return clusters.progress()
+    },
+    fork(next, tick) {
+      clusters.fork(next, tick)
+      schedule = scheduleOf(next, FAULTS)
+      events = processEventsOf(schedule)
+      onChange()
+      refresh()
+    },
+    refresh,
+    history: backfill.history,
+    theory: theories.of,
+    events() {
+      settledEvents ??= events.filter(({ tick }) => tick < store.rounds * params.ticksPerRound)
+      return settledEvents
+    },
+    readStates: (frame) => readNodeStates(frame, store, schedule, events),
+    dispose() {
+      for (const part of [backfill, clusters, theories]) part.dispose()
+    },
+  }
+}
+
+type Clusters = ReturnType<typeof createClusters>
+
+/** Runs the main cluster and the replay, and stores their samples. Calls `refresh` when one is free for more work. */
+function createClusters(options: SamplerOptions, store: SampleStore, refresh: () => void) {
+  const { view, block, workers, startWorkers = startClusterWorkers } = options
   const runners: { main: Runner | null; replay: Runner | null } = { main: null, replay: null }
   type Role = keyof typeof runners
   /** A cluster that has failed is not started again in the background until the focus member changes. */
   const failedFor: Record<Role, number | null> = { main: null, replay: null }
   let { scenario } = options
-  let events = processEventsOf(scheduleOf(scenario, FAULTS))
-  let settledEvents: readonly ClusterEvent[] | null = null
-  let version = 0
   let roundMs = 0
-  let historyFrom: { readonly member: number; readonly round: number } | null = null
   /** The number of callers that are driving a cluster themselves. */
   let reading = 0
-  let timer: { readonly id: ReturnType<typeof setTimeout>; readonly starts: boolean } | null = null
   let isDisposed = false
-  const detailsChanged = (): void => {
-    version++
-    options.onDetails()
-  }
-  const theories = createTheories(nodes, startWorkers, detailsChanged)
 
   const stop = (role: Role): void => {
     runners[role]?.dispose()
     runners[role] = null
-    detailsChanged()
+    options.onDetails()
   }
   const fail = (role: Role, error: InputError): void => {
     failedFor[role] = view().member
@@ -132,8 +175,6 @@ export function createSampler(options: SamplerOptions): Sampler {
       if (rounds > store.rounds) roundMs = performance.now() - beganMs
       const now = view()
       store.put(response, now.destination ?? now.round, now.shownRound)
-      settledEvents = null
-      version++
       options.onChange()
       refresh()
     })
@@ -150,6 +191,69 @@ export function createSampler(options: SamplerOptions): Sampler {
   const settle: Sampler['settle'] = (round, wanted = () => true) =>
     drive('main', round, () => (round > store.rounds || !hasStarted()) && wanted())
   const hasStarted = (): boolean => store.rounds > 0 || store.at(0) !== null
+
+  return {
+    runners,
+    failedFor,
+    stop,
+    advance,
+    isIdle: () => !isDisposed && reading === 0,
+    progress(): ReplayProgress | null {
+      const { main, replay } = runners
+      const { round } = view()
+      if (main?.pending && main.round < Math.max(round, store.rounds))
+        return { round: main.round, until: Math.max(round, reading > 0 ? store.rounds : 0, main.round) }
+      return replay?.pending ? { round: replay.round, until: Math.max(round, replay.round) } : null
+    },
+    settle,
+    restore: (round: number, wanted = () => true) =>
+      drive(roleFor(round), round, () => round <= store.rounds && store.at(round) === null && wanted()),
+    fork(next: Scenario, tick: number) {
+      if (!runners.main?.canFollow(scenario, next)) stop('main')
+      stop('replay')
+      store.fork(scenario, next, Math.floor(tick / scenario.params.ticksPerRound))
+      scenario = next
+      failedFor.main = failedFor.replay = null
+    },
+    async read(round: number, member: number, node: number | null): Promise<Result<RoundSample>> {
+      await settle(round)
+      const stored = store.at(round)
+      if (stored?.member === member && (node === null || stored.close === node)) return ok(stored)
+      let result: Result<RoundSample> | null = null
+      reading++
+      // A fork discards the cluster in the middle of a request, which is then repeated.
+      while (result === null && !isDisposed) {
+        const role = roleFor(round)
+        const runner = runnerFor(role, round)
+        await (runner.pending ??
+          runner.run({ scenario, rounds: round, member, close: node, block: null }, (response) => {
+            result = 'code' in response ? { ok: false, error: response } : ok(response)
+            if ('code' in response) fail(role, response)
+          }))
+      }
+      reading--
+      refresh()
+      return result ?? err('no-cluster')
+    },
+    presentRound() {
+      const newest = runners.main?.round ?? 0
+      return newest - view().shownRound <= MAX_ROUNDS_AHEAD ? newest : 0
+    },
+    // Half as long again as the last round took, and a few frames.
+    leadRounds: (perSecond: number) => Math.min(0.99, ((1.5 * roundMs + 50) * perSecond) / 1000),
+    dispose() {
+      isDisposed = true
+      stop('main')
+      stop('replay')
+    },
+  }
+}
+
+/** Finds the samples that the view lacks, and has the clusters compute them while nobody else drives them. */
+function createBackfill({ view, block }: SamplerOptions, store: SampleStore, clusters: Clusters) {
+  const { runners, failedFor, stop, advance, isIdle } = clusters
+  let historyFrom: { readonly member: number; readonly round: number } | null = null
+  let timer: { readonly id: ReturnType<typeof setTimeout>; readonly starts: boolean } | null = null
 
   /** Whether a round's sample is missing or about something other than what the view shows. */
   const lacks = (round: number, now: SampleView): boolean => {
@@ -187,7 +291,7 @@ export function createSampler(options: SamplerOptions): Sampler {
   }
   const refresh = (mayStartReplay = false): void => {
     const now = view()
-    if (isDisposed || reading > 0 || failedFor.main === now.member) return
+    if (!isIdle() || failedFor.main === now.member) return
     failedFor.main = null
     // After a fork the main cluster catches up with the cursor, so that the next action there is quick.
     const newest = runners.main?.round ?? -1
@@ -196,110 +300,39 @@ export function createSampler(options: SamplerOptions): Sampler {
     if (runners.replay?.pending) return
     const round = failedFor.replay === now.member || now.destination !== null ? null : roundToReplay(now)
     if (round === null) {
-      if (runners.replay) setTimer(false, () => reading === 0 && stop('replay'))
+      if (runners.replay) setTimer(false, () => isIdle() && stop('replay'))
       else clearTimer()
     } else if (mayStartReplay || (runners.replay && runners.replay.round <= round)) {
       clearTimer()
       void advance('replay', round)
     } else setTimer(true, () => refresh(true))
   }
-
-  return {
-    store,
-    get version() {
-      return version
-    },
-    get progress(): ReplayProgress | null {
-      const { main, replay } = runners
-      const { round } = view()
-      if (main?.pending && main.round < Math.max(round, store.rounds))
-        return { round: main.round, until: Math.max(round, reading > 0 ? store.rounds : 0, main.round) }
-      return replay?.pending ? { round: replay.round, until: Math.max(round, replay.round) } : null
-    },
-    settle,
-    restore: (round, wanted = () => true) =>
-      drive(roleFor(round), round, () => round <= store.rounds && store.at(round) === null && wanted()),
-    fork(next, tick) {
-      if (!runners.main?.canFollow(scenario, next)) stop('main')
-      stop('replay')
-      store.fork(scenario, next, Math.floor(tick / params.ticksPerRound))
-      scenario = next
-      events = processEventsOf(scheduleOf(scenario, FAULTS))
-      settledEvents = null
-      failedFor.main = failedFor.replay = null
-      options.onChange()
-      refresh()
-    },
-    refresh: () => refresh(),
-    history(fromRound, toRound) {
-      const { member } = view()
-      if (historyFrom?.member !== member || fromRound < historyFrom.round) {
-        historyFrom = { member, round: fromRound }
-        // Views call this while they render.
-        queueMicrotask(refresh)
-      }
-      const samples: RoundSample[] = []
-      for (
-        let at = store.at(toRound);
-        at?.member === member && at.round >= fromRound;
-        at = store.at(at.round - 1)
-      )
-        samples.push(at)
-      return samples.reverse()
-    },
-    async read(round, member, node): Promise<Result<RoundSample>> {
-      await settle(round)
-      const stored = store.at(round)
-      if (stored?.member === member && (node === null || stored.close === node)) return ok(stored)
-      let result: Result<RoundSample> | null = null
-      reading++
-      // A fork discards the cluster in the middle of a request, which is then repeated.
-      while (result === null && !isDisposed) {
-        const role = roleFor(round)
-        const runner = runnerFor(role, round)
-        await (runner.pending ??
-          runner.run({ scenario, rounds: round, member, close: node, block: null }, (response) => {
-            result = 'code' in response ? { ok: false, error: response } : ok(response)
-            if ('code' in response) fail(role, response)
-          }))
-      }
-      reading--
-      refresh()
-      return result ?? err('no-cluster')
-    },
-    theory: theories.of,
-    events() {
-      settledEvents ??= events.filter(({ tick }) => tick < store.rounds * params.ticksPerRound)
-      return settledEvents
-    },
-    readStates: (frame) => readNodeStates(frame, store, scheduleOf(scenario, FAULTS), events),
-    presentRound() {
-      const newest = runners.main?.round ?? 0
-      return newest - view().shownRound <= MAX_ROUNDS_AHEAD ? newest : 0
-    },
-    // Half as long again as the last round took, and a few frames.
-    leadRounds: (roundsPerSecond) => Math.min(0.99, ((1.5 * roundMs + 50) * roundsPerSecond) / 1000),
-    dispose() {
-      isDisposed = true
-      clearTimer()
-      stop('main')
-      stop('replay')
-      theories.dispose()
-    },
+  const history = (fromRound: number, toRound: number): readonly RoundSample[] => {
+    const { member } = view()
+    if (historyFrom?.member !== member || fromRound < historyFrom.round) {
+      historyFrom = { member, round: fromRound }
+      // Views call this while they render.
+      queueMicrotask(refresh)
+    }
+    const samples: RoundSample[] = []
+    for (
+      let at = store.at(toRound);
+      at?.member === member && at.round >= fromRound;
+      at = store.at(at.round - 1)
+    )
+      samples.push(at)
+    return samples.reverse()
   }
+  return { refresh, history, dispose: clearTimer }
 }
 
 /** Computes the expected spread in a worker of its own, since it takes seconds for thousands of nodes. */
-function createTheories(
-  nodes: number,
-  startWorkers: StartWorkers,
-  onDone: () => void,
-): { of(mode: GossipMode): SpreadTheory | null; dispose(): void } {
+function createTheories(nodes: number, startWorkers: StartWorkers, onDone: () => void) {
   let theory: SpreadTheory | null = null
   // A recording has one gossip mode: other settings start a new one.
   let worker: ReturnType<StartWorkers> | null = null
   return {
-    of(mode) {
+    of(mode: GossipMode): SpreadTheory | null {
       if (worker !== null) return theory
       worker = startWorkers(1)
       void worker.computeTheory(nodes, mode).then((computed) => {

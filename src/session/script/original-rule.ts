@@ -1,5 +1,6 @@
 /** The demonstration of the original's rule, whose messages multiply. It ends while its rounds are still quick. */
 
+import { perObject } from '../../sim/core/per-object.ts'
 import { digestOfText } from '../../sim/core/records/digest.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import type { Code } from '../../sim/core/user-code/custom-protocol.ts'
@@ -20,19 +21,12 @@ export function runsOriginalRule({ code, nodes }: Scenario): boolean {
   return code?.members === '' && nodes > 2 && FINGERPRINTS.includes(fingerprintOf(code))
 }
 
-/** Views ask in every frame. */
-const knownFingerprints = new WeakMap<Code, string>()
-
-/** Identifies a script's statements, whatever its line comments, indentation and blank lines. */
-function fingerprintOf(code: Code): string {
-  const known = knownFingerprints.get(code)
-  if (known) return known
+/** Identifies a script's statements, whatever its line comments, indentation and blank lines. Views ask in every frame. */
+const fingerprintOf = perObject((code: Code): string => {
   const lines = code.text.replace(/\/\/.*/g, '').split('\n')
   const statements = lines.map((line) => line.trim()).filter(Boolean)
-  const fingerprint = digestOfText(statements.join('\n'))
-  knownFingerprints.set(code, fingerprint)
-  return fingerprint
-}
+  return digestOfText(statements.join('\n'))
+})
 
 /**
  * Returns the next tick at which playback of the original's rule pauses, because the following round would be slow.

@@ -6,6 +6,7 @@ import { abbreviateValue, err, ok, type Result } from '../../sim/core/result.ts'
 import { type Action, isRecord, type Registry, readAction, readScenario } from '../../sim/core/scenario.ts'
 import { type Branch, CHANGE_KINDS, MAXIMUM_BRANCHES } from '../branches.ts'
 import { writeSpeed } from '../player/player-state.ts'
+import type { Visit } from '../state.ts'
 import { editionIn, readPosition, readShared, type SharedRun } from './link.ts'
 
 /** A file's contents. */
@@ -14,6 +15,8 @@ export interface SavedRun extends SharedRun {
   /** The current branch. */
   readonly branch: number
   readonly failedTest?: FailedTest | undefined
+  /** Stored beside the file of a tab or a frame, and never in one. */
+  readonly visits?: readonly Visit[]
 }
 
 /** The test whose failure was saved, by `grade` or from the lab. The page runs it again, so the file need not be believed. */

@@ -1,7 +1,7 @@
 /**
  * Links. Every kind has the same envelope, `#KIND=` and a JSON object in URL-safe base64. A run's link holds
  * the whole scenario, so that the reader computes the same run, and the digest, so that a mismatch is
- * detected. Links are untrusted input.
+ * detected. Under `#KINDz=` the JSON is deflated first. Links are untrusted input.
  */
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
@@ -15,6 +15,7 @@ import {
 import { presetsOf } from '../../sim/core/scenario-variation.ts'
 import { readSpeed, writeSpeed } from '../player/player-state.ts'
 import { compactViewState, readNode, readViewState, type ViewState } from '../view-state.ts'
+import type { inflate } from './deflate.ts'
 
 /** A link's contents. */
 export interface SharedRun {
@@ -40,7 +41,7 @@ const MAX_FORWARDED_CHARACTERS = 10 * MAXIMUM_CHARACTERS
 const KINDS = ['run', 'plan', 'ask', 'crowd'] as const
 export type LinkKind = (typeof KINDS)[number]
 
-const LINK = /#(?:[^#]*?[&?/!])?(run|plan|ask|crowd)=(?:3D)?|#(run|plan|ask|crowd)\W*$/i
+const LINK = /#(?:[^#]*?[&?/!])?(run|plan|ask|crowd)(z?)=(?:3D)?|#(run|plan|ask|crowd)z?\W*$/i
 /** A fragment of letters only, which may be a link that was cut inside its kind. */
 const LETTERS = /#([a-z]+)[^\w#]*$/i
 
@@ -48,7 +49,18 @@ const LETTERS = /#([a-z]+)[^\w#]*$/i
 export function writeLink(kind: LinkKind, json: string): string {
   let binary = ''
   for (const byte of new TextEncoder().encode(json)) binary += String.fromCharCode(byte)
-  return `#${kind}=${btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`
+  return `#${kind}=${toBase64Url(binary)}`
+}
+
+export function toBase64Url(binary: string): string {
+  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+}
+
+/** Readers take this as an argument, so that it stays out of the first screen. */
+export type Inflate = typeof inflate
+
+export function isDeflatedLink(text: string): boolean {
+  return findLink(text)?.isDeflated ?? false
 }
 
 /** Returns the kind of the link in a fragment, a URL or a message, even if it is damaged; null if none. */
@@ -60,20 +72,31 @@ export function linkKindOf(text: string): LinkKind | null {
  * Returns the object in a link of any kind. Never throws. JSON marks its own end, so whatever was appended
  * to the link can be ignored, and a link without that end was cut short.
  */
-export function readLink(text: string): Result<Record<string, unknown>> {
+export function readLink(text: string, inflate?: Inflate): Result<Record<string, unknown>> {
   const tooLong = err('too-long', { maximum: MAXIMUM_CHARACTERS })
   if (text.length > MAX_FORWARDED_CHARACTERS) return tooLong
-  const { kind, rest } = findLink(text) ?? { kind: '', rest: '' }
+  const { kind = '', rest = '', isDeflated } = findLink(text) ?? {}
   const [body = ''] = rest.split(/[&?#]/, 1)
   const digits = body.replace(/[^\w+/-]/g, '')
-  if (`#${kind}=`.length + digits.length > MAXIMUM_CHARACTERS) return tooLong
+  const maxDigits = MAXIMUM_CHARACTERS - `#${kind}=`.length
+  if (digits.length > maxDigits) return tooLong
+  const decode = (base64: string): Result<Record<string, unknown>> => {
+    if (!isDeflated) return parseObject(fromBase64(base64))
+    const maxBytes = (maxDigits * 3) / 4
+    const inflated = inflate?.(fromBase64(base64), maxBytes)
+    if (!inflated) return err('link-damaged')
+    if (inflated.binary.length > maxBytes)
+      return err('link-inflates-too-far', { maximum: MAXIMUM_CHARACTERS })
+    const parsed = parseObject(inflated.binary)
+    return parsed.ok && !inflated.isIntact ? err('link-damaged') : parsed
+  }
   // A plus is an encoded space, or a digit if the link was made by hand with ordinary base64.
-  const read = decodeObject(digits.replace(/[+/]/g, ''))
-  const byHand = read.ok ? read : decodeObject(digits)
+  const read = decode(digits.replace(/[+/]/g, ''))
+  const byHand = read.ok ? read : decode(digits)
   return byHand.ok ? byHand : read
 }
 
-function findLink(text: string): { readonly kind: LinkKind; readonly rest: string } | null {
+function findLink(text: string): { kind: LinkKind; rest: string; isDeflated?: boolean } | null {
   const plain = undoForwarding(text.slice(0, MAX_FORWARDED_CHARACTERS))
   const match = LINK.exec(plain)
   if (match === null) {
@@ -82,8 +105,8 @@ function findLink(text: string): { readonly kind: LinkKind; readonly rest: strin
     const kind = start && KINDS.find((one) => one.startsWith(start))
     return kind ? { kind, rest: '' } : null
   }
-  const kind = String(match[1] ?? match[2]).toLowerCase() as LinkKind
-  return { kind, rest: plain.slice(match.index + match[0].length) }
+  const kind = String(match[1] ?? match[3]).toLowerCase() as LinkKind
+  return { kind, rest: plain.slice(match.index + match[0].length), isDeflated: Boolean(match[2]) }
 }
 
 /** Each program on the way may have escaped the escapes of the one before. */
@@ -104,11 +127,14 @@ export function undoForwarding(text: string): string {
   return plain
 }
 
-/** Decodes the JSON object that the base64 digits start with. */
-function decodeObject(digits: string): Result<Record<string, unknown>> {
+function fromBase64(digits: string): string {
   // One digit left over holds less than a byte.
   const whole = digits.length % 4 === 1 ? digits.slice(0, -1) : digits
-  const binary = atob(whole.replaceAll('-', '+').replaceAll('_', '/'))
+  return atob(whole.replaceAll('-', '+').replaceAll('_', '/'))
+}
+
+/** Parses the JSON object that a binary string starts with. */
+function parseObject(binary: string): Result<Record<string, unknown>> {
   if (!/^\s*(\{|$)/.test(binary)) return err('link-damaged')
   const end = endOfObject(binary)
   if (end === null) return err('link-cut-short')
@@ -161,8 +187,8 @@ export function isRunFragment(fragment: string): boolean {
 }
 
 /** Parses a run's fragment. Never throws. */
-export function readFragment(fragment: string, registry: Registry): Result<SharedRun> {
-  const raw = readLink(fragment)
+export function readFragment(fragment: string, registry: Registry, inflate?: Inflate): Result<SharedRun> {
+  const raw = readLink(fragment, inflate)
   if (!raw.ok) return raw
   return (linkKindOf(fragment) === 'crowd' ? readCrowdLink : readShared)(raw.value, registry)
 }

@@ -13,7 +13,8 @@ import type { CommandContext } from '../commands/reconciler.ts'
 import { type ExportFormat, writeExport } from '../exports/export.ts'
 import { recordingKindOf } from '../recording/recording.ts'
 import { type Device, megabytesToConfirm } from '../samples/limits.ts'
-import type { SavedRun } from './file.ts'
+import { renumberVisit } from '../visits.ts'
+import { type FailedTest, type SavedRun, serializeRunFile } from './file.ts'
 import { checkSharedDigest, MAXIMUM_CHARACTERS, type SharedRun, writeFragment } from './link.ts'
 
 export interface ShareCommands {
@@ -24,6 +25,8 @@ export interface ShareCommands {
   fragment(overrides?: Partial<SharedRun>): Result<string>
   /** Returns the contents for a file, with all branches. */
   saved(): SavedRun
+  /** Returns that file's text. Shows an error if it is too long to open again. */
+  fileText(failedTest?: FailedTest): Result<string>
   /**
    * Opens a parsed file and adds its branches, if the user agrees to the memory that it needs. With `instead`,
    * it restores the tab's own session: nobody is asked, and it replaces a run that has no undo history.
@@ -66,6 +69,7 @@ export function createShareCommands(
       rules: RULES_EDITION,
     }
   }
+  const saved = (): SavedRun => ({ ...share(), branches: wanted.branches, branch: store.get().branch })
   const openShared = async (shared: SharedRun): Promise<void> => {
     viewState.open(shared.viewState)
     if (hiddenFollowed(shared.scenario) !== null) viewState.dispatch({ type: 'follow', update: null })
@@ -106,6 +110,9 @@ export function createShareCommands(
       const opening = { tick: saved.tick, instead: instead || (isOpening && !store.get().isUsed) }
       const opened = openBranches(parts, saved.branches, saved.branch, opening)
       if (!opened.ok) return opened
+      const { branch, visits } = store.get()
+      const resumed = saved.visits?.map((visit) => renumberVisit(visit, branch - saved.branch))
+      if (resumed) store.set({ visits: [...visits, ...resumed] })
       await openShared({ ...saved, scenario })
       return ok(saved)
     })
@@ -134,7 +141,8 @@ export function createShareCommands(
       const fragment = writeFragment({ ...share(), ...overrides }, registry)
       return fragment.length > MAXIMUM_CHARACTERS ? err('too-long-for-link') : ok(fragment)
     },
-    saved: () => ({ ...share(), branches: wanted.branches, branch: store.get().branch }),
+    saved,
+    fileText: (failedTest) => reportError(serializeRunFile({ ...saved(), failedTest })),
     openSaved,
     openLink: (shared) => openSaved({ ...shared, branches: [rootBranch(0, shared.scenario)], branch: 0 }),
     export: (to) => commands.hold(() => wanted.read(() => exportTrace(to))),

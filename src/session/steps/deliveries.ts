@@ -7,8 +7,8 @@ import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { type Infection, infectionIntervalsOf } from '../../sim/trace/queries/infection.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
 import type { Cursor } from '../player/cursor.ts'
-import { type FollowedSource, followedIn } from '../subject/followed.ts'
-import type { Followed } from '../subject/subject-reducer.ts'
+import { type FollowedSource, followedIn } from '../topic/followed.ts'
+import type { Followed } from '../topic/topic-reducer.ts'
 
 /** An update may never reach another node. If it does not in this many rounds, the steps are the ordinary ones. */
 const MAX_SEARCH_ROUNDS = 32

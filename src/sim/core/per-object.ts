@@ -11,3 +11,17 @@ export function perObject<Key extends object, Value extends {}>(
     return created
   }
 }
+
+/** Like `perObject`, for a function of further arguments. Each object keeps the value for the latest ones. */
+export function latestPerObject<Key extends object, Args extends unknown[], Value>(
+  make: (key: Key, ...args: Args) => Value,
+): (key: Key, ...args: Args) => Value {
+  const known = new WeakMap<Key, { readonly args: Args; readonly value: Value }>()
+  return (key, ...args) => {
+    const cached = known.get(key)
+    if (cached?.args.every((arg, at) => arg === args[at])) return cached.value
+    const value = make(key, ...args)
+    known.set(key, { args, value })
+    return value
+  }
+}

@@ -45,6 +45,7 @@ export type InputErrorCode =
   | 'too-long-for-link'
   | 'link-cut-short'
   | 'link-damaged'
+  | 'link-inflates-too-far'
   | 'other-digest'
   | 'other-rules'
   | 'silence-too-short'

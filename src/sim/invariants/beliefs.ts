@@ -9,7 +9,7 @@ import {
   visitEvents,
 } from './invariant.ts'
 
-const selfish: Invariant = {
+const believesSelfAlive: Invariant = {
   name: 'selfish',
   sentence: 'a node always believes itself alive',
   check: (run) =>
@@ -19,7 +19,7 @@ const selfish: Invariant = {
     }),
 }
 
-const forward: Invariant = {
+const stampsNeverDecrease: Invariant = {
   name: 'forward',
   sentence:
     'a stamp never decreases between restarts, unless its member was removed, declared dead or renamed, or the clock was set back',
@@ -52,7 +52,7 @@ const forward: Invariant = {
   },
 }
 
-const invented: Invariant = {
+const stampsWereIssued: Invariant = {
   name: 'invented',
   sentence: 'every stamp was issued by its member, or arrived in a corrupted message',
   check(run) {
@@ -105,7 +105,7 @@ const invented: Invariant = {
   },
 }
 
-const continuous: Invariant = {
+const changesChain: Invariant = {
   name: 'continuous',
   sentence: 'each belief change starts from the previous belief',
   check(run) {
@@ -154,4 +154,4 @@ function statefulRestarts(run: FinishedRun): ReadonlySet<string> {
   )
 }
 
-export const BELIEF_INVARIANTS: readonly Invariant[] = [selfish, forward, invented, continuous]
+export const BELIEF_INVARIANTS = [believesSelfAlive, stampsNeverDecrease, stampsWereIssued, changesChain]

@@ -67,7 +67,7 @@ function visitSteps(
 
 // Anti-entropy.
 
-const newest: Invariant = {
+const newerVersionWins: Invariant = {
   name: 'newest',
   sentence: 'an entry is only replaced by a newer version, and only a tombstone past its time is dropped',
   protocols: ['anti-entropy'],
@@ -90,7 +90,7 @@ const newest: Invariant = {
   },
 }
 
-const written: Invariant = {
+const entryHasSource: Invariant = {
   name: 'written',
   sentence: 'every entry was written by a client at that node, or held by the sender of the message',
   protocols: ['anti-entropy'],
@@ -131,7 +131,7 @@ const written: Invariant = {
 /** Additions round, so totals match only to about this share of their size. */
 const TOLERANCE = 1e-9
 
-const conserved: Invariant = {
+const massConserved: Invariant = {
   name: 'conserved',
   sentence:
     'the sums and the weights at the nodes and in flight keep their totals, apart from what faults lose or add',
@@ -178,7 +178,7 @@ const conserved: Invariant = {
   },
 }
 
-const bounded: Invariant = {
+const estimatesInRange: Invariant = {
   name: 'bounded',
   sentence: 'every estimate lies between the smallest and the largest starting value',
   protocols: ['push-sum'],
@@ -195,4 +195,4 @@ const bounded: Invariant = {
   },
 }
 
-export const DATA_INVARIANTS: readonly Invariant[] = [newest, written, conserved, bounded]
+export const DATA_INVARIANTS = [newerVersionWins, entryHasSource, massConserved, estimatesInRange]

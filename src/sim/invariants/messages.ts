@@ -24,7 +24,7 @@ interface NodeStates {
   readonly thawTicks: number[]
 }
 
-const accounted: Invariant = {
+const messagesAccountedFor: Invariant = {
   name: 'accounted',
   sentence:
     'every message is delivered or dropped exactly once, at the right node and tick, or is still in flight',
@@ -123,7 +123,7 @@ function isJustified(
   })
 }
 
-const obeyed: Invariant = {
+const dropsMatchFaults: Invariant = {
   name: 'obeyed',
   sentence: 'a link drops exactly the messages that a fault blocks, and records the first such fault',
   check(run) {
@@ -187,7 +187,7 @@ const obeyed: Invariant = {
   },
 }
 
-const timely: Invariant = {
+const latencyInBounds: Invariant = {
   name: 'timely',
   sentence: 'a message goes to another node, within the latency bounds of the scenario and its active faults',
   check(run) {
@@ -218,7 +218,7 @@ function dropsStreamPackets({ action, fault }: ActiveFault): boolean {
   return fault.category === 'omission' && affectsTransport(action, 'stream')
 }
 
-const numbered: Invariant = {
+const sequenceHasNoGaps: Invariant = {
   name: 'numbered',
   sentence: 'sequence numbers are consecutive across restarts, and a duplicate consumes none',
   check(run) {
@@ -237,7 +237,7 @@ const numbered: Invariant = {
 
 const IMMEDIATE_COMMANDS: readonly string[] = ['leave', 'join', 'remove', 'write']
 
-const silent: Invariant = {
+const stoppedNodesIdle: Invariant = {
   name: 'silent',
   sentence: 'a node that is down or paused does nothing, and a slow node acts only on its own ticks',
   check(run) {
@@ -312,4 +312,10 @@ function trackStates({ up, lives, frozeTicks, thawTicks }: NodeStates) {
   }
 }
 
-export const MESSAGE_INVARIANTS: readonly Invariant[] = [accounted, obeyed, timely, numbered, silent]
+export const MESSAGE_INVARIANTS = [
+  messagesAccountedFor,
+  dropsMatchFaults,
+  latencyInBounds,
+  sequenceHasNoGaps,
+  stoppedNodesIdle,
+]

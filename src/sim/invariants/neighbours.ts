@@ -4,7 +4,7 @@ import { neighboursOf, topologyOf } from '../core/network/topology.ts'
 import { topologyNameOf } from '../core/parameters/cluster-parameters.ts'
 import { assertAt, type Invariant, visitEvents } from './invariant.ts'
 
-const linked: Invariant = {
+const sendsAlongLinks: Invariant = {
   name: 'linked',
   sentence: 'every message is sent along a link of the topology',
   check(run) {
@@ -17,7 +17,7 @@ const linked: Invariant = {
   },
 }
 
-const watched: Invariant = {
+const onlySuccessorsMonitor: Invariant = {
   name: 'watched',
   sentence: 'in a ring without repair, only a node’s k successors get its heartbeats or time it out',
   protocols: ['ring'],
@@ -49,4 +49,4 @@ const watched: Invariant = {
   },
 }
 
-export const NEIGHBOUR_INVARIANTS: readonly Invariant[] = [linked, watched]
+export const NEIGHBOUR_INVARIANTS = [sendsAlongLinks, onlySuccessorsMonitor]

@@ -4,7 +4,7 @@ import { LIVE } from '../core/members/belief.ts'
 import { viewSizeOf } from '../core/members/holding.ts'
 import { assertAt, type Invariant, visitEvents } from './invariant.ts'
 
-const partial: Invariant = {
+const viewBoundedWithoutOwner: Invariant = {
   name: 'partial',
   sentence: 'a partial view never exceeds its size, and never holds its owner',
   check(run) {
@@ -39,4 +39,4 @@ const partial: Invariant = {
   },
 }
 
-export const PARTIAL_VIEW_INVARIANTS: readonly Invariant[] = [partial]
+export const PARTIAL_VIEW_INVARIANTS = [viewBoundedWithoutOwner]

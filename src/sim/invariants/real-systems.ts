@@ -13,7 +13,7 @@ import {
   visitEvents,
 } from './invariant.ts'
 
-const carried: Invariant = {
+const fullListsUseStreams: Invariant = {
   name: 'carried',
   sentence: 'memberlist sends full member lists over streams, and no stream is duplicated or corrupted',
   protocols: ['swim'],
@@ -44,7 +44,7 @@ const carried: Invariant = {
   },
 }
 
-const aloof: Invariant = {
+const noContactWithRemoved: Invariant = {
   name: 'aloof',
   sentence:
     'a memberlist node never contacts a removed member, unless asked to or another member has that address',
@@ -80,7 +80,7 @@ const aloof: Invariant = {
   },
 }
 
-const patient: Invariant = {
+const noFailureBeforeTimeout: Invariant = {
   name: 'patient',
   sentence: 'no member is marked failed before it has been silent for T_fail on the monotonic clock',
   protocols: ['heartbeats', 'all-to-all'],
@@ -121,7 +121,7 @@ const patient: Invariant = {
   },
 }
 
-const ascending: Invariant = {
+const countersNeverDecrease: Invariant = {
   name: 'ascending',
   sentence: 'a heartbeat counter never decreases, even across a restart',
   protocols: ['all-to-all', 'ring', 'central', 'phi'],
@@ -143,7 +143,7 @@ const ascending: Invariant = {
   },
 }
 
-const echoed: Invariant = {
+const aliveOnlyAfterEcho: Invariant = {
   name: 'echoed',
   sentence: 'in Cassandra, no member is marked alive before it has answered an echo',
   protocols: ['phi'],
@@ -171,7 +171,7 @@ const echoed: Invariant = {
   },
 }
 
-const quarantined: Invariant = {
+const quarantineIgnoresUpdates: Invariant = {
   name: 'quarantined',
   sentence: 'in Cassandra, updates about a removed member are ignored during its quarantine',
   protocols: ['phi'],
@@ -208,16 +208,16 @@ function driftingNodes(run: FinishedRun): ReadonlySet<number> {
   )
 }
 
-export const REAL_SYSTEM_INVARIANTS: readonly Invariant[] = [
-  carried,
-  aloof,
-  patient,
-  ascending,
-  echoed,
-  quarantined,
+export const REAL_SYSTEM_INVARIANTS = [
+  fullListsUseStreams,
+  noContactWithRemoved,
+  noFailureBeforeTimeout,
+  countersNeverDecrease,
+  aliveOnlyAfterEcho,
+  quarantineIgnoresUpdates,
 ]
 
-const voted: Invariant = {
+const failNeedsTwoReports: Invariant = {
   name: 'voted',
   sentence: 'in Redis Cluster, no member is flagged FAIL before two nodes have flagged it PFAIL',
   protocols: ['redis'],
@@ -233,7 +233,7 @@ const voted: Invariant = {
   },
 }
 
-const unique: Invariant = {
+const oneProcessPerName: Invariant = {
   name: 'unique',
   sentence: 'a memberlist node never lists two processes with the same name at once',
   protocols: ['swim'],
@@ -276,4 +276,4 @@ function nameConflicts(run: FinishedRun): readonly (readonly [number, number])[]
   )
 }
 
-export const AGREEMENT_INVARIANTS: readonly Invariant[] = [voted, unique]
+export const AGREEMENT_INVARIANTS = [failNeedsTwoReports, oneProcessPerName]

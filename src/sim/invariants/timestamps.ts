@@ -24,7 +24,7 @@ import {
 
 const PROTOCOLS = ['timestamps']
 
-const aged: Invariant = {
+const beliefMatchesAge: Invariant = {
   name: 'aged',
   sentence: 'at every tick, a belief follows from the age of its timestamp',
   protocols: PROTOCOLS,
@@ -57,7 +57,7 @@ const aged: Invariant = {
   },
 }
 
-const judged: Invariant = {
+const changeMatchesAge: Invariant = {
   name: 'judged',
   sentence: 'a belief change follows from the age at that moment, unless it was restored at a restart',
   protocols: PROTOCOLS,
@@ -99,7 +99,7 @@ const judged: Invariant = {
  * that reading plus T_fail, whatever the latency. A flipped bit can produce a later timestamp, so runs with
  * corruption are skipped.
  */
-const mortal: Invariant = {
+const deadDetectedInTime: Invariant = {
   name: 'mortal',
   sentence: 'no node believes a dead node alive for longer than T_fail',
   protocols: PROTOCOLS,
@@ -135,7 +135,7 @@ const mortal: Invariant = {
   },
 }
 
-const roused: Invariant = {
+const sweepsFirstOnResume: Invariant = {
   name: 'roused',
   sentence: 'a node that resumes checks its list before it reads queued messages',
   protocols: PROTOCOLS,
@@ -169,7 +169,7 @@ const roused: Invariant = {
   },
 }
 
-const called: Invariant = {
+const contactsMatchFanout: Invariant = {
   name: 'called',
   sentence:
     'each round, a node contacts as many members as the fanout, or all that it believes alive or is linked to',
@@ -224,7 +224,7 @@ const called: Invariant = {
   },
 }
 
-const relayed: Invariant = {
+const relaysOnlyUpdates: Invariant = {
   name: 'relayed',
   sentence: 'with relay, a node pushes its list to all exactly when a message has taught it something',
   protocols: PROTOCOLS,
@@ -308,4 +308,11 @@ function eachTick(run: FinishedRun, visit: (frame: Frame, tick: number) => void)
   }
 }
 
-export const TIMESTAMP_INVARIANTS: readonly Invariant[] = [aged, judged, mortal, roused, called, relayed]
+export const TIMESTAMP_INVARIANTS = [
+  beliefMatchesAge,
+  changeMatchesAge,
+  deadDetectedInTime,
+  sweepsFirstOnResume,
+  contactsMatchFanout,
+  relaysOnlyUpdates,
+]

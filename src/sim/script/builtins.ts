@@ -161,17 +161,20 @@ const MAX_BYTES = 1_000_000_000
 /** The node's wall clock in ms, which can be set or wrong. */
 export const NOW: Builtin = { arity: [0, 0], run: (_, { env }) => env.clockMs }
 
+/** The node's monotonic clock in ms. */
+export const ELAPSED: Builtin = { arity: [0, 0], run: (_, { env }) => env.monotonicMs }
+
 export const COPY: Builtin = {
   arity: [1, 1],
-  run: ([value], machine, at) => copyValue(value, at, (entries) => allocate(machine, entries, at)),
+  run: ([value], machine, at) =>
+    copyValue(value, at, (entries) => allocate(machine, entries, at), { keepsErrors: true }),
 }
 
 export const BUILTINS: Readonly<Record<string, Builtin>> = {
   ...ARITHMETIC,
   ...LIST_BUILTINS,
   now: NOW,
-  /** The node's monotonic clock in ms. */
-  elapsed: { arity: [0, 0], run: (_, { env }) => env.monotonicMs },
+  elapsed: ELAPSED,
   /** The current tick, which no clock fault affects. */
   tick: { arity: [0, 0], run: (_, { env }) => env.tick },
   /** The tick at which the monotonic clock will have advanced by the given ms, at its current rate. */

@@ -5,6 +5,7 @@ import { type Builtin, NOW } from './builtins.ts'
 import { construct, fieldsOf, memberNamed, readPrivate, writePrivate } from './class-members.ts'
 import type { CompileContext, Evaluate, Locals } from './compile-context.ts'
 import { equivalentOf, missingFeature, similarName } from './hints.ts'
+import { compileSuper, compileSuperCall, findSuperMethod, readSuper, writeSuper } from './inheritance.ts'
 import { checkListLength, type Machine } from './machine.ts'
 import { fieldName, readEntry, toList, writeEntry } from './member-access.ts'
 import { failNoMethod, METHOD_NAMES, methodOf } from './methods.ts'
@@ -39,7 +40,8 @@ export function compileMember(node: MemberExpression, context: CompileContext): 
   const isRemainder = property.type === 'BinaryExpression' && property.operator === '%'
   const key = isRemainder ? compileAllowingNaN(property, context) : compileKey(property, computed, context)
   const { read } = accessTo(node)
-  const field = !computed && property.type === 'Identifier' ? property.name : null
+  const isField = !computed && node.object.type !== 'Super'
+  const field = isField && property.type === 'Identifier' ? property.name : null
   return (locals) => {
     const owner = object(locals)
     // A shortcut for the hot path: a field that exists.
@@ -49,10 +51,11 @@ export function compileMember(node: MemberExpression, context: CompileContext): 
 }
 
 /** Returns the functions that read and write a member. */
-export function accessTo({ property }: MemberExpression): {
+export function accessTo({ object, property }: MemberExpression): {
   read: typeof readEntry
   write: typeof writeEntry
 } {
+  if (object.type === 'Super') return { read: readSuper, write: writeSuper }
   return property.type === 'PrivateIdentifier'
     ? { read: readPrivate, write: writePrivate }
     : { read: readEntry, write: writeEntry }
@@ -61,6 +64,7 @@ export function accessTo({ property }: MemberExpression): {
 /** Compiles what comes before a dot or a square bracket. */
 export function compileOwner(node: MemberExpression, context: CompileContext): Evaluate {
   const { object, optional } = node
+  if (object.type === 'Super') return compileSuper(object, context)
   const name = node.computed ? undefined : keyNameOf(node.property)
   if (object.type === 'Identifier' && name !== undefined) {
     // As in Python. Here, `self` is the node's number.
@@ -186,6 +190,7 @@ function traced(node: CallExpression | NewExpression, context: CompileContext, c
 function compileUntracedCall(node: CallExpression, context: CompileContext): Evaluate {
   const { callee } = node
   const { scope, routines, isLegacy } = context
+  if (callee.type === 'Super') return compileSuperCall(node, compileValues(node.arguments, context), context)
   const name = callee.type === 'Identifier' ? callee.name : freeName(callee, context)
   if (name === undefined)
     return callee.type === 'MemberExpression' ? callMethod(node, callee, context) : callValue(node, context)
@@ -232,6 +237,7 @@ function callMethod(node: CallExpression, callee: MemberExpression, context: Com
     checkMethodName(property.name, property, context)
   const key = compileKey(property, computed, context)
   const args = compileValues(node.arguments, context)
+  if (callee.object.type === 'Super') return callSuperMethod(node, object, key, args, context.machine)
   const { machine } = context
   const { read } = accessTo(callee)
   const isPrivate = property.type === 'PrivateIdentifier'
@@ -248,6 +254,19 @@ function callMethod(node: CallExpression, callee: MemberExpression, context: Com
     const method = methodOf(owner, name)
     if (method) return method(owner, args(locals), machine, node)
     return node.optional && !isNullish(owner) ? SKIPPED : failNoMethod(owner, name, machine, node)
+  }
+}
+
+function callSuperMethod(
+  node: CallExpression,
+  object: Evaluate,
+  key: Evaluate,
+  args: (locals: Locals) => Value[],
+  machine: Machine,
+): Evaluate {
+  return (locals) => {
+    const method = findSuperMethod(object(locals), key(locals), machine, node)
+    return method ? method(args(locals)) : SKIPPED
   }
 }
 

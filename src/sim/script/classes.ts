@@ -1,11 +1,13 @@
 /**
- * Compiles classes. A class is a closure that also holds its methods and static fields. An instance is an object that
- * refers to its class under a hidden key.
+ * Compiles classes. A class is a closure that also holds its methods, its static fields and its parent. An instance is
+ * an object that refers to its class under a hidden key.
  */
 import type { FunctionExpression, MethodDefinition, PropertyDefinition, StaticBlock } from 'acorn'
 import { compileKeyName } from './calls.ts'
-import type { Binding, CompileContext, Evaluate } from './compile-context.ts'
-import { compileCode } from './functions.ts'
+import { constructorFrom } from './class-members.ts'
+import type { Binding, CompileContext, Evaluate, SubclassContext } from './compile-context.ts'
+import { compileCode, implicitName } from './functions.ts'
+import { compileParent, constructParent } from './inheritance.ts'
 import { allocate, registerCode } from './machine.ts'
 import { type AnyNode, type ClassNode, depthOf, descendantsOf, keyNameOf } from './parse.ts'
 import { fail, refuse, type SourceRange } from './script-error.ts'
@@ -15,64 +17,85 @@ import { type ClassMembers, Closure, type Code, type Fields, type Locals, type V
 type Initialiser = (type: Closure, receiver: Value, fields: Fields, at: SourceRange) => void
 
 export function compileClass(node: ClassNode, outer: CompileContext): Evaluate {
-  if (node.superClass) refuse({ start: node.start, end: node.superClass.end }, 'inheritance')
+  const findParent = node.superClass ? compileParent(node.superClass, node, outer) : undefined
   const { machine } = outer
   const name = node.id?.name ?? givenName(node, outer.tree)
   const frame = outer.scope.inner(true)
   const ownName = node.id && frame.declare(node.id, true)
+  const ownClass = findParent && frame.declare(implicitName('super', node), true)
   const captures = new Set<Binding>()
   const context = { ...outer, scope: frame.inner(false, captures), classes: [node, ...outer.classes] }
+  const ifSubclass = (subclass: SubclassContext): SubclassContext | undefined => findParent && subclass
   // At one depth, the fields and the constructor are one call to the stepper.
   const asConstructor = { name, isMethod: true, levels: depthOf(node) }
 
   const methods: { readonly definition: MethodDefinition; readonly key: string; readonly code: Code }[] = []
   const instanceFields: Initialiser[] = []
   const staticParts: Initialiser[] = []
+  const initialiseFields = (type: Closure, instance: Fields, at: SourceRange): void => {
+    allocate(machine, instanceFields.length, at)
+    for (const initialise of instanceFields) initialise(type, instance, instance, at)
+  }
   let constructorCode: Code | undefined
   for (const member of node.body.body) {
     if (member.type !== 'StaticBlock' && member.computed) refuse(member, 'computed-member')
+    const isStatic = member.type === 'StaticBlock' || member.static
+    const subclass = ifSubclass({ isStatic })
     if (member.type !== 'MethodDefinition') {
-      const initialisers = member.type === 'StaticBlock' || member.static ? staticParts : instanceFields
+      const initialisers = isStatic ? staticParts : instanceFields
       initialisers.push(
-        compileInitialiser(member, context, (body) => compileCode(body, context, asConstructor)),
+        compileInitialiser(member, context, (body) =>
+          compileCode(body, context, { ...asConstructor, subclass }),
+        ),
       )
     } else if (member.kind === 'constructor')
-      constructorCode = compileCode(member.value, context, asConstructor)
+      constructorCode = compileCode(member.value, context, {
+        ...asConstructor,
+        subclass: ifSubclass({ isStatic, initialiseFields }),
+      })
     else {
-      const options = { name: `${name}.${keyNameOf(member.key)}`, isMethod: true }
+      const options = { name: `${name}.${keyNameOf(member.key)}`, isMethod: true, subclass }
       const code = compileCode(member.value, context, options)
       methods.push({ definition: member, key: compileKeyName(member.key, context), code })
     }
   }
 
+  const constructBase = constructorFrom((type, args, at, instance) => {
+    initialiseFields(type, instance as Fields, at)
+    return constructorCode?.call(type, args, at, instance)
+  })
+  const constructSubclass: Code['construct'] = (type, args, at, target) => {
+    if (constructorCode) return constructorCode.call(type, args, at, target)
+    const instance = constructParent(type, args, target, machine, at)
+    initialiseFields(type, instance, at)
+    return instance
+  }
   const code = registerCode(machine, {
     name,
     depth: frame.depth,
     captures,
     methodNames: methods.filter(({ definition }) => !definition.static).map(({ key }) => key),
     call: (_, __, at) => fail(at, 'otherwise', { wrote: `${name}(…)`, write: `new ${name}(…)` }),
-    construct(type, args, at, instance) {
-      allocate(machine, instanceFields.length, at)
-      for (const initialise of instanceFields) initialise(type, instance, instance as Fields, at)
-      return constructorCode?.call(type, args, at, instance)
-    },
+    construct: findParent ? constructSubclass : constructBase,
   })
   return (enclosing) => {
     allocate(machine, node.body.body.length, node)
     const locals: Locals = [enclosing]
-    const members: ClassMembers = { ofInstance: new Map(), ofClass: new Map(), staticFields: {} }
+    const parent = findParent?.(enclosing)
+    const members: ClassMembers = { ofInstance: new Map(), ofClass: new Map(), staticFields: {}, parent }
     for (const { definition, key, code: methodCode } of methods) {
       const table = definition.static ? members.ofClass : members.ofInstance
       const closure = new Closure(methodCode, locals)
       // A later definition replaces an earlier one, except that a getter and a setter make a pair.
-      const { method: _, ...accessors } = table.get(key) ?? {}
+      const { value: _, ...accessors } = table.get(key) ?? {}
       table.set(
         key,
-        definition.kind === 'method' ? { method: closure } : { ...accessors, [definition.kind]: closure },
+        definition.kind === 'method' ? { value: closure } : { ...accessors, [definition.kind]: closure },
       )
     }
     const type = new Closure(code, locals, members)
     if (ownName) locals[ownName.slot] = type
+    if (ownClass) locals[ownClass.slot] = type
     for (const initialise of staticParts) initialise(type, type, members.staticFields, node)
     return type
   }

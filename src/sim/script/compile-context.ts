@@ -4,7 +4,7 @@ import type { Identifier } from 'acorn'
 import type { Machine } from './machine.ts'
 import type { AnyNode, ClassNode } from './parse.ts'
 import type { SourceRange } from './script-error.ts'
-import type { Closure, Locals, Value } from './value.ts'
+import type { Closure, Fields, Locals, Value } from './value.ts'
 
 /** A compiled expression. */
 export type Evaluate = (locals: Locals) => Value
@@ -61,12 +61,16 @@ export interface CompileContext {
   readonly routines: ReadonlyMap<string, Routine>
   /** Predefined names: `self`, the parameters and the belief constants. */
   readonly predefined: ReadonlyMap<string, (machine: Machine) => Value>
+  /** The constants that hold the result of a guard, by their declaration; see `guards.ts`. */
+  readonly guards: Map<SourceRange, boolean | undefined>
   readonly onStep: LineListener['step']
   readonly scope: Scope
   /** The enclosing function; empty at the top level. */
   readonly routine: string
   /** The enclosing classes, innermost first. */
   readonly classes: readonly ClassNode[]
+  /** Set in the members of a class with `extends`, and in their arrow functions. */
+  readonly subclass: SubclassContext | undefined
   /** The enclosing labels, outermost first. */
   readonly labels: readonly string[]
   /** Function bodies are compiled last, because they may use variables that are declared below them. */
@@ -74,6 +78,12 @@ export interface CompileContext {
   /** The recursive entry points, passed here to avoid import cycles. */
   expression(node: AnyNode, context: CompileContext): Evaluate
   statement(node: AnyNode, context: CompileContext): Execute
+}
+
+export interface SubclassContext {
+  readonly isStatic: boolean
+  /** Only a constructor has this. It runs once `super(…)` has returned. */
+  readonly initialiseFields?: (type: Closure, instance: Fields, at: SourceRange) => void
 }
 
 // Lexical scopes. Names are resolved to slots at compile time, so lookups at run time are by index.

@@ -22,11 +22,13 @@ export function compileTry(node: TryStatement, context: CompileContext): Execute
   const finalizer = node.finalizer && context.statement(node.finalizer, context)
   const attempt = (run: () => Outcome): Outcome => {
     const { levels } = machine
+    const loops = machine.loops.length
     try {
       return run()
     } catch (error) {
       if (!(error instanceof Thrown)) throw error
       machine.levels = levels
+      machine.loops.length = loops
       spend(machine, CATCH_STEPS, node)
       return error
     }

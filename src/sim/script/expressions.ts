@@ -26,7 +26,9 @@ import { hasPrivate } from './class-members.ts'
 import { compileClass } from './classes.ts'
 import type { CompileContext, Evaluate, Locals } from './compile-context.ts'
 import { compileFunction } from './functions.ts'
+import { guardResult, knownType } from './guards.ts'
 import { missingFeature } from './hints.ts'
+import { compileThis } from './inheritance.ts'
 import { MAX_STRING_LENGTH } from './limits.ts'
 import { allocate, allocateString, checkStringLength } from './machine.ts'
 import { assignFields, deleteEntry, fieldName } from './member-access.ts'
@@ -37,6 +39,9 @@ import { refuse } from './script-error.ts'
 import { toText } from './text.ts'
 import type { Fields } from './value.ts'
 
+/** Stands for an expression that a guard keeps from running. */
+const RULED_OUT: Evaluate = () => undefined
+
 export function compileExpression(node: AnyNode, context: CompileContext): Evaluate {
   switch (node.type) {
     case 'Literal':
@@ -46,7 +51,7 @@ export function compileExpression(node: AnyNode, context: CompileContext): Evalu
     case 'Identifier':
       return readName(node.name, node, context)
     case 'ThisExpression':
-      return context.scope.find('this') ? readName('this', node, context) : refuse(node, 'global-this')
+      return compileThis(node, context)
     case 'BinaryExpression':
       return binary(node, context)
     case 'LogicalExpression':
@@ -55,8 +60,9 @@ export function compileExpression(node: AnyNode, context: CompileContext): Evalu
       return unary(node, context)
     case 'ConditionalExpression': {
       const test = context.expression(node.test, context)
-      const yes = context.expression(node.consequent, context)
-      const no = context.expression(node.alternate, context)
+      const result = guardResult(node.test, context)
+      const yes = result === false ? RULED_OUT : context.expression(node.consequent, context)
+      const no = result === true ? RULED_OUT : context.expression(node.alternate, context)
       return (locals) => (test(locals) ? yes(locals) : no(locals))
     }
     case 'SequenceExpression': {
@@ -134,7 +140,8 @@ function binary(node: BinaryExpression, context: CompileContext): Evaluate {
 function logical(node: LogicalExpression, context: CompileContext): Evaluate {
   const left =
     node.operator === '||' ? compileAllowingNaN(node.left, context) : context.expression(node.left, context)
-  const right = context.expression(node.right, context)
+  const isSettled = guardResult(node.left, context) === (node.operator === '||') && node.operator !== '??'
+  const right = isSettled ? RULED_OUT : context.expression(node.right, context)
   if (node.operator === '&&') return (locals) => left(locals) && right(locals)
   if (node.operator === '||') return (locals) => left(locals) || right(locals)
   return (locals) => left(locals) ?? right(locals)
@@ -148,6 +155,8 @@ function unary(node: UnaryExpression, context: CompileContext): Evaluate {
     return (locals) => deleteEntry(owner(locals), key(locals), node)
   }
   if (operator === '+' && isNewDate(argument, context)) return () => NOW.run([], context.machine, node)
+  const type = knownType(node, context)
+  if (type) return () => type
   const compute = UNARY_OPERATORS[operator] ?? refuse(node, 'delete')
   const value = context.expression(argument, context)
   return (locals) => compute(value(locals), node)

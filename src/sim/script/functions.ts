@@ -1,8 +1,16 @@
 /** Compiles function declarations, function expressions and arrows. */
 import type { Identifier } from 'acorn'
 import { compileElements } from './assignments.ts'
-import { type Binding, type CompileContext, type Execute, type Locals, RETURN } from './compile-context.ts'
-import { descend, registerCode, spend } from './machine.ts'
+import { constructorFrom } from './class-members.ts'
+import {
+  type Binding,
+  type CompileContext,
+  type Execute,
+  type Locals,
+  RETURN,
+  type SubclassContext,
+} from './compile-context.ts'
+import { descend, type Machine, registerCode, spend } from './machine.ts'
 import {
   type AnyNode,
   childrenOf,
@@ -12,8 +20,8 @@ import {
   type FunctionNode,
   isFunctionOrClass,
 } from './parse.ts'
-import { refuse } from './script-error.ts'
-import { Closure, type Code, FRAME } from './value.ts'
+import { fail, refuse } from './script-error.ts'
+import { Closure, type Code, FRAME, isPrimitive } from './value.ts'
 
 /** The fuel cost of a call itself, for allocating its locals. */
 const CALL_STEPS = 5
@@ -25,6 +33,7 @@ interface FunctionOptions {
   readonly isMethod?: boolean
   /** An estimate of its use of the JavaScript stack. By default, its syntax depth. */
   readonly levels?: number
+  readonly subclass?: SubclassContext | undefined
 }
 
 /** Compiles a function to what creates its closure. */
@@ -40,7 +49,12 @@ export function compileFunction(
 export function compileCode(
   node: FunctionNode,
   outer: CompileContext,
-  { name = node.id?.name ?? outer.routine, isMethod = false, levels = depthOf(node) }: FunctionOptions = {},
+  {
+    name = node.id?.name ?? outer.routine,
+    isMethod = false,
+    levels = depthOf(node),
+    subclass,
+  }: FunctionOptions = {},
 ): Code {
   if (node.async) refuse(node, 'async')
   if (node.generator) refuse(node, 'generator')
@@ -50,9 +64,18 @@ export function compileCode(
   const ownName = node.type === 'FunctionExpression' && node.id ? frame.declare(node.id, true) : null
   // `this` is a variable like any other, so an arrow function finds that of the function around it.
   const isArrow = node.type === 'ArrowFunctionExpression'
-  const use = isArrow ? undefined : findThis(node)
-  const ownThis = use && frame.declare({ ...use, type: 'Identifier', name: 'this' }, true)
-  const context = { ...outer, scope: frame.inner(false), routine: name, labels: [] }
+  const callsSuper = subclass?.initialiseFields !== undefined
+  const ownThis =
+    callsSuper || (!isArrow && findThis(node)) ? frame.declare(implicitName('this', node), true) : null
+  // Such a constructor is called with the class to create, and gets its `this` from `super(…)`.
+  const ownReceiver = callsSuper ? frame.declare(implicitName('new.target', node), true) : ownThis
+  const context = {
+    ...outer,
+    scope: frame.inner(false),
+    routine: name,
+    labels: [],
+    subclass: isArrow ? outer.subclass : subclass,
+  }
   const steps = node.params.reduce((sum, param) => sum + countNodes(param) - 1, CALL_STEPS)
   let storeArguments: ReturnType<typeof compileElements>
   let body: Execute
@@ -60,28 +83,43 @@ export function compileCode(
     storeArguments = compileElements(node.params, context, 'let')
     hoistVariables(node.body, context)
     body = context.statement(bodyOf(node), context)
+    if (callsSuper && ownThis) body = returningThis(body, ownThis, machine)
   })
   const call: Code['call'] = (closure, args, at, receiver) => {
     spend(machine, steps, at)
     descend(machine, levels, at)
     const locals: Locals = [closure[FRAME]]
     if (ownName) locals[ownName.slot] = closure
-    if (ownThis) locals[ownThis.slot] = receiver
+    if (ownReceiver) locals[ownReceiver.slot] = receiver
     storeArguments(locals, args)
     const result = body(locals) === RETURN ? machine.returnValue : machine.noValue
     machine.levels -= levels
     machine.returnedTo = at
     return result
   }
-  const construct = isArrow || isMethod ? undefined : call
+  const construct = isArrow || isMethod ? undefined : constructorFrom(call)
   return registerCode(machine, { name, depth: outer.scope.depth, captures, call, construct })
 }
 
-/** Finds a use of a function's own `this`. */
+/** Names a variable that a function or class has without declaring it. */
+export function implicitName(name: string, { start, end }: AnyNode): Identifier {
+  return { type: 'Identifier', name, start, end }
+}
+
+/** The constructor of a subclass returns its `this`, unless it returns another object. */
+function returningThis(body: Execute, ownThis: Binding, machine: Machine): Execute {
+  return (locals) => {
+    if (body(locals) !== RETURN || isPrimitive(machine.returnValue))
+      machine.returnValue = locals[ownThis.slot] ?? fail(ownThis.at, 'super-call')
+    return RETURN
+  }
+}
+
+/** Finds a use of a function's own `this`, which `super` needs too. */
 export function findThis(root: FunctionNode): AnyNode | undefined {
   const sharesThis = (node: AnyNode): boolean =>
     node === root || node.type === 'ArrowFunctionExpression' || !isFunctionOrClass(node)
-  return descendantsOf(root, sharesThis).find(({ type }) => type === 'ThisExpression')
+  return descendantsOf(root, sharesThis).find(({ type }) => type === 'ThisExpression' || type === 'Super')
 }
 
 function bodyOf({ body }: FunctionNode): AnyNode {

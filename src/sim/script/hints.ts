@@ -1,4 +1,5 @@
 /** Hints for error messages: what the author probably meant. A hint never changes the meaning. */
+import { editDistance } from '../core/edit-distance.ts'
 import type { MissingFeature } from '../core/user-code/diagnostic.ts'
 
 /** The teaching language's equivalents, by the keyword or operator written. */
@@ -25,7 +26,6 @@ const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
   ['int', 'Math.trunc'],
   ['str', 'String'],
   ['alert', 'console.log'],
-  ['performance', 'elapsed()'],
   ['float', 'Number'],
   ['dict', '{}'],
   ['set', 'new Set'],
@@ -33,6 +33,11 @@ const EQUIVALENTS: ReadonlyMap<string, string> = new Map([
   ['isinstance', 'instanceof'],
   ['System', 'console.log(…), Date.now()'],
   ['Integer', 'Number'],
+  ['SyntaxError', 'Error'],
+  ['ReferenceError', 'Error'],
+  ['EvalError', 'Error'],
+  ['URIError', 'Error'],
+  ['AggregateError', 'Error'],
   ['Object.groupBy', 'reduce'],
   ['Object.seal', 'Object.freeze'],
   ['Object.is', '==='],
@@ -104,7 +109,6 @@ export function equivalentMethod(kind: string, name: string): string | undefined
 
 /** The names, methods and types of syntax node that belong to a part of JavaScript which is left out. */
 const MISSING_FEATURES: readonly (readonly [MissingFeature, string])[] = [
-  ['inheritance', 'Super'],
   [
     'prototype',
     `Reflect Proxy Object.prototype Object.getPrototypeOf Object.setPrototypeOf Object.defineProperty
@@ -256,6 +260,9 @@ export function syntaxHintAt(text: string, at: number): SyntaxHint | null {
 
 // Suggests the name that a typo probably meant.
 
+/** The work grows with the square of a name's length, and the candidates may be a large object's keys. */
+const MAX_NAME_LENGTH = 40
+
 const STANDARD_OWNERS: readonly object[] = [Object, Number, Array.prototype, String.prototype, Set.prototype]
 
 /** Returns the closest of `names`, or undefined if none is close enough. */
@@ -263,31 +270,20 @@ export function similarName(name: string, names: Iterable<string>): string | und
   const member = name.slice(name.indexOf('.') + 1)
   // A name that JavaScript has is no typo, and a similar one would do something else.
   if (member in Math || STANDARD_OWNERS.some((owner) => member in owner)) return undefined
+  return nearestName(name, names, member.length)
+}
+
+/** Returns the closest of `names` that differs in at most a third of `length` letters. */
+export function nearestName(name: string, names: Iterable<string>, length = name.length): string | undefined {
+  if (name.length > MAX_NAME_LENGTH) return undefined
   let nearest: string | undefined
-  let min = Math.floor(member.length / 3) + 1
+  let min = Math.floor(length / 3) + 1
   for (const candidate of names) {
+    if (Math.abs(candidate.length - name.length) >= min) continue
     const distance = editDistance(name.toLowerCase(), candidate.toLowerCase())
     if (distance >= min) continue
     min = distance
     nearest = candidate
   }
   return nearest
-}
-
-/** Edit distance with insertions, deletions, substitutions and adjacent transpositions (Damerau 1964). */
-function editDistance(one: string, other: string): number {
-  let last: readonly number[] = []
-  let row = Array.from({ length: other.length + 1 }, (_, at) => at)
-  for (let i = 1; i <= one.length; i++) {
-    const next = [i]
-    for (let j = 1; j <= other.length; j++) {
-      const changed = (row[j - 1] as number) + (one[i - 1] === other[j - 1] ? 0 : 1)
-      const isExchanged = one[i - 1] === other[j - 2] && one[i - 2] === other[j - 1]
-      const exchanged = isExchanged ? (last[j - 2] as number) + 1 : changed
-      next.push(Math.min(changed, exchanged, (row[j] as number) + 1, (next[j - 1] as number) + 1))
-    }
-    last = row
-    row = next
-  }
-  return row[other.length] as number
 }

@@ -5,6 +5,7 @@ import { allocateString, callDeeper, type Machine, spend } from './machine.ts'
 import { fail, refuse, ScriptError, type SourceRange, Thrown } from './script-error.ts'
 import {
   Closure,
+  ERROR,
   expectPrimitive,
   expectString,
   failWrongType,
@@ -59,7 +60,7 @@ export function parseJson(json: Value, machine: Machine, at: SourceRange): Value
     if (error instanceof ScriptError) throw error
     // Each engine words its own message differently.
     const message = 'Invalid JSON'
-    throw new Thrown(at, { name: 'SyntaxError', message }, message)
+    throw new Thrown(at, { name: 'SyntaxError', message, [ERROR]: 'SyntaxError' }, message)
   }
 }
 

@@ -9,6 +9,7 @@ import { isStatelessClass, SHOWN_BEFORE, toShown } from './shown-value.ts'
 import {
   CLASS,
   Closure,
+  ERROR,
   type Fields,
   holdsClosure,
   isCollection,
@@ -75,7 +76,7 @@ export interface LineRecorder extends LineListener {
 }
 
 /** Recording stops after this many steps. */
-const MAX_STEPS = 20_000
+export const MAX_STEPS = 20_000
 
 /** Creates an empty recording for a script. */
 export function createLineRecorder(text: string): LineRecorder {
@@ -232,7 +233,9 @@ function snapshotData(copied: Value, now: Value, path: string, onChange: OnChang
   if (Array.isArray(copied) && Array.isArray(now)) return snapshotList(copied, now, path, onChange)
   if (isRecordValue(copied) && isRecordValue(now) && haveSameShape(copied, now)) {
     const before = new Map(Object.entries(copied))
-    const fields = snapshotMap(before, new Map(Object.entries(now)), path, onChange)
+    const after = new Map(Object.entries(now))
+    after.delete(ERROR)
+    const fields = snapshotMap(before, after, path, onChange)
     return fields === before ? copied : Object.fromEntries(fields)
   }
   if (hasPlainKeys(copied) && hasPlainKeys(now)) return snapshotMap(copied, now, path, onChange)

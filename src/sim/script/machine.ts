@@ -13,6 +13,15 @@ import {
 import { fail, type SourceRange } from './script-error.ts'
 import { Closure, type Code, FRAME, toIndex, type Value } from './value.ts'
 
+/** A loop that has started and not ended. Its finished passes took `fuelAtStart - fuelAtPass` steps. */
+export interface RunningLoop {
+  readonly at: SourceRange
+  readonly fuelAtStart: number
+  fuelAtPass: number
+  /** The most steps that one finished pass took. */
+  longestPass: number
+}
+
 /** Shared by all nodes of a thread, since only one runs at a time. Mutated in place. */
 export interface Machine {
   /** The global variables, by slot. */
@@ -55,6 +64,10 @@ export interface Machine {
   longStringAt: SourceRange | null
   /** This call's latest read outside a list, unless an object's missing field has been read since. */
   missedRead: { readonly at: SourceRange; readonly index: number; readonly length: number } | null
+  /** This call's latest read of each named field that an object lacked. */
+  readonly missedFields: Map<string, { readonly at: SourceRange; readonly owner: Value }>
+  /** The running loops, outermost first. */
+  readonly loops: RunningLoop[]
 }
 
 /** Creates a machine. `resetMachine` prepares it for each call. */
@@ -95,6 +108,8 @@ export function createMachine(
     boundCode,
     longStringAt: null,
     missedRead: null,
+    missedFields: new Map(),
+    loops: [],
     // Replaced before anything runs.
     env: {} as Env,
   }
@@ -125,6 +140,8 @@ export function resetMachine(machine: Machine, globals: Value[], env: Env): void
   machine.missedRead = null
   machine.outgoing = []
   if (machine.streams.size > 0) machine.streams.clear()
+  if (machine.missedFields.size > 0) machine.missedFields.clear()
+  if (machine.loops.length > 0) machine.loops.length = 0
 }
 
 /** Consumes fuel, and ends the program if it runs out. */

@@ -1,5 +1,6 @@
 /** Reads and writes the entries of lists and objects. Only own data is visible, so no prototype can be reached. */
-import { fieldsOf, memberNamed, readMember, writeMember } from './class-members.ts'
+import { fieldsOf, isFieldName, memberNamed, readMember, writeMember } from './class-members.ts'
+import { nearestName } from './hints.ts'
 import { allocate, checkListLength, type Machine, noteWrite, spend } from './machine.ts'
 import { fail, refuse, type SourceRange } from './script-error.ts'
 import {
@@ -11,6 +12,7 @@ import {
   expectString,
   type Fields,
   failWrongType,
+  hasHiddenKeys,
   isCollection,
   isHidden,
   isList,
@@ -18,6 +20,7 @@ import {
   isRecordValue,
   isTable,
   type List,
+  MEMBERS,
   toIndex,
   type Value,
   valueKind,
@@ -37,9 +40,12 @@ export function readEntry(owner: Value, key: Value, machine: Machine, at: Source
     const name = fieldName(key, at)
     if (Object.hasOwn(fields, name)) return fields[name]
     machine.missedRead = null
-    return readInherited(owner, name, at)
+    const value = readInherited(owner, name, at)
+    if (value === undefined && isFieldName(name)) machine.missedFields.set(name, { at, owner })
+    return value
   }
   if (key === 'size' && isCollection(owner)) return owner.size
+  if (isCollection(owner) && key !== 'length') rejectMisspeltLength(owner, key, 'size', at)
   return failAccess(
     owner,
     key === 'length' ? '.size' : owner instanceof Map ? '.get(key)' : '.has(value)',
@@ -77,8 +83,8 @@ function writeField(owner: Value, key: Value, value: Value, at: SourceRange): vo
     fieldsOf(owner) ?? failAccess(owner, owner instanceof Map ? '.set(key, value)' : '.add(value)', at)
   const name = fieldName(key, at)
   const member = memberNamed(owner, name)
-  if (!member || member.method || Object.hasOwn(fields, name)) fields[name] = value
-  else writeMember(owner, member, value, at)
+  if ((member?.get || member?.set) && !Object.hasOwn(fields, name)) writeMember(owner, member, value, at)
+  else fields[name] = value
 }
 
 export function deleteEntry(owner: Value, key: Value, at: SourceRange): boolean {
@@ -86,7 +92,7 @@ export function deleteEntry(owner: Value, key: Value, at: SourceRange): boolean 
   if (isTable(owner)) return fail(at, 'wrong-access', { found: 'table', write: 'list[member] = ABSENT' })
   const fields = fieldsOf(owner) ?? failAccess(owner, '.delete(key)', at)
   const name = fieldName(key, at)
-  if (owner instanceof Closure && memberNamed(owner, name)) refuse(at, 'prototype')
+  if (hasStaticMember(owner, name)) refuse(at, 'prototype')
   return delete fields[name]
 }
 
@@ -94,14 +100,19 @@ export function deleteEntry(owner: Value, key: Value, at: SourceRange): boolean 
 export function hasEntry(owner: Value, key: Value, at: SourceRange): boolean {
   const entries = (isList(owner) ? owner : fieldsOf(owner)) ?? failAccess(owner, '.has(key)', at)
   const name = fieldName(key, at)
-  return Object.hasOwn(entries, name) || (owner instanceof Closure && memberNamed(owner, name) !== undefined)
+  return Object.hasOwn(entries, name) || hasStaticMember(owner, name)
+}
+
+/** Whether a value is a class with a static method or accessor that is not inherited. */
+function hasStaticMember(owner: Value, name: string | number): boolean {
+  return owner instanceof Closure && owner[MEMBERS]?.ofClass.has(String(name)) === true
 }
 
 /** Like `Object.keys`, but `null` and `undefined` have none, as in a spread or a `for…in`. */
 export function keysOf(owner: Value, machine: Machine, at: SourceRange): string[] {
   if (isCollection(owner)) return failAccess(owner, '.keys(), .values(), .entries()', at)
   const all = isNullish(owner) ? [] : Object.keys(fieldsOf(owner) ?? owner)
-  const mayHide = owner instanceof Closure || (owner as Fields | null)?.[CLASS] !== undefined
+  const mayHide = owner instanceof Closure || (!isNullish(owner) && hasHiddenKeys(owner as Fields))
   const keys = mayHide ? all.filter((key) => !isHidden(key)) : all
   allocate(machine, isList(owner) ? owner.length : keys.length, at)
   return keys
@@ -146,7 +157,14 @@ function indexIn(list: List | string, key: Value, at: SourceRange): number {
       ? index
       : fail(at, 'no-entry', { index, length: list.length })
   if (key === 'size') return fail(at, 'wrong-access', { found: valueKind(list), write: '.length' })
+  rejectMisspeltLength(list, key, 'length', at)
   return typeof key === 'string' ? failWrongType(list, 'record', at) : failWrongType(key, 'number', at)
+}
+
+/** A list, string, Map or Set has only one field, which is `meant`. On a Map or Set, `length` stands for it too. */
+function rejectMisspeltLength(owner: Value, key: Value, meant: string, at: SourceRange): void {
+  if (typeof key === 'string' && key !== meant && nearestName(key, [meant, 'length']))
+    fail(at, 'no-field', { name: key, found: valueKind(owner), meant })
 }
 
 function resize(list: Value[], length: number, machine: Machine, at: SourceRange): void {

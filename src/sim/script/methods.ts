@@ -2,8 +2,10 @@
  * The methods of lists, maps, sets, strings and numbers. Most are the host's own, behind a check of their arguments.
  * Those whose result depends on the engine, or whose work has no simple bound, are written out.
  */
-import { equivalentMethod } from './hints.ts'
+import { namesOf } from './class-members.ts'
+import { equivalentMethod, similarName } from './hints.ts'
 import { MAX_STRING_LENGTH, MAX_TEMPORARY_STRING_LENGTH, MAX_VALUE_DEPTH } from './limits.ts'
+import { enterLoop, startPass } from './loops.ts'
 import {
   allocate,
   allocateString,
@@ -166,7 +168,7 @@ const TABLE: Methods<Table> = {
 const MAP: Methods<Map<Value, Value>> = {
   ...ITERATORS,
   ...hostMethods(Map.prototype, 'get has delete clear', expectKey),
-  ...hostMethods(Map.prototype, 'forEach', callback, any),
+  forEach: forEachEntry,
   set(owner, [key, value], machine, at) {
     noteWrite(machine, owner, key, at)
     checkListLength(owner.set(expectKey(key, at), value).size, at)
@@ -177,7 +179,7 @@ const MAP: Methods<Map<Value, Value>> = {
 const SET: Methods<Set<Value>> = {
   ...ITERATORS,
   ...hostMethods(Set.prototype, 'has delete clear', expectKey),
-  ...hostMethods(Set.prototype, 'forEach', callback, any),
+  forEach: forEachEntry,
   add(owner, [value], _, at) {
     checkListLength(owner.add(expectKey(value, at)).size, at)
     return owner
@@ -244,8 +246,26 @@ export function failNoMethod(owner: Value, name: string, { codes }: Machine, at:
   // Such an object has probably been an instance, until it was sent or copied.
   const className = codes.find((code) => isPlain && code.methodNames?.includes(name))?.name
   if (className) return fail(at, 'no-method', { name, found, className })
-  const meant = isRecordValue(owner) && !isPlain ? '' : (equivalentMethod(found, name) ?? '')
+  const equivalent = isRecordValue(owner) && !isPlain ? undefined : equivalentMethod(found, name)
+  const meant =
+    equivalent ?? similarName(name, [...namesOf(owner), ...Object.keys(METHODS[found] ?? {})]) ?? ''
   return fail(at, 'no-method', { name, found, meant })
+}
+
+/** Unlike a list's `forEach`, this visits what is added meanwhile, so it can be an endless loop. */
+function forEachEntry(
+  owner: Map<Value, Value> | Set<Value>,
+  [visit, receiver]: readonly Value[],
+  machine: Machine,
+  at: SourceRange,
+): undefined {
+  const closure = expectFunction(visit, at)
+  const loop = enterLoop(machine, at)
+  owner.forEach((value: Value, key: Value) => {
+    startPass(loop, machine)
+    closure.call([value, key, owner], at, receiver)
+  })
+  machine.loops.pop()
 }
 
 function reducer(name: string): Method<List> {

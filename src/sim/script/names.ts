@@ -23,13 +23,17 @@ export function freeName(node: AnyNode, context: CompileContext): string | undef
   if (node.type !== 'MemberExpression' || node.computed || node.property.type !== 'Identifier')
     return undefined
   const owner = freeName(node.object, context)
-  return owner !== undefined && NAMESPACES.has(owner) ? `${owner}.${node.property.name}` : undefined
+  if (owner === undefined) return undefined
+  const name = `${owner}.${node.property.name}`
+  return NAMESPACES.has(owner) || FUNCTIONS.has(name) ? name : undefined
 }
 
 /** All that comes before a dot in a built-in name, such as `Object` and `Object.prototype`. */
-const NAMESPACES = new Set(
+export const NAMESPACES = new Set(
   [...FUNCTIONS.keys()].flatMap((name) => [...name.matchAll(/\./g)].map(({ index }) => name.slice(0, index))),
 )
+// In a script, `Error` means the class, so no advice may treat it as a namespace.
+NAMESPACES.delete('Error')
 
 export function readName(name: string, node: AnyNode, context: CompileContext): Evaluate {
   const { scope, predefined, machine, routines, isLegacy } = context
@@ -45,7 +49,13 @@ export function readName(name: string, node: AnyNode, context: CompileContext): 
   }
   const builtin = FUNCTIONS.get(name)
   if (!builtin)
-    return failUnknown('unknown-name', name, node, [...scope.names(), ...predefined.keys()], context)
+    return failUnknown(
+      'unknown-name',
+      name,
+      node,
+      [...scope.names(), ...predefined.keys(), ...CONSTANTS.keys()],
+      context,
+    )
   const code = registerCode(machine, {
     name,
     depth: 0,
@@ -91,7 +101,7 @@ export function failUnknown(
   return fail(node, code, { name, meant: equivalentOf(name) ?? standard ?? similar ?? fallback })
 }
 
-function isDeclaredAtTopLevel(name: string, { tree }: CompileContext): boolean {
+export function isDeclaredAtTopLevel(name: string, { tree }: CompileContext): boolean {
   return childrenOf(tree)
     .flatMap((node): AnyNode[] => (node.type === 'VariableDeclaration' ? node.declarations : [node]))
     .some((node) => 'id' in node && node.id && keyNameOf(node.id) === name)

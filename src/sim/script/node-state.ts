@@ -35,7 +35,7 @@ export function settleState(values: readonly Value[], longStringAt: SourceRange 
   }
   const capturedBy = ({ code, [FRAME]: innermost, [MEMBERS]: members }: Closure): Value[] => {
     usedSlots ??= new Map()
-    const captured: Value[] = members ? [members.staticFields] : []
+    const captured: Value[] = members ? [members.staticFields, members.parent] : []
     if (members) size += members.ofInstance.size + members.ofClass.size
     let depth = code.depth
     for (let frame: Locals | undefined = innermost; frame; frame = frame[0] as Locals | undefined) {

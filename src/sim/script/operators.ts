@@ -4,7 +4,7 @@ import { conversionOf, isInstanceOf, memberNamed } from './class-members.ts'
 import { allocateString, callDeeper, type Machine, spendOnComparing } from './machine.ts'
 import { hasEntry } from './member-access.ts'
 import type { SourceRange } from './script-error.ts'
-import { isError, toText } from './text.ts'
+import { errorClassOf, toText } from './text.ts'
 import {
   Closure,
   expectPrimitive,
@@ -50,9 +50,9 @@ export const BUILT_IN_CLASSES: ReadonlyMap<string, (value: Value) => boolean> = 
   ['Array', isList],
   ['Map', (value) => value instanceof Map],
   ['Set', (value) => value instanceof Set],
-  ['Error', isError],
+  ['Error', (value) => errorClassOf(value) !== undefined],
   ...['TypeError', 'RangeError', 'SyntaxError'].map(
-    (name) => [name, (value: Value) => isError(value) && value.name === name] as const,
+    (name) => [name, (value: Value) => errorClassOf(value) === name] as const,
   ),
 ])
 

@@ -2,7 +2,8 @@
 import { type AnyNode, type Program, parse, type Token } from 'acorn'
 import { MAX_SCRIPT_LENGTH } from '../core/user-code/custom-protocol.ts'
 import type { DiagnosticCode } from '../core/user-code/diagnostic.ts'
-import { invisibleIn, javaHintAt, lookalikeAt, syntaxHintAt } from './hints.ts'
+import { CLOSERS, findUnclosed, isCloser } from './brackets.ts'
+import { invisibleIn, javaHintAt, lookalikeAt, nearestName, syntaxHintAt } from './hints.ts'
 import { MAX_TREE_DEPTH } from './limits.ts'
 import { fail, NO_RANGE, refuse, ScriptError } from './script-error.ts'
 
@@ -35,8 +36,6 @@ function withoutExport(node: Program['body'][number]): Program['body'] {
   return node.declaration ? [node.declaration] : []
 }
 
-const OPENS = new Set(['(', '[', '{', '${'])
-const CLOSES = new Set([')', ']', '}'])
 const SIGNS = new Set(['+/-', '++/--', '!/~'])
 
 class TooDeep extends Error {}
@@ -49,8 +48,8 @@ function createDepthWatch(): (token: Token) => void {
   let depth = 0
   let signs = 0
   return ({ type: { label } }) => {
-    if (OPENS.has(label)) depth++
-    else if (CLOSES.has(label)) depth--
+    if (CLOSERS.has(label)) depth++
+    else if (isCloser(label)) depth--
     signs = SIGNS.has(label) ? signs + 1 : 0
     if (depth + signs > MAX_TREE_DEPTH) throw new TooDeep()
   }
@@ -73,13 +72,19 @@ function parseSafely(text: string): Program | null {
       const { start, ...values } = lookalike
       fail({ start, end: start + 1 }, 'wrong-character', values)
     }
+    const unclosed = findUnclosed(text, pos, OPTIONS)
+    if (unclosed) throw unclosed
     if (found === 'await') refuse(at, 'async')
     if (found === 'yield' && code === 'reserved' && /^yield +[\w[(]/.test(text.slice(pos)))
       refuse(at, 'generator')
-    if (found === 'super' || error.message.startsWith('super()')) refuse(at, 'inheritance')
+    if (found === 'super' || error.message.startsWith('super()')) fail(at, 'lonely-super')
     if (error.message.startsWith('Duplicate constructor')) refuse(at, 'overload')
     const [, undeclared] = /^Private field '(#.+)' must be declared/.exec(error.message) ?? []
-    if (undeclared) fail({ start: pos, end: pos + undeclared.length }, 'no-private', { name: undeclared })
+    if (undeclared) {
+      const others = (text.match(/(?<!\.)#\w+/g) ?? []).filter((name) => name !== undeclared)
+      const meant = nearestName(undeclared, others, undeclared.length - 1) ?? ''
+      fail({ start: pos, end: pos + undeclared.length }, 'no-private', { name: undeclared, meant })
+    }
     const otherwise = javaHintAt(text, pos) ?? (code === 'syntax' ? syntaxHintAt(text, pos) : null)
     if (otherwise) throw new ScriptError(at, 'otherwise', { ...otherwise })
     throw new ScriptError(at, found === 'else' ? 'lonely-else' : code, { name: found })

@@ -18,7 +18,9 @@ import {
 import { compileExpression } from './expressions.ts'
 import { compileCode, declaredNames, findThis, hoistVariables } from './functions.ts'
 import { isLegacyScript } from './legacy.ts'
+import { atEndlessLoop } from './loops.ts'
 import { allocate, createMachine, type Machine, resetMachine } from './machine.ts'
+import { atMisspelling } from './misspelling.ts'
 import { reviveFunctions, settleState } from './node-state.ts'
 import { descendantsOf, type FunctionNode, isFunction, keyNameOf, parseScript } from './parse.ts'
 import { HOOKS, type Hook, isHook, predefinedNames, SPECIAL_GLOBALS } from './script-api.ts'
@@ -69,7 +71,8 @@ export function compile(
   const { machine, routines } = context
 
   const end = (failure: ScriptError): never => {
-    throw new Error(packDiagnostic(toDiagnostic(text, failure)))
+    const mistake = atEndlessLoop(failure, machine) ?? atMisspelling(failure, context.tree, text, machine)
+    throw new Error(packDiagnostic(toDiagnostic(text, mistake ?? failure)))
   }
   /** The states whose functions belong to this program. Any other has been cloned. */
   const revived = new WeakSet<Value[]>()
@@ -100,7 +103,9 @@ export function compile(
     }
     // Arguments may be shared with other nodes, and may not be values of the language.
     const spend = (entries: number): void => allocate(machine, entries, NO_RANGE)
-    return values.map((value) => copyValue(value, NO_RANGE, spend, { noValue: machine.noValue }))
+    return values.map((value) =>
+      copyValue(value, NO_RANGE, spend, { noValue: machine.noValue, keepsErrors: true }),
+    )
   }
 
   const program: Program = {
@@ -252,6 +257,8 @@ function createContext(
     onStep: listener?.step,
     routine: '',
     classes: [],
+    subclass: undefined,
+    guards: new Map(),
     labels: [],
     deferred: [],
     machine: createMachine(declaration, { noValue: isLegacy ? null : undefined, log: listener?.log }),

@@ -6,6 +6,7 @@ import {
   Closure,
   classOf,
   copyValue,
+  ERROR,
   type Fields,
   isHidden,
   isList,
@@ -49,7 +50,7 @@ export function toShown(value: Value): Value {
   const top = show(value, 0)
   for (const { fields, shown, depth } of queue)
     for (const [key, field] of Object.entries(fields))
-      if (key !== CLASS) shown[isHidden(key) ? privateNameOf(key) : key] = show(field, depth)
+      if (key !== CLASS && key !== ERROR) shown[isHidden(key) ? privateNameOf(key) : key] = show(field, depth)
   return top
 }
 

@@ -1,7 +1,8 @@
 /** The functions and constants of JavaScript that scripts can use, by the name under which they are written. */
 import { cbrt, cos, exp, ln, log2, log10, pow, sin } from '../core/math/math.ts'
-import { type Builtin, COPY, NOW } from './builtins.ts'
+import { type Builtin, COPY, ELAPSED, NOW } from './builtins.ts'
 import { fieldsOf } from './class-members.ts'
+import { ERROR_CLASSES, initialiseError } from './errors.ts'
 import { parseJson, stringify } from './json.ts'
 import { allocate, type Machine, randomFraction, spend } from './machine.ts'
 import { acos, acosh, asin, asinh, atan, atan2, atanh, cosh, expm1, log1p, sinh, tanh } from './math.ts'
@@ -124,6 +125,7 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
   'Math.random': { arity: [0, 0], run: (_, machine) => randomFraction(machine) },
 
   'Date.now': NOW,
+  'performance.now': ELAPSED,
   'console.log': LOG,
   'console.info': LOG,
   'console.debug': LOG,
@@ -175,9 +177,9 @@ export const STANDARD_FUNCTIONS: Readonly<Record<string, Builtin>> = {
     run: ([values], machine, at) =>
       new Set(toList(values ?? [], machine, at).map((value) => expectKey(value, at))),
   },
-  'new Error': errorNamed('Error'),
-  'new TypeError': errorNamed('TypeError'),
-  'new RangeError': errorNamed('RangeError'),
+  ...Object.fromEntries(ERROR_CLASSES.map((name) => [`new ${name}`, errorNamed(name)])),
+  // Subclasses call this by habit. An error has no stack here.
+  'Error.captureStackTrace': { arity: [1, 2], run: () => undefined },
 
   Boolean: unary(Boolean),
   String: unary(toText),
@@ -207,10 +209,7 @@ function numeric(compute: (...args: number[]) => number, arity: Builtin['arity']
 }
 
 function errorNamed(name: string): Builtin {
-  return {
-    arity: [0, 1],
-    run: ([message = ''], machine, at) => ({ name, message: toText(message, machine, at) }),
-  }
+  return { arity: [0, 2], run: (args, machine, at) => initialiseError({}, name, args, machine, at) }
 }
 
 function listOfFields(select: (key: string, value: Value) => Value): Builtin {

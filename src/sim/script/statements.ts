@@ -30,9 +30,11 @@ import {
   RETURN,
 } from './compile-context.ts'
 import { compileTry } from './exceptions.ts'
-import { compileFunction } from './functions.ts'
+import { compileFunction, declaredNames } from './functions.ts'
+import { guardResult, isGuardedReturn } from './guards.ts'
 import { missingFeature } from './hints.ts'
-import { spend, spendOnComparing } from './machine.ts'
+import { enterLoop, startPass } from './loops.ts'
+import { type Machine, type RunningLoop, spend, spendOnComparing } from './machine.ts'
 import { expectIterable, keysOf } from './member-access.ts'
 import { type AnyNode, countNodes, descendantsOf, isFunctionOrClass } from './parse.ts'
 import { fail, refuse, Thrown } from './script-error.ts'
@@ -101,11 +103,11 @@ export function compileStatement(node: AnyNode, context: CompileContext): Execut
 function compileDeclaration({ kind, declarations }: VariableDeclaration, context: CompileContext): Execute {
   const parts = declarations
     .filter(({ init }) => init || kind !== 'var')
-    .map(({ id, init }) => ({
+    .map(({ id, init }) => {
+      if (init && kind === 'const') context.guards.set(id, guardResult(init, context))
       // Compile the initialiser first: a variable is not in scope in it.
-      value: compileOptional(init, context),
-      store: compilePattern(id, context, kind),
-    }))
+      return { value: compileOptional(init, context), store: compilePattern(id, context, kind) }
+    })
   return (locals) => {
     for (const { store, value } of parts) store(locals, value(locals))
     return NORMAL
@@ -147,13 +149,23 @@ function runAll(statements: readonly Execute[], locals: Locals): ReturnType<Exec
 
 function compileBlock(node: BlockStatement, outer: CompileContext): Execute {
   const { context, hasFrame } = openScope(node, outer)
-  const statements = [
-    ...hoistFunctions(node.body, context),
-    ...node.body.map((one) => compileStatement(one, context)),
-  ]
+  const statements = hoistFunctions(node.body, context)
+  let isRuledOut = false
+  for (const one of node.body) {
+    if (isRuledOut) declareOnly(one, context)
+    else statements.push(compileStatement(one, context))
+    isRuledOut ||= isGuardedReturn(one, context)
+  }
   const [only] = statements
   if (only && statements.length === 1 && !hasFrame) return only
   return (locals) => runAll(statements, hasFrame ? [locals] : locals)
+}
+
+/** Declares the names of a statement that never runs, because the block's functions may mention them. */
+function declareOnly(node: AnyNode, { scope }: CompileContext): void {
+  if (node.type === 'ClassDeclaration' && node.id) scope.declare(node.id, false)
+  if (node.type === 'VariableDeclaration' && node.kind !== 'var')
+    for (const id of declaredNames(node)) scope.declare(id, node.kind === 'const')
 }
 
 function compileLabeled(node: LabeledStatement, outer: CompileContext): Execute {
@@ -209,8 +221,10 @@ function compileThrow(node: ThrowStatement, context: CompileContext): Execute {
 
 function compileIf(node: IfStatement, context: CompileContext): Execute {
   const test = context.expression(node.test, context)
-  const yes = compileStatement(node.consequent, context)
-  const no: Execute = node.alternate ? compileStatement(node.alternate, context) : () => NORMAL
+  const result = guardResult(node.test, context)
+  const yes: Execute = result === false ? () => NORMAL : compileStatement(node.consequent, context)
+  const no: Execute =
+    node.alternate && result !== true ? compileStatement(node.alternate, context) : () => NORMAL
   const trace = head([node.test], context, true)
   return (locals) => {
     trace(locals)
@@ -249,18 +263,33 @@ function compileSwitch(node: SwitchStatement, outer: CompileContext): Execute {
   }
 }
 
+/** Lists a loop among the running ones while it runs. */
+function tracked(
+  node: Loop,
+  machine: Machine,
+  run: (locals: Locals, loop: RunningLoop) => ReturnType<Execute>,
+): Execute {
+  return (locals) => {
+    const next = run(locals, enterLoop(machine, node))
+    machine.loops.pop()
+    return next
+  }
+}
+
 function compileWhile(node: WhileStatement | DoWhileStatement, context: CompileContext): Execute {
   const test = context.expression(node.test, context)
   const body = compileStatement(node.body, context)
   const trace = head([node.test], context)
-  return (locals) => {
+  const { machine } = context
+  return tracked(node, machine, (locals, loop) => {
     let next = node.type === 'DoWhileStatement' ? body(locals) : NORMAL
     while (next === NORMAL || next === CONTINUE) {
+      startPass(loop, machine)
       trace(locals)
       next = test(locals) ? body(locals) : BREAK
     }
     return next === BREAK ? NORMAL : next
-  }
+  })
 }
 
 function compileFor(node: ForStatement, outer: CompileContext): Execute {
@@ -274,7 +303,8 @@ function compileFor(node: ForStatement, outer: CompileContext): Execute {
   const body = compileStatement(node.body, context)
   const traceFirst = head(init ? [init, test] : [test], outer)
   const trace = head(update ? [test, update] : [test], context)
-  return (enclosing) => {
+  const { machine } = context
+  return tracked(node, machine, (enclosing, loop) => {
     traceFirst(enclosing)
     let locals = hasFrame ? [enclosing] : enclosing
     begin(locals)
@@ -283,11 +313,12 @@ function compileFor(node: ForStatement, outer: CompileContext): Execute {
       if (next === BREAK) return NORMAL
       if (next >= RETURN) return next
       if (hasFrame) locals = locals.slice()
+      startPass(loop, machine)
       trace(locals)
       step(locals)
     }
     return NORMAL
-  }
+  })
 }
 
 function compileForEach(node: ForOfStatement | ForInStatement, outer: CompileContext): Execute {
@@ -307,7 +338,8 @@ function compileForEach(node: ForOfStatement | ForInStatement, outer: CompileCon
   const body = compileStatement(node.body, context)
   const traceFirst = head([left, right], outer)
   const trace = head([left, right], context)
-  return (enclosing) => {
+  const { machine } = context
+  return tracked(node, machine, (enclosing, loop) => {
     traceFirst(enclosing)
     for (const value of values(enclosing)) {
       const locals = hasFrame ? [enclosing] : enclosing
@@ -315,10 +347,11 @@ function compileForEach(node: ForOfStatement | ForInStatement, outer: CompileCon
       const next = body(locals)
       if (next === BREAK) return NORMAL
       if (next >= RETURN) return next
+      startPass(loop, machine)
       trace(locals)
     }
     return NORMAL
-  }
+  })
 }
 
 /** Compiles what a `for…of` visits. The loop sees the entries that are added and deleted while it runs. */
@@ -327,7 +360,7 @@ function compileIterable(node: AnyNode, context: CompileContext): (locals: Local
   if (callee?.type === 'MemberExpression' && !callee.computed && callee.property.type === 'Identifier') {
     const { name } = callee.property
     // Anywhere else, these methods return a copy.
-    if (name === 'keys' || name === 'values' || name === 'entries') {
+    if (callee.object.type !== 'Super' && (name === 'keys' || name === 'values' || name === 'entries')) {
       const object = compileOwner(callee, context)
       return (locals) => {
         const owner = object(locals)
@@ -352,9 +385,18 @@ function compileKeys(node: AnyNode, context: CompileContext): (locals: Locals) =
 
 /** Wraps a statement so that it consumes fuel and notifies the line listener. */
 function line(node: AnyNode, context: CompileContext, compile: () => Execute): Execute {
+  const { machine, onStep } = context
   // Capture the scope first, without the variables that the statement declares.
-  const trace = head([node], context)
+  const trace = onStep && head([node], context)
   const act = compile()
+  // A shortcut for the hot path, which saves a call for each line.
+  if (!trace) {
+    const steps = countNodes(node)
+    return (locals) => {
+      spend(machine, steps, node)
+      return act(locals)
+    }
+  }
   return (locals) => {
     trace(locals)
     return act(locals)

@@ -2,12 +2,15 @@
 import { conversionOf } from './class-members.ts'
 import { MAX_VALUE_DEPTH } from './limits.ts'
 import { allocateString, callDeeper, checkStringLength, type Machine, spend } from './machine.ts'
+import { readEntry } from './member-access.ts'
 import { fail, type SourceRange } from './script-error.ts'
 import {
   Closure,
   classOf,
+  ERROR,
   expectInteger,
   failWrongType,
+  hasHiddenKeys,
   isList,
   isPrimitive,
   isRecordValue,
@@ -27,14 +30,30 @@ export function toText(value: Value, machine: Machine, at: SourceRange, depth = 
     const text = callDeeper(machine, 1 + depth, at, () => method.call([], at, value))
     return isPrimitive(text) ? String(text) : failWrongType(text, 'text', at)
   }
-  if (isError(value)) return allocateString(machine, value.name + (value.message && `: ${value.message}`), at)
-  return Object.prototype.toString.call(value)
+  return defaultText(value, machine, at, depth)
 }
 
-/** State is plain data, so an error is known only by its fields. */
-export function isError(value: Value): value is { name: string; message: string } {
-  if (!isRecordValue(value) || classOf(value)) return false
-  return typeof value.name === 'string' && value.name.endsWith('Error') && typeof value.message === 'string'
+/** Like the `toString` that an object inherits from JavaScript. */
+export function defaultText(value: Value, machine: Machine, at: SourceRange, depth = 0): string {
+  if (!errorClassOf(value)) return Object.prototype.toString.call(value)
+  const textOf = (key: string, fallback: string): string => {
+    const part = readEntry(value, key, machine, at)
+    if (part === undefined) return fallback
+    // As a list's entry, an object counts towards the limits on steps and nesting.
+    return isPrimitive(part) ? String(part) : joinList([part], '', machine, at, depth)
+  }
+  const name = textOf('name', 'Error')
+  const message = textOf('message', '')
+  return allocateString(machine, name && message ? `${name}: ${message}` : name + message, at)
+}
+
+/** Returns the built-in class of an error. One that has come in a message is known only by its fields. */
+export function errorClassOf(value: Value): string | undefined {
+  if (!isRecordValue(value)) return undefined
+  const { name, message, [ERROR]: className } = value
+  if (typeof className === 'string') return className
+  const isError = typeof name === 'string' && name.endsWith('Error') && typeof message === 'string'
+  return isError && !classOf(value) ? name : undefined
 }
 
 export function joinList(
@@ -110,7 +129,7 @@ export function formatLogLine(values: readonly Value[], charge?: (steps: number)
     else if (value instanceof Map) writeAll('Map {', value, '}', writeMapEntry)
     else {
       const type = classOf(value)
-      const fields = Object.entries(type ? publicFieldsOf(value) : value)
+      const fields = Object.entries(hasHiddenKeys(value) ? publicFieldsOf(value) : value)
       charge?.(fields.length)
       writeAll(type?.code.name ? `${type.code.name} {` : '{', fields, '}', writeField)
     }

@@ -23,6 +23,8 @@ export interface Fields {
 export const HIDDEN = '\0#'
 /** The key of an instance's class. */
 export const CLASS = '\0#class'
+/** The key of an error's built-in class, such as 'TypeError'. */
+export const ERROR = '\0#error'
 export const CODE_ID = '\0#code'
 export const FRAME = '\0#frame'
 export const MEMBERS = '\0#members'
@@ -39,17 +41,19 @@ export interface Code {
   /** The variables that it uses of that frame, and of those around it. */
   readonly captures: Iterable<{ readonly depth: number; readonly slot: number }>
   readonly call: (closure: Closure, args: readonly Value[], at: SourceRange, receiver: Value) => Value
-  /** Initialises a new instance, and returns the constructor's result. Absent if `new` cannot be used. */
-  readonly construct?: Code['call'] | undefined
+  /** Creates an instance of `target`, which is this class or a subclass. Absent if `new` cannot be used. */
+  readonly construct?:
+    | ((closure: Closure, args: readonly Value[], at: SourceRange, target: Closure) => Value)
+    | undefined
   /** The methods that a class gives its instances. */
   readonly methodNames?: readonly string[]
   /** The only closure of a top-level or built-in function, which all nodes share. */
   shared?: Closure
 }
 
-/** A method, or a getter and a setter. */
+/** A method, an inherited static field, or a getter and a setter. */
 export interface Member {
-  method?: Closure
+  value?: Value
   get?: Closure
   set?: Closure
 }
@@ -58,6 +62,7 @@ export interface ClassMembers {
   readonly ofInstance: Map<string, Member>
   readonly ofClass: Map<string, Member>
   readonly staticFields: Fields
+  readonly parent: Closure | undefined
 }
 
 /**
@@ -162,6 +167,11 @@ export function isHidden(key: string): boolean {
   return key.startsWith(HIDDEN)
 }
 
+/** Whether an object is an instance or an error. No other has hidden keys. */
+export function hasHiddenKeys(fields: Fields): boolean {
+  return classOf(fields) !== undefined || fields[ERROR] !== undefined
+}
+
 /** Returns an instance as a plain object, without its class and its private fields. */
 export function publicFieldsOf(instance: Fields): Fields {
   return Object.fromEntries(Object.entries(instance).filter(([key]) => !isHidden(key)))
@@ -178,6 +188,8 @@ export function toIndex(key: Value): Value {
 interface CopyRules {
   /** What becomes of `undefined`. */
   readonly noValue?: null | undefined
+  /** Whether an error stays one, whatever its name. */
+  readonly keepsErrors?: boolean
   /** Returns what stands for a function or an instance in the copy. */
   readonly replace?: (value: Closure | Fields) => Value
 }
@@ -190,7 +202,7 @@ export function copyValue(
   value: unknown,
   at: SourceRange,
   spend: (entries: number) => void,
-  { noValue, replace }: CopyRules = {},
+  { noValue, keepsErrors, replace }: CopyRules = {},
 ): Value {
   const copy = (one: unknown, depth: number): Value => {
     if (typeof one === 'number' || typeof one === 'string' || typeof one === 'boolean' || one === null)
@@ -211,15 +223,17 @@ export function copyValue(
       spend(one.size)
       return new Map(Array.from(one, ([key, item]) => [copy(key, depth + 1), copy(item, depth + 1)]))
     }
-    const isInstance = classOf(one as Fields) !== undefined
-    if (isInstance && replace) return replace(one as Fields)
-    const fields: Record<string, unknown> = isInstance ? publicFieldsOf(one as Fields) : { ...one }
+    const original = one as Fields
+    const isPlain = !hasHiddenKeys(original)
+    if (!isPlain && replace && classOf(original)) return replace(original)
+    const fields = isPlain ? { ...original } : publicFieldsOf(original)
     const values = Object.values(fields)
     spend(values.length)
     // A member list has only numbers, and turning its keys into strings is slow.
     if (values.some((item) => typeof item !== 'number'))
       for (const name of Object.keys(fields)) fields[name] = copy(fields[name], depth + 1)
-    return fields as Fields
+    if (!isPlain && keepsErrors && original[ERROR]) fields[ERROR] = original[ERROR]
+    return fields
   }
   return copy(value, 0)
 }

@@ -33,6 +33,8 @@ interface Props extends ChartSpec {
   background?(layout: ChartLayout): ReactNode
   /** Draws what series cannot express. */
   children?(layout: ChartLayout): ReactNode
+  /** Lays HTML over the chart, such as a handle. */
+  overlay?(layout: ChartLayout): ReactNode
 }
 
 /** Whether charts take the height that a flex column leaves them, instead of their own. */
@@ -75,6 +77,7 @@ export function Chart(props: Props) {
       ) : (
         surface
       )}
+      {props.overlay?.(layout)}
       <Legend series={series} title={legendTitle} />
     </div>
   )

@@ -28,7 +28,6 @@ export const INK_VARIABLES: Readonly<Record<Ink, string>> = {
   alarm: '--alarm',
   alarmText: '--alarm-text',
   follow: '--follow',
-  followSoft: '--follow-soft',
   ok: '--ok',
 }
 

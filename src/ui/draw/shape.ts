@@ -22,7 +22,6 @@ export type Ink =
   | 'alarm'
   | 'alarmText'
   | 'follow'
-  | 'followSoft'
   | 'ok'
 
 export interface Rect {

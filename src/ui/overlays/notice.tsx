@@ -9,8 +9,8 @@ interface Props {
   readonly text: string
   /** A toast reports no problem, so it is not an alert. Put it in an element with the role `status`. */
   readonly isToast?: boolean
-  /** A notice with a subject can be dismissed. It returns when the subject changes. */
-  readonly subject?: object | string
+  /** A notice with a cause can be dismissed. It returns when the cause changes. */
+  readonly cause?: object | string
   onDismiss?(): void
   /** The main button's text. */
   readonly label?: string
@@ -19,12 +19,12 @@ interface Props {
   readonly children?: ReactNode
 }
 
-export function Notice({ text, isToast, subject, onDismiss, label, act, children }: Props) {
+export function Notice({ text, isToast, cause, onDismiss, label, act, children }: Props) {
   const t = useMessages()
-  const [dismissed, setDismissed] = useState<Props['subject'] | null>(null)
-  if (dismissed === subject) return null
+  const [dismissed, setDismissed] = useState<Props['cause'] | null>(null)
+  if (dismissed === cause) return null
   const dismiss = (): void => {
-    setDismissed(subject)
+    setDismissed(cause)
     onDismiss?.()
   }
   return (
@@ -37,7 +37,7 @@ export function Notice({ text, isToast, subject, onDismiss, label, act, children
         </button>
       )}
       {children}
-      {subject !== undefined && <RoundButton icon="close" label={t.dismiss} onClick={dismiss} />}
+      {cause !== undefined && <RoundButton icon="close" label={t.dismiss} onClick={dismiss} />}
     </div>
   )
 }

@@ -5,9 +5,11 @@ import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { captionOf } from '../../model/caption/rules.ts'
 import { useCluster } from '../../model/read.ts'
-import { useLiveValue, usePlayer, useShown, useViewState } from '../../model/use-run.ts'
+import { stepAtCursor } from '../../model/simulated/current-step.ts'
+import { useLive, useLiveValue, usePlayer, useShown, useViewState } from '../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
-import { spreadsRumour } from '../../session/subject/followed.ts'
+import { replyTo } from '../../session/steps/reply.ts'
+import { spreadsRumour } from '../../session/topic/followed.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -34,6 +36,7 @@ export function Captioned({ run, views, children }: Props) {
           <Caption run={run} hasGraph={hasGraph} />
           {hasGraph && <KeyLine run={run} />}
           <div className="caption-tools">
+            {simulation && <ReplyButton run={simulation} />}
             {simulation && <ReturnButton run={simulation} />}
             <StopFollowing run={run} />
             <div className="view-tools" ref={setSlot} />
@@ -109,6 +112,21 @@ function UnderCaption({ text }: { readonly text: string }) {
     <p className="key-line" ref={ref}>
       <Names>{text}</Names>
     </p>
+  )
+}
+
+/** Leads from a request to its reply, past the messages that arrive in between. */
+function ReplyButton({ run: handle }: RunProps) {
+  const run = useLive(handle)
+  const { showReply } = useMessages().steps
+  const isHeld = usePlayer(run, ({ cursorTick, lastTick }) => cursorTick >= lastTick)
+  const step = useCapabilities(run).hasTrace && !isHeld ? stepAtCursor(run) : null
+  const reply = step && replyTo(run, step)
+  if (!reply) return null
+  return (
+    <button type="button" className="reply-button" onClick={() => void run.player.showArrival(reply)}>
+      {showReply}
+    </button>
   )
 }
 

@@ -1,38 +1,25 @@
-/** The code view: shows the protocol's script, to step through or to edit. */
+/** The code view: shows the protocol's script, or says why there is none. */
 import { parameterLabel, protocolName } from '../../locales/label.ts'
 import { useRun } from '../../model/use-run.ts'
-import { useStored } from '../../model/use-stored.ts'
 import type { RunProps } from '../../session/session.ts'
-import { draftKeyOf, readDraft } from '../../session/storage/drafts.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 import { listingRequirements, scriptOf } from '../../sim/script/listings/registry.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { formatSettingValue } from '../compare/describe-change.ts'
 import { useShell } from '../shell.ts'
-import { ScriptDebugger } from './debugger/debugger.tsx'
+import { Listing } from './listing.tsx'
 import './code.css'
 
-/** Shows the protocol's script in the debugger. */
 export function CodeView({ run }: RunProps) {
   const scenario = useRun(run, (state) => state.scenario)
   const text = scriptOf(scenario)
-  const { open } = useShell()
-  const edit = (line: number): void => open({ kind: 'editor', line })
-  const draft = useStored(() => readDraft(draftKeyOf(scenario)))
-  return text === null ? (
-    <NoListing scenario={scenario} edit={() => edit(1)} />
-  ) : (
-    <ScriptDebugger run={run} text={text} hasDraft={draft !== null && draft !== text} edit={edit} />
-  )
-}
-
-interface NoListingProps {
-  readonly scenario: Scenario
-  edit(): void
+  // The editor owns its text, so another script gets a new one.
+  return text === null ? <NoListing scenario={scenario} /> : <Listing key={text} run={run} text={text} />
 }
 
 /** Explains why there is no listing, and offers to write a script. */
-function NoListing({ scenario, edit }: NoListingProps) {
+function NoListing({ scenario }: { readonly scenario: Scenario }) {
+  const { open } = useShell()
   const messages = useMessages()
   const { codeView, format, parameters, protocolNames } = messages
   const required = listingRequirements(scenario).map(({ name, value }) =>
@@ -48,7 +35,7 @@ function NoListing({ scenario, edit }: NoListingProps) {
           ? codeView.notModelled(format.list(required))
           : codeView.noScript(protocolName(protocolNames, scenario.protocol))}
       </p>
-      <button type="button" onClick={edit}>
+      <button type="button" onClick={() => open({ kind: 'editor', line: 1 })}>
         {codeView.writeOwn}
       </button>
     </div>

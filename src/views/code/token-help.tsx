@@ -1,11 +1,9 @@
 /** Explains the built-in names and operators of a script, in a tooltip and in a list for the current line. */
 
-import { type PointerEvent, type ReactNode, useState } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import type { ReferenceEntry } from '../../locales/types.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { Tooltip } from '../../ui/overlays/tooltip.tsx'
 import { tokenizeLine } from './tokens.ts'
 
 interface Props {
@@ -41,49 +39,6 @@ export function ReferenceList({ entries }: { readonly entries: readonly Referenc
   )
 }
 
-interface HoveredToken {
-  readonly word: Element
-  readonly meaning: ReferenceEntry
-}
-
-interface TokenTooltip {
-  /** Event handlers for the element around the code. */
-  readonly handlers: {
-    onPointerMove(event: PointerEvent): void
-    onPointerDown(event: PointerEvent): void
-    onPointerLeave(): void
-  }
-  /** The tooltip, to render inside that element. */
-  readonly tip: ReactNode
-}
-
-/** Shows the meaning of the hovered token. `LineGlossary` offers the same to keyboard users. */
-export function useTokenTooltip(params: Params): TokenTooltip {
-  const messages = useMessages()
-  const [hovered, setHovered] = useState<HoveredToken | null>(null)
-  const updateHover = ({ target }: PointerEvent): void => {
-    const word = target instanceof Element && target.matches('code span') ? target : undefined
-    if (word === hovered?.word) return
-    const meaning = word ? helpFor(word.textContent ?? '', params, messages) : null
-    setHovered(word && meaning ? { word, meaning } : null)
-  }
-  const tip = (
-    <Tooltip anchor={hovered?.word ?? null}>
-      <code translate="no">{hovered?.meaning.written}</code>
-      <br />
-      {hovered?.meaning.means}
-    </Tooltip>
-  )
-  return {
-    handlers: {
-      onPointerMove: updateHover,
-      onPointerDown: updateHover,
-      onPointerLeave: () => setHovered(null),
-    },
-    tip,
-  }
-}
-
 /**
  * Returns a token's meaning, or null for names that the script defines. `params` are the run's parameters.
  */
@@ -100,6 +55,6 @@ export function helpFor(word: string, params: Params, messages: Messages): Refer
 
 /** Returns the meanings of a line's distinct tokens, in order. */
 export function helpForLine(line: string, params: Params, messages: Messages): readonly ReferenceEntry[] {
-  const found = new Set(tokenizeLine(line).map(({ text }) => text))
+  const found = new Set(tokenizeLine(line))
   return [...found].flatMap((word) => helpFor(word, params, messages) ?? [])
 }

@@ -1,4 +1,4 @@
-/** The script's first crash, for the editor, the debugger and the notice. */
+/** The script's first crash, for the editor, the Code view and the notice. */
 import { useMemo } from 'react'
 import { usePlayer, useRun } from '../../model/use-run.ts'
 import { firstScriptCrash, type ScriptCrash } from '../../session/script/script-crash.ts'

@@ -22,7 +22,7 @@ import { positionOf, radiusOf, type SceneInput } from './scene-input.ts'
 /** What a card should not cover. */
 interface Obstacles {
   /** The nodes that the card is about. */
-  readonly subjects: readonly number[]
+  readonly involved: readonly number[]
   /** Lists and labels that are read together with the card. */
   readonly texts: readonly Box[]
   /** Points along an arrow, which is still understood if a part of it is hidden. */
@@ -30,7 +30,7 @@ interface Obstacles {
 }
 
 /** How many pixels further from its preferred place a card will go to uncover each kind of obstacle. */
-const COSTS = { subject: 100_000, tool: 20_000, text: 10_000, bystander: 600, arrow: 80 }
+const COSTS = { involved: 100_000, tool: 20_000, text: 10_000, bystander: 600, arrow: 80 }
 const GAP = 4
 
 export function squareAt(at: Point, reach: number): Box {
@@ -42,20 +42,20 @@ function bodyBox(input: SceneInput, node: number, radii: number): Box {
 }
 
 /** Returns the other nodes' boxes. A large cluster has no gap that a card fits in, so they are then ignored. */
-function bystanders(input: SceneInput, subjects: readonly number[]): Box[] {
+function bystanders(input: SceneInput, involved: readonly number[]): Box[] {
   const { size, order } = input.cluster
   if (size > MAX_FULLY_LINKED) return []
-  return order.filter((node) => !subjects.includes(node)).map((node) => bodyBox(input, node, 1))
+  return order.filter((node) => !involved.includes(node)).map((node) => bodyBox(input, node, 1))
 }
 
 /** Moves a card from the `wanted` box to the nearest place in the room that covers as little as possible. */
-export function clearPlace(input: SceneInput, wanted: Box, { subjects, texts, arrow = [] }: Obstacles): Box {
+export function clearPlace(input: SceneInput, wanted: Box, { involved, texts, arrow = [] }: Obstacles): Box {
   const { room, tools = [] } = input.viewport
   const obstacles = [
-    ...subjects.map((node) => ({ box: bodyBox(input, node, RING_REACH), cost: COSTS.subject })),
+    ...involved.map((node) => ({ box: bodyBox(input, node, RING_REACH), cost: COSTS.involved })),
     ...tools.map((box) => ({ box, cost: COSTS.tool })),
     ...texts.map((box) => ({ box, cost: COSTS.text })),
-    ...bystanders(input, subjects).map((box) => ({ box, cost: COSTS.bystander })),
+    ...bystanders(input, involved).map((box) => ({ box, cost: COSTS.bystander })),
     ...arrow.map((point) => ({ box: squareAt(point, 6), cost: COSTS.arrow })),
   ]
   // On each axis, the best place is either where it is wanted or right beside an obstacle.
@@ -106,23 +106,23 @@ export function flightBetween(
   input: SceneInput,
   start: Point,
   end: Box,
-  subjects: readonly number[],
+  involved: readonly number[],
 ): Flight {
   const known = flights.get(input.positions) ?? new Map<string, Flight>()
   flights.set(input.positions, known)
   if (known.size > MAX_KEPT_FLIGHTS) known.clear()
-  const key = JSON.stringify([start, end, subjects])
-  const flight = known.get(key) ?? planFlight(input, start, end, subjects)
+  const key = JSON.stringify([start, end, involved])
+  const flight = known.get(key) ?? planFlight(input, start, end, involved)
   known.set(key, flight)
   return flight
 }
 
-function planFlight(input: SceneInput, start: Point, end: Box, subjects: readonly number[]): Flight {
+function planFlight(input: SceneInput, start: Point, end: Box, involved: readonly number[]): Flight {
   const { room, tools = [] } = input.viewport
   const obstacles = [
-    ...subjects.map((node) => bodyBox(input, node, 1)),
+    ...involved.map((node) => bodyBox(input, node, 1)),
     // The card has to arrive at its full size, even if it has no better place than over a bystander.
-    ...[...bystanders(input, subjects), ...tools, ...wallsAround(room)].filter((box) => !overlaps(box, end)),
+    ...[...bystanders(input, involved), ...tools, ...wallsAround(room)].filter((box) => !overlaps(box, end)),
   ]
   const finish = centreOf(end)
   const heading = directionOf(start, finish)
@@ -137,7 +137,7 @@ function planFlight(input: SceneInput, start: Point, end: Box, subjects: readonl
     return { x: clamp(x, left, right), y: clamp(y, top, bottom) }
   }
   // A card that changes nodes prefers to stay near the arrow between them.
-  const arrow = centroid(subjects.map((node) => positionOf(input, node)))
+  const arrow = centroid(involved.map((node) => positionOf(input, node)))
   const strayCost = distance(start, finish) > diagonal ? STRAY_COST / diagonal : 0
   const costOf = (swings: readonly [number, number]): number =>
     strayCost * distance(centreAt(swings, 0.5), arrow) +

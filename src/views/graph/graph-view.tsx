@@ -17,12 +17,15 @@ import {
 } from 'react'
 import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
+import { useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { lazy } from '../lazy.tsx'
 import { useShell } from '../shell.ts'
+import { layoutFor } from './arrangements.ts'
+import { DialHandle, useDialTimeout } from './dial-handle.tsx'
 import { GraphTools } from './graph-tools.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
@@ -49,7 +52,16 @@ export function GraphView({ run }: SessionProps) {
   const compared = useContext(ComparedRunContext)
   const cutting = usePartitionDraft()
   const sideA = cutting?.sideA ?? null
-  const page = useMemo(() => ({ t, compared, sideA }), [t, compared, sideA])
+  const arrange = useViewState(run, (viewState) => viewState.arrange)
+  const timeout = useDialTimeout(
+    cluster && layoutFor(cluster, arrange) === 'age' ? cluster.metric.limit : undefined,
+  )
+  const { axis, line, value, isDragged } = timeout
+  const hasHandle = timeout.slider !== null
+  const page = useMemo(
+    () => ({ t, compared, sideA, dial: hasHandle ? { axis, line, value, isDragged } : undefined }),
+    [t, compared, sideA, hasHandle, axis, line, value, isDragged],
+  )
   const renderer = useRenderer(run, stage, page)
   const pointer = useGraphPointer(run, renderer)
   const zoom = useZoom(stage, renderer, size)
@@ -84,7 +96,7 @@ export function GraphView({ run }: SessionProps) {
   })
   const walk = (event: KeyboardEvent): void => {
     const isPlain = !event.shiftKey && !event.altKey && !event.ctrlKey && !event.metaKey
-    if (!isPlain || !event.key.startsWith('Arrow')) return
+    if (!isPlain || !event.key.startsWith('Arrow') || event.target instanceof HTMLInputElement) return
     // Consume the key even if there is no node in that direction, or the page's shortcut would step a round.
     event.preventDefault()
     const next = nodeInDirection(renderer.current?.input?.positions ?? [], stop, event.key)
@@ -118,6 +130,7 @@ export function GraphView({ run }: SessionProps) {
           aria-label={t.lists.label}
           textAnchor="middle"
         />
+        {hasHandle && <DialHandle timeout={timeout} renderer={renderer} />}
         {cluster &&
           (isDense ? [stop] : cluster.order).map((node) => (
             <NodeButton

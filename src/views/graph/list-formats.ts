@@ -10,39 +10,46 @@ import { TAG_SIZE } from './layers/tags.ts'
 import type { FitOptions, ListSizes } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
+import { OUTLINE_REACH, RING_REACH } from './layout/list-placement.ts'
 import type { Viewport } from './layout/projection.ts'
-import { LARGE_ROWS, type RowFormat, STACKED_ROW, WIDE_ROW } from './tables/row.ts'
-import { LINE_HEIGHT, stripSize } from './tables/strip.ts'
+import { FULL_CARD, SHORT_CARD } from './tables/sentence-card.ts'
 import { fittingLines, type TableFormat, tableFormat } from './tables/table.ts'
 
+export const LINE_HEIGHT = 17
 export const NUMBER_SIZE = 13
 export const NUMBER_HEIGHT = LINE_HEIGHT - 2
 const COUNT_SIZE: Size = { width: 30, height: NUMBER_HEIGHT }
 const TABLE_BRIEF_SIZE: Size = { width: 62, height: NUMBER_HEIGHT }
 const MAX_LABELLED_WHILE_MOVING = 16
 const MAX_COMPACT_ROWS = 6
-const MAX_SHORT_STRIP = 8
-/** A presentation prefers less detail to smaller text. */
-const MIN_LARGE_SCALE = 0.9
 
 /** What each format needs of the picture. */
 const LIMITS = {
-  table: { maxRadius: 19, minSpacing: 135, minScale: 0.8 },
-  compactTable: { maxRadius: 15, minSpacing: 54, minScale: 0.9 },
-  // Many strips crowd the picture, so they give way to rows sooner.
-  longStrip: { maxRadius: 22, minSpacing: 92, minScale: 1 },
-  strip: { maxRadius: 22, minSpacing: 72, minScale: 0.8 },
-  wideRow: { maxRadius: 20, minSpacing: 58, minScale: 0.9 },
-  tag: { maxRadius: 12.8, minSpacing: 50, minScale: 0.8 },
-  label: { maxRadius: 22, minSpacing: 0, minScale: 0.8 },
+  table: { reach: OUTLINE_REACH, maxRadius: 19, minSpacing: 135, minScale: 0.8 },
+  compactTable: { reach: OUTLINE_REACH, maxRadius: 15, minSpacing: 54, minScale: 0.9 },
+  // A card comes closer to its node, which leaves more room for the ring of nodes.
+  card: { reach: RING_REACH, maxRadius: 18, minSpacing: 54, minScale: 0.8 },
+  tag: { reach: OUTLINE_REACH, maxRadius: 12.8, minSpacing: 50, minScale: 0.8 },
+  label: { reach: OUTLINE_REACH, maxRadius: 22, minSpacing: 0, minScale: 0.8 },
 }
 
 /** Two lines: when a node heard the rumour, and whether it has stopped spreading it. */
 const RUMOUR_LABELS: ListSizes = {
   level: 'number',
   sizeOf: () => ({ width: 104, height: 2 * NUMBER_HEIGHT }),
-  ...LIMITS.wideRow,
+  ...LIMITS.card,
 }
+
+const SENTENCES: ListSizes = { level: 'card', card: FULL_CARD, sizeOf: () => FULL_CARD, ...LIMITS.card }
+const SHORT_CARDS: ListSizes = {
+  level: 'number',
+  card: SHORT_CARD,
+  sizeOf: () => SHORT_CARD,
+  ...LIMITS.label,
+  reach: RING_REACH,
+}
+/** Two lines of a node table. */
+const TABLE_LINES: ListSizes = { level: 'card', sizeOf: () => ({ width: 116, height: 34 }), ...LIMITS.card }
 
 const TAGS: ListSizes = { level: 'number', isTag: true, sizeOf: () => TAG_SIZE, ...LIMITS.tag }
 
@@ -52,15 +59,6 @@ function tableLevel(table: TableFormat): ListSizes {
     table,
     sizeOf: () => table.size,
     ...LIMITS[table.isCompact ? 'compactTable' : 'table'],
-  }
-}
-
-function rowLevel(row: RowFormat): ListSizes {
-  return {
-    level: 'number',
-    row,
-    sizeOf: () => row.size,
-    ...LIMITS[row.form === 'stacked' ? 'label' : 'wideRow'],
   }
 }
 
@@ -82,16 +80,16 @@ export function listFormats(
     if (!cluster.hasShortNames)
       return { width: textWidth(cluster.name(node), NUMBER_SIZE, true), height: LINE_HEIGHT }
     if (lists?.capacity) return COUNT_SIZE
-    if (isWord && cluster.size <= MAX_FULLY_LINKED) return STACKED_ROW.size
+    if (isWord && cluster.size <= MAX_FULLY_LINKED) return SHORT_CARD
     if (lists?.table) return TABLE_BRIEF_SIZE
     if (cluster.detectsFailures) return TAG_SIZE
     return { width: isWord ? 78 : 54, height: NUMBER_HEIGHT }
   }
   const numbers: ListSizes =
     layout.isHoneycomb && lists ? TAGS : { level: 'number', sizeOf: numberSize, ...LIMITS.label }
-  const hasRows = lists !== null && cluster.detectsFailures && cluster.hasAllPairs
-  const smallest = cluster.size <= MAX_FULLY_LINKED ? rowLevel(STACKED_ROW) : numbers
-  const entries = hasRows ? [rowLevel(WIDE_ROW), smallest] : [numbers]
+  const hasSentences = lists !== null && cluster.detectsFailures && cluster.size <= MAX_FULLY_LINKED
+  let entries = hasSentences ? [SENTENCES, SHORT_CARDS] : [numbers]
+  if (lists?.table) entries = [TABLE_LINES, numbers]
   const options = {
     lists: entries.slice(-1),
     omits: !cluster.hasShortNames,
@@ -108,10 +106,7 @@ export function listFormats(
   // detail. A large overlay gets no labels, because they would hide the links.
   const keepsMoving = layout.keepsMoving === true && viewport.zoom.k === 1
   if (keepsMoving && cluster.size > MAX_LABELLED_WHILE_MOVING) return { ...options, lists: [] }
-  if (isOneRow && hasRows) {
-    const minScale = MIN_LARGE_SCALE * viewport.textScale
-    return { ...options, lists: [...LARGE_ROWS.map((row) => ({ ...rowLevel(row), minScale })), ...entries] }
-  }
+  if (isOneRow && cluster.detectsFailures) return { ...options, lists: entries }
 
   const lines = fittingLines(lists, (0.9 * viewport.room.height) / viewport.textScale)
   const hasCompact = !lists.table && lists.members.length <= MAX_COMPACT_ROWS
@@ -120,12 +115,5 @@ export function listFormats(
   const prefersCompact = hasCompact && viewport.textScale > 1 && lists.headings.detail === null
   const levels = [prefersCompact ? { ...full, minScale: 1 } : full]
   if (hasCompact) levels.push(tableLevel(tableFormat(lists, lines, true)))
-  const strip = stripSize(lists)
-  if (strip)
-    levels.push({
-      level: 'strip',
-      sizeOf: () => strip,
-      ...LIMITS[lists.members.length > MAX_SHORT_STRIP ? 'longStrip' : 'strip'],
-    })
   return { ...options, lists: [...levels, ...entries], omits: options.omits || keepsMoving }
 }

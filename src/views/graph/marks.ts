@@ -12,6 +12,7 @@ import { hasWrongSign, isWronglyJudged } from './layers/nodes.ts'
 import { ringsShown } from './layers/ring.ts'
 import { hasRoundMark, spreadLines } from './layers/spread.ts'
 import { holdoutsOf } from './layers/tags.ts'
+import { wrongNodes } from './layers/wrong-marks.ts'
 import { isGivenUp } from './layout/links.ts'
 import { type SceneInput, showsEntries } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
@@ -39,10 +40,8 @@ export function publishMarks(run: Session, input: SceneInput): void {
   const old = marksOf(run).get().names
   const names = new Set([...(input.cluster.motion === 'still' ? [] : (old ?? [])), ...marksIn(input)])
   if (names.size !== old?.size || [...names].some((name) => !old.has(name))) marksOf(run).set({ names })
-  const hasWholeLists = showsWholeLists(input)
-  if (hasWholeLists !== marksOf(run).get().hasWholeLists) marksOf(run).set({ hasWholeLists })
   const hasRows = input.level !== 'dot' && !input.formats.omits
-  if (hasRows !== marksOf(run).get().hasRows) marksOf(run).set({ hasRows })
+  marksOf(run).set({ hasWholeLists: showsWholeLists(input), hasRows })
 }
 
 function showsWholeLists({ cluster: { lists }, sizes, formats, observer, viewport }: SceneInput): boolean {
@@ -87,7 +86,7 @@ function entriesIn(input: SceneInput) {
   const entries = { labels: new Set<string>(), hasWrong: false, hasTimer: false }
   const isCovered = cluster.spread !== null && level !== 'table'
   if (!showsEntries(input) || !cluster.detectsFailures || isCovered) return entries
-  const members = level === 'number' && observer === null ? [cluster.focus] : cluster.order
+  const members = level !== 'table' && observer === null ? [cluster.focus] : cluster.order
   for (const node of observer === null ? cluster.order.filter(cluster.observes) : [observer])
     for (const member of members) {
       const belief = cluster.belief(node, member)
@@ -106,15 +105,15 @@ function marksIn(input: SceneInput): string[] {
   const links = drawnLinks(input).flatMap(({ states }) => (states ? [states] : []))
   const linkStates = new Set(links.map((ends) => (ends.some(isGivenUp) ? 'broken' : ends[0])))
   const entries = entriesIn(input)
-  // Tables and whole rows have room for the word.
-  const usesSigns = level !== 'table' && (input.sizes?.row?.form ?? 'stacked') === 'stacked'
+  // Tables and cards have room for the word.
+  const isLabelled = level === 'number' && !input.sizes?.card
   const isCrossedOut = (message: Pick<Call, 'to' | 'progress'>): boolean => !endsAtStoppedNode(input, message)
   const states = statesOf(cluster)
-  const hasLists = level === 'table' || (level === 'strip' && !spread)
+  const hasLists = level === 'table' || (level === 'card' && !spread)
   const { latest, earlier, wasted } = spreadLines(input)
   const rings = [...ringsShown(input)]
   const isShown = {
-    wrong: (entries.hasWrong && usesSigns) || hasWrongSign(input),
+    wrong: hasWrongSign(input) || wrongNodes(input).length > 0 || (entries.hasWrong && isLabelled),
     call: calls.length > 0 && !spread,
     'seed retry': calls.some(({ isSeedRetry }) => isSeedRetry),
     link: linkStates.has('alive'),
@@ -132,11 +131,11 @@ function marksIn(input: SceneInput): string[] {
     reply: [...latest, ...earlier].some(([, to]) => spread?.isByReply(to)),
     wasted: wasted.length > 0,
     rounds: spread !== null && order.some((node) => hasRoundMark(input, node)),
-    // Any other timer is a label, with its seconds.
     bar: level === 'table' && entries.hasTimer && lists?.drains === true,
-    bars: level === 'strip' && !spread && !lists?.table && input.observer === null,
     symbol: hasLists,
-    changed: (level === 'table' || merge !== null) && (step ? !step.isDelivery : calls.length > 0 && !spread),
+    changed:
+      (level === 'table' || merge !== null) &&
+      (step ? !step.isDelivery : calls.length > 0 && !spread && !cluster.isUntouched),
     struck: merge?.isLost === false && Boolean(merge.rows?.some((row) => !row.isNew && !row.isAgreed)),
     new: level === 'table' && messages.length > 0 && !input.isRoundOver && lists !== null,
     news: messages.some(({ isNews }) => isNews),

@@ -1,7 +1,7 @@
 /** Builds the key: the sentence or two below the caption that explain how to read the graph. */
 
 import type { Messages } from '../../locales/index.ts'
-import { type Cluster, isAboutSides } from '../../model/cluster.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
 import { pathTo } from './layers/spread.ts'
@@ -37,7 +37,7 @@ export function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages):
   const { topology, position, hasRounds, detectsFailures } = cluster
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
-  if (!isAboutSides(cluster) && cluster.order.some(isPurple)) return [metric.shadeKey]
+  if (cluster.order.some(isPurple)) return [metric.shadeKey]
   return [hasFailingLink(cluster) ? picture.links : '']
 }
 
@@ -61,7 +61,12 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): str
   const { picture } = t
   const isDial = layoutFor(cluster, arrange) === 'age'
   const hasOwnCalls =
-    !isDial && isHoneycomb(cluster) && isBetweenRounds(cluster) && !cluster.spread && !cluster.step
+    !isDial &&
+    isHoneycomb(cluster) &&
+    isBetweenRounds(cluster) &&
+    !cluster.spread &&
+    !cluster.step &&
+    cluster.calls().some(({ from, to }) => from === cluster.focus || to === cluster.focus)
   const sentences = [
     isDial && picture.dots,
     ...pictureKey(cluster, arrange, t),

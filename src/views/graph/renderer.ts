@@ -4,6 +4,7 @@
  */
 
 import type { Cluster } from '../../model/cluster.ts'
+import type { DialScale } from '../../model/presenters/presenter.ts'
 import { readCluster } from '../../model/read.ts'
 import { areSame } from '../../session/equality.ts'
 import type { Session } from '../../session/session.ts'
@@ -155,8 +156,9 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       const settings = [viewport, palette, pointed, page, run.viewState.get()]
       const now = [...settings, run.changes.get()]
       if (viewport === null || (stage.isAtRest && !forgets && areSame(now, sources))) return false
-      const current = readCluster(run, page.t)
-      if (current === null) return false
+      const read = readCluster(run, page.t)
+      if (read === null) return false
+      const current = withDial(read, page.dial)
       sources = now
 
       // With reduced motion each round is painted only once, so throttling could skip it.
@@ -164,7 +166,12 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       const isStill = cluster.motion === 'still'
       if (hasJumped(drawn?.input.cluster, cluster) || (forgets && isStill)) stage.forget()
       if (isStill) forgets = false
-      const staging = stage.step(cluster, run.viewState.get(), viewport, elapsedMs)
+      const staging = stage.step(
+        cluster,
+        { ...run.viewState.get(), isHeld: page.dial?.isDragged },
+        viewport,
+        elapsedMs,
+      )
       const input = sceneInputOf(run, cluster, staging, { ...page, pointed })
       const traffic = trafficOf(input)
       messageCanvas.classList.toggle('on-top', traffic.isOnTop)
@@ -232,6 +239,12 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       requestPaint()
     },
   }
+}
+
+function withDial(cluster: Cluster, dial: DialScale | undefined): Cluster {
+  const { metric, moment } = cluster
+  if (!dial || !metric.limit) return cluster
+  return { ...cluster, moment: [...moment, dial.axis], metric: { ...metric, ...metric.limit.rescaled(dial) } }
 }
 
 /**

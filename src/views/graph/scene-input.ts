@@ -6,6 +6,7 @@ import { shortKindName } from '../../locales/label.ts'
 import type { Call, Cluster, LabelledCall, ShownMessage } from '../../model/cluster.ts'
 import type { ComparedRun } from '../../model/compared-run.ts'
 import { type Muted, mutedOf } from '../../model/muted.ts'
+import type { DialScale } from '../../model/presenters/presenter.ts'
 import { isStorm } from '../../model/storm.ts'
 import type { Session } from '../../session/session.ts'
 import { readNode } from '../../session/view-state.ts'
@@ -37,6 +38,8 @@ export interface SceneContext {
   readonly pointed: MenuTarget | null
   /** The nodes on side A while a partition is being drawn. */
   readonly sideA: ReadonlySet<number> | null
+  /** The scale of the dial, if its timeout circle is a handle. */
+  readonly dial?: DialScale & { readonly isDragged: boolean }
   /** Overrides the player's playback speed, for an exported animation. */
   readonly roundsPerSecond?: number
 }

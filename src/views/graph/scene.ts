@@ -3,7 +3,6 @@
  * layer; an export uses both.
  */
 
-import { isAboutSides } from '../../model/cluster.ts'
 import { NO_CHANGES } from '../../model/lists/changes.ts'
 import { type Box, overlaps } from '../../ui/draw/geometry.ts'
 import { boxOfLabel } from '../../ui/draw/pen.ts'
@@ -20,6 +19,7 @@ import { markShapes, nodeShapes } from './layers/nodes.ts'
 import { selectedViewGroups } from './layers/selected-view.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
 import { probeLabels, stepScene, timedOutLinks } from './layers/step.ts'
+import { wrongMarkShapes } from './layers/wrong-marks.ts'
 import type { SceneInput } from './scene-input.ts'
 import { linkShapes } from './styles.ts'
 import type { TableInput } from './tables/table.ts'
@@ -68,6 +68,7 @@ export function graphScene(input: SceneInput): GraphScene {
     ...wallLabels(input),
     ...probeLabels(input),
   ]
+  marks.push(...wrongMarkShapes(input, () => [...taken(), ...marks.filter(isLabel).map(boxOfLabel)]))
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
     { kind: 'outlines', label: null, shapes: marks },
@@ -111,10 +112,9 @@ function tableInputOf(input: SceneInput): TableInput | null {
   return {
     lists,
     changes,
-    focus: cluster.hasStamps ? focus : null,
+    focus: cluster.hasStamps && !cluster.isUntouched ? focus : null,
     muted,
     t,
-    focusInk: isAboutSides(cluster) ? 'ink' : 'follow',
     hasVerdicts: cluster.detectsFailures,
     ...(spread && {
       marks: (observer, member) => member === spread.origin && spread.has(observer),

@@ -6,16 +6,19 @@
 import type { Cluster } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import { COMPARE, type ViewState } from '../../session/view-state.ts'
-import { between, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
+import { between, directionOf, distance, type Point, scaled } from '../../ui/draw/geometry.ts'
 import { layoutFor } from './arrangements.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
-import { fitLayout } from './layout/fit.ts'
+import { fitLayout, noteSize } from './layout/fit.ts'
 import type { Layout, LayoutName } from './layout/layout.ts'
+import { MAX_FULLY_LINKED } from './layout/links.ts'
+import { FINE_ANGLES, placeLists } from './layout/list-placement.ts'
 import { project, unproject, type Viewport } from './layout/projection.ts'
 import { listFormats } from './list-formats.ts'
 import type { Staging } from './scene-input.ts'
 import { styleOf } from './styles.ts'
+import { SHORT_CARD } from './tables/sentence-card.ts'
 import { clusterDuring, createSnapTimer, createStepTimer, FINISHED } from './transitions.ts'
 
 const LAYOUTS: Readonly<Record<LayoutName, (cluster: Cluster) => Layout>> = {
@@ -25,7 +28,11 @@ const LAYOUTS: Readonly<Record<LayoutName, (cluster: Cluster) => Layout>> = {
 }
 
 /** The part of the view state that affects the layout. */
-type StageState = Pick<ViewState, 'arrange'> & Partial<Pick<ViewState, 'oneRow' | 'present' | 'view'>>
+type StageState = Pick<ViewState, 'arrange'> &
+  Partial<Pick<ViewState, 'oneRow' | 'present' | 'view'>> & {
+    /** Whether the dial's timeout is being dragged, during which the dial holds still. */
+    readonly isHeld?: boolean
+  }
 
 export interface Stage {
   /**
@@ -83,7 +90,7 @@ export function createStage(): Stage {
       // Fitting is suspended during a drag, so force a new fit on release.
       if (at === null) target = null
     },
-    step(current, { arrange, oneRow = false, present = false, view }, viewport, elapsedMs) {
+    step(current, { arrange, oneRow = false, present = false, view, isHeld }, viewport, elapsedMs) {
       const stepProgress = advanceStep(current, elapsedMs)
       const cluster = clusterDuring(current, stepProgress)
       const layoutName = layoutFor(cluster, arrange)
@@ -96,8 +103,9 @@ export function createStage(): Stage {
       // On a projector whole lists are small, and in half of its width they cannot be read.
       const isOneRow = present && (oneRow || view === COMPARE || (current.isAboutFailure?.() ?? false))
       // Fit again when the recording changes, because its lists may have a different size.
-      let needsFit = !areSame([isOneRow, cluster.recording], fitKey)
-      fitKey = [isOneRow, cluster.recording]
+      const isPlaying = cluster.motion === 'playing'
+      let needsFit = !areSame([isOneRow, cluster.recording, isPlaying], fitKey)
+      fitKey = [isOneRow, cluster.recording, isPlaying]
       if (layout === null || !areSame(key, layoutKey)) {
         layout = LAYOUTS[layoutName](cluster)
         layoutKey = key
@@ -119,7 +127,15 @@ export function createStage(): Stage {
       // During a drag the picture keeps its scale, so that the node stays under the pointer.
       if (target === null || isResized || (needsFit && held === null)) {
         const formats = listFormats(cluster, layoutName, layout, viewport, isOneRow)
-        const geometry = fitLayout(layout, viewport, formats)
+        // Once the sentences have run out of room, they stay away until playback stops. Otherwise they would flicker.
+        const wasShort =
+          isPlaying && !isResized && target?.layout === layout && target.sizes?.card === SHORT_CARD
+        const geometry = fitLayout(
+          layout,
+          viewport,
+          wasShort ? { ...formats, lists: formats.lists.slice(-1) } : formats,
+          isHeld && !isResized ? target?.projection : undefined,
+        )
         target = { ...geometry, layoutName, layout, formats, viewport, progress: FINISHED }
       }
 
@@ -137,9 +153,33 @@ export function createStage(): Stage {
       shown = jumps || !shown ? target : glide(shown, target, lastGoals, share, held)
       const snaps = advanceSnaps(layout.links, elapsedMs)
       progress = stepProgress === 1 && snaps.size === 0 ? FINISHED : { step: stepProgress, snaps }
-      return progress === FINISHED ? shown : { ...shown, progress }
+      const isMoving = (isAnimating || shown !== target) && viewport.zoom.k === 1
+      const inView = isMoving ? withListsInView(shown) : shown
+      return progress === FINISHED ? inView : { ...inView, progress }
     },
   }
+}
+
+/**
+ * The fit finds room for the lists where the nodes will come to rest. On the way there, this turns a list aside that
+ * would leave the room or cover something, and hides it if that does not help.
+ */
+function withListsInView(shown: Staging): Staging {
+  const { sizes, scale, radius, positions, labelSides, layout, formats } = shown
+  if (sizes === null || positions.length > MAX_FULLY_LINKED) return shown
+  const placement = {
+    positions,
+    reach: sizes.reach,
+    links: [],
+    priority: formats.priority.filter((node) => labelSides[node] && !layout.isCrossing?.(node)),
+    radiusOf: () => radius,
+    sizeOf: (node: number) =>
+      scaled(formats.gone.includes(node) ? noteSize(sizes, node) : sizes.sizeOf(node), scale),
+    preferredSideOf: (node: number) => labelSides[node] as Point,
+    anglesOf: () => FINE_ANGLES,
+    mayOmit: true,
+  }
+  return { ...shown, labelSides: placeLists(placement, shown.viewport) ?? labelSides }
 }
 
 /**

@@ -88,6 +88,7 @@ export function useGraphPointer(
       point({ target, ...at })
     },
     onClick(event) {
+      if (event.target instanceof Element && event.target.closest('.timeout-handle')) return
       // Ignore the click that ends a text selection.
       if (
         getSelection()?.isCollapsed === false &&

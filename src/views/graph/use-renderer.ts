@@ -80,7 +80,7 @@ export function placeButton(button: HTMLElement, input: SceneInput): void {
   const node = Number(button.dataset.node)
   const position = input.positions[node]
   if (!position) return
-  const reach = Math.max(OUTLINE_REACH * radiusOf(input, node), MIN_BUTTON_REACH)
+  const reach = Math.max((input.sizes?.reach ?? OUTLINE_REACH) * radiusOf(input, node), MIN_BUTTON_REACH)
   button.style.width = `${2 * reach}px`
   button.style.height = `${2 * reach}px`
   button.style.setProperty('--spacing', `${Math.floor(input.spacing)}px`)

@@ -136,6 +136,7 @@ function isZoomGesture(event: Event, element: HTMLElement): boolean {
   }
   const isOn = (selector: string): boolean =>
     event.target instanceof Element && event.target.closest(selector) !== null
-  if (event instanceof MouseEvent) return event.button === 0 && !isOn('button, text, .cut-layer')
-  return (event as TouchEvent).touches.length > 1 || (k > 1 && !isOn('button, .cut-layer'))
+  if (event instanceof MouseEvent)
+    return event.button === 0 && !isOn('button, text, .cut-layer, .timeout-handle')
+  return (event as TouchEvent).touches.length > 1 || (k > 1 && !isOn('button, .cut-layer, .timeout-handle'))
 }

@@ -13,12 +13,17 @@ import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
 import { marksOf } from '../graph/marks.ts'
 import { styleOf } from '../graph/styles.ts'
-import { matrixLegendItems } from '../matrix/legend-items.ts'
+import { type Mark, matrixLegendItems } from '../matrix/legend-items.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import type { LegendItem, LegendItems } from './item.ts'
 import { arrowSymbol, drawn, LEGEND_SYMBOLS, labelSymbol, ringSymbol, STATE_SYMBOLS } from './symbols.ts'
 
-export function legendItems(run: Run, t: Messages, signs = legendOf(supportedViews(run))): LegendItem[] {
+export function legendItems(
+  run: Run,
+  t: Messages,
+  signs = legendOf(supportedViews(run)),
+  seenInMatrix?: Set<Mark>,
+): LegendItem[] {
   if (signs === null) return []
   const killed: LegendItem = {
     name: MUTED_DOWN,
@@ -28,7 +33,7 @@ export function legendItems(run: Run, t: Messages, signs = legendOf(supportedVie
   }
   const wrong: LegendItem = { name: 'wrong', sign: LEGEND_SYMBOLS.wrong, text: t.verdicts.legend }
   const items = (all: LegendItems): LegendItem[] => all.filter((item) => item !== false && item !== undefined)
-  if (signs !== 'all') return items(matrixLegendItems(run, t))
+  if (signs !== 'all') return items(matrixLegendItems(run, t, seenInMatrix))
   const all = items([
     { name: 'told now', sign: LEGEND_SYMBOLS.toldNow, text: t.picture.following.legend.toldNow },
     { name: 'told', sign: LEGEND_SYMBOLS.told, text: t.picture.following.legend.told },
@@ -107,7 +112,6 @@ function listItems(run: Run, t: Messages): LegendItems {
       text: symbol.text,
     },
     { name: 'bar', sign: LEGEND_SYMBOLS.bar, text: t.legend.timeLeft },
-    { name: 'bars', sign: LEGEND_SYMBOLS.bars, text: t.legend.bars },
     { name: 'struck', sign: LEGEND_SYMBOLS.refused, text: t.legend.refused },
     { name: 'changed', sign: LEGEND_SYMBOLS.changed, text: t.legend.changed },
     { name: 'new', sign: LEGEND_SYMBOLS[capacity === null ? 'newRow' : 'lowerRow'], text: t.legend.isNew },

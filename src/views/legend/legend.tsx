@@ -20,6 +20,7 @@ import { MAX_HEIGHT_XL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Menu } from '../../ui/overlays/menu.tsx'
 import { marksOf } from '../graph/marks.ts'
+import type { Mark } from '../matrix/legend-items.ts'
 import type { LegendItem } from './item.ts'
 import { legendItems } from './items.ts'
 import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
@@ -28,7 +29,8 @@ import { type LegendSymbol, SYMBOL_SIZE } from './symbols.ts'
 export function Legend({ run: handle }: RunProps) {
   const run = useLive(handle)
   const marks = useStore(marksOf(run))
-  const items = legendItems(run, useMessages())
+  const [seenInMatrix] = useState(() => new Set<Mark>())
+  const items = legendItems(run, useMessages(), legendOf(supportedViews(run)), seenInMatrix)
   const [cached] = useState(lastValue<readonly LegendItem[]>)
   // Playback rarely changes an item. The symbols are functions, so the key has the state that they come from.
   const entries = cached(

@@ -69,10 +69,7 @@ export const LEGEND_SYMBOLS = {
   ring: all(arc(0, 0.7, alive.fill), arc(0.72, 0.98, verdict.fill)),
   wrong: drawn((pen) => drawWrongSign(pen, { x: 0, y: 0 }, 7)),
   holdout: drawn((pen) =>
-    pen.rect(
-      { x: -7, y: -7, width: 14, height: 14 },
-      { fill: 'followSoft', ink: 'follow', line: 2, radius: 4 },
-    ),
+    pen.rect({ x: -7, y: -7, width: 14, height: 14 }, { fill: 'mute', ink: 'ink', line: 2, radius: 4 }),
   ),
   killed: cross(4.5, 'alarm'),
   link: link('bodyEdge'),
@@ -110,10 +107,6 @@ export const LEGEND_SYMBOLS = {
   bar: drawn((pen) => {
     pen.rect({ x: -8, y: -3, width: 16, height: 6 }, { fill: 'mute', radius: 3 })
     pen.rect({ x: -8, y: -3, width: 10, height: 6 }, { fill: alive.fill, radius: 3 })
-  }),
-  bars: drawn((pen) => {
-    pen.strokes([-5, 7, -5, -7, 0, 7, 0, -7, 5, 7, 5, -7], 'mute', 4)
-    pen.strokes([-5, 7, -5, -6, 0, 7, 0, 2, 5, 7, 5, -2], alive.fill, 4)
   }),
   changed: drawn((pen) =>
     pen.rect({ x: -7.5, y: -5.5, width: 15, height: 11 }, { fill: 'changed', ink: 'bodyEdge', radius: 3 }),

@@ -9,7 +9,7 @@ import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import { drawBeliefLabel } from '../beliefs/label.ts'
 import { drawTimeLeft } from '../graph/tables/table.ts'
 import { boxOf, type Grid, grown, rowBox } from './geometry.ts'
-import { focusOf, type MatrixInput } from './input.ts'
+import type { MatrixInput } from './input.ts'
 
 const VALUE_SIZE = 13
 const SMALL_SIZE = 11
@@ -27,7 +27,6 @@ interface Entry {
   /** The word under the number, unless a bar says it. */
   readonly state: string
   readonly isSelf: boolean
-  readonly isFocus: boolean
   /** Whether it is a suspicion or a verdict, which is written on a label. A rumour's phases are neither. */
   readonly hasLabel: boolean
   /** The state in the words for a wrong belief; null if it is not wrong. */
@@ -53,8 +52,6 @@ export function entryShapes({ cluster, pairs, axes, t }: MatrixInput, grid: Grid
   if (entryScale === null || cluster.lists === null) return []
   const shapes: Shape[] = []
   const size = scaled(grid.cell, 1 / entryScale)
-  // While an update is followed, only its holders are purple.
-  const focus = spread ? null : focusOf(cluster)
   for (let at = first.row; at < first.row + grid.rows; at++) {
     const observer = axes.rows[at] as number
     const sent = listsAsSent(cluster, observer)
@@ -76,7 +73,6 @@ export function entryShapes({ cluster, pairs, axes, t }: MatrixInput, grid: Grid
         old: step?.changes(observer, member) ?? null,
         state: hasState ? row.state : '',
         isSelf,
-        isFocus: member === focus || holdsFollowed,
         hasLabel: cluster.detectsFailures && !isSelf && isSuspectedOrFailed(row.belief),
         wrongState: lists.checkVerdict(observer, member, row.belief) && t.verdicts.label(row.state),
         hasFollowed: holdsFollowed && (!sent || sent.stamp(observer, member) >= (spread.stamp ?? 0)),
@@ -105,7 +101,7 @@ function backgroundOf({ old, isSelf, hasLabel, hasFollowed }: Entry): Parameters
 }
 
 function drawEntry(pen: Pen, size: Size, entry: Entry): void {
-  const { row, old, state, isFocus } = entry
+  const { row, old, state } = entry
   const background = backgroundOf(entry)
   if (background) pen.rect(grown({ x: 0, y: 0, ...size }, -1.5), { ...background, radius: 4 })
 
@@ -133,14 +129,14 @@ function drawEntry(pen: Pen, size: Size, entry: Entry): void {
   if (row.belief !== LIVE || row.left === null || isNewState) {
     const word = { text: state, size: SMALL_SIZE, bold: isNewState, ink: 'soft' } as const
     drawLine(pen, size.width, y, word, isNewState ? old.state : null)
-    if (row.left !== null) drawTimeLeft(pen, { ...bar, y: size.height - 4, height: 2 }, row, isFocus)
+    if (row.left !== null) drawTimeLeft(pen, { ...bar, y: size.height - 4, height: 2 }, row)
   } else if (isNewValue && !hasOld) {
     drawStruck(pen, old.value, (size.width - textWidth(old.value, SMALL_SIZE)) / 2, y)
   } else if (row.brief !== row.value && (size.width >= WIDE_CELL || size.height >= TALL_CELL)) {
     // The bar depends on another number, such as φ.
     drawLine(pen, size.width, y - 1, { text: row.brief, size: SMALL_SIZE, bold: false, ink: 'soft' }, null)
-    drawTimeLeft(pen, { ...bar, y: y + 5, height: 2 }, row, isFocus)
-  } else drawTimeLeft(pen, bar, row, isFocus)
+    drawTimeLeft(pen, { ...bar, y: y + 5, height: 2 }, row)
+  } else drawTimeLeft(pen, bar, row)
 }
 
 function drawLabel(pen: Pen, cell: Size, y: number, { row, state, wrongState }: Entry): void {

@@ -37,7 +37,7 @@ export function litRows({ cluster: { step }, pairs }: MatrixInput): readonly num
 }
 
 /** The cell that the lens shows until the user picks one: where the step happens, or in the focus member's column. */
-export function subjectCell({ step, focus }: Cluster): Pair {
+export function topicCell({ step, focus }: Cluster): Pair {
   const timeout = step?.timeouts[0]
   if (timeout) return { observer: timeout.observer, subject: timeout.member }
   return { observer: step?.calls[0]?.to ?? focus, subject: focus }

@@ -5,7 +5,6 @@ import { readMemberLists } from '../../model/lists/rows.ts'
 import { MUTED_DOWN } from '../../model/muted.ts'
 import { readCluster } from '../../model/read.ts'
 import { beliefsShown } from '../../model/simulated/beliefs.ts'
-import { createVerdictCheck } from '../../model/verdicts.ts'
 import type { Run } from '../../session/session.ts'
 import { COMPARE } from '../../session/view-state.ts'
 import { beliefName, isFailed, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
@@ -18,7 +17,7 @@ import { drawn, LEGEND_SYMBOLS, type LegendSymbol, STATE_SYMBOLS, SYMBOL_SIZE } 
 import { cellStyle, styleShapes } from './cell-style.ts'
 
 /** A belief as an index into BELIEFS, a node's state in the margins, or a belief that is wrong. */
-type Mark = number | ActualState | 'wrong verdict' | 'wrong suspicion'
+export type Mark = number | ActualState | 'wrong verdict' | 'wrong suspicion'
 
 const STATES = [
   ['paused', 'frozen'],
@@ -26,8 +25,12 @@ const STATES = [
   ['absent', 'absent'],
 ] as const
 
-export function matrixLegendItems(run: Run, t: Messages): LegendItems {
-  const marks = new Set([...marksShown(run, t), ...comparedMarks(run)])
+/** While the cursor moves, marks are added to the caller's `seen` but not removed, so its legend does not flicker. */
+export function matrixLegendItems(run: Run, t: Messages, seen = new Set<Mark>()): LegendItems {
+  const cluster = readCluster(run, t)
+  if (cluster?.motion === 'still') seen.clear()
+  for (const mark of marksShown(cluster)) seen.add(mark)
+  const marks = new Set([...seen, ...comparedMarks(run)])
   const { stateText, drains } = readMemberLists(run, t)
   const { hasMatrixNumbers } = marksOf(run).get()
   const beliefItem = (belief: number): LegendItem => ({
@@ -61,17 +64,9 @@ function comparedMarks({ viewState, protocol }: Run): readonly Mark[] {
   return isCompared && detectsFailures(protocol) ? [...protocol.beliefs, 'wrong verdict'] : []
 }
 
-const lastShown = new WeakMap<Run, ReadonlySet<Mark>>()
-
-/** While the cursor moves, marks are added but not removed, so the legend does not flicker. */
-function marksShown(run: Run, t: Messages): ReadonlySet<Mark> {
-  const cluster = readCluster(run, t)
-  const marks = new Set(cluster?.motion === 'still' ? [] : lastShown.get(run))
-  const blocks = run.samples?.current?.blocks
-  if (blocks) for (const mark of blockMarks(run, blocks)) marks.add(mark)
-  else if (cluster && !run.samples) for (const mark of pairMarks(cluster)) marks.add(mark)
-  lastShown.set(run, marks)
-  return marks
+function marksShown(cluster: Cluster | null): Iterable<Mark> {
+  if (cluster?.hasAllPairs) return pairMarks(cluster)
+  return cluster?.overview?.blocks ? blockMarks(cluster, cluster.overview.blocks) : []
 }
 
 const wrongMark = (belief: number): Mark => (isFailed(belief) ? 'wrong verdict' : 'wrong suspicion')
@@ -91,8 +86,10 @@ export function pairMarks(cluster: Cluster): ReadonlySet<Mark> {
 }
 
 /** Only the close-up of one block says which beliefs are wrong. */
-function blockMarks(run: Run, { counts, pairs, place, side }: BeliefBlocks): ReadonlySet<Mark> {
-  const checkVerdict = createVerdictCheck(run, run.frame)
+function blockMarks(
+  { checkVerdict }: Cluster,
+  { counts, pairs, place, side }: BeliefBlocks,
+): ReadonlySet<Mark> {
   const marks = new Set<Mark>()
   for (const [at, count] of counts.entries()) if (count > 0) marks.add(at % BLOCK_KINDS)
   for (const [at, belief] of pairs.entries()) {

@@ -68,8 +68,7 @@ function columnMargin(input: MatrixInput, grid: Grid): Scene {
       : { x, y: grid.y - SYMBOL_OFFSET * textPx }
     addStateSymbol(shapes, input, node, symbol, width, 'column')
     if (!cluster.hasShortNames || !hasName(at)) return
-    const heading = label(name, { x, y }, textPx, node === focus)
-    shapes.push(node === focus ? { ...heading, ink: 'follow' } : heading)
+    shapes.push(label(name, { x, y }, textPx, node === focus))
   })
   return shapes
 }

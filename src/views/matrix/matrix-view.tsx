@@ -32,7 +32,7 @@ import {
   type Grid,
   scrollingLayout,
 } from './geometry.ts'
-import { actorsOf, subjectCell } from './input.ts'
+import { actorsOf, topicCell } from './input.ts'
 import { MatrixGrid } from './matrix-grid.tsx'
 import { type MatrixPicture, matrixScene, paintMatrix } from './picture.ts'
 import { pairPicture } from './scene.ts'
@@ -90,7 +90,7 @@ function Matrix({ run, other, cluster, pairs }: Props) {
     const viewport = { ...surface, textScale: surface.palette.textScale, coarse }
     const dimensions = { rows: axes.rows.length, columns: axes.columns.length }
     const picked = positionOf(axes, magnified ?? described)
-    const around = picked ?? positionOf(axes, subjectCell(cluster)) ?? FIRST_CELL
+    const around = picked ?? positionOf(axes, topicCell(cluster)) ?? FIRST_CELL
     const layout = cluster.hasShortNames
       ? fittedLayout(dimensions, viewport, around, picked !== null)
       : scrollingLayout(axes.columns.map(cluster.name), axes.rows.length, viewport, scroll)

@@ -155,7 +155,7 @@ function outlineGap({ cell }: Grid): number {
 function focusOutline({ cluster, axes, layout: { grid } }: MatrixInput): Scene {
   const top = { ...grid.first, column: axes.columns.indexOf(focusOf(cluster) ?? -1) }
   if (!isInGrid(grid, top)) return []
-  return [outlinedRect(grown(boxOf(grid, top, grid.rows), outlineGap(grid)), 'follow', 1.5)]
+  return [outlinedRect(grown(boxOf(grid, top, grid.rows), outlineGap(grid)), 'soft', 1.5)]
 }
 
 /** Outlines the list of the node as which the cluster is viewed, or else of the marked one. A step has its own outlines. */

@@ -1,7 +1,7 @@
 /** The chart of one member's age at every observer, against the timeout. */
 import './age-chart.css'
 import { line, ticks } from 'd3'
-import { type AgePoint, type Ages, readAges } from '../../model/simulated/ages.ts'
+import { type AgePoint, type Ages, ageMeasureOf, readAges } from '../../model/simulated/ages.ts'
 import { observerInStep } from '../../model/simulated/current-step.ts'
 import type { NodeProps } from '../../model/use-run.ts'
 import type { LiveProps } from '../../session/session.ts'
@@ -13,10 +13,14 @@ import { fontScale } from '../../ui/draw/text-width.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { TimeoutHandle } from '../timeout/timeout-handle.tsx'
+import { type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 
 const HEIGHT_PX = 164
 /** A presentation has larger type, and shares its column with a node's actions. */
 const PRESENTED_HEIGHT_PX = 132
+/** The handle's knob is mostly in the margin, where it covers no line. */
+const KNOB_OUTSET_PX = 5
 
 const VERDICT_STYLES = [
   { kind: 'false-positive', color: 'alarm-text', marker: 'wrong' },
@@ -26,17 +30,22 @@ const VERDICT_STYLES = [
 
 /** Shows nothing if the protocol or the recording has no age to plot. */
 export function AgeChart({ run, node }: NodeProps) {
-  const ages = readAges({ run, frame: run.frame, t: useMessages() }, node, observerInStep(run, node))
-  return ages && <AgeSection run={run} ages={ages} />
+  const source = { run, frame: run.frame, t: useMessages() }
+  const measure = ageMeasureOf(source)
+  const name = measure?.kind === 'phi' ? 'threshold' : 'tFailMs'
+  const timeout = useTimeout(measure ? { name, value: measure.limit } : undefined)
+  const ages = readAges(source, node, observerInStep(run, node), timeout.axis)
+  return ages && <AgeSection run={run} ages={ages} timeout={timeout} />
 }
 
-function AgeSection({ run, ages }: LiveProps & { readonly ages: Ages }) {
+function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; readonly timeout: Timeout }) {
   const { ages: t, format } = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
   const { kind, member, limit, emphasised, lines, observers, headStartMs } = ages
   const { params } = run.schedule.scenario
   const limitName = kind === 'phi' ? t.threshold : t.timeout
-  const highTicks = ticks(0, ages.top, 2).filter((value) => value > limit + 0.35 * ages.top)
+  const highTicks = ticks(0, ages.top, 2).filter((value) => value > timeout.line + 0.35 * ages.top)
+  const describe = kind === 'phi' ? format.number : format.exactSeconds
   // Marks on every line would pile up.
   const series = VERDICT_STYLES.map(
     (style): Series => ({
@@ -55,7 +64,7 @@ function AgeSection({ run, ages }: LiveProps & { readonly ages: Ages }) {
     }),
   ).filter(({ points }) => points.length > 0)
   return (
-    <section className="age-chart" ref={ref}>
+    <section className="age-chart" data-holds-still ref={ref}>
       <h2>
         <Names>{t.heading[kind](member)}</Names>
       </h2>
@@ -69,16 +78,25 @@ function AgeSection({ run, ages }: LiveProps & { readonly ages: Ages }) {
         x={{ domain: ages.domain, unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
         y={{
           domain: [0, ages.top],
-          unit: kind === 'phi' ? undefined : 'ms',
-          ticks: [0, limit, ...highTicks],
+          ticks: [0, timeout.line, ...highTicks],
+          format: (value) => describe(value === timeout.line ? timeout.value : value),
           marginFor: limitName,
         }}
         series={series}
-        background={(layout) => <AgeLines ages={ages} layout={layout} />}
+        background={(layout) => <AgeLines ages={ages} limit={timeout.line} layout={layout} />}
+        overlay={({ left, right, y }) => (
+          <TimeoutHandle
+            timeout={timeout}
+            direction="vertical"
+            path={`M${left},${y(timeout.line)}H${right}`}
+            knob={{ x: right + KNOB_OUTSET_PX, y: y(timeout.line) }}
+            valueAt={(point) => y.copy().clamp(false).invert(point.y)}
+          />
+        )}
       >
         {({ left, y, linePx }) => (
           // In the margin, above its value, no line or mark can cover it.
-          <text className="limit-label" x={left - 6} y={y(limit) - 0.65 * linePx} textAnchor="end">
+          <text className="limit-label" x={left - 6} y={y(timeout.line) - 0.65 * linePx} textAnchor="end">
             {limitName}
           </text>
         )}
@@ -97,7 +115,15 @@ function AgeSection({ run, ages }: LiveProps & { readonly ages: Ages }) {
 }
 
 /** The lines have gaps and run off the top of the chart, so they are not series. */
-function AgeLines({ ages, layout }: { readonly ages: Ages; readonly layout: ChartLayout }) {
+function AgeLines({
+  ages,
+  limit,
+  layout,
+}: {
+  readonly ages: Ages
+  readonly limit: number
+  readonly layout: ChartLayout
+}) {
   const t = useMessages().ages
   const { left, right, top, bottom, x, y } = layout
   const unclampedY = y.copy().clamp(false)
@@ -136,7 +162,7 @@ function AgeLines({ ages, layout }: { readonly ages: Ages; readonly layout: Char
           />
         ))}
       </svg>
-      <path className="limit" d={`M${left},${y(ages.limit)}H${right}`} />
+      <path className="limit" d={`M${left},${y(limit)}H${right}`} />
     </>
   )
 }

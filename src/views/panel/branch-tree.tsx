@@ -7,6 +7,7 @@ import { describeActions } from '../../model/describe-actions.ts'
 import { usePlayer, useRun } from '../../model/use-run.ts'
 import { type Branch, updateBranch } from '../../session/branches.ts'
 import type { RunProps } from '../../session/session.ts'
+import { visitOf } from '../../session/visits.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { roundOf } from '../../sim/core/time/clock.ts'
@@ -64,7 +65,8 @@ function BranchRow({ run, branch }: RunProps & { readonly branch: Branch }) {
   const current = useRun(run, (state) => state.branch)
   const { branches } = t.recording
   const { ticksPerRound, roundMs } = branch.scenario.params
-  const name = branchName(branch, t)
+  const isHome = useRun(run, (state) => visitOf(state, 'lesson')?.home === branch.id)
+  const name = isHome && !branch.name ? t.lessons.home : branchName(branch, t)
   const isCurrent = branch.id === current
   // The current branch's `seenTick` is only updated on leaving it, so use the cursor too.
   const seenTick = usePlayer(run, (state) =>

@@ -2,32 +2,23 @@
 
 import type { Messages } from '../../locales/index.ts'
 import { useCapabilities } from '../../model/capabilities.ts'
-import { Figure, OldestFigure } from '../../model/presenters/figure.tsx'
+import { countsFailures, tableFigures, traceFigures } from '../../model/figures/status.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
-import { hasMeaningfulAge, isTimestamp, stampAges } from '../../model/presenters/stamps.ts'
-import { clockSkewMs, inboundDelayMs, slowdownOf } from '../../model/simulated/actual-state.ts'
+import type { TablePresenter } from '../../model/presenters/tables/presenter.ts'
 import { actualSides } from '../../model/simulated/sides.ts'
 import { isStorm } from '../../model/storm.ts'
-import { useLive, useViewState } from '../../model/use-run.ts'
-import { isEmbedded } from '../../session/page-parts.ts'
+import { useLive } from '../../model/use-run.ts'
 import type { LiveProps, Run, RunProps } from '../../session/session.ts'
-import { selectPair } from '../../session/view-state.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT } from '../../sim/core/records/event.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
-import {
-  countGivenUp,
-  countJoined,
-  type DetectionCounts,
-  isDetectedByAll,
-} from '../../sim/trace/queries/detection.ts'
+import { countGivenUp, type DetectionCounts, isDetectedByAll } from '../../sim/trace/queries/detection.ts'
 import {
   type Condition,
   informedIn,
   lastUnknownPair,
   type Metrics,
   metricsOf,
-  oldestTrusted,
 } from '../../sim/trace/queries/metrics.ts'
 import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { falsePositivesAt, outOfDateAt } from '../../sim/trace/queries/verdicts.ts'
@@ -35,7 +26,9 @@ import { Icon, type IconName } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { DetectorProperties } from './detector-properties.tsx'
+import { FigureList } from './figure-list.tsx'
 import { SampleSummary } from './sample-summary.tsx'
+import './cluster-summary.css'
 
 const ICONS: Readonly<Record<Condition, IconName>> = {
   converged: 'check',
@@ -52,28 +45,35 @@ const ICONS: Readonly<Record<Condition, IconName>> = {
 export function ClusterSummary({ run: handle }: RunProps) {
   const run = useLive(handle)
   const { hasTrace } = useCapabilities(run)
-  const { Summary } = presenterFor(run.protocol)
+  const t = useMessages()
+  const { Summary, table } = presenterFor(run.protocol)
   if (Summary) return <Summary run={run} />
+  if (table) return <TableSummary run={run} table={table({ run, frame: run.frame, t })} />
   return hasTrace ? <TraceSummary run={run} /> : <SampleSummary run={run} />
+}
+
+function TableSummary({ run, table }: LiveProps & { readonly table: TablePresenter }) {
+  const t = useMessages()
+  return (
+    <section className="belief-truth">
+      <p className="condition">
+        <span>{table.about}</span>
+      </p>
+      <dl>
+        <FigureList figures={tableFigures(run.frame, table, t)} />
+      </dl>
+    </section>
+  )
 }
 
 /** Shows how far the whole cluster has converged. */
 function TraceSummary({ run }: LiveProps) {
   const t = useMessages()
-  const { format, clusterStatus: truth } = t
+  const truth = t.clusterStatus
   const { frame, protocol } = run
   const metrics = metricsOf(frame, sideSizes(actualSides(run)).length > 1, outOfDateAt(run.trace, frame.tick))
-  const { SummaryRow } = presenterFor(protocol)
   const detects = detectsFailures(protocol)
-  // An embedded page has no large figures, so it counts undetected failures and false positives here.
-  const hasCounts = useViewState(run, isEmbedded) && detects
   const condition = detects ? metrics.condition : null
-  const nodes = [...frame.up.keys()].filter((node) => frame.up[node] === 1)
-  const slow = nodes.filter((node) => slowdownOf(run, node) > 1 || inboundDelayMs(run, node) > 0).length
-  const wrongClocks = nodes.filter((node) => clockSkewMs(run, node) !== 0).length
-  const count = (label: string, amount: number) => (
-    <Figure label={label} tone={amount > 0 ? 'alarm' : 'calm'} value={format.number(amount)} />
-  )
   return (
     <section className="belief-truth">
       <p className={`condition ${condition ?? ''}`}>
@@ -89,17 +89,9 @@ function TraceSummary({ run }: LiveProps) {
         </span>
       </p>
       <dl>
-        <Figure
-          label={truth.up(metrics.frozen, slow, wrongClocks)}
-          value={truth.upOf(metrics.up, countJoined(frame))}
-        />
-        {detects && <Figure label={truth.right} value={truth.rightOf(metrics.right, metrics.pairs)} />}
-        {hasCounts && count(truth.unnoticed, metrics.unnoticed)}
-        {hasCounts && count(truth.falseAlarms, metrics.falseAlarms)}
-        {hasMeaningfulAge(protocol) && <OldestLiveStamp run={run} />}
-        {SummaryRow && <SummaryRow run={run} />}
+        <FigureList figures={traceFigures(run, metrics, t)} />
       </dl>
-      {hasCounts && <DetectionList metrics={metrics} frame={frame} />}
+      {countsFailures(run) && <DetectionList metrics={metrics} frame={frame} />}
       {condition !== null && frame.tick > 0 && <DetectorProperties run={run} />}
     </section>
   )
@@ -167,24 +159,5 @@ function DetectionList({ metrics, frame }: { readonly metrics: Metrics; readonly
       ))}
       {lines.length > MAX_DETECTION_LINES && <li>{truth.more(lines.length - MAX_DETECTION_LINES)}</li>}
     </ul>
-  )
-}
-
-/**
- * Shows the oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind.
- */
-function OldestLiveStamp({ run }: LiveProps) {
-  const truth = useMessages().clusterStatus
-  const found = oldestTrusted(run.frame, stampAges(run))
-  const oldest = found && {
-    ms: found.age,
-    name: truth.oldestOf(found.observer, found.subject),
-    select: () => selectPair(run.viewState, { observer: found.observer, subject: found.subject }),
-  }
-  return (
-    <OldestFigure
-      label={truth.oldest[isTimestamp(run.protocol) ? 'timestamp' : 'heartbeat']}
-      oldest={oldest}
-    />
   )
 }

@@ -56,7 +56,6 @@ interface CellsProps {
   /** Whether the states are beliefs. A rumour's are its phases. */
   readonly detectsFailures: boolean
   readonly isSelf: boolean
-  readonly isFocus: boolean
   /** What else there is to say of the entry. */
   readonly remark?: string
 }
@@ -113,7 +112,7 @@ function StateCell(props: CellsProps) {
   )
 }
 
-function State({ row, wrong, detectsFailures, isSelf, isFocus }: CellsProps) {
+function State({ row, wrong, detectsFailures, isSelf }: CellsProps) {
   const { beliefs, format } = useMessages()
   const { belief, state, left, leftMs } = row
   if (detectsFailures && !isSelf && isSuspectedOrFailed(belief))
@@ -125,13 +124,14 @@ function State({ row, wrong, detectsFailures, isSelf, isFocus }: CellsProps) {
   }
   return (
     <span className="time-left">
-      <span className={isFocus ? 'bar focus' : 'bar'} aria-hidden="true">
+      <span className="bar" aria-hidden="true">
         <span style={{ transform: `scaleX(${left})` }} />
       </span>
       <span className="unseen">{state}</span>
+      {/* Rounded up, as on the graph: a timer that has not fired has time left. */}
       {leftMs !== null && (
         <span className="left" translate="no">
-          {` ${format.seconds(leftMs)}`}
+          {` ${format.seconds(Math.max(1, Math.ceil(leftMs / 10)) * 10)}`}
         </span>
       )}
     </span>

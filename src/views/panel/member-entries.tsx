@@ -75,7 +75,6 @@ export function MemberEntries({ run, member, isOpenByDefault }: Props) {
                   headings={lists.headings}
                   detectsFailures={detectsFailures(run.protocol)}
                   isSelf={false}
-                  isFocus
                 >
                   {nodeName(node)}
                 </EntryRow>

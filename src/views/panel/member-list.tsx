@@ -7,7 +7,7 @@ import { describeStamp } from '../../model/presenters/stamps.ts'
 import { memberListsOf } from '../../model/read-lists.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { Run } from '../../session/session.ts'
-import { subjectOf } from '../../session/subject/subject.ts'
+import { topicOf } from '../../session/topic/topic.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { useMessages } from '../../ui/messages.ts'
@@ -26,7 +26,7 @@ export function MemberList({ run, observer, isUnseen }: Props) {
   const t = useMessages()
   const followed = useViewState(run, (viewState) => viewState.followed?.member)
   const { frame, protocol } = run
-  const focus = hasStamps(protocol) ? subjectOf(run).member : null
+  const focus = hasStamps(protocol) ? topicOf(run).member : null
   const lists = memberListsOf(run, t)
   const list = lists.wholeList(observer)
   const [members, more] = useFirstRows(run, list?.members ?? lists.members)
@@ -53,7 +53,6 @@ export function MemberList({ run, observer, isUnseen }: Props) {
                 headings={lists.headings}
                 detectsFailures={detectsFailures(protocol)}
                 isSelf={member === observer}
-                isFocus={member === focus}
                 remark={lists.remark(observer, member)}
               >
                 {stamp === ABSENT || isUnseen ? (

@@ -1,26 +1,24 @@
 /** The side panel's cluster summary for a large cluster, whose samples cover one member. */
 import { type FormEvent, useId, useState } from 'react'
 import { nodeName } from '../../locales/node-name.ts'
-import { Figure } from '../../model/presenters/figure.tsx'
+import { sampleFigures } from '../../model/figures/status.ts'
 import { hasMeaningfulAge, stampName } from '../../model/presenters/stamps.ts'
 import { useCluster } from '../../model/read.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import type { Run, RunHandle } from '../../session/session.ts'
-import { countUp } from '../../sim/trace/frame.ts'
-import { countJoined } from '../../sim/trace/queries/detection.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { NumberField } from '../fields/number-field.tsx'
+import { FigureList } from './figure-list.tsx'
 
 export function SampleSummary({ run }: { readonly run: Run }) {
   const counts = useCluster(run)?.overview?.counts
   const t = useMessages()
-  const { format, largeCluster, clusterStatus } = t
+  const { largeCluster } = t
   const { protocol, frame, viewState } = run
   const id = useId()
   const [typed, setTyped] = useState(Number.NaN)
   if (!counts) return null
-  const { node, declaredDead, suspicious } = counts
-  const paused = frame.frozen.reduce((sum, isPaused) => sum + isPaused, 0)
+  const { node } = counts
   const next =
     viewState.get().followed === null && hasMeaningfulAge(protocol) && nextUpdateOf(run, frame, node)
   const select = (event: FormEvent<HTMLFormElement>): void => {
@@ -47,14 +45,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
         )}
       </div>
       <dl>
-        <Figure
-          label={clusterStatus.up(paused, 0, 0)}
-          value={clusterStatus.upOf(countUp(frame), countJoined(frame))}
-        />
-        {suspicious > 0 && <Figure label={largeCluster.suspecting(node)} value={format.number(suspicious)} />}
-        {declaredDead > 0 && (
-          <Figure label={largeCluster.givenUp(node)} value={format.number(declaredDead)} />
-        )}
+        <FigureList figures={sampleFigures(frame, counts, t)} />
       </dl>
     </section>
   )

@@ -178,7 +178,7 @@ function absentMarks({ layout, story, window, position, horizonTick }: Diagram, 
     shown.has(to) && endTick >= fromTick && sentTick < untilTick
   const arrows = window.arrows.filter(isInView)
   const isDrawn = {
-    news: arrows.some(({ topic, accuses }) => topic === 'news' && !accuses),
+    news: arrows.some(({ role, accuses }) => role === 'news' && !accuses),
     lost: arrows.some(({ end }) => end === 'lost'),
     wrong: hasSign,
   }

@@ -106,8 +106,8 @@ export function readDiagram(
 }
 
 /** Whether an arrow belongs to a probe that runs alongside the one under a bracket. Drawn alike, the two would be a tangle. */
-export function isOtherProbe({ spotlight }: Diagram, { probe, topic }: Arrow): boolean {
-  if (!probe || topic === 'news') return false
+export function isOtherProbe({ spotlight }: Diagram, { probe, role }: Arrow): boolean {
+  if (!probe || role === 'news') return false
   const explained = spotlight?.brackets.at(-1)
   if (!explained || explained.node === probe.prober) return false
   return probe.startTick >= explained.fromTick && probe.startTick <= explained.toTick

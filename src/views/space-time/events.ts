@@ -24,7 +24,7 @@ export function eventsInView({ layout, window, horizonTick, position }: Diagram)
       }),
     )
   const news = new Map(
-    events.filter(({ arrow }) => arrow?.topic === 'news').map((one) => [`${one.node} ${one.tick}`, one]),
+    events.filter(({ arrow }) => arrow?.role === 'news').map((one) => [`${one.node} ${one.tick}`, one]),
   )
   for (const { node, tick, texts, kind } of notesUpTo(window.notes, seen).filter(
     ({ isChange }) => isChange,

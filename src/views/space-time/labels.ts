@@ -215,8 +215,8 @@ function raceLabel(layout: DiagramLayout, arrow: Arrow, all: readonly Arrow[]): 
   const newsInk = arrow.accuses ? 'staleText' : 'follow'
   return {
     texts: arrow.texts ?? [],
-    ink: arrow.topic === 'news' ? newsInk : 'soft',
-    weight: arrow.topic === 'news' ? 650 : 400,
+    ink: arrow.role === 'news' ? newsInk : 'soft',
+    weight: arrow.role === 'news' ? 650 : 400,
     places(width, text) {
       // Arrows meet at their ends, where a long text could belong to any of them.
       const shares = [0.5, 0.6, 0.4, 0.7, 0.3, ...(text === arrow.texts?.[0] ? [] : [0.8, 0.2, 0.9, 0.1])]

@@ -74,11 +74,11 @@ function arrowStyle(diagram: Diagram, arrow: Arrow, hasStory: boolean): ArrowSty
   const { window, cone } = diagram
   if (cone) return cone.sideOf(arrow) ?? 'faint'
   if (arrow.accuses) return 'accusation'
-  if (window.informs?.(arrow) || (arrow.texts && arrow.topic === 'news')) return 'follow'
+  if (window.informs?.(arrow) || (arrow.texts && arrow.role === 'news')) return 'follow'
   if (window.isUnmatched?.(arrow)) return 'lit'
-  if (window.informs || (hasStory && !arrow.topic) || isOtherProbe(diagram, arrow)) return 'faint'
-  if (arrow.topic === 'news') return 'news'
-  return arrow.topic === 'loss' ? 'lost' : 'plain'
+  if (window.informs || (hasStory && !arrow.role) || isOtherProbe(diagram, arrow)) return 'faint'
+  if (arrow.role === 'news') return 'news'
+  return arrow.role === 'loss' ? 'lost' : 'plain'
 }
 
 function coneShapes({ layout: { laneHeight, shown, fromTick, xOf, yOf }, cone }: Diagram): Scene {

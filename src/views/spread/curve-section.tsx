@@ -17,8 +17,8 @@ import {
 import type { TheoryApplicability } from '../../model/simulated/spread-theory.ts'
 import { type NodeProps, useViewState } from '../../model/use-run.ts'
 import type { LiveProps, Run } from '../../session/session.ts'
-import { subjectOf } from '../../session/subject/subject.ts'
-import type { Followed } from '../../session/subject/subject-reducer.ts'
+import { topicOf } from '../../session/topic/topic.ts'
+import type { Followed } from '../../session/topic/topic-reducer.ts'
 import { showView } from '../../session/view-state.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import { clockAt, roundOf, type TimeBase } from '../../sim/core/time/clock.ts'
@@ -42,7 +42,7 @@ export function CurveSection({ run, width }: Props) {
   const { selected } = useViewState(run, (viewState) => viewState)
   // A node that is down creates no new stamps.
   const isUp = (one: number | null): one is number => one !== null && run.frame.up[one] === 1
-  const node = hasTrace ? ([selected, ...run.frame.up.keys()].find(isUp) ?? 0) : subjectOf(run).member
+  const node = hasTrace ? ([selected, ...run.frame.up.keys()].find(isUp) ?? 0) : topicOf(run).member
   const update = followed ?? (hasTrace ? readFollowedUpdate(run, t, latestSpread(run.frame, node)) : null)
   const crash = !followed && crashToShow(run)
   return (

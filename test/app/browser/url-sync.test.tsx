@@ -59,7 +59,7 @@ describe('the URL', () => {
     'is not offered in the share panel for such a run, which suggests a file instead',
     (t) => {
       const panelOf = (count: number): string =>
-        markupOf(<SharePanel run={openLocalRun(scenarioOf({ actions: actions(count) }))} subject="run" />, t)
+        markupOf(<SharePanel run={openLocalRun(scenarioOf({ actions: actions(count) }))} content="run" />, t)
       const reason = t.errors['too-long-for-link']({})
       const [short, long] = [panelOf(5), panelOf(3300)]
       expect(short).toContain('#run=')

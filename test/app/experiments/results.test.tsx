@@ -92,18 +92,21 @@ test('an older result says what it lacks, and does not count it as unfinished', 
   expect(text).not.toContain('unfinished')
 })
 
-test('a comparison of protocols opens on two distributions of the page’s figure, with an unchanged form', () => {
-  const scenario = scenarioOf(OPENING)
-  const results = sweep({
-    ...comparisonPlan(scenario, { name: 'protocol', value: 'swim' }, registry),
-    trials: 10,
-  })
-  expect(textOf(results)).toMatch(/^Detected by all: .*Large mark: the median/)
-  for (const { p50 } of sweepRows(results.plan, results.found, ['allDetected']))
-    expect(Math.abs(p50 - 2000)).toBeLessThan(300)
-  const typed = { draft: planDraftOf(results.plan), question: null }
-  expect(formDiffersFromPlan(typed, 'custom', results.plan, { scenario, registry })).toBe(false)
-})
+slowTest(
+  'a comparison of protocols opens on two distributions of the page’s figure, with an unchanged form',
+  () => {
+    const scenario = scenarioOf(OPENING)
+    const results = sweep({
+      ...comparisonPlan(scenario, { name: 'protocol', value: 'swim' }, registry),
+      trials: 10,
+    })
+    expect(textOf(results)).toMatch(/^Detected by all: .*Large mark: the median/)
+    for (const { p50 } of sweepRows(results.plan, results.found, ['allDetected']))
+      expect(Math.abs(p50 - 2000)).toBeLessThan(300)
+    const typed = { draft: planDraftOf(results.plan), question: null }
+    expect(formDiffersFromPlan(typed, 'custom', results.plan, { scenario, registry })).toBe(false)
+  },
+)
 
 test.each(DECLARATIONS)('$name can be asked for its timeout if it detects failures', (protocol) => {
   const raw = clusterTimeoutPlan({ scenario: scenarioOf({ protocol: protocol.name }), registry })
@@ -180,12 +183,15 @@ test('the timeout form states its limits', () => {
   expect(formOf({ protocol: 'swim', params: { suspicion: false } })).toContain('no timeout to choose')
 })
 
-test.each(FORMER_QUESTIONS)('an older link to the $name question opens on $outcome', ({ text, outcome }) => {
-  const results = { ...sweep({ ...JSON.parse(text), trials: 1 }), text }
-  expect(textOf(results)).toBe(textOf(results, { first: outcome }))
-})
+slowTest.each(FORMER_QUESTIONS)(
+  'an older link to the $name question opens on $outcome',
+  ({ text, outcome }) => {
+    const results = { ...sweep({ ...JSON.parse(text), trials: 1 }), text }
+    expect(textOf(results)).toBe(textOf(results, { first: outcome }))
+  },
+)
 
-test('unfinished runs are counted by line', () => {
+slowTest('unfinished runs are counted by line', () => {
   const lines = { name: 'protocol', values: ['central', 'swim'] }
   const text = textOf(
     sweep({ measure: 'noticing', across: { name: 'nodes', values: [3, 4] }, lines, trials: 20 }),

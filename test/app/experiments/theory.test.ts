@@ -5,7 +5,7 @@ import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { sweepRows } from '../../../src/experiments/sweep/table.ts'
 import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
-import { IS_FULL, nightly, TIMEOUT_MS } from '../../support/cases.ts'
+import { IS_FULL, nightly, slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 
 const expected = (raw: object, outcome = 'allKnow') => {
   const across = { name: 'nodes', values: [2, 3] }
@@ -58,13 +58,10 @@ test('the cost of a list follows from its entries, in every exchange mode', () =
   }
 })
 
-test('false positives stay below the theoretical bound, and close to it where they occur', () => {
+slowTest('false positives stay below the theoretical bound, and close to it where they occur', () => {
   const across = { name: 'tFailMs', values: [1500, 2000, 2500] }
   const params = { latencyMinTicks: 1, latencyMaxTicks: 1, tCleanupMs: 60_000 }
-  const rates = held(
-    { measure: 'calm', trials: IS_FULL ? 20 : 10, across, scenario: { nodes: 10, params } },
-    'falseAlarms',
-  )
+  const rates = held({ measure: 'calm', trials: 20, across, scenario: { nodes: 10, params } }, 'falseAlarms')
   for (const { found, error, wanted } of rates) {
     expect(found).toBeLessThan(wanted + 3 * error)
     expect(found).toBeGreaterThan(wanted / 4)

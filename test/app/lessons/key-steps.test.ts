@@ -30,7 +30,6 @@ async function open(name, question, phase = 'ask') {
   const { run } = openSmallRun()
   const session = startLesson(run, lessons[name], {
     branchName: String,
-    studentBranchName: 'home',
     at: { question, phase },
   })
   while (session.get().isPreparing) await rest(run)
@@ -75,7 +74,7 @@ for (const [name, questions] of Object.entries(STOPS))
       expect(await playThrough(await open(name, question))).toEqual(saying(stops))
     })
 
-test('a run that is played again pauses again', async () => {
+slowTest('a run that is played again pauses again', async () => {
   const lesson = await open('suspicion', 0)
   for (const _ of ['first', 'again']) {
     expect(await playThrough(lesson)).toEqual(saying(STOPS.suspicion[0]))

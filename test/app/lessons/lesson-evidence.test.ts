@@ -9,6 +9,7 @@ import { readFollowedUpdate } from '../../../src/model/followed-update.ts'
 import { ageDistribution } from '../../../src/model/simulated/age-distribution.ts'
 import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { showView } from '../../../src/session/view-state.ts'
+import { slowTest } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { openSmallRun } from '../../support/small-run.ts'
@@ -20,7 +21,6 @@ async function open(lesson, question, phase) {
   const { run } = openSmallRun()
   const session = startLesson(run, lesson, {
     branchName: String,
-    studentBranchName: 'home',
     at: { question, phase },
   })
   await until(() => !session.get().isPreparing)
@@ -58,7 +58,7 @@ test.each(['next', 'leave'])('a second run is compared with the first until "%s"
   expect(run.viewState.get().twin).toBe(null)
 })
 
-test('the comparison rests where push has finished too', async () => {
+slowTest('the comparison rests where push has finished too', async () => {
   const [push, pull] = [await open(pushPull, 0, 'why'), await open(pushPull, 1, 'why')]
   expect(pull.run.frame.tick).toBe(push.session.get().outcomes[0].tick)
 })
@@ -95,7 +95,7 @@ test.each([0, 1])('a later crash leaves the missed calls of question %i as they 
   expect(crashed.missedCalls()).toEqual((await curveWith(question)).missedCalls())
 })
 
-test.each([0, 1])(
+slowTest.each([0, 1])(
   'the ages beyond the timeout add up to the stale share of question %i',
   async (question) => {
     const { run, session } = await open(timeouts, question, 'why')

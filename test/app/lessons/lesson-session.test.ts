@@ -6,14 +6,15 @@ import { LESSONS } from '../../../src/lessons/registry.ts'
 import { lesson as rumour } from '../../../src/lessons/rumour-spreading/lesson.ts'
 import { comparisonScenario, msPerTick, readComparison } from '../../../src/session/comparison/comparison.ts'
 import type { Run } from '../../../src/session/session.ts'
-import { subjectOf } from '../../../src/session/subject/subject.ts'
+import { topicOf } from '../../../src/session/topic/topic.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { detectionCountsOf } from '../../../src/sim/trace/queries/detection.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
+import { slowTest } from '../../support/cases.ts'
 import { play, traceOf } from '../../support/play.ts'
 import { openSmallRun, pictureOf } from '../../support/small-run.ts'
 
-const names = { branchName: (question: number) => `lesson ${question}`, studentBranchName: 'home' }
+const names = { branchName: (question: number) => `lesson ${question}` }
 
 /** A custom lesson that waits for a failure that never happens. */
 const neverAnswered = {
@@ -86,7 +87,7 @@ describe('a lesson', () => {
       session.next()
     }
     await expect.poll(() => run.viewState.get().selected).toBe(3)
-    expect(subjectOf(run).member).toBe(5)
+    expect(topicOf(run).member).toBe(5)
   })
 
   test('skips straight to the answer', async () => {
@@ -257,7 +258,7 @@ describe('the end of a lesson', () => {
     expect(hasFalsePositive(run)).toBe(true)
   })
 
-  test.each([
+  slowTest.each([
     ['growing', [true, false]],
     ['accused', [false, true]],
   ])('%s finishes on two runs, of which one shows a false positive', async (name, expected) => {
@@ -288,7 +289,7 @@ describe('the end of a lesson', () => {
     expect(run.player.store.get().cursorTick).toBe(session.get().outcomes[1].tick)
   })
 
-  test('passes through the closing exercise on the way back, and on the way on again', async () => {
+  slowTest('passes through the closing exercise on the way back, and on the way on again', async () => {
     const { run, session } = await openPractice('patience')
     const seen = []
     for (const move of [session.finish, session.back, session.back, session.next]) {

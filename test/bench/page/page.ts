@@ -1,5 +1,5 @@
-/** The bench page's API: runs and times one measurement of one subject in the browser. */
-import { createSubject, type SubjectName } from './subject.ts'
+/** The bench page's API: runs and times one measurement of one contender in the browser. */
+import { type ContenderName, createContender } from './contender.ts'
 
 export interface Plan {
   readonly nodes: number
@@ -31,32 +31,32 @@ export interface Sample {
 
 declare global {
   interface Window {
-    measure(name: SubjectName, plan: Plan): Promise<Sample>
+    measure(name: ContenderName, plan: Plan): Promise<Sample>
   }
 }
 
 window.measure = async (name, plan) => {
   const born = performance.now()
-  const subject = createSubject(name, plan.nodes)
-  await subject.advance(1)
+  const contender = createContender(name, plan.nodes)
+  await contender.advance(1)
   const readyMs = performance.now() - born
   const started = performance.now()
-  await subject.advance(1 + plan.first)
+  await contender.advance(1 + plan.first)
   const firstMs = (performance.now() - started) / plan.first
   const early = plan.first + plan.next
-  await subject.advance(1 + early)
+  await contender.advance(1 + early)
   const earlyMs = (performance.now() - started) / early
   const warm = 1 + early + plan.warmUp
-  await subject.advance(warm)
+  await contender.advance(warm)
 
   const began = performance.now()
-  const words = await subject.advance(warm + plan.rounds)
+  const words = await contender.advance(warm + plan.rounds)
   const roundMs = (performance.now() - began) / plan.rounds
 
   const stepped = performance.now()
-  for (let step = 1; step <= plan.steps; step++) await subject.advance(warm + plan.rounds + step)
+  for (let step = 1; step <= plan.steps; step++) await contender.advance(warm + plan.rounds + step)
   const stepMs = (performance.now() - stepped) / plan.steps
 
-  subject.dispose()
+  contender.dispose()
   return { readyMs, firstMs, earlyMs, roundMs, stepMs, words: words / plan.rounds }
 }

@@ -5,9 +5,9 @@ import { describe, expect, test, vi } from 'vitest'
 import { findStudents } from '../../../src/cli/class/students.ts'
 import { labelOf } from '../../../src/cli/grade-report.ts'
 import { BLANK_SCRIPT, STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
-import { TIMEOUT_MS } from '../../support/cases.ts'
-import { cli } from '../../support/cli.ts'
+import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { folderWith } from '../../support/folder.ts'
+import { cliWithoutFigures } from '../../support/grade.ts'
 import { declaring, type Files, zipOf } from '../../support/zip.ts'
 
 vi.setConfig({ testTimeout: TIMEOUT_MS })
@@ -17,15 +17,21 @@ const SOUND_ZIP = zipOf({ 'gossip.js': SOUND })
 
 const saveZip = (files: Files): string => join(folderWith({ 'all.zip': zipOf(files) }), 'all.zip')
 
-const ZIPS: Files = {
+const CONTENTS: Files = {
   'A.zip': zipOf({ 'Ada_1_assignsubmission_file/g.js': SOUND, 'Bob_2_assignsubmission_file/g.js': SOUND }),
   'B.zip': zipOf({ 'Cy_3_assignsubmission_file/g.js': SOUND }),
   'dl.zip': zipOf({ 'ada.js': SOUND, 'bob.js': SOUND }),
+  'wrapped.zip': zipOf({ 'all/ada/g.js': 'let memberList', 'all/bob/g.js': SOUND, 'all/cy/g.js': SOUND }),
+  'handout.zip': zipOf({ 'task.pdf': '%PDF' }),
+  'gus.zip': zipOf({ 'report.pdf': '%PDF' }),
+  'ed.zip': 'PK',
+  'two.zip': zipOf({ 'ada.js': SOUND, 'bob.js': SOUND }),
+  'real.test.js': "test('it merges', () => {})",
 }
 
 function filled(names: readonly string[]): Files {
   const contentOf = (name: string) =>
-    name.endsWith('.zip') ? (ZIPS[name] ?? SOUND_ZIP) : name.endsWith('.js') ? SOUND : 'Text'
+    CONTENTS[basename(name)] ?? (name.endsWith('.zip') ? SOUND_ZIP : name.endsWith('.js') ? SOUND : 'Text')
   return Object.fromEntries(names.map((name) => [name, name.endsWith('/') ? '' : contentOf(name)]))
 }
 
@@ -42,6 +48,8 @@ async function studentsIn(...args: string[]): Promise<[string, number | string][
 }
 
 const NO_SCRIPT = expect.stringContaining('No script was handed in')
+const UNPACK = expect.stringContaining('Unpack it first')
+const DAMAGED = expect.stringContaining('damaged')
 
 /** Each download, with what its students are to get. */
 const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
@@ -179,6 +187,7 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
     ['Lab_3_s_101_attempt_2027-02-01-10-15-00_g.js', 'Lab_3_s_102_attempt_2027-02-01-10-15-00_g.js'],
     { s_101: 1, s_102: 1 },
   ],
+  'a folder of pictures beside a script': [['lab1/gossip.js', 'lab1/screenshots/a.png'], { lab1: 1 }],
   sections: [
     ['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js', 'B/di/a.pdf'],
     { ada: 1, bob: 1, cy: 1, di: NO_SCRIPT },
@@ -186,6 +195,79 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
   'a class beside the solution': [
     ['class/ada/g.js', 'class/bob/g.js', 'solution.js'],
     { ada: 1, bob: 1, solution: 1 },
+  ],
+  'sections with a handout and an old folder': [
+    ['A/ada/g.js', 'A/old/g.js', 'B/cy/g.js', 'handout.zip'],
+    { ada: 1, old: 1, cy: 1 },
+  ],
+  'versions that look like sections': [
+    ['ada/draft/g.js', 'ada/final/g.js', 'bob/lab/g.js'],
+    { ada: 2, bob: 1 },
+  ],
+  'one student’s versions': [['ada/draft/g.js', 'ada/final/g.js', 'ada/v3.zip'], { ada: 2 }],
+  'zip files beside one script': [
+    ['class/ada.js', 'class/bob.zip', 'class/cy.zip'],
+    { ada: 1, bob: 1, cy: 1 },
+  ],
+  'a zip file beside one folder': [['class/ada/g.js', 'class/bob.zip'], { ada: 1, bob: 1 }],
+  'a folder without a script beside one script': [['w/ada.js', 'w/bob/a.pdf'], { ada: 1, bob: NO_SCRIPT }],
+  'a backup among the students': [['ada.js', 'backup.zip', 'bob/g.js'], { ada: 1, bob: 1 }],
+  'a zip file beside a skeleton': [['ada.zip', 'gossip.js'], { ada: 1, gossip: 1 }],
+  'zip files beside a skeleton of two files': [
+    ['ada.js', 'bob.js', 'dl.zip', 'two.zip'],
+    { ada: 1, bob: 1, dl: 2, two: 2 },
+  ],
+  'a zip file in a repository with tests': [
+    ['.gitignore', 'ada.zip', 'tests/check.js'],
+    { ada: 1, tests: 1 },
+  ],
+  'students without a script beside folders': [
+    ['ada/g.js', 'cy.pdf', 'di.rar', 'ed.zip', 'fay/shot.png', 'figures/a.PNG', 'gus.zip'],
+    { ada: 1, cy: NO_SCRIPT, di: UNPACK, ed: DAMAGED, fay: NO_SCRIPT, gus: NO_SCRIPT },
+  ],
+  'students without a script beside scripts': [
+    ['ada.js', 'bob.js', 'di.rar', 'ed.zip', 'fay/shot.png', 'gus.zip'],
+    { ada: 1, bob: 1, di: UNPACK, ed: DAMAGED, fay: NO_SCRIPT, gus: NO_SCRIPT },
+  ],
+  'a script with pictures and an archive, whatever their names': [
+    ['ada/g.js', 'ada/Bilder/a.png', 'ada/handout.zip', 'ada/gus.zip'],
+    { ada: 1 },
+  ],
+  'a 7z file beside one script': [['w/ada.js', 'w/di.7z', 'w/old.7z'], { ada: 1, di: UNPACK }],
+  'hand-written names, one of them late': [
+    ['lab_3_2_bob.js', 'lab_late_3_1_ada.js'],
+    { lab_3_2_bob: 1, lab_late_3_1_ada: 1 },
+  ],
+  'a folder of reports beside a script': [['lab1/gossip.js', 'lab1/report/a.pdf'], { lab1: 1 }],
+  'a script with several backups': [['ada/g.js', 'ada/old.7z', 'ada/v1.zip', 'ada/v2.zip'], { ada: 1 }],
+  'a project with a backup': [['ada/src/g.js', 'ada/docs/a.pdf', 'ada/backup.zip'], { ada: 1 }],
+  'handouts beside scripts': [
+    ['ada.js', 'bob.js', 'cy/a.pdf', 'figure.png', 'handout.zip', 'old.tar.gz'],
+    { ada: 1, bob: 1, cy: NO_SCRIPT },
+  ],
+  'handouts beside folders': [['ada/g.js', 'bob/g.js', 'handout.zip', 'task.pdf'], { ada: 1, bob: 1 }],
+  'handouts beside a download': [['A.zip', 'handout.zip', 'task.pdf'], { 'Ada (1)': 1, 'Bob (2)': 1 }],
+  'archives without a script among zip files': [
+    ['ada.zip', 'bob.rar', 'gus.zip', 'handout.zip'],
+    { ada: 1, bob: UNPACK, gus: NO_SCRIPT },
+  ],
+  'a script, a folder and a zip file': [['ada.js', 'bob/g.js', 'cy.zip'], { ada: 1, bob: 1, cy: 1 }],
+  'scripts beside the zip file that they came from': [['ada.js', 'bob.js', 'dl.zip'], { ada: 1, bob: 1 }],
+  'folders beside the zip file that they came from, which has one more': [
+    ['ada/g.js', 'bob/g.js', 'wrapped.zip'],
+    { ada: 1, bob: 1, cy: 1 },
+  ],
+  'zip files beside a skeleton with the name of their scripts': [
+    ['ada.zip', 'bob.zip', 'cy.zip', 'di.zip', 'gossip.js'],
+    { ada: 1, bob: 1, cy: 1, di: 1, gossip: 1 },
+  ],
+  'scripts that are named like tests': [
+    ['ada/gossip.spec.js', 'bob/gossip.js', 'bob/gossip.test.js', 'cy.spec.js', 'di/real.test.js'],
+    { ada: 1, bob: 1, cy: 1, di: NO_SCRIPT },
+  ],
+  'Canvas with a zip file unpacked in place': [
+    ['twostudent_124_73_code/src/mine.js', 'twostudent_124_74_report.pdf'],
+    { 'twostudent (124)': 1 },
   ],
   'numbered attempts': [['ada/submission_1/g.js', 'ada/submission_2/g.js', 'bob/g.js'], { ada: 2, bob: 1 }],
   'numbered attempts by everyone': [
@@ -241,6 +323,12 @@ test('a download and its unpacked folder may both be arguments', async () => {
   expect(Object.fromEntries(await studentsIn(join(folder, '*')))).toEqual({ 'Ada (1)': 1, 'Bob (2)': 1 })
 })
 
+test('among several arguments, a backup stays its student’s, and another zip file is a student', async () => {
+  const folder = folderWith(filled(['A/ada.js', 'A/bob.zip', 'cy/lab/g.js', 'cy/old.zip']))
+  const [section, cy] = [join(folder, 'A'), join(folder, 'cy')]
+  expect(Object.fromEntries(await studentsIn(section, cy))).toEqual({ ada: 1, bob: 1, [cy]: 1 })
+})
+
 test('Blackboard’s receipt tells where the user name begins', async () => {
   const folder = folderWith({
     'Lab_cs_ada_attempt_2027-02-01-10-15-00.txt': 'Name: Ada Lovelace (cs_ada)\r\nAssignment: Lab',
@@ -280,13 +368,13 @@ test.each([
   [['ada.pdf', 'bob.pdf'], 1],
 ])('of %j, each has a row in the CSV, and only the first in the JSON', async (names, code) => {
   const args = ['grade', '--tests', 'join', folderWith(filled(names))]
-  const csv = await cli([...args, '--csv'])
+  const csv = await cliWithoutFigures([...args, '--csv'])
   expect(csv.stdout.split('\n').slice(1)).toEqual([
     expect.stringMatching(/^ada,/),
     expect.stringMatching(/^bob,.*,0,0,,"No script was handed in, only bob\.pdf\."$/),
   ])
   expect(csv.code).toBe(1)
-  const json = await cli([...args, '--json'])
+  const json = await cliWithoutFigures([...args, '--json'])
   expect(JSON.parse(json.stdout).scripts.map(({ file }) => basename(file))).toEqual([names[0]])
   expect(json.code).toBe(code)
 })
@@ -295,9 +383,9 @@ describe('standard error', () => {
   const different = (...names: string[]): Files =>
     Object.fromEntries(names.map((name) => [name, name.endsWith('.js') ? `${SOUND} // ${name}` : 'Text']))
 
-  async function notesAbout(path: string): Promise<string> {
+  async function notesAbout(...paths: string[]): Promise<string> {
     let notes = ''
-    await findStudents([path], { stderr: (text) => (notes += text) }, { isGradebook: true })
+    await findStudents(paths, { stderr: (text) => (notes += text) }, { isGradebook: true })
     return notes
   }
 
@@ -305,9 +393,26 @@ describe('standard error', () => {
     const folder = folderWith(different('A/ada.js', 'A/bob.js', 'B/cy.js'))
     const section = join(folder, 'A')
     expect(await notesAbout(folder)).toBe(
-      `Took ${section} for one student's work. If it holds several students, run: grade --csv "${section}"\n`,
+      `Took ${section} for one student's work. If it holds several students, give that path instead.\n`,
     )
     expect(Object.fromEntries(await studentsIn(section))).toEqual({ ada: 1, bob: 1 })
+  })
+
+  test.each([
+    [['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js'], /^$/],
+    [['A/ada.js', 'A/bob.js', 'B/cy.js', 'B/di.js'], /^$/],
+    [['A/gossip.js', 'A/util.js', 'B/gossip.js'], /A for several students' work/],
+  ])('doubts the arguments of %j only if they may be students', async (names, note) => {
+    const folder = folderWith(different(...names))
+    expect(await notesAbout(join(folder, 'A'), join(folder, 'B'))).toMatch(note)
+  })
+
+  test.each([
+    [{ 'ada/old.zip': SOUND_ZIP }, /^$/],
+    [{ 'ada/old.zip': SOUND_ZIP, 'bob/g.js': SOUND }, /^$/],
+    [{ 'ada/cy.zip': SOUND_ZIP, 'bob/g.js': SOUND }, /ada for one student's/],
+  ])('doubts a zip file beside a script only if it may be someone else’s (%#)', async (files, note) => {
+    expect(await notesAbout(folderWith({ ...different('ada/g.js'), ...files }))).toMatch(note)
   })
 
   test.each([
@@ -315,6 +420,13 @@ describe('standard error', () => {
     [['class/ada.js', 'class/bob.pdf'], /class for one student's/],
     [['lab_3_2701_ada.js', 'lab_3_2702_bob.js', 'hw_1_2703_cy.js'], /ada\.js, .*bob\.js for one student's/],
     [['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js'], /for sections/],
+    [['ada.js', 'bob.js', 'cy.pdf'], /^Took .*cy\.pdf for the work of a student without a script.*move it/],
+    [['ada.js', 'bob.js', 'cy.rar'], /^Took .*cy\.rar for the work of a student without a script/],
+    [['ada/g.js', 'bob/g.js', 'img/a.png'], /^Skipped .*img: its name is not a student's.*rename it/],
+    [['ada/draft/g.js', 'ada/final/g.js', 'bob/g.js'], /^$/],
+    [['A/code/ada.js', 'A/code/bob.js', 'B/code/cy.js'], /A for one student's/],
+    [['ada_11_101_a.js', 'ada_LATE_11_102_b.js'], /^$/],
+    [['ada_11_101_a.js', 'ada_11_102_b.js', 'bob_12_103_a.js'], /^$/],
     [['Ada_1_assignsubmission_file/a.js', 'Ada_1_assignsubmission_file/b.js'], /^$/],
   ])('says what was assumed about %j', async (names, note) => {
     expect(await notesAbout(saveZip(different(...names)))).toMatch(note)
@@ -336,7 +448,7 @@ const nested = (depth: number): Buffer =>
 const many = (count: number, extension: string): Buffer =>
   zipOf(Object.fromEntries(Array.from({ length: count }, (_, i) => [`${i}.${extension}`, `${i}`])), 0)
 
-test.each([
+slowTest.each([
   ['is cut off', () => SOUND_ZIP.subarray(0, 100), /damaged/],
   ['is encrypted', () => declaring(SOUND_ZIP, 'flags', 1), /encrypted/],
   ['hides its size', () => declaring(zipOf({ 'a.js': ' '.repeat(5e6) }), 'size', 100), /damaged/],
@@ -359,7 +471,7 @@ test.each([
 test('too large a download is refused without being read', async () => {
   const path = saveZip({})
   truncateSync(path, 1_000_000_001)
-  const { stdout, stderr, code } = await cli(['grade', '--csv', path])
+  const { stdout, stderr, code } = await cliWithoutFigures(['grade', '--csv', path])
   for (const output of [stdout, stderr]) expect(output).toContain('larger than the limit of 1,000 MB')
   expect(code).toBe(1)
 })
@@ -373,7 +485,8 @@ describe('a class', () => {
     'jan12_13_assignsubmission_file/example.js': STARTER_SCRIPT,
     'jan12_13_assignsubmission_file/gossip.js': `${BLANK_SCRIPT}\nconst mine = 1`,
   }
-  const grade = (...flags: string[]) => cli(['grade', '--tests', 'join,accuracy', ...flags, saveZip(FILES)])
+  const grade = (...flags: string[]) =>
+    cliWithoutFigures(['grade', '--tests', 'join,accuracy', ...flags, saveZip(FILES)])
 
   test('has one row for each student in the CSV', async () => {
     const failures = folderWith({})
@@ -411,5 +524,8 @@ describe('a class', () => {
 
 test('a class passes if each student’s best file does', async () => {
   const path = saveZip({ 'ada/gossip.js': SOUND, 'ada/notes.js': '', 'bob/gossip.js': SOUND })
-  expect(await cli(['grade', '--tests', 'join', '--csv', path])).toMatchObject({ code: 0, stderr: '' })
+  expect(await cliWithoutFigures(['grade', '--tests', 'join', '--csv', path])).toMatchObject({
+    code: 0,
+    stderr: '',
+  })
 })

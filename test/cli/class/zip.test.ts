@@ -6,7 +6,7 @@ import { decodeFileName } from '../../../src/cli/class/file-name.ts'
 import { readZip } from '../../../src/cli/class/zip.ts'
 import { CliError } from '../../../src/cli/errors.ts'
 import { share } from '../../support/sample.ts'
-import { declaring, zipOf } from '../../support/zip.ts'
+import { declaring, type Files, zipOf } from '../../support/zip.ts'
 
 const TEXT = Array.from({ length: 9000 }, (_, i) => i * i).join()
 const ZIP = zipOf({ 'a.js': TEXT })
@@ -83,4 +83,34 @@ test.each([
   ['GBK', Buffer.from('\xcd\xf5\xb7\xbc/a.js', 'latin1'), '王芳/a.js'],
 ])('a name in %s is read', (_, bytes, name) => {
   expect(decodeFileName(bytes)).toBe(name)
+})
+
+/** Returns a zip file with these bytes as the names of its entries, none of which has the UTF-8 flag. */
+function zipWithRawNames(names: readonly Buffer[], flagged: Files = {}): Buffer {
+  const placeholders = names.map((name, index) => `${index}`.padEnd(name.length, '~'))
+  const zip = zipOf({ ...Object.fromEntries(placeholders.map((name) => [name, ''])), ...flagged })
+  for (const [index, name] of names.entries())
+    while (zip.includes(placeholders[index])) name.copy(zip, zip.indexOf(placeholders[index]))
+  return zip
+}
+
+const GBK = { 张三: 'd5c5c8fd', 郑伟: 'd6a3ceb0', 谢英: 'd0bbd3a2', 谢喆: 'd0bb86b4' }
+const inGbk = (name: string): Buffer => Buffer.concat([Buffer.from(GBK[name], 'hex'), Buffer.from('/a.js')])
+const inUtf8 = (name: string): Buffer => Buffer.from(`${name.normalize('NFD')}/a.js`)
+const namesIn = (zip: Buffer): string[] => readZip(zip).map(({ name }) => name.replace('/a.js', ''))
+
+test.each([
+  [['张三', '郑伟', '谢英'], inGbk],
+  [['郑伟', '谢英'], inGbk],
+  [['谢喆', '郑伟'], inGbk],
+  [['张三', '郑伟'], inUtf8],
+  [['Conceição', 'Søren'], inUtf8],
+  [['Иван', 'лев'], inUtf8],
+])('the unflagged names %j share one encoding', (names, encode) => {
+  expect(namesIn(zipWithRawNames(names.map(encode)))).toEqual(names)
+})
+
+test('a name with the UTF-8 flag is UTF-8, whatever the others are', () => {
+  const zip = zipWithRawNames([inGbk('张三')], { 'лев/a.js': '', 'José/a.js': '' })
+  expect(namesIn(zip)).toEqual(['张三', 'лев', 'José'])
 })

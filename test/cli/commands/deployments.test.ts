@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { poolName } from '../../../src/interop/logs/parsing/systems.ts'
+import { slowTest } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 
 const input = (name) => readFileSync(new URL(`./deployments/${name}`, import.meta.url), 'utf8')
@@ -47,7 +48,7 @@ test.each([
   expect(await advise(text)).toMatchObject({ code })
 })
 
-test('Tempo gets a note until its own defaults are written out', async () => {
+slowTest('Tempo gets a note until its own defaults are written out', async () => {
   const tempo = 'storage:\n  trace:\n    backend: s3\nmemberlist:\n  gossip_nodes: 2\n'
   expect((await advise(tempo)).stderr).toContain('Line 1: this looks like Tempo')
   expect((await advise(`${tempo}  retransmit_factor: 2\n  gossip_interval: 1s`)).stderr).toBe('')
@@ -72,7 +73,7 @@ test('a template in a string is valid YAML, and hides no error after it', async 
   expect((await advise(`${values}a: b: c\n`)).stderr).toContain('Line 14: the syntax is not valid')
 })
 
-test('values twice as long as those of Loki’s chart are read', async () => {
+slowTest('values twice as long as those of Loki’s chart are read', async () => {
   const part = (_, index) => `# ${'help '.repeat(100)}\npart${index}:\n  image: ${'x'.repeat(150)}\n`
   const values = Array.from({ length: 1000 }, part).join('') + input('rejoin-values.yaml')
   expect((await advise(values)).recognised).toHaveLength(5)

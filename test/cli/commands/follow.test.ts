@@ -3,6 +3,7 @@ import { simulate } from '../../../src/index.ts'
 import { parametersOf } from '../../../src/sim/core/parameters/cluster-parameters.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { scriptOf } from '../../../src/sim/script/listings/registry.ts'
+import { someOf } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -17,7 +18,9 @@ const variants = DECLARATIONS.flatMap((declaration) => {
   return [['defaults', {}], ...presets, ...choices].map(([name, params]) => [declaration.name, name, params])
 })
 
-test.each(variants)('%s, %s has a listing with the same digest, or none', async (protocol, _, params) => {
+const sampled = someOf(variants, 12)
+
+test.each(sampled)('%s, %s has a listing with the same digest, or none', async (protocol, _, params) => {
   const scenario = scenarioOf({ protocol, nodes: 5, params, actions: [{ at: 60, kind: 'kill', node: 2 }] })
   const text = scriptOf(scenario)
   const { code, stderr } = await follow(scenario)

@@ -11,6 +11,7 @@ import { STORM, submission, WORKS } from '../../experiments/grading/submissions.
 import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { folderWith } from '../../support/folder.ts'
+import { cliWithoutFigures } from '../../support/grade.ts'
 
 vi.setConfig({ testTimeout: TIMEOUT_MS })
 
@@ -22,7 +23,7 @@ function save(...contents: (string | Uint8Array)[]): string[] {
 const reasonsIn = (stdout: string) =>
   JSON.parse(stdout).scripts.map(({ reason }: { reason: string }) => reason)
 
-test('each file gets a row, and a bad one fails alone', async () => {
+slowTest('each file gets a row, and a bad one fails alone', async () => {
   const files = save(STORM, 'function onRound( {', '', `//${'x'.repeat(20_000)}`, '{"nodes":3}', WORKS)
   const { stdout, stderr, code } = await cli(['grade', 'missing.js', ...files])
   const rows = [
@@ -63,7 +64,7 @@ test('an archive is refused with advice that fits a script', async () => {
   expect(stdout).toContain('Save it as plain text')
 })
 
-test('--task tests a fix, and lists the tasks if there is no such one', async () => {
+slowTest('--task tests a fix, and lists the tasks if there is no such one', async () => {
   const { stdout, code } = await cli('grade --task undead --json -', { stdin: TIMESTAMPS })
   expect(code).toBe(0)
   expect(JSON.parse(stdout)).toMatchObject({ task: 'undead', scripts: [{ passed: true, reason: null }] })
@@ -141,7 +142,7 @@ test('a pattern is expanded, and one without a match or an empty folder gets a r
 test('a failure comes with a link and a file that open it at its moment', async () => {
   const folder = folderWith({})
   const args = 'grade --json --tests clocks,crash --seed 7 --timeout 30s - --failures'.split(' ')
-  const { stdout } = await cli([...args, folder], { stdin: BLANK_SCRIPT })
+  const { stdout } = await cliWithoutFigures([...args, folder], { stdin: BLANK_SCRIPT })
   const { tests } = JSON.parse(stdout).scripts[0]
   expect(tests.map(({ name }) => name)).toEqual(['crash', 'clocks'])
   const [, node, member] = /At \d+ s, n(\d) .* n(\d)/.exec(tests[1].reason).map(Number)
@@ -160,21 +161,33 @@ test('a failure comes with a link and a file that open it at its moment', async 
 
 test('a failure tells its story, in the JSON and in the table', async () => {
   const stdin = submission('stories/overwrites')
-  const { story } = JSON.parse((await cli('grade --json --tests accuracy -', { stdin })).stdout).scripts[0]
-    .tests[0]
+  const { story } = JSON.parse((await cliWithoutFigures('grade --json --tests accuracy -', { stdin })).stdout)
+    .scripts[0].tests[0]
   expect(story).toMatchObject({
     kind: 'set-back',
     node: 0,
     member: 2,
+    cause: null,
+    line: 27,
     summary: 'A message lowered n0’s value for n2, and n0 then dropped n2.',
     moments: [
-      { text: 'A message from n5 turns 1750 into 0.', isDeciding: true },
+      { text: 'A message from n5 turns 1750 into 0. See line 27.', isDeciding: true },
       { timeMs: 2250, text: 'n0 drops n2.', isDeciding: false },
     ],
   })
-  const { stdout } = await cli('grade --tests accuracy -', { stdin })
+  const { stdout } = await cliWithoutFigures('grade --tests accuracy -', { stdin })
   for (const text of [story.summary, story.moments[0].text, '[2.25 s] n0 drops n2.'])
     expect(stdout).toContain(text)
+})
+
+test('a story that leads to another node names it and its line, and so does the link', async () => {
+  const stdin = submission('stories/timeout-in-seconds')
+  const { stdout } = await cliWithoutFigures('grade --json --tests join -', { stdin })
+  const { story, link } = JSON.parse(stdout).scripts[0].tests[0]
+  const cause = { kind: 'timed-out', node: 0, member: 4 }
+  expect(story).toMatchObject({ kind: 'never-told', node: 3, member: 4, cause, line: 10 })
+  const { tick, viewState } = readFragment(link, LOCAL_REGISTRY).value
+  expect(viewState).toMatchObject({ selected: 0, focus: 4, step: { position: tick } })
 })
 
 test('the table marks an unchanged template, and warnings add no lines to it', async () => {

@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { readConfig } from '../../../src/interop/config/read.ts'
 import { parseEntry } from '../../../src/interop/logs/parsing/parse.ts'
-import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
+import { readLogs } from '../../../src/interop/logs/read.ts'
+import { slowTest } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
+import { textFile } from '../../support/text-file.ts'
 
 const input = (name) => readFileSync(new URL(`./public-reports/${name}`, import.meta.url), 'utf8')
 const textOf = async (stdin) => (await cli('logs -', { stdin })).stdout
@@ -111,7 +113,7 @@ describe('a detector that is not modelled', () => {
   const KEY = 'cluster.failure-detector.implementation-class'
   const [PHI, DEADLINE] = ['akka.remote.PhiAccrualFailureDetector', 'akka.remote.DeadlineFailureDetector']
 
-  test('gets a note with the advice', async () => {
+  slowTest('gets a note with the advice', async () => {
     const { stderr } = await cli('advise - --nodes 3 --trials 1 --jobs 1', { stdin: input('deadline.conf') })
     expect(stderr).toContain('Line 6: this selects a failure detector that is not modelled.')
   })
@@ -131,7 +133,7 @@ describe('a detector that is not modelled', () => {
   })
 })
 
-test('--pauses-per-day takes a decimal comma', async () => {
+slowTest('--pauses-per-day takes a decimal comma', async () => {
   const advise = (count) =>
     cli(`advise --system redis --nodes 3 --trials 1 --jobs 1 --pauses-per-day ${count}`)
   const { stdout } = await advise('0,5')

@@ -59,7 +59,7 @@ const PROTOCOLS = [
   'timestamps',
 ]
 const animation = (n: number) => ({
-  clicks: ['header .share', `.share-animation div.row button:nth-child(${n})`],
+  clicks: ['header .share', '.share-animation > summary', `.share-animation div.row button:nth-child(${n})`],
 })
 
 /** By the file's name without its hash. Every visit needs the files that are not listed. */
@@ -73,9 +73,11 @@ const USES: Record<string, Use> = {
   zh: CHINESE,
   playground: { view: 'matrix', shows: '.matrix' },
   lessons: { clicks: [LESSONS], shows: '.content > h2', back: [PLAYGROUND] },
+  'lesson-thumbnails': { clicks: [LESSONS], shows: '.thumbnail path', back: [PLAYGROUND] },
   course: LESSON,
   'trial.worker': { ...LESSON, clicks: [], goesTo: '?lesson=rumour&at=1-reveal' },
   experiments: { clicks: [EXPERIMENTS], shows: '.cards', back: [PLAYGROUND] },
+  'experiment-thumbnails': { clicks: [EXPERIMENTS], shows: '.thumbnail path', back: [PLAYGROUND] },
   'sweep.worker': { clicks: [EXPERIMENTS, '.cards a'], shows: '[role=application]', back: [PLAYGROUND] },
   'config.worker': {
     clicks: [EXPERIMENTS, 'a[href*="timeout"]', '.timeout-config textarea'],
@@ -83,8 +85,10 @@ const USES: Record<string, Use> = {
     shows: '.timeout-current .is-set',
     back: [PLAYGROUND],
   },
+  editor: { view: 'code', shows: '.code-editor' },
+  'code-view': { view: 'code', shows: '.code-editor' },
   'edit-pane': { view: 'code', clicks: ['.code-bar > .quiet:not(.round)'], shows: '.code-editor-heading' },
-  'follow.worker': { view: 'code', shows: '.code[aria-busy=false]' },
+  'follow.worker': { view: 'code', clicks: ['.step-buttons > :last-child'], shows: '.step-table' },
   'shard.worker': { scenario: SCRIPT },
   'compile-protocol': { scenario: SCRIPT },
   'script-check.worker': { scenario: SCRIPT, clicks: ['.lab-head > button'] },
@@ -113,7 +117,7 @@ const ONE_OF_EACH_KIND = [
   'style',
   'zh',
   'lessons',
-  'edit-pane',
+  'editor',
   'coordinator.worker',
   'timestamps.worker',
 ]

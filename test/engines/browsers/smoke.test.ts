@@ -181,6 +181,7 @@ for (const { name, program, start, documents } of ENGINES) {
       expect(new URL(link).hash).toBe(made)
       await keepSaved()
       await browser.click('.share')
+      await browser.click('.share-part:has([type=file]) > summary')
       const saved = await savedBy('Save')
       await openPage(made)
       await soon(async () => expect(await digest()).toBe(digested))
@@ -234,12 +235,12 @@ for (const { name, program, start, documents } of ENGINES) {
       await browser.click('.more-views')
       await soon(() => see('.views-menu:popover-open button'))
       await browser.click(`.views-menu button:nth-child(${MENU_VIEWS.indexOf('code') + 1})`)
-      await soon(() => see('.code-text li'))
+      await soon(() => see('.code .code-editor'))
       await browser.click('.code-bar > .quiet:not(.round)')
       await browser.resize(500, 900)
       const editor = () =>
         browser.run(() => {
-          const root = document.querySelector('.code-editor')?.shadowRoot
+          const root = document.querySelector('.edit-pane .code-editor')?.shadowRoot
           const all = (selector: string) => [...(root?.querySelectorAll(selector) ?? [])]
           const heights = all('.cm-line').map(({ clientHeight }) => clientHeight)
           return {

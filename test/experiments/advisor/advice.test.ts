@@ -461,7 +461,7 @@ slowTest('the command prints the same answer as text and as JSON', async () => {
   expect(text.stdout + json.stdout).not.toContain('hunter2')
 })
 
-test('the command says what it could not take at face value', async () => {
+slowTest('the command says what it could not take at face value', async () => {
   const stdin = 'include common.conf\ncluster-node-timeout 2000\ncluster-node-timeout 1000'
   const { code, stderr } = await cli('advise - --nodes 3 --trials 1 --pause-ms 0', { stdin })
   expect([code, ...stderr.split('\n')]).toEqual([
@@ -485,7 +485,7 @@ test("the command answers Consul's JSON with JSON", async () => {
   expect(JSON.parse(JSON.parse(stdout).configuration)).toHaveProperty('gossip_lan.suspicion_mult')
 })
 
-test('the command reads values without a known key as those of --system', async () => {
+slowTest('the command reads values without a known key as those of --system', async () => {
   const [line, stdin] = ['advise - --nodes 3 --trials 1 --json', 'server:\n  replicas: 3']
   expect(await cli(line, { stdin })).toMatchObject({ code: 2, stderr: expect.stringContaining('--system') })
   const { stdout, stderr } = await cli(`${line} --system consul`, { stdin })

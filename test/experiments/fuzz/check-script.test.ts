@@ -8,7 +8,7 @@ import { en } from '../../../src/locales/en.ts'
 import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
-import { IS_FULL, share, TIMEOUT_MS } from '../../support/cases.ts'
+import { IS_FULL, share, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 
 function living(text: string): Scenario {
   const read = readScenario({ code: { text } }, LOCAL_REGISTRY)
@@ -50,7 +50,7 @@ describe('checking a script against the invariants', () => {
     ['an old stamp replaces a newer one', 'list[id] > memberList[id]', 'list[id] !== ABSENT', 'forward'],
   ] as const
 
-  test.each(bugs)(
+  test.each(someOf(bugs, 1))(
     '%s: violates the expected invariant, and the reported run reproduces it',
     (_, from, to, invariant) => {
       const text = changed(from, to)

@@ -2,16 +2,19 @@ import { expect, test, vi } from 'vitest'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import { runScenario } from '../../../src/experiments/run.ts'
 import { STARTER_SCRIPT } from '../../../src/sim/script/templates.ts'
-import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
+import { slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
+import { gradeWithoutFigures } from '../../support/verdicts.ts'
 import { STORM, submission, WORKS } from './submissions.ts'
 
 vi.setConfig({ testTimeout: TIMEOUT_MS })
 
-function grade(text: string, params = {}) {
+function requestFor(text: string, params = {}) {
   const declares = { messages: ['push', 'gossip'], settings: [{ name: 'timeoutMs', default: 3000 }] }
-  return gradeScript({ scenario: scenarioOf({ protocol: 'own', params, code: { text, declares } }) })
+  return { scenario: scenarioOf({ protocol: 'own', params, code: { text, declares } }) }
 }
+
+const grade = (text: string) => gradeScript(requestFor(text))
 
 const eachRound = (statement: string): string => WORKS.replace('const peer', `${statement}\n  const peer`)
 
@@ -37,7 +40,7 @@ test.each(someOf(SOUND, 1))(
   },
 )
 
-test('the script that a student starts from passes', () => {
+slowTest('the script that a student starts from passes', () => {
   expect(grade(STARTER_SCRIPT).tests.filter(({ status }) => status !== 'passed')).toEqual([])
 })
 
@@ -77,7 +80,7 @@ const FAULTY = [
   ['storms', STORM, ['join: storm']],
 ] as const
 
-test.each(FAULTY)('a script that %s fails', (_, text, expected) => {
+test.each(someOf(FAULTY, 2))('a script that %s fails', (_, text, expected) => {
   const { passed, tests } = grade(text)
   expect(passed).toBe(false)
   expect(tests.flatMap(({ name, failure }) => (failure ? `${name}: ${failure.finding.code}` : []))).toEqual(
@@ -85,13 +88,17 @@ test.each(FAULTY)('a script that %s fails', (_, text, expected) => {
   )
 })
 
-test('the tests use the value of a setting, and the failing run shows its first false positive at that tick', () => {
-  const { failure } = grade(WORKS.replace('2000', 'timeoutMs'), { timeoutMs: 750 }).tests[1] ?? {}
-  if (!failure) throw new Error('no false positive was found')
-  const rounds = Math.floor(failure.finding.tick / 10)
-  expect(runScenario(failure.scenario, rounds).falsePositives).toBe(0)
-  expect(runScenario(failure.scenario, rounds + 1).falsePositives).toBeGreaterThan(0)
-})
+slowTest(
+  'the tests use the value of a setting, and the failing run shows its first false positive at that tick',
+  () => {
+    const { failure } =
+      gradeWithoutFigures(requestFor(WORKS.replace('2000', 'timeoutMs'), { timeoutMs: 750 })).tests[1] ?? {}
+    if (!failure) throw new Error('no false positive was found')
+    const rounds = Math.floor(failure.finding.tick / 10)
+    expect(runScenario(failure.scenario, rounds).falsePositives).toBe(0)
+    expect(runScenario(failure.scenario, rounds + 1).falsePositives).toBeGreaterThan(0)
+  },
+)
 
 test('of several crashes in one round the first is reported, and the later tests are skipped', () => {
   const { tests, figures } = grade(eachRound('if (round() === 2 && self >= 2) beliefs[9] = LIVE'))

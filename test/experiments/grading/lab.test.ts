@@ -14,6 +14,7 @@ import { SKELETON_SCRIPT, STARTER_SCRIPT } from '../../../src/sim/script/templat
 import { slowTest, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { atNight } from '../../support/sample.ts'
+import { gradeWithoutFigures } from '../../support/verdicts.ts'
 import { submission } from './submissions.ts'
 
 vi.setConfig({ testTimeout: 4 * TIMEOUT_MS })
@@ -21,7 +22,7 @@ vi.setConfig({ testTimeout: 4 * TIMEOUT_MS })
 const own = (text: string) => scenarioOf({ protocol: 'own', code: { text, declares: {} } })
 
 function failures(text: string, tests: readonly LabTest[] = LAB_TESTS, seed = 1): string[] {
-  const grade = gradeScript({ scenario: own(text), tests, seed })
+  const grade = gradeWithoutFigures({ scenario: own(text), tests, seed })
   return grade.tests.filter(({ status }) => status === 'failed').map(({ name }) => name)
 }
 
@@ -67,7 +68,7 @@ slowTest.each([
   ['first-seed-only', 'partition', /^6 nodes, with n0 killed at 10 s, with n0, n1,? and n2 cut off/],
   ['short-timeout', 'scale', /^24 nodes, no faults\. At .* although n\d+ is running/],
 ] as const)('%s is lucky until the last run of %s', (name, labTest, reason) => {
-  const [{ failure }] = gradeScript({ scenario: own(submission(name)), tests: [labTest] }).tests
+  const [{ failure }] = gradeWithoutFigures({ scenario: own(submission(name)), tests: [labTest] }).tests
   expect(describeFailingCase(failure, en).replaceAll('\u00a0', ' ')).toMatch(reason)
 })
 
@@ -102,7 +103,7 @@ slowTest('each hint leads from the skeleton to a later failure, and the last to 
   expect(failures(text, ['restart']), 'a counter that restarts at 0').toEqual(['restart'])
 })
 
-test('results arrive one by one, and an error under one fault costs only that test', () => {
+slowTest('results arrive one by one, and an error under one fault costs only that test', () => {
   const text = STARTER_SCRIPT.replace('onRound() {', "onRound() { if (Date.now() > 100000) throw 'late'")
   const seen: string[] = []
   const note = ({ tests }) => seen.push(tests.map(({ status }) => status).join())
@@ -128,7 +129,7 @@ test('a run that begins from another’s checkpoint is the run that the page rep
   }
 })
 
-test('a script that does nothing passes no test, however they are selected', () => {
+slowTest('a script that does nothing passes no test, however they are selected', () => {
   for (const name of LAB_TESTS) expect(failures('let memberList = {}', [name])).toEqual([name])
 })
 
@@ -146,6 +147,6 @@ test('a script that hoards text fails only if the memory is running out', () => 
 test('the clocks are wrong from the start, and never jump', () => {
   const text = `let memberList = {}, zero = Date.now()
 function onRound() { if (zero < 0 || Date.now() - zero !== elapsed()) throw 'jumped' }`
-  const [{ failure }] = gradeScript({ scenario: own(text), tests: ['clocks'] }).tests
+  const [{ failure }] = gradeWithoutFigures({ scenario: own(text), tests: ['clocks'] }).tests
   expect(failure?.finding.code).toBe('unheard')
 })

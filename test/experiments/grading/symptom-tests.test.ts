@@ -4,7 +4,7 @@ import { describeFailingCase } from '../../../src/formats/describe-grade.ts'
 import { plantBug, TASKS } from '../../../src/lessons/tasks.ts'
 import { en } from '../../../src/locales/en.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
-import { someOf, TIMEOUT_MS } from '../../support/cases.ts'
+import { slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 function failureOf(task: string, text: string) {
@@ -100,7 +100,7 @@ test('every task has a fix that is tested', () => {
   expect(new Set(FIXES.map(([name]) => name))).toEqual(new Set(TASKS.map(({ name }) => name)))
 })
 
-test.each(someOf(FIXES, 2))(
+slowTest.each(FIXES)(
   '%s accepts %j replaced by %j',
   (name, from, to) => {
     expect(failureOf(name, edited(name, from, to))?.finding).toBeUndefined()
@@ -131,7 +131,7 @@ const CHEATS = [
   ['punctual', 'age < tFailMs', 'age <= tFailMs + 1', 'misjudged'],
 ] as const
 
-test.each(CHEATS)(
+test.each(someOf(CHEATS, 1))(
   '%s rejects %j replaced by %j',
   (name, from, to, code) => {
     expect(failureOf(name, edited(name, from, to))?.finding.code).toBe(code)
@@ -139,7 +139,7 @@ test.each(CHEATS)(
   TIMEOUT_MS,
 )
 
-test.each(TASKS)(
+test.each(someOf(TASKS, 2))(
   '$name rejects a script that does nothing',
   ({ name }) => {
     const failure = failureOf(name, 'let memberList = perMember(ABSENT), beliefs = perMember(UNKNOWN)')

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compress, decompress } from '../../../src/interop/codec/lzw.ts'
-import { share } from '../../support/cases.ts'
+import { share, slowTest } from '../../support/cases.ts'
 
 const folder = new URL('lzw/', import.meta.url)
 const bytesOf = (name: string) => Uint8Array.from(readFileSync(new URL(name, folder)))
@@ -44,7 +44,7 @@ describe('LZW compatibility with Go', () => {
     )
   })
 
-  test('output beyond the size limit is rejected', () => {
+  slowTest('output beyond the size limit is rejected', () => {
     const zeros = compress(new Uint8Array(1_000_000))
     expect(zeros.length).toBeLessThan(5000)
     expect(read(zeros, 999_999)).toBe('too-much')

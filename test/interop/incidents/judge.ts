@@ -2,7 +2,8 @@
 import type { Cause } from '../../../src/interop/logs/findings/finding.ts'
 import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
-import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
+import { readLogs } from '../../../src/interop/logs/read.ts'
+import { textFile } from '../../support/text-file.ts'
 import { ACCUSATION, type Excerpt, faultyHosts, type KnownIncident, SYMPTOM, timeOf } from './incidents.ts'
 
 /** The causes whose wording covers the true one. */

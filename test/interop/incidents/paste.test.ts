@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { outagesOf } from '../../../src/interop/logs/findings/outages.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
+import { someOf } from '../../support/cases.ts'
 import { logsOf } from '../logs/support.ts'
 import { EXCERPTS, recordedIncidents } from './incidents.ts'
 
@@ -17,7 +18,7 @@ async function read(texts) {
   return { members: incident.members.map(({ name }) => name), outages: outagesOf(incident) }
 }
 
-test.each(recordedIncidents())(
+test.each(someOf(recordedIncidents(), 5))(
   '$name has the same outages pasted as in separate files',
   async ({ name, logs }) => {
     expect(await read(pasteOf(name))).toEqual(await read(EXCERPTS.Complete(logs)[0].files))

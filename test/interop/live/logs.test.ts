@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
-import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
+import { readLogs } from '../../../src/interop/logs/read.ts'
 import type { Incident } from '../../../src/sim/trace/incident.ts'
+import { textFile } from '../../support/text-file.ts'
 import {
   type LogText,
   MEMBERS,

@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { buildIncident, correctedEvents } from '../../../src/interop/logs/incident.ts'
-import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
+import { readLogs } from '../../../src/interop/logs/read.ts'
 import { isLoggedBelief } from '../../../src/sim/trace/incident.ts'
+import { textFile } from '../../support/text-file.ts'
 
 export const SAMPLES = new URL('./samples/', import.meta.url)
 export const sampleNames = readdirSync(SAMPLES)

@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { diagnose } from '../../../src/interop/logs/findings/findings.ts'
 import { buildIncident } from '../../../src/interop/logs/incident.ts'
-import { readLogs, textFile } from '../../../src/interop/logs/read.ts'
+import { readLogs } from '../../../src/interop/logs/read.ts'
+import { textFile } from '../../support/text-file.ts'
 import { beliefsIn, logsOf } from './support.ts'
 
 const input = (name) => readFileSync(new URL(`./readers/${name}`, import.meta.url), 'utf8')

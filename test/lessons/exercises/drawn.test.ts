@@ -133,7 +133,7 @@ slowTest.each([0, 3])(
   },
 )
 
-test('probing in turn leaves at most the key’s periods between two probes of a member', async () => {
+slowTest('probing in turn leaves at most the key’s periods between two probes of a member', async () => {
   const { demo, toProblem } = await drawExercise('tradeoffs', '1', simulate)
   const scenario = scenarioOf(demo.scenario)
   const lastRounds = new Map<string, number>()
@@ -149,7 +149,7 @@ test('probing in turn leaves at most the key’s periods between two probes of a
   expect(longest).toBe(toProblem('en').blanks.at(-1)?.answer)
 })
 
-test('no tolerance of any exercise covers a known mistake', async () => {
+slowTest('no tolerance of any exercise covers a known mistake', async () => {
   const rounded = (await drawWorksheet('1', simulate)).filter(({ toProblem }) =>
     toProblem('en').blanks.some((blank) => blank.kind === 'number' && blank.tolerance > 0),
   )

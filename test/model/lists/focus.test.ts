@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { isNewTo } from '../../../src/model/lists/rows.ts'
-import { subjectOf } from '../../../src/session/subject/subject.ts'
+import { topicOf } from '../../../src/session/topic/topic.ts'
 import { ABSENT, DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -8,14 +8,14 @@ import { scenarioOf } from '../../support/play.ts'
 
 test('the focus follows what is selected or killed, and stays when the node is deselected', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 6 }))
-  expect(subjectOf(run).member).toBe(0)
+  expect(topicOf(run).member).toBe(0)
   run.viewState.dispatch({ type: 'select', node: 2 })
-  expect(subjectOf(run).member).toBe(2)
+  expect(topicOf(run).member).toBe(2)
   await run.act({ kind: 'kill', node: 5 })
-  expect(subjectOf(run).member).toBe(5)
+  expect(topicOf(run).member).toBe(5)
   run.viewState.dispatch({ type: 'select', node: 3 })
   run.viewState.dispatch({ type: 'select', node: null })
-  expect(subjectOf(run).member).toBe(3)
+  expect(topicOf(run).member).toBe(3)
 })
 
 test('without a choice, the focus is the node that failed last', async () => {
@@ -25,9 +25,9 @@ test('without a choice, the focus is the node that failed last', async () => {
   ]
   const run = openLocalRun(scenarioOf({ nodes: 6, actions }))
   await drawAt(run, 20)
-  expect(subjectOf(run).member).toBe(4)
+  expect(topicOf(run).member).toBe(4)
   await drawAt(run, 32)
-  expect(subjectOf(run).member).toBe(1)
+  expect(topicOf(run).member).toBe(1)
 })
 
 test('a node keeps the focus after its pause has ended', async () => {
@@ -35,9 +35,9 @@ test('a node keeps the focus after its pause has ended', async () => {
     scenarioOf({ nodes: 6, actions: [{ at: 10, kind: 'freeze', node: 4, forTicks: 10 }] }),
   )
   await drawAt(run, 5)
-  expect(subjectOf(run).member).toBe(0)
+  expect(topicOf(run).member).toBe(0)
   await drawAt(run, 40)
-  expect(subjectOf(run).member).toBe(4)
+  expect(topicOf(run).member).toBe(4)
 })
 
 test.each([

@@ -20,6 +20,7 @@ import { LOGGED_BELIEFS, LOGGED_SIGNALS } from '../../../src/sim/trace/incident.
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { RING_REACH } from '../../../src/views/graph/layout/list-placement.ts'
 import { graphScene, wholePicture } from '../../../src/views/graph/scene.ts'
+import { slowTest } from '../../support/cases.ts'
 import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
 import { anyIncident, incidentOf, OUTAGE } from '../../support/incidents.ts'
 import { openLocalRun } from '../../support/open-run.ts'
@@ -128,7 +129,7 @@ describe('the graph', () => {
     expect(drawn.filter(({ from, to }) => from !== 4 && to !== 4)).toEqual([])
   })
 
-  test.each([
+  slowTest.each([
     [1000, 560],
     [390, 300],
   ])('keeps members inside %i by %i pixels and apart', (width, height) => {

@@ -11,7 +11,7 @@ import { MetricsTable } from '../../../src/views/compare/metrics-table.tsx'
 import { createStage } from '../../../src/views/graph/stage.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
-import { slowTest } from '../../support/cases.ts'
+import { slowTest, someOf } from '../../support/cases.ts'
 import { drawCluster, drawGraph, labelsAt, textsOf, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { textsOf as textsIn } from '../../support/page-text/render.tsx'
@@ -163,7 +163,7 @@ test('the caption, the dashed arrows and the panel count the same links to dead 
   expect(counts[2]).toBe(0)
 })
 
-test.each(['blind', 'healer', 'swapper'])(
+test.each(someOf(['blind', 'healer', 'swapper'], 1))(
   'each merge of the %s shows what was sent, added, kept and dropped',
   async (policy) => {
     const run = await open(16, 3 * ROUND, { viewSize: 6, policy })

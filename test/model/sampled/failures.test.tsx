@@ -111,7 +111,7 @@ slowTest('a verdict just before the kill, in the same round, is a false positive
   expect(status).not.toContain('n169')
 })
 
-test.each([
+slowTest.each([
   { params: { tFailMs: 750 } },
   { protocol: 'heartbeats', params: { tFailMs: 4000 } },
   { protocol: 'swim' },
@@ -143,7 +143,7 @@ async function expectOnlySuspected(nodes) {
   expect(status).not.toContain('detected')
 }
 
-test('a suspicion is no detection', () => expectOnlySuspected(257))
+slowTest('a suspicion is no detection', () => expectOnlySuspected(257))
 slowTest('nor is it among 4,096 nodes', () => expectOnlySuspected(4096), TIMEOUT_MS)
 
 const CALM = { nodes: 300, params: { exchange: 'push-pull', tFailMs: 4000 } }
@@ -159,7 +159,7 @@ slowTest('the detection time is a bound, and stays after a restart', async () =>
   })
 })
 
-test('a leave is no failure', async () => {
+slowTest('a leave is no failure', async () => {
   const run = openSampled({ ...CALM, actions: [act('leave', 200)] })
   for (const tick of [220, 380]) {
     expect(await pageAt(run, tick)).toMatchObject({ caption: expect.stringContaining('left'), status: '' })

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { MAXIMUM_BRANCHES, rootBranch } from '../../../src/session/branches.ts'
 import { parseRunFile } from '../../../src/session/share/file.ts'
-import { openFile } from '../../../src/session/share/saving.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
-import { stateOf } from '../../support/open-run.ts'
+import { openFile, stateOf } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { savedText } from '../../support/saved.ts'
 import { digestFromStart, openSmallRun, pictureOf, scenario } from '../../support/small-run.ts'
@@ -167,24 +166,6 @@ describe('a reset', () => {
     await run.player.step(10)
     expect({ digest: run.digest(), frame: run.frameAtCursor() }).toEqual(before)
   })
-})
-
-test('later branches can be discarded with the undo steps that led to them', async () => {
-  const { run } = openSmallRun()
-  await run.player.step(2)
-  await run.act({ kind: 'kill', node: 1 })
-  const { history } = run.store.get()
-  await run.load({ nodes: 4 })
-  await run.player.step(1)
-  await run.load({ nodes: 5 })
-  await run.switchBranch(0)
-  expect(run.store.get().history).toHaveLength(4)
-  run.forget(1, 4)
-  expect(run.store.get()).toMatchObject({ branch: 0 })
-  expect(run.store.get().branches).toHaveLength(1)
-  expect(run.store.get().history.every(({ branch }) => branch === 0)).toBe(true)
-  run.forget(1, 1)
-  expect(run.store.get().history).toEqual(history)
 })
 
 test('a file can replace only a run without actions', async () => {

@@ -1,12 +1,11 @@
 /** Commands that are given while the engine is busy. `any-pace.test.ts` tries random ones. */
 import { afterEach, expect, test, vi } from 'vitest'
-import { OPENING } from '../../../src/app/opening.ts'
 import { faultContextOf } from '../../../src/app/playground/faults/fault-choices.ts'
 import { MAX_WAIT_MS } from '../../../src/session/commands/command-queue.ts'
+import { OPENING } from '../../../src/session/opening.ts'
 import { divergence } from '../../../src/session/recording/divergence.ts'
 import { openRun } from '../../../src/session/session.ts'
-import { openFile } from '../../../src/session/share/saving.ts'
-import { subjectOf } from '../../../src/session/subject/subject.ts'
+import { topicOf } from '../../../src/session/topic/topic.ts'
 import { withValue } from '../../../src/sim/core/scenario-variation.ts'
 import { CUSTOM_PROTOCOL } from '../../../src/sim/core/user-code/custom-protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
@@ -14,7 +13,7 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { BLANK_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { turn } from '../../support/dummy-worker.ts'
-import { openLocalRun, stateOf } from '../../support/open-run.ts'
+import { openFile, openLocalRun, stateOf } from '../../support/open-run.ts'
 import { openPage } from '../../support/page.ts'
 import { pickProtocol } from '../../support/pick-protocol.ts'
 import { savedText } from '../../support/saved.ts'
@@ -253,9 +252,9 @@ test('a node that is still being added has taken its id, but not the focus', asy
   const run = await openAt(40)
   run.viewState.dispatch({ type: 'select', node: 2 })
   const joining = run.inject({ kind: 'join', node: scenario.nodes, through: 0 })
-  expect([faultContextOf(run).nodes, subjectOf(run).member]).toEqual([scenario.nodes + 1, 2])
+  expect([faultContextOf(run).nodes, topicOf(run).member]).toEqual([scenario.nodes + 1, 2])
   await joining
-  expect(subjectOf(run).member).toBe(scenario.nodes)
+  expect(topicOf(run).member).toBe(scenario.nodes)
 })
 
 test('a node can be restarted again a round later', async () => {

@@ -11,7 +11,7 @@ import {
 } from '../../../src/session/comparison/comparison.ts'
 import { type ComparisonRun, openComparisonRun } from '../../../src/session/comparison/comparison-run.ts'
 import type { Run } from '../../../src/session/session.ts'
-import { subjectOf } from '../../../src/session/subject/subject.ts'
+import { topicOf } from '../../../src/session/topic/topic.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
 import { NEVER } from '../../../src/sim/core/time/clock.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
@@ -278,9 +278,9 @@ test('both runs are about the member that is wrongly accused in the first', asyn
   const members = new Set()
   for (let tick = 60; tick <= 200; tick += 10) {
     await drawAt(run, tick)
-    const { member } = subjectOf(run)
+    const { member } = topicOf(run)
     await catchUp(run, second)
-    expect([subjectOf(run).member, subjectOf(second.run).member]).toEqual([member, member])
+    expect([topicOf(run).member, topicOf(second.run).member]).toEqual([member, member])
     members.add(member)
   }
   expect(members.size).toBeGreaterThan(1)

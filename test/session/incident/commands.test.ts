@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { createApi } from '../../../src/app/api/api.ts'
-import { openScenarioBranch, saveStudentRun } from '../../../src/app/lessons/student-run.ts'
-import { openHypothesis, returnToLogs } from '../../../src/app/notices/simulated-finding.ts'
+import { openScenarioBranch } from '../../../src/app/lessons/lesson-branch.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { OUTAGE } from '../../support/incidents.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
@@ -57,12 +56,11 @@ test.each([
   const shown = () => [stateOf(run).scenario, stateOf(run).cursorTick, run.viewState.get()]
   const before = shown()
   await run.openIncident(OUTAGE)
-  const page = openPage(run)
   for (const nodes of [4, 5]) {
-    await openHypothesis(page, scenarioOf({ nodes }))
+    await run.visit({ kind: 'finding', scenario: scenarioOf({ nodes }) })
     await run.player.step(3)
     await run.act({ kind: 'kill', node: 2, at: 1 })
-    await returnToLogs(page)
+    await Promise.all([run.leave('finding'), run.reopenIncident()])
     expect(run.incident).toBe(OUTAGE)
   }
   await run.closeIncident()
@@ -126,10 +124,10 @@ test('a lesson takes the place of an incident, and leaving it brings the inciden
   const run = await startedRun()
   const [own, lesson] = [stateOf(run).scenario, scenarioOf({ nodes: 4 })]
   await run.openIncident(OUTAGE)
-  const restore = saveStudentRun(run, 'own', [lesson])
+  await run.visit({ kind: 'lesson' })
   await openScenarioBranch(run, lesson, 'lesson')
   expect(run.kind).toBe('trace')
-  await restore()
+  await run.leave('lesson', [lesson])
   expect([run.incident, stateOf(run).scenario]).toEqual([OUTAGE, own])
 })
 

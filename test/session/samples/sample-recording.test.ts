@@ -5,13 +5,12 @@ import { megabytesToConfirm, withLargeClusters, workersOn } from '../../../src/s
 import { shardsFor } from '../../../src/session/samples/runner.ts'
 import { openRun, type Run } from '../../../src/session/session.ts'
 import { writeLink } from '../../../src/session/share/link.ts'
-import { openFile, saveFile } from '../../../src/session/share/saving.ts'
 import { readScenario, type Scenario } from '../../../src/sim/core/scenario.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import type { ClusterWorkers } from '../../../src/sim/engine/workers/large-cluster/cluster-workers.ts'
 import { openLocalCluster } from '../../support/local-cluster.ts'
-import { drawAt, openLocalRun, stateOf } from '../../support/open-run.ts'
+import { drawAt, openFile, openLocalRun, stateOf } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { SMALL_REGISTRY } from './stub-cluster.ts'
 
@@ -97,7 +96,7 @@ test('a link and a file carry a large cluster, and undo crosses between the engi
   await run.load({ nodes: 300 })
   await run.player.step(2)
   await run.inject({ kind: 'kill', node: 7 })
-  const [fragment, file] = [run.fragment(), saveFile(run)]
+  const [fragment, file] = [run.fragment(), run.fileText()]
   if (!fragment.ok || !file.ok) throw new Error('the run could not be shared')
   const [linked, loaded] = [openRun(fragment.value, OPTIONS), openRun('', OPTIONS)]
   await Promise.all([linked.opened, openFile(loaded, file.value)])

@@ -4,14 +4,14 @@ import { safeTimeoutRounds } from '../../../src/sim/core/parameters/main-paramet
 import { createLargeClusterEngine } from '../../../src/sim/engine/fast/large-cluster.ts'
 import { readRoundSample } from '../../../src/sim/engine/fast/round-sample.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
-import { IS_FULL } from '../../support/cases.ts'
+import { slowTest } from '../../support/cases.ts'
 import { scenarioOf } from '../../support/play.ts'
 
-test.each(['push', 'push-pull'])(
+slowTest.each(['push', 'push-pull'])(
   'hundreds of nodes that %s their lists have no false positives with the longer timeout',
   (exchange) => {
     const short = scenarioOf({
-      nodes: IS_FULL || exchange === 'push-pull' ? 256 : 128,
+      nodes: 256,
       params: { exchange, tFailMs: 2000 },
     })
     const rounds = 30
@@ -40,14 +40,17 @@ test('scaling up raises a short timeout, acquaints SWIM nodes, and changes nothi
     expect(scaleUp(suited)).toBe(suited)
 })
 
-test('while nodes join, the replies of a seed take a stamp to hundreds in a round; later it grows gradually', () => {
-  const params = { exchange: 'push-pull', tFailMs: 60_000, latencyMinTicks: 4, latencyMaxTicks: 4 }
-  const engine = createLargeClusterEngine(scenarioOf({ nodes: 1024, params }), LOCAL_REGISTRY)
-  const holdersAfter = (round: number): number => {
-    engine.run(round * 10)
-    const { has, stamps } = readRoundSample(engine, 597, round)
-    return has.filter((index) => index === stamps.length - 1).length
-  }
-  expect(holdersAfter(1)).toBeGreaterThan(50)
-  expect(holdersAfter(20)).toBeLessThan(10)
-})
+slowTest(
+  'while nodes join, the replies of a seed take a stamp to hundreds in a round; later it grows gradually',
+  () => {
+    const params = { exchange: 'push-pull', tFailMs: 60_000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+    const engine = createLargeClusterEngine(scenarioOf({ nodes: 1024, params }), LOCAL_REGISTRY)
+    const holdersAfter = (round: number): number => {
+      engine.run(round * 10)
+      const { has, stamps } = readRoundSample(engine, 597, round)
+      return has.filter((index) => index === stamps.length - 1).length
+    }
+    expect(holdersAfter(1)).toBeGreaterThan(50)
+    expect(holdersAfter(20)).toBeLessThan(10)
+  },
+)

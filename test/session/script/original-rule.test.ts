@@ -5,6 +5,7 @@ import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { STORM_DEMONSTRATION } from '../../../src/sim/script/listings/always-relay.ts'
+import { slowTest } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -40,7 +41,7 @@ test.each([5, 12, 64])(
   },
 )
 
-test('Play adds one round after the end', async () => {
+slowTest('Play adds one round after the end', async () => {
   const run = open(STORM_DEMONSTRATION)
   await playUntilPaused(run)
   const { rounds } = run.trace

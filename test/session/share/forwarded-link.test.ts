@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { deflateSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { repairUrl } from '../../../src/app/browser/forwarded-url.ts'
@@ -6,6 +7,7 @@ import { readCustomLessonFragment } from '../../../src/app/lessons/custom/custom
 import { readRoute } from '../../../src/app/route.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { simulate } from '../../../src/index.ts'
+import { inflate } from '../../../src/session/share/deflate.ts'
 import {
   type LinkKind,
   linkKindOf,
@@ -105,6 +107,18 @@ describe('a forwarded link', () => {
         expect(readLink(hash)).toEqual({ ok: true, value: JSON.parse(json) })
         expect(pathname).toBe('/gossip/')
         expect(readRoute({ search, hash }).lesson).toBe(kind === 'ask' ? 'own' : null)
+      }),
+      { numRuns: CASES.plain },
+    )
+  })
+
+  test('that is deflated holds what it held', () => {
+    fc.assert(
+      fc.property(fc.constantFrom(...KINDS), contents, forwardings, (kind, content, forward) => {
+        const json = JSON.stringify(content)
+        const { hash } = forward(`#${kind}z=${deflateSync(json).toString('base64url')}`)
+        expect(linkKindOf(hash)).toBe(kind)
+        expect(readLink(hash, inflate)).toEqual({ ok: true, value: JSON.parse(json) })
       }),
       { numRuns: CASES.plain },
     )

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { openFile, saveFile } from '../../../src/session/share/saving.ts'
-import { stateOf } from '../../support/open-run.ts'
+import { openFile, stateOf } from '../../support/open-run.ts'
 import { savedText } from '../../support/saved.ts'
 import { openSmallRun } from '../../support/small-run.ts'
 
@@ -44,7 +43,7 @@ describe('a run that is too long for a file', () => {
     const { run } = openSmallRun()
     run.rename(0, 'n'.repeat(20_000_000))
     const refused = { code: 'too-long-for-file', values: { maximum: 20_000_000 } }
-    expect(saveFile(run)).toEqual({ ok: false, error: refused })
+    expect(run.fileText()).toEqual({ ok: false, error: refused })
     expect(run.store.get().error).toEqual(refused)
   })
 })

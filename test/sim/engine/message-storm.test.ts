@@ -25,7 +25,7 @@ import {
   messagesSentBetween,
   sampleSentBetween,
 } from '../../../src/sim/trace/queries/sent-messages.ts'
-import { slowTest } from '../../support/cases.ts'
+import { slowTest, someOf } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { DUPLICATED_ECHO, FLOODS, fanOut, QUICK_STORM } from '../../support/floods.ts'
 import { stubLimit } from '../../support/message-limit.ts'
@@ -200,7 +200,9 @@ test('the figures survive a copy to another thread, and are not read from the te
   expect(readStorm(new Error(error.message))).toBeNull()
 })
 
-test.each([2, 5])('%i workers stop there too, and go on once the storm is prevented', async (shards) => {
+const counts = someOf([2, 5], 1)
+
+slowTest.each(counts)('%i workers stop there too, and go on once the storm is prevented', async (shards) => {
   const stub = stubWorkers()
   const listener = { crashed: vi.fn(), failed: vi.fn() }
   const engine = createWorkerEngine(scenario, listener, shards)
@@ -291,7 +293,7 @@ describe('the page’s memory guard', () => {
     expect(run.player.storm, 'the stop that was passed').toBeNull()
   })
 
-  test.each([
+  slowTest.each([
     [10, true],
     [30, undefined],
   ])('counts all shards that send in the same window, with room for %i MB', async (roomMb, isPrecaution) => {
@@ -478,7 +480,7 @@ test.each([
   expect(code).toBe(1)
 })
 
-test('the script check reports the storm in a run without needless faults', () => {
+slowTest('the script check reports the storm in a run without needless faults', () => {
   const result = [...checkScriptInvariants({ scenario, runs: 50 })].at(-1)
   expect(result?.broken[0]).toMatchObject({ invariant: 'storm', scenario: { actions: [] } })
 })

@@ -7,7 +7,7 @@ import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.t
 import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
 import { protocolListingOf } from '../../../src/sim/script/listings/registry.ts'
 import { submission } from '../../experiments/grading/submissions.ts'
-import { IS_FULL } from '../../support/cases.ts'
+import { IS_FULL, someOf } from '../../support/cases.ts'
 import { MAP_SCENARIO } from '../../support/map-script.ts'
 import { digestOf, endTick, play, scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
@@ -119,7 +119,7 @@ describe('scripted nodes', () => {
     ['before it starts, for it is none', 'let memberList = 3 +'],
   ] as const
 
-  test.each(endings)(
+  test.each(someOf(endings, 2))(
     'crash where the script fails %s while the others continue, in workers and on one thread alike',
     async (_, failing) => {
       const scenario = scripted(failing)

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { type Scenario, withAction } from '../../../src/sim/core/scenario.ts'
 import type { Engine } from '../../../src/sim/engine/engine.ts'
 import { createWorkerEngine } from '../../../src/sim/engine/workers/worker-engine.ts'
+import { someOf } from '../../support/cases.ts'
 import { digestOf, play, scenarioOf } from '../../support/play.ts'
 import { stubWorkers } from '../../support/threads.ts'
 
@@ -49,7 +50,7 @@ describe('the engine in threads', () => {
     ['redis', scenarioOf({ protocol: 'redis', nodes: 6, actions: [...eventful.actions, removal] })],
   ] as const
 
-  test.each(scenarios)('gives the same run as on one thread: %s', async (_, scenario) => {
+  test.each(someOf(scenarios, 1))('gives the same run as on one thread: %s', async (_, scenario) => {
     const engine = open(scenario)
     const chunks = [...(await engine.advance(7)), ...(await engine.advance(20, true))]
     expect(chunks.map(({ round }) => round)).toEqual(Array.from({ length: 20 }, (_, round) => round))

@@ -7,7 +7,7 @@ import { createLocalEngine } from '../../../src/sim/engine/traced/local-engine.t
 import { peerSampling as protocol } from '../../../src/sim/protocols/peer-sampling.ts'
 import { emptyFrame } from '../../../src/sim/trace/frame.ts'
 import { viewOf } from '../../../src/sim/trace/queries/overlay.ts'
-import { CASES } from '../../support/cases.ts'
+import { CASES, slowTest } from '../../support/cases.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { play, scenarioOf, traceOf } from '../../support/play.ts'
 
@@ -203,7 +203,7 @@ describe('in a run', () => {
     expect(new Set(beliefs.flat())).toEqual(new Set(['live', 'unknown']))
   })
 
-  test('a restarted node finds its way back through the seeds', () => {
+  slowTest('a restarted node finds its way back through the seeds', () => {
     const actions = [
       { at: 100, kind: 'kill', node: 9 },
       { at: 2000, kind: 'restart', node: 9 },

@@ -6,6 +6,7 @@ import { createSimulation } from '../../../src/library/simulation.ts'
 import { startingValue } from '../../../src/sim/core/members/node-table.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { pushSum as protocol } from '../../../src/sim/protocols/push-sum.ts'
+import { slowTest } from '../../support/cases.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { playTables } from '../../support/tables.ts'
@@ -64,7 +65,7 @@ test('the lesson shows that very step', () => {
 })
 
 describe('every estimate converges to the true mean', () => {
-  test.each([
+  slowTest.each([
     ['full', 64, 60],
     ['grid', 9, 250],
     ['line', 4, 250],

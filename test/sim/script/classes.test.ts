@@ -4,7 +4,8 @@ import { en } from '../../../src/locales/en.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { compileProtocol } from '../../../src/sim/script/compile-protocol.ts'
 import { replayCall } from '../../../src/sim/script/replay-call.ts'
-import { formatScriptValue } from '../../../src/views/code/debugger/format-value.ts'
+import { formatAsCode } from '../../../src/views/code/editor/step/format-value.ts'
+import { slowTest } from '../../support/cases.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 
 const MEMBER = `let memberList = {}
@@ -85,7 +86,7 @@ function onRound() {
     'me.#beat',
   ])
   expect(steps[7]?.locals.map(({ name }) => name)).toEqual(['this'])
-  expect(globals.map(({ name, value }) => `${name} = ${formatScriptValue(value, name, en)}`)).toEqual([
+  expect(globals.map(({ name, value }) => `${name} = ${formatAsCode(value, name, en)}`)).toEqual([
     'memberList = {}',
     'Member = class { count: 2 }',
     'me = Member { #beat: 1, id: 0, peer: Member { #beat: 0, id: 2, peer: Member { … } } }',
@@ -119,6 +120,69 @@ test.each(['new Date().getTime()', 'new Date().valueOf()', '+new Date()', 'Numbe
     expect(node.tick()[0]?.body).toEqual([500, 500])
   },
 )
+
+test('performance.now() is the monotonic clock, which setting the node’s clock does not move', () => {
+  const text = `let memberList = {}\nfunction onRound() { send(1, 'push', [performance.now(), Date.now()]) }`
+  const { state, env } = nodeOf(text)
+  const later = { ...env, tick: state.roundTick, monotonicMs: 70, clockMs: 9000 }
+  expect(compileProtocol(text, timestamps).onTick(state, later)[0]?.body).toEqual([70, 9000])
+})
+
+const SUBCLASSES = `${MEMBER}class Peer extends Member {
+  heard = 0
+  constructor(id) {
+    super(id)
+  }
+  beat() {
+    return super.beat() * 10
+  }
+}
+class Timeout extends Error { name = 'Timeout' }
+`
+
+test('an instance of a subclass survives a restart', () => {
+  const text = `${SUBCLASSES}me = new Peer(1)
+    function resume(last) { me = last.me }
+    function onRound() { send(1, 'push', [me.beat(), me instanceof Peer, me instanceof Member]) }`
+  const node = nodeOf(text)
+  node.tick()
+  const protocol = compileProtocol(text, timestamps)
+  const state = protocol.resume?.(structuredClone(node.state), node.env)
+  const sent = state && protocol.onTick(state, { ...node.env, tick: state.roundTick })
+  expect(sent?.[0]?.body).toEqual([20, true, true])
+})
+
+test('the stepper follows super, and shows no variable that the script does not have', () => {
+  const text = `${SUBCLASSES}function onRound() { new Peer(2).beat() }`
+  const { state, env } = nodeOf(text)
+  const { steps } = replayCall(text, timestamps, { does: 'tick' }, state, env)
+  expect(steps.map(({ line }) => line)).toEqual([25, 18, 4, 6, 7, 16, 18, 25, 21, 10, 21, 25])
+  expect(steps[1]?.locals.map(({ name }) => name)).toEqual(['id'])
+  expect(steps[6]?.locals.map(({ name }) => name)).toEqual(['this', 'id'])
+})
+
+test('an error is printed, shown and sent with only its fields', () => {
+  const text = `${SUBCLASSES}const plain = new Error('a'), own = new Timeout('b')
+    function onRound() {
+      plain.name = 'Late'
+      own.id = 1
+      console.log(plain, own)
+      send(1, 'push', [plain, own])
+      send(1, 'push', [{ name: 'Late', message: 'a' }, { name: 'Timeout', message: 'b', id: 1 }])
+    }`
+  const { state, env } = nodeOf(text)
+  const { steps, globals } = replayCall(text, timestamps, { does: 'tick' }, state, env)
+  expect(steps.flatMap(({ logged }) => logged)).toEqual([
+    "{name: 'Late', message: 'a'} Timeout {name: 'Timeout', message: 'b', id: 1}",
+  ])
+  expect(steps.flatMap(({ changes }) => changes.map(({ path }) => path))).toEqual(['plain.name', 'own.id'])
+  expect(globals.slice(-2).map(({ value }) => formatAsCode(value, '', en))).toEqual([
+    "{ name: 'Late', message: 'a' }",
+    "Timeout { name: 'Timeout', message: 'b', id: 1 }",
+  ])
+  const [errors, objects] = steps.flatMap(({ sent }) => sent)
+  expect(errors).toStrictEqual(objects)
+})
 
 const sentBy = (lines: string) => nodeOf(`let memberList = {}\n${lines}`).tick()[0]?.body
 
@@ -169,21 +233,24 @@ test('a variable and an instance still share an object after a restart', () => {
   expect(resumed && protocol.onTick(resumed, { ...env, tick: resumed.roundTick })[0]?.body).toBe(true)
 })
 
-test('the stepper reports a write once, although the instances refer to their list and to each other', () => {
-  const text = `let memberList = {}
+slowTest(
+  'the stepper reports a write once, although the instances refer to their list and to each other',
+  () => {
+    const text = `let memberList = {}
     class Member { t = 0; all = members; last = members.at(-1) }
     const members = []
     for (const i of range(100)) members.push(new Member())
     function onRound() { for (const m of members) m.t = m.t + 1 }`
-  const { state, env } = nodeOf(text)
-  const { steps, globals } = replayCall(text, timestamps, { does: 'tick' }, state, env)
-  expect(steps.flatMap(({ changes }) => changes.map(({ path }) => path))).toEqual(
-    Array.from({ length: 100 }, (_, i) => `members[${i}].t`),
-  )
-  expect(formatScriptValue(globals.at(-1)?.value, '', en)).toContain(
-    'Member { t: 1, all: Array { … }, last: Member { … } }',
-  )
-})
+    const { state, env } = nodeOf(text)
+    const { steps, globals } = replayCall(text, timestamps, { does: 'tick' }, state, env)
+    expect(steps.flatMap(({ changes }) => changes.map(({ path }) => path))).toEqual(
+      Array.from({ length: 100 }, (_, i) => `members[${i}].t`),
+    )
+    expect(formatAsCode(globals.at(-1)?.value, '', en)).toContain(
+      'Member { t: 1, all: Array { … }, last: Member { … } }',
+    )
+  },
+)
 
 test('a logical assignment that keeps the old value calls no setter', () => {
   const lines = `let writes = 0

@@ -18,13 +18,13 @@ const GRAMMAR: Record<string, string[]> = {
     #list.length ¦ #map.size ¦ #string.length ¦ #list.indexOf(#number) ¦ #list.findIndex(#predicate) ¦ list.push(#number)
     list.unshift(#number, 1) ¦ #list.reduce((n, x) => n + #number, 0) ¦ (#object[#key] ?? #number) ¦ #function(#number)
     (#any ? #number : #number) ¦ (#any, #number) ¦ (object[#key] ??= #number) ¦ #list[0] ¦ twice(#function, #number)
-    #box.value ¦ #box.add(#number) ¦ (#box.value #arithmetic= #number) ¦ (#box.value++) ¦ Box.count ¦ #box.later(#number)
+    #box.value ¦ #box.add(#number) ¦ (#box.value #arithmetic= #number) ¦ (#box.value++) ¦ Box.count ¦ Crate.count ¦ #box.later(#number)
     #box.add.call(box, #number) ¦ counter.next() ¦ Box.same(#box, #box)
     ({ f(x = #digit, ...list) { return #number } }).f(...#list) ¦ (function f(x) { return x ? x * f(x - 1) : 1 })(#digit)`),
   boolean:
     choices(`true ¦ false ¦ (x > 1) ¦ (#primitive #comparison #primitive) ¦ (!#any) ¦ (#any == null) ¦ (#key in #object)
     #list.includes(#any) ¦ #list.some(#predicate) ¦ #list.every(#predicate) ¦ #map.has(#key) ¦ set.delete(#number)
-    (#any instanceof Point) ¦ (#any instanceof Array) ¦ Object.prototype.hasOwnProperty.call(#object, #key)
+    (#any instanceof Point) ¦ (#box instanceof Crate) ¦ (#box instanceof Box) ¦ (#any instanceof Array) ¦ Object.prototype.hasOwnProperty.call(#object, #key)
     (delete object[#key]) ¦ map.delete(#key) ¦ Array.isArray(#any) ¦ #object.hasOwnProperty(#key) ¦ #string.startsWith(#string)`),
   string: [
     ...choices(`'' ¦ 'b' ¦ '2' ¦ (typeof #any) ¦ (typeof #function) ¦ (#string + #any) ¦ String(#any) ¦ #list.join(#string)
@@ -45,7 +45,9 @@ const GRAMMAR: Record<string, string[]> = {
   map: choices(
     'map ¦ map ¦ new Map() ¦ #map.set(#key, #number) ¦ new Map(#map) ¦ new Map(Object.entries(#object))',
   ),
-  box: choices('box ¦ box ¦ Box.first ¦ new Box(#number) ¦ (box = new Box(#number))'),
+  box: choices(
+    'box ¦ box ¦ Box.first ¦ new Box(#number) ¦ (box = new Box(#number)) ¦ (box = new Crate(#number))',
+  ),
   set: choices('set ¦ set ¦ new Set() ¦ #set.add(#number) ¦ new Set(#list)'),
   function: choices(
     '((x) => #number) ¦ Math.sign ¦ (() => x) ¦ (function (x) { #statement; return #number }) ¦ #box.add.bind(box)',
@@ -96,6 +98,11 @@ class Box {
   set value(value) { this.#Value = value % 100 }
   add(x) { return (this.value += x) }
   static same(a, b) { return a === b ? 1 : 0 }
+}
+class Crate extends Box {
+  extra = this.value + 1
+  constructor(value) { super(value + 1) }
+  add(x) { return super.add(x) + this.extra++ }
 }
 let box = new Box(1)
 const counter = { count: 0, next() { return ++this.count } }

@@ -1,6 +1,7 @@
 /** Scripts mean what they mean in JavaScript. */
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are source code.
 import { readFileSync } from 'node:fs'
+import { runInNewContext } from 'node:vm'
 import { expect, test } from 'vitest'
 import { createRng } from '../../../src/sim/core/math/rng.ts'
 import { unpackDiagnostic } from '../../../src/sim/core/user-code/diagnostic.ts'
@@ -12,6 +13,7 @@ import { toShown } from '../../../src/sim/script/shown-value.ts'
 import { STANDARD_FUNCTIONS } from '../../../src/sim/script/standard-library.ts'
 import { copyValue } from '../../../src/sim/script/value.ts'
 import { share, TIMEOUT_MS } from '../../support/cases.ts'
+import { diagnosticsOf } from '../../support/diagnostics.ts'
 import { isolatedNode } from '../../support/isolated-node.ts'
 import { programOf } from '../../support/listings.ts'
 import { generateProgram } from './generate-program.ts'
@@ -184,9 +186,122 @@ test.each([
     'class Stop { constructor(a) { this.a = a } }',
     '(() => { try { throw new Stop(1) } catch (e) { return [e instanceof Stop, e instanceof Error, e.a] } })()',
   ],
+  [
+    'constructors and fields along a chain',
+    "class A { a = ++n; constructor(x, y = 2) { this.seen = [x, y, this.b, this.kind()] } kind() { return 'A' } }; class B extends A { b = this.a * 2; kind() { return 'B' } }; class C extends B { c = this.b + 1; constructor(...all) { const first = ++n; super(first, ...all); this.d = this.c } }",
+    '[{ ...new B(1) }, Object.entries(new C(7)), JSON.stringify(new C()), new C().constructor.name]',
+  ],
+  [
+    'super in methods, arrows and fields',
+    'class A { a = 0; up(x) { return (this.a += x) } values() { return [this.a] } length() { return 9 } }; class B extends A { up(x) { return super.up(x) * 2 } }; class C extends B { later = () => super.up(1); up(x) { for (const v of super.values()) n += v; return [x].map((y) => super["up"](y)) } other() { return [super.other?.().a, super.a, super.length(), typeof super.length, super.up.call({ a: 1 }, 1)] } }; const c = new C()',
+    '[c.up(2), c.later(), c.other(), n]',
+  ],
+  [
+    'inherited accessors and private members',
+    'class A { #a = 1; #m() { return this.#a } get a() { return this.#m() } set a(a) { this.#a = a } get b() { return 1 } }; class B extends A { #a = 50; get b() { return super.b + this.#a++ } up() { super.a += 2; super.c = 3; return super.a++ } }; const b = new B()',
+    "[b.a++, b.b, b.up(), Object.keys(b), 'a' in b, b.hasOwnProperty('a')]",
+  ],
+  [
+    'inherited static members',
+    'class A { static count = 0; static zero = 0; static make() { return new this() } static get label() { return this.name + this.count } }; class B extends A { static first = super.count; static { this.second = super.label } static make() { A.count++; return super.make() } }; class C extends B {}',
+    "[C.make() instanceof C, C.count, C.label, ++B.zero, A.zero, Object.entries(B), 'count' in C, Object.hasOwn(C, 'make'), Object.hasOwn(C, 'count')]",
+  ],
+  [
+    'instanceof along a chain',
+    'class A {}; class B extends A {}; class C extends B {}; class D extends A {}; const all = [new A(), new B(), new C(), new D(), {}]',
+    'all.map((x) => [A, B, C, D].map((type) => x instanceof type))',
+  ],
+  [
+    'a parent that only its subclass refers to',
+    'const mix = (Base, k) => class extends Base { next() { return super.next() + k++ } }; const make = (k) => class { next() { return k++ } }; const a = new (mix(mix(make(1), 10), 100))()',
+    'a.next()',
+  ],
+  [
+    'a constructor function as a parent, and constructors’ results',
+    'function A(a) { this.a = a }; class B extends A { constructor(a) { const init = () => super(a); if (a) { init(); return } return { a: 0 } } }; class One { constructor() { return (One.only ??= this) } }; class Two extends One { b = ++n }',
+    '[new B(1).a, new B(1) instanceof A, new B(0) instanceof B, new Two() === new Two(), One.only.b]',
+  ],
+  [
+    'subclasses of Error',
+    "class Timeout extends Error { constructor(id) { super(`n${id}`, { cause: id }); this.name = 'Timeout'; this.id = id } }; class Late extends Timeout {}; class Bare extends RangeError {}; class Named extends Error { get name() { return this.constructor.name } toString() { return `<${super.toString()}>` } }; const all = [new Timeout(1), new Late(2), new Bare(), new Bare('b'), new Named('c')]",
+    'all.map((one) => { try { throw one } catch (e) { return [`${e}`, e.name, e.message, e.id, e.cause, e instanceof Error, e instanceof RangeError, e instanceof Timeout, e instanceof Late] } })',
+  ],
+  [
+    'the usual calls of Error.captureStackTrace',
+    "class A extends Error { constructor(text) { super(text); Error.captureStackTrace?.(this, A); if (Error.captureStackTrace) Error.captureStackTrace(this, A); if (typeof Error.captureStackTrace === 'function') Error.captureStackTrace(this, this.constructor); this.id = ++n } }",
+    "[String(new A('a')), new A().id, new A() instanceof A, Error.captureStackTrace(new A())]",
+  ],
+  [
+    'an error with another name',
+    "const all = [new Error('a'), new TypeError('b'), new Error('c'), new Error()]; try { JSON.parse('{') } catch (e) { all.push(Object.assign(e, { message: [1, 2] })) } all.forEach((e, i) => { e.name = ['Timeout', 'RangeError', '', 'Empty', 7][i] })",
+    "all.map((e) => [String(e), '' + e, e.toString(), e.name, e instanceof Error, e instanceof TypeError, e instanceof RangeError, e instanceof SyntaxError, structuredClone(e) instanceof Error])",
+  ],
+  [
+    'an error whose fields change in every round',
+    "class Late extends RangeError {}; const all = [new Error('a', { cause: 1 }), new TypeError(), new Late('c')]",
+    "all.map((e) => { const before = `${e}`; e.name = `Timeout${++n}`; e.message += '!'; e.cause = new Error(before); e.cause.name = 'Inner'; e['id'] ??= n; try { throw e } catch (caught) { return [before, String(caught), [e, e.cause].join(), caught === e, e.id, e instanceof Error, e instanceof Late, e.cause instanceof Error, JSON.parse(JSON.stringify(e)).name, String({ ...e }), { ...e } instanceof Error] } })",
+  ],
 ])('%s, also across rewinds', (_, declarations, expression) => {
   const text = `let n = 0; ${declarations}; const result = []; function onRound() { result.push(${expression}) }`
   expect(inInterpreter(text, 3)).toEqual(inNode(text, 3))
+})
+
+test.each([
+  ['constructor() { this.a = 1; super() }', 'this'],
+  ['constructor() { super(this.a) }', 'this'],
+  ['constructor() { (() => this)(); super() }', 'this'],
+  ['constructor() { super.a(); super() }', 'super'],
+  ['constructor() { super(); super(1) }', 'super(1)'],
+  ['constructor() { if (false) super() }', '() { if (false) super() }'],
+])('%s is an error, as in Node', (member, piece) => {
+  const text = `class A { a() {} } class B extends A { ${member} } const result = new B()`
+  expect(() => inNode(text)).toThrow(ReferenceError)
+  expect(diagnosticsOf(HEAD + text)).toMatchObject([{ code: 'super-call', piece }])
+})
+
+test.each([
+  "if (typeof module !== 'undefined') module.exports = { result }",
+  "if (typeof module === 'object' && module.exports) { module.exports = 1 } else result.push(1)",
+  "if (typeof exports == 'undefined') result.push(1); else exports.a = 1",
+  "if ('function' === typeof require && require.main === module) { const fs = require('fs'); setInterval(async () => /a/.exec(fs)) }",
+  "if (typeof window !== 'undefined') document.body.addEventListener('load', start); else if (typeof define === 'function' && define.amd) define([], start); else result.push(1)",
+  "result.push(typeof process !== 'undefined' ? process.env.A : 1, typeof window === 'undefined' ? 2 : window.a)",
+  "result.push(typeof module != 'undefined' && (module.exports = 1), typeof module === 'undefined' || module.a)",
+  "if (!(typeof module === 'undefined') || typeof exports === 'object') module.exports = exports",
+  "if (result.push(1) && typeof process === 'object') process.exit()",
+  "const isNode = typeof process !== 'undefined' && process.versions; const f = () => { if (isNode) process.exit(); return !isNode ? 1 : global.a }; result.push(f())",
+  "if (typeof module === 'undefined') { result.push(1); return } module.exports = 1",
+  "function f() { if (typeof window === 'undefined') return 1; const k = window.x; function g() { return k } } result.push(f())",
+  "const f = () => [a, b, new C()]; if (typeof window === 'undefined') return result.push(1); let { a, c: [b] } = window; class C extends HTMLElement {}",
+  "var a = 1; if (typeof window === 'undefined') return result.push(f()); var a = window.a; function f() { return a }",
+  "if (typeof require === 'function') { var fs = require('fs') } result.push(fs)",
+  'result.push(typeof module, typeof nothingOfThatName, typeof Math, typeof Map, typeof Date, typeof Error, typeof Object, typeof console, typeof performance)',
+  "result.push(typeof performance !== 'undefined' ? typeof performance.now() : require('perf_hooks'))",
+  "const module = { exports: 1 }; if (typeof module !== 'undefined') result.push(module.exports++)",
+  'const performance = { now: () => 7 }; result.push(performance.now())',
+])('%s is as in a host without modules', (lines) => {
+  const text = `const result = []; function onRound() { ${lines} }`
+  const expected = runInNewContext(`'use strict'; ${text}; onRound(); onRound(); result`, { performance })
+  expect(inInterpreter(text, 2)).toEqual(structuredClone(expected))
+})
+
+test.each([
+  ['module.exports = {}', 'module'],
+  ["if (typeof module === 'undefined') module.exports = {}", 'module'],
+  ["if (typeof module !== 'undefined' || self > 0) module.exports = {}", 'module'],
+  ["if (typeof window !== 'undefined') {} else count = 1", 'count'],
+  ["let isNode = typeof process !== 'undefined'; isNode = true; if (isNode) process.exit()", 'process'],
+  ["const a = typeof process !== 'undefined'; { const a = 1; if (a) process.exit() }", 'process'],
+  ["if (typeof module.exports === 'object') {}", 'module'],
+  ["if (typeof memberlist !== 'undefined') {}", 'memberlist'],
+  ['const a = typeof later; const later = 1', 'later'],
+  ['if (false) nowhere', 'nowhere'],
+  [
+    "function f() { if (typeof window === 'undefined') return; { const k = 1 } function g() { return k } }",
+    'k',
+  ],
+])('%s stays an error', (lines, piece) => {
+  expect(diagnosticsOf(HEAD + lines)).toMatchObject([{ piece }])
 })
 
 test('a stored function keeps only the variables that it uses', () => {

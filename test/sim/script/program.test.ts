@@ -101,9 +101,10 @@ describe('errors are reported with their line, in words that a beginner can act 
     ['const a = 3\na = 4', 'Line 5: `a` cannot be changed. Declare it with `let`.'],
     ['self = 4', 'Line 4: `self` cannot be changed. Use a variable with another name.'],
     ['memberList[4] = 0', 'Line 4: `memberList[4]`: the list has no entry 4. Use an index from 0 to 3.'],
+    ['const a = { time: 3 }\na.tme = a.tme + 1', 'Line 5: This object has no `tme`. Did you mean `time`?'],
     [
-      'const a = { time: 3 }\na.tme = a.tme + 1',
-      'Line 5: In `a.tme + 1` there is `undefined` where a number is needed. Check for it first with `if`, or give a default, as in `value ?? 0`.',
+      'const a = {}\na.time = a.time + 1',
+      'Line 5: In `a.time + 1` there is `undefined` where a number is needed. Check for it first with `if`, or give a default, as in `value ?? 0`.',
     ],
     [
       "const a = 'x' - 1",
@@ -115,15 +116,15 @@ describe('errors are reported with their line, in words that a beginner can act 
     ],
     [
       'while (true) {}',
-      'Line 4: This took more than 250,800 steps and was stopped. Is there an infinite loop? Check that each loop ends.',
+      'Line 4: This loop was stopped at the limit of 250,800 steps. Is it an infinite loop? Check that each pass brings it closer to its end.',
     ],
     [
       'start()',
       'Line 4: Too many nested calls. Does a function call itself forever? Add a case in which it returns.',
     ],
     [
-      'class A extends B {}',
-      'Line 4: `class A extends B` is not part of this language. Write one class with a field such as `kind`, or keep the other object in a field.',
+      'class A extends Map {}',
+      'Line 4: `class A extends Map` is not part of this language. Keep one in a field instead. A class can extend your own classes and `Error`.',
     ],
     ["const a = 'x", "Line 4: `'` is never closed. Add the closing mark."],
     ['let a = 1\nlet a = 2', 'Line 5: `a` is already defined. Choose another name.'],

@@ -7,6 +7,7 @@ import type { Diagnostic } from '../../../src/sim/core/user-code/diagnostic.ts'
 import { timestamps } from '../../../src/sim/protocols/timestamps.ts'
 import { compile } from '../../../src/sim/script/program.ts'
 import { findWarnings } from '../../../src/sim/script/warnings.ts'
+import { slowTest } from '../../support/cases.ts'
 import { diagnosticsOf, HEAD, inChinese, messagesOf } from '../../support/diagnostics.ts'
 import { HOSTILE_SCRIPTS } from '../../support/hostile-scripts.ts'
 
@@ -30,16 +31,12 @@ test('every kind of diagnostic gives advice, even without a suggestion', () => {
       expectAdvice({ code, line: 1, piece: 'x', values: { what, feature: 'other' } } as Diagnostic)
 })
 
-test('so does every diagnostic of a hostile script', () => {
+slowTest('so does every diagnostic of a hostile script', () => {
   for (const text of HOSTILE_SCRIPTS) diagnosticsOf(text).forEach(expectAdvice)
 })
 
 const FEATURES: Record<keyof typeof enMissingFeatures, string[]> = {
-  inheritance: [
-    'class A extends Map {}',
-    'class A { constructor() { super() } }',
-    'class A { a() { super.a() } }',
-  ],
+  inheritance: ['class A extends Map {}', 'class A extends Array {}'],
   prototype: [
     'function A() {}\nA.prototype.a = 1',
     'Object.prototype.toString.call(1)',
@@ -93,6 +90,16 @@ test.each([
   ['class A { static MAX = 1; b() { return MAX } }', 'Did you mean `A.MAX`?'],
   ['class A { constructor(id) { self.id = id } }', 'Write `this.id` here, not `self.id`.'],
   ['class A { update() {} }\nnew A().updte()', 'Did you mean `update`?'],
+  ['class A { constructor() { super() } }', '`super` needs a class with `extends`.'],
+  ['class A { a() { super.a() } }', '`super` needs a class with `extends`.'],
+  ['class A extends Error { a() { super() } }', 'Write `super(…)` only in its constructor'],
+  ['class A extends Error { a() { return { a() { super.a() } } } }', '`super` needs a class'],
+  ['class B extends A {}\nclass A {}', 'Move its declaration above'],
+  ['class A extends SyntaxError {}', 'Did you mean `Error`?'],
+  ["throw new ReferenceError('a')", 'Did you mean `Error`?'],
+  ["throw Error('a')", 'Did you mean `new Error`?'],
+  ['console.log(error)', 'Declare it first'],
+  ['performance.nwo()', 'Did you mean `performance.now`?'],
   ['class A {}\nA()', 'Write `new A(…)` here'],
   ['const a = new A()\nclass A {}', 'Move its declaration above'],
   ['class A { function b() {} }', 'Write `b` here, not `function b`.'],
@@ -149,6 +156,12 @@ test.each([
   [`JSON.parse('{"' + 'x'.repeat(1001) + '":1}')`, 'This string is too large'],
   ["new Set(['x'.repeat(1001)])", 'This string is too large'],
   ["new Map().has('x'.repeat(1001))", 'This string is too large'],
+  [
+    'class A { a() {} }\nclass B extends A { b() { super.b() } }\nnew B().b()',
+    'The parent class `A` has no method `b`.',
+  ],
+  ['class A extends seeds {}', 'there is a list where a class is needed'],
+  ['let A = class {}\nwhile (true) A = class extends A {}', 'nested too deeply'],
   ['class A {}\nmemberList = new A()', 'Use a plain object'],
 ])('%j crashes, and says %s', (lines, advice) => {
   expect(messagesOf(lines)).toEqual([expect.stringContaining(advice)])

@@ -40,80 +40,80 @@ describe('the frame at a position', () => {
   test('matches the trace after any change', () => {
     fc.assert(
       fc.property(budgets, operations, (budget, all) => {
-        const subject = createTraceUnderTest(budget)
-        const { trace } = subject
+        const fixture = createTraceUnderTest(budget)
+        const { trace } = fixture
         const look = (round: number): void => {
           const until = Math.min(round, trace.rounds)
           if (trace.missing({ from: until, to: until }) !== null) return
           const expected = trace.firstFrame()
-          subject.whole().seek(expected, 10 * until)
+          fixture.whole().seek(expected, 10 * until)
           expect(frameAt(trace, 10 * until)).toEqual(expected)
         }
         for (const operation of all) {
           if (operation.does === 'ask') look(operation.round)
-          else subject.apply(operation)
+          else fixture.apply(operation)
         }
         look(trace.rounds)
       }),
-      { numRuns: CASES.law },
+      { numRuns: CASES.invariant },
     )
   })
 })
 
 describe('a frame value', () => {
   test('is read once and survives eviction', () => {
-    const subject = createTraceUnderTest(SMALL_BUDGET)
-    subject.apply({ does: 'append', rounds: 5 })
+    const fixture = createTraceUnderTest(SMALL_BUDGET)
+    fixture.apply({ does: 'append', rounds: 5 })
     let viewState = 0
-    const fact = createFrameValue(subject.trace, 30, ({ tick }) => {
+    const fact = createFrameValue(fixture.trace, 30, ({ tick }) => {
       viewState++
       return tick
     })
     expect([fact.value(), fact.value(), viewState]).toEqual([30, 30, 1])
-    expect(createFrameValue(subject.trace, 50, ({ tick }) => tick).value(), 'where the trace ends').toBe(50)
-    subject.apply({ does: 'append', rounds: 80 })
-    expect(subject.trace.missing({ from: 3, to: 4 })).not.toBeNull()
+    expect(createFrameValue(fixture.trace, 50, ({ tick }) => tick).value(), 'where the trace ends').toBe(50)
+    fixture.apply({ does: 'append', rounds: 80 })
+    expect(fixture.trace.missing({ from: 3, to: 4 })).not.toBeNull()
     expect([fact.value(), viewState]).toEqual([30, 1])
   })
 
   test('is unknown for unsettled or evicted rounds, and available later', () => {
-    const subject = createTraceUnderTest(SMALL_BUDGET)
-    const fact = createFrameValue(subject.trace, 30, ({ tick }) => tick)
+    const fixture = createTraceUnderTest(SMALL_BUDGET)
+    const fact = createFrameValue(fixture.trace, 30, ({ tick }) => tick)
     expect(fact.value()).toBeNull()
-    subject.apply({ does: 'append', rounds: 90 })
+    fixture.apply({ does: 'append', rounds: 90 })
     expect(fact.value()).toBeNull()
-    subject.apply({ does: 'restore', from: 3, rounds: 1 })
+    fixture.apply({ does: 'restore', from: 3, rounds: 1 })
     expect(fact.value()).toBe(30)
   })
 
   test('is read again only when earlier rounds change', () => {
-    const subject = createTraceUnderTest(MIDDLE_BUDGET)
-    subject.apply({ does: 'append', rounds: 40 })
+    const fixture = createTraceUnderTest(MIDDLE_BUDGET)
+    fixture.apply({ does: 'append', rounds: 40 })
     let viewState = 0
-    const fact = createFrameValue(subject.trace, 300, ({ up }) => {
+    const fact = createFrameValue(fixture.trace, 300, ({ up }) => {
       viewState++
       return up.join('')
     })
     expect(fact.value()).toBe('11111')
-    subject.apply({ does: 'cut', round: 30, future: 0 })
+    fixture.apply({ does: 'cut', round: 30, future: 0 })
     expect([fact.value(), viewState]).toEqual(['11111', 1])
-    subject.apply({ does: 'cut', round: 20, future: 1 })
+    fixture.apply({ does: 'cut', round: 20, future: 1 })
     expect(fact.value()).toBeNull()
-    subject.apply({ does: 'append', rounds: 40 })
+    fixture.apply({ does: 'append', rounds: 40 })
     expect([fact.value(), viewState]).toEqual(['10111', 2])
   })
 })
 
 describe('the furthest shown position', () => {
   test('only grows, except when the trace is cut', () => {
-    const subject = createTraceUnderTest(MIDDLE_BUDGET)
-    const { trace } = subject
-    subject.apply({ does: 'append', rounds: 60 })
+    const fixture = createTraceUnderTest(MIDDLE_BUDGET)
+    const { trace } = fixture
+    fixture.apply({ does: 'append', rounds: 60 })
     expect([0, 120, 315, 200].map((tick) => markShown(trace, tick))).toEqual([0, 120, 315, 315])
-    subject.apply({ does: 'cut', round: 40, future: 0 })
+    fixture.apply({ does: 'cut', round: 40, future: 0 })
     expect(markShown(trace, 200)).toBe(315)
-    subject.apply({ does: 'cut', round: 20, future: 1 })
-    subject.apply({ does: 'append', rounds: 60 })
+    fixture.apply({ does: 'cut', round: 20, future: 1 })
+    fixture.apply({ does: 'append', rounds: 60 })
     expect([150, 260, 100].map((tick) => markShown(trace, tick))).toEqual([200, 260, 260])
     expect(markShown(trace, 900), 'no further than the trace').toBe(800)
     expect(markShown(createTraceUnderTest(MIDDLE_BUDGET).trace, 10), 'each trace has its own').toBe(0)

@@ -62,14 +62,14 @@ describe('after any change to a trace', () => {
     () => {
       fc.assert(
         fc.property(budgets, operations, (budget, all) => {
-          const subject = createTraceUnderTest(budget)
-          const folds = [earliest, middle].map((one) => ({ one, fold: createFold(subject.trace, one) }))
+          const fixture = createTraceUnderTest(budget)
+          const folds = [earliest, middle].map((one) => ({ one, fold: createFold(fixture.trace, one) }))
           for (const operation of all) {
-            if (operation.does !== 'ask') subject.apply(operation)
-            else for (const { one, fold } of folds) insistOn(fold, one, subject, operation.round)
+            if (operation.does !== 'ask') fixture.apply(operation)
+            else for (const { one, fold } of folds) insistOn(fold, one, fixture, operation.round)
           }
-          for (const round of [subject.trace.rounds, 90, 30, 0])
-            for (const { one, fold } of folds) insistOn(fold, one, subject, round)
+          for (const round of [fixture.trace.rounds, 90, 30, 0])
+            for (const { one, fold } of folds) insistOn(fold, one, fixture, round)
         }),
         { numRuns: CASES.plain },
       )
@@ -80,10 +80,10 @@ describe('after any change to a trace', () => {
 
 /** A trace with some rounds, and a fold that has read up to a given one. */
 function begunAt(round: number, settled: number, budget = SMALL_BUDGET) {
-  const subject = createTraceUnderTest(budget)
-  subject.apply({ does: 'append', rounds: settled })
+  const fixture = createTraceUnderTest(budget)
+  fixture.apply({ does: 'append', rounds: settled })
   const read: number[] = []
-  const fold = createFold(subject.trace, {
+  const fold = createFold(fixture.trace, {
     ...earliest,
     round(state, words, at) {
       read.push(at)
@@ -91,7 +91,7 @@ function begunAt(round: number, settled: number, budget = SMALL_BUDGET) {
     },
   })
   fold.upTo(round)
-  return { ...subject, subject, fold, read }
+  return { ...fixture, fixture, fold, read }
 }
 
 describe('a fold', () => {
@@ -104,38 +104,38 @@ describe('a fold', () => {
   })
 
   test('that is up to date follows each appended round', () => {
-    const { subject, read } = begunAt(5, 5)
-    subject.apply({ does: 'append', rounds: 2 })
+    const { fixture, read } = begunAt(5, 5)
+    fixture.apply({ does: 'append', rounds: 2 })
     expect(read).toEqual([0, 1, 2, 3, 4, 5, 6])
   })
 
   test('that is behind reads rounds before their eviction, and so keeps the beginning', () => {
-    const { subject, fold, trace } = begunAt(3, 5)
-    subject.apply({ does: 'append', rounds: 140 })
+    const { fixture, fold, trace } = begunAt(3, 5)
+    fixture.apply({ does: 'append', rounds: 140 })
     expect(trace.holds(100), 'much was evicted').toBe(false)
     expect(fold.upTo(145)?.from).toBe(0)
-    insistOn(fold, earliest, subject, 145)
+    insistOn(fold, earliest, fixture, 145)
   })
 
   test('reads a round while the preceding ones are still in memory', () => {
-    const subject = createTraceUnderTest(MIDDLE_BUDGET)
-    subject.apply({ does: 'append', rounds: 5 })
-    const { trace } = subject
+    const fixture = createTraceUnderTest(MIDDLE_BUDGET)
+    fixture.apply({ does: 'append', rounds: 5 })
+    const { trace } = fixture
     const alone: number[] = []
     const fold = createFold(trace, {
       ...earliest,
       round: (_state, _words, at) => alone.push(...(at > 0 && !trace.holds(at - 1) ? [at] : [])),
     })
     fold.upTo(3)
-    subject.apply({ does: 'append', rounds: 150 })
+    fixture.apply({ does: 'append', rounds: 150 })
     expect(trace.holds(50), 'some was evicted').toBe(false)
     expect(alone).toEqual([])
   })
 
   test('restarts earlier when rounds it missed are replayed', () => {
-    const subject = createTraceUnderTest(MIDDLE_BUDGET)
-    subject.apply({ does: 'append', rounds: 120 })
-    const { trace } = subject
+    const fixture = createTraceUnderTest(MIDDLE_BUDGET)
+    fixture.apply({ does: 'append', rounds: 120 })
+    const { trace } = fixture
     const begun: number[] = []
     const fold = createFold(trace, {
       ...middle,
@@ -147,44 +147,44 @@ describe('a fold', () => {
     for (let times = 0; times < 2; times++) fold.upTo(120)
     const [late] = begun as [number]
     expect(late).toBeGreaterThan(16)
-    subject.apply({ does: 'restore', from: late - 1, rounds: 1 })
+    fixture.apply({ does: 'restore', from: late - 1, rounds: 1 })
     for (let times = 0; times < 2; times++) fold.upTo(120)
     expect(begun).toEqual([late, late - 16])
-    insistOn(fold, middle, subject, 120)
+    insistOn(fold, middle, fixture, 120)
   })
 
   test('restarts after a gap', () => {
-    const subject = createTraceUnderTest(MIDDLE_BUDGET)
-    subject.apply({ does: 'append', rounds: 120 })
-    const fold = createFold(subject.trace, earliest)
-    subject.apply({ does: 'restore', from: 2, rounds: 3 })
+    const fixture = createTraceUnderTest(MIDDLE_BUDGET)
+    fixture.apply({ does: 'append', rounds: 120 })
+    const fold = createFold(fixture.trace, earliest)
+    fixture.apply({ does: 'restore', from: 2, rounds: 3 })
     expect(fold.upTo(5)).toMatchObject({ from: 0 })
     expect(fold.upTo(120)?.from).toBeGreaterThan(16)
-    insistOn(fold, earliest, subject, 120)
+    insistOn(fold, earliest, fixture, 120)
   })
 
   test('rewinds at a cut without rereading valid rounds', () => {
-    const { subject, fold, read } = begunAt(60, 60, MIDDLE_BUDGET)
-    subject.apply({ does: 'cut', round: 20, future: 1 })
-    subject.apply({ does: 'append', rounds: 10 })
-    insistOn(fold, earliest, subject, 30)
+    const { fixture, fold, read } = begunAt(60, 60, MIDDLE_BUDGET)
+    fixture.apply({ does: 'cut', round: 20, future: 1 })
+    fixture.apply({ does: 'append', rounds: 10 })
+    insistOn(fold, earliest, fixture, 30)
     expect(read.slice(60)).toEqual(Array.from({ length: 10 }, (_, i) => 20 + i))
   })
 
   test('restarts when the trace is cut before its start', () => {
-    const subject = createTraceUnderTest(MIDDLE_BUDGET)
-    subject.apply({ does: 'append', rounds: 120 })
-    const fold = createFold(subject.trace, earliest)
+    const fixture = createTraceUnderTest(MIDDLE_BUDGET)
+    fixture.apply({ does: 'append', rounds: 120 })
+    const fold = createFold(fixture.trace, earliest)
     expect(fold.upTo(120)?.from).toBeGreaterThan(16)
-    subject.apply({ does: 'cut', round: 16, future: 0 })
-    subject.apply({ does: 'append', rounds: 4 })
-    insistOn(fold, earliest, subject, 20)
+    fixture.apply({ does: 'cut', round: 16, future: 0 })
+    fixture.apply({ does: 'append', rounds: 4 })
+    insistOn(fold, earliest, fixture, 20)
   })
 
   test('returns null if it cannot start that late', () => {
-    const subject = createTraceUnderTest(SMALL_BUDGET)
-    subject.apply({ does: 'append', rounds: 120 })
-    const fold = createFold(subject.trace, {
+    const fixture = createTraceUnderTest(SMALL_BUDGET)
+    fixture.apply({ does: 'append', rounds: 120 })
+    const fold = createFold(fixture.trace, {
       ...earliest,
       start: (first, last) => (first === 0 ? earliest.start(first, last) : null),
     })
@@ -192,9 +192,9 @@ describe('a fold', () => {
   })
 
   test('stops listening once closed', () => {
-    const { subject, fold, read } = begunAt(5, 5)
+    const { fixture, fold, read } = begunAt(5, 5)
     fold.close()
-    subject.apply({ does: 'append', rounds: 2 })
+    fixture.apply({ does: 'append', rounds: 2 })
     expect(read).toHaveLength(5)
   })
 })

@@ -8,29 +8,29 @@ import { budgets, createTraceUnderTest, operations, SMALL_BUDGET } from '../../s
 
 /** An index that counts how often it reads. */
 function countingIndex(rounds: number, max: number) {
-  const subject = createTraceUnderTest(1_000_000)
-  subject.apply({ does: 'append', rounds })
+  const fixture = createTraceUnderTest(1_000_000)
+  fixture.apply({ does: 'append', rounds })
   let reads = 0
   const read = (words: Uint32Array): number => {
     reads++
     return words.length
   }
-  return { index: createRoundIndex(subject.trace, read, max), reads: () => reads, subject }
+  return { index: createRoundIndex(fixture.trace, read, max), reads: () => reads, fixture }
 }
 
 describe('an index of rounds', () => {
   test('matches each round in memory after any change to the trace, and is empty for others', () => {
     fc.assert(
       fc.property(budgets, operations, (budget, all) => {
-        const subject = createTraceUnderTest(budget)
-        const { trace } = subject
+        const fixture = createTraceUnderTest(budget)
+        const { trace } = fixture
         const index = createRoundIndex(trace, (words) => [...words], 40)
         for (const operation of all) {
-          if (operation.does !== 'ask') subject.apply(operation)
+          if (operation.does !== 'ask') fixture.apply(operation)
           else index.of(operation.round)
         }
         for (let round = 0; round < trace.rounds + 2; round++) {
-          const words = trace.holds(round) ? subject.truth[round]?.words : []
+          const words = trace.holds(round) ? fixture.truth[round]?.words : []
           expect(index.of(round), `round ${round}`).toEqual([...(words ?? [])])
         }
       }),
@@ -63,22 +63,22 @@ describe('an index of rounds', () => {
   })
 
   test('rereads rounds that were unsettled, or evicted and replayed', () => {
-    const subject = createTraceUnderTest(SMALL_BUDGET)
-    subject.apply({ does: 'append', rounds: 3 })
-    const index = createRoundIndex(subject.trace, (words) => words.length)
+    const fixture = createTraceUnderTest(SMALL_BUDGET)
+    fixture.apply({ does: 'append', rounds: 3 })
+    const index = createRoundIndex(fixture.trace, (words) => words.length)
     expect(index.of(3)).toBe(0)
-    subject.apply({ does: 'append', rounds: 80 })
-    expect([index.of(3), subject.trace.holds(3)]).toEqual([0, false])
-    subject.apply({ does: 'restore', from: 3, rounds: 1 })
-    expect(index.of(3)).toBe(subject.truth[3]?.words.length)
+    fixture.apply({ does: 'append', rounds: 80 })
+    expect([index.of(3), fixture.trace.holds(3)]).toEqual([0, false])
+    fixture.apply({ does: 'restore', from: 3, rounds: 1 })
+    expect(index.of(3)).toBe(fixture.truth[3]?.words.length)
   })
 
   test('stops listening once closed', () => {
-    const { index, reads, subject } = countingIndex(5, 9)
+    const { index, reads, fixture } = countingIndex(5, 9)
     index.of(4)
     index.close()
-    subject.apply({ does: 'cut', round: 2, future: 1 })
-    subject.apply({ does: 'append', rounds: 3 })
+    fixture.apply({ does: 'cut', round: 2, future: 1 })
+    fixture.apply({ does: 'append', rounds: 3 })
     index.of(4)
     expect(reads()).toBe(1)
   })

@@ -1,7 +1,7 @@
 /** Extracts the page's text at a moment, and derives the expected text from the witness. */
 
 import type { Messages } from '../../../src/locales/index.ts'
-import { LastAcked } from '../../../src/model/presenters/last-acked.tsx'
+import { lastAcked } from '../../../src/model/presenters/last-acked.ts'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
 import { presenterFor } from '../../../src/model/presenters/registry.ts'
 import { hasMeaningfulAge } from '../../../src/model/presenters/stamps.ts'
@@ -79,20 +79,20 @@ function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
           : clock(observer).at(witness.learned[observer]?.[subject] as number)
       return clock(observer).at(now) - since
     })
-  const oldest = trusted.length === 0 ? truth.noneTrusted : t.format.seconds(Math.max(...trusted))
+  const oldest = trusted.length > 0 && t.format.seconds(Math.max(...trusted))
   return [
     `${truth.up(frozen, slow, wrong)} = ${truth.upOf(up.length, joined.length)}`,
     ...(detectsFailures(run.protocol)
       ? [
           `${truth.right} = ${truth.rightOf(right, pairs.length)}`,
-          `${truth.unnoticed} = ${unnoticed}`,
-          `${truth.falseAlarms} = ${heldMistakes(witness)}`,
+          ...(unnoticed > 0 ? [`${truth.unnoticed} = ${unnoticed}`] : []),
+          ...(heldMistakes(witness) > 0 ? [`${truth.falseAlarms} = ${heldMistakes(witness)}`] : []),
         ]
       : []),
-    ...(hasMeaningfulAge(run.protocol)
+    ...(hasMeaningfulAge(run.protocol) && oldest
       ? [`${truth.oldest[run.protocol.stamp === 'timestamp' ? 'timestamp' : 'heartbeat']} = ${oldest}`]
       : []),
-    ...(presenterFor(run.protocol).SummaryRow === LastAcked
+    ...(presenterFor(run.protocol).figure === lastAcked
       ? acked.should(witness, run, t).map((time) => `${truth.lastAcked} = ${time}`)
       : []),
   ]
@@ -185,10 +185,10 @@ function missedBy(witness: Witness): number[] {
 
 const acked: TextCheck = {
   name: 'the longest silence',
-  says: (run, t) =>
-    run.protocol.stamp === 'incarnation'
-      ? textsOf(<LastAcked run={run} />, t, /<dd[^>]*>(.*?)(?:<button.*?)?<\/dd>/g)
-      : [],
+  says(run, t) {
+    const figure = run.protocol.stamp === 'incarnation' && lastAcked(run, t)
+    return figure ? [plain(figure.value)] : []
+  },
   should(witness, run, t) {
     if (run.protocol.stamp !== 'incarnation') return []
     const kind = run.protocol.messageKinds.findIndex(({ name }) => name === 'ack')
@@ -196,7 +196,7 @@ const acked: TextCheck = {
       const tick = witness.heard.get(kind)?.[node]
       return tick != null && (witness.opinionsOf(node)[1] as number) > 0 ? [tick] : []
     })
-    if (ticks.length === 0) return [t.clusterStatus.noneTrusted]
+    if (ticks.length === 0) return []
     const timeBase = runTimeBase(run)
     return [
       plain(t.format.seconds(clockAt(run.frame.tick, timeBase) - clockAt(Math.min(...ticks), timeBase))),
@@ -297,6 +297,7 @@ const marks: TextCheck = {
     timelineMarks(
       describedEvents(run, run.events).filter(({ tick }) => tick < run.frame.tick),
       t,
+      run.schedule.timeBase,
     ).map(({ tick, text }) => `${tick}: ${text}`),
   should(witness, run, t) {
     // Marks omit details, so only check that each matches something that happened.

@@ -5,6 +5,7 @@ import { actionLabel } from '../../../src/locales/label.ts'
 import { scheduledEventsOf } from '../../../src/session/samples/process-events.ts'
 import type { Run } from '../../../src/session/session.ts'
 import { beliefName, DEAD, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
+import { clockAt } from '../../../src/sim/core/time/clock.ts'
 import { endOf, type Fact, type Witness } from '../witness.ts'
 import { sidesByWitness } from '../witness-sides.ts'
 
@@ -148,7 +149,7 @@ export function marksByWitness(
       const byAll = (): string =>
         isPaused ? happened.takenForDead(node) : transport.allNoticed(node, belief)
       const texts: Readonly<Record<string, () => string>> = {
-        agreed: () => transport.agreed,
+        agreed: () => transport.agreed(clockAt(tick, run.schedule.timeBase)),
         down() {
           const { length } = witness.facts.filter(
             (one) => one.what === 'down' && one.tick === tick && one.reason === reason,

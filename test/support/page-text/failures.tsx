@@ -2,7 +2,7 @@
 import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { createVerdictCheck } from '../../../src/model/verdicts.ts'
-import { subjectOf } from '../../../src/session/subject/subject.ts'
+import { topicOf } from '../../../src/session/topic/topic.ts'
 import { REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
 import { DetectorProperties } from '../../../src/views/panel/detector-properties.tsx'
@@ -37,7 +37,7 @@ function headStartNotes({ node, tick, lost, noticed, learned }, run, notes): str
 
 function detectionOf(witness: Witness, run, { controls, format }): string[] {
   const { notes } = controls.figures
-  const { kind, member } = subjectOf(run)
+  const { kind, member } = topicOf(run)
   const crashes = crashesOf(witness)
   const latest = crashes.findLast(({ endTick }) => endTick === null) ?? crashes.at(-1)
   const crash = crashes.findLast(({ node }) => node === member) ?? (kind === 'run' && latest)
@@ -142,7 +142,7 @@ const caption: TextCheck = {
   says: (run, t) => [readTracedCluster(run, t).caption().text],
   // The caption chooses what to tell, so this puts the witness's numbers into whatever it has chosen.
   should(witness, run, t) {
-    const focus = subjectOf(run).member
+    const focus = topicOf(run).member
     const { live, suspect, sure, aware } = tally(witness.opinionsOf(focus))
     const down = witness.reason[focus] === 3 ? 'has left' : 'is down'
     const state = { up: 'is running', frozen: 'is paused', down }[witness.truth[focus]]

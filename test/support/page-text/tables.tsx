@@ -1,8 +1,7 @@
 /** The page's statements about node tables, and the same derived from the witness. */
 
-import { presenterFor } from '../../../src/model/presenters/registry.ts'
-import { TableSummary } from '../../../src/model/presenters/tables/summary.tsx'
 import { tableOf } from '../../../src/sim/core/members/holding.ts'
+import { ClusterSummary } from '../../../src/views/panel/cluster-summary.tsx'
 import { TableView } from '../../../src/views/table/table-view.tsx'
 import type { Witness } from '../witness.ts'
 import { plain, type TextCheck, textsOf } from './render.tsx'
@@ -49,12 +48,7 @@ function shareFigures(witness: Witness): string[] {
 
 const summary: TextCheck = {
   name: 'the summary of the tables',
-  says: (run, t) =>
-    textsOf(
-      <TableSummary run={run} present={presenterFor(run.protocol).table} />,
-      t,
-      /<dt>(.*?)<\/dt><dd[^>]*>(.*?)<\/dd>/g,
-    ).slice(1),
+  says: (run, t) => textsOf(<ClusterSummary run={run} />, t, /<dt>(.*?)<\/dt><dd[^>]*>(.*?)<\/dd>/g).slice(1),
   should: (witness, run) =>
     (tableOf(run.protocol)?.name === 'keys' ? keyFigures : shareFigures)(witness).map(plain),
 }

@@ -22,6 +22,8 @@ async function runWithKill(tick: number, protocol = 'timestamps'): Promise<Run> 
 const sentences = (run: Run, t: Messages) =>
   textsOf(<EventLog run={run} />, t, /<span class="what">(.*?)<\/span>/g)
 
+const TIME_BASE = { roundMs: 250, ticksPerRound: 10 }
+
 test('the log says that it is empty until the cursor has passed an event', async () => {
   const run = await runWithKill(0)
   expect(markupOf(<EventLog run={run} />, en)).toContain(en.eventLog.none)
@@ -38,7 +40,7 @@ test.each([
   const { events } = await runWithKill(450, protocol)
   const byAll = events.filter(({ kind }) => kind === 'all-noticed' || kind === 'all-declared')
   expect(byAll.map(eventIcon)).toEqual(icons)
-  expect(timelineMarks(byAll, en).map(({ icon }) => icon)).toEqual(icons)
+  expect(timelineMarks(byAll, en, TIME_BASE).map(({ icon }) => icon)).toEqual(icons)
 })
 
 test('only a long log has filters', async () => {
@@ -107,7 +109,7 @@ describe('when all survivors time out in one tick', () => {
 
   test('nor does the timeline', async () => {
     const { trace, events } = await runWithKill(450)
-    const texts = timelineMarks(withTies(trace, events), en).map(({ text }) => text)
+    const texts = timelineMarks(withTies(trace, events), en, TIME_BASE).map(({ text }) => text)
     expect(texts).toContain('the first 11 mark n3 stale')
     expect(texts.join()).not.toContain('notices')
   })

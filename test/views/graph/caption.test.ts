@@ -7,7 +7,7 @@ import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/c
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
-import { slowTest } from '../../support/cases.ts'
+import { slowTest, someOf } from '../../support/cases.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
 import { drawAt } from '../../support/open-run.ts'
 
@@ -205,7 +205,7 @@ test('a node that has left, or has yet to join, is not called down', async () =>
   expect(readTracedCluster(run, en).caption().text).toBe('n5 has not joined yet.')
 })
 
-describe.each(WORKER_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name))(
+describe.each(someOf(WORKER_REGISTRY.protocols.filter(detectsFailures), 3).map(({ name }) => name))(
   'under %s',
   (protocol) => {
     test('every number in the caption is in the frame, from the start to a detected kill', async () => {

@@ -11,6 +11,7 @@ import { exportedCaption, keyRow } from '../../../src/views/graph/picture-key.ts
 import { wayBetween } from '../../../src/views/graph/routes.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
+import { slowTest } from '../../support/cases.ts'
 import { drawGraph, labelsAt, SCREENS, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -55,7 +56,7 @@ test.each([
   expect(keyRow(cluster, 'links', en).includes('only the calls')).toBe(areOwn)
 })
 
-test('a call from n0 to any node crosses no other node', async () => {
+slowTest('a call from n0 to any node crosses no other node', async () => {
   const { input } = await draw(90)
   for (const to of NODES.slice(1)) {
     const points = range(0, 1, 0.005).map((share) => pointOn(wayBetween(input, 0, to), share))
@@ -74,7 +75,7 @@ test('each verdict names its member, and leaves no stubs', async () => {
   expect(new Set(drawnLinks(picture.input).flatMap(({ states }) => states))).toEqual(new Set(['alive']))
 })
 
-test('the few nodes without a verdict are framed among the many that have one', async () => {
+slowTest('the few nodes without a verdict are framed among the many that have one', async () => {
   const { run } = await draw(80, [{ at: 400, kind: 'kill', node: 20 }], null, 'swim')
   const counts = new Set()
   for (let tick = 500; tick < 800; tick++) {
@@ -83,7 +84,7 @@ test('the few nodes without a verdict are framed among the many that have one', 
     if (counts.has(holdouts.length) || counts.has(0)) continue
     counts.add(holdouts.length)
     const { input, scene } = await drawGraph(run, SCREENS['small laptop'])
-    const frames = scene.shapes.filter(({ fill }) => fill === 'followSoft')
+    const frames = scene.shapes.filter(({ fill, ink }) => fill === 'mute' && ink === 'ink')
     const framed = NODES.filter((node) => frames.some((box) => contains(box, input.positions[node])))
     expect(framed).toEqual(holdouts.length <= 63 / 8 ? holdouts : [])
   }

@@ -1,4 +1,5 @@
 /** The graph of a large cluster, which is always arranged by age. */
+import { min, range } from 'd3'
 import { describe, expect, test, vi } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { MUTED_DOWN } from '../../../src/model/muted.ts'
@@ -11,6 +12,7 @@ import { targetAt } from '../../../src/views/graph/hit-test.ts'
 import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
 import { marksOf, publishMarks } from '../../../src/views/graph/marks.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
+import { slowTest } from '../../support/cases.ts'
 import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
 import { sampleOf, sampleRounds } from '../../support/samples.ts'
 
@@ -41,6 +43,25 @@ function graphOf(raw, rounds) {
     return { run, input, scene, radiusOf, sample: source.now }
   }
 }
+
+slowTest('nodes that hold one belief fill its band as separate dots', () => {
+  const { input } = graphOf({ protocol: 'swim', nodes: 4096, params: { acquainted: true } }, 1)(1)
+  const dots = input.positions.slice(1)
+  const gaps = dots
+    .slice(0, 200)
+    .map((dot) => min(dots, (other) => (other === dot ? null : distance(dot, other))))
+  expect(min(gaps)).toBeGreaterThan(2 * input.radius)
+})
+
+slowTest('shades stay away for eight rounds after a false positive', () => {
+  const draw = graphOf({ params: { exchange: 'push-pull', tFailMs: 2250 } }, 42)
+  const rounds = range(28, 42).map((round) => draw(round).input.cluster)
+  const first = rounds.findIndex(({ overview }) => overview.counts.detected > 0)
+  const after = rounds.slice(first, first + 8)
+  expect(rounds[first - 1].metric.shade(1)).toBeGreaterThan(0)
+  expect(after.some(({ overview }) => overview.counts.detected === 0)).toBe(true)
+  expect(after.map(({ metric }) => metric.shade(1))).toEqual(range(8).map(() => 0))
+})
 
 test('a rumour’s rounds and its caption match the samples', () => {
   const draw = graphOf({ protocol: 'rumour', params: { k: 100 } }, 8)
@@ -73,9 +94,10 @@ describe('with timestamps', () => {
     const outside = others.filter((node) => radiusOf(node) > dialRadius(LIMIT))
     expect(outside.length).toBeGreaterThan(0)
     expect(outside).toEqual(others.filter((node) => sample.beliefs[node] !== LIVE))
-    expect([dotsOf(scene, 'alarmText'), dotsOf(scene, 'follow')]).toEqual([
+    expect([dotsOf(scene, 'alarmText'), dotsOf(scene, 'live'), dotsOf(scene, 'follow')]).toEqual([
       outside.length,
       others.length - outside.length,
+      0,
     ])
     expect(dotsOf(draw(29, { viewState: { muted: ['stale'] } }).scene, 'alarm')).toBe(0)
   })

@@ -10,7 +10,7 @@ import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
 import { isGivenUp } from '../../../src/views/graph/layout/links.ts'
 import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
-import { IS_FULL, IS_NIGHTLY, someOf } from '../../support/cases.ts'
+import { IS_FULL, IS_NIGHTLY, slowTest, someOf } from '../../support/cases.ts'
 import { drawGraph, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -234,7 +234,7 @@ test('nodes glide to a new layout, unless they are told to jump', async () => {
   expect(furthestMove(before, onTheWay)).toBeLessThan(0.2 * furthestMove(before, after))
 })
 
-test.each([12, 40])(
+test.each(someOf([12, 40], 1))(
   'after forgetting its history, the picture of %i nodes is that of a link',
   async (nodes) => {
     const raw = {
@@ -249,7 +249,7 @@ test.each([12, 40])(
   },
 )
 
-test('by age, a killed node stays where it was', async () => {
+slowTest('by age, a killed node stays where it was', async () => {
   const { run, until } = watch({
     nodes: 100,
     params: { exchange: 'push-pull' },

@@ -50,7 +50,7 @@ test('nothing in a message is new to a node that is down', async () => {
 test('a message shows its content only when pointed at', async () => {
   const run = await open({ nodes: 12 }, 62)
   const { input, scene } = await drawGraph(run)
-  expect([input.level, scene.cards]).toEqual(['strip', []])
+  expect([input.level, scene.cards]).toEqual(['card', []])
   const [message] = input.messages
   const pointed = targetAt(input, [], messagePosition(input, message), 'mouse')
   expect(pointed).toEqual({ kind: 'message', from: message.from, seq: message.seq, to: message.to })

@@ -223,7 +223,7 @@ test('after a rerun or a jump, the same simulation moves the nodes on from where
   expect(furthestMove(next)).toBeLessThan(0.1 * furthestMove(rest))
 })
 
-test('a link snaps in the tick in which its entry is given up, and no other does', async () => {
+slowTest('a link snaps in the tick in which its entry is given up, and no other does', async () => {
   const { run, step } = watch({
     nodes: 12,
     protocol: 'heartbeats',
@@ -329,7 +329,7 @@ test('at a timeout the row’s bar runs out, and only then the link snaps', asyn
   expect([late.isStale, late.snaps, over.isStale, over.snaps]).toEqual([false, false, true, true])
 })
 
-test.each([5, 6, 7, 8, 9, 10, 16])(
+test.each(someOf([5, 6, 7, 8, 9, 10, 16], 2))(
   'among %i nodes, a detection moves no other node on any screen',
   async (nodes) => {
     const { run } = watch({ nodes, actions: [{ at: 150, kind: 'kill', node: 3 }] })
@@ -392,7 +392,7 @@ test('a square marks each possible partner, and not the dead node', async () => 
   expect(input.cluster.caption().text).toContain('Pick a dashed square')
 })
 
-test('each row names the member, and only where there are no rows does a doubted node have a ring', async () => {
+test('each card names the member, and only where there are no cards does a doubted node have a ring', async () => {
   const run = await openAt({ nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }, 250)
   const asDots = { area: areasByLevel(run).get('dot') }
   expect([...ringsShown((await drawGraph(run, asDots)).input).keys()]).toEqual([])
@@ -404,21 +404,21 @@ test('each row names the member, and only where there are no rows does a doubted
     expect([...ringsShown(input).keys()]).toEqual([])
     const words = scene.groups.flatMap(({ shapes }) => textsOf(shapes)).join(' ')
     expect(words.match(/stale/g)).toHaveLength(11)
-    expect(words.match(/n5 t=\d\.\d\d stale/g)).toHaveLength(11)
+    expect(words.match(/n5 (is )?stale/g)).toHaveLength(11)
   }
 })
 
-test('the legend lists what is on the screen', async () => {
+slowTest('the legend lists what is on the screen', async () => {
   const shown = async (raw, tick) => {
     const run = await openAt(raw, tick)
     publishMarks(run, (await drawGraph(run)).input)
     return legendItems(run, en).flatMap(({ name, isInMenu }) => (isInMenu ? [] : name))
   }
-  expect(await shown({ nodes: 12 }, 100)).toEqual(['call', 'link', 'bars'])
+  expect(await shown({ nodes: 12 }, 100)).toEqual(['call', 'link'])
   expect(await shown({ nodes: 5 }, 100)).toEqual(['call', 'link', 'bar', 'changed'])
   expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link'])
   const killed = { nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }
-  expect(await shown(killed, 290)).toEqual(['call', 'link', 'bars', 'down', 'stale'])
+  expect(await shown(killed, 290)).toEqual(['call', 'link', 'down', 'stale'])
   const redis = await shown({ nodes: 5, protocol: 'redis', params: {} }, 301)
   expect(redis.filter((name) => name.startsWith('message'))).toEqual(['message ping'])
 })

@@ -42,7 +42,7 @@ test('a push-sum node shows its sum, weight and estimate, and a message the half
   const run = await open('push-sum', 1)
   expect(await levelsOf(run, 1)).toEqual({
     table: 'own value 2|sum|1.00|weight|0.50|estimate|2.00',
-    strip: '1.00 / 0.50|≈ 2.00',
+    card: '1.00 / 0.50|≈ 2.00',
     number: '2.00',
   })
   expect(await cardsOf(run)).toEqual([
@@ -64,7 +64,7 @@ test('a replica shows each key’s value and version, and what has just changed'
   const run = await open('anti-entropy', 22, { actions })
   expect(await levelsOf(run, 1)).toEqual({
     table: 'value|version|a|1|→|†|0.53|b|–|→|7|0.50|c|–',
-    strip: 'a|b|c|†|7|–',
+    card: 'a|b|c|†|7|–',
     number: '† 7 –',
   })
   expect(readTracedCluster(run, en).caption().text).toBe(
@@ -118,7 +118,7 @@ test('while only one key is in use, every level of detail shows its version', as
   const run = await open('anti-entropy', 21, {
     actions: [{ at: 20, kind: 'write', node: 1, key: 'a', value: 7 }],
   })
-  expect(await levelsOf(run, 1)).toMatchObject({ strip: 'a|version|7|0.50', number: '7 @0.50' })
+  expect(await levelsOf(run, 1)).toMatchObject({ card: 'a|version|7|0.50', number: '7 @0.50' })
 })
 
 test('a large overlay lists the selected node’s entries with their ages', async () => {

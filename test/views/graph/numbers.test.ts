@@ -3,7 +3,6 @@
 import fc from 'fast-check'
 import { describe, expect } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
-import { isAboutSides } from '../../../src/model/cluster.ts'
 import { recentFlights } from '../../../src/model/simulated/messages-in-flight.ts'
 import { phiOf, scaledPhi } from '../../../src/sim/core/math/phi.ts'
 import { ABSENT, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
@@ -21,9 +20,11 @@ import { drawAt, openLocalRun } from '../../support/open-run.ts'
 
 const BELIEF_WORDS = ['unknown', 'alive', 'stale', 'removed', 'suspect', 'dead']
 const REDIS_WORDS = ['unknown', 'alive', 'stale', 'removed', 'PFAIL', 'FAIL']
-const BAR_FILLS = ['mute', 'bar', 'follow', 'suspect']
+const BAR_FILLS = ['mute', 'bar', 'suspect']
 const SOLID_FILLS = ['dead', 'alarmText']
 const PHASES = ['not heard', 'spreading', 'stopped']
+
+const roundedUp = (ms) => en.format.roughly(Math.max(100, 100 * Math.ceil(ms / 100)))
 
 /** What a row must show, worked out from the frame and the scenario alone. */
 function expectedRow(run, frame, observer, member) {
@@ -36,9 +37,7 @@ function expectedRow(run, frame, observer, member) {
   const plain = name === 'timestamps' ? en.format.hundredths(number) : String(number)
   const value = !isListed ? '–' : Math.abs(number) >= 1e7 ? en.format.brief(number) : plain
   const state = isSelf ? 'self' : (name === 'redis' ? REDIS_WORDS : BELIEF_WORDS)[belief]
-  const counts = isListed && ['timestamps', 'heartbeats', 'all-to-all', 'phi'].includes(name)
-  const marked = name === 'timestamps' ? `t=${value}` : `#${value}`
-  const row = { belief, value, detail: '', state, left: null, number: counts ? marked : '' }
+  const row = { belief, value, detail: '', state, left: null }
   const runs = belief === LIVE && !isSelf
   const monotonic = run.schedule.monotonicOf(observer)
   const silentMs = monotonic.at(frame.tick) - monotonic.at(learnedTick)
@@ -62,11 +61,12 @@ function expectedRow(run, frame, observer, member) {
       return {
         ...row,
         left: leftOf(run.schedule.clockOf(observer).at(frame.tick) - stamp, params.tFailMs),
+        leftMs: params.tFailMs - (run.schedule.clockOf(observer).at(frame.tick) - stamp),
       }
     case 'heartbeats':
     case 'all-to-all': {
       const detail = isListed ? en.format.hundredths(monotonic.at(learnedTick) / 1000) : ''
-      return { ...row, detail, left: leftOf(silentMs, params.tFailMs) }
+      return { ...row, detail, left: leftOf(silentMs, params.tFailMs), leftMs: params.tFailMs - silentMs }
     }
     case 'central':
       return observer === 0 ? { ...row, left: leftOf(silentMs, params.tFailMs) } : row
@@ -83,18 +83,15 @@ function expectedRow(run, frame, observer, member) {
         ...row,
         detail,
         left: limitMs === null ? null : leftOf(silentMs, limitMs),
-        number: detail ? `φ ${detail}` : row.number,
       }
     }
     case 'swim': {
       // test/session/recording/details.test.ts holds these timers against the moments at which the trace declares members dead.
       const timer = belief === SUSPECT && !isSelf ? run.details.timerOf(observer, member, frame.tick) : null
-      const isRefuted = frame.stamps.some((held, at) => at % frame.nodes === member && held > 0)
-      if (isRefuted && isListed) row.number = marked
       if (timer === null) return row
       const leftMs = Math.max(0, msAt(timer.deadlineTick) - msAt(frame.tick))
       const left = Math.min(1, leftMs / Math.max(1, msAt(timer.deadlineTick) - msAt(timer.startTick)))
-      return { ...row, detail: en.format.roughly(leftMs), left }
+      return { ...row, detail: roundedUp(leftMs), left, leftMs }
     }
     case 'redis': {
       const isKnown = (other) => ![UNKNOWN, REMOVED].includes(frame.beliefs[observer * frame.nodes + other])
@@ -105,7 +102,7 @@ function expectedRow(run, frame, observer, member) {
           other === observer || (isKnown(other) && frame.stamps[observer * frame.nodes + other] !== ABSENT),
       )
       const count = reports > 0 && belief !== DEAD ? `${reports} of ${quorumOf(masters.length)}` : ''
-      return { ...row, value: count || String(reports), number: count, left: waitLeft(0.2) }
+      return { ...row, value: count || String(reports), left: waitLeft(0.2) }
     }
     case 'rumour': {
       const [phase, , sent] = frame.notes.map((values) => values[observer * frame.nodes + observer])
@@ -123,7 +120,7 @@ function isWrongVerdict({ protocol }, { up, frozen, beliefs, nodes }, observer, 
 }
 
 const isVerdict = (belief) => [STALE, DEAD, REMOVED].includes(belief)
-const TIMER = /^(\S+ · )?([\d,]+\.\d\ss( left)?|(check )?due)$/
+const TIMER = /^(\S+ · )?([\d,]+\.\d\ss( left)?|check due)$/
 
 /** Checks a belief's label or bar. `texts` are the texts on it, and `rects` the rectangles of its row. */
 function checkBelief({ belief, state, left, isWrong }, texts, rects) {
@@ -173,69 +170,37 @@ function checkTable(picture, node, now, before) {
   }
 }
 
-/** The row for the focus member has its name, its number if that fits, and the belief. */
-function checkFocusRow(picture, node, now) {
+const CLAIMS = [/no entry|unknown|^no n/, /alive”?$/, /stale”?$/, /removed|gone/, /suspect/, /dead”?$/]
+
+/** A card names the focus member, and has the belief, a bar for its timer, and no number that is not the entry's. */
+function checkSentence(picture, node, now) {
   const { input, scene } = picture
   const { focus } = input.cluster
-  const row = now(focus)
+  const { belief, value, detail, left, leftMs, isWrong } = now(focus)
   const box = listBoxOf(input, node)
-  const [name, ...texts] = labelsAt(picture, node)
+  const [claim, evidence = ''] = labelsAt(picture, node)
     .filter((label) => contains(box, label))
     .map(({ text }) => text)
-  expect(name).toBe(`n${focus}`)
-  const hasNumber = texts[0] === row.number
-  // A long number, or a timer of minutes, leaves room for only one of them.
-  const isShort = row.number.length <= 7 && !/\d{3}\.\d\ss/.test(texts.at(-1))
-  if (row.belief === LIVE && row.number !== '' && isShort) expect(hasNumber).toBe(true)
-  const rest = texts.slice(Number(hasNumber))
-  if (node === focus) expect(rest.join()).toMatch(/^(is )?running$/)
-  else {
-    const top = input.level === 'strip' ? box.y + box.height - 23 * input.scale : box.y
-    const rects = scene.shapes.filter(
-      (shape) => shape.shape === 'rect' && contains(box, shape) && shape.y >= top,
-    )
-    checkBelief(row, rest, rects)
-  }
-}
+  expect(claim).toContain(`n${focus}`)
+  if (node === focus) expect(claim).toMatch(/is (running|up)$/)
+  else expect(claim).toMatch(CLAIMS[isWrong && isVerdict(belief) ? DEAD : belief])
+  expect(/wrong/.test(claim + evidence), `${claim}, ${evidence}`).toBe(isWrong)
 
-function checkStrip(picture, node, now) {
-  const { input, scene } = picture
-  const { cluster, scale } = input
-  const box = listBoxOf(input, node)
-  checkFocusRow(picture, node, now)
-  // Links and messages come first, and run beneath the lists.
-  const shapes = scene.shapes.slice(
-    scene.shapes.findIndex(({ shape, x, y }) => shape === 'rect' && x === box.x && y === box.y),
+  const stamp = /(?:t=|#|(?:timestamp|heartbeat|incarnation) )(\S+)$/.exec(evidence)
+  const [phi, time] = [/φ ([\d,]+\.\d|∞)/.exec(evidence), /[\d,.]+\ss/.exec(evidence)]
+  if (stamp) expect(stamp[1]).toBe(value)
+  if (phi) expect(phi[1]).toBe(detail)
+  if (time && leftMs !== undefined) expect(time[0]).toBe(roundedUp(leftMs))
+  if (left !== null) expect(evidence).toMatch(/\d|wrong|due|monitor|so far/)
+
+  const rects = scene.shapes.filter(
+    (shape) => shape.shape === 'rect' && contains(box, { x: shape.x + 1, y: shape.y + 1 }),
   )
-  const area = { ...box, height: 28 * scale }
-  const signs = shapes.filter(({ fill, width, height }) => fill === 'paper' && width === height)
-  const wrong = cluster.order.filter((member) => now(member).isWrong)
-  expect(signs.filter((sign) => contains(area, sign))).toHaveLength(wrong.length)
-  const bars = shapes
-    .filter(({ shape, width }) => shape === 'strokes' && width > 3 * scale)
-    .flatMap(({ points, ink }) =>
-      Array.from({ length: points.length / 4 }, (_, i) => {
-        const [x, foot, , top] = points.slice(4 * i)
-        return { ink, x, y: foot, share: (foot - top) / (20 * scale) }
-      }),
-    )
-    .filter((bar) => contains(area, bar))
-  const columns = [...new Set(bars.map(({ x }) => x))].sort((a, b) => a - b)
-  expect(columns).toHaveLength(cluster.size)
-  for (const [member, x] of columns.entries()) {
-    const { belief, left, isWrong } = now(member)
-    const bar = bars.find((one) => one.x === x && one.ink !== 'mute')
-    if (belief === UNKNOWN) expect(bar).toBeUndefined()
-    else if (isVerdict(belief))
-      expect([bar.ink, bar.share > 1]).toEqual([isWrong ? 'alarmText' : 'dead', true])
-    else {
-      const liveInk = member === cluster.focus && !isAboutSides(cluster) ? 'follow' : 'bar'
-      expect([bar.ink, bar.share]).toEqual([
-        belief === LIVE ? liveInk : 'suspect',
-        expect.closeTo(left ?? 1, 3),
-      ])
-    }
-  }
+  const solid = rects.filter(({ fill }) => SOLID_FILLS.includes(fill)).map(({ fill }) => fill)
+  expect(solid).toEqual(isVerdict(belief) ? [isWrong ? 'alarmText' : 'dead'] : [])
+  const [track, bar] = rects.filter(({ fill, height }) => BAR_FILLS.includes(fill) && height < 8)
+  if (left === null) expect(track).toBeUndefined()
+  else expect(bar.width / track.width).toBeCloseTo(left, 3)
 }
 
 /** A rumour's label says whether the node has heard it, and whether it has stopped spreading it. */
@@ -344,16 +309,15 @@ describe('every number and bar on the graph is that of the frame, forwards and b
                 return { ...old, isChanged: differs && start.sinceTick[node] === frame.sinceTick[node] }
               }
               if (level === 'table') checkTable(picture, node, now, before)
-              else if (level === 'strip') checkStrip(picture, node, now)
               else if (frame.frozen[node] === 1) continue
               else if (name === 'rumour') checkRumourLabel(picture, node, now)
-              else checkFocusRow(picture, node, now)
+              else checkSentence(picture, node, now)
             }
           }
         }
-        // Up to six members, a compact table may fit wherever a strip would.
-        const lists = levels.has('strip') || scenario.nodes > 6 ? ['strip', 'table'] : ['table']
-        expect([...levels].sort()).toEqual(['dot', 'number', ...(name === 'rumour' ? [] : lists)])
+        // Up to six members, a compact table may fit wherever a sentence would.
+        const lists = levels.has('card') || scenario.nodes > 6 ? ['card', 'table'] : ['table']
+        expect([...levels].sort()).toEqual(['dot', 'number', ...(name === 'rumour' ? [] : lists)].sort())
       },
     )
 })

@@ -63,6 +63,7 @@ const SETUP_NAMES = Object.keys(SETUPS)
 const FULL_CASES = [
   ...combinations(SETUP_NAMES, [5, 4]),
   ...combinations(SETUP_NAMES, [12, 24, 40]),
+  ...combinations(['timestamps', 'swim'], [8, 20]),
   ...combinations(['timestamps', 'rumour'], [256]),
 ]
 
@@ -77,7 +78,7 @@ describe('nothing on the graph overlaps', () => {
       ]
       const run = openLocalRun(scenarioOf({ ...SETUPS[name], nodes, actions }))
       const check = async (when) => {
-        for (const [[screen, view], t] of combinations(Object.entries(SCREENS), nodes > 12 ? [en] : [en, zh]))
+        for (const [[screen, view], t] of combinations(Object.entries(SCREENS), nodes > 24 ? [en] : [en, zh]))
           expectNoOverlap(await drawGraph(run, view, t), `${when}, ${screen}, ${t.language}`)
       }
       for (const round of nodes > 40 ? [6.1, 26] : [0, 6.1, 12, 15.5, 26]) {
@@ -99,15 +100,17 @@ describe('nothing on the graph overlaps', () => {
 test.each([
   ['laptop', 5, 'table'],
   ['laptop', 6, 'table'],
-  ['laptop', 12, 'strip'],
+  ['laptop', 12, 'card'],
   ['laptop', 40, 'number'],
   ['laptop', 128, 'dot'],
   ['small laptop', 5, 'table'],
-  ['small laptop', 12, 'number'],
+  ['small laptop', 12, 'card'],
+  ['small laptop', 20, 'card'],
   ['presentation', 5, 'table'],
-  ['presentation', 12, 'strip'],
+  ['presentation', 12, 'card'],
   ['phone', 4, 'table'],
   ['phone', 5, 'table'],
+  ['phone', 8, 'number'],
   ['phone', 12, 'number'],
 ])('a %s shows %i nodes with a %s each', async (screen, nodes, level) => {
   const run = openLocalRun(scenarioOf({ nodes, params: { exchange: 'push-pull' } }))

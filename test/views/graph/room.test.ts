@@ -3,12 +3,15 @@ import { cross, extent, min, range } from 'd3'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { centreOf, distance, encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { squareAt } from '../../../src/views/graph/card-placement.ts'
 import { flyingCopies } from '../../../src/views/graph/layers/cards.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { distanceToBox } from '../../../src/views/graph/layout/list-placement.ts'
 import { graphScene } from '../../../src/views/graph/scene.ts'
+import { sceneInputOf } from '../../../src/views/graph/scene-input.ts'
+import { AT_ONCE, createStage } from '../../../src/views/graph/stage.ts'
 import { combinations, IS_FULL, someOf } from '../../support/cases.ts'
 import { drawGraph, viewportOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -58,11 +61,11 @@ function hiddenParts(input) {
     .filter((box) => !encloses(room, box) || tools.some((tool) => overlaps(box, tool)))
 }
 
-test('twelve nodes span half of a 650 pixel window, with a row each', async () => {
-  const { positions, sizes } = await draw(await open(12), ROOMS['1366×650'])
+test('twelve nodes span half of a 650 pixel window, with a sentence each', async () => {
+  const { positions, level, scale } = await draw(await open(12), ROOMS['1366×650'])
   const [top, bottom] = extent(positions, ({ y }) => y)
   expect(bottom - top).toBeGreaterThan(325)
-  expect(sizes.row.form).toBe('line')
+  expect([level, scale]).toEqual(['card', 1])
 })
 
 test('the Undo button that a first fault brings moves no node', async () => {
@@ -72,7 +75,7 @@ test('the Undo button that a first fault brings moves no node', async () => {
   expect((await draw(run, { ...viewport, tools })).positions).toEqual((await draw(run, viewport)).positions)
 })
 
-test.each(someOf([2, 3, 4, 5, 6, 8, 12, 16, 24, 40, 100], 1))(
+test.each(someOf([2, 3, 4, 5, 6, 8, 12, 16, 20, 24, 40, 100], 1))(
   'at any size, %i nodes and their lists are in the room and under no tool',
   async (nodes) => {
     const sizes = someOf(combinations(range(312, 1500, 130), range(240, 800, 90)), 6)
@@ -93,6 +96,60 @@ test.each(someOf([2, 3, 4, 5, 6, 8, 12, 16, 24, 40, 100], 1))(
     }
   },
 )
+
+test.each(someOf([12, 5, 8, 20, 24], 1))(
+  'while %i nodes move under heavy loss, no list covers another, a tool or the edge, and few are hidden',
+  async (nodes) => {
+    const run = await open(nodes, { kind: 'loss', percent: 65 }, { params: { ...params, tFailMs: 750 } })
+    const presented = { ...roomOf(936, 494), textScale: 4 / 3 }
+    const screens = someOf([...Object.values(ROOMS).slice(0, 3), presented], 1).map((viewport) => ({
+      viewport,
+      stage: createStage(),
+    }))
+    let [shown, hidden, moving] = [0, 0, 0]
+    for (const tick of range(FAULT, DETECTED, 2)) {
+      await drawAt(run, tick)
+      const cluster = readTracedCluster(run, en)
+      for (const { viewport, stage } of screens) {
+        const staging = stage.step(cluster, run.viewState.get(), viewport, 100)
+        const input = sceneInputOf(run, cluster, staging, {
+          t: en,
+          compared: null,
+          pointed: null,
+          sideA: null,
+        })
+        const boxes = range(nodes).flatMap((node) => listBoxOf(input, node) ?? [])
+        const misplaced = boxes.filter(
+          (box, at) =>
+            !encloses(viewport.room, box) ||
+            [...viewport.tools, ...boxes.slice(0, at)].some((other) => overlaps(box, other)),
+        )
+        expect(misplaced, `tick ${tick}`).toEqual([])
+        shown += boxes.length
+        // A node that changes places with another shows no list on its way.
+        const staying = range(nodes).filter((node) => input.level !== 'dot' && !input.layout.isCrossing(node))
+        hidden += staying.filter((node) => !listBoxOf(input, node)).length
+        moving += Number(!stage.isAtRest)
+      }
+    }
+    expect(moving).toBeGreaterThan(10)
+    expect(hidden / shown).toBeLessThan(0.02)
+  },
+)
+
+test('sentences that run out of room during playback come back when it stops', async () => {
+  const run = await open(24, { kind: 'partition', members: '0-11', forTicks: 160 })
+  const stage = createStage()
+  const levelAt = async (tick, motion) => {
+    await drawAt(run, tick)
+    const cluster = { ...readTracedCluster(run, en), motion }
+    return stage.step(cluster, run.viewState.get(), ROOMS['1366×650'], AT_ONCE).level
+  }
+  expect(await levelAt(HEALTHY, 'playing')).toBe('card')
+  expect(await levelAt(250, 'playing')).toBe('number')
+  expect(await levelAt(HEALTHY, 'playing')).toBe('number')
+  expect(await levelAt(HEALTHY, 'still')).toBe('card')
+})
 
 describe.each(someOf(Object.keys(ROOMS), 1))('at %s', (name) => {
   const viewport = ROOMS[name]

@@ -5,11 +5,12 @@ import { captureMoment } from '../../../src/app/lessons/custom/stops.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
-import { subjectOf } from '../../../src/session/subject/subject.ts'
-import { isFailed, isSuspectedOrFailed } from '../../../src/sim/core/members/belief.ts'
+import { topicOf } from '../../../src/session/topic/topic.ts'
+import { isDeadOrRemoved, isFailed, isSuspectedOrFailed } from '../../../src/sim/core/members/belief.ts'
 import { cutLinks } from '../../../src/views/graph/layers/faults.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
+import { slowTest } from '../../support/cases.ts'
 import { areasByLevel, drawGraph, labelsAt, labelsOf, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -46,21 +47,21 @@ async function presentCrash(protocol, t = en) {
 
 describe('a presented failure', () => {
   test.each([
-    ['timestamps', /thinks \| n3 \| alive \| t=\d\.\d\d expires in \d\.\d\ss/],
-    ['heartbeats', /alive \| waits \d\.\d\ss for heartbeat \d/],
-    ['all-to-all', /alive \| waits \d\.\d\ss for heartbeat \d/],
-    ['phi', /alive \| φ \d\.\d reaches 8 in \d+\.\d\ss/],
-    ['swim', /suspect \| waits \d\.\d\ss for a refutation/],
-    ['redis', /PFAIL \| has \d of 3 failure reports/],
-    ['ring', /waits \d\.\d\ss for a heartbeat/],
-    ['central', /for a heartbeat \| monitor.*relies on the monitor/],
-  ])('with %s has one large row at each node, which says what it waits for', async (protocol, waiting) => {
+    ['timestamps', /thinks n3 is alive \| gives up in \d\.\d\ss/],
+    ['heartbeats', /alive \| gives up in \d\.\d\ss/],
+    ['all-to-all', /alive \| gives up in \d\.\d\ss/],
+    ['phi', /alive \| suspicion φ \d\.\d of 8/],
+    ['swim', /suspects n3 \| gives up in \d\.\d\ss/],
+    ['redis', /suspects n3 \| PFAIL: \d of 3 reports/],
+    ['ring', /gives up in \d\.\d\ss.*until told otherwise|until told otherwise.*gives up in \d\.\d\ss/],
+    ['central', /gives up in \d\.\d\ss \| monitor.*relies on the monitor/],
+  ])('with %s has one large card at each node, which says what it waits for', async (protocol, waiting) => {
     const pictures = await presentCrash(protocol)
     expect(pictures.some(({ words }) => waiting.test(words))).toBe(true)
     for (const picture of pictures)
       for (const node of range(5)) {
         const labels = labelsOf(labelsAt(picture, node))
-        expect(labels.slice(0, 2).map(({ text }) => text)).toContain('n3')
+        expect(labels[0].text).toContain('n3')
         // The last text of a running node is its own name.
         const sizes = labels.slice(0, node === 3 ? undefined : -1).map(({ size }) => size)
         expect(Math.min(...sizes), picture.words).toBeGreaterThanOrEqual(17.99)
@@ -99,7 +100,7 @@ describe('a presented failure', () => {
       const { lists } = readTracedCluster(run, en)
       shares.push(lists.left(0, 3))
       for (const node of SURVIVORS.filter((each) => Number(lists.row(each, 3).detail) > 8))
-        expect(wordsAt(await drawGraph(run, PRESENTED), node)).toContain('≥ 8, next check due')
+        expect(wordsAt(await drawGraph(run, PRESENTED), node)).toContain('about to give up')
       await drawAt(run, run.frame.tick + 5)
     }
     const drops = shares.slice(1).flatMap((share, at) => (share > 0 ? shares[at] - share : []))
@@ -125,7 +126,7 @@ describe('a wrongly accused member', () => {
     const members = new Set()
     for (let tick = 60; tick <= 400; tick += 10) {
       await drawAt(run, tick)
-      const { member } = subjectOf(run)
+      const { member } = topicOf(run)
       const isAnyAccused = range(12).some((each) => accusersOf(run, each).length > 0)
       expect(accusersOf(run, member).length > 0, `at ${tick}`).toBe(isAnyAccused)
       members.add(member)
@@ -136,18 +137,18 @@ describe('a wrongly accused member', () => {
   test('stays the focus during playback and single steps', async () => {
     const run = await openAt({ nodes: 12, params: HASTY }, 400)
     await drawAt(run, 130)
-    const { member } = subjectOf(run)
+    const { member } = topicOf(run)
     const wasCleared = []
     for (let step = 0; step < 12; step++) {
       await run.player.stepMessage(1)
       run.player.draw(0, false)
-      expect(subjectOf(run).member).toBe(member)
+      expect(topicOf(run).member).toBe(member)
     }
     run.player.play()
     while (run.frame.tick < 300) {
       run.player.draw(500, true)
       await new Promise((resolve) => setTimeout(resolve))
-      expect(subjectOf(run).member).toBe(member)
+      expect(topicOf(run).member).toBe(member)
       wasCleared.push(accusersOf(run, member).length === 0)
     }
     run.player.pause()
@@ -156,17 +157,17 @@ describe('a wrongly accused member', () => {
 
   test('gives way to a selected or a failed one', async () => {
     const run = await openAt({ nodes: 12, params: HASTY, actions: [{ ...KILL, at: 200 }] }, 130)
-    expect(subjectOf(run).member).not.toBe(3)
+    expect(topicOf(run).member).not.toBe(3)
     await drawAt(run, 210)
-    expect(subjectOf(run).member).toBe(3)
+    expect(topicOf(run).member).toBe(3)
     run.viewState.dispatch({ type: 'select', node: 5 })
     await drawAt(run, 130)
-    expect(subjectOf(run).member).toBe(5)
+    expect(topicOf(run).member).toBe(5)
   })
 
   test('is stored with a playlist’s stop', async () => {
     const run = await openAt({ nodes: 12, params: HASTY }, 130)
-    expect(captureMoment(run, undefined).display.focus).toBe(subjectOf(run).member)
+    expect(captureMoment(run, undefined).display.focus).toBe(topicOf(run).member)
   })
 
   test('has the only amber links', async () => {
@@ -190,9 +191,15 @@ test('a snapped link has stubs in its step, and is then gone', async () => {
   expect(await stubs()).not.toEqual([])
   await drawAt(run, 200)
   expect(await stubs()).toEqual([])
+  // Nor does it snap again when the entry is removed.
+  while (accusersOf(run, 3, isDeadOrRemoved).length === 0) {
+    await run.player.stepMessage(1)
+    run.player.draw(0, false)
+  }
+  expect(await stubs()).toEqual([])
 })
 
-test('no node wears two rings, at any level of detail', async () => {
+slowTest('no node wears two rings, at any level of detail', async () => {
   const run = await openAt({ nodes: 12, params: PARAMS, actions: [{ ...KILL, kind: 'freeze' }] }, 220)
   run.viewState.dispatch({ type: 'select', node: 3 })
   for (const [level, area] of areasByLevel(run)) {
@@ -241,6 +248,6 @@ test('a step among twelve nodes shows the focus member’s numbers', async () =>
   const { input, scene } = await drawGraph(run)
   const { flight, merged } = input.cluster.merge
   const receiver = textsOf(scene.groups.find(({ kind }) => kind === 'merge receiver').shapes)
-  expect(input.level).toBe('strip')
+  expect(input.level).toBe('card')
   expect(receiver.slice(receiver.indexOf('n11'))).toContain(merged.row(flight.to, 11).value)
 })

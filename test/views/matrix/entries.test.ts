@@ -7,6 +7,7 @@ import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { cellStyle, opacityOfStyle } from '../../../src/views/matrix/cell-style.ts'
 import { boxOf, cellAt, FIRST_CELL, fittedLayout } from '../../../src/views/matrix/geometry.ts'
 import { pairPicture } from '../../../src/views/matrix/scene.ts'
+import { someOf } from '../../support/cases.ts'
 import { labelsOf } from '../../support/graph.ts'
 import { readMatrix } from '../../support/matrix.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -106,7 +107,7 @@ test('a followed timestamp fills the cells that hold it', async () => {
   expect(filled).toEqual(holders.map((row) => ({ row, column: 2 })))
 })
 
-test.each(['timestamps', 'swim', 'phi', 'redis', 'rumour', 'peer-sampling'])(
+test.each(someOf(['timestamps', 'swim', 'phi', 'redis', 'rumour', 'peer-sampling'], 2))(
   'no labels of %s collide or are clipped',
   async (protocol) => {
     for (const [nodes, size] of [

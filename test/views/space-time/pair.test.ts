@@ -5,6 +5,7 @@ import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { remarksOf } from '../../../src/views/space-time/events.ts'
+import { slowTest, someOf } from '../../support/cases.ts'
 import { drawAt } from '../../support/open-run.ts'
 import { some } from '../../support/some.ts'
 import { drawSpaceTime, LAPTOP, openStory } from '../../support/space-time.ts'
@@ -71,7 +72,7 @@ describe('a race', () => {
 })
 
 describe('a silence', () => {
-  test.each([
+  slowTest.each([
     ['all-to-all', { tFailMs: 900 }, [0, 145, 136, 137], 5],
     ['phi', { carrier: 'direct', monitors: 0, pauseMs: 0, estimateMs: 250 }, [0, 120, 33, 4], 3],
   ])(
@@ -148,7 +149,7 @@ test('a story from a link is checked', () => {
   })
 })
 
-test.each(DECLARATIONS.map(({ name }) => name))(
+test.each(someOf(DECLARATIONS, 2).map(({ name }) => name))(
   'under %s, no label of a pair collides or is clipped',
   async (protocol) => {
     const actions = [

@@ -12,7 +12,7 @@ import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { notesUpTo } from '../../../src/views/space-time/annotations.ts'
 import { eventsInView } from '../../../src/views/space-time/events.ts'
-import { slowTest } from '../../support/cases.ts'
+import { slowTest, someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 import { some } from '../../support/some.ts'
@@ -78,8 +78,8 @@ test('each of two failures has someone who heard last', async () => {
   expect([...new Set(heard.map(({ stamp }) => stamp))]).toEqual([1000, 6000])
 })
 
-describe.each(DECLARATIONS.map(({ name }) => name))('under %s', (protocol) => {
-  test.each([5, 12])(
+describe.each(someOf(DECLARATIONS, 2).map(({ name }) => name))('under %s', (protocol) => {
+  test.each(someOf([5, 12], 1))(
     '%i nodes have the step’s messages, and no label collides or is clipped',
     async (nodes) => {
       const run = await openAt('first-noticed', { protocol, nodes })
@@ -144,7 +144,7 @@ describe('a bracket', () => {
       const { window, layout, position } = drawSpaceTime(run)
       for (const { node, fromTick, toTick } of some(bracketsOf(run))) {
         const last = window.arrows.findLast(
-          ({ to, topic, endTick }) => to === node && topic === 'news' && endTick < toTick,
+          ({ to, role, endTick }) => to === node && role === 'news' && endTick < toTick,
         )
         expect(fromTick).toBe(last?.endTick)
         expect(position - toTick).toBeLessThanOrEqual(2)
@@ -160,7 +160,7 @@ describe('a bracket', () => {
   })
 })
 
-test.each([5, 7, 12])(
+test.each(someOf([5, 7, 12], 1))(
   'among %i Redis masters, the first FAIL has an arrow for each report',
   async (nodes) => {
     const run = openLocalRun(
@@ -172,7 +172,7 @@ test.each([5, 7, 12])(
     for (const story of [null, { observer: fail.node }]) {
       run.viewState.set({ story })
       const reporters = eventsInView(drawSpaceTime(run))
-        .filter(({ node, arrow }) => node === fail.node && arrow?.topic === 'news' && arrow.from !== 3)
+        .filter(({ node, arrow }) => node === fail.node && arrow?.role === 'news' && arrow.from !== 3)
         .map(({ from }) => from)
       // The node's own vote completes the majority.
       expect(reporters.length + 1).toBe(quorumOf(nodes))

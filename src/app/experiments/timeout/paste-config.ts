@@ -6,7 +6,7 @@ import type { Store } from '../../../session/store.ts'
 import type { FormState } from '../form-state.ts'
 
 /** A longer text is too slow to read at every key, so a worker reads it when typing pauses. */
-const LONG_TEXT = 20_000
+const LONG_TEXT = 10_000
 const TYPING_PAUSE_MS = 300
 
 /** A text that identifies no system is read as `chosenId`'s. That choice stays while the text is edited. */

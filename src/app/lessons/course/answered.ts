@@ -1,5 +1,6 @@
 /** Stores the student's answers to lessons and playlists, so that a resumed one has them. */
 import type { Answer, AnswerForm, Figure, Figures, FigureUnit, Lesson } from '../../../lessons/lesson.ts'
+import { inflate } from '../../../session/share/deflate.ts'
 import { readLink } from '../../../session/share/link.ts'
 import { readJson, type StorageArea, save } from '../../../session/storage/storage.ts'
 import { digestOfText } from '../../../sim/core/records/digest.ts'
@@ -51,7 +52,7 @@ export interface Answered {
  * known by what its link holds, which no later release can change.
  */
 export function answersName(lesson: string, fragment: string): string {
-  const link = readLink(fragment)
+  const link = readLink(fragment, inflate)
   return link.ok ? `${lesson}-${digestOfText(JSON.stringify(link.value))}` : lesson
 }
 

@@ -2,6 +2,7 @@
 import './course.css'
 import { type ReactNode, useEffect } from 'react'
 import { CHAPTERS, type Chapter } from '../../../lessons/registry.ts'
+import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { usePage } from '../../page.ts'
 import type { Route } from '../../route.ts'
@@ -65,5 +66,15 @@ export function PrintButton({ children }: { readonly children: string }) {
     <button type="button" className="course-print" onClick={() => window.print()}>
       {children}
     </button>
+  )
+}
+
+export function DoneMark() {
+  const { lessons } = useMessages()
+  return (
+    <span className="course-done">
+      <Icon name="check" />
+      {lessons.done}
+    </span>
   )
 }

@@ -18,7 +18,7 @@ import {
 import type { LessonText, QuestionText } from '../../../lessons/lesson-text.ts'
 import { endAtTick, tickAfterEvent } from '../../../lessons/trace-queries.ts'
 import { readSpeed } from '../../../session/player/player-state.ts'
-import { LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
+import { type Inflate, LAST_UNNAMED_EDITION, readLink, writeLink } from '../../../session/share/link.ts'
 import { RULES_EDITION } from '../../../sim/core/records/digest.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
 import { type Registry, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
@@ -145,8 +145,12 @@ export function customLessonFragment(lesson: object): string {
 }
 
 /** Parses a lesson from a URL fragment. Never throws. */
-export function readCustomLessonFragment(fragment: string, registry: Registry): Result<CustomLesson> {
-  const raw = readLink(fragment)
+export function readCustomLessonFragment(
+  fragment: string,
+  registry: Registry,
+  inflate?: Inflate,
+): Result<CustomLesson> {
+  const raw = readLink(fragment, inflate)
   if (!raw.ok) return raw
   // The right answers hold for the defaults that the lesson was made with.
   return readCustomLesson(raw.value, registry, 'rules' in raw.value ? undefined : LAST_UNNAMED_EDITION)

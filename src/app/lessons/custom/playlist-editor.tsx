@@ -9,10 +9,11 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { ErrorNotice } from '../../notices/notices.tsx'
 import { usePage } from '../../page.ts'
+import { parseScenario } from '../lesson-state.ts'
 import { addMoment, ownPlaylist, presentLesson } from './playlist.ts'
 import { playlistToLesson } from './playlist-store.ts'
 import { StopFields } from './stop-fields.tsx'
-import { endOf, type Stop, scenarioOfStop } from './stops.ts'
+import { endOf, type Stop } from './stops.ts'
 
 export function PlaylistEditor({ run }: RunProps) {
   const page = usePage()
@@ -94,7 +95,7 @@ export function PlaylistEditor({ run }: RunProps) {
           </button>
           <button
             type="button"
-            onClick={() => page.open({ kind: 'share', subject: playlistToLesson(playlist, t.heading) })}
+            onClick={() => page.open({ kind: 'share', content: playlistToLesson(playlist, t.heading) })}
           >
             {t.share}
           </button>
@@ -143,7 +144,7 @@ function StopRow({ run, stop, place, isExpanded, toggle, remove }: RowProps) {
     event.preventDefault()
     move(event.key === 'ArrowUp' ? -1 : 1)
   }
-  const scenario = scenarioOfStop(stop, run)
+  const scenario = parseScenario(stop, run)
   const roundOf = (tick: number): number => Math.floor(tick / scenario.params.ticksPerRound)
   return (
     <li onKeyDown={moveKeys}>

@@ -2,6 +2,7 @@
 
 import type { LessonJson } from '../../../formats/lesson.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
+import { peek } from '../../../session/session.ts'
 import { reportUnsaved, sharedStorage, storageChanges } from '../../../session/storage/storage.ts'
 import type { Page } from '../../page.ts'
 import { PLAYLIST } from '../../route.ts'
@@ -35,7 +36,7 @@ export function takeMoment(page: Page, previous: Moment | undefined): Moment | n
   }
   // A round that is being stepped has its cursor at the end already, and pausing would pull it back.
   if (run.player.store.get().playing) run.player.pause()
-  return captureMoment(run, previous)
+  return captureMoment(peek(run), previous)
 }
 
 /** Opens the editor and adds the moment at the cursor as the last stop. */

@@ -5,11 +5,12 @@ import { pageSettings } from '../../../session/page-parts.ts'
 import { writeSpeed } from '../../../session/player/player-state.ts'
 import { divergence } from '../../../session/recording/divergence.ts'
 import type { Run, RunHandle } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject/subject.ts'
-import { explicitMember } from '../../../session/subject/subject-reducer.ts'
+import { topicOf } from '../../../session/topic/topic.ts'
+import { explicitMember } from '../../../session/topic/topic-reducer.ts'
 import { COMPARE, compactViewState } from '../../../session/view-state.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
-import { readScenario, type Scenario, withoutDefaults } from '../../../sim/core/scenario.ts'
+import { withoutDefaults } from '../../../sim/core/scenario.ts'
+import { parseScenario } from '../lesson-state.ts'
 
 /** A stop in the editor. Its texts and answers may be empty. */
 export interface Stop extends QuestionJson {
@@ -21,13 +22,6 @@ export type Moment = Pick<QuestionJson, 'scenario' | 'asked' | 'answered' | 'vie
 
 /** A class would wait too long for a moment that is further away, so its stop jumps there instead. */
 const MAX_SECONDS_TO_PLAY = 30
-
-/** Returns a stop's scenario. Only valid stops get into a playlist. */
-export function scenarioOfStop({ scenario }: Moment, run: RunHandle): Scenario {
-  const read = readScenario(scenario, run.registry)
-  if (!read.ok) throw new Error(`invalid playlist scenario: ${read.error.code}`)
-  return read.value
-}
 
 /** Returns the last position of a stop that is known without running it. */
 export function endOf({ asked, answered }: Moment): number {
@@ -42,10 +36,10 @@ export function captureMoment(run: Run, previous: Moment | undefined): Moment {
   // A comparison that is kept but not shown would start a second cluster for nothing.
   const twin = viewState.view === COMPARE ? viewState.twin : null
   // The stop's text may name the accused member, so the page must not pick another.
-  const isAboutAccused = explicitMember(viewState) === null && subjectOf(run).member === viewState.accused
+  const isAboutAccused = explicitMember(viewState) === null && topicOf(run).member === viewState.accused
   const shown = compactViewState({ ...viewState, twin, ...(isAboutAccused && { focus: viewState.accused }) })
   const start = previous ? Math.ceil(endOf(previous)) : cursorTick
-  const fork = previous ? divergence(scenarioOfStop(previous, run), scenario, run.registry.faults) : null
+  const fork = previous ? divergence(parseScenario(previous, run), scenario, run.registry.faults) : null
   const rounds = (cursorTick - start) / scenario.params.ticksPerRound
   // Less than a round is not worth a press of the clicker.
   const continues =
@@ -66,7 +60,7 @@ export function captureMoment(run: Run, previous: Moment | undefined): Moment {
 
 /** Goes to a stop's moment, to look at it or to work on from there. The run that was showing stays as a branch. */
 export async function showMoment(run: RunHandle, stop: Moment): Promise<void> {
-  const scenario = scenarioOfStop(stop, run)
+  const scenario = parseScenario(stop, run)
   const { branches, branch } = run.saved()
   const same = branches.filter((one) => sameScenario(one.scenario, scenario))
   const found = same.find(({ id }) => id === branch) ?? same[0]

@@ -16,10 +16,10 @@ import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
 import { useShellStep } from '../../shell-mode.ts'
 import { bringIntoView } from '../in-sight.tsx'
+import { openScenarioBranch } from '../lesson-branch.ts'
 import { NextSteps } from '../next-steps.tsx'
 import { LessonHeader, type LessonPanelProps, SelectedList } from '../panel-parts.tsx'
 import { markCompleted } from '../progress.ts'
-import { openScenarioBranch } from '../student-run.ts'
 import { useChallengeRun } from '../use-challenge-run.ts'
 import { BlankCell, BlankField, BlankTable, type FieldProps, TableFeedback } from './blanks.tsx'
 import { useDrawn } from './use-drawn.ts'
@@ -181,8 +181,7 @@ function OpenExercise({ run, exercise, title }: OpenProps) {
 
 /** Loads the exercise's run and holds it at the question. `show` plays it from there to the answer. */
 function useDemo(run: RunHandle, demo: Demo, title: string) {
-  const { lessons } = useMessages()
-  const isReady = useChallengeRun(run, demo, { title, home: lessons.home })
+  const isReady = useChallengeRun(run, demo, title)
   const [hasBegun, setBegun] = useState(false)
   const { player } = run
   /** The demo that is on the page. The student may leave while `show` waits for the run. */

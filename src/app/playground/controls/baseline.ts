@@ -5,20 +5,23 @@ import type { Messages } from '../../../locales/index.ts'
 import { lookUpLabel, parameterLabel } from '../../../locales/label.ts'
 import { overallTradeOffOf, type TradeOff } from '../../../model/trade-off.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
-import type { Run } from '../../../session/session.ts'
+import { peek } from '../../../session/session.ts'
 import { parametersOf } from '../../../sim/core/parameters/cluster-parameters.ts'
 import type { Registry, Scenario } from '../../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../../sim/core/user-code/custom-protocol.ts'
+import type { Page } from '../../page.ts'
 
 /** By the scenario that was changed. */
-const baselines = new WeakMap<Scenario, TradeOff | null>()
+const createBaselines = () => new WeakMap<Scenario, TradeOff | null>()
 
 /** Like `run.rerun`, and remembers the figures if this begins a gesture. */
 export function rerunWithBaseline(
-  run: Run,
+  page: Page,
   change: (base: Scenario) => unknown,
   gesture?: GestureKey,
 ): Promise<unknown> {
+  const run = peek(page.run)
+  const baselines = page.feature(createBaselines)
   return run.rerun((base) => {
     if (base === run.store.get().scenario) baselines.set(base, overallTradeOffOf(run))
     return change(base)
@@ -26,9 +29,9 @@ export function rerunWithBaseline(
 }
 
 /** The figures from before the last change; null if that was not a change of a setting. */
-export function baselineOf(run: Run): TradeOff | null {
-  const step = run.store.get().history.at(-1)
-  return step?.isRerun ? (baselines.get(step.scenario) ?? null) : null
+export function baselineOf(page: Page): TradeOff | null {
+  const step = page.run.store.get().history.at(-1)
+  return step?.isRerun ? (page.feature(createBaselines).get(step.scenario) ?? null) : null
 }
 
 /**

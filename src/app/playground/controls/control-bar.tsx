@@ -4,7 +4,8 @@ import { useRef, useState } from 'react'
 import type { PracticeSlider } from '../../../lessons/lesson.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../../locales/label.ts'
-import { useLiveValue, useRun } from '../../../model/use-run.ts'
+import { useLiveValue, useRun, useViewState } from '../../../model/use-run.ts'
+import { hasSettings } from '../../../session/page-parts.ts'
 import { peek, type RunProps } from '../../../session/session.ts'
 import { scheduleOf } from '../../../sim/core/actions/schedule.ts'
 import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
@@ -120,7 +121,7 @@ function ProtocolSelect({ run }: RunProps) {
   )
 }
 
-/** One size for each level of detail: tables, strips, tags and dots. A phone has less memory. */
+/** One size for each level of detail: tables, sentences, tags and dots. A phone has less memory. */
 const SIZES = [5, 12, 64, 4096]
 const PHONE_SIZES = [5, 12, 64, 1024]
 
@@ -165,8 +166,18 @@ function SizePresets({ run, onChoose }: RunProps & { onChoose(): void }) {
   )
 }
 
+/** Whether the user can reach the sliders. `modes.css` hides them otherwise. */
+function useHasSliders(run: RunProps['run']): boolean {
+  const page = usePage()
+  const isInLesson = useStore(page.route, ({ lesson }) => lesson !== null)
+  const isPractice = useStore(page.layout, ({ step }) => step === 'practice')
+  return useViewState(run, hasSettings) && (isPractice || !isInLesson)
+}
+
 function MainSlider({ run }: RunProps) {
+  const page = usePage()
   const { format } = useMessages()
+  const hasSliders = useHasSliders(run)
   const scenario = useRun(run, (state) => state.wantedScenario)
   const { params, nodes, code } = scenario
   const { mainParameter, parameters } = scenarioDeclaration(scenario, run.registry)
@@ -180,13 +191,10 @@ function MainSlider({ run }: RunProps) {
     <SettingSlider
       key={`${range.name} ${range.maximum}`}
       range={range}
+      hasHandles={hasSliders}
       canFollow={run.canPreview}
       change={(value, gesture) =>
-        void rerunWithBaseline(
-          peek(run),
-          (base) => withSetting(base, range.name, value, run.registry),
-          gesture,
-        )
+        void rerunWithBaseline(page, (base) => withSetting(base, range.name, value, run.registry), gesture)
       }
       value={Number(params[range.name])}
       describe={(value) => (unitMs ? format.exactSeconds(value * unitMs) : format.number(value))}
@@ -196,13 +204,16 @@ function MainSlider({ run }: RunProps) {
 
 /** The slider of a lesson's closing exercise, which takes the place of the protocol's. */
 function TaskSlider({ run, slider }: RunProps & { readonly slider: PracticeSlider }) {
+  const page = usePage()
   const { format } = useMessages()
+  const hasSliders = useHasSliders(run)
   const value = slider.valueIn(useRun(run, (state) => state.wantedScenario))
   return (
     <SettingSlider
       range={slider.range}
+      hasHandles={hasSliders}
       canFollow={run.canPreview}
-      change={(next, gesture) => void rerunWithBaseline(peek(run), () => slider.scenarioWith(next), gesture)}
+      change={(next, gesture) => void rerunWithBaseline(page, () => slider.scenarioWith(next), gesture)}
       value={Number.isNaN(value) ? slider.range.minimum : value}
       describe={format.exactSeconds}
     />

@@ -23,7 +23,7 @@ export function RepeatOffer({ run }: RunProps) {
   if (!faults || isGuided) return null
   const { step, dropped } = faults
   const text = dropped.length > 0 ? except(describeActions(dropped, step.scenario.params, t)) : notice
-  return <Notice isToast subject={step} text={text} label={repeat} act={() => void repeatFaults(run)} />
+  return <Notice isToast cause={step} text={text} label={repeat} act={() => void repeatFaults(run)} />
 }
 
 interface EarlierFaults extends CarriedActions {

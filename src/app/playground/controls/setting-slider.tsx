@@ -1,10 +1,13 @@
 /** A slider beside the picture. */
-import { useEffect, useEffectEvent, useId, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useId, useLayoutEffect, useRef, useState } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
+import { peek } from '../../../session/session.ts'
+import { topicOf } from '../../../session/topic/topic.ts'
 import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
 import type { MainParameter } from '../../../sim/core/parameters/main-parameter.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { usePage } from '../../page.ts'
 
 /** How long a slider says what it affects after its last use. */
 const SCOPE_MS = 4000
@@ -17,9 +20,12 @@ interface Props {
   /** Whether the run can follow a drag. By default it changes when the slider is released. */
   canFollow?(): boolean
   change(value: number, gesture: GestureKey): void
+  /** Whether a view that draws the value may offer a handle for it. */
+  readonly hasHandles?: boolean
 }
 
-export function SettingSlider({ range, value, describe, canFollow, change }: Props) {
+export function SettingSlider({ range, value, describe, canFollow, change, hasHandles }: Props) {
+  const page = usePage()
   const { sliders, scopes } = useMessages().controls
   const { name, minimum, step } = range
   const id = useId()
@@ -40,12 +46,28 @@ export function SettingSlider({ range, value, describe, canFollow, change }: Pro
     scopeTimer.current = setTimeout(() => setUsed(false), SCOPE_MS)
   }
 
-  const apply = (next: number): void => {
+  const apply = (next: number, key: GestureKey): void => {
     setDragged(null)
-    change(next, gesture.current)
+    change(next, key)
   }
+  const drag = (next: number, key: GestureKey): void => {
+    showScope()
+    if (canFollow?.()) apply(next, key)
+    // A drag that ends where it began fires no event on release, so nothing would clear its value.
+    else setDragged(next === value ? null : next)
+  }
+  const shown = dragged ?? value
+  useLayoutEffect(() => {
+    if (!hasHandles) return
+    const { run } = page
+    const holdTopic = (): void =>
+      run.viewState.dispatch({ type: 'highlight', member: topicOf(peek(run)).member })
+    const slider = { range: { ...range, maximum }, value: shown, describe, drag, change: apply, holdTopic }
+    page.timeout.set({ slider })
+    return () => page.timeout.set({ slider: null })
+  })
   // React's onChange fires on every move. The native event fires on release.
-  const onRelease = useEffectEvent(() => dragged !== null && apply(dragged))
+  const onRelease = useEffectEvent(() => dragged !== null && apply(dragged, gesture.current))
   useEffect(() => {
     const element = input.current
     const listener = (): void => void onRelease()
@@ -56,7 +78,6 @@ export function SettingSlider({ range, value, describe, canFollow, change }: Pro
   // Loss is a fault. Every other slider is a setting, which reruns the scenario.
   const scope = name === LOSS.name ? scopes.fromNow : scopes.wholeRun
   const label = lookUpLabel(sliders, name)
-  const shown = dragged ?? value
   return (
     <div className="setting-slider" data-setting={name} data-used={isUsed || undefined}>
       <label htmlFor={id}>{label}</label>
@@ -78,13 +99,7 @@ export function SettingSlider({ range, value, describe, canFollow, change }: Pro
         value={shown}
         aria-valuetext={describe(shown)}
         aria-describedby={scopeId}
-        onChange={({ target }) => {
-          showScope()
-          const next = target.valueAsNumber
-          if (canFollow?.()) apply(next)
-          // A drag that ends where it began fires no event on release, so nothing would clear its value.
-          else setDragged(next === value ? null : next)
-        }}
+        onChange={({ target }) => drag(target.valueAsNumber, gesture.current)}
         onPointerDown={() => {
           gesture.current = { isDrag: true }
         }}

@@ -2,7 +2,7 @@
 
 import { scheduledTruths } from '../../../session/commands/action-target.ts'
 import type { Run } from '../../../session/session.ts'
-import { targetNode } from '../../../session/subject/subject.ts'
+import { targetNode } from '../../../session/topic/topic.ts'
 import type { ActiveFault } from '../../../sim/core/actions/active-fault.ts'
 import { type Fault, suitsProtocol } from '../../../sim/core/actions/fault.ts'
 import { hasStamps, tableOf } from '../../../sim/core/members/holding.ts'
@@ -30,14 +30,17 @@ export interface FaultChoice {
 /** The other nodes cannot tell a crash from a kill, so only scripts and files offer it. */
 const NOT_OFFERED = 'crash'
 
+const PLAINEST = { node: 'kill', link: 'cut', message: 'drop', cluster: 'partition' } as const
+
 /** Returns the faults that apply to a target in the current state. */
 export function faultChoicesFor(target: InjectionTarget, context: FaultContext): readonly FaultChoice[] {
   const found = FAULTS.filter(
     (fault) => fault.kind !== NOT_OFFERED && appliesTo(fault, target) && suitsProtocol(fault, context),
   )
-  // A protocol's own actions come first, then the faults for exactly this kind of target.
-  const rank = ({ table, targetKind }: Fault): number => {
-    if (table) return 2
+  // A protocol's own actions come first, then the plainest fault, then the others for exactly this kind of target.
+  const rank = ({ table, kind, targetKind }: Fault): number => {
+    if (table) return 3
+    if (kind === PLAINEST[target.kind]) return 2
     return targetKind === target.kind ? 1 : 0
   }
   const ordered = [...found].sort((a, b) => rank(b) - rank(a))

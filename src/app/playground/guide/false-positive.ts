@@ -2,8 +2,8 @@
 import { least, range, rollup } from 'd3'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
 import type { Run } from '../../../session/session.ts'
-import { accusedMember } from '../../../session/subject/accused.ts'
-import { subjectOf } from '../../../session/subject/subject.ts'
+import { accusedMember } from '../../../session/topic/accused.ts'
+import { topicOf } from '../../../session/topic/topic.ts'
 import { isFailed } from '../../../sim/core/members/belief.ts'
 import { falsePositivesAt, type Verdict, verdictsAbout } from '../../../sim/trace/queries/verdicts.ts'
 
@@ -19,10 +19,11 @@ function falsePositivesNear({ trace }: Run, member: number, tick: number): Verdi
 }
 
 /** Turns to a member that is wrongly accused. If all have been cleared, goes back to the last accusation. */
-export function bringFalsePositiveIntoView({ viewState, trace, frame, player }: Run): void {
+export function bringFalsePositiveIntoView(run: Run): void {
+  const { viewState, trace, frame, player } = run
   const latest = falsePositivesAt(trace, frame.tick)?.latest
   if (!latest) return
-  const accused = accusedMember(frame, latest.member)
+  const accused = accusedMember(frame, topicOf(run).member)
   viewState.load({ selected: null, followed: null, focus: accused ?? latest.member })
   if (accused === null && !player.store.get().playing) void player.seek(latest.tick + 1)
 }
@@ -53,7 +54,7 @@ export function pickFalsePositive(run: Run): Verdict | null {
 export function falsePositiveShown(
   run: Run,
 ): { readonly verdict: Verdict; readonly hasEnded: boolean } | null {
-  const member = subjectOf(run).member
+  const member = topicOf(run).member
   // Of several observers, the age chart emphasises the last.
   for (const { node, tick, changes } of stepAtCursor(run)?.happenings.toReversed() ?? []) {
     const change = changes.find((each) => each.member === member)

@@ -1,9 +1,9 @@
 /** What the guide remembers. Its step is not part of this, because that follows from the run. */
 import type { Store } from '../../../session/store.ts'
-import type { SubjectState } from '../../../session/subject/subject-reducer.ts'
+import type { TopicState } from '../../../session/topic/topic-reducer.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 
-/** From this size on, the size is the subject, and a suggestion about it replaces the guide. */
+/** From this size on, the size is the topic, and a suggestion about it replaces the guide. */
 export const MANY_NODES = 25
 
 export interface GuideState {
@@ -18,11 +18,13 @@ export interface GuideState {
   readonly countedTick: number
   /** False positives come and go, but the conclusion stays. */
   readonly hasConcluded: boolean
-  /** The last moment that fitted the guide, to return to after a detour. */
+  /** Whether the age chart stands under the prompt, instead of in its usual place. */
+  readonly hasChart: boolean
+  /** The last moment that fitted the guide, to return to after the user has left its path. */
   readonly lastOnPath: {
     readonly scenario: Scenario
     readonly tick: number
-    readonly viewState: SubjectState
+    readonly viewState: TopicState
   } | null
 }
 
@@ -33,6 +35,7 @@ export const FRESH_GUIDE: GuideState = {
   tooShortMs: null,
   countedTick: 0,
   hasConcluded: false,
+  hasChart: false,
   lastOnPath: null,
 }
 

@@ -1,13 +1,15 @@
 /** The first-visit guide, which says what the picture shows and what to click next. */
 import './guide.css'
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { latestDetection } from '../../../model/trade-off.ts'
 import { useLive } from '../../../model/use-run.ts'
+import { OPENING } from '../../../session/opening.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
-import type { Run, RunProps } from '../../../session/session.ts'
-import { subjectStateOf } from '../../../session/subject/subject-reducer.ts'
+import { peek, type Run, type RunProps } from '../../../session/session.ts'
+import { topicOf } from '../../../session/topic/topic.ts'
+import { topicStateOf } from '../../../session/topic/topic-reducer.ts'
 import type { Verdict } from '../../../sim/trace/queries/verdicts.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { isFocusUnclaimed } from '../../../ui/focus.ts'
@@ -16,14 +18,21 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
+import { AgeChart } from '../../../views/panel/age-chart.tsx'
 import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
-import { OPENING } from '../../opening.ts'
 import { type Page, usePage } from '../../page.ts'
 import { finishGuide } from '../start-over.ts'
 import { bringFalsePositiveIntoView, pickFalsePositive } from './false-positive.ts'
 import { GuideButton } from './guide-button.tsx'
 import { closeGuide } from './guide-state.ts'
-import { type GuideStep, guideStepOf, NODE_TO_KILL, pendingDetectionOf, timeoutTickOf } from './next-step.ts'
+import {
+  type GuideStep,
+  guideStepOf,
+  NODE_TO_KILL,
+  pendingDetectionOf,
+  stepAfterRewind,
+  timeoutTickOf,
+} from './next-step.ts'
 import { Suggestion } from './suggestion.tsx'
 
 /** What each step asks for. `example` and `recovery` are the guide's own button. */
@@ -53,6 +62,9 @@ const NARRATED: readonly GuideStep[] = ['start', 'noticed', 'accused', 'recovere
 
 /** The steps before the kill, none of which asks for Play. */
 const STEPPED: readonly GuideStep[] = ['merge', 'join', 'choose', 'kill']
+
+/** The steps about the timeout, which can be done with its handle in the age chart. */
+const CHARTED: readonly GuideStep[] = ['shorten', 'mistaken', 'accused', 'recovered', 'lengthen', 'price']
 
 /** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
 export function Guide({ run: handle, children }: RunProps & { readonly children: ReactNode }) {
@@ -113,14 +125,24 @@ export function Guide({ run: handle, children }: RunProps & { readonly children:
   // A program's twelve-node run must play on when it is told to.
   const awaitsTimeout = isFollowed && step === 'wait' && nodes === OPENING.nodes
   useEffect(() => (awaitsTimeout ? pauseBeforeTimeout(run) : undefined), [run, awaitsTimeout])
+  const isDragged = useStore(page.timeout, (state) => state.isDragged)
+  const hasChart = useStore(page.guide, (state) => state.hasChart)
+  // A phone's sheet has room only for the figures.
+  const wantsChart = step !== null && CHARTED.includes(step) && !isCompact
+  // The chart under the pointer stays, with its member and its moment.
+  useLayoutEffect(() => {
+    if (!isDragged) page.guide.set({ hasChart: wantsChart })
+  }, [page, wantsChart, isDragged])
+  useLayoutEffect(() => () => page.guide.set({ hasChart: false }), [page])
   const isShortened = step === 'mistaken'
   // Once for each timeout. After that, the selection and the position are the user's again.
   const shownMs = useRef<number | null>(null)
   useEffect(() => {
     if (!isShortened || shownMs.current === timeoutMs) return
+    if (isDragged) return run.viewState.dispatch({ type: 'follow', update: null })
     shownMs.current = timeoutMs
     bringFalsePositiveIntoView(run)
-  }, [run, isShortened, timeoutMs])
+  }, [run, isShortened, timeoutMs, isDragged])
   // Another timeout has another step at this position, so go back to the round in which the mistakes were counted.
   useEffect(() => {
     if (isShortened) page.guide.set({ countedTick: Math.max(page.guide.get().countedTick, cursorTick) })
@@ -133,12 +155,14 @@ export function Guide({ run: handle, children }: RunProps & { readonly children:
   // The last prompt is about the killed node, whichever was selected on the way.
   useEffect(() => {
     const [kill] = run.store.get().scenario.actions
-    if (step === 'price' && kill) turnTo(run, Number(kill.node))
-  }, [run, step])
+    if (step === 'price' && kill && !isDragged) turnTo(run, Number(kill.node))
+  }, [run, step, isDragged])
+  const chart = hasChart && <AgeChart run={run} node={topicOf(run).member} />
   if (step === null)
     return (
       <>
         <Suggestion run={run} />
+        {chart}
         {children}
       </>
     )
@@ -173,6 +197,7 @@ export function Guide({ run: handle, children }: RunProps & { readonly children:
           <RoundButton icon="close" label={dismiss} onClick={() => closeGuide(page.guide)} />
         )}
       </div>
+      {chart}
       {children}
     </>
   )
@@ -222,18 +247,33 @@ function useIsFollowed(step: GuideStep | null, playing: boolean): boolean {
   return useStore(page.guide, (state) => state.isFollowed)
 }
 
-/** Keeps the step while a change is computed. The old run with the new subject would bring back an earlier prompt. */
+/**
+ * Keeps the step while a change is computed. The old run with the new topic would bring back an earlier prompt.
+ * Going back in the run never advances it.
+ */
 function useGuideStep(run: Run, tooShortMs: number | null): ReturnType<typeof guideStepOf> {
   const { scenario, wantedScenario } = run.store.get()
-  const step = guideStepOf(run, tooShortMs)
-  const held = useRef({ scenario, step })
-  if (scenario === wantedScenario || scenario !== held.current.scenario) held.current = { scenario, step }
-  return held.current.step
+  const tick = run.player.store.get().cursorTick
+  const now = guideStepOf(run, tooShortMs)
+  const held = useRef({ scenario, tick, isRewound: false, shown: now, resting: now?.step })
+  const last = held.current
+  if (scenario !== wantedScenario && scenario === last.scenario) return last.shown
+  const isRewound = scenario === last.scenario && (tick === last.tick ? last.isRewound : tick < last.tick)
+  const shown =
+    now && isRewound ? { ...now, step: stepAfterRewind(now.step, last.shown?.step, last.resting) } : now
+  held.current = {
+    scenario,
+    tick,
+    isRewound,
+    shown,
+    resting: shown?.step === 'merge' ? last.resting : shown?.step,
+  }
+  return shown
 }
 
 /** Leads on to a measured detection time, with a kill if the run has none, and then out of the guide. */
 function lastAction(page: Page, guide: Messages['guide']): GuideAction {
-  const { run } = page
+  const run = peek(page.run)
   const isHealthy = run.store.get().scenario.actions.length === 0
   if (!isHealthy && pendingDetectionOf(run) === null)
     return { label: guide.healthy, press: () => finishGuide(page) }
@@ -257,11 +297,11 @@ function turnTo({ viewState }: Run, member: number): void {
 }
 
 function rememberPlace(page: Page): void {
-  const { run } = page
+  const run = peek(page.run)
   const { scenario, wantedScenario, status } = run.store.get()
   if (status === 'starting' || scenario !== wantedScenario || guideStepOf(run) === null) return
   const tick = run.player.store.get().cursorTick
-  page.guide.set({ lastOnPath: { scenario, tick, viewState: subjectStateOf(run.viewState.get()) } })
+  page.guide.set({ lastOnPath: { scenario, tick, viewState: topicStateOf(run.viewState.get()) } })
 }
 
 /** Shows the end of the false positive that is in the spotlight, or else the start of one. */

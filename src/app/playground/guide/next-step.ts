@@ -3,14 +3,14 @@
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { latestDetection } from '../../../model/trade-off.ts'
+import { OPENING } from '../../../session/opening.ts'
 import { defaultScenario, type Run } from '../../../session/session.ts'
-import { subjectOf } from '../../../session/subject/subject.ts'
+import { topicOf } from '../../../session/topic/topic.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
 import { isRunning } from '../../../sim/trace/frame.ts'
 import { detectionCountsOf, isConverged } from '../../../sim/trace/queries/detection.ts'
 import { spreadOf } from '../../../sim/trace/queries/infection.ts'
 import { falsePositivesAt, type Verdict } from '../../../sim/trace/queries/verdicts.ts'
-import { OPENING } from '../../opening.ts'
 import { falsePositiveShown } from './false-positive.ts'
 import { MANY_NODES } from './guide-state.ts'
 
@@ -59,6 +59,16 @@ export function guideStepOf(run: Run, tooShortMs: number | null = null): Suggest
   return params.tFailMs === tFailMs && tooShortMs === null
     ? accuracyStepOf(run)
     : tradeOffStepOf(run, tooShortMs)
+}
+
+/**
+ * Returns the step to show in place of `found` when the run has gone back, which must not advance the guide. `shown`
+ * was on screen, and `resting` is the last step that was not about a single message.
+ */
+export function stepAfterRewind(found: GuideStep, shown?: GuideStep, resting?: GuideStep): GuideStep {
+  if (found === 'price' && shown === 'lengthen') return shown
+  if (found === 'merge' && shown === 'start') return shown
+  return (found === 'join' || found === 'choose') && resting === 'start' ? resting : found
 }
 
 /** The start of the round in which a failure is first detected; null until that round has been computed. */
@@ -113,7 +123,7 @@ function accuracyStepOf(run: Run): Suggestion {
 }
 
 function tradeOffStepOf(run: Run, tooShortMs: number | null): Suggestion {
-  const node = subjectOf(run).member
+  const node = topicOf(run).member
   const isLengthened = tooShortMs !== null && Number(run.schedule.scenario.params.tFailMs) > tooShortMs
   const hasAny = Boolean(falsePositivesAt(run.trace, run.frame.tick)?.givenUp)
   if (isLengthened) return { step: hasAny ? 'lengthen' : 'price', node }

@@ -64,7 +64,7 @@ export function Suggestion({ run: handle }: RunProps) {
   const isAsking = isUntouched || (hasSizePrompt && run.viewState.get().followed !== null)
   if (!isAsking && !lesson && !canReturn) return null
   // A selected node's actions, or the figures after a slider has moved, need the room.
-  const isBrief = run.viewState.get().selected !== null || baselineOf(run) !== null
+  const isBrief = run.viewState.get().selected !== null || baselineOf(page) !== null
   const background = hasSizePrompt ? explainTimeout(run, t) : suggestions.protocols[protocol]?.holds
   const namesLesson = title !== undefined && !isAsking
   return (

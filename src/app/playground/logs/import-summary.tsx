@@ -32,7 +32,7 @@ export function ImportSummary({ replay }: { readonly replay: Replay }) {
   const page = usePage()
   const { logs } = useMessages()
   const { system, members, events } = replay.incident
-  const imported = importOf(replay.incident)
+  const imported = importOf(page, replay.incident)
   const hosts = imported?.summary.hosts.length ?? new Set(events.map(({ observer }) => observer)).size
   const unmatched = useMemo(() => unmatchedHosts(replay.incident), [replay])
   const parts = imported && {

@@ -4,10 +4,8 @@ import type { Analysis } from '../../../interop/logs/page/calls.ts'
 import { type LogReader, startLogReader } from '../../../interop/logs/page/read-in-worker.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { waitForLessonToClose } from '../../lessons/student-run.ts'
-import { leaveHypothesis } from '../../notices/simulated-finding.ts'
 import type { Page } from '../../page.ts'
-import { showsOwnRun } from '../../route.ts'
+import { showsOwnRun, waitForLessonToClose } from '../../route.ts'
 
 /** The files and the worker from which an incident is rebuilt after each correction. */
 interface LogSource {
@@ -24,23 +22,23 @@ export interface ImportedLogs extends Analysis {
   readonly corrections: Corrections
 }
 
-const imports = new WeakMap<Incident, ImportedLogs>()
+const createImports = (): WeakMap<Incident, ImportedLogs> => new WeakMap()
 
 /** Returns the import behind an incident, or null if the incident belongs to a lesson. */
-export function importOf(incident: Incident): ImportedLogs | null {
-  return imports.get(incident) ?? null
+export function importOf(page: Page, incident: Incident): ImportedLogs | null {
+  return page.feature(createImports).get(incident) ?? null
 }
 
 /** Builds an incident with the source's corrections. Resolves to null if the worker has failed. */
-export async function incidentFrom(source: LogSource): Promise<Incident | null> {
+export async function incidentFrom(page: Page, source: LogSource): Promise<Incident | null> {
   const { reader, corrections } = source
   const analysis = await reader.build(corrections)
-  if (analysis) imports.set(analysis.incident, { ...analysis, source, corrections })
+  if (analysis) page.feature(createImports).set(analysis.incident, { ...analysis, source, corrections })
   return analysis?.incident ?? null
 }
 
-function isFrom(source: LogSource, replay: Replay | null): boolean {
-  return replay !== null && importOf(replay.incident)?.source === source
+function isFrom(page: Page, source: LogSource, replay: Replay | null): boolean {
+  return replay !== null && importOf(page, replay.incident)?.source === source
 }
 
 /** Brings an incident on screen, from whichever page is showing. */
@@ -49,9 +47,10 @@ async function showIncident(page: Page, incident: Incident): Promise<void> {
   if (!showsOwnRun(route.get())) {
     route.navigate({})
     // Restoring the user's run would close the incident.
-    await waitForLessonToClose(run)
+    await waitForLessonToClose()
   }
-  await leaveHypothesis(page)
+  // Closing the logs shows the run behind them, and the button for that says "Back to my run".
+  await run.leave('finding')
   await run.openIncident(incident)
 }
 
@@ -66,7 +65,7 @@ export async function showImport(page: Page, source: LogSource, incident: Incide
   addEventListener('beforeunload', warn)
   const unwatch = page.run.store.watch(() => {
     const { replay, closedReplay } = page.run.store.get()
-    if (isFrom(source, replay) || isFrom(source, closedReplay)) return
+    if (isFrom(page, source, replay) || isFrom(page, source, closedReplay)) return
     unwatch()
     removeEventListener('beforeunload', warn)
     source.reader.dispose()
@@ -77,7 +76,7 @@ export async function showImport(page: Page, source: LogSource, incident: Incide
 export async function showSaved(page: Page, saved: Incident, corrections: Corrections = {}): Promise<void> {
   const source = { files: [], saved, reader: startLogReader(), corrections }
   await source.reader.keep(saved)
-  const incident = await incidentFrom(source)
+  const incident = await incidentFrom(page, source)
   await (incident ? showImport(page, source, incident) : showIncident(page, saved))
 }
 
@@ -91,8 +90,8 @@ export async function correctImport(page: Page, source: LogSource, change: Corre
     offsetsMs: new Map([...(old.offsetsMs ?? []), ...(change.offsetsMs ?? [])]),
   }
   source.corrections = corrections
-  const incident = await incidentFrom(source)
-  if (source.corrections !== corrections || !isFrom(source, page.run.store.get().replay)) return
+  const incident = await incidentFrom(page, source)
+  if (source.corrections !== corrections || !isFrom(page, source, page.run.store.get().replay)) return
   if (incident) await page.run.openIncident(incident, true)
   // The worker is lost, so a new one starts over.
   else if (source.saved) await showSaved(page, source.saved, corrections)

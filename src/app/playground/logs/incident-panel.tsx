@@ -6,6 +6,7 @@ import { diagnose } from '../../../interop/logs/findings/findings.ts'
 import { type Incident, isLoggedBelief, type LoggedEvent } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { WholeNames } from '../../../views/events/event-row.tsx'
+import { usePage } from '../../page.ts'
 import { LoggedEventItem } from '../replay/event-item.tsx'
 import type { ReplayProps } from '../replay/use-replay.ts'
 import { ImportSummary } from './import-summary.tsx'
@@ -18,10 +19,14 @@ import { SimulateButton } from './simulate-button.tsx'
 const FINDINGS_PAGE = 10
 
 export function IncidentPanel({ replay }: ReplayProps) {
+  const page = usePage()
   const t = useMessages()
   const { logs } = t
   const { incident, shortNames } = replay
-  const { outages, findings } = useMemo(() => importOf(incident) ?? diagnose(incident), [incident])
+  const { outages, findings } = useMemo(
+    () => importOf(page, incident) ?? diagnose(incident),
+    [page, incident],
+  )
   const describe = useMemo(
     () => createDescriber(incident, t, (member) => shortNames[member] ?? ''),
     [incident, t, shortNames],

@@ -8,7 +8,6 @@ import { useRun } from '../../../model/use-run.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { returnToLogs } from '../../notices/simulated-finding.ts'
 import { usePage } from '../../page.ts'
 import { asksForLogs } from '../../route.ts'
 import { openAnyFiles } from '../share/file-opener.ts'
@@ -28,7 +27,8 @@ export function LogsForm({ run }: SessionProps) {
   const isInPlayground = useStore(page.route, asksForLogs)
   const reopen = (): void => {
     page.close('logs')
-    void returnToLogs(page)
+    void run.leave('finding')
+    void run.reopenIncident()
   }
   // A healthy cluster may log nothing about its members.
   const isQuiet = failure !== 'unreadable' && failure?.error.code === 'no-events'
@@ -129,11 +129,11 @@ function useReading(files: readonly File[] | null): Reading {
     void reader.read(files).then(async (result) => {
       if (result !== 'read') return fail(result ?? 'unreadable')
       // When files are added to the open ones, the user's answers about those still apply.
-      const open = page.run.incident && importOf(page.run.incident)?.source
+      const open = page.run.incident && importOf(page, page.run.incident)?.source
       const isAdded = open && !open.saved && open.files.every((file) => files.includes(file))
       const corrections = isAdded ? open.corrections : {}
       const source = { files, reader, corrections }
-      const incident = await incidentFrom(source)
+      const incident = await incidentFrom(page, source)
       if (incident === null) return fail('unreadable')
       isShown = true
       page.close('logs')

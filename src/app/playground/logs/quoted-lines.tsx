@@ -5,6 +5,7 @@ import type { Quote, QuoteScope } from '../../../interop/logs/findings/quotes.ts
 import { showControls } from '../../../sim/core/input/control-characters.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import { useMessages } from '../../../ui/messages.ts'
+import { usePage } from '../../page.ts'
 import { importOf } from './imported-logs.ts'
 
 interface Props {
@@ -40,17 +41,18 @@ interface OtherLinesProps {
 
 /** Asks the worker that holds the logs for its quotes. A saved incident or a lesson's has none. */
 export function OtherLines({ incident, occasion, isOpen }: OtherLinesProps) {
+  const page = usePage()
   const words = useMessages().logFindings.quotes
   const [quotes, setQuotes] = useState<readonly Quote[]>([])
   useEffect(() => {
     let isCurrent = true
-    const reader = importOf(incident)?.source.reader
+    const reader = importOf(page, incident)?.source.reader
     void reader?.quote(occasion).then((found) => isCurrent && setQuotes(found ?? []))
     return () => {
       isCurrent = false
       setQuotes([])
     }
-  }, [incident, occasion])
+  }, [page, incident, occasion])
   const scopedTitle = occasion === 'untimed' ? words.untimed : words.around
   return <QuotedLines quotes={quotes} title={occasion ? scopedTitle : words.anywhere} isOpen={isOpen} />
 }

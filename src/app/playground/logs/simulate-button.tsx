@@ -4,7 +4,6 @@ import { type Hypothesis, scenarioFor } from '../../../interop/logs/scenario.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import type { Scenario } from '../../../sim/core/scenario.ts'
 import { useMessages } from '../../../ui/messages.ts'
-import { openHypothesis } from '../../notices/simulated-finding.ts'
 import { usePage } from '../../page.ts'
 import type { ReplayProps } from '../replay/use-replay.ts'
 
@@ -16,18 +15,16 @@ interface Props extends ReplayProps {
 
 /** Renders nothing if the simulator has no such fault. */
 export function SimulateButton({ replay: { incident, shortNames }, hypothesis, title }: Props) {
-  const page = usePage()
-  const { run } = page
+  const { run } = usePage()
   const { logs } = useMessages()
   const scenario = useMemo(() => scenarioFor(incident, hypothesis, run.registry), [incident, hypothesis, run])
   const simulate = async (simulated: Scenario): Promise<void> => {
-    if (!(await openHypothesis(page, simulated))) return
+    if (!(await run.visit({ kind: 'finding', name: title, scenario: simulated }))) return
     const [member = 0] = hypothesis.members
     const isMapped = simulated.nodes >= incident.members.length
     const standsFor = isMapped ? logs.standsFor(nodeName(member), shortNames[member] ?? '') : ''
     run.viewState.set({ caption: `${logs.simulated}${standsFor}` })
     if (isMapped) run.viewState.dispatch({ type: 'highlight', member })
-    page.hypothesis.set({ title, caption: run.viewState.get().caption })
     // Start a round before the fault, since nothing happens until then.
     await run.controls.seek(Math.max(0, (simulated.actions[0]?.at ?? 0) - simulated.params.ticksPerRound))
     run.controls.play()

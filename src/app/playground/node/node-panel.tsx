@@ -12,8 +12,8 @@ import { startingSeeds } from '../../../model/traced/seed-retries.ts'
 import { type NodeProps, useLive, useViewState } from '../../../model/use-run.ts'
 import { isEmbedded } from '../../../session/page-parts.ts'
 import type { RunProps } from '../../../session/session.ts'
-import { spreadsRumour } from '../../../session/subject/followed.ts'
-import { targetNode } from '../../../session/subject/subject.ts'
+import { spreadsRumour } from '../../../session/topic/followed.ts'
+import { targetNode } from '../../../session/topic/topic.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import type { Truth } from '../../../sim/core/members/truth.ts'
 import { detectsFailures } from '../../../sim/core/protocol.ts'
@@ -53,9 +53,10 @@ export function NodePanel({
   const { describeHealth } = presenterFor(run.protocol)
   const health = up && describeHealth?.({ run, frame, t }, node)
   const section = useRef<HTMLElement>(null)
-  // Scroll to the top for each node. The result is discarded because some browsers return a promise from
-  // `scrollTo`, which an effect must not return.
-  useEffect(() => void section.current?.closest('.panel')?.scrollTo({ top: 0 }), [])
+  // Scroll to the top for each node, unless a failure's story is being read.
+  useEffect(() => {
+    section.current?.closest('.panel:not(:has(.script-failure[data-shown]))')?.scrollTo({ top: 0 })
+  }, [])
   return (
     <section className="node-panel" ref={section}>
       <div className="panel-head">

@@ -7,6 +7,7 @@ import { useCluster } from '../../../model/read.ts'
 import type { Replay } from '../../../session/incident/replay.ts'
 import type { SessionProps } from '../../../session/session.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT, UNKNOWN } from '../../../sim/core/members/belief.ts'
+import { perObject } from '../../../sim/core/per-object.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { accusationArrow } from '../../../views/graph/layers/accusations.ts'
@@ -62,16 +63,11 @@ function loggedLegend(
   return items.filter((item) => item !== false).map(([text, sign], at) => ({ name: String(at), text, sign }))
 }
 
-const knownKinds = new WeakMap<Replay, ReadonlySet<string>>()
-
 /** Returns the kinds of events in the logs, and of the arrows that they draw. */
-function kindsIn(replay: Replay): ReadonlySet<string> {
-  const kinds =
-    knownKinds.get(replay) ??
-    new Set(replay.incident.events.flatMap((event) => [event.kind, reportOf(event)?.kind ?? event.kind]))
-  knownKinds.set(replay, kinds)
-  return kinds
-}
+const kindsIn = perObject(
+  ({ incident }: Replay): ReadonlySet<string> =>
+    new Set(incident.events.flatMap((event) => [event.kind, reportOf(event)?.kind ?? event.kind])),
+)
 
 function strokeSymbol(belief: number): LegendSymbol {
   return ({ x, y }) => spanShapes(belief, [x - 8, y, x + 8, y])

@@ -4,13 +4,13 @@ import { leaveFailingRun } from './failing-run.ts'
 import type { ScriptTests } from './use-script-tests.ts'
 
 /** Leads out of a failing run, while one is shown. */
-export function BackButton({ tests: { detour } }: { readonly tests: ScriptTests }) {
+export function BackButton({ tests: { visit } }: { readonly tests: ScriptTests }) {
   const page = usePage()
   const { ownText, lab } = useMessages()
-  if (!detour) return null
+  if (!visit) return null
   return (
     <button type="button" onClick={() => void leaveFailingRun(page)}>
-      {detour.home === null ? lab.withoutFaults : ownText.back}
+      {visit.home === null ? lab.withoutFaults : ownText.back}
     </button>
   )
 }

@@ -1,16 +1,16 @@
 /** Opens the run in which a script fails, and returns to the user's own. */
 import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
 import type { ScriptCheckResult } from '../../../experiments/page/script-check.ts'
+import { failureViewAt } from '../../../formats/failure-view.ts'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
+import { peek } from '../../../session/session.ts'
 import { isMessage } from '../../../session/steps/steps.ts'
 import { saveDraft } from '../../../session/storage/drafts.ts'
-import { sameScenario } from '../../../sim/core/same-scenario.ts'
-import { readScenario, type Scenario } from '../../../sim/core/scenario.ts'
 import { settingValuesOf } from '../../../views/code/editor/custom-script.ts'
 import { draftCode } from '../../../views/code/editor/run-draft.ts'
-import { waitForLessonToClose } from '../../lessons/student-run.ts'
 import type { Page } from '../../page.ts'
-import { currentDetour, labOf, setDetour } from './lab-state.ts'
+import { waitForLessonToClose } from '../../route.ts'
+import { failureVisitOf, labOf } from './lab-state.ts'
 
 export type ViolatedInvariant = ScriptCheckResult['broken'][number]
 
@@ -23,14 +23,15 @@ export async function showCase(
   position = failure.position,
 ): Promise<void> {
   const { run, editor } = page
-  const { scenario, finding } = failure
-  if (!(await openFailingRun(page, bench, name, scenario, position))) return
+  const { selected, focus, step } = failureViewAt(failure, position)
+  const { scenario } = failure
+  if (!(await run.visit({ kind: 'failure', bench, name, scenario, tick: position }))) return
   // A task's Code view shows the script already.
   if (editor.get().line === null && run.viewState.get().view !== 'code') page.open({ kind: 'editor' })
   run.viewState.dispatch({ type: 'follow', update: null })
-  run.viewState.dispatch({ type: 'select', node: finding.node })
-  run.viewState.dispatch({ type: 'highlight', member: 'member' in finding ? finding.member : finding.node })
-  run.viewState.set({ step: null })
+  run.viewState.dispatch({ type: 'select', node: selected })
+  run.viewState.dispatch({ type: 'highlight', member: focus })
+  run.viewState.set({ step })
   await (isCallAt(failure, position) ? showCall(page, position) : run.player.seek(position))
 }
 
@@ -47,70 +48,44 @@ export async function showCall({ run }: Page, position: number): Promise<void> {
   run.player.setFollowsFocus(true)
   await run.player.showStep({ tick: Math.ceil(position) - 1, position })
   // The focus member's steps join similar messages, and the graph draws the merge only of a single one.
-  const [first, second] = stepAtCursor(run)?.happenings ?? []
+  const [first, second] = stepAtCursor(peek(run))?.happenings ?? []
   if (first && second && isMessage(first)) run.player.setFollowsFocus(false)
 }
 
 export async function showViolation(page: Page, bench: string, broken: ViolatedInvariant): Promise<void> {
   const { run } = page
   const { invariant, scenario, tick, divergence, line } = broken
-  if (!(await openFailingRun(page, bench, invariant, scenario, 0))) return
+  if (!(await run.visit({ kind: 'failure', bench, name: invariant, scenario }))) return
   const first = line ?? divergence?.first ?? divergence?.second
   if (first) run.viewState.dispatch({ type: 'select', node: first.node })
   await run.player.seek(line?.position ?? (divergence?.tick ?? tick) + 1)
   run.viewState.set({ step: line && { position: line.position, step: line.step } })
 }
 
-async function openFailingRun(
-  page: Page,
-  bench: string,
-  name: string,
-  scenario: Scenario,
-  tick: number,
-): Promise<boolean> {
-  const { run } = page
-  const state = run.store.get()
-  const current = currentDetour(page)
-  const detour = { bench, name, home: current ? current.home : state.branch }
-  const read = run.reportError(readScenario(scenario, run.loadRegistry))
-  if (!read.ok) return false
-  if (current && sameScenario(state.wantedScenario, read.value)) {
-    setDetour(page, state, detour)
-    return true
-  }
-  setDetour(page, { branch: state.branches.length, wantedScenario: read.value }, detour)
-  // Without an undo step, a run that was never played would be discarded, and there would be no way back.
-  return (await run.load(scenario, { tick, isUndoable: true, viewState: { twin: null } })).ok
-}
-
 /** Returns to the user's own run. Whatever they have done to the script or its settings meanwhile goes with them. */
 export async function leaveFailingRun(page: Page): Promise<void> {
   const { run, editor } = page
-  const detour = currentDetour(page)
-  if (!detour) return
+  const visit = failureVisitOf(run.store.get())
+  if (!visit) return
   const { scenario, branches } = run.store.get()
-  const home = detour.home === null ? undefined : branches[detour.home]
-  if (home) {
-    const homeText = home.scenario.code?.text
-    const text = draftCode(run, editor.get())?.text
-    if (homeText !== undefined && text !== undefined && text !== homeText) saveDraft(homeText, text, homeText)
-    await run.switchBranch(home.id)
-    const changed = Object.entries(settingValuesOf(scenario)).filter(
-      ([name, value]) => name in home.scenario.params && home.scenario.params[name] !== value,
-    )
-    const params = { ...home.scenario.params, ...Object.fromEntries(changed) }
-    if (changed.length > 0) await run.load({ ...home.scenario, params })
-  } else if ((await run.load({ ...scenario, actions: [] })).ok) {
-    // If the test has no faults, this looks like a continuation of its run.
-    setDetour(page, run.store.get(), undefined)
-  }
+  const home = visit.home === null ? undefined : branches[visit.home]?.scenario
+  const homeText = home?.code?.text
+  const text = draftCode(run, editor.get())?.text
+  if (homeText !== undefined && text !== undefined && text !== homeText) saveDraft(homeText, text, homeText)
+  await run.leave('failure')
+  if (!home) return
+  const changed = Object.entries(settingValuesOf(scenario)).filter(
+    ([name, value]) => name in home.params && home.params[name] !== value,
+  )
+  if (changed.length > 0)
+    await run.load({ ...home, params: { ...home.params, ...Object.fromEntries(changed) } })
 }
 
 /** Opens the editor again if a lesson has closed it. */
 export async function reopenEditor(page: Page): Promise<void> {
   const lab = labOf(page)
   if (!lab.get().reopensEditor) return
-  await waitForLessonToClose(page.run)
+  await waitForLessonToClose()
   if (page.route.get().lesson !== null) return
   lab.set({ reopensEditor: false })
   if (page.run.store.get().scenario.code && page.editor.get().line === null) page.editor.set({ line: 1 })

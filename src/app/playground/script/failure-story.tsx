@@ -1,11 +1,13 @@
 /** Shows why a test failed: the run, and the story of its wrong entry, whose moments each open their step. */
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
 import { describeFailingCase } from '../../../formats/describe-grade.ts'
 import { describeStory } from '../../../formats/describe-story.ts'
 import { usePlayer, useRun } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
+import { PHONE_UPRIGHT } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { InlineCode } from '../../../views/code/inline-code.tsx'
 import { usePage } from '../../page.ts'
@@ -26,7 +28,7 @@ export function FailureStory({ run, tests, name, failure, children }: Props) {
   const t = useMessages()
   const story = failure.story && describeStory(failure.story, failure.scenario.params, t)
   const isShown =
-    useRun(run, ({ scenario }) => sameScenario(scenario, failure.scenario)) && tests.detour?.name === name
+    useRun(run, ({ scenario }) => sameScenario(scenario, failure.scenario)) && tests.visit?.name === name
   const positions = story?.moments.map(({ position }) => position) ?? [failure.position]
   const current = usePlayer(run, ({ playing, cursorTick }) =>
     isShown && !playing && positions.includes(cursorTick) ? cursorTick : null,
@@ -37,6 +39,11 @@ export function FailureStory({ run, tests, name, failure, children }: Props) {
   useEffect(() => {
     if (lacksStep) void showCall(page, current)
   }, [page, lacksStep, current])
+  const reason = useRef<HTMLParagraphElement>(null)
+  const isEditing = useStore(page.editor, ({ line }) => line !== null)
+  useEffect(() => {
+    if (isShown && isEditing && reason.current) showBelowEditor(reason.current)
+  }, [isShown, isEditing])
   // The failing run has the old script, which would replace the new one.
   const canShow = isShown || !tests.isOutOfDate
   const [isOpening, setOpening] = useState(false)
@@ -46,7 +53,11 @@ export function FailureStory({ run, tests, name, failure, children }: Props) {
   }
   return (
     <>
-      <p className={story ? 'script-failure note' : 'script-failure'}>
+      <p
+        ref={reason}
+        className={story ? 'script-failure note' : 'script-failure'}
+        data-shown={isShown || undefined}
+      >
         <InlineCode>{describeFailingCase(failure, t)}</InlineCode>
       </p>
       {story && (
@@ -80,4 +91,14 @@ export function FailureStory({ run, tests, name, failure, children }: Props) {
       </div>
     </>
   )
+}
+
+/** On a phone, scrolls the panel to the story, or else to the reason, and the page to the editor above it. */
+function showBelowEditor(reason: HTMLElement): void {
+  if (!matchMedia(PHONE_UPRIGHT).matches) return
+  const card = reason.parentElement
+  const first = card?.querySelector('.story-summary') ?? reason
+  first.scrollIntoView()
+  card?.querySelector('[data-deciding]')?.scrollIntoView({ block: 'nearest' })
+  document.querySelector('.edit-pane')?.scrollIntoView()
 }

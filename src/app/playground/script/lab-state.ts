@@ -1,20 +1,19 @@
-/** What the lab and the coding tasks remember in this tab: the tests' results, and the way back from a failing run. */
+/** What the lab and the coding tasks remember in this tab: the tests' results, and whether to reopen the editor. */
 import { version } from '../../../../package.json'
+import type { FailingCase } from '../../../experiments/grading/failing-case.ts'
 import type { Grade } from '../../../experiments/grading/grade.ts'
 import type { ScriptCheckResult } from '../../../experiments/page/script-check.ts'
-import type { RunState } from '../../../session/state.ts'
+import type { RunState, Visit } from '../../../session/state.ts'
 import { readTabValue, writeTabValue } from '../../../session/storage/storage.ts'
 import { createStore, type Store, watchPart } from '../../../session/store.ts'
-import { digestOfText } from '../../../sim/core/records/digest.ts'
-import { recordKey, scenarioKey } from '../../../sim/core/same-scenario.ts'
-import type { Scenario } from '../../../sim/core/scenario.ts'
+import { visitOf } from '../../../session/visits.ts'
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { saveSettingsOf } from '../../../views/code/editor/custom-script.ts'
 import type { Page } from '../../page.ts'
 
 export interface Results {
   /** Identifies the script and settings that ran; null if the draft did not compile. */
-  readonly subject: string | null
+  readonly tested: string | null
   /** Identifies what the editor held. */
   readonly draft: string
   /** Null until the first result. `lost` means that the worker has stopped. */
@@ -24,20 +23,9 @@ export interface Results {
   readonly selected: string | null
 }
 
-/** A visit to a run that fails a test or violates an invariant. */
-export interface Detour {
-  readonly bench: string
-  /** The test or the invariant. */
-  readonly name: string
-  /** The user's own branch; null if the failing run came from a file. */
-  readonly home: number | null
-}
-
 export interface LabState {
   /** By **bench**: a task's name, a protocol's name, or `SAVED_FAILURE`. */
   readonly results: Readonly<Record<string, Results | undefined>>
-  /** By run. A detour stays after the user has left it, because Undo and the list of branches lead back to it. */
-  readonly detours: Readonly<Record<string, Detour | undefined>>
   /** Whether a lesson has closed the editor. */
   readonly reopensEditor: boolean
 }
@@ -46,7 +34,7 @@ export interface LabState {
 export const SAVED_FAILURE = 'saved failure'
 
 const KEY = 'gossip-playground-lab'
-const EMPTY: LabState = { results: {}, detours: {}, reopensEditor: false }
+const EMPTY: LabState = { results: {}, reopensEditor: false }
 
 export function labOf(page: Page): Store<LabState> {
   return page.feature(createLab)
@@ -62,29 +50,11 @@ export function changeResults(page: Page, bench: string, change: Partial<Results
   if (results) setResults(page, bench, { ...results, ...change })
 }
 
-type RunOnBranch = Pick<RunState, 'branch' | 'wantedScenario'>
-
-/** The branch's number is not enough: the tab may since have opened another link, whose branches have the same ones. */
-function keyOf({ branch, wantedScenario }: RunOnBranch): string {
-  return `${branch} ${digestOfText(scenarioKey(wantedScenario))}`
-}
-
-/** Returns the detour that the run belongs to, or null if the run is the user's own. */
-export function detourOf({ detours }: LabState, state: RunState): Detour | null {
-  const detour = state.wantedScenario.code && detours[keyOf(state)]
-  if (!detour) return null
-  const hasWayBack =
-    detour.home === null || state.branches[detour.home]?.scenario.protocol === state.wantedScenario.protocol
-  return hasWayBack ? detour : null
-}
-
-export function currentDetour(page: Page): Detour | null {
-  return detourOf(labOf(page).get(), page.run.store.get())
-}
-
-export function setDetour(page: Page, run: RunOnBranch, detour: Detour | undefined): void {
-  const lab = labOf(page)
-  lab.set({ detours: { ...lab.get().detours, [keyOf(run)]: detour } })
+/** Returns the visit to a failing run, or null if the run is the user's own. A script cannot go home to another protocol. */
+export function failureVisitOf(state: RunState): Visit | null {
+  const visit = visitOf(state, 'failure')
+  if (!visit || visit.home === null) return visit ?? null
+  return state.branches[visit.home]?.scenario.protocol === state.wantedScenario.protocol ? visit : null
 }
 
 function createLab(page: Page): Store<LabState> {
@@ -98,38 +68,13 @@ function createLab(page: Page): Store<LabState> {
     if (lesson === null && editor.get().line !== null) lab.set({ reopensEditor: true })
     lesson = next
   })
-
-  let last = run.store.get()
-  run.store.watch(() => {
-    const [before, now] = [last, run.store.get()]
-    last = now
-    if (now.wantedScenario === before.wantedScenario || !continuesRun(before, now)) return
-    const detour = detourOf(lab.get(), before)
-    if (detour && !detourOf(lab.get(), now)) setDetour(page, now, detour)
-  })
   return lab
 }
 
-/** Whether a change only gives the run another fault or setting, so that a failing run still has the test's faults. */
-function continuesRun(before: RunState, now: RunState): boolean {
-  const [old, next] = [before.wantedScenario, now.wantedScenario]
-  if (next.code?.text !== old.code?.text) return false
-  if (now.branch < before.branches.length) return now.branch === before.branch
-  return now.branches[now.branch]?.parent === before.branch || keepsFaults(old, next)
-}
-
-function keepsFaults(old: Scenario, next: Scenario): boolean {
-  if (old.actions.length === 0) return next.actions.length === 0 && next.nodes === old.nodes
-  const faults = new Set(old.actions.map(recordKey))
-  return next.actions.some((action) => faults.has(recordKey(action)))
-}
-
-/** Another version may have other tests, so its results are not read. */
+/** Every stored `version` so far has the same tests. */
 function readLab(): LabState {
   try {
-    const stored = JSON.parse(readTabValue(KEY) ?? '', readInfinity)
-    if (stored.version !== version) return EMPTY
-    const state: LabState = { ...EMPTY, ...stored.state }
+    const state: LabState = JSON.parse(readTabValue(KEY) ?? '', readInfinity).state
     const results = Object.entries(state.results).map(([bench, one]) => [bench, one && interrupted(one)])
     return { ...state, results: Object.fromEntries(results) }
   } catch {
@@ -138,14 +83,30 @@ function readLab(): LabState {
 }
 
 /** A reload ends the tests that were running. */
-function interrupted(results: Results): Results | undefined {
+function interrupted({ subject, ...stored }: Results & { readonly subject?: string }): Results | undefined {
+  // In 1.6.0, `tested` is called `subject`.
+  const results = { ...stored, tested: subject ?? stored.tested }
   const { outcome } = results
   if (outcome === null || outcome === 'lost') return undefined
   if ('broken' in outcome) return outcome.isOver ? results : undefined
-  const tests = outcome.tests.map((test) =>
-    test.status === 'pending' ? ({ ...test, status: 'skipped' } as const) : test,
-  )
+  const tests = outcome.tests.map((test) => {
+    if (test.status === 'pending') return { ...test, status: 'skipped' } as const
+    return test.failure ? { ...test, failure: upgraded(test.failure) } : test
+  })
   return { ...results, outcome: { ...outcome, tests } }
+}
+
+/** A story that 1.6.0 stored has no cause or line, and all its moments are about its own entry. */
+function upgraded(failure: FailingCase): FailingCase {
+  const { story } = failure
+  if (!story || story.line !== undefined) return failure
+  const moments = story.moments.map((moment) => ({
+    ...moment,
+    node: story.node,
+    member: story.member,
+    to: null,
+  }))
+  return { ...failure, story: { ...story, moments, cause: null, line: null } }
 }
 
 /** JSON has no infinite numbers, and a finding has one for an absent timestamp. */

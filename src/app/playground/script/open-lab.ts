@@ -5,10 +5,9 @@ import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { savedOrStarterScript, savedSettingsFor } from '../../../views/code/editor/custom-script.ts'
-import { waitForLessonToClose } from '../../lessons/student-run.ts'
 import type { Page } from '../../page.ts'
 import { usePage } from '../../page.ts'
-import { LAB, showsOwnRun } from '../../route.ts'
+import { LAB, showsOwnRun, waitForLessonToClose } from '../../route.ts'
 import { closeGuide } from '../guide/guide-state.ts'
 
 /** As in the tests. */
@@ -38,7 +37,7 @@ export async function openInEditor(page: Page, text: string): Promise<void> {
 /** Returns whether the lab has opened. Undo returns to the run before it. */
 async function openLab(page: Page): Promise<boolean> {
   const { run } = page
-  await waitForLessonToClose(run)
+  await waitForLessonToClose()
   if (run.simulation?.protocol.name !== CUSTOM_PROTOCOL) {
     const code = savedOrStarterScript()
     const scenario = { protocol: CUSTOM_PROTOCOL, nodes: NODES, code, params: savedSettingsFor(code) }

@@ -14,10 +14,10 @@ import { draftCode, runDraft } from '../../../views/code/editor/run-draft.ts'
 import type { EditorState } from '../../../views/shell.ts'
 import type { Page } from '../../page.ts'
 import { leaveFailingRun } from './failing-run.ts'
-import { changeResults, SAVED_FAILURE, setDetour, setResults } from './lab-state.ts'
+import { changeResults, SAVED_FAILURE, setResults } from './lab-state.ts'
 
 /** Returns what the results depend on: the script, and the values of the settings that it declares. */
-export function subjectOf(scenario: Scenario): string {
+export function scriptKeyOf(scenario: Scenario): string {
   return JSON.stringify([scenario.code?.text, settingValuesOf(scenario)])
 }
 
@@ -35,8 +35,8 @@ export async function runTests(page: Page, task?: string): Promise<void> {
   const diagnostic = await loadDraft(page)
   const { scenario } = run.store.get()
   const isTestable = diagnostic === null && scenario.code !== undefined
-  const subject = isTestable ? subjectOf(scenario) : null
-  setResults(page, bench, { subject, draft, outcome: null, diagnostic, selected: null })
+  const tested = isTestable ? scriptKeyOf(scenario) : null
+  setResults(page, bench, { tested, draft, outcome: null, diagnostic, selected: null })
   startWorker(page, bench, isTestable ? { scenario, task } : null)
 }
 
@@ -51,9 +51,9 @@ export function openSavedFailure(page: Page, { name, task }: FailedTest): void {
       : scenario.code && !scenario.code.declares && TASKS.some((one) => one.name === task)
   if (!isKnown) return
   const draft = draftOf(run, { ...page.editor.get(), code: null })
-  const subject = subjectOf(scenario)
-  setResults(page, SAVED_FAILURE, { subject, draft, outcome: null, diagnostic: null, selected: name })
-  setDetour(page, run.store.get(), { bench: SAVED_FAILURE, name, home: null })
+  const tested = scriptKeyOf(scenario)
+  setResults(page, SAVED_FAILURE, { tested, draft, outcome: null, diagnostic: null, selected: name })
+  void run.visit({ kind: 'failure', bench: SAVED_FAILURE, name })
   startWorker(page, SAVED_FAILURE, { scenario, task, tests, seed: scenario.seed })
   page.open({ kind: 'editor' })
 }

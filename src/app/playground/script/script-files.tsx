@@ -1,5 +1,6 @@
 /** Opens and saves the editor's script as a `.js` file. */
 import './script-panel.css'
+import { useEffect } from 'react'
 import type { RunProps } from '../../../session/session.ts'
 import { draftKeyOf, readDraft } from '../../../session/storage/drafts.ts'
 import { withSettingsAsConstants } from '../../../sim/script/settings-as-constants.ts'
@@ -7,6 +8,7 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { SCRIPT_FILE_NAME } from '../../../views/code/editor/custom-script.ts'
 import { draftCode, settingsFor } from '../../../views/code/editor/run-draft.ts'
+import { keyName } from '../../keyboard/key-listener.ts'
 import type { Page } from '../../page.ts'
 import { usePage } from '../../page.ts'
 import { download } from '../share/download.ts'
@@ -16,10 +18,26 @@ import { FilePicker } from '../share/file-picker.tsx'
 export function ScriptFileButtons() {
   const page = usePage()
   const { files } = useMessages().codeView
+  useEffect(() => {
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const { ctrlKey, metaKey, altKey, shiftKey, repeat } = event
+      if (keyName(event) !== 's' || !(ctrlKey || metaKey) || altKey || shiftKey) return
+      // The browser would offer to save the page.
+      event.preventDefault()
+      if (!repeat) saveScript(page)
+    }
+    window.addEventListener('keydown', onKeyDown)
+    return () => window.removeEventListener('keydown', onKeyDown)
+  }, [page])
   return (
     <>
       <FilePicker className="quiet" label={files.open} pick={(picked) => void openAnyFiles(page, picked)} />
-      <button type="button" className="quiet" onClick={() => saveScript(page)}>
+      <button
+        type="button"
+        className="quiet"
+        aria-keyshortcuts="Control+S Meta+S"
+        onClick={() => saveScript(page)}
+      >
         {files.save}
       </button>
     </>

@@ -42,7 +42,7 @@ function Lab({ run }: RunProps) {
         </button>
       </div>
       {!tests.grade && !tests.isTesting && <p>{lab.lead}</p>}
-      {tests.grade?.passed && tests.detour === null && <p>{lab.done}</p>}
+      {tests.grade?.passed && tests.visit === null && <p>{lab.done}</p>}
       <ScriptResults run={run} tests={tests} />
       {!isEditing && (
         <button type="button" onClick={() => page.open({ kind: 'editor' })}>

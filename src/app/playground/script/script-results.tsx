@@ -66,11 +66,11 @@ interface Props {
 }
 
 /** Lists the violated invariants, each with a button that opens a counterexample. */
-function Violations({ run, verdict: { runs, broken, isOver }, tests: { bench, detour } }: Props) {
+function Violations({ run, verdict: { runs, broken, isOver }, tests: { bench, visit } }: Props) {
   const page = usePage()
   const { ownText } = useMessages()
   const smallest = isOver ? broken.toSorted(bySize)[0] : undefined
-  const detailed = broken.find(({ invariant }) => invariant === detour?.name) ?? smallest
+  const detailed = broken.find(({ invariant }) => invariant === visit?.name) ?? smallest
   return (
     <ul className="script-violations">
       {(smallest ? [smallest, ...broken.filter((one) => one !== smallest)] : broken).map((one) => (
@@ -84,7 +84,7 @@ function Violations({ run, verdict: { runs, broken, isOver }, tests: { bench, de
             </p>
           )}
           {one === detailed && <SmallestRun run={run} broken={one} />}
-          {detour?.name === one.invariant ? (
+          {visit?.name === one.invariant ? (
             <CounterexampleNote run={run} broken={one} />
           ) : (
             <button type="button" disabled={!isOver} onClick={() => void showViolation(page, bench, one)}>

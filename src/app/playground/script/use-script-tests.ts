@@ -4,15 +4,15 @@ import type { ScriptCheckResult } from '../../../experiments/page/script-check.t
 import { useRun } from '../../../model/use-run.ts'
 import { useStored } from '../../../model/use-stored.ts'
 import type { RunHandle } from '../../../session/session.ts'
-import type { RunState } from '../../../session/state.ts'
+import type { RunState, Visit } from '../../../session/state.ts'
 import { readOwnCode } from '../../../session/storage/drafts.ts'
 import type { Diagnostic } from '../../../sim/core/user-code/diagnostic.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { draftCode } from '../../../views/code/editor/run-draft.ts'
 import type { EditorState } from '../../../views/shell.ts'
 import { usePage } from '../../page.ts'
-import { type Detour, detourOf, type LabState, labOf, SAVED_FAILURE } from './lab-state.ts'
-import { draftOf, subjectOf } from './run-tests.ts'
+import { failureVisitOf, type LabState, labOf, SAVED_FAILURE } from './lab-state.ts'
+import { draftOf, scriptKeyOf } from './run-tests.ts'
 
 export interface ScriptTests {
   readonly bench: string
@@ -27,7 +27,7 @@ export interface ScriptTests {
   /** Why the latest draft cannot be tested; null if it can, or before a test. */
   readonly diagnostic: Diagnostic | null
   /** Null while the user's own run is shown. */
-  readonly detour: Detour | null
+  readonly visit: Visit | null
   /** Whether the test worker was lost. */
   readonly isLost: boolean
 }
@@ -49,12 +49,12 @@ interface Stores {
 
 export function readScriptTests(run: RunHandle, { lab, editor, state }: Stores, task?: string): ScriptTests {
   const { scenario } = state
-  const detour = detourOf(lab, state)
-  const bench = task ?? (detour?.bench === SAVED_FAILURE ? SAVED_FAILURE : scenario.protocol)
+  const visit = failureVisitOf(state)
+  const bench = task ?? (visit?.bench === SAVED_FAILURE ? SAVED_FAILURE : scenario.protocol)
   const results = lab.results[bench]
-  const isRunning = results?.subject === subjectOf(scenario)
+  const isRunning = results?.tested === scriptKeyOf(scenario)
   const isSameDraft = results?.draft === draftOf(run, editor)
-  const isChanged = results !== undefined && (!isSameDraft || (results.subject !== null && !isRunning))
+  const isChanged = results !== undefined && (!isSameDraft || (results.tested !== null && !isRunning))
   // An old grade stays, because its hint is needed during the edit. But it says nothing about someone else's script.
   const isUsersOwn = task !== undefined || draftCode(run, editor)?.text === readOwnCode()?.text
   const isOutOfDate = isChanged && (isRunning || isUsersOwn)
@@ -71,7 +71,7 @@ export function readScriptTests(run: RunHandle, { lab, editor, state }: Stores, 
     isTesting: isRunning && isPending && !isChanged,
     isOutOfDate,
     diagnostic: isChanged ? null : (results?.diagnostic ?? null),
-    detour,
+    visit,
     isLost: isRunning && outcome === 'lost',
   }
 }

@@ -18,6 +18,7 @@ import {
   secondsOf,
 } from './animation-plan.ts'
 import { download } from './download.ts'
+import { SharePart } from './share-link.tsx'
 
 const ANIMATION_SPEEDS = SPEEDS.filter(Number.isFinite)
 const DEFAULT_ROUNDS = 10
@@ -25,11 +26,10 @@ const DEFAULT_ROUNDS = 10
 export function ShareAnimation({ run }: RunProps) {
   const { animation } = useMessages().recording
   return (
-    <section className="share-animation">
-      <h3>{animation.heading}</h3>
+    <SharePart className="share-animation" heading={animation.heading}>
       <p className="hint">{capabilitiesOf(run).hasTrace ? animation.help : animation.needsTrace}</p>
       {capabilitiesOf(run).hasTrace && <AnimationForm run={run} />}
-    </section>
+    </SharePart>
   )
 }
 

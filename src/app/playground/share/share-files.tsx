@@ -4,22 +4,22 @@ import { useId, useState } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { EXPORTS } from '../../../session/exports/registry.ts'
-import { SHIVIZ_PARSER } from '../../../session/exports/shiviz.ts'
+import { SHIVIZ_PARSER, shiviz } from '../../../session/exports/shiviz.ts'
 import { peek, type RunProps } from '../../../session/session.ts'
-import { saveFile } from '../../../session/share/saving.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { shownPictures } from '../../../views/canvas/stage-pictures.tsx'
 import { usePage } from '../../page.ts'
-import { currentDetour } from '../script/lab-state.ts'
+import { failureVisitOf } from '../script/lab-state.ts'
 import { download, runFileName } from './download.ts'
 import { openAnyFiles } from './file-opener.ts'
 import { FilePicker } from './file-picker.tsx'
 import { layOutStage, pictureCanvas, pictureSvg } from './picture-export.ts'
+import { CopyLine, SharePart } from './share-link.tsx'
 
 /** Saves and opens run files. */
-export function ShareFiles({ run }: RunProps) {
+export function ShareFiles({ run, isOpenAtFirst }: RunProps & { readonly isOpenAtFirst: boolean }) {
   const page = usePage()
   const { share } = useMessages().recording
   const open = async (files: readonly File[]): Promise<void> => {
@@ -28,15 +28,14 @@ export function ShareFiles({ run }: RunProps) {
   }
   const save = (): void => {
     const isLab = run.store.get().scenario.code?.declares !== undefined
-    const detour = isLab && currentDetour(page)
-    const text = saveFile(run, detour ? { name: detour.name } : undefined)
+    const name = isLab && failureVisitOf(run.store.get())?.name
+    const text = run.fileText(name ? { name } : undefined)
     if (text.ok) download(runFileName(peek(run), 'json'), [text.value], 'application/json')
     // The error appears on the page, behind the dialog.
     else page.close('share')
   }
   return (
-    <section>
-      <h3>{share.file}</h3>
+    <SharePart heading={share.file} isOpenAtFirst={isOpenAtFirst}>
       <p className="hint">{share.fileHelp}</p>
       <div className="row">
         <button type="button" onClick={save}>
@@ -44,7 +43,7 @@ export function ShareFiles({ run }: RunProps) {
         </button>
         <FilePicker label={share.open} pick={(files) => void open(files)} />
       </div>
-    </section>
+    </SharePart>
   )
 }
 
@@ -53,9 +52,9 @@ export function ShareTrace({ run }: RunProps) {
   const t = useMessages()
   const { share } = t.recording
   const isTraced = capabilitiesOf(run).hasTrace
+  const [exported, setExported] = useState('')
   return (
-    <section>
-      <h3>{share.export}</h3>
+    <SharePart heading={share.export}>
       <p className="hint">{isTraced ? share.exportHelp : t.errors['needs-trace']({})}</p>
       <div className="row">
         {EXPORTS.filter(({ needsMembers }) => !(needsMembers && tableOf(run.protocol))).map((each) => (
@@ -63,18 +62,24 @@ export function ShareTrace({ run }: RunProps) {
             key={each.name}
             disabled={!isTraced}
             type="button"
-            onClick={async () =>
+            onClick={async () => {
+              setExported(each.name)
               download(runFileName(peek(run), each.extension), await run.export(each), each.mime)
-            }
+            }}
           >
             {lookUpLabel(t.exports, each.name)}
           </button>
         ))}
       </div>
-      <p className="hint">
-        {share.shivizParser} <code translate="no">{SHIVIZ_PARSER}</code>
-      </p>
-    </section>
+      <div role="status">
+        {exported === shiviz.name && (
+          <>
+            <p className="hint parser">{share.shivizParser}</p>
+            <CopyLine label={share.shivizParser} text={SHIVIZ_PARSER} copy={share.copy} />
+          </>
+        )}
+      </div>
+    </SharePart>
   )
 }
 
@@ -100,8 +105,7 @@ export function SharePicture({ run }: RunProps) {
       pictureCanvas(layout, PNG_PIXEL_RATIO).toBlob((image) => image && download(name, [image], image.type))
   }
   return (
-    <section>
-      <h3>{share.picture}</h3>
+    <SharePart heading={share.picture}>
       <p className="hint" id={hintId} aria-live="polite">
         {wasTooEarly ? share.notDrawn : hint}
       </p>
@@ -118,6 +122,6 @@ export function SharePicture({ run }: RunProps) {
           </button>
         ))}
       </div>
-    </section>
+    </SharePart>
   )
 }

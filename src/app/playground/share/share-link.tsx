@@ -2,6 +2,7 @@
 
 import { generate } from 'lean-qr'
 import { type ReactNode, useMemo, useState } from 'react'
+import { shortenLink } from '../../../session/share/short-link.ts'
 import type { InputError } from '../../../sim/core/result.ts'
 import { CopyButton } from '../../../ui/controls/copy-button.tsx'
 import { useMessages } from '../../../ui/messages.ts'
@@ -24,16 +25,15 @@ interface Props {
   readonly help: string
   /** The link's options. */
   readonly options?: ReactNode
-  /** The sections between the link and its QR code. */
-  readonly children?: ReactNode
 }
 
 /** URLs that do not work from another computer. */
 const LOCAL_URL = /^(file:|https?:\/\/(localhost|127\.|\[::1\]))/
 
-/** Shows a link as text and as a QR code. */
-export function ShareLink({ link, help, options, children }: Props) {
+/** Shows a link as text, and offers its QR code. */
+export function ShareLink({ link: plain, help, options }: Props) {
   const { share } = useMessages().recording
+  const link = useMemo(() => shortenLink(plain), [plain])
   return (
     <>
       <section>
@@ -43,9 +43,35 @@ export function ShareLink({ link, help, options, children }: Props) {
         <CopyLine label={share.link} text={link} copy={share.copy} />
         {options}
       </section>
-      {children}
-      <QrCode text={link} />
+      <SharePart heading={share.codeHeading}>
+        <QrCode text={link} />
+      </SharePart>
     </>
+  )
+}
+
+interface PartProps {
+  readonly heading: string
+  readonly className?: string
+  readonly isOpenAtFirst?: boolean
+  readonly children: ReactNode
+}
+
+/** Another way to share, folded under its heading. */
+export function SharePart({ heading, className = '', isOpenAtFirst, children }: PartProps) {
+  return (
+    <details
+      className={`share-part ${className}`.trim()}
+      open={isOpenAtFirst}
+      onToggle={({ currentTarget }) =>
+        currentTarget.open && currentTarget.scrollIntoView({ block: 'nearest' })
+      }
+    >
+      <summary>
+        <h3>{heading}</h3>
+      </summary>
+      {children}
+    </details>
   )
 }
 

@@ -3,6 +3,7 @@ import { useId, useState } from 'react'
 import { LANGUAGE_NAMES } from '../../../locales/language.ts'
 import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { linkKindOf } from '../../../session/share/link.ts'
+import { shortenLink } from '../../../session/share/short-link.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { NumberField } from '../../../views/fields/number-field.tsx'
@@ -11,24 +12,24 @@ import { embedHeightFor } from '../../embed/height.ts'
 import { measurementOf } from '../../experiments/measurement.ts'
 import { ResultDownloads } from '../../experiments/result-downloads.tsx'
 import { customLessonLink, type LessonJson } from '../../lessons/custom/custom-lesson.ts'
-import { type ShareSubject, usePage } from '../../page.ts'
+import { type ShareContent, usePage } from '../../page.ts'
 import { pageUrl } from '../../route.ts'
 import { IncidentShare } from '../logs/incident-share.tsx'
 import { UnrunEditsNote } from '../script/script-files.tsx'
 import { download } from './download.ts'
 import { ShareAnimation } from './share-animation.tsx'
 import { ShareFiles, SharePicture, ShareTrace } from './share-files.tsx'
-import { CopyLine, NoLink, ShareLink } from './share-link.tsx'
+import { CopyLine, NoLink, ShareLink, SharePart } from './share-link.tsx'
 import './share-panel.css'
 
-export function SharePanel({ run, subject }: SessionProps & { readonly subject: ShareSubject }) {
+export function SharePanel({ run, content }: SessionProps & { readonly content: ShareContent }) {
   return (
     <div className="share-dialog">
-      {subject === 'run' && run.simulation && <UnrunEditsNote run={run.simulation} />}
-      {subject === 'run' &&
+      {content === 'run' && run.simulation && <UnrunEditsNote run={run.simulation} />}
+      {content === 'run' &&
         (run.replay ? <IncidentShare incident={run.replay.incident} /> : <ShareRun run={run.simulation} />)}
-      {subject === 'page' && <SharePage />}
-      {typeof subject === 'object' && <ShareLesson lesson={subject} />}
+      {content === 'page' && <SharePage />}
+      {typeof content === 'object' && <ShareLesson lesson={content} />}
     </div>
   )
 }
@@ -43,8 +44,8 @@ function SharePage() {
   const link = pageUrl(page.route.get()).href
   return (
     <>
-      {isExperiment && <ResultDownloads progress={progress} />}
       <ShareLink link={link} help={isExperiment ? share.experimentHelp : share.pageHelp} />
+      {isExperiment && <ResultDownloads progress={progress} />}
       <ShareEmbed link={link} />
     </>
   )
@@ -58,13 +59,12 @@ function ShareLesson({ lesson }: { readonly lesson: LessonJson }) {
     <>
       <ShareLink link={link} help={recording.share.lessonHelp} />
       <ShareEmbed link={link} />
-      <section>
-        <h3>{recording.share.file}</h3>
+      <SharePart heading={recording.share.file}>
         <p className="hint">{recording.share.lessonFileHelp}</p>
         <button type="button" onClick={save}>
           {playlist.save}
         </button>
-      </section>
+      </SharePart>
     </>
   )
 }
@@ -81,35 +81,22 @@ function ShareRun({ run }: RunProps) {
       present: options.present || viewState.present,
     },
   })
-  const files = (
-    <div className="share-columns">
-      <div>
-        <SharePicture run={run} />
-        <ShareTrace run={run} />
-      </div>
-      <div>
-        <ShareAnimation run={run} />
-        <ShareFiles run={run} />
-      </div>
-    </div>
-  )
-  if (!link.ok)
-    return (
-      <>
-        <NoLink error={link.error} />
-        {files}
-      </>
-    )
   return (
     <>
-      <ShareLink
-        link={link.value}
-        help={recording.share.linkHelp}
-        options={<ShareOptions run={run} value={options} change={setOptions} />}
-      >
-        {files}
-      </ShareLink>
-      <ShareEmbed link={link.value} isRun />
+      {link.ok ? (
+        <ShareLink
+          link={link.value}
+          help={recording.share.linkHelp}
+          options={<ShareOptions run={run} value={options} change={setOptions} />}
+        />
+      ) : (
+        <NoLink error={link.error} />
+      )}
+      <SharePicture run={run} />
+      <ShareAnimation run={run} />
+      <ShareFiles run={run} isOpenAtFirst={!link.ok} />
+      <ShareTrace run={run} />
+      {link.ok && <ShareEmbed link={link.value} isRun />}
     </>
   )
 }
@@ -188,11 +175,10 @@ function ShareEmbed({ link, isRun = false }: ShareEmbedProps) {
   const url = new URL(link)
   if (isRun) url.search = panel ? '?embed=1' : '?embed=1&hide=panel'
   else url.searchParams.set('embed', '1')
-  const src = url.href.replaceAll('&', '&amp;')
+  const src = shortenLink(url.href).replaceAll('&', '&amp;')
   const line = `<iframe src="${src}" width="${width}" height="${height}" style="border:0;max-width:100%" allow="clipboard-write; fullscreen" title="${title}"></iframe>`
   return (
-    <section>
-      <h3>{embed.heading}</h3>
+    <SharePart heading={embed.heading}>
       <p className="hint">{embed.help}</p>
       <div className="share-embed">
         <div className="fields">
@@ -234,6 +220,6 @@ function ShareEmbed({ link, isRun = false }: ShareEmbedProps) {
         </div>
       </div>
       <CopyLine label={embed.line} text={line} copy={embed.copy} />
-    </section>
+    </SharePart>
   )
 }

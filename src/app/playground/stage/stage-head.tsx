@@ -145,7 +145,7 @@ export function StageHead({ run }: SessionProps) {
       </div>
       {reason && (
         <div className="stage-notice" role="status">
-          <Notice isToast text={reason} subject={reason} onDismiss={dismissReason} />
+          <Notice isToast text={reason} cause={reason} onDismiss={dismissReason} />
         </div>
       )}
       {hasObserver && <ObserverBanner run={simulation} observer={observer} />}

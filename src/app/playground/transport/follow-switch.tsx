@@ -10,15 +10,15 @@ import { useMessages } from '../../../ui/messages.ts'
 export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: boolean }) {
   const { steps, picture } = useMessages()
   const followsFocus = usePlayer(run, (state) => state.followsFocus)
-  const subject = useLiveValue(run, (live) => {
+  const topic = useLiveValue(run, (live) => {
     if (!isSteppingMessages(live)) return null
     return spreadingUpdate(live) ? 'update' : memberInTrouble(live)
   })
-  if (subject === null) return null
+  if (topic === null) return null
   const [brief, full] =
-    subject === 'update'
+    topic === 'update'
       ? [picture.following.only, picture.following.onlyTitle]
-      : [steps.follows(subject), steps.followsTitle(subject)]
+      : [steps.follows(topic), steps.followsTitle(topic)]
   return (
     <label className="follow-switch" title={isBrief ? full : undefined}>
       <input

@@ -3,8 +3,9 @@
  * line that refutes such a claim counts too, because it shows that the claim was made. A verdict is a line that
  * declares a member dead. The observer wrote the line, and the subject is the member that the line is about.
  */
+
+import { distinct } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent } from '../../../sim/trace/incident.ts'
-import { distinct } from '../lists.ts'
 import { LOG_SYSTEMS } from '../parsing/systems.ts'
 
 /** An event with its index in the incident and, if it is an accusation, who made it. */

@@ -2,8 +2,9 @@
  * Collects the evidence for the findings. A case is an unplanned outage together with its context: who accused the
  * member at the time, and what became of it.
  */
+
+import { distinct, firstBetween, groupBy, indexFrom } from '../../../sim/core/lists.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { distinct, firstBetween, groupBy, indexFrom } from '../lists.ts'
 import { LOG_SYSTEMS } from '../parsing/systems.ts'
 import {
   type Accusation,

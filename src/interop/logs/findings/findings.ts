@@ -1,7 +1,8 @@
 /** Groups the outages and the warnings into findings. No outage is in more than one finding. */
+
+import { distinct, groupBy } from '../../../sim/core/lists.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
 import type { Summary } from '../incident.ts'
-import { distinct, groupBy } from '../lists.ts'
 import { evidenceIn, type Indexed, indexEvents } from './accusations.ts'
 import { type Case, evidenceOf } from './cases.ts'
 import { FINDING_KINDS, type Finding } from './finding.ts'

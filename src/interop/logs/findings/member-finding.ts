@@ -1,6 +1,6 @@
 /** Sums up the outages of one member, and lists the causes that its lines do not rule out. */
 
-import { distinct, firstBetween, indexFrom, largest } from '../lists.ts'
+import { distinct, firstBetween, indexFrom, largest } from '../../../sim/core/lists.ts'
 import { LOG_SYSTEMS } from '../parsing/systems.ts'
 import {
   EPISODE_GAP_MS,

@@ -1,6 +1,7 @@
 /** Collects the facts that the logs record besides outages: warnings, Redis failovers, and a Redis cluster's downtime. */
+
+import { distinct, groupBy } from '../../../sim/core/lists.ts'
 import type { Incident, LoggedEvent } from '../../../sim/trace/incident.ts'
-import { distinct, groupBy } from '../lists.ts'
 import { PROBE_LAG_MS } from './accusations.ts'
 
 const WARNINGS = ['probe-failed', 'tcp-only', 'tcp-failed', 'send-failed', 'late-reply'] as const

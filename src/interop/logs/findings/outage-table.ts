@@ -1,6 +1,6 @@
 /** Arranges the outages in rows, so that the page and the command show the same table. */
 
-import { groupBy, largest } from '../lists.ts'
+import { groupBy, largest } from '../../../sim/core/lists.ts'
 import { TOGETHER_MS } from './accusations.ts'
 import { lengthOf, type Outage } from './outages.ts'
 

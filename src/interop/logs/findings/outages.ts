@@ -1,6 +1,7 @@
 /** Lists every outage that the events record. The findings are drawn from this list. */
+
+import { distinct, firstBetween, groupBy, indexFrom, largest } from '../../../sim/core/lists.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { distinct, firstBetween, groupBy, indexFrom, largest } from '../lists.ts'
 import { LOG_SYSTEMS } from '../parsing/systems.ts'
 import {
   accusersIn,

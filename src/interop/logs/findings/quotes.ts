@@ -2,8 +2,9 @@
  * Chooses a few of the lines that the reader does not understand, to be shown as they are. They may hold anything, so
  * they are never part of an incident, which can be saved.
  */
+
+import { groupBy, largest } from '../../../sim/core/lists.ts'
 import type { Incident, LogLine } from '../../../sim/trace/incident.ts'
-import { groupBy, largest } from '../lists.ts'
 import { type OtherLine, secondsIn } from '../parsing/other-lines.ts'
 import { completeTime } from '../time/time.ts'
 import { longestOf, type Row } from './outage-table.ts'

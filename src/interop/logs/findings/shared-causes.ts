@@ -1,6 +1,6 @@
 /** Groups the outages of several members into one finding: by their only accuser, or by their time. */
 
-import { distinct, groupBy, largest } from '../lists.ts'
+import { distinct, groupBy, largest } from '../../../sim/core/lists.ts'
 import { EPISODE_GAP_MS, PROBE_LAG_MS } from './accusations.ts'
 import { type Case, type Evidence, explaining, MIN_WITNESSES, membersOf } from './cases.ts'
 import type { Finding } from './finding.ts'

@@ -1,6 +1,7 @@
 /** Finds a partition: two observers that each hold the other, and at least one more member, to be down at once. */
+
+import { distinct, groupBy, indexFrom } from '../../../sim/core/lists.ts'
 import type { Incident } from '../../../sim/trace/incident.ts'
-import { distinct, groupBy, indexFrom } from '../lists.ts'
 import { LOG_SYSTEMS } from '../parsing/systems.ts'
 import { type Accusation, EPISODE_GAP_MS } from './accusations.ts'
 import { type Case, type Evidence, explaining } from './cases.ts'

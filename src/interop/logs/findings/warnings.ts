@@ -1,6 +1,7 @@
 /** Builds the findings that come from warning lines, such as a logged pause or a name conflict. */
+
+import { distinct, firstBetween, groupBy, largest } from '../../../sim/core/lists.ts'
 import type { LoggedSignal } from '../../../sim/trace/incident.ts'
-import { distinct, firstBetween, groupBy, largest } from '../lists.ts'
 import { usesUdp } from '../parsing/systems.ts'
 import {
   type Accusation,

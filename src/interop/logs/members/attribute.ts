@@ -2,6 +2,8 @@
  * Works out who wrote each line, and which gossip pool it is about. This needs the whole file, because a writer may
  * name itself in a single line. Where the lines leave doubt, the writer is unknown.
  */
+
+import { groupBy } from '../../../sim/core/lists.ts'
 import {
   isLoggedBelief,
   type LoggedBelief,
@@ -10,7 +12,6 @@ import {
   type LogLine,
 } from '../../../sim/trace/incident.ts'
 import { EPISODE_GAP_MS, MIN_REPEAT_MS } from '../findings/accusations.ts'
-import { groupBy } from '../lists.ts'
 import { withPeerStartsInDoubt } from '../parsing/cassandra-starts.ts'
 import { isFact } from '../parsing/messages.ts'
 import type { LogRecord, Statement } from '../parsing/parse.ts'

@@ -1,6 +1,7 @@
 /** Works out which names stand for one member: a container's label is rarely the name that it gossips under. */
+
+import { groupBy, indexFrom } from '../../../sim/core/lists.ts'
 import { TOGETHER_MS } from '../findings/accusations.ts'
-import { groupBy, indexFrom } from '../lists.ts'
 import type { Family } from '../parsing/systems.ts'
 import { hostIdOf, type LogEvent } from './attribute.ts'
 

@@ -3,8 +3,9 @@
  * push/pull, as it does when it joins, memberlist puts the member's own name there. So it does after a leave, which
  * is a dead message from the member itself.
  */
+
+import { groupBy } from '../../../sim/core/lists.ts'
 import { EPISODE_GAP_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
-import { groupBy } from '../lists.ts'
 import type { LogRecord } from '../parsing/parse.ts'
 import { memberNamed, namesInFileName } from './identify.ts'
 

@@ -3,7 +3,7 @@
  * If the process logged during that time, it was not paused.
  */
 
-import { firstBetween, groupBy } from '../lists.ts'
+import { firstBetween, groupBy } from '../../../sim/core/lists.ts'
 import type { DatedFile } from '../time/date-order.ts'
 import { type OtherLine, patternOf } from './other-lines.ts'
 import type { LogRecord } from './parse.ts'

@@ -2,8 +2,9 @@
  * A starting Cassandra node logs "has restarted" for every peer that it has saved. Such a report only shows that the peer
  * is up, so it must not count as a restart.
  */
+
+import { groupBy } from '../../../sim/core/lists.ts'
 import { EPISODE_GAP_MS, PROBE_LAG_MS } from '../findings/accusations.ts'
-import { groupBy } from '../lists.ts'
 import type { LogRecord } from './parse.ts'
 
 const isAboutPeer = ({ kind, writerIs }: LogRecord): boolean => kind === 'started' && writerIs === undefined

@@ -124,7 +124,7 @@ const withoutQuotes = (text: string): string => text.replace(/\\?["']/g, '')
 
 /** Returns nothing if the entry is not about membership. */
 export function parseEntry(entry: string): Statement[] {
-  const { text: written, label } = unwrap(entry)
+  const { text: written, label, times } = unwrap(entry)
   for (const { keyword, pattern, table, kind, writerIs, also, detail } of RULES) {
     if (!written.includes(keyword)) continue
     const text = table === 'akka' ? withoutQuotes(written) : written
@@ -139,7 +139,7 @@ export function parseEntry(entry: string): Statement[] {
     const statement: Statement = {
       kind,
       table,
-      time: findTime(prefix),
+      time: findTime(times ?? prefix),
       system: pool === 'wan' ? 'consul-wan' : (systemOf(entry, family) ?? (isCut ? 'loki' : undefined)),
       inLan: pool === 'lan' || undefined,
       label,

@@ -42,7 +42,7 @@ const MAX_HELD_LINES = 2000
 
 const MAX_ENVELOPE_LENGTH = 300
 
-const TIMED = /\d:\d\d:\d\d|(?:timestamp|TIMESTAMP|\bts|\btime)"?[=:] ?"?\d{10}/
+const TIMED = /\d:\d\d:\d\d|(?:timestamp|TIMESTAMP|\bts?|\btime)"?[=:] ?"?\d{10}/
 const LEVEL = /\[(?:DEBUG|INFO|WARN|ERR|ERROR)\]/
 const BARE_TIME = /^[\d\s:.,/TZ+-]{8,40}$/
 /** In Markdown, this makes the line above it a heading. */

@@ -11,6 +11,8 @@ export interface Unwrapped {
   readonly text: string
   /** The writer's name in the innermost envelope that has one, or the line's stream (see labels.ts). */
   readonly label?: string
+  /** The text to search for the line's time, if a field gives it. Any other time is part of the message. */
+  readonly times?: string
 }
 
 const LEVEL = '(?:trace|debug|info|notice|warn|warning|err|error|fatal)'
@@ -22,7 +24,9 @@ const PRIORITY = String.raw`[a-z]{3,8}\d?\.${LEVEL}|! {0,8}${LEVEL} {1,8}\|`
 /** The start of a date, of a time, or of Redis's process id. */
 const STAMP = String.raw`(?:\d{4}[-/]\d\d[-/]|\d\d?[:/-]\d\d[:/-]|\d{1,9}(?::[MSCX]|\]) )`
 /** A label must be followed by the start of a log line, so that an ordinary word is not taken for one. */
-const LINE_START = String.raw`(?=\s*(?:\[?${STAMP}|\{"|\[pod/|${MONTH} |\[?${LEVEL}\b|(?:level|ts|time|pid|caller)=))`
+const LINE_START = String.raw`(?=\s*(?:\[?${STAMP}|\{"|\[pod/|${MONTH} |\[?${LEVEL}\b|(?:level|ts?|time|pid|caller|logger)=))`
+const WHOLE_LINE = new RegExp(`^${LINE_START}`, 'i')
+const CLOCK = /\d:\d\d:\d\d/
 
 /** The envelopes' prefixes, which can nest in any order. Those without a label are matched only to skip them. */
 const PREFIXES = Object.values({
@@ -49,7 +53,7 @@ const PREFIXES = Object.values({
 /** Envelopes nest three deep in practice. */
 const MAX_DEPTH = 5
 
-const TIME_KEYS = ['__REALTIME_TIMESTAMP', 'time', 'timestamp', '@timestamp', 'ts']
+const TIME_KEYS = ['__REALTIME_TIMESTAMP', 'time', 'timestamp', '@timestamp', 'ts', '@t', 't']
 const LOGGER_KEYS = ['@module', 'logger', 'logger_name']
 const MESSAGE_KEYS = [
   'received',
@@ -75,10 +79,11 @@ export function unwrap(line: string, depth = 0): Unwrapped {
   if (logcli !== null) {
     const [prefix, time = '', labels = ''] = logcli
     const inner = unwrap(line.slice(prefix.length), 1)
-    return { text: time + inner.text, label: inner.label ?? streamOf(pairsIn(labels)) }
+    const label = inner.label ?? streamOf(pairsIn(labels))
+    return { text: time + inner.text, label, times: inner.times && time + inner.times }
   }
   // A nested message without a time has no envelope, so its first word must not be taken for a host.
-  const label = depth === 0 || /\d:\d\d:\d\d/.test(line) ? labelOf(withoutZoneName(line)) : undefined
+  const label = depth === 0 || CLOCK.test(line) ? labelOf(withoutZoneName(line)) : undefined
   const structure = depth < MAX_DEPTH ? (readJson(line) ?? readLogfmt(line)) : null
   if (structure === null) return { text: withoutRepeatBracket(line), label }
   const { start, fields, labels = [] } = structure
@@ -90,15 +95,16 @@ export function unwrap(line: string, depth = 0): Unwrapped {
     valuesOf([key]).map((value) => (value.includes(' ') ? `${key}="${value}"` : `${key}=${value}`)),
   )
   const hosts = [...fields].filter(([key]) => HOST_KEYS.includes(key))
+  const times = valuesOf(TIME_KEYS).map(spellEpoch)
+  const head = [line.slice(0, start), ...times].join(' ')
+  // A collector's message is a whole line, with its own time and writer. A `msg` that begins with words is prose.
+  const isProse = fields.has('msg') && /^[a-z]+ \w/i.test(message)
+  const isWholeLine = WHOLE_LINE.test(message) || (inner.label !== undefined && !isProse)
+  const isOwnTime = !isWholeLine && CLOCK.test(times.join())
   return {
-    text: [
-      line.slice(0, start),
-      ...valuesOf(TIME_KEYS).map(spellEpoch),
-      ...valuesOf(LOGGER_KEYS),
-      inner.text,
-      ...members,
-    ].join(' '),
-    label: inner.label ?? streamOf([...labels, ...hosts]) ?? label,
+    text: [head, ...valuesOf(LOGGER_KEYS), inner.text, ...members].join(' '),
+    times: inner.times ? `${head} ${inner.times}` : isOwnTime ? head : undefined,
+    label: (isOwnTime ? undefined : inner.label) ?? streamOf([...labels, ...hosts]) ?? label,
   }
 }
 
@@ -162,19 +168,21 @@ function scalarsOf(object: object, depth = 0): [string, string][] {
   ]
 }
 
-const PAIR = /([\w.@-]{1,64})=(?:"([^"\\]*(?:\\.[^"\\]*)*)"?|(\S*)) */y
+const PAIR_OR_WORD = /([\w.@-]{1,64})=(?:"([^"\\]*(?:\\.[^"\\]*)*)"?|(\S*))|\S+/g
+const FIRST_PAIR =
+  /(?<![^\s:|])(?:level|ts|t(?==[\d-]{10}T|=\d{10})|time|timestamp|pid|caller|component|msg|received|memberlist|^message|^node)=/
 
 function readLogfmt(line: string): Structure | null {
-  const start = line.search(/(?<![^\s:|])(?:level|ts|time|timestamp|pid|caller|component|msg)=/)
+  const start = line.search(FIRST_PAIR)
   if (start < 0) return null
   const fields = new Map<string, string>()
-  PAIR.lastIndex = start
-  for (let pair = PAIR.exec(line); pair !== null; pair = PAIR.exec(line)) {
-    const [, key = '', quoted, bare = ''] = pair
-    fields.set(
-      key,
-      quoted?.replace(/\\(.)/g, (_, escaped) => ('nt'.includes(escaped) ? ' ' : escaped)) ?? bare,
-    )
+  let isInterrupted = false
+  for (const [, key = '', quoted, bare = ''] of line.slice(start).matchAll(PAIR_OR_WORD)) {
+    // What follows a bare word may be prose, so only a missing time is taken from it.
+    isInterrupted ||= key === ''
+    if (isInterrupted && (!TIME_KEYS.includes(key) || TIME_KEYS.some((one) => fields.has(one)))) continue
+    const unescaped = quoted?.replace(/\\(.)/g, (_, escaped) => ('nt'.includes(escaped) ? ' ' : escaped))
+    fields.set(key, unescaped ?? bare)
   }
   return { start, fields }
 }

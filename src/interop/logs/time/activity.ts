@@ -19,8 +19,8 @@ const MAX_PREFIX_LENGTH = 120
 const MAX_SECTIONS = 1000
 
 export function stampOf(line: TimedLine): Stamp | null {
-  const { text, label = line.heading } = unwrap(line.text)
-  const time = findTime(text.slice(0, MAX_PREFIX_LENGTH))
+  const { text, times, label = line.heading } = unwrap(line.text)
+  const time = findTime(times ?? text.slice(0, MAX_PREFIX_LENGTH))
   return time && { time, label }
 }
 

@@ -1,7 +1,8 @@
 /** Handles lines whose times go backwards. Events are later sorted by time, which would lose the order of the lines. */
+
+import { groupBy } from '../../../sim/core/lists.ts'
 import { isLoggedBelief } from '../../../sim/trace/incident.ts'
 import { isAccusation } from '../findings/accusations.ts'
-import { groupBy } from '../lists.ts'
 import type { LogRecord } from '../parsing/parse.ts'
 import { endsSummerTime, HOUR_MS, type LogTime, wrapsAround } from './time.ts'
 

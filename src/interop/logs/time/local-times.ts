@@ -2,8 +2,9 @@
  * Syslog writes local time without a zone, while a program such as Consul adds its own time with one. The kernel's lines
  * have only the former, so they would seem to be hours away from the outage that they explain.
  */
+
+import { groupBy } from '../../../sim/core/lists.ts'
 import type { LogLine } from '../../../sim/trace/incident.ts'
-import { groupBy } from '../lists.ts'
 import type { DatedFile } from './date-order.ts'
 import { type LogTime, lacksZone, localOffsetIn, missingParts, syslogTimeIn } from './time.ts'
 

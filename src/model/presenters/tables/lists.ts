@@ -32,7 +32,7 @@ export function tableLists({ run, frame, t }: TableSource, presenter: TablePrese
     },
     stampText: String,
     stateText: () => '',
-    summary: () => ({ number: '', evidence: '', timer: [] }),
+    summary: () => ({ number: '', evidence: [], timer: [] }),
     row(node, member) {
       const { value, detail } = presenter.row(node, member)
       return { member, belief: UNKNOWN, value, detail, state: '', left: null, leftMs: null, brief: value }

@@ -19,7 +19,7 @@ export function arrowsAbout(source: StepSource, member: number, { from, to }: Ro
   for (let round = from; round < to; round++)
     // A message that waits at a paused node ends where it arrives, unless it is news when it is read.
     for (const arrow of arrowsInRound(source, member, round))
-      if (arrow.topic === 'news' || !arrows.has(arrowKey(arrow))) arrows.set(arrowKey(arrow), arrow)
+      if (arrow.role === 'news' || !arrows.has(arrowKey(arrow))) arrows.set(arrowKey(arrow), arrow)
   return [...arrows.values()]
 }
 
@@ -32,10 +32,10 @@ function arrowsInRound(source: StepSource, member: number, round: number): reado
   const reports = presenterFor(source.protocol).countsReports ? reportsAbout(words, member) : null
   const arrows = happeningsOf(source, round).happenings.flatMap((happening) => {
     const isReport = happening.kind === 'deliver' && reports?.has(arrowKey(happening))
-    const topic = isReport ? 'news' : topicOf(source, happening, member)
-    const arrow = topic && arrowOf(source, happening)
+    const role = isReport ? 'news' : arrowRole(source, happening, member)
+    const arrow = role && arrowOf(source, happening)
     const probe = happening.part?.probe.target === member ? happening.part.probe : undefined
-    return arrow ? { ...arrow, topic, probe } : []
+    return arrow ? { ...arrow, role, probe } : []
   })
   cache.set(words, { member, arrows })
   return arrows
@@ -60,7 +60,7 @@ function reportsAbout(words: Uint32Array, member: number): Set<string> {
   return keys
 }
 
-function topicOf({ protocol }: StepSource, happening: Happening, member: number): Arrow['topic'] {
+function arrowRole({ protocol }: StepSource, happening: Happening, member: number): Arrow['role'] {
   const { kind, node, from, learned, changes, part, flight } = happening
   if (learned.includes(member) || changes.some((change) => change.member === member)) return 'news'
   if (part?.probe.target === member) return 'probe'

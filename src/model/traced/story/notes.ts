@@ -13,7 +13,7 @@ import { showsStamps } from '../../presenters/registry.ts'
 import { hasMeaningfulAge } from '../../presenters/stamps.ts'
 import { exitReasonKey } from '../../simulated/actual-state.ts'
 import { isExpiry } from './brackets.ts'
-import { storyOptions } from './subject.ts'
+import { storyOptions } from './options.ts'
 
 /** Whether a belief about a member is a false positive during a tick. */
 export function isWrongAt({ trace }: Run, member: number, belief: number, tick: number): boolean {

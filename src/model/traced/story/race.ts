@@ -14,7 +14,7 @@ import type { Arrow, Bracket, Note } from '../../history.ts'
 import { arrowKey, arrowsAbout } from './arrows.ts'
 import { bracketOf, failedProbeOf, isExpiry, pendingBracket } from './brackets.ts'
 import { raceNotes } from './notes.ts'
-import { fixedRange, storyOptions } from './subject.ts'
+import { fixedRange, storyOptions } from './options.ts'
 
 export interface Race {
   /** The observer, the nodes that passed something on, and the member. */
@@ -171,13 +171,13 @@ function probeArrows(
       if (requests.includes(arrow))
         return {
           ...arrow,
-          topic: 'probe',
+          role: 'probe',
           texts:
             arrow === requests.at(-1)
               ? t.spaceTime.race.asks(new Set(requests.map(({ to }) => to)).size)
               : [],
         }
       const isLate = arrow === ack && arrow.end === 'arrived' && arrow.endTick > suspicion.tick
-      return { ...arrow, topic: 'probe', ...(isLate && { texts: t.spaceTime.race.lateAck }) }
+      return { ...arrow, role: 'probe', ...(isLate && { texts: t.spaceTime.race.lateAck }) }
     })
 }

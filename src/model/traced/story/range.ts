@@ -4,9 +4,9 @@ import { isInTrouble } from '../../../session/steps/steps.ts'
 import { truthDuring } from '../../../sim/trace/queries/outages.ts'
 import type { RoundSpan } from '../../../sim/trace/trace.ts'
 import { observerInStep } from '../../simulated/current-step.ts'
+import { maxRounds, storyMember } from './options.ts'
 import type { Race } from './race.ts'
 import type { TracedSpotlight } from './spotlight.ts'
-import { maxRounds, storyMember } from './subject.ts'
 
 /** About the width that a round needs for its labels. */
 const ROUND_PX = 80

@@ -11,7 +11,7 @@ import { clamp } from '../../../ui/draw/geometry.ts'
 import type { FaultSpan, Silence, TickRange } from '../../history.ts'
 import type { AgeMeasure } from '../../presenters/presenter.ts'
 import { type AgePoint, ageMeasureOf, linePoints } from '../../simulated/ages.ts'
-import { storyOptions, storyPair } from './subject.ts'
+import { storyOptions, storyPair } from './options.ts'
 
 /** The top of the axis, in timeouts. There is room for marks above the timeout, and a long silence runs off the top. */
 const MIN_TOP = 1.35

@@ -12,8 +12,8 @@ import { readStep, showStep } from '../step.ts'
 import { arrowOf } from './arrows.ts'
 import { bracketOf, type Expiry, isExpiry } from './brackets.ts'
 import { lastToHear } from './notes.ts'
+import { fixedRange, maxRounds, storyMember, storyOptions, storyPair } from './options.ts'
 import { type Race, raceOf } from './race.ts'
-import { fixedRange, maxRounds, storyMember, storyOptions, storyPair } from './subject.ts'
 
 export interface TracedSpotlight extends Spotlight {
   /** When the verdict that the brackets explain was reached. */

@@ -2,7 +2,7 @@
 import { sort } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
-import { followedIn } from '../../../session/subject/followed.ts'
+import { followedIn } from '../../../session/topic/followed.ts'
 import { isSuspectedOrFailed, UNKNOWN } from '../../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../../sim/core/protocol.ts'
 import { changesBelief, type EntryChange, entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'
@@ -12,9 +12,9 @@ import type { Arrow, HistoryWindow, Lane, Note, TickRange } from '../../history.
 import { allArrows, lifetimes, withFollowed } from '../window.ts'
 import { arrowKey, arrowsAbout } from './arrows.ts'
 import { detectionNotes, entryNotes, isWrongAt, processNotes } from './notes.ts'
+import { storyMember, storyOptions, storyPair } from './options.ts'
 import type { Race } from './race.ts'
 import { silenceMeasure } from './silence.ts'
-import { storyMember, storyOptions, storyPair } from './subject.ts'
 
 /** Returns the round before which every message in a range has arrived. */
 export function lastRound({ trace, schedule }: Run, { fromTick, spanTicks }: TickRange): number {
@@ -43,7 +43,7 @@ export function storyWindow(
   const changes = detectsFailures(protocol) ? entryChangesOf(trace, member, rounds) : []
   const { omit = [], lanes: chosen, rangeMs } = storyOptions(run)
   const told = (race?.arrows ?? storyArrows(run, t, member, rounds, changes)).filter(
-    ({ topic }) => !topic || !omit.includes(PARTS[topic]),
+    ({ role }) => !role || !omit.includes(PARTS[role]),
   )
   const arrows = new Map([...all, ...told].map((arrow) => [arrowKey(arrow), arrow]))
   const pair = storyPair(run)
@@ -66,7 +66,7 @@ export function storyWindow(
   )
 }
 
-/** The name under which a story can omit the arrows of each topic. */
+/** The name under which a story can omit the arrows of each role. */
 const PARTS = { news: 'news', probe: 'probes', loss: 'losses' } as const
 
 function storyArrows(
@@ -83,7 +83,7 @@ function storyArrows(
   if (observer === undefined)
     return storyOptions(run).lanes
       ? arrows
-      : arrows.filter(({ topic, to }) => topic !== 'loss' || to === member)
+      : arrows.filter(({ role, to }) => role !== 'loss' || to === member)
   return arrows.filter(({ from, to }) => to === observer || (from === observer && to === member))
 }
 
@@ -96,10 +96,10 @@ function withoutLateProbes(
   const beliefAt = (node: number, tick: number): number =>
     changes.findLast((change) => change.node === node && change.tick <= tick)?.belief ?? UNKNOWN
   return arrows.flatMap((arrow): Arrow[] => {
-    const { topic, probe, to, end } = arrow
-    if (topic !== 'probe' || !probe || !isSuspectedOrFailed(beliefAt(probe.prober, probe.startTick)))
+    const { role, probe, to, end } = arrow
+    if (role !== 'probe' || !probe || !isSuspectedOrFailed(beliefAt(probe.prober, probe.startTick)))
       return [arrow]
-    return end === 'lost' && to === member ? [{ ...arrow, topic: 'loss', probe: undefined }] : []
+    return end === 'lost' && to === member ? [{ ...arrow, role: 'loss', probe: undefined }] : []
   })
 }
 

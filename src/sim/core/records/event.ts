@@ -110,15 +110,6 @@ export function eventDetail(head: number): number {
   return head >>> 18
 }
 
-/** The low word of an integer that may be negative or wider than 32 bits. */
-export function lowWord(ms: number): number {
-  return ms >>> 0
-}
-
-export function highWord(ms: number): number {
-  return Math.floor(ms / 4294967296) >>> 0
-}
-
 export function fromWords(low: number, high: number): number {
   return (high | 0) * 4294967296 + low
 }

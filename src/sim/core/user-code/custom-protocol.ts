@@ -9,6 +9,7 @@ import { MEMBER_LIST } from '../members/holding.ts'
 import { inMemberSet } from '../members/member-set.ts'
 import { CLUSTER_PARAMETERS } from '../parameters/cluster-parameters.ts'
 import { memberSet, number, readInteger, readParams } from '../parameters/parameter.ts'
+import { latestPerObject, perObject } from '../per-object.ts'
 import { type Declaration, findProtocol, type MessageKind } from '../protocol.ts'
 import { MAXIMUM_MEMBERS } from '../records/event.ts'
 import { abbreviateValue, err, ok, type Result } from '../result.ts'
@@ -44,8 +45,6 @@ const NAME = /^[a-z]\w{0,29}$/i
 /** Unlike a setting, a message kind is no identifier, so `ping-req` is valid. */
 const KIND_NAME = /^[a-z][\w-]{0,29}$/i
 
-const cache = new WeakMap<CustomDeclaration, Declaration>()
-
 /** Returns the declaration of the scenario's protocol, built-in or custom. */
 export function scenarioDeclaration<Found extends Declaration>(
   scenario: { readonly protocol: string; readonly code?: { readonly declares?: CustomDeclaration } },
@@ -57,11 +56,7 @@ export function scenarioDeclaration<Found extends Declaration>(
 }
 
 /** Converts a custom declaration to an ordinary one. Memoised, so the result has a stable identity. */
-export function customDeclarationOf(declares: CustomDeclaration): Declaration {
-  const declaration = cache.get(declares) ?? declare(declares)
-  cache.set(declares, declaration)
-  return declaration
-}
+export const customDeclarationOf = perObject(declare)
 
 /** Validates an untrusted custom declaration. */
 export function readCustomDeclaration(raw: unknown): Result<CustomDeclaration> {
@@ -126,16 +121,14 @@ function ownKind(name: string): MessageKind {
   return { name, shape: 'letter', letter: name.slice(0, 1).toUpperCase(), isOwn: true }
 }
 
-const extended = new WeakMap<readonly string[], { base: Declaration; result: Declaration }>()
+const extended = latestPerObject((names: readonly string[], base: Declaration) => ({
+  ...base,
+  messageKinds: [...base.messageKinds, ...names.map(ownKind)],
+}))
 
 /** Adds the kinds that a run's script has sent without declaring them. The result has a stable identity. */
 export function withUndeclaredKinds(base: Declaration, names: readonly string[]): Declaration {
-  if (names.length === 0) return base
-  const known = extended.get(names)
-  if (known?.base === base) return known.result
-  const result = { ...base, messageKinds: [...base.messageKinds, ...names.map(ownKind)] }
-  extended.set(names, { base, result })
-  return result
+  return names.length === 0 ? base : extended(names, base)
 }
 
 export interface Code {

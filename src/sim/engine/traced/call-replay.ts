@@ -151,7 +151,7 @@ export function followRun(scenario: Scenario, script: string, registry: EngineRe
       replay.visit(name, (call, state, env) => {
         if (followed?.diagnostic) return
         const copyState = () => structuredClone(state)
-        followed = replayCall(script, base, call, copyState(), env)
+        followed = replayCall(script, base, structuredClone(call), copyState(), env)
         // A call that is cut short has no line to show for what happened later.
         if (member === undefined || name.kind === 'down' || !followed.isWhole) return
         followed = {

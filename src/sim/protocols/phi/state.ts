@@ -177,7 +177,7 @@ function isDirectPekko({ form, carrier }: Params): boolean {
 //
 // chitchat (failure_detector.rs) keeps a dead member for a grace period and stops gossiping it halfway
 // through, so all have stopped before the first forgets it. A node that was paused for longer still gossips
-// it. That used to put it back in every list, dead, for another grace period, and some clusters never got rid
+// it. That can put it back in every list, dead, for another grace period, so some clusters would never get rid
 // of their dead. With `rememberRemoved`, a node keeps the last counter and only a higher one readmits the
 // member. Unlike Cassandra's tombstone, it is not gossiped.
 //

@@ -1,4 +1,5 @@
 /** Finds the expressions of a script that choose between two courses, and writes them with their values. */
+import { ABSENT } from '../../core/members/belief.ts'
 import type { CompileContext } from '../compile-context.ts'
 import { freeName } from '../names.ts'
 import { type AnyNode, childrenOf, descendantsOf } from '../parse.ts'
@@ -70,6 +71,27 @@ export function comparesIdentity(node: AnyNode, values: Values, nodes: number): 
   })
 }
 
+export interface Comparison {
+  /** NaN for a side that is no number. */
+  readonly left: number
+  readonly right: number
+  /** Whether it asks for the order of two equal numbers. */
+  readonly isTie: boolean
+}
+
+/** Returns null unless a condition compares a number. */
+export function comparisonOf(node: AnyNode, values: Values): Comparison | null {
+  if (node.type === 'LogicalExpression' && !skipsRight(node, values)) return comparisonOf(node.right, values)
+  if (node.type !== 'BinaryExpression' || !/^([<>]=?|[=!]==?)$/.test(node.operator)) return null
+  const [left, right] = [values.get(node.left), values.get(node.right)]
+  if (typeof left !== 'number' && typeof right !== 'number') return null
+  return {
+    left: typeof left === 'number' ? left : Number.NaN,
+    right: typeof right === 'number' ? right : Number.NaN,
+    isTie: left === right && /^[<>]/.test(node.operator),
+  }
+}
+
 /** Writes an expression with values for its operands: `20000 > undefined`, or `dead[3]` for a single one. */
 export function withValues(expression: AnyNode, text: string, values: Values): string {
   const rewrite = (node: AnyNode, write: (child: AnyNode) => string): string => {
@@ -110,5 +132,6 @@ function skipsRight(node: Extract<AnyNode, { type: 'LogicalExpression' }>, value
 
 /** Quotes a string, because `'3' === 3` is a common mistake. */
 export function writePrimitive(value: Value): string {
+  if (value === ABSENT) return 'ABSENT'
   return typeof value === 'string' ? `'${value}'` : String(value)
 }

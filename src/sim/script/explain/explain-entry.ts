@@ -49,8 +49,8 @@ const MAX_TOTAL_STEPS = 500_000
 type Effect = (trial: Trial) => boolean
 
 /** Returns null if the script does not compile. */
-export function explainEntry(subject: CallToExplain, member: number): EntryExplanation | null {
-  const runTrial = prepareTrials(subject, member)
+export function explainEntry(target: CallToExplain, member: number): EntryExplanation | null {
+  const runTrial = prepareTrials(target, member)
   if (runTrial === null) return null
   const actual = runTrial([])
   const { before, after, changedAt, writtenAt, conditions } = actual
@@ -70,7 +70,7 @@ export function explainEntry(subject: CallToExplain, member: number): EntryExpla
   }
 
   const hasStamp = after.stamp !== null
-  const isMessage = subject.call.does === 'message'
+  const isMessage = target.call.does === 'message'
   const refusal = (outcome: EntryExplanation['outcome'], deciding: Condition[]): EntryExplanation | null => {
     if (deciding.length === 0) return null
     // A script may keep the stamp of a member that it has dropped.
@@ -97,7 +97,7 @@ export function explainEntry(subject: CallToExplain, member: number): EntryExpla
   const untouched: EntryExplanation = { ...facts, outcome: 'untouched', writeStep: null, deciding: [] }
   if (!isMessage) return untouched
   // A script may keep a table of its own, and fill `memberList` from it once a round.
-  const initial = subject.copyState()?.globals
+  const initial = target.copyState()?.globals
   const changesTable: Effect = ({ globals }) => haveOtherCells(initial, globals, member)
   return (
     refusal('not-dropped', find(changesStatus)) ??
@@ -106,12 +106,12 @@ export function explainEntry(subject: CallToExplain, member: number): EntryExpla
   )
 }
 
-function isListed({ stamp, belief }: Entry): boolean {
+export function isListed({ stamp, belief }: Entry): boolean {
   return belief === null ? stamp !== null : belief === LIVE || belief === SUSPECT
 }
 
 /** A loop's test, or `id === self`, is passed on the way to most lines, and explains none of them. */
-function isAboutValues({ role, comparesIdentity }: Condition): boolean {
+export function isAboutValues({ role, comparesIdentity }: Condition): boolean {
   return role !== 'loop' && !comparesIdentity
 }
 

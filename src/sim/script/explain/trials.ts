@@ -10,9 +10,11 @@ import { type Invocation, tryCall } from '../replay-call.ts'
 import { SPECIAL_GLOBALS } from '../script-api.ts'
 import { lineAndColumn } from '../script-error.ts'
 import { type BaseProtocol, type ScriptState, scriptProtocol } from '../script-protocol.ts'
-import { isPrimitive, type Value } from '../value.ts'
+import { copyValue, isPrimitive, type Value } from '../value.ts'
 import {
+  type Comparison,
   comparesIdentity,
+  comparisonOf,
   decidingPart,
   findTests,
   opposite,
@@ -42,6 +44,7 @@ export interface Condition {
   /** Whether it only passes on the truth value of a variable or a call. */
   readonly isIndirect: boolean
   readonly comparesIdentity: boolean
+  readonly comparison: Comparison | null
 }
 
 /** The outcome of one run of the call. */
@@ -77,6 +80,13 @@ const MAX_DESCRIBED = 5000
 
 export function isSameEntry(one: Entry, other: Entry): boolean {
   return one.stamp === other.stamp && one.belief === other.belief
+}
+
+/** A script may change the body of the message that it reads, so each run needs its own. */
+export function copyCall(call: Invocation): Invocation {
+  if (call.does !== 'message') return call
+  const body = copyValue(call.message.body as Value, { start: 0, end: 0 }, () => undefined)
+  return { ...call, message: { ...call.message, body } }
 }
 
 function startTrial(reversed: readonly number[]) {
@@ -130,6 +140,7 @@ export function prepareTrials(
       role,
       isIndirect: isReference && typeof value === 'boolean',
       comparesIdentity: comparesIdentity(part, values, env.nodes),
+      comparison: comparisonOf(part, values),
     }
   }
   const listener: LineListener = {
@@ -158,7 +169,7 @@ export function prepareTrials(
   const protocol = scriptProtocol(compiled.program, base)
   return (reversed) => {
     trial = startTrial(reversed)
-    const diagnostic = tryCall(protocol, call, copyState(), env)
+    const diagnostic = tryCall(protocol, copyCall(call), copyState(), env)
     observe()
     return { ...trial, globals: diagnostic ? null : (machine?.globals ?? null) }
   }

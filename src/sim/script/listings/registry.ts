@@ -26,8 +26,6 @@ export interface ProtocolListing {
    * have these values.
    */
   readonly without: Params
-  /** The core functions of a long listing. The others are shown on request. */
-  readonly rule?: readonly string[]
 }
 
 export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
@@ -47,19 +45,16 @@ export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
       freshAddress: false,
       acquainted: false,
     },
-    rule: ['checkTimeouts', 'probeIndirectly', 'failProbe', 'onMessage'],
   },
   {
     protocol: 'phi',
     text: PHI,
     without: { form: 'pekko', monitors: 0, maxFutureMs: 0 },
-    rule: ['onRound', 'checkMembers', 'phi', 'onMessage', 'recordHeartbeat', 'addInterval'],
   },
   {
     protocol: 'redis',
     text: REDIS,
     without: { redisVersion: 'v8' },
-    rule: ['clusterCron', 'checkNodeTimeout', 'markNodeAsFailingIfNeeded', 'markAsFailing'],
   },
   { protocol: 'rumour', text: RUMOUR, without: {} },
   { protocol: 'all-to-all', text: ALL_TO_ALL, without: { maxFutureMs: 0 } },
@@ -67,21 +62,18 @@ export const PROTOCOL_LISTINGS: readonly ProtocolListing[] = [
     protocol: 'ring',
     text: RING,
     without: { maxFutureMs: 0 },
-    rule: ['onRound', 'watchPredecessors', 'onTimer', 'onMessage', 'receiveHeartbeat'],
   },
   { protocol: 'central', text: CENTRAL, without: { maxFutureMs: 0 } },
   {
     protocol: 'anti-entropy',
     text: ANTI_ENTROPY,
     without: {},
-    rule: ['onWrite', 'onRound', 'onMessage', 'merge'],
   },
   { protocol: 'push-sum', text: PUSH_SUM, without: {} },
   {
     protocol: 'peer-sampling',
     text: PEER_SAMPLING,
     without: {},
-    rule: ['onRound', 'onMessage', 'sendOffer', 'trimView'],
   },
 ]
 

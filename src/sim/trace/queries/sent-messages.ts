@@ -40,11 +40,6 @@ function joinRounds(rounds: Iterable<Traffic>, nodes: number): readonly InFlight
   return changes.length === 0 ? flights : applyChanges(flights, changes, nodes)
 }
 
-/** Returns a round's messages as they were sent, without later changes. */
-export function messagesSentIn(words: Uint32Array): readonly InFlightMessage[] {
-  return readTraffic(words).flights
-}
-
 /** A view needs only a few rounds, and each holds many messages. */
 const MAX_ROUNDS = 16
 

@@ -1,15 +1,16 @@
-/** The script editor: CodeMirror as a React component. */
+/** CodeMirror as a React component, which edits a script or only shows it. */
 import { isolateHistory } from '@codemirror/commands'
 import { setDiagnostics } from '@codemirror/lint'
+import { searchPanelOpen } from '@codemirror/search'
 import { Compartment } from '@codemirror/state'
-import { EditorView, type ViewUpdate } from '@codemirror/view'
+import { EditorView, lineNumbers, type ViewUpdate } from '@codemirror/view'
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import { isFocusUnclaimed } from '../../../ui/focus.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { type Shell, useShell } from '../../shell.ts'
-import { EDITING, translatedInterface } from './extensions.ts'
+import { EDITING, READ_ONLY, translatedInterface } from './extensions.ts'
 import { languageSupport, offsetOf, type SourcePosition, toEditorDiagnostic } from './language-support.ts'
 import type { Problem } from './problems.tsx'
 import type { LineMark } from './step/line-marks.ts'
@@ -39,9 +40,13 @@ interface Props {
   readonly problems: readonly Problem[]
   /** The first is scrolled into view. */
   readonly marks: readonly LineMark[] | undefined
-  onChange(source: string): void
-  /** Called with the source before an edit that replaces or deletes most of it. */
-  onReplace(source: string): void
+  /** Without it, the script is read-only. */
+  readonly editing?: {
+    onChange(source: string): void
+    /** Called with the source before an edit that replaces or deletes most of it. */
+    onReplace(source: string): void
+  }
+  readonly onLineNumberClick: ((line: number) => void) | undefined
   onCursorMove(line: number): void
 }
 
@@ -50,6 +55,7 @@ const configuration = new Compartment()
 
 export function CodeEditor(props: Props) {
   const { ref, protocol, params, problems, marks } = props
+  const isReadOnly = !props.editing
   const shell = useShell()
   const messages = useMessages()
   const host = useRef<HTMLDivElement>(null)
@@ -63,7 +69,7 @@ export function CodeEditor(props: Props) {
     if (!host.current) return
     const created = createView(host.current, shell, () => latest.current)
     // The button that opened the editor has unmounted. Do not steal focus from elsewhere.
-    if (isFocusUnclaimed()) created.focus()
+    if (!created.state.readOnly && isFocusUnclaimed()) created.focus()
     liveView.current = created
     setView(created)
     return () => {
@@ -72,9 +78,12 @@ export function CodeEditor(props: Props) {
     }
   }, [shell])
   useLayoutEffect(() => {
-    const extensions = [translatedInterface(messages), languageSupport({ protocol, params, messages })]
+    const extensions = [
+      translatedInterface(messages, isReadOnly),
+      languageSupport({ protocol, params, messages }),
+    ]
     view?.dispatch({ effects: configuration.reconfigure(extensions) })
-  }, [view, protocol, params, messages])
+  }, [view, protocol, params, messages, isReadOnly])
   useEffect(() => {
     if (!view) return
     const diagnostics = problems.map((problem) => toEditorDiagnostic(view.state.doc, problem))
@@ -114,7 +123,7 @@ export function CodeEditor(props: Props) {
     }),
     [view],
   )
-  return <div ref={host} className="code-editor" translate="no" data-text-input />
+  return <div ref={host} className="code-editor" translate="no" data-walked />
 }
 
 /** Enough to show the lines around it, such as the head of its function. */
@@ -123,7 +132,9 @@ const REVEAL_MARGIN = 96
 function revealLine(view: EditorView, line: number): void {
   const offset = offsetOf(view.state.doc, { line, column: 1 })
   const yMargin = Math.min(REVEAL_MARGIN, view.dom.clientHeight / 3)
-  view.dispatch({ effects: EditorView.scrollIntoView(offset, { yMargin }) })
+  // Someone who is editing keeps their place.
+  const selection = view.state.readOnly ? { anchor: offset } : view.state.selection
+  view.dispatch({ selection, effects: EditorView.scrollIntoView(offset, { yMargin }) })
 }
 
 /** Returns one change that leaves the common start and end of two texts alone. */
@@ -152,13 +163,23 @@ function createView(host: HTMLElement, shell: Shell, props: () => Props): Editor
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' })
   const listener = EditorView.updateListener.of((update) => {
     const { state, startState, docChanged, selectionSet } = update
+    // While nothing can be typed, Space and the letters still control the run.
+    host.toggleAttribute('data-text-input', !state.readOnly || searchPanelOpen(state))
     if (!docChanged && !selectionSet) return
-    if (removesMost(update)) props().onReplace(startState.doc.toString())
-    if (docChanged) props().onChange(state.doc.toString())
+    if (removesMost(update)) props().editing?.onReplace(startState.doc.toString())
+    if (docChanged) props().editing?.onChange(state.doc.toString())
     props().onCursorMove(state.doc.lineAt(state.selection.main.head).number)
   })
-  const { initialSource, initialLine } = props()
-  const extensions = [configuration.of([]), EDITING, LINE_MARKS, listener]
+  const numbers = lineNumbers({
+    domEventHandlers: {
+      click({ state }, { from }) {
+        props().onLineNumberClick?.(state.doc.lineAt(from).number)
+        return true
+      },
+    },
+  })
+  const { initialSource, initialLine, editing } = props()
+  const extensions = [configuration.of([]), editing ? EDITING : READ_ONLY, numbers, LINE_MARKS, listener]
   const view = new EditorView({ root, parent: root, state: restoreState(shell, initialSource, extensions) })
   const anchor = offsetOf(view.state.doc, { line: initialLine, column: 1 })
   view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) })

@@ -1,5 +1,5 @@
 /** The script editor's column: its tools, the editor, its problems and what the run shows of it. */
-import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useRun } from '../../../model/use-run.ts'
 import type { RunHandle } from '../../../session/session.ts'
 import { draftKeyOf, readDraft, replacedDrafts } from '../../../session/storage/drafts.ts'
@@ -23,9 +23,10 @@ import { ProblemList, useProblems } from './problems.tsx'
 import { originalOf, savedCode } from './run-draft.ts'
 import { RunInspector } from './run-inspector.tsx'
 import { ScriptPresets } from './script-presets.tsx'
-import { useShownStep } from './step/use-shown-step.ts'
+import { stepByKey } from './step/step-keys.ts'
+import { useDebugger } from './step/use-shown-step.ts'
 import { useDraft, useSavedProtocol } from './use-draft.ts'
-import './edit-pane.css'
+import './editor.css'
 
 interface Props {
   readonly run: RunHandle
@@ -99,13 +100,7 @@ function ScriptEditor({ run, line: firstLine, children, beforeRun }: Props) {
     shell.close('editor')
     if (!declares) showView(run.viewState, 'code')
   }
-  const step = useShownStep(run, text)
-  const stepByKey = (event: KeyboardEvent): void => {
-    const direction = LINE_KEYS.get(event.key)
-    if (!step || !direction) return
-    event.preventDefault()
-    step.stepper.line(direction)
-  }
+  const debug = useDebugger(run, text)
   const firstError = problems.find(({ kind }) => kind === 'error')
   const [panel, setPanel] = useState<Panel | null>(null)
   const panels: Record<Panel, ReactNode> = {
@@ -133,7 +128,11 @@ function ScriptEditor({ run, line: firstLine, children, beforeRun }: Props) {
     ),
   }
   return (
-    <section className="edit-pane" aria-label={codeView.editorHeading} onKeyDown={stepByKey}>
+    <section
+      className="edit-pane"
+      aria-label={codeView.editorHeading}
+      onKeyDown={(event) => stepByKey(event, debug?.stepper, line)}
+    >
       <div className="code-panel-buttons code-editor-bar">
         <strong className="code-editor-heading" translate="no">
           {SCRIPT_FILE_NAME}
@@ -165,9 +164,9 @@ function ScriptEditor({ run, line: firstLine, children, beforeRun }: Props) {
         protocol={protocol}
         params={scenario.params}
         problems={problems}
-        marks={step?.marks}
-        onChange={change}
-        onReplace={keep}
+        marks={debug?.step?.marks}
+        editing={{ onChange: change, onReplace: keep }}
+        onLineNumberClick={debug?.stepper.run}
         onCursorMove={setLine}
       />
       <ProblemList
@@ -184,16 +183,10 @@ function ScriptEditor({ run, line: firstLine, children, beforeRun }: Props) {
         revealError={() => (firstError ? editor.current?.reveal(firstError.line) : setPanel('declaration'))}
         beforeRun={beforeRun}
       />
-      <RunInspector run={run} step={step} />
+      <RunInspector run={run} text={text} debug={debug} />
     </section>
   )
 }
 
 const PANELS = ['drafts', 'declaration', 'reference'] as const
 type Panel = (typeof PANELS)[number]
-
-/** The arrow keys belong to the text cursor. */
-const LINE_KEYS: ReadonlyMap<string, -1 | 1> = new Map([
-  ['F9', -1],
-  ['F10', 1],
-])

@@ -11,7 +11,6 @@ import {
   highlightActiveLineGutter,
   highlightSpecialChars,
   keymap,
-  lineNumbers,
   tooltips,
 } from '@codemirror/view'
 import type { Messages } from '../../../locales/index.ts'
@@ -43,6 +42,23 @@ function typeOverSelection(view: EditorView, text: string): boolean {
   return true
 }
 
+const READING: Extension = [
+  keymap.of([...searchKeymap, ...defaultKeymap]),
+  search({ top: true }),
+  highlightSpecialChars(),
+  // The view clips anything outside it.
+  tooltips({ tooltipSpace: (view) => view.dom.getBoundingClientRect() }),
+  EditorView.lineWrapping,
+  THEME,
+]
+
+/** It keeps the text cursor, with which a screen reader reads it, but a phone shows no keyboard. */
+export const READ_ONLY: Extension = [
+  EditorState.readOnly.of(true),
+  EditorView.contentAttributes.of({ inputmode: 'none' }),
+  READING,
+]
+
 export const EDITING: Extension = [
   // These must see their keys before the completion list does.
   Prec.highest(
@@ -53,13 +69,7 @@ export const EDITING: Extension = [
     ]),
   ),
   autocompletion({ icons: false }),
-  keymap.of([
-    ...searchKeymap,
-    ...historyKeymap,
-    ...defaultKeymap,
-    indentWithTab,
-    { key: 'F8', run: nextDiagnostic, shift: previousDiagnostic },
-  ]),
+  keymap.of([...historyKeymap, indentWithTab, { key: 'F8', run: nextDiagnostic, shift: previousDiagnostic }]),
   EditorView.domEventHandlers({
     beforeinput: ({ inputType, data }, view) =>
       inputType === 'insertText' && data !== null && typeOverSelection(view, data),
@@ -69,27 +79,21 @@ export const EDITING: Extension = [
     drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length),
   }),
   history(),
-  search({ top: true }),
   indentOnInput(),
   bracketMatching(),
   lintGutter(),
-  lineNumbers(),
   highlightActiveLine(),
   highlightActiveLineGutter(),
-  highlightSpecialChars(),
-  // The view clips anything outside it.
-  tooltips({ tooltipSpace: (view) => view.dom.getBoundingClientRect() }),
-  EditorView.lineWrapping,
-  THEME,
+  READING,
 ]
 
 /** The editor's accessible name and description, and CodeMirror's own labels and announcements. */
-export function translatedInterface({ codeView }: Messages): Extension {
+export function translatedInterface({ codeView }: Messages, isReadOnly: boolean): Extension {
   return [
     EditorState.phrases.of(codeView.editorPhrases),
     EditorView.contentAttributes.of({
-      'aria-label': codeView.editor,
-      'aria-description': codeView.editorKeys,
+      'aria-label': isReadOnly ? codeView.listing : codeView.editor,
+      'aria-description': isReadOnly ? codeView.stepKeys : `${codeView.editorKeys} ${codeView.stepKeys}`,
       // Accessibility checkers do not count editable content as focusable inside a scrolling region.
       tabindex: '0',
     }),

@@ -39,6 +39,7 @@ export function LanguageReference({ protocol, params, line }: Props) {
       ))}
       <LineGlossary line={line} params={params} />
       <p className="note">{codeView.editorKeys}</p>
+      <p className="note">{codeView.stepKeys}</p>
       <ReferenceList entries={functions.map(([, entry]) => entry)} />
       <p className="code-reference">
         <strong>{code.reference.leftOut}</strong>

@@ -83,7 +83,7 @@ function helpOnHover({ params, messages }: ScriptContext): Extension {
     const line = state.doc.lineAt(position)
     const hovered = side < 0 ? position - 1 : position
     let end = line.from
-    for (const { text } of tokenizeLine(line.text)) {
+    for (const text of tokenizeLine(line.text)) {
       end += text.length
       if (end <= hovered) continue
       const help = helpFor(text, params, messages)

@@ -43,7 +43,7 @@ interface Props {
   readonly run: RunHandle
   readonly problems: readonly Problem[]
   /** Why the protocol's settings are invalid, if they are. */
-  readonly declarationError: string | null
+  readonly declarationError?: string | null
   goTo(problem: Problem): void
 }
 

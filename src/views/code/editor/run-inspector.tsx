@@ -1,41 +1,46 @@
-/** The panel below the code, with the selected node's variables or the script's output. */
+/** The debugger's panel: its buttons, and a node's variables or the script's output. */
 import { type KeyboardEvent, useState } from 'react'
-import { useRun, useViewState } from '../../../model/use-run.ts'
+import { useRun } from '../../../model/use-run.ts'
 import type { RunHandle } from '../../../session/session.ts'
+import { tableOf } from '../../../sim/core/members/holding.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useMedia } from '../../../ui/hooks/use-media.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { mayLog, OutputPane } from './output-pane.tsx'
-import { StepSentence, StepVariables } from './step/step-variables.tsx'
-import type { ShownStep } from './step/use-shown-step.ts'
+import { StepSentence } from './step/step-sentence.tsx'
+import { StepVariables } from './step/step-variables.tsx'
+import type { Debugger } from './step/use-shown-step.ts'
+import type { Stepper } from './step/use-stepper.ts'
 
 interface Props {
   readonly run: RunHandle
-  readonly step: ShownStep | null
+  readonly text: string
+  /** Null if `text` is not the running script. */
+  readonly debug: Debugger | null
+  /** What is open while no call is shown, if the script prints nothing. */
+  readonly idleTab?: Tab
 }
 
 type Tab = 'variables' | 'output'
 
 /** Until the user chooses, it shows whichever has content. Closing it leaves the room to the code. */
-export function RunInspector({ run, step }: Props) {
+export function RunInspector({ run, text, debug, idleTab }: Props) {
   const { panels, shownStep: t } = useMessages().codeView
   const isPhone = useMedia(PHONE)
-  const selected = useViewState(run, (viewState) => viewState.selected)
-  const nodes = useRun(run, ({ scenario }) => scenario.nodes)
-  const hasOutput = useRun(run, ({ scenario }) => mayLog(scenario.code?.text)) && !isPhone
-  const withoutStep = hasOutput ? 'output' : null
-  const [open = step ? 'variables' : withoutStep, setOpen] = useState<Tab | null>()
+  const nodes = useRun(run, ({ scenario }) => (tableOf(run.protocol) ? null : scenario.nodes))
+  const step = debug?.step
+  const hasOutput = useRun(run, ({ scenario }) => mayLog(scenario.code?.text))
+  const withoutStep = hasOutput ? 'output' : idleTab
+  const suggested = step ? 'variables' : withoutStep
+  // On a phone the code needs the room.
+  const [open = isPhone ? null : suggested, setOpen] = useState<Tab | null>()
   const labels = {
-    variables: selected === null ? t.variables : t.variablesOf(selected),
+    variables: step ? t.variablesOf(step.call.node) : t.variables,
     output: panels.output,
   }
-  const onKeyDown = (event: KeyboardEvent): void => {
-    if (open === 'variables' && /^Arrow(Up|Down)$/.test(event.key)) step?.stepper.onKeyDown(event)
-  }
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: it takes the arrow keys of the controls inside it.
-    <div className="run-inspector" onKeyDown={onKeyDown}>
+    <div className="run-inspector" aria-busy={debug?.isLoading}>
       <div className="code-panel-buttons">
         {(['variables', 'output'] as const).map((name) => (
           <button
@@ -48,19 +53,17 @@ export function RunInspector({ run, step }: Props) {
             {labels[name]}
           </button>
         ))}
-        {step && (
-          <div className="step-buttons">
-            <span className="note">{t.lineByLine}</span>
-            <RoundButton icon="up" label={t.previousLine} onClick={() => step.stepper.line(-1)} />
-            <RoundButton icon="down" label={t.nextLine} onClick={() => step.stepper.line(1)} />
-          </div>
-        )}
+        {debug && <StepButtons stepper={debug.stepper} />}
       </div>
-      <StepSentence step={step} />
+      <StepSentence debug={debug} text={text} />
       {open === 'variables' && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
         <section className="code-panel" aria-label={labels.variables} tabIndex={0}>
-          {step ? <StepVariables step={step} nodes={nodes} /> : <p className="note">{t.howTo}</p>}
+          {step ? (
+            <StepVariables step={step} nodes={nodes} />
+          ) : (
+            <p className="note">{debug ? t.howTo : t.playFirst}</p>
+          )}
         </section>
       )}
       {open === 'output' && (
@@ -69,5 +72,30 @@ export function RunInspector({ run, step }: Props) {
         </div>
       )}
     </div>
+  )
+}
+
+/** The arrow keys press these buttons while one of them has the focus. In the code, they move the text cursor. */
+function StepButtons({ stepper }: { readonly stepper: Stepper }) {
+  const { shownStep: t } = useMessages().codeView
+  const buttons = [
+    { key: 'ArrowLeft', icon: 'back', label: t.previousCall, press: () => stepper.call(-1) },
+    { key: 'ArrowUp', icon: 'up', label: t.previousLine, press: () => stepper.line(-1) },
+    { key: 'ArrowDown', icon: 'down', label: t.nextLine, press: () => stepper.line(1) },
+    { key: 'ArrowRight', icon: 'step', label: t.nextCall, press: () => stepper.call(1) },
+  ] as const
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const button = buttons.find(({ key }) => key === event.key)
+    if (!button || event.ctrlKey || event.metaKey || event.altKey) return
+    event.preventDefault()
+    button.press()
+  }
+  return (
+    <fieldset className="step-buttons" aria-label={t.lineByLine} data-walked onKeyDown={onKeyDown}>
+      <span className="note">{t.lineByLine}</span>
+      {buttons.map(({ key, icon, label, press }) => (
+        <RoundButton key={key} icon={icon} label={label} onClick={press} />
+      ))}
+    </fieldset>
   )
 }

@@ -10,7 +10,6 @@ import { tags } from '@lezer/highlight'
 const CODE_FONT = { fontFamily: 'var(--code-font)', fontSize: 'var(--text-2)' }
 const FOCUS_RING = '3px solid var(--focus)'
 
-/** The same styles as the debugger's listing. */
 const HIGHLIGHTING = HighlightStyle.define([
   { tag: [tags.keyword, tags.bool, tags.null], color: 'var(--live-text)' },
   { tag: [tags.function(tags.variableName), tags.function(tags.propertyName)], fontWeight: '650' },
@@ -42,6 +41,7 @@ const TEXT = {
     color: 'var(--removed-text)',
     fontSize: 'var(--text-1)',
   },
+  '.cm-lineNumbers .cm-gutterElement:hover': { cursor: 'pointer', textDecorationLine: 'underline' },
   '.cm-activeLine, .cm-activeLineGutter': { background: 'var(--mute)' },
   '.cm-specialChar': { color: 'var(--alarm-text)' },
   '&.cm-focused .cm-matchingBracket': { background: 'none', outline: '1px solid var(--field)' },

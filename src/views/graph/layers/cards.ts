@@ -67,11 +67,11 @@ export function placeCards(input: SceneInput): PlacedCard[] {
     ...withGap(input.positions, OUTLINE_REACH * radius),
     ...withGap(others, size),
   ]
-  const subjects = [message.from, message.to]
-  const texts = subjects.flatMap((node) => listBoxOf(input, node) ?? [])
+  const involved = [message.from, message.to]
+  const texts = involved.flatMap((node) => listBoxOf(input, node) ?? [])
   const box =
     firstClear(boxes, obstacles, { x: 0, y: 0, ...viewport.size }) ??
-    clearPlace(input, boxes[0] as Box, { subjects, texts, arrow: [at] })
+    clearPlace(input, boxes[0] as Box, { involved, texts, arrow: [at] })
   return [{ message, card, box }]
 }
 
@@ -93,15 +93,15 @@ export function flyingCopies(input: SceneInput): PlacedCard[] {
   const card = message?.rows()?.length ? cardOf(input, message, kindOf(input, message)) : null
   if (!message || card === null) return []
   const { from, to, progress } = message
-  const subjects = [from, to]
+  const involved = [from, to]
   const size = scaled(card.size, cardScale(input))
-  const [source, target] = subjects.map((node) => (cluster.observes(node) ? listBoxOf(input, node) : null))
+  const [source, target] = involved.map((node) => (cluster.observes(node) ? listBoxOf(input, node) : null))
   const route = routeBetween(input, from, to)
   const end = clearPlace(input, boxAround(target ? centreOf(target) : route[2], size), {
-    subjects,
+    involved,
     texts: [],
   })
-  const box = flightBetween(input, source ? centreOf(source) : route[0], end, subjects)(progress)
+  const box = flightBetween(input, source ? centreOf(source) : route[0], end, involved)(progress)
   // The card grows as it leaves the sender's table, and shrinks as it reaches the receiver's.
   const growth = 0.5 + 0.5 * Math.min(eased(progress, 0, 0.15), 1 - eased(progress, 0.85, 1))
   return [

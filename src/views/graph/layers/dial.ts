@@ -9,6 +9,8 @@ import { dialRadius } from '../layout/by-age.ts'
 import type { SceneInput } from '../scene-input.ts'
 
 const TIMEOUT_DASH = [7, 5]
+/** The timeout's label makes way for its handle. */
+const ABOVE_KNOB_PX = 22
 
 export function dialShapes({ cluster, projection, viewport }: SceneInput): Shape[] {
   return cluster.metric.circles.map(({ distance, isTimeout }) => ({
@@ -26,23 +28,30 @@ export function dialShapes({ cluster, projection, viewport }: SceneInput): Shape
  * Draws the circles' labels in the gap at twelve o'clock. A label that would overlap a box in `taken` is left out,
  * unless it is the timeout's.
  */
-export function dialLabels({ cluster, projection, viewport }: SceneInput, taken: readonly Box[]): Shape[] {
+export function dialLabels(
+  { cluster, projection, viewport, dial }: SceneInput,
+  taken: readonly Box[],
+): Shape[] {
   const { circles, zones } = cluster.metric
   const shapes: Shape[] = []
+  const covered = [...taken]
   const scale = Math.min(viewport.textScale, Math.max(0.85, projection.scale.x / 260))
-  const write = (distance: number, label: string, ink: Ink): void => {
+  const write = (distance: number, label: string, ink: Ink, risePx = 0): void => {
     const { x, y } = projection.offset
-    const at = { x, y: y - projection.scale.x * dialRadius(distance) }
+    const at = { x, y: y - projection.scale.x * dialRadius(distance) - risePx }
     const pen = createPen(shapes, at, scale)
     const style = { size: 13, bold: ink !== 'soft', anchor: 'middle', ink } as const
     const width = textWidth(label, style.size, style.bold) + 6
     const box = boxAround(at, { width: width * scale, height: 18 * scale })
-    if (ink === 'soft' && taken.some((other) => overlaps(box, other))) return
+    if (ink === 'soft' && covered.some((other) => overlaps(box, other))) return
+    covered.push({ ...box, height: box.height + 1.5 * risePx })
     pen.rect({ x: -width / 2, y: -9, width, height: 18 }, { fill: 'paper', radius: 5 })
     pen.text(label, 0, 0, style)
   }
   for (const { distance, label, isTimeout } of circles)
-    if (label) write(distance, label, isTimeout ? 'staleText' : 'soft')
+    if (label && isTimeout) write(distance, label, 'staleText', dial ? ABOVE_KNOB_PX * viewport.textScale : 0)
+  for (const { distance, label, isTimeout } of circles)
+    if (label && !isTimeout) write(distance, label, 'soft')
   for (const { distance, label } of zones) write(distance, label, 'soft')
   return shapes
 }

@@ -147,7 +147,7 @@ function restingPlaces(
   const wanted =
     list && replaced ? moved(replaced, list, -scale) : boxAround(list ? positionOf(input, to) : end, size)
   const obstacles = {
-    subjects: [from, to],
+    involved: [from, to],
     texts: [...lists, ...labels, ...(list ? [] : [squareAt(end, 10)])],
     arrow: [0.1, 0.3, 0.5, 0.7, 0.85, 0.97].map((share) => pointOn(route, share)),
   }

@@ -4,6 +4,7 @@
  */
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
+import { isFailed, LIVE } from '../../../sim/core/members/belief.ts'
 import { secondSubnet } from '../../../sim/core/network/topology.ts'
 import { type Curve, coordinatesOf, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, distance } from '../../../ui/draw/geometry.ts'
@@ -31,7 +32,10 @@ function isSnapped({ states }: Link): boolean {
 
 export function mutualLinks(input: SceneInput): readonly Link[] {
   const { cluster, layout, observer, progress } = input
-  const timeouts = cluster.step?.timeouts ?? []
+  // Removing an entry breaks no link, because that snapped with the verdict.
+  const timeouts = (cluster.step?.timeouts ?? []).filter(
+    ({ observer, member }) => !isFailed(cluster.step?.changes(observer, member)?.belief ?? LIVE),
+  )
   const timedOut = timeouts.map(({ observer, member }) => endKey(observer, member))
   // In a large cluster, the stubs of many links would cover the nodes.
   const hasRoom = cluster.size <= MAX_FULLY_LINKED
@@ -39,17 +43,17 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     (hasRoom || timedOut.length <= MAX_SNAPPING) &&
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
   // The nodes of a honeycomb show their beliefs themselves, and amber links would cover them.
-  const subject = observer ?? (layout.isHoneycomb && cluster.lists ? null : cluster.focus)
+  const focus = observer ?? (layout.isHoneycomb && cluster.lists ? null : cluster.focus)
   // A probe's arrows would lie on their links.
   const probed = input.probe.flatMap(({ from, to }) => [endKey(from, to), endKey(to, from)])
   const shown = (link: Link): Link | [] => {
     const { a, b, states } = link
     if (states === null || probed.includes(endKey(a, b))) return []
     if (isHealthy(link) || isTimedOut(link)) return link
-    const isAboutSubject = a === subject || b === subject
-    if (!isSnapped(link)) return isAboutSubject ? link : { a, b, states: BOTH_ALIVE }
+    const isAboutFocus = a === focus || b === focus
+    if (!isSnapped(link)) return isAboutFocus ? link : { a, b, states: BOTH_ALIVE }
     const isSnapping = progress.snaps.has(endKey(a, b)) || progress.snaps.has(endKey(b, a))
-    return isSnapping && (isAboutSubject || hasRoom) ? link : []
+    return isSnapping && (isAboutFocus || hasRoom) ? link : []
   }
   if (observer !== null)
     return cluster.order

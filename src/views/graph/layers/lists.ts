@@ -1,6 +1,7 @@
 /** Draws a node's member list at the current level of detail, and its badges. */
 
 import type { Badge } from '../../../model/cluster.ts'
+import { sentenceOf } from '../../../model/presenters/sentence.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'
 import {
@@ -20,19 +21,23 @@ import { drawBeliefLabel } from '../../beliefs/label.ts'
 import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
 import { listBox, tagBox } from '../layout/list-placement.ts'
-import { NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
+import { LINE_HEIGHT, NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
 import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { entryLabel } from '../tables/entry-label.ts'
-import { drawRowCard, drawSingleRow, WIDE_ROW } from '../tables/row.ts'
-import { drawBars, drawLines, LINE_HEIGHT, STRIP_PADDING } from '../tables/strip.ts'
+import { drawLines, drawSentence } from '../tables/sentence-card.ts'
 import { drawCard, drawTable, type TableInput } from '../tables/table.ts'
 import { holdoutShapes, holdoutsOf, tagShapes } from './tags.ts'
 
-/** Whether a node's own list is shown: the node is up, and no other node is the chosen observer. */
-function showsOwnList({ cluster, observer }: SceneInput, node: number): boolean {
+/**
+ * Whether a node's own list is shown: the node is up, and no other node is the chosen observer. A paused node keeps
+ * its data, but is not said to think anything.
+ */
+function showsOwnList({ cluster, observer, sizes }: SceneInput, node: number): boolean {
   const state = cluster.state(node)
-  return (state === 'running' || state === 'paused') && (observer === null || observer === node)
+  return (
+    (state === 'running' || (state === 'paused' && !sizes?.card)) && (observer === null || observer === node)
+  )
 }
 
 /** Returns the box of a node's list, or of the note that replaces it; null if it has neither. */
@@ -47,7 +52,7 @@ export function listBoxOf(input: SceneInput, node: number): Box | null {
   const size = isNote ? noteSize(sizes, node) : sizes.sizeOf(node)
   if (sizes.isTag && node !== cluster.selected)
     return tagBox(positionOf(input, node), scaled(size, scale), input.radius)
-  return listBox(positionOf(input, node), labelSide, scaled(size, scale), radiusOf(input, node))
+  return listBox(positionOf(input, node), labelSide, scaled(size, scale), radiusOf(input, node), sizes.reach)
 }
 
 export function listShapes(input: SceneInput, tables: TableInput | null, node: number): Shape[] {
@@ -64,27 +69,32 @@ function shapesInBox(input: SceneInput, tables: TableInput | null, node: number,
   const size = scaled(box, 1 / scale)
   const isRunning = cluster.state(node) === 'running'
   if (tables && observer !== null && observer !== node) drawObserved(pen, input, tables, node, size)
-  else if (tables && sizes?.row && isRunning) {
+  else if (tables && sizes?.card && isRunning) {
+    const sentence = sentenceOf(cluster, tables.lists, node, input.t)
+    if (input.muted.beliefs.has(sentence.row.belief)) return []
     shapes.push(...cardShapes(input, node, box))
-    drawSingleRow(pen, tables, sizes.row, node, tables.lists.row(node, cluster.focus))
+    drawSentence(pen, sizes.card, sentence, cluster.metric.shade(node) > 0)
   } else if (level === 'number' && isRunning && cluster.detectsFailures) {
     // Among one observer's entries, this tag would seem to be about the observer.
     if (observer !== null) return []
     if (sizes?.isTag && holdoutsOf(cluster).includes(node)) shapes.push(...holdoutShapes(input, node, box))
     shapes.push(...tagShapes(input, node, box))
-  } else if (level === 'number' || tables === null) return labelShapes(input, node)
-  else if (!showsOwnList(input, node)) drawNote(pen, input, node, size)
+  } else if (level === 'number' || tables === null || !showsOwnList(input, node))
+    return labelShapes(input, node)
   else if (sizes?.table) {
     drawCard(pen, size, node === cluster.selected)
     drawTable(pen, tables, node, sizes.table)
-  } else return stripShapes(input, tables, node, box)
+  } else if (tables.lists.table) {
+    shapes.push(...cardShapes(input, node, box))
+    drawLines(pen, tables.lists.table, node, size)
+  }
   return shapes
 }
 
 const TAIL_SIZE = 7
 
 /**
- * Draws the card of a row or a strip, with a tail that points at its node as in a speech bubble. Without one, the name of
+ * Draws an empty card, with a tail that points at its node as in a speech bubble. Without one, the name of
  * the member on the card is taken for the name of the node.
  */
 function cardShapes(input: SceneInput, node: number, box: Box): Shape[] {
@@ -102,13 +112,8 @@ function cardShapes(input: SceneInput, node: number, box: Box): Shape[] {
     2 * TAIL_SIZE,
     'bodyEdge',
   )
-  drawRowCard(createPen(shapes, box, input.scale), { ...scaled(box, 1 / input.scale), x: 0, y: 0 })
+  createPen(shapes, { x: 0, y: 0 }, 1).rect(box, { fill: 'panel', ink: 'line', radius: 4 * input.scale })
   return shapes
-}
-
-/** The scale of the text beside a node. It is as large as that of the rows. */
-function textScaleOf({ scale, sizes }: SceneInput): number {
-  return scale * Math.max(1, (sizes?.row?.textSize ?? 0) / NUMBER_SIZE)
 }
 
 /** Writes lines of text in the place of a node's list, on the side that faces the node. */
@@ -121,7 +126,7 @@ export function drawLabel(
   const box = listBoxOf(input, node)
   if (!box) return []
   const shapes: Shape[] = []
-  const scale = textScaleOf(input)
+  const { scale } = input
   const { width, height } = scaled(box, 1 / scale)
   const write = lineWriter(createPen(shapes, box, scale), input, node, width)
   const fitting = lines.length * NUMBER_HEIGHT > height + 1 ? [lines.join(' ')] : lines
@@ -145,30 +150,9 @@ function lineWriter(pen: Pen, { labelSides }: SceneInput, node: number, width: n
   }
 }
 
-function stripShapes(input: SceneInput, tables: TableInput, node: number, box: Box): Shape[] {
-  const { scale } = input
-  const shapes = cardShapes(input, node, box)
-  const pen = createPen(shapes, box, scale)
-  const size = scaled(box, 1 / scale)
-  if (tables.lists.table) drawLines(pen, tables.lists.table, node, size.width)
-  else {
-    drawBars(pen, tables, node, { x: STRIP_PADDING, y: STRIP_PADDING, width: size.width - 2 * STRIP_PADDING })
-    const row = scaled(WIDE_ROW.size, scale)
-    const corner = { x: box.x + (box.width - row.width) / 2, y: box.y + box.height - row.height }
-    drawSingleRow(
-      createPen(shapes, corner, scale),
-      tables,
-      WIDE_ROW,
-      node,
-      tables.lists.row(node, input.cluster.focus),
-    )
-  }
-  return shapes
-}
-
-/** Draws a plain label: the value of the protocol's metric, or the node's name. */
+/** Draws a plain label: the value of the protocol's metric, or the node's name and why it is not running. */
 function labelShapes(input: SceneInput, node: number): Shape[] {
-  const { cluster } = input
+  const { cluster, level, sizes, formats } = input
   const { metric } = cluster
   const state = cluster.state(node)
   if (state === 'running')
@@ -176,10 +160,10 @@ function labelShapes(input: SceneInput, node: number): Shape[] {
   // A node that is not running has a symbol in its body instead of its name, so write the name here.
   const name = cluster.name(node)
   if (!cluster.hasShortNames)
-    return drawLabel(input, node, [name], node === cluster.focus ? { ink: 'follow', bold: true } : {})
-  const format = input.sizes?.row
-  const hasRoom = format && !(format.form === 'stacked' && input.formats.gone.includes(node))
-  const lines = hasRoom || input.sizes?.isTag ? [name, stateWord(input, node)] : [name]
+    return drawLabel(input, node, [name], node === cluster.focus ? { bold: true } : {})
+  const lines = [name]
+  if (level !== 'number') lines.push(cluster.note(node))
+  else if (sizes?.isTag || (sizes?.card && !formats.gone.includes(node))) lines.push(stateWord(input, node))
   return drawLabel(input, node, lines, { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
 }
 
@@ -189,15 +173,6 @@ function stateWord({ cluster, t }: SceneInput, node: number): string {
   if (state === 'paused') return t.legend.states.frozen
   if (state === 'absent') return t.legend.states.absent
   return t.ends[exitReasonKey(cluster.lists?.frame.reason[node] as number)]
-}
-
-/** Draws the note that replaces the list of a node that is down. */
-function drawNote(pen: Pen, input: SceneInput, node: number, { width }: Size): void {
-  const { cluster } = input
-  const ink = cluster.state(node) === 'killed' ? 'alarmText' : 'soft'
-  const write = lineWriter(pen, input, node, width)
-  for (const [line, text] of [cluster.name(node), cluster.note(node)].entries())
-    write(text, (line + 0.5) * LINE_HEIGHT, { ink, bold: line === 0 })
 }
 
 /** Draws the observer's entry for a node. A second line, if there is room, has its value or how it errs. */
@@ -211,7 +186,7 @@ function drawObserved(pen: Pen, input: SceneInput, tables: TableInput, node: num
     return
   }
   if (muted.beliefs.has(row.belief)) return
-  const { number, timer } = tables.lists.summary(observer, row)
+  const { number, timer } = tables.lists.summary(observer, row, false)
   const label = entryLabel(tables, observer, row, timer)
   const box = { x: 0, y: 0, width: size.width, height: Math.min(size.height, LINE_HEIGHT) }
   pen.rect(box, { fill: 'paper', radius: 4 })
@@ -219,7 +194,8 @@ function drawObserved(pen: Pen, input: SceneInput, tables: TableInput, node: num
   if (size.height < 2 * NUMBER_HEIGHT) return
   const isMistaken = label.wrongTexts || (row.belief === LIVE && cluster.state(node) !== 'running')
   const second = isMistaken ? (t.picture.actually[cluster.state(node)] ?? '') : number
-  if (second) write(second, LINE_HEIGHT + NUMBER_HEIGHT / 2 + 1, { ink: isMistaken ? 'alarmText' : 'soft' })
+  if (second && second !== timer[0])
+    write(second, LINE_HEIGHT + NUMBER_HEIGHT / 2 + 1, { ink: isMistaken ? 'alarmText' : 'soft' })
 }
 
 const BADGE_SIZE = 13
@@ -238,7 +214,7 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   const { cluster, labelSides, level, viewport } = input
   const radius = radiusOf(input, node)
   const badges: Badge[] = [...cluster.badges(node)]
-  if (cluster.state(node) === 'paused' && (level === 'table' || level === 'strip'))
+  if (cluster.state(node) === 'paused' && (level === 'table' || level === 'card') && !input.sizes?.card)
     badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
   const hasText = radius >= NAMED_RADIUS && level !== 'dot'
   const shown = badges.filter(({ icon }) => icon || hasText)
@@ -246,7 +222,7 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   const widthOf = ({ icon, text }: Badge): number =>
     (icon ? BADGE_HEIGHT + 2 : 0) + (hasText ? textWidth(text, BADGE_SIZE, true) : 0)
   const size = { width: Math.max(...shown.map(widthOf)), height: shown.length * BADGE_HEIGHT }
-  const scale = Math.min(textScaleOf(input), Math.max(0.7, radius / 10))
+  const scale = Math.min(input.scale, Math.max(0.7, radius / 10))
   const labelSide = labelSides[node] ?? { x: 0, y: 1 }
   const position = positionOf(input, node)
   const isInSight = contains({ x: 0, y: 0, ...viewport.size }, position)

@@ -139,7 +139,7 @@ export function messageShapes(input: SceneInput): Shape[] {
   return [
     ...shapesOf(calls.filter(({ isSeedRetry }) => !isSeedRetry)),
     ...shapesOf(calls.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
-    ...callShapes(input, probe, 2 * Math.sqrt(viewport.textScale), 1, 'follow'),
+    ...callShapes(input, probe, 2 * Math.sqrt(viewport.textScale), 1),
     ...lines,
     ...heads,
   ]

@@ -5,7 +5,8 @@
 
 import { greatest, min, range } from 'd3'
 import { BELIEF_LOOKS, lookOf } from '../../../model/belief-look.ts'
-import { type Cluster, isAboutSides, isNewHolder, perMoment, wrongVerdict } from '../../../model/cluster.ts'
+import { type Cluster, isNewHolder, perMoment, wrongVerdict } from '../../../model/cluster.ts'
+import { LIVE } from '../../../sim/core/members/belief.ts'
 import {
   type Box,
   boxAround,
@@ -34,6 +35,7 @@ import { addBelievedBody, addIdleBody, bodyLabel, disc } from './body.ts'
 import { addLetter, hasWall } from './faults.ts'
 import { addRing, type RingPart, ringsShown } from './ring.ts'
 import { hasRoundMark } from './spread.ts'
+import { marksWrongNodes } from './wrong-marks.ts'
 
 /**
  * The smallest radius, in pixels, at which the dial's nodes get an outline. Smaller ones are painted as
@@ -49,6 +51,7 @@ const DOT_TINTS = 8
 const DOT_FILLS: readonly Ink[] = [
   'removed',
   'follow',
+  'live',
   BELIEF_LOOKS.verdict.fill,
   BELIEF_LOOKS['wrong verdict'].fill,
 ]
@@ -123,10 +126,6 @@ const dotsOf = perMoment((cluster) => {
   return { batches: [...batches.values()], others }
 })
 
-function shadeOf({ metric, spread }: Cluster, node: number): number {
-  return node === metric.centre && !spread ? 1 : metric.shade(node)
-}
-
 /** Spreads out the middle shades, in which most entries of a large mesh lie. */
 function withContrast(shade: number): number {
   return 0.2 * shade + 0.8 * eased(shade, 0.3, 0.85)
@@ -139,8 +138,9 @@ function dotShading(cluster: Cluster, node: number): Pick<Dots, 'fill' | 'tint'>
     wrongVerdict(cluster, node, cluster.focus) !== null,
   )
   if (look.isSolid && cluster.detectsFailures && !cluster.spread) return { fill: look.fill, tint: 0.9 }
-  const shade = shadeOf(cluster, node)
-  if (shade === 0) return { fill: 'removed', tint: 0.8 }
+  const shade = cluster.metric.shade(node)
+  const isListed = cluster.belief(node, cluster.focus) === LIVE && !cluster.spread
+  if (shade === 0) return isListed ? { fill: 'live', tint: 0.8 } : { fill: 'removed', tint: 0.8 }
   return { fill: 'follow', tint: 0.45 + (0.55 * Math.ceil(shade * DOT_TINTS)) / DOT_TINTS }
 }
 
@@ -169,7 +169,7 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
     // Protocols that detect no failures have no rings, so their bodies can be larger.
     const r = cluster.detectsFailures || input.layoutName === 'age' ? radius : 1.2 * radius
     if (state === 'running') {
-      const shade = input.layoutName !== 'age' && isAboutSides(cluster) ? 0 : shadeOf(cluster, node)
+      const shade = cluster.metric.shade(node)
       const tint = input.layout.isHoneycomb && cluster.lists?.drains ? withContrast(shade) : shade
       const isNew = cluster.spread !== null && isNewHolder(cluster.spread, node)
       if (isNew && node !== cluster.selected && radius >= OUTLINED_RADIUS)
@@ -189,11 +189,11 @@ export function isWronglyJudged(cluster: Cluster, member: number): boolean {
 
 const isFocusWronglyJudged = perMoment((cluster) => isWronglyJudged(cluster, cluster.focus))
 
-/** Whether the focus member wears the sign of a wrong verdict, because no label beside its accusers says so. */
+/** Whether the focus member wears the sign of a wrong verdict, because its accusers have no mark. */
 export function hasWrongSign(input: SceneInput): boolean {
   const { cluster, observer } = input
   if (showsEntries(input) || cluster.spread) return false
-  if (observer === null) return isFocusWronglyJudged(cluster)
+  if (observer === null) return !marksWrongNodes(input) && isFocusWronglyJudged(cluster)
   return wrongVerdict(cluster, observer, cluster.focus) !== null
 }
 
@@ -265,7 +265,7 @@ export function markShapes(input: SceneInput): Shape[] {
   for (const [node, dash] of dashes) {
     if (node === null) continue
     const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
-    const reach = Math.max(OUTLINE_REACH * radius, radius + 5)
+    const reach = Math.max((input.sizes?.reach ?? OUTLINE_REACH) * radius, radius + 5)
     const hasRing =
       observer === null ? ringsShown(input).has(node) : node !== observer && !showsEntries(input)
     if (hasRing)
@@ -290,7 +290,7 @@ export function markShapes(input: SceneInput): Shape[] {
     const box = firstClear([wanted], tags) ?? boxAround({ x, y: y - below }, tag)
     if (!contains({ x: 0, y: 0, ...viewport.size }, { x, y })) continue
     tags.push(box)
-    const ink = node === cluster.selected ? 'ink' : 'follow'
+    const ink = node !== cluster.selected && cluster.metric.shade(node) > 0 ? 'follow' : 'ink'
     pen.rect(box, { fill: 'paper', ink, radius: 4 })
     pen.text(name, box.x + box.width / 2, box.y + box.height / 2, { size, ink, bold: true, anchor: 'middle' })
   }

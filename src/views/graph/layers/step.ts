@@ -150,14 +150,14 @@ function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Bo
     const route = routeBetween(input, from, to)
     const size = { width: textWidth(text, LABEL_SIZE, true) + 12, height: LABEL_HEIGHT }
     const at = pointOn(route, shareFlown(input, route, progress) / 2)
-    return [{ text, size, at, subjects: [from, to], length: distance(route[0], route[2]) }]
+    return [{ text, size, at, involved: [from, to], length: distance(route[0], route[2]) }]
   })
   // The messages of one step have the same purpose, so if room is short, only the longest arrow is labelled.
   const hasRoom =
     labels.length <= MAX_LABELS && labels.every(({ size, length }) => length > 1.6 * scale * size.width)
   return (hasRoom ? labels : sort(labels, ({ length }) => -length).slice(0, 1)).map(
-    ({ text, size, at, subjects }) => {
-      const box = clearPlace(input, boxAround(at, scaled(size, scale)), { subjects, texts })
+    ({ text, size, at, involved }) => {
+      const box = clearPlace(input, boxAround(at, scaled(size, scale)), { involved, texts })
       texts.push(box)
       const shapes: Shape[] = []
       const pen = createPen(shapes, box, scale)
@@ -203,7 +203,7 @@ function timerLabels(
     const towards = directionOf(at, positionOf(input, member))
     const radius = radiusOf(input, observer)
     const wanted = listBox(at, towards, scaled(size, scale), radius)
-    const box = clearPlace(input, wanted, { subjects: [observer, member], texts: taken })
+    const box = clearPlace(input, wanted, { involved: [observer, member], texts: taken })
     const isFree = firstClear([box], [...withGap(taken, 2), ...bodies])
     if (placed.length > 0 && (!isFree || distanceToBox(at, box) > MAX_TIMER_DISTANCE * radius)) continue
     const shapes: Shape[] = []

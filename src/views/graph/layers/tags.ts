@@ -13,7 +13,7 @@ export const TAG_SIZE: Size = { width: 78, height: 16 }
 const TEXT_SIZE = 12
 const PADDING = 4
 
-/** Returns the label of a node's tag. A live entry shows its number, or its timer once the member has gone silent. */
+/** Returns the label of a node's tag. A live entry shows its number, or its timer once the member is down or paused. */
 function tagLabel({ cluster, t }: SceneInput, node: number): BeliefLabel {
   const { focus, lists } = cluster
   const belief = cluster.belief(node, focus)
@@ -26,7 +26,7 @@ function tagLabel({ cluster, t }: SceneInput, node: number): BeliefLabel {
   }
   if (!lists) return { belief, texts: [named(cluster.metric.text(node))] }
   const row = lists.row(node, focus)
-  const { number, timer } = lists.summary(node, row)
+  const { number, timer } = lists.summary(node, row, false)
   if (cluster.observes(focus) || timer.length === 0) return { belief, texts: [named(number || state)] }
   return { belief, left: row.left, texts: timer.map(named) }
 }
@@ -69,5 +69,5 @@ export const holdoutsOf = perMoment((cluster: Cluster): readonly number[] => {
 export function holdoutShapes(input: SceneInput, node: number, tag: Box): Shape[] {
   const top = positionOf(input, node).y - OUTLINE_REACH * input.radius
   const box = { x: tag.x - 2, y: top, width: tag.width + 4, height: tag.y + tag.height + 3 - top }
-  return [{ shape: 'rect', ...box, fill: 'followSoft', opacity: 1, ink: 'follow', line: 2.5, radius: 8 }]
+  return [{ shape: 'rect', ...box, fill: 'mute', opacity: 1, ink: 'ink', line: 2.5, radius: 8 }]
 }

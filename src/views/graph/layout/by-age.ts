@@ -5,7 +5,7 @@
  */
 import { forceCollide, forceRadial, scaleLinear } from 'd3'
 import { type Cluster, perMoment } from '../../../model/cluster.ts'
-import { LIMIT, OUTERMOST } from '../../../model/presenters/presenter.ts'
+import { LIMIT, type Metric, OUTERMOST } from '../../../model/presenters/presenter.ts'
 import { clamp, type Point } from '../../../ui/draw/geometry.ts'
 import { polar } from './homes.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
@@ -56,8 +56,7 @@ export function createAgeLayout(first: Cluster): Layout {
       const hasList = cluster.observes(node) || state === 'paused'
       // A node that stops keeps its position, because a move would look like a change of belief.
       const stays = (state === 'killed' || state === 'left') && radii[node] !== 0
-      if (!stays)
-        radii[node] = radiusFor(node, hasList ? metric.distance(node) : null, collides ? 0 : metric.step)
+      if (!stays) radii[node] = radiusFor(node, hasList ? metric : null, !collides)
       Object.assign(positions[node] as Point, polar(radii[node] as number, dialAngle(rank, around.length)))
     })
     if (metric.centre === null) return
@@ -66,7 +65,10 @@ export function createAgeLayout(first: Cluster): Layout {
   }
 
   /** Moves overlapping nodes apart along their circles. */
-  const spreadOut = ({ bodies, simulation, reheat, advance }: NonNullable<typeof forces>): void => {
+  const spreadOut = (
+    { bodies, simulation, reheat, advance }: NonNullable<typeof forces>,
+    limit: number,
+  ): void => {
     const radiusOf = ({ node }: Body): number => radii[node] as number
     for (const body of bodies) moveBody(body, positions[body.node] as Point)
     simulation
@@ -76,7 +78,7 @@ export function createAgeLayout(first: Cluster): Layout {
     while (advance());
     for (const body of bodies) {
       const found = Math.hypot(body.x, body.y) || 1
-      const kept = radiusOf(body) === 0 ? 0 : keepSide(found, radiusOf(body), spacing)
+      const kept = radiusOf(body) === 0 ? 0 : keepSide(found, radiusOf(body), dialRadius(limit), spacing)
       Object.assign(positions[body.node] as Point, { x: (body.x * kept) / found, y: (body.y * kept) / found })
     }
   }
@@ -90,7 +92,7 @@ export function createAgeLayout(first: Cluster): Layout {
     outward: (node) => positions[node] as Point,
     update(cluster) {
       place(cluster)
-      if (forces) spreadOut(forces)
+      if (forces) spreadOut(forces, limitOf(cluster.metric))
       return true
     },
     // Nodes cannot be dragged on the dial, because their distance from the centre shows a value.
@@ -98,28 +100,31 @@ export function createAgeLayout(first: Cluster): Layout {
   }
 }
 
-/**
- * The step of the R2 low-discrepancy sequence (Roberts 2018), which scatters nodes evenly and
- * deterministically.
- */
-const SCATTER_STEP = 0.7548776662466927
+function limitOf(metric: Metric | null): number {
+  return metric?.circles.find(({ isTimeout }) => isTimeout)?.distance ?? LIMIT
+}
+
+/** Multiples of the golden ratio scatter nodes evenly and deterministically. */
+const SCATTER_STEP = (Math.sqrt(5) - 1) / 2
 
 /**
- * Returns a node's radius on the dial. Nodes with the same value are scattered over most of one `step`, and
- * only inwards, so that a live node never appears beyond the timeout circle.
+ * Returns a node's radius on the dial. In a large cluster, nodes with the same value are scattered evenly over its band
+ * or over most of one step, and only inwards, so that a live node never appears beyond the timeout circle.
  */
-function radiusFor(node: number, reading: number | null, step: number): number {
-  const isInside = reading !== null && reading <= LIMIT
-  const depth = isInside ? 0.9 * step : Math.min(0.9 * step, 0.1)
-  return dialRadius(Math.max(-0.04, (reading ?? RIM) - depth * ((node * SCATTER_STEP) % 1)))
+function radiusFor(node: number, metric: Metric | null, scatters: boolean): number {
+  const distance = metric?.distance(node) ?? RIM
+  if (!scatters) return dialRadius(distance)
+  const depth = distance <= limitOf(metric) ? 0.9 * (metric?.step ?? 0) : 0.1
+  const [from, to] = metric?.band?.(node) ?? [Math.max(-0.04, distance - depth), distance]
+  const [inner, outer] = [dialRadius(from) ** 2, dialRadius(to) ** 2]
+  return Math.sqrt(inner + (outer - inner) * ((node * SCATTER_STEP) % 1))
 }
 
 /**
  * Limits the radius `found` by the collision force. It may differ from the `wanted` radius by about a node's
  * size, but must stay on the same side of the timeout circle.
  */
-function keepSide(found: number, wanted: number, spacing: number): number {
-  const limit = dialRadius(LIMIT)
+function keepSide(found: number, wanted: number, limit: number, spacing: number): number {
   const near = clamp(found, wanted - 0.6 * spacing, wanted + 0.6 * spacing)
   return wanted <= limit ? Math.min(near, Math.max(wanted, limit - 0.02)) : Math.max(near, limit + 0.02)
 }

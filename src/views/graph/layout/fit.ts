@@ -1,28 +1,38 @@
 /**
  * Fits a layout to the screen at the highest level of detail for which there is room. From most to least
- * detailed, a node's list is drawn as a table, a strip of bars, a single row or number, or not at all (the node is a
+ * detailed, a node's list is drawn as a table, a card with one entry, a short label, or not at all (the node is a
  * dot). Lists face outwards and never overlap.
  */
 import { type Box, boxAround, distance, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
-import type { RowFormat } from '../tables/row.ts'
+import type { CardFormat } from '../tables/sentence-card.ts'
 import type { TableFormat } from '../tables/table.ts'
 import { ROW_PITCH } from './honeycomb.ts'
 import type { Layout } from './layout.ts'
-import { listBox, OUTLINE_REACH, placeLists, RING_REACH, tagBox } from './list-placement.ts'
+import {
+  ANGLES,
+  listBox,
+  OUTLINE_REACH,
+  OUTWARD_ANGLES,
+  placeLists,
+  RING_REACH,
+  tagBox,
+} from './list-placement.ts'
 import { NO_ZOOM, type Projection, project, projectionFor, type Viewport, zoomed } from './projection.ts'
 
-type DetailLevel = 'table' | 'strip' | 'number' | 'dot'
+type DetailLevel = 'table' | 'card' | 'number' | 'dot'
 
 /** An available level of detail, with the size of each node's list at scale 1. */
 export interface ListSizes {
   readonly level: Exclude<DetailLevel, 'dot'>
   /** The table's format, if the level is `table`. */
   readonly table?: TableFormat
-  /** The row's format, if the level is `number` and the entry is drawn as a row. */
-  readonly row?: RowFormat
+  /** The card's format, if the focus member's entry is put in words. */
+  readonly card?: CardFormat
   /** Set if the level is `number` and every entry hangs below its node, as in a honeycomb. */
   readonly isTag?: true
   sizeOf(node: number): Size
+  /** The distance from a node's centre to its list and its selection outline, in node radii. */
+  readonly reach: number
   /** The largest radius of a node, in pixels. */
   readonly maxRadius: number
   /** The smallest distance between neighbouring nodes, in pixels, which leaves room for the messages. */
@@ -54,7 +64,7 @@ export const NAMED_RADIUS = 10
 const RADIUS_PER_SPACING = 0.3
 /** A honeycomb has few arrows between neighbours, so the names get that room. */
 const HONEYCOMB_RADIUS_PER_SPACING = 0.33
-/** Above this many nodes, the bodies are drawn smaller, so that the links between them stay visible. */
+/** Above this many nodes, the bodies are drawn smaller, so that they and their links can be told apart. */
 const MAX_FULL_SIZE_NODES = 128
 const SMALL_RADIUS_PER_SPACING = 0.22
 /** The scales to try for the lists, largest first. */
@@ -62,8 +72,8 @@ const SCALES = [1, 0.9, 0.8]
 /** Tags are small, so they also grow where there is room. */
 const TAG_SCALES = [2, 1.6, 1.3, 1.15, ...SCALES]
 const MAX_TAG_GROWTH = 1.3
-/** In a presentation, so do compact tables. */
-const COMPACT_GROWTH = [1.3, 1.15]
+/** In a presentation, so do compact tables and cards. */
+const PRESENTED_GROWTH = [1.3, 1.15]
 /**
  * Up to this many nodes, each list gets its own direction from its node. With more, lists would keep changing
  * sides as the nodes move, so they all prefer to go below. A ring is more stable and has a higher limit.
@@ -80,6 +90,8 @@ const NAME_SIZE: Size = { width: 30, height: 15 }
 const MAX_WITH_CLEAR_LINKS = 8
 /** Tables go beside their nodes only if the room is this many tables wide. */
 const MIN_LISTS_ACROSS = 3.6
+/** In a narrower room, sentences on both sides would squeeze the ring between them. */
+const MIN_CARDS_ACROSS = 4
 /** This share of the spacing is enough while nodes are displaced, so that lists do not vanish at a detection. */
 const DISPLACED_GIVE = 0.7
 
@@ -98,10 +110,9 @@ export interface FitOptions {
 }
 
 /** The size of the note that takes the place of a list, at scale 1. */
-export function noteSize({ level, row, sizeOf }: ListSizes, node: number): Size {
-  // Between stacked rows, a node that leaves has room only for its name.
-  if (row?.form === 'stacked') return NAME_SIZE
-  if (level === 'number') return sizeOf(node)
+export function noteSize({ level, card, sizeOf }: ListSizes, node: number): Size {
+  // Between short cards, a node that leaves has room only for its name.
+  if (level === 'number') return card ? NAME_SIZE : sizeOf(node)
   return { width: Math.min(sizeOf(node).width, NOTE_SIZE.width), height: NOTE_SIZE.height }
 }
 
@@ -125,7 +136,14 @@ function placesOneByOne({ positions, isRing, isHoneycomb }: Layout): boolean {
  */
 const MIN_DETAIL_ZOOM = 1.5
 
-export function fitLayout(layout: Layout, viewport: Viewport, options: FitOptions): Geometry {
+/** With `fixed`, only the lists are fitted, and the picture keeps that scale and place. */
+export function fitLayout(
+  layout: Layout,
+  viewport: Viewport,
+  options: FitOptions,
+  fixed?: Projection,
+): Geometry {
+  if (fixed) return mostDetailed({ layout, viewport, options, fixed })
   const whole = mostDetailed({ layout, viewport: { ...viewport, zoom: NO_ZOOM }, options, fixed: null })
   const { zoom } = viewport
   if (zoom.k === 1) return whole
@@ -144,7 +162,7 @@ interface Fitting {
   readonly viewport: Viewport
   readonly options: FitOptions
   /**
-   * The projection to use as it is, when zoomed in. Null lets the fit adjust the projection to make room for
+   * The projection to use as it is, as when zoomed in. Null lets the fit adjust the projection to make room for
    * lists.
    */
   readonly fixed: Projection | null
@@ -167,10 +185,10 @@ function mostDetailed(fitting: Fitting): Geometry {
   const scales = [...new Set([textScale, Math.sqrt(textScale)])].flatMap((size) =>
     SCALES.map((scale) => scale * size),
   )
-  const scalesOf = ({ isTag, table }: ListSizes): number[] => {
+  const scalesOf = ({ isTag, table, level }: ListSizes): number[] => {
     if (isTag) return TAG_SCALES.filter((scale) => scale <= MAX_TAG_GROWTH * textScale)
     if (!placesOneByOne(layout)) return [smallText]
-    const growth = table?.isCompact && textScale > 1 ? COMPACT_GROWTH : []
+    const growth = (table?.isCompact || level === 'card') && textScale > 1 ? PRESENTED_GROWTH : []
     return [...growth.map((factor) => factor * textScale), ...scales]
   }
   // Never use more detail than the healthy cluster would get. Otherwise detecting a failure could enlarge the
@@ -227,7 +245,7 @@ function geometryOf(
 ): Geometry {
   const level = sizes?.level ?? 'dot'
   const spacing = layout.spacing * Math.min(projection.scale.x, projection.scale.y)
-  const isSmall = layout.positions.length > MAX_FULL_SIZE_NODES && layout.dialRadius === undefined
+  const isSmall = layout.positions.length > MAX_FULL_SIZE_NODES
   const fullShare = layout.isHoneycomb ? HONEYCOMB_RADIUS_PER_SPACING : RADIUS_PER_SPACING
   const share = isSmall ? SMALL_RADIUS_PER_SPACING : fullShare
   const largest = sizes?.maxRadius ?? MAX_DOT_RADIUS
@@ -258,6 +276,8 @@ function withLists(
   const sizeOf = (node: number): Size =>
     options.gone.includes(node) ? scaled(noteSize(sizes, node), scale) : fullSizeOf(node)
   const { room } = viewport
+  if (level === 'card' && sizes.card && !fixed && room.width < MIN_CARDS_ACROSS * fullSizeOf(0).width)
+    return null
   const isWide = room.width > Math.max(1.25 * room.height, MIN_LISTS_ACROSS * fullSizeOf(0).width)
   const preferredSideOf = (node: number): Point => {
     if (!isPlaced) return DOWN
@@ -270,13 +290,15 @@ function withLists(
     const labelSides = placeLists(
       {
         ...geometry,
+        reach: sizes.reach,
         links: positions.length <= MAX_WITH_CLEAR_LINKS ? layout.links : [],
         // Place the lists of nodes that have not moved first, so that those lists stay where they are.
         priority: priority.toSorted((a, b) => Number(displaced.has(a)) - Number(displaced.has(b))),
         radiusOf: (node) => (isCentre(node) ? centreRadius(geometry.radius, viewport) : geometry.radius),
         sizeOf,
         preferredSideOf,
-        mayFaceInwards: (node) => sizes === options.lists.at(-1) || fixed !== null || displaced.has(node),
+        anglesOf: (node) =>
+          sizes === options.lists.at(-1) || fixed !== null || displaced.has(node) ? ANGLES : OUTWARD_ANGLES,
         mayOmit,
       },
       viewport,
@@ -287,9 +309,9 @@ function withLists(
 
   const margin = squareAround(plainMargin(layout, viewport))
   const { radius } = geometryOf(layout, projectionFor(atHome(layout), viewport, margin), sizes, scale)
-  const body = squareAround(OUTLINE_REACH * radius)
+  const body = squareAround(sizes.reach * radius)
   const extents = positions.map((_, node) =>
-    union(body, listBox(ORIGIN, preferredSideOf(node), fullSizeOf(node), radius)),
+    union(body, listBox(ORIGIN, preferredSideOf(node), fullSizeOf(node), radius, sizes.reach)),
   )
   const extentOf = (node: number): Box => extents[node] as Box
   const projectionWith = (movedExtentOf: (node: number) => Box): Projection =>
@@ -347,11 +369,11 @@ function plainMargin({ positions, spacing, dialRadius }: Layout, { room, textSca
 /**
  * Returns the preferred direction of a list. Tables go left and right on a wide stage, and otherwise above and below.
  */
-function preferredSide({ x, y }: Point, { table, row }: ListSizes, isWide: boolean): Point {
+function preferredSide({ x, y }: Point, { table, level }: ListSizes, isWide: boolean): Point {
   let bias = 1
   if (table) bias = isWide ? 3 : 1 / 9
-  // A long row that pointed straight outwards would lie above its node, and nearer to the next one.
-  else if (row && row.form !== 'stacked' && isWide) bias = 2.2
+  // A card that pointed straight outwards would lie above its node, and nearer to the next one.
+  else if (level === 'card' && isWide) bias = 6
   const [dx, dy] = [x * bias, y]
   const length = Math.hypot(dx, dy)
   return length < 0.05 ? DOWN : { x: dx / length, y: dy / length }

@@ -1,5 +1,5 @@
 /** Places each list beside its node, so that it touches no other list, no node and no tool. */
-import { least, sum } from 'd3'
+import { least, range, sum } from 'd3'
 import {
   type Box,
   between,
@@ -24,9 +24,15 @@ export const OUTLINE_REACH = 1.62
 /** The most lists to draw at once. */
 const MAX_LISTS_IN_SIGHT = 100
 
-/** Returns the box of a list that lies beside a node, in the direction of a unit vector. */
-export function listBox(position: Point, labelSide: Point, size: Size, radius: number): Box {
-  const gap = OUTLINE_REACH * radius + 1
+/** Returns the box of a list that lies beside a node, in the direction of a unit vector, `reach` radii from it. */
+export function listBox(
+  position: Point,
+  labelSide: Point,
+  size: Size,
+  radius: number,
+  reach = OUTLINE_REACH,
+): Box {
+  const gap = reach * radius + 1
   // Slide the box away from the node until it no longer touches the node's outline.
   const touches = (along: number): boolean =>
     Math.hypot(
@@ -42,15 +48,20 @@ export function tagBox({ x, y }: Point, { width, height }: Size, radius: number)
   return { x: x - width / 2, y: y + RING_REACH * radius, width, height }
 }
 
-/**
- * The rotations to try, in order, if a list has no room in its preferred direction. They are fractions of a
- * full turn.
- */
-const DETOURS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8].map((sixteenths) => sixteenths / 16)
+/** Returns the rotations to try, as fractions of a full turn, if a box has no room in its preferred direction. */
+const anglesUpTo = (limit: number, step: number): number[] =>
+  range(0, limit + step, step).flatMap((turns) => (turns === 0 ? 0 : [turns, -turns]))
+
+export const ANGLES = anglesUpTo(1 / 2, 1 / 16)
+/** A large list that faced inwards would cover the messages. */
+export const OUTWARD_ANGLES = anglesUpTo(1 / 4, 1 / 16)
+/** A moving list would jump with coarser ones. */
+export const FINE_ANGLES = anglesUpTo(1 / 2, 1 / 64)
 const LIST_GAP = 2
 const LINK_SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]
 
 interface Placement {
+  readonly reach: number
   readonly positions: readonly Point[]
   radiusOf(node: number): number
   /** The links that lists should avoid covering. */
@@ -60,11 +71,7 @@ interface Placement {
   sizeOf(node: number): Size
   /** The preferred direction of a node's list. */
   preferredSideOf(node: number): Point
-  /**
-   * Whether a node's list may face any direction. If not, it turns by at most a quarter turn, because a large
-   * list that faced inwards would cover the messages.
-   */
-  mayFaceInwards(node: number): boolean
+  anglesOf(node: number): readonly number[]
   readonly mayOmit: boolean
 }
 
@@ -76,7 +83,7 @@ export function placeLists(
   placement: Placement,
   { room, tools = [], size, zoom }: Viewport,
 ): (Point | null)[] | null {
-  const { positions, radiusOf, links, priority, sizeOf, preferredSideOf, mayFaceInwards, mayOmit } = placement
+  const { positions, radiusOf, links, priority, sizeOf, preferredSideOf, anglesOf, mayOmit } = placement
   const inSight = priority.filter((node) => contains({ x: 0, y: 0, ...size }, positions[node] as Point))
   if (inSight.length > MAX_LISTS_IN_SIGHT && !mayOmit) return null
   const labelSides = positions.map((): Point | null => null)
@@ -86,17 +93,17 @@ export function placeLists(
     !inSight.some((node) => distanceToBox(positions[node] as Point, box) < RING_REACH * radiusOf(node))
   for (const node of inSight.slice(0, MAX_LISTS_IN_SIGHT)) {
     const boxTowards = (labelSide: Point): Box =>
-      listBox(positions[node] as Point, labelSide, sizeOf(node), radiusOf(node))
+      listBox(positions[node] as Point, labelSide, sizeOf(node), radiusOf(node), placement.reach)
     const boxAt = (turns: number): Box => boxTowards(turned(preferredSideOf(node), turns))
-    const detours = mayFaceInwards(node) ? DETOURS : DETOURS.slice(0, 9)
+    const angles = anglesOf(node)
     const isOpen = (turns: number): boolean => encloses(room, boxAt(turns)) && isFree(boxAt(turns))
     const hidden = (turns: number): number => hiddenLinkPoints(boxAt(turns), links, positions)
-    let detour = links.length === 0 ? detours.find(isOpen) : least(detours.filter(isOpen), hidden)
+    let angle = links.length === 0 ? angles.find(isOpen) : least(angles.filter(isOpen), hidden)
     // When zoomed in, accept a list that is partly off screen, because that is better than none.
-    if (zoom.k > 1) detour ??= detours.find((turns) => isFree(boxAt(turns)))
-    if (detour === undefined && !mayOmit) return null
-    if (detour === undefined) continue
-    labelSides[node] = turned(preferredSideOf(node), detour)
+    if (zoom.k > 1) angle ??= angles.find((turns) => isFree(boxAt(turns)))
+    if (angle === undefined && !mayOmit) return null
+    if (angle === undefined) continue
+    labelSides[node] = turned(preferredSideOf(node), angle)
     taken.push(boxTowards(labelSides[node]))
   }
   return labelSides
@@ -111,7 +118,7 @@ function hiddenLinkPoints(box: Box, links: readonly Link[], positions: readonly 
   )
 }
 
-function turned({ x, y }: Point, turns: number): Point {
+export function turned({ x, y }: Point, turns: number): Point {
   const [cos, sin] = [Math.cos(2 * Math.PI * turns), Math.sin(2 * Math.PI * turns)]
   return { x: x * cos - y * sin, y: x * sin + y * cos }
 }

@@ -45,7 +45,7 @@ export interface Projection {
  * The most that a layout may be stretched, as a ratio of the axes' scales: `along` the screen's longer side,
  * or `across` it.
  */
-const MAX_STRETCH = { along: 1.5, across: 1.15 }
+const MAX_STRETCH = { along: 1.6, across: 1.15 }
 /**
  * Up to this many nodes, SQUEEZED_STRETCH applies instead. Their large tables leave little room for the ring
  * itself.

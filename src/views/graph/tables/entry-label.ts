@@ -1,4 +1,4 @@
-/** Words an entry's belief as a label. Tables, single rows and tags share it. */
+/** Words an entry's belief as a label. Tables and the view as one observer share it. */
 import type { Messages } from '../../../locales/index.ts'
 import type { MemberListRow, MemberLists } from '../../../model/lists/member-lists.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'

@@ -112,8 +112,6 @@ export interface TableInput {
   readonly changes: RowChanges
   /** The member whose row is emphasised; null for none. */
   readonly focus: number | null
-  /** The colour of that emphasis. */
-  readonly focusInk: Ink
   /** Whether the states are beliefs about failures. A rumour's are its phases. */
   readonly hasVerdicts: boolean
   readonly muted: Muted
@@ -266,16 +264,16 @@ function stateSize({ textSize }: Metrics): number {
 
 function drawName(
   pen: Pen,
-  { lists, focus, focusInk }: TableInput,
+  { lists, focus }: TableInput,
   { textSize, padding, valueLeft }: TableFormat,
   y: number,
   { member }: MemberListRow,
 ): void {
-  const isEmphasised = member === focus && focusInk === 'follow'
+  const isEmphasised = member === focus
   pen.text(lists.table?.rowNames[member] ?? nodeName(member), padding, y, {
     size: textSize,
     maxWidth: valueLeft - padding - 1,
-    ink: isEmphasised ? focusInk : 'soft',
+    ink: isEmphasised ? 'ink' : 'soft',
     bold: isEmphasised,
   })
 }
@@ -314,7 +312,7 @@ function drawState(
   observer: number,
   row: MemberListRow,
 ): void {
-  const { lists, focus, focusInk, muted } = input
+  const { lists, muted } = input
   const { stateLeft, stateWidth } = format
   // An unlisted member's value is a dash, so it needs no state.
   const isUnlisted = lists.capacity === null && row.belief === UNKNOWN
@@ -325,19 +323,18 @@ function drawState(
     pen.text(row.state, stateLeft, y, { size: stateSize(format), ink: 'soft', maxWidth: box.width })
   else if (lists.drains && row.left > 0) {
     const track = { x: stateLeft, y: y - BAR_HEIGHT / 2, width: stateWidth, height: BAR_HEIGHT }
-    drawTimeLeft(pen, track, row, row.member === focus && focusInk === 'follow')
+    drawTimeLeft(pen, track, row)
   } else {
     // No heading explains this bar, so it gets its seconds.
-    const label = entryLabel(input, observer, row, lists.summary(observer, row).timer)
+    const label = entryLabel(input, observer, row, lists.summary(observer, row, false).timer)
     drawBeliefLabel(pen, box, label, SMALL_TEXT)
   }
 }
 
 /** Draws the bar of an entry's timer. It turns amber when the entry is overdue. */
-export function drawTimeLeft(pen: Pen, track: Box, { belief, left }: MemberListRow, isFocus: boolean): void {
+export function drawTimeLeft(pen: Pen, track: Box, { belief, left }: MemberListRow): void {
   const share = left ?? 0
-  const healthy = isFocus ? 'follow' : BELIEF_LOOKS.alive.fill
-  const fill = belief === LIVE && share >= OVERDUE ? healthy : BELIEF_LOOKS.suspicion.fill
+  const { fill } = BELIEF_LOOKS[belief === LIVE && share >= OVERDUE ? 'alive' : 'suspicion']
   pen.rect(track, { fill: 'mute', radius: 4 })
   pen.rect({ ...track, width: track.width * share }, { fill, radius: 4 })
 }

@@ -34,7 +34,7 @@ async function settled(run: Run): Promise<void> {
 }
 
 function present(run: Run, ...questions: object[]) {
-  return startLesson(run, read(...questions).lesson, { branchName: String, studentBranchName: 'home' })
+  return startLesson(run, read(...questions).lesson, { branchName: String })
 }
 
 describe('a moment', () => {

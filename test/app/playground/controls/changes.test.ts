@@ -8,6 +8,7 @@ import { defaultScenario } from '../../../../src/session/session.ts'
 import { detectsFailures } from '../../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
+import { slowTest } from '../../../support/cases.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'
 import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { scenarioOf } from '../../../support/play.ts'
@@ -53,7 +54,7 @@ describe.each(DECLARATIONS.filter(detectsFailures))('$name', ({ name: protocol, 
     expect(figures.detection.ms).toBeGreaterThan(0)
   })
 
-  test('gives up running nodes at the low end of its slider', async () => {
+  slowTest('gives up running nodes at the low end of its slider', async () => {
     const run = await switchedTo(protocol, 12)
     const { name, minimum } = mainParameter(stateOf(run).scenario.params, 12)
     await run.rerun((base) => withSetting(base, name, minimum, run.registry))

@@ -5,12 +5,13 @@ import { watchCluster } from '../../../../src/experiments/watched-cluster.ts'
 import { LOCAL_REGISTRY as registry } from '../../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../../src/sim/engine/traced/local-run.ts'
 import { suggestionsFor } from '../../../../src/views/compare/suggestions.ts'
+import { someOf } from '../../../support/cases.ts'
 import { EVERY_PROTOCOL } from '../../../support/every-protocol.ts'
 import { openLocalRun } from '../../../support/open-run.ts'
 import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
-test.each(EVERY_PROTOCOL)(
+test.each(someOf(EVERY_PROTOCOL, 5))(
   '%s leads to every other protocol, to comparisons and to experiments',
   async (_, raw) => {
     const scenario = scenarioOf({ ...raw, nodes: 5 })

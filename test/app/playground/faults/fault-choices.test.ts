@@ -40,3 +40,12 @@ test('a name conflict is offered only if the protocol has names', () => {
   expect(offered(true)).toContain('conflict')
   expect(offered(false)).not.toContain('conflict')
 })
+
+test.for([
+  [{ kind: 'node', node: 1 }, 'kill'],
+  [{ kind: 'link', from: 0, to: 1 }, 'cut'],
+  [{ kind: 'message', from: 0, to: 1, seq: 7 }, 'drop'],
+  [{ kind: 'cluster' }, 'partition'],
+] as const)('the plainest fault comes first for %o', ([target, kind]) => {
+  expect(kinds(faultChoicesFor(target, moment))[0]).toBe(kind)
+})

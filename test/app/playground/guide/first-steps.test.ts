@@ -1,16 +1,16 @@
 /** What a newcomer sees after picking a protocol on the opening page. */
 import { describe, expect, test } from 'vitest'
-import { OPENING } from '../../../../src/app/opening.ts'
 import { withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { SUGGESTIONS, targetOf, trySuggestion } from '../../../../src/app/playground/guide/suggestions.ts'
 import { LESSONS } from '../../../../src/lessons/registry.ts'
 import { en } from '../../../../src/locales/en.ts'
 import { zh } from '../../../../src/locales/zh.ts'
 import { readStep } from '../../../../src/model/traced/step.ts'
+import { OPENING } from '../../../../src/session/opening.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../../src/sim/protocols/registry.ts'
-import { someOf } from '../../../support/cases.ts'
+import { slowTest, someOf } from '../../../support/cases.ts'
 import { drawAt, openLocalRun, stateOf } from '../../../support/open-run.ts'
 import { pickProtocol } from '../../../support/pick-protocol.ts'
 import { pressStep } from '../../../support/steps.ts'
@@ -24,29 +24,32 @@ async function pick(protocol) {
 }
 
 describe.each(someOf(DECLARATIONS, 1))('$name', ({ name }) => {
-  test('has no step without a caption, from the start through a pause, a kill and a restart', async () => {
-    const run = await pick(name)
-    const { ticksPerRound } = stateOf(run).scenario.params
-    await run.act({ at: 2 * ticksPerRound, kind: 'freeze', node: 1, forTicks: 2 * ticksPerRound })
-    await run.act({ at: 5 * ticksPerRound, kind: 'kill', node: 3 })
-    await run.act({ at: 26 * ticksPerRound, kind: 'restart', node: 3 })
-    const position = () => run.player.store.get().cursorTick
-    for (const [followsFocus, t] of [
-      [false, en],
-      [true, zh],
-    ]) {
-      await drawAt(run, 0)
-      run.player.setFollowsFocus(followsFocus)
-      // A rumour runs out of steps.
-      for (let last = -1; last < position() && position() < 30 * ticksPerRound; ) {
-        last = position()
-        const caption = await pressStep(run, 1, t)
-        expect(caption, `at ${position()}`).toMatch(/\S[.。]$/)
-        expect(caption).not.toMatch(/undefined|NaN/)
+  slowTest(
+    'has no step without a caption, from the start through a pause, a kill and a restart',
+    async () => {
+      const run = await pick(name)
+      const { ticksPerRound } = stateOf(run).scenario.params
+      await run.act({ at: 2 * ticksPerRound, kind: 'freeze', node: 1, forTicks: 2 * ticksPerRound })
+      await run.act({ at: 5 * ticksPerRound, kind: 'kill', node: 3 })
+      await run.act({ at: 26 * ticksPerRound, kind: 'restart', node: 3 })
+      const position = () => run.player.store.get().cursorTick
+      for (const [followsFocus, t] of [
+        [false, en],
+        [true, zh],
+      ]) {
+        await drawAt(run, 0)
+        run.player.setFollowsFocus(followsFocus)
+        // A rumour runs out of steps.
+        for (let last = -1; last < position() && position() < 30 * ticksPerRound; ) {
+          last = position()
+          const caption = await pressStep(run, 1, t)
+          expect(caption, `at ${position()}`).toMatch(/\S[.。]$/)
+          expect(caption).not.toMatch(/undefined|NaN/)
+        }
+        expect(position()).toBeGreaterThan(ticksPerRound)
       }
-      expect(position()).toBeGreaterThan(ticksPerRound)
-    }
-  })
+    },
+  )
 
   test('suggests something that works, and a lesson that exists', async () => {
     const run = await pick(name)

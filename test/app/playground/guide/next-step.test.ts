@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { OPENING } from '../../../../src/app/opening.ts'
 import { toggleFollow } from '../../../../src/app/playground/commands.ts'
 import { pickFalsePositive } from '../../../../src/app/playground/guide/false-positive.ts'
 import {
@@ -11,6 +10,7 @@ import { en } from '../../../../src/locales/en.ts'
 import { readAges } from '../../../../src/model/simulated/ages.ts'
 import { observerInStep } from '../../../../src/model/simulated/current-step.ts'
 import { tradeOffOf } from '../../../../src/model/trade-off.ts'
+import { OPENING } from '../../../../src/session/opening.ts'
 import { withTimeoutRounds } from '../../../../src/session/samples/scale-up.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
 import { LIVE, STALE } from '../../../../src/sim/core/members/belief.ts'

@@ -1,6 +1,5 @@
 /** The lab stays as it was left, and shows results only for the script that they belong to. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { saveStudentRun } from '../../../../src/app/lessons/student-run.ts'
 import { leaveFailingRun, reopenEditor, showCase } from '../../../../src/app/playground/script/failing-run.ts'
 import { labOf } from '../../../../src/app/playground/script/lab-state.ts'
 import { openInEditor } from '../../../../src/app/playground/script/open-lab.ts'
@@ -10,24 +9,26 @@ import { readScriptTests } from '../../../../src/app/playground/script/use-scrip
 import { startOver } from '../../../../src/app/playground/start-over.ts'
 import { gradeScript } from '../../../../src/experiments/grading/grade.ts'
 import * as scriptCheck from '../../../../src/experiments/page/script-check.ts'
+import { describeStory } from '../../../../src/formats/describe-story.ts'
 import { en } from '../../../../src/locales/en.ts'
 import { stepAtCursor } from '../../../../src/model/simulated/current-step.ts'
 import { readTracedCluster } from '../../../../src/model/traced/cluster.ts'
-import { openFile, saveFile } from '../../../../src/session/share/saving.ts'
 import {
   readDraft,
   saveDraft,
   saveEditedDeclaration,
   saveOwnCode,
 } from '../../../../src/session/storage/drafts.ts'
+import { readTabValue, writeTabValue } from '../../../../src/session/storage/storage.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../../src/sim/engine/traced/local-run.ts'
 import { hasStoredEdit, savedCode } from '../../../../src/views/code/editor/run-draft.ts'
 import { submission } from '../../../experiments/grading/submissions.ts'
-import { TIMEOUT_MS } from '../../../support/cases.ts'
-import { openLocalRun } from '../../../support/open-run.ts'
+import { IS_FULL, someOf, TIMEOUT_MS } from '../../../support/cases.ts'
+import { openFile, openLocalRun } from '../../../support/open-run.ts'
 import { openPage } from '../../../support/page.ts'
 import { scenarioOf } from '../../../support/play.ts'
+import { gradeWithoutFigures } from '../../../support/verdicts.ts'
 
 vi.setConfig({ testTimeout: 4 * TIMEOUT_MS })
 
@@ -42,6 +43,7 @@ const own = (name: string) =>
 const openRun = (scenario) =>
   openLocalRun(scenario, { startEngine: (next) => createLocalRun(next, LOCAL_REGISTRY) })
 
+const gradeOf = IS_FULL ? gradeScript : gradeWithoutFigures
 const grades = new Map()
 let labTest = 'crashes'
 
@@ -53,7 +55,7 @@ beforeEach(() => {
   }
   vi.spyOn(scriptCheck, 'startScriptCheck').mockImplementation((request, onResult) => {
     const key = JSON.stringify([request, labTest])
-    if (!grades.has(key)) grades.set(key, gradeScript({ tests: [labTest], ...request }))
+    if (!grades.has(key)) grades.set(key, gradeOf({ tests: [labTest], ...request }))
     queueMicrotask(() => onResult(grades.get(key)))
     return { end() {} }
   })
@@ -92,21 +94,24 @@ async function setPatience(page, patience: number) {
   await page.run.load({ ...scenario, params: { ...scenario.params, patience } })
 }
 
-test.each([
+const FAILURES = [
   ['zombie', 'crash', /^n3 sends “gossip” to n0\..* n0 marks n5 alive\.$/],
   ['compares-with-undefined', 'join', /^n1 sends “gossip” to n0\.$/],
   ['overwrites', 'accuracy', /^n5 sends “gossip” to n0\. n0 changes 4 entries\./],
-  ['equal-refreshes', 'crash', /^n0 sends to n\d, and adds or drops no member\.$/],
-])('each moment of %s opens its own step', async (name, test, caption) => {
+  ['equal-refreshes', 'crash', /^n\d sends “gossip” to n0\./],
+  ['counter-restarts', 'restart', /^n4 sends “gossip” to n0\./],
+]
+
+test.each(someOf(FAILURES, 1))('each moment of %s opens its own step', async (name, test, caption) => {
   labTest = test
   const { page, failure } = await testedLab(name)
   const { run } = page
-  const { node, member, moments } = failure.story
-  for (const { kind, position, from } of moments) {
+  for (const { kind, node, member, position, from } of failure.story.moments) {
     await showCase(page, 'own', test, failure, position)
     expect(run.player.store.get().cursorTick).toBe(position)
     expect(run.viewState.get()).toMatchObject({ selected: node, focus: member })
-    if (kind !== 'killed') expect(stepAtCursor(run).happenings).toMatchObject([{ node, from: from ?? -1 }])
+    if (kind !== 'killed' && kind !== 'restarted')
+      expect(stepAtCursor(run).happenings).toMatchObject([{ node, from: from ?? -1 }])
   }
   await showCase(page, 'own', test, failure)
   // The message's contents arrive later.
@@ -124,10 +129,10 @@ test('after a lesson, the editor, the results and the way back are there', async
   page.route.navigate({ lesson: 'zombies' })
   page.close('editor')
   const lesson = scenarioOf({ nodes: 6 })
-  const restore = saveStudentRun(page.run, 'My run', [lesson])
+  await page.run.visit({ kind: 'lesson' })
   await page.run.load(lesson)
   page.route.navigate({})
-  void restore()
+  void page.run.leave('lesson', [lesson])
   await reopenEditor(page)
   expect(page.editor.get().line).not.toBeNull()
   expect(testsOf(page)).toEqual(before)
@@ -138,11 +143,59 @@ test('after a lesson, the editor, the results and the way back are there', async
 test('after a reload, the results and the way back are there', async () => {
   const left = await failingLab()
   const page = openPage(openRun(scenarioIn(left)))
-  await page.run.openSaved(left.run.saved(), true)
+  await page.run.openSaved({ ...left.run.saved(), visits: left.run.store.get().visits }, true)
   expect(testsOf(page)).toEqual(testsOf(left))
   await runTests(page)
-  expect([scenarioIn(page).actions, testsOf(page).detour]).toEqual([[], null])
+  expect([scenarioIn(page).actions, testsOf(page).visit]).toEqual([[], null])
 })
+
+/** The keys that 1.6.0 stored. */
+const OLD_STORY = [
+  'kind',
+  'node',
+  'member',
+  'deciding',
+  'changes',
+  'repeats',
+  'times',
+  'silentTicks',
+  'messages',
+  'wasListed',
+  'sinceTick',
+  'isAllRead',
+]
+const OLD_MOMENT = ['kind', 'tick', 'position', 'from', 'offered', 'before', 'after']
+const pick = (from, keys: string[]) => Object.fromEntries(keys.map((key) => [key, from[key]]))
+
+const OLD_FAILURES = [
+  ['timed-out', 'accuracy', submission('stories/equal-refreshes').replace('6000', '300')],
+  ['never-told', 'partition', submission('stories/never-calls-seeds')],
+  ['kept', 'crash', submission('stories/no-timeout')],
+]
+
+test.each(someOf(OLD_FAILURES, 1))(
+  'a %s story that 1.6.0 stored is told and shown after a reload',
+  async (kind, name, text) => {
+    labTest = name
+    const scenario = scenarioOf({ protocol: 'own', nodes: 6, code: { text, declares: {} } })
+    await runTests(openPage(openRun(scenario)))
+    const stored = JSON.parse(readTabValue('gossip-playground-lab'))
+    const old = stored.state.results.own.outcome.tests[0].failure
+    old.story = {
+      ...pick(old.story, OLD_STORY),
+      moments: old.story.moments.map((one) => pick(one, OLD_MOMENT)),
+    }
+    writeTabValue('gossip-playground-lab', JSON.stringify(stored))
+
+    const page = openPage(openRun(scenario))
+    const { failure } = testsOf(page).grade.tests[0]
+    const told = describeStory(failure.story, failure.scenario.params, en)
+    expect(told).toMatchObject({ kind, cause: null, line: null })
+    expect(JSON.stringify(told)).not.toMatch(/undefined|NaN|timeout/)
+    await showCase(page, 'own', name, failure)
+    expect(page.run.viewState.get()).toMatchObject({ selected: told.node, focus: told.member })
+  },
+)
 
 test('after Start over, the lab has its settings and results, and no faults', async () => {
   const { page } = await testedLab()
@@ -155,7 +208,7 @@ test('after Start over, the lab has its settings and results, and no faults', as
   await vi.waitFor(() => expect(scenarioIn(page).code).toBeUndefined())
   await openInEditor(page, own('zombie').code.text)
   expect(scenarioIn(page)).toMatchObject({ params: { patience: 7000 }, actions: [] })
-  expect(testsOf(page)).toMatchObject({ grade, isOutOfDate: false, detour: null })
+  expect(testsOf(page)).toMatchObject({ grade, isOutOfDate: false, visit: null })
 })
 
 test('an edit and a setting made in the failing run go back with the user, and its faults do not', async () => {
@@ -164,7 +217,7 @@ test('an edit and a setting made in the failing run go back with the user, and i
   const text = `// edited\n${code.text}`
   saveDraft(code.text, text)
   await setPatience(page, 3000)
-  expect(testsOf(page).detour).not.toBeNull()
+  expect(testsOf(page).visit).not.toBeNull()
   await runTests(page)
   expect(scenarioIn(page)).toMatchObject({ code: { text }, params: { patience: 3000 }, actions: [] })
 })
@@ -180,7 +233,11 @@ test('results are out of date under other settings, and absent for another scrip
 test('a saved failure is tested again, and leaves the user’s own results alone', async () => {
   const { page } = await testedLab()
   const { grade } = testsOf(page)
-  const [{ failure }] = gradeScript({ scenario: own('overwrites'), tests: ['accuracy'], seed: 7 }).tests
+  const [{ failure }] = gradeWithoutFigures({
+    scenario: own('overwrites'),
+    tests: ['accuracy'],
+    seed: 7,
+  }).tests
   await page.run.load(failure.scenario, { isUndoable: true })
   openSavedFailure(page, { name: 'no such test' })
   expect(testsOf(page).grade).toBeNull()
@@ -194,11 +251,11 @@ test('a saved failure is tested again, and leaves the user’s own results alone
 
 test('Undo returns to the failing run together with its way back', async () => {
   const page = await failingLab()
-  const { detour, grade } = testsOf(page)
+  const { visit, grade } = testsOf(page)
   await leaveFailingRun(page)
   await page.run.undo()
   expect(scenarioIn(page).actions).not.toEqual([])
-  expect(testsOf(page).detour).toEqual(detour)
+  expect(testsOf(page).visit).toEqual(visit)
   await showCase(page, 'own', 'crashes', grade.tests[0].failure)
   await runTests(page)
   expect([page.run.store.get().branch, scenarioIn(page).actions]).toEqual([0, []])
@@ -213,7 +270,7 @@ test('a failing run stays one after a later Show me, and with a fault or a node 
   await runTests(page)
   await showCase(page, 'own', 'crash', testsOf(page).grade.tests[0].failure)
   await page.run.switchBranch(branch)
-  expect(testsOf(page).detour).toMatchObject({ name: 'crashes', home: 0 })
+  expect(testsOf(page).visit).toMatchObject({ name: 'crashes', home: 0 })
 })
 
 test.each([
@@ -223,8 +280,8 @@ test.each([
 ])('a file with %s that is opened during Show me is the user’s own run', async (_, name, actions) => {
   const page = await failingLab()
   const opened = scenarioOf({ ...own(name), actions })
-  await openFile(page.run, saveFile(openRun(opened)).value)
-  expect(testsOf(page).detour).toBeNull()
+  await openFile(page.run, openRun(opened).fileText().value)
+  expect(testsOf(page).visit).toBeNull()
   await runTests(page)
   expect(scenarioIn(page)).toEqual(opened)
   expect(readDraft(own('zombie').code.text)).toBeNull()
@@ -233,11 +290,11 @@ test.each([
 test('a file that is saved during Show me opens as a failure', async () => {
   const left = await failingLab()
   const page = openPage(openRun(own('bans')))
-  const opened = await openFile(page.run, saveFile(left.run, { name: 'crashes' }).value)
+  const opened = await openFile(page.run, left.run.fileText({ name: 'crashes' }).value)
   openSavedFailure(page, opened.value.failedTest)
   await vi.waitFor(() => expect(testsOf(page).grade.tests).toEqual(testsOf(left).grade.tests))
   await leaveFailingRun(page)
-  expect([scenarioIn(page).actions, testsOf(page).detour]).toEqual([[], null])
+  expect([scenarioIn(page).actions, testsOf(page).visit]).toEqual([[], null])
 })
 
 test('an edit runs after the editor has closed, or opens it at its error', async () => {

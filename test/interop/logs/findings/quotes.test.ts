@@ -3,6 +3,7 @@ import { outagesOf } from '../../../../src/interop/logs/findings/outages.ts'
 import { occasionOf, quotesAround } from '../../../../src/interop/logs/findings/quotes.ts'
 import { buildIncident } from '../../../../src/interop/logs/incident.ts'
 import { MAX_OTHER_LINES } from '../../../../src/interop/logs/parsing/other-lines.ts'
+import { slowTest } from '../../../support/cases.ts'
 import { logsOf } from '../support.ts'
 
 const at = (second, text) => `${new Date(Date.UTC(2025, 1, 11, 10) + second * 1000).toISOString()} ${text}\n`
@@ -58,7 +59,7 @@ test('quotes follow a clock offset', async () => {
   expect(textsOf(await logsOf(TELLING + FAILED), { offsetsMs })).toEqual([TELLING])
 })
 
-test('the sample is bounded, and keeps the lines near an event', async () => {
+slowTest('the sample is bounded, and keeps the lines near an event', async () => {
   const flood = (second, verb) =>
     many(MAX_OTHER_LINES * 0.6, (index) => at(second, `[WARN] ${verb} ${word(index)}`))
   const logs = await logsOf(flood(-900, 'got') + TELLING + FAILED + flood(900, 'sent'))

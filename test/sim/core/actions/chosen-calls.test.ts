@@ -7,6 +7,7 @@ import { scheduleOf } from '../../../../src/sim/core/actions/schedule.ts'
 import { readScenario } from '../../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { INVARIANTS } from '../../../../src/sim/invariants/registry.ts'
+import { slowTest } from '../../../support/cases.ts'
 import { drawListingCase, protocolListingOf } from '../../../support/listings.ts'
 import { digestOf, hear, play, scenarioOf } from '../../../support/play.ts'
 import { share } from '../../../support/sample.ts'
@@ -36,7 +37,7 @@ describe.each(['timestamps', 'heartbeats', 'rumour', 'anti-entropy', 'push-sum',
           expect(calledIn({ protocol, actions: [call(at, to)] }, round)).toContain(to)
     })
 
-    test('fuzzed calls keep the invariants, and the listing gives the same digest', () => {
+    slowTest('fuzzed calls keep the invariants, and the listing gives the same digest', () => {
       const listing = protocolListingOf(protocol)
       let changed = 0
       for (let number = 0; number < share(40, 5); number++) {

@@ -17,12 +17,10 @@ import {
   GARBLED,
   GONE,
   headWord,
-  highWord,
   JUDGE,
   KILLED,
   LEARN,
   LEFT,
-  lowWord,
   MAXIMUM_MEMBERS,
   MOVED,
   NOT_YET,
@@ -39,6 +37,7 @@ import {
 } from '../../../../src/sim/core/records/event.ts'
 import { FAULTS } from '../../../../src/sim/faults/registry.ts'
 import { CASES, share } from '../../../support/cases.ts'
+import { highWord, lowWord } from '../../../support/words.ts'
 
 describe('an event', () => {
   test('carries its kind, its node and its detail in one word', () => {

@@ -7,6 +7,7 @@ import {
 } from '../../../../src/sim/engine/fast/fast-engine.ts'
 import { LOCAL_REGISTRY } from '../../../../src/sim/engine/registry.ts'
 import { createLocalEngine } from '../../../../src/sim/engine/traced/local-engine.ts'
+import { someOf } from '../../../support/cases.ts'
 import { scenarioOf } from '../../../support/play.ts'
 
 const registry = LOCAL_REGISTRY
@@ -44,7 +45,7 @@ const stateOf = (engine: FastEngine) => ({
 
 const names = registry.protocols.map(({ name }) => name)
 
-describe.each(names)('the fast engine, with %s', (protocol) => {
+describe.each(someOf(names, 4))('the fast engine, with %s', (protocol) => {
   const scenario = scenarioOf({ nodes: 5, seed: 3, protocol, actions: TROUBLE })
 
   test('matches the traced engine at every point', () => {

@@ -67,7 +67,7 @@ describe('a replayed run', () => {
     expect(replay.visit(allCalls()[70] as Call, () => undefined)).toBe(true)
   })
 
-  test('finds the next call that runs a line, or none within the limit', () => {
+  slowTest('finds the next call that runs a line, or none within the limit', () => {
     const lineOf = (piece: string): number =>
       TIMESTAMPS.split('\n').findIndex((text) => text.includes(piece)) + 1
     const run = followRun(scenario, TIMESTAMPS, LOCAL_REGISTRY)

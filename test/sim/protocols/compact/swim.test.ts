@@ -8,6 +8,7 @@ import { GOSSIP, messageTo, PUSH_PULL } from '../../../../src/sim/protocols/swim
 import type { SWIM_PARAMETERS } from '../../../../src/sim/protocols/swim/settings.ts'
 import { aliveUpdate, type Update } from '../../../../src/sim/protocols/swim/update.ts'
 import { swim } from '../../../../src/sim/protocols/swim.ts'
+import { someOf } from '../../../support/cases.ts'
 import { expectEquivalent } from '../../../support/compact-equivalence.ts'
 import { memberOf } from '../../../support/member.ts'
 import { scenarioOf } from '../../../support/play.ts'
@@ -47,7 +48,7 @@ test('a node restarted twice in one tick remembers the process before both', () 
   expect(found).toEqual(expected)
 })
 
-for (const { name, scenario } of stressCasesOf('swim'))
+for (const { name, scenario } of someOf(stressCasesOf('swim'), 9))
   test(`compact SWIM matches plain SWIM: ${name}`, () => expectEquivalent(scenario()))
 
 test('compact Serf gossips the members that left and were reaped like plain Serf', () => {

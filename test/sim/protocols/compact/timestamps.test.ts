@@ -5,11 +5,12 @@ import { createLists, createPlainListOps, pagesFor } from '../../../../src/sim/p
 import { createRanks, regularTimes } from '../../../../src/sim/protocols/compact/timestamp-ranks.ts'
 import { createCompactTimestamps } from '../../../../src/sim/protocols/compact/timestamps.ts'
 import { REQUEST } from '../../../../src/sim/protocols/timestamps.ts'
+import { someOf } from '../../../support/cases.ts'
 import { expectEquivalent } from '../../../support/compact-equivalence.ts'
 import { isolatedNode } from '../../../support/isolated-node.ts'
 import { stressCasesOf } from '../../../support/stress-cases.ts'
 
-for (const { name, scenario } of stressCasesOf('timestamps'))
+for (const { name, scenario } of someOf(stressCasesOf('timestamps'), 8))
   test(`compact timestamps match plain timestamps: ${name}`, () => expectEquivalent(scenario()))
 
 function nodeOf(params: Record<string, unknown>) {

@@ -52,7 +52,7 @@ describe('a Pekko cluster', () => {
     expect([counts('from'), counts('to')]).toEqual([new Set([9]), new Set([9])])
   })
 
-  test('detects a crash after about the acceptable pause, and tells the other members by gossip', () => {
+  slowTest('detects a crash after about the acceptable pause, and tells the other members by gossip', () => {
     const { convictions } = run(24, [{ at: 600, kind: 'kill', node: 3 }], 45)
     expect(new Set(convictions.map(({ subject }) => subject))).toEqual(new Set([3]))
     expect(convictions).toHaveLength(23)

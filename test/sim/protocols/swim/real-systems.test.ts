@@ -49,7 +49,7 @@ describe('after six of eight members have left, one of the last two', () => {
     return (deadTick - 1300) / SECOND
   }
 
-  test('is declared dead after 5 to 7 s, as measured on memberlist 0.5.0', () => {
+  slowTest('is declared dead after 5 to 7 s, as measured on memberlist 0.5.0', () => {
     const seconds = seeds(20).map(secondsUntilDead({}))
     expect(Math.min(...seconds)).toBeGreaterThanOrEqual(5)
     expect(Math.max(...seconds)).toBeLessThanOrEqual(7)

@@ -7,7 +7,7 @@ import {
   isInFlight,
   messageProgress,
 } from '../../../../src/sim/trace/queries/in-flight-message.ts'
-import { messagesSentBetween, messagesSentIn } from '../../../../src/sim/trace/queries/sent-messages.ts'
+import { messagesSentBetween } from '../../../../src/sim/trace/queries/sent-messages.ts'
 import { play, scenarioOf, traceOf } from '../../../support/play.ts'
 
 const ROUNDS = 8
@@ -22,7 +22,7 @@ const find = (flights: readonly InFlightMessage[], from: number, seq: number): I
   flights.find((flight) => flight.from === from && flight.seq === seq) as InFlightMessage
 
 describe('a message', () => {
-  const [first] = messagesSentIn(play(quiet([]), 1)[0]?.words as Uint32Array) as [InFlightMessage]
+  const [first] = windowOf([]) as [InFlightMessage]
   const { from, seq, sentTick, to } = first
   const at = sentTick + 4
   const nobodyFrozen = { frozen: new Uint8Array(3), frozenTick: new Int32Array(3) }

@@ -205,7 +205,7 @@ describe('in any scenario', () => {
         }
       }),
       // A small random sample may never converge.
-      { numRuns: CASES.law + 1, examples: [[{ scenario: scenarioOf({ nodes: 4 }), rounds: 10 }]] },
+      { numRuns: CASES.invariant + 1, examples: [[{ scenario: scenarioOf({ nodes: 4 }), rounds: 10 }]] },
     )
     expect(agreements).toBeGreaterThan(0)
   })

@@ -28,7 +28,7 @@ describe('completion', () => {
     const names = namesAfter('let mine = 1\nfunction onMessage(from) { m')
     const expected = [...Object.keys(BUILTINS), 'tFailMs', 'STALE', 'self', 'else', 'mine', 'from']
     expect(names).toEqual(expect.arrayContaining(expected))
-    for (const name of ['SUSPECT', 'extends', 'push']) expect(names).not.toContain(name)
+    for (const name of ['SUSPECT', 'async', 'push']) expect(names).not.toContain(name)
   })
 
   test('offers handlers after `function`, and list methods after a dot', () => {

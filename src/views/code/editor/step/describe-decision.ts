@@ -4,7 +4,7 @@ import { nodeName } from '../../../../locales/node-name.ts'
 import type { EntryExplanation } from '../../../../sim/script/explain/explain-entry.ts'
 import type { LineStep } from '../../../../sim/script/line-recorder.ts'
 import { SPECIAL_GLOBALS } from '../../../../sim/script/script-api.ts'
-import { formatAsCode } from '../../debugger/format-value.ts'
+import { formatAsCode } from './format-value.ts'
 
 export function describeDecision(
   steps: readonly LineStep[],

@@ -8,8 +8,8 @@ import type { LineStep } from '../../../../sim/script/line-recorder.ts'
 import { descendantsOf, isFunction, parseScript } from '../../../../sim/script/parse.ts'
 import { lineAndColumn } from '../../../../sim/script/script-error.ts'
 import { isPrimitive } from '../../../../sim/script/value.ts'
-import { formatAsCode } from '../../debugger/format-value.ts'
-import { stepEffects } from '../../debugger/step-effects.ts'
+import { formatAsCode } from './format-value.ts'
+import { localChanges } from './step-effects.ts'
 
 /** The first mark of a list is the main one. A line has at most one. */
 export interface LineMark {
@@ -28,20 +28,25 @@ interface Source {
 
 const MAX_CHANGES = 3
 
-/** Returns the step to open at. If no line concerns a missing entry, what matters is whom the node calls. */
-export function decidingStep(
+/** Returns the step to open at, or null if no line concerns the entry. */
+export function decidingStep({ deciding, writeStep }: EntryExplanation): number | null {
+  return deciding[0]?.step ?? writeStep
+}
+
+/** Whether the decision names no other line than that of one step. */
+export function isAllOnLine(
   { steps }: ExplainedCall,
-  { deciding, writeStep, after }: EntryExplanation,
-): number | null {
-  const send = after.stamp === null ? steps.findIndex(({ sent }) => sent.length > 0) : -1
-  return deciding[0]?.step ?? writeStep ?? (send < 0 ? null : send)
+  { deciding, writeStep }: EntryExplanation,
+  at: number,
+): boolean {
+  const lines = [...deciding, steps[writeStep ?? at]].map((part) => part?.line)
+  return lines.every((line) => line === steps[at]?.line)
 }
 
 /** Marks the condition that decided the entry, and the line that wrote it. */
 export function marksOfDecision(source: Source, explanation: EntryExplanation, at: number): LineMark[] {
   const { followed, messages } = source
   const { deciding, writeStep, member, outcome, after } = explanation
-  if (outcome === 'untouched') return marksOfLine(source, at)
   const marks = deciding.map((condition) => markOfCondition(condition, messages))
   const write = writeStep === null ? undefined : followed.steps[writeStep]
   if (write) {
@@ -58,13 +63,14 @@ export function marksOfDecision(source: Source, explanation: EntryExplanation, a
 /** Marks one executed line, with its conditions and effects. */
 export function marksOfLine(source: Source, at: number): LineMark[] {
   const { followed, messages } = source
-  const { line, changes, sent } = followed.steps[at] as LineStep
+  const { line, changes, sent, rng } = followed.steps[at] as LineStep
   const condition = followed.explanation?.conditions.findLast(({ step }) => step === at)
-  const locals = stepEffects(followed, at).localChanges.filter(({ value }) => isPrimitive(value))
+  const locals = localChanges(followed, at).filter(({ value }) => isPrimitive(value))
   const recipients = messages.format.list(sent.map(({ to }) => nodeName(to)))
   const notes = [
     ...(condition ? markOfCondition(condition, messages).notes : []),
-    ...locals.map(({ path, value }) => `${path} = ${formatAsCode(value, path, messages)}`),
+    ...rng.map(({ result, sides }) => messages.codeView.randomDraw(result, sides)),
+    ...locals.map(({ name, value }) => `${name} = ${formatAsCode(value, name, messages)}`),
     ...describeChanges(changes, messages),
     ...(sent.length > 0 ? [messages.codeView.sends(recipients)] : []),
   ]

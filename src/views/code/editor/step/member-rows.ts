@@ -27,25 +27,44 @@ export interface SortedVariables {
 export function sortVariables(variables: readonly NamedValue[], nodes: number): SortedVariables {
   const rows: MemberRow[] = []
   const others: NamedValue[] = []
-  for (const variable of variables.flatMap((one) => splitObject(one, nodes))) {
-    if (isKeyedByMember(variable, nodes)) rows.push(...rowsOf(variable, nodes))
+  // A script that has `perMember` lists, as the listings do, uses shorter ones for other things.
+  const minLength = variables.some(({ value }) => isTable(value)) ? nodes : 0
+  const isKeyed = (variable: NamedValue): boolean => isKeyedByMember(variable, nodes, minLength)
+  for (const variable of variables.flatMap((one) => splitObject(one, isKeyed))) {
+    if (isKeyed(variable)) rows.push(...rowsOf(variable, nodes))
     else others.push(variable)
   }
   return { rows, others }
 }
 
+/** Lists the members whose column differs between two states. */
+export function changedMembers(
+  before: readonly NamedValue[],
+  after: readonly NamedValue[],
+  nodes: number,
+): number[] {
+  const oldRows = sortVariables(before, nodes).rows
+  const newRows = sortVariables(after, nodes).rows
+  const names = [...oldRows, ...newRows].map(({ name }) => name)
+  const cellOf = (rows: readonly MemberRow[], name: string, member: number): Value =>
+    rows.find((row) => row.name === name)?.cells[member]
+  const hasChanged = (member: number): boolean =>
+    names.some((name) => cellOf(oldRows, name, member) !== cellOf(newRows, name, member))
+  return [...Array(nodes).keys()].filter(hasChanged)
+}
+
 /** An object that holds such a variable, as an instance of a class may, is shown field by field. */
-function splitObject(variable: NamedValue, nodes: number): NamedValue[] {
-  if (isKeyedByMember(variable, nodes)) return [variable]
+function splitObject(variable: NamedValue, isKeyed: (variable: NamedValue) => boolean): NamedValue[] {
+  if (isKeyed(variable)) return [variable]
   const fields = fieldsOf(variable.value).map(([key, value]) => ({ name: `${variable.name}.${key}`, value }))
-  return fields.some((field) => isKeyedByMember(field, nodes)) ? fields : [variable]
+  return fields.some(isKeyed) ? fields : [variable]
 }
 
 function fieldsOf(value: Value): [string, Value][] {
   return isRecordValue(value) ? Object.entries(value).filter(([key]) => !isHidden(key)) : []
 }
 
-function isKeyedByMember({ name, value }: NamedValue, nodes: number): boolean {
+function isKeyedByMember({ name, value }: NamedValue, nodes: number, minLength: number): boolean {
   const isMember = (key: Value): boolean => memberOf(key, nodes) >= 0
   if (isPrimitive(value)) return false
   if (name === SPECIAL_GLOBALS.stamps || name === SPECIAL_GLOBALS.beliefs) return true
@@ -53,11 +72,13 @@ function isKeyedByMember({ name, value }: NamedValue, nodes: number): boolean {
   if (value instanceof Map || value instanceof Set) return [...value.keys()].every(isMember)
   if (!isList(value)) return Object.keys(value).every(isMember)
   const items: Value[] = [...value]
-  if (items.length > nodes || items.some(isList)) return false
+  if (items.length < minLength || items.length > nodes || items.some(isList)) return false
   // Distinct ids, such as a list of peers, are members themselves.
   if (items.every(isMember) && new Set(items).size === items.length) return false
   // A list of records that name their member may be in any order.
-  return items.every((item, index) => !isRecordValue(item) || memberOf(item.id ?? index, nodes) === index)
+  return items.every(
+    (item, index) => !isRecordValue(item) || memberOf(item.id ?? item.member ?? index, nodes) === index,
+  )
 }
 
 /** Records get a row for each of their fields. */

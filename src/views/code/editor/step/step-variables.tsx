@@ -1,49 +1,35 @@
-/** Below the code: what the shown step did to the focus member's entry, and the node's variables at the marked line. */
+/** The node's variables after the marked line. */
 import { useLayoutEffect, useRef } from 'react'
 import { nodeName } from '../../../../locales/node-name.ts'
 import { ABSENT } from '../../../../sim/core/members/belief.ts'
 import { type LineStep, type NamedValue, snapshotValue } from '../../../../sim/script/line-recorder.ts'
 import { isPrimitive } from '../../../../sim/script/value.ts'
 import { useMessages } from '../../../../ui/messages.ts'
-import { describeCall, formatAsCode } from '../../debugger/format-value.ts'
-import { variablesAfter } from '../../debugger/step-effects.ts'
-import { describeDecision } from './describe-decision.ts'
+import { formatAsCode } from './format-value.ts'
 import { type MemberRow, sortVariables } from './member-rows.ts'
+import { memberChangedBy, variablesAfter } from './step-effects.ts'
 import type { ShownStep } from './use-shown-step.ts'
-
-/** A screen reader also gets the marks, which the editor only draws. */
-export function StepSentence({ step }: { readonly step: ShownStep | null }) {
-  const messages = useMessages()
-  const { shownStep: t } = messages.codeView
-  const explanation = step?.followed.explanation
-  return (
-    <p className="step-sentence" aria-live="polite">
-      {step?.isAtCursor && (
-        <>
-          {t.call(describeCall(step.call, messages))}
-          {explanation && <strong>{describeDecision(step.followed.steps, explanation, messages)}</strong>}
-          <span className="unseen">{step.marks.map(({ line, notes }) => t.mark(line, notes))}</span>
-        </>
-      )}
-    </p>
-  )
-}
 
 interface Props {
   readonly step: ShownStep
-  readonly nodes: number
+  /** Null if the protocol keeps data instead of members, so that its lists are by key. */
+  readonly nodes: number | null
 }
 
-export function StepVariables({ step: { followed, stepper, focus, isAtCursor }, nodes }: Props) {
+export function StepVariables({ step: { followed, at: marked, focus, decision, isAtCursor }, nodes }: Props) {
   const messages = useMessages()
-  const { state, locals } = variablesAfter(followed, stepper.at)
-  const given = handlerObjects(followed.steps, stepper.at)
+  const at = marked ?? followed.steps.length - 1
+  const { state, locals } = variablesAfter(followed, at)
+  const given = handlerObjects(followed.steps, at)
   // A message's body is often passed on under another name.
   const own = locals.filter((local) => !given.some((one) => isSameVariable(one, local)))
-  const { rows, others } = sortVariables(isAtCursor ? [...state, ...given, ...own] : state, nodes)
+  const variables = isAtCursor ? [...state, ...given, ...own] : state
+  const { rows, others } = nodes === null ? { rows: [], others: variables } : sortVariables(variables, nodes)
+  const followsLine = marked !== null && !decision && nodes !== null
+  const highlighted = followsLine ? memberChangedBy(followed, marked, focus, nodes) : focus
   return (
     <>
-      {rows.length > 0 && <MemberTable rows={rows} focus={focus} />}
+      {rows.length > 0 && <MemberTable rows={rows} focus={highlighted} />}
       <ul className="step-values" translate="no">
         {others.map(({ name, value }, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a local variable may have a global's name.
@@ -79,7 +65,8 @@ function MemberTable({ rows, focus }: { readonly rows: readonly MemberRow[]; rea
     const panel = heading?.closest('.code-panel')
     if (!heading || !panel) return
     const offset = heading.getBoundingClientRect().right - panel.getBoundingClientRect().right
-    panel.scrollLeft += offset + heading.offsetWidth
+    // The next column shows that there are more, unless it would push this one under the names.
+    panel.scrollLeft += offset + Math.min(heading.offsetWidth, panel.clientWidth / 8)
   }, [focus])
   const classOf = (member: number): string | undefined => (member === focus ? 'focus-member' : undefined)
   return (
@@ -116,7 +103,7 @@ function MemberTable({ rows, focus }: { readonly rows: readonly MemberRow[]; rea
                     –
                   </span>
                 ) : (
-                  formatAsCode(cell, name, messages)
+                  <div className="step-cell">{formatAsCode(cell, name, messages)}</div>
                 )}
               </td>
             ))}

@@ -20,7 +20,7 @@ export function explainCall(scenario, call, member: number) {
   const { text } = scenario.code
   const followed = followRun(scenario, text, registry).follow(call, member)
   const { explanation, steps } = followed
-  const at = decidingStep(followed, explanation)
+  const at = decidingStep(explanation)
   const marks = at === null ? [] : marksOfDecision({ text, followed, messages: en }, explanation, at)
   return {
     followed,

@@ -3,6 +3,7 @@ import { orThrow } from '../../../../../src/library/input.ts'
 import { readScenario } from '../../../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../../../src/sim/engine/registry.ts'
 import { nextCall } from '../../../../../src/sim/trace/queries/handler-calls.ts'
+import { slowTest } from '../../../../support/cases.ts'
 import { explainCall, traceOf } from './explain.ts'
 
 const MEMBER = 2
@@ -51,6 +52,11 @@ function onRound() {
 }`,
   )
 }
+
+test('a condition names ABSENT, as the variables do', () => {
+  const { marks } = merge('perMember(ABSENT)', 'if (memberList[id] !== ABSENT) memberList[id] = time')
+  expect(marks[0][1]).toBe('ABSENT !== ABSENT is false')
+})
 
 describe('a message that is refused', () => {
   test.each([
@@ -216,7 +222,7 @@ describe('a round', () => {
     expect(sentence).toBe('No line touches the entry for n2.')
   })
 
-  test('a reversed condition that crashes or never ends does no harm', () => {
+  slowTest('a reversed condition that crashes or never ends does no harm', () => {
     const statements = 'if (time < 0) while (true) {}\nif (time < 1) throw new Error("no")'
     expect(sweep(statements).sentence).toBe('No line touches the entry for n2.')
   })

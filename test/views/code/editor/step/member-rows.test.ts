@@ -20,8 +20,23 @@ test.each([
   ['a Map by sequence number', new Map([[41, 0]])],
   ['a record', { target: 1 }],
   ['a queue of updates', [{ id: 2 }, { id: 0 }]],
+  ['a partial view', [{ member: 2 }, { member: 0 }]],
 ])('%s is not keyed by member', (_, value) => {
   expect(sort(value)).toEqual({ rows: [], others: [{ name: 'x', value }] })
+})
+
+test('beside a perMember list, only a list with an entry for every member is keyed by member', () => {
+  const { rows, others } = sortVariables(
+    [
+      { name: 'heard', value: new Float64Array(3) },
+      { name: 'histories', value: [{ last: 1 }, { last: 2 }, { last: 3 }] },
+      { name: 'relays', value: [{ target: 2 }] },
+      { name: 'intervals', value: [250, 250] },
+    ],
+    3,
+  )
+  expect(rows.map(({ name }) => name)).toEqual(['heard', 'histories[…].last'])
+  expect(others.map(({ name }) => name)).toEqual(['relays', 'intervals'])
 })
 
 test('records have a row for each field, and an object shows the tables inside it', () => {

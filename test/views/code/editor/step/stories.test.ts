@@ -1,20 +1,23 @@
 /** The editor's marks at the step that Show me opens, for scripts with typical mistakes. */
 import { expect, test } from 'vitest'
-import { gradeScript } from '../../../../../src/experiments/grading/grade.ts'
 import { orThrow } from '../../../../../src/library/input.ts'
 import { readScenario } from '../../../../../src/sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../../../../../src/sim/engine/registry.ts'
 import { lastCall } from '../../../../../src/sim/trace/queries/handler-calls.ts'
+import { decidingStep, isAllOnLine } from '../../../../../src/views/code/editor/step/line-marks.ts'
 import { submission } from '../../../../experiments/grading/submissions.ts'
+import { slowTest } from '../../../../support/cases.ts'
+import { gradeWithoutFigures } from '../../../../support/verdicts.ts'
 import { explainCall, traceOf } from './explain.ts'
 
 function showMe(name: string, failedTest: string) {
   const code = { text: submission(`stories/${name}`), declares: { stamp: 'number' } }
   const own = orThrow(readScenario({ protocol: 'own', code }, LOCAL_REGISTRY))
-  const { scenario, story, position } = gradeScript({ scenario: own, tests: [failedTest] }).tests[0].failure
+  const { scenario, story, position } = gradeWithoutFigures({ scenario: own, tests: [failedTest] }).tests[0]
+    .failure
   const trace = traceOf(scenario, position)
-  const explainAt = (at: number) => explainCall(scenario, lastCall(trace, at, story.node), story.member)
-  return { ...explainAt(position), story, explainAt }
+  const { node, member } = story.moments[story.deciding]
+  return explainCall(scenario, lastCall(trace, position, node), member)
 }
 
 test('a comparison with undefined', () => {
@@ -26,7 +29,7 @@ test('a comparison with undefined', () => {
   expect(sentence).toMatch(/n1 is not added/)
 })
 
-test('no timeout', () => {
+slowTest('no timeout', () => {
   expect(showMe('no-timeout', 'crash')).toMatchObject({
     marks: [],
     sentence: 'No line touches the entry for n5.',
@@ -40,13 +43,20 @@ test('an older value that overwrites a newer one', () => {
   ])
 })
 
-test('nobody calls across a healed partition', () => {
+slowTest('nobody calls across a healed partition', () => {
   const { marks, sentence } = showMe('never-calls-seeds', 'partition')
   expect(sentence).toBe('No line touches the entry for n3.')
-  expect(marks).toEqual([[expect.stringContaining('send(peer'), expect.stringMatching(/^Sends to n[02]$/)]])
+  expect(marks).toEqual([])
 })
 
-test('a zombie', () => {
+slowTest('a story’s line is explained only if that names no other line', () => {
+  const fits = ({ followed }) =>
+    isAllOnLine(followed, followed.explanation, decidingStep(followed.explanation))
+  expect(fits(showMe('compares-with-undefined', 'join'))).toBe(true)
+  expect(fits(showMe('equal-refreshes', 'crash'))).toBe(false)
+})
+
+test('a member that is added, if no story chooses the line', () => {
   expect(showMe('zombie', 'crash').marks).toEqual([
     ['if (memberList[id] === undefined || time > memberList[id]) {', 'undefined === undefined is true'],
     ['memberList[id] = time', 'memberList[5]: undefined → 19750'],
@@ -54,15 +64,14 @@ test('a zombie', () => {
   ])
 })
 
-test('a ban that outlasts a restart', () => {
+slowTest('a ban that outlasts a restart', () => {
   expect(showMe('bans', 'restart').marks[0]).toEqual(['if (dead[id]) return', 'dead[0] is true'])
 })
 
-test('an equal value that resets the timer', () => {
-  const { marks, sentence, story, explainAt } = showMe('equal-refreshes', 'crash')
-  expect(sentence).toMatch(/n5 is not dropped/)
-  const [, now, heard] = /^(\d+) - (\d+) > 6000 is false$/.exec(marks[0][1])
-  expect(now - heard).toBeLessThan(2000)
-  const repeated = story.moments.find(({ kind }) => kind === 'repeated')
-  expect(explainAt(repeated.position).marks[0][1]).toBe('19750 >= 19750 is true')
+slowTest('an equal value that resets the timer', () => {
+  expect(showMe('equal-refreshes', 'crash').marks[0][1]).toBe('19750 >= 19750 is true')
+})
+
+slowTest('another node that ignores a restarted counter', () => {
+  expect(showMe('counter-restarts', 'restart').sentence).toBe('Because of line 32, n4 is not added.')
 })

@@ -1,0 +1,165 @@
+/** `grade --fill`: writes the marks into one column of a platform's sheet, and reports whatever it could not place. */
+import { showControls } from '../../sim/core/input/control-characters.ts'
+import type { Mark } from '../class/gradebook.ts'
+import type { Context } from '../context.ts'
+import { CliError, unwrap } from '../errors.ts'
+import { labelOf, notesOf, passedCount, type Row, type StudentRow } from '../grade-report.ts'
+import { nameOf, readBytes } from '../input.ts'
+import { type Match, matchStudents } from './match.ts'
+import { type Entry, numberIn, type Roster, rosterOf } from './roster.ts'
+import { readSheet, type Sheet } from './sheet.ts'
+
+interface FillOptions {
+  readonly path: string
+  readonly heading: string | undefined
+  readonly points: number | undefined
+}
+
+interface Result extends Match {
+  readonly row: StudentRow
+  /** As it is written in the sheet. */
+  readonly mark: string
+}
+
+/** Returns how many rows were filled. */
+export type PrintSheet = (marks: readonly Mark[]) => number
+
+/** @throws a `CliError` if the sheet or the column cannot be filled. */
+export async function prepareSheet(
+  { path, heading, points }: FillOptions,
+  context: Context,
+): Promise<PrintSheet> {
+  const source = nameOf(path)
+  const bytes = unwrap(await readBytes(path, context, false), source)
+  if (bytes.length === 0)
+    throw new CliError(
+      `${source} is empty. If you sent the output to the same file, the shell has emptied it: export it again, and choose another name after >.`,
+    )
+  const sheet = readSheet(bytes, source)
+  const roster = rosterOf(sheet)
+  if (!roster)
+    throw new CliError(
+      `${source} is not Moodle's grading worksheet, or the marks that Canvas, Blackboard or Brightspace exports. In Moodle, export from the assignment's submissions, not from the gradebook: choose "Download grading worksheet", after enabling it under the assignment's feedback types. The file's headings are:${list(sheet.headings)}`,
+    )
+  const column = findColumn(sheet, heading, source)
+  if (!roster.takesMarks(column))
+    throw new CliError(
+      `The column "${sheet.headings[column]}" is not for marks: ${roster.platform} does not import them from it.`,
+    )
+  if (column === 0) throw new CliError('The first column cannot be filled. Keep the order of the export.')
+
+  return (marks) => {
+    const decimalSign = decimalSignOf(sheet)
+    const format = (row: Row): string => String(pointsOf(row, points)).replace('.', decimalSign)
+    const matches = matchStudents(
+      marks.map(({ student }) => student),
+      roster,
+    )
+    const results = marks.map(({ row }, index) => ({ ...(matches[index] as Match), row, mark: format(row) }))
+    const cells = new Map(results.filter(isFilled).map((result) => [entryOf(result).index, result.mark]))
+    context.stdoutBytes(sheet.withCells(column, cells))
+    context.stderr(
+      `Filled "${showControls(sheet.headings[column] ?? '')}" in ${cells.size} of ${roster.entries.length} rows.\n`,
+    )
+    const fullMark = points ?? marks.find(({ row }) => row.tests.length > 0)?.row.tests.length
+    const maximum = roster.maximumOf(column)
+    if (fullMark && maximum && fullMark !== maximum)
+      context.stderr(
+        `A full mark is ${fullMark}, but the column's maximum is ${maximum}. To scale the marks, use --points ${maximum}.\n`,
+      )
+    context.stderr(describeFilled(results.filter(isFilled), column) + describeRest(results, roster))
+    return cells.size
+  }
+}
+
+/** A whole heading wins over the start of a longer one, as Moodle's "Grade" does over "Grade can be changed". */
+function findColumn({ headings }: Sheet, heading: string | undefined, source: string): number {
+  const wanted = heading?.trim().normalize().toLowerCase()
+  if (!wanted)
+    throw new CliError(`--fill needs --column, with one of the headings of ${source}:${list(headings)}`)
+  // "Lab 1" is not the start of "Lab 10" or "Lab 1.5".
+  const endsInNumber = (one: string): boolean => /^\d[.,]?\d/.test(one.slice(wanted.length - 1))
+  const starting = headings.filter((one) => one.toLowerCase().startsWith(wanted) && !endsInNumber(one))
+  const whole = starting.filter((one) => one.toLowerCase() === wanted)
+  const found = whole.length > 0 ? whole : starting
+  const [first] = found
+  if (first === undefined)
+    throw new CliError(`${source} has no column "${heading}". Its headings are:${list(headings)}`)
+  if (found.length > 1)
+    throw new CliError(`--column "${heading}" fits several headings of ${source}:${list(found)}`)
+  return headings.indexOf(first)
+}
+
+function isFilled({ problem, row }: Result): boolean {
+  return !problem && !row.limit
+}
+
+function entryOf({ entries }: Result): Entry {
+  return entries[0] as Entry
+}
+
+function describeFilled(filled: readonly Result[], column: number): string {
+  const byName: string[] = []
+  const replaced: string[] = []
+  const untested: string[] = []
+  const noted: string[] = []
+  for (const result of filled) {
+    const { by, row, mark } = result
+    const { label, cells } = entryOf(result)
+    const old = cells[column]
+    if (by === 'name') byName.push(`${label}: ${row.file}`)
+    if (old && numberIn(old) !== numberIn(mark)) replaced.push(`${label}: was ${old}, now ${mark}`)
+    if (row.tests.length === 0) untested.push(`${label}: ${row.reason}`)
+    if (notesOf(row).length > 0) noted.push(`${label}: ${notesOf(row).join('; ')}`)
+  }
+  return [
+    byName.length > 1 && byName.length === filled.length
+      ? `All ${byName.length} were matched by name, not by id.\n`
+      : section('These were matched by name, not by id:', byName),
+    section('These cells were overwritten:', replaced),
+    section('These get 0, because no test could run:', untested),
+    section('These have a note, which costs no points:', noted),
+  ].join('')
+}
+
+function describeRest(results: readonly Result[], roster: Roster): string {
+  const unfilled = roster.entries.flatMap((entry) => {
+    const claims = results.filter(({ entries }) => entries.includes(entry))
+    if (claims.some(isFilled)) return []
+    if (claims.some(({ problem }) => !problem)) return `${entry.label}: not graded`
+    return `${entry.label}: ${claims.length > 0 ? 'a submission below may be theirs' : 'no submission found'}`
+  })
+  const unmatched = results.flatMap(({ row, mark, problem }) => {
+    const facts = [
+      labelOf(row.student, row.studentId),
+      ...(row.limit ? [] : [`mark ${mark}`]),
+      ...notesOf(row),
+    ]
+    return problem ? `${facts.join(', ')}: ${problem}` : []
+  })
+  return (
+    section('These rows were left as they were:', unfilled) +
+    section('These submissions were not matched to a row. Enter their marks yourself:', unmatched)
+  )
+}
+
+/** Rounds to two decimals, as the platforms' own sheets do. */
+function pointsOf(row: Row, points: number | undefined): number {
+  const passed = passedCount(row)
+  if (points === undefined || passed === 0) return passed
+  return Math.round((100 * points * passed) / row.tests.length) / 100
+}
+
+/** Follows the numbers that the sheet already has. */
+function decimalSignOf({ rows }: Sheet): string {
+  const count = (pattern: RegExp): number => rows.flat().filter((cell) => pattern.test(cell)).length
+  return count(/^\d+,\d+$/) > count(/^\d+\.\d+$/) ? ',' : '.'
+}
+
+function section(title: string, lines: readonly string[]): string {
+  return lines.length > 0 ? `${title}${list(lines)}\n` : ''
+}
+
+function list(lines: readonly string[]): string {
+  return lines.map((line) => `\n  ${showControls(line)}`).join('')
+}

@@ -1,0 +1,45 @@
+/** The figure of a crash's detection: its time or, until all have detected it, how many have. */
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { countAware, countGivenUp } from '../../sim/trace/queries/detection.ts'
+import type { Detection } from '../trade-off.ts'
+import { compact, type Figure, NO_VALUE } from './figure.ts'
+
+/** A shorter time would read as 0.0 s. */
+const MIN_ROUNDED_MS = 50
+
+export function detectionFigure({ player }: Run, detection: Detection, t: Messages, before?: string): Figure {
+  const { figures } = t.controls
+  const { node, ms, last, isSampled } = detection
+  const { detected } = isSampled ? t.largeCluster.figures : figures
+  return {
+    label: ms ? detected(node) : figures.detecting(node),
+    value: describeDetection(detection, t),
+    link: ms && last ? { label: figures.showLast, onClick: () => player.revisit({ ...last, node }) } : null,
+    notes: compact([noteOn(detection, t), before]),
+  }
+}
+
+/** Picks the note without which the figure would mislead. */
+function noteOn(detection: Detection, { controls, largeCluster }: Messages): string | null {
+  const { ms, counts, wasPaused, headStart, hasRestarted, isSampled } = detection
+  const { notes } = controls.figures
+  if (ms === 0) return notes.already
+  if (ms !== null) return wasPaused ? notes.fromCrash : headStart && notes[headStart]
+  // Samples cannot tell whether all detected a crash in the moments before a restart.
+  if (isSampled && hasRestarted) return largeCluster.figures[counts ? 'lastSample' : 'noSample']
+  if (counts === null) return null
+  if (hasRestarted) return countGivenUp(counts) === 0 ? notes.restarted : notes.restartedMidway
+  if (counts.observers === 0) return notes.nobody
+  return countAware(counts) === 0 ? notes.unknown : null
+}
+
+export function describeDetection(detection: Detection, { clusterStatus, format }: Messages): string {
+  const { ms, counts, isSampled } = detection
+  // An upper bound must not be rounded down.
+  if (ms && isSampled) return format.roughly(Math.ceil(ms / 100) * 100)
+  if (ms) return ms < MIN_ROUNDED_MS ? format.duration(ms) : format.roughly(ms)
+  return counts === null || countAware(counts) === 0
+    ? NO_VALUE
+    : clusterStatus.upOf(countGivenUp(counts), countAware(counts))
+}

@@ -1,0 +1,51 @@
+/** Words an entry for where it stands alone. A protocol's `Columns.summary` overrides these defaults. */
+import { isFailed } from '../../sim/core/members/belief.ts'
+import { type EntrySummary, type MemberListRow, NOT_LISTED } from '../lists/member-lists.ts'
+import type { Columns, Source } from './presenter.ts'
+import { isTimestamp } from './stamps.ts'
+
+/** After one of these, a false positive need not come from a message that was merely late or lost. */
+const OTHER_CAUSES = new Set([
+  ...['cut', 'one-way', 'firewall', 'partition', 'swizzle', 'freeze'],
+  ...['offset', 'drift', 'garble', 'flip', 'remove', 'conflict'],
+])
+
+export function summaryOf(
+  source: Source,
+  columns: Columns,
+  observer: number,
+  row: MemberListRow,
+  isInTrouble: boolean,
+): EntrySummary {
+  const { run, t } = source
+  const { belief, member, value, leftMs } = row
+  const mark = isTimestamp(run.protocol) ? t.picture.timestamp : t.picture.counter
+  const hasStamp = value !== NOT_LISTED
+  const held = hasStamp ? [...t.sentences.holds(columns.headings.value, value), mark(value)] : []
+  const time = leftMs === null ? null : t.format.countdown(leftMs)
+  // A lesson about one entry follows its stamp, and leaves the time to the bar.
+  const isAsked = hasStamp && columns.drains && run.viewState.get().oneRow
+
+  let evidence: EntrySummary['evidence'] = held
+  if (isAsked && observer !== member) evidence = held
+  else if (isFailed(belief)) evidence = t.sentences.presumedDead
+  else if (isInTrouble && observer === member) evidence = []
+  else if ((isInTrouble || !hasStamp) && leftMs !== null) evidence = t.sentences.givesUp(leftMs)
+  const plain: EntrySummary = {
+    number: hasStamp && columns.drains ? mark(value) : '',
+    evidence,
+    timer: time === null ? [] : [t.lists.left(time), time],
+    misledBy: 'lateUpdate',
+  }
+  const summary = { ...plain, ...columns.summary?.(observer, row, held, isInTrouble) }
+  if (!isFailed(belief)) return summary
+
+  const { scenario, clockOf } = run.schedule
+  const { tick } = source.frame
+  // A script may judge by any rule.
+  if (scenario.code) return { ...summary, evidence, misledBy: undefined }
+  if (!scenario.actions.some(({ at, kind }) => at < tick && OTHER_CAUSES.has(kind))) return summary
+  const aheadMs = clockOf(observer).at(tick) - clockOf(member).at(tick)
+  const isSkewed = isTimestamp(run.protocol) && aheadMs >= Number(scenario.params.tFailMs)
+  return { ...summary, misledBy: isSkewed ? 'clocks' : undefined }
+}

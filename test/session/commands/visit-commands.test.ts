@@ -1,0 +1,155 @@
+/** What survives a visit, a nested visit and a reload. */
+import { describe, expect, test } from 'vitest'
+import { parseRunFile } from '../../../src/session/share/file.ts'
+import { visitOf } from '../../../src/session/visits.ts'
+import { scenarioOf } from '../../support/play.ts'
+import { openSmallRun, pictureOf } from '../../support/small-run.ts'
+
+const KINDS = ['lesson', 'failure', 'finding']
+const other = (nodes: number) => scenarioOf({ nodes, actions: [{ kind: 'kill', node: 1, at: 30 }] })
+const isVisiting = (run, kind) => visitOf(run.store.get(), kind) !== undefined
+
+async function visit(run, kind, scenario = other(3)) {
+  if (kind !== 'lesson') return run.visit({ kind, scenario })
+  await run.visit({ kind })
+  await run.load(scenario)
+}
+
+async function playedRun() {
+  const { run } = openSmallRun()
+  await run.player.seek(70)
+  await run.act({ kind: 'kill', node: 2 })
+  return run
+}
+
+function placeOf(run) {
+  const { scenario, branches, branch } = run.store.get()
+  return [scenario, run.wantedTick, run.digest(), branches[branch].name]
+}
+
+async function reloaded(left, run = openSmallRun().run) {
+  const saved = parseRunFile(left.fileText().value, left.loadRegistry).value
+  await run.openSaved({ ...saved, visits: JSON.parse(JSON.stringify(left.store.get().visits)) }, true)
+  return run
+}
+
+describe.each(KINDS)('a visit to a %s', (kind) => {
+  test('returns to the same place, after a fault, a setting and a second visit', async () => {
+    const run = await playedRun()
+    run.rename(0, 'Mine')
+    const before = placeOf(run)
+    await visit(run, kind)
+    await run.player.seek(60)
+    await run.act({ kind: 'kill', node: 2, at: 10 })
+    await run.rerun((base) => ({ ...base, seed: 99 }))
+    await visit(run, kind, other(4))
+    await run.leave(kind, [other(3), other(4)])
+    expect(placeOf(run)).toEqual(before)
+    expect(isVisiting(run, kind)).toBe(false)
+    expect(run.store.get().branches).toHaveLength(5)
+  })
+
+  test('keeps a run that was never played, without naming it', async () => {
+    const { run } = openSmallRun()
+    const { scenario } = run.store.get()
+    await visit(run, kind)
+    expect(run.store.get().branches[0]).toMatchObject({ scenario, name: null })
+    await run.leave(kind)
+    expect(run.store.get().scenario).toEqual(scenario)
+  })
+
+  test('restores the view, unless the user is debugging', async () => {
+    const run = await playedRun()
+    run.viewState.set({ view: 'matrix' })
+    await visit(run, kind)
+    run.viewState.set({ view: 'table', present: true })
+    await run.leave(kind)
+    expect(run.viewState.get()).toMatchObject({
+      view: kind === 'failure' ? 'table' : 'matrix',
+      present: true,
+    })
+  })
+
+  test.each(KINDS.filter((inner) => inner !== kind))('outlasts a nested %s and a reload', async (inner) => {
+    const left = await playedRun()
+    const own = placeOf(left)
+    await visit(left, kind)
+    await left.player.seek(45)
+    const outer = placeOf(left)
+    await visit(left, inner, scenarioOf({ nodes: 4 }))
+    // A frame's backup opens beside another run, so its branches get new ids.
+    for (const run of [await reloaded(left), await reloaded(left, await playedRun()), left]) {
+      await run.leave(inner)
+      expect(placeOf(run)).toEqual(outer)
+      await run.leave(kind)
+      expect(placeOf(run)).toEqual(own)
+    }
+  })
+
+  test('goes on in an unrelated run only if it is a lesson', async () => {
+    const run = await playedRun()
+    await visit(run, kind)
+    await run.load({ nodes: 7 })
+    await run.leave(kind)
+    expect(run.store.get().branch).toBe(kind === 'lesson' ? 0 : 2)
+  })
+
+  test('is not written to a file', async () => {
+    const run = await playedRun()
+    await visit(run, kind)
+    expect(run.fileText().value).not.toContain('visit')
+  })
+})
+
+test('lessons in a row leave no branch, undo step or speed behind', async () => {
+  const run = await playedRun()
+  run.player.setSpeed(2)
+  const { branches: _, ...before } = pictureOf(run)
+  const { history } = run.store.get()
+  let leaving: unknown
+  for (const nodes of [3, 4, 5]) {
+    await visit(run, 'lesson', other(nodes))
+    run.player.setSpeed(8)
+    // The page does not await this before it opens the next lesson.
+    leaving = run.leave('lesson', [other(nodes)])
+  }
+  await leaving
+  const { branches, ...now } = pictureOf(run)
+  expect(now).toEqual(before)
+  expect(branches).toMatchObject([{ name: null, scenario: before.scenario }])
+  expect(run.store.get().history).toEqual(history)
+  expect(run.player.store.get().roundsPerSecond).toBe(2)
+})
+
+test('after a reload within a lesson, its comparison and story stay out of the original run', async () => {
+  const { run: left } = openSmallRun()
+  const [{ scenario }, before] = [left.store.get(), left.viewState.get()]
+  await visit(left, 'lesson')
+  const twin = { changes: [{ name: 'nodes', value: 4 }], brief: true }
+  left.viewState.set({ twin, story: { rangeMs: [0, 500] }, muted: ['stale'] })
+  const run = await reloaded(left)
+  // The lesson starts again.
+  await run.visit({ kind: 'lesson' })
+  await run.leave('lesson', [other(3)])
+  expect(run.store.get().scenario).toEqual(scenario)
+  expect(run.viewState.get()).toEqual(before)
+})
+
+test('a dropped branch does not pass its visit on to the next one with its id', async () => {
+  const run = await playedRun()
+  await visit(run, 'failure')
+  const drag = {}
+  await run.rerun((base) => ({ ...base, seed: 99 }), drag)
+  await run.rerun((base) => base, drag)
+  expect(isVisiting(run, 'failure')).toBe(true)
+  await run.load({ nodes: 7 })
+  expect(isVisiting(run, 'failure')).toBe(false)
+})
+
+test('a visit says whether the user has moved on, and is stored once however often it is repeated', async () => {
+  const run = await playedRun()
+  const [isThere] = await Promise.all([visit(run, 'failure'), run.load({ nodes: 7 })])
+  expect(isThere).toBe(false)
+  for (let times = 0; times < 3; times++) expect(await visit(run, 'failure')).toBe(true)
+  expect(run.store.get().visits).toHaveLength(2)
+})

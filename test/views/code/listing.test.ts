@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest'
+import { en } from '../../../src/locales/en.ts'
+import { PROTOCOL_LISTINGS } from '../../../src/sim/script/listings/registry.ts'
+import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
+import { tokenizeLine } from '../../../src/views/code/tokens.ts'
+
+test('each function of the timestamps listing has a note on the original', () => {
+  const names = [...TIMESTAMPS.matchAll(/^function (\w+)\(/gm)].map(([, name]) => name)
+  expect(Object.keys(en.codeView.original.notes)).toEqual(['variables', ...names])
+})
+
+test('the tokens of any line concatenate to that line', () => {
+  const lines = [
+    ...PROTOCOL_LISTINGS.flatMap(({ text }) => text.split('\n')),
+    "send('never closed",
+    'a /b/ c // and so on',
+    '€ 1_000.5 `x` $y(',
+    '',
+  ]
+  for (const line of lines) expect(tokenizeLine(line).join('')).toBe(line)
+  expect(tokenizeLine("Call(id) !== 3 // 'no'")).toEqual([
+    'Call',
+    '(',
+    'id',
+    ') ',
+    '!==',
+    ' ',
+    '3',
+    ' ',
+    "// 'no'",
+  ])
+})
