@@ -22,8 +22,9 @@ const CHUNKS = [
   { name: 'page', tags: ['$initial' as const] },
   // What the languages import. In a later chunk it would make the first words wait for all of that chunk.
   { name: 'format', test: /src\/(locales\/(format|fault-labels)|sim\/core\/input\/input-path)\.ts/ },
-  // A deflated link waits for this before the page starts.
-  { name: 'deflate', test: /src\/session\/share\/deflate\.ts/ },
+  // A deflated link waits for this before the page starts. `short-link.ts` makes it import the entry. Otherwise Rolldown
+  // would move the helpers that both use into a chunk of their own, and the first screen would wait for that too.
+  { name: 'deflate', test: /src\/session\/share\/(deflate|short-link)\.ts/ },
   { name: 'playground', test: isPlayground },
   { name: 'lessons', test: /src\/app\/lessons\/(?!exercises)/ },
   // Lessons and exercises come with their texts in every language, so they load only when one is opened.
