@@ -1,6 +1,7 @@
 /** The timeout's line is a handle in the age chart, the histogram of ages and the dial. */
 import type { Locator } from '@playwright/test'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { waitForLayout } from './frames.ts'
 
 const SCENARIO = {
   nodes: 12,
@@ -202,6 +203,12 @@ test('the guide’s steps about the timeout are done with the handle', async ({ 
     await expect.poll(() => centreOf(knob)).toEqual([x, y + dy].map((at) => expect.closeTo(at, -0.5)))
     await page.mouse.up()
   }
+  await dragBy(62)
+  await expect(root).toHaveAttribute('data-guide', 'mistaken')
+  // The first timeout must not bring back the steps before it.
+  await call(page, 'undo')
+  await expect(root).toHaveAttribute('data-guide', 'shorten')
+  await waitForLayout(page)
   await dragBy(62)
   for (const step of ['mistaken', 'accused']) {
     await expect(root).toHaveAttribute('data-guide', step)

@@ -79,7 +79,8 @@ export function Guide({ run: handle, children }: RunProps & { readonly children:
   const timeoutMs = Number(params.tFailMs)
   const tooShortMs = useStore(page.guide, (state) => state.tooShortMs)
   const hasConcluded = useStore(page.guide, (state) => state.hasConcluded)
-  const now = useGuideStep(run, tooShortMs)
+  const hasShortened = useStore(page.guide, (state) => state.countedTick > 0)
+  const now = useGuideStep(run, guideStepOf(run, tooShortMs, hasShortened))
   const verdict = now?.verdict
   useEffect(() => {
     if (verdict) page.guide.set({ tooShortMs: timeoutMs })
@@ -251,10 +252,9 @@ function useIsFollowed(step: GuideStep | null, playing: boolean): boolean {
  * Keeps the step while a change is computed. The old run with the new topic would bring back an earlier prompt.
  * Going back in the run never advances it.
  */
-function useGuideStep(run: Run, tooShortMs: number | null): ReturnType<typeof guideStepOf> {
+function useGuideStep(run: Run, now: ReturnType<typeof guideStepOf>): typeof now {
   const { scenario, wantedScenario } = run.store.get()
   const tick = run.player.store.get().cursorTick
-  const now = guideStepOf(run, tooShortMs)
   const held = useRef({ scenario, tick, isRewound: false, shown: now, resting: now?.step })
   const last = held.current
   if (scenario !== wantedScenario && scenario === last.scenario) return last.shown

@@ -35,10 +35,14 @@ export const NODE_TO_KILL = 4
 const NODE_TO_FOLLOW = 0
 
 /**
- * Returns the current step; null while the user is off the guided path. `tooShortMs` is the timeout under which the
- * user has watched a false positive, which is the one thing that the run does not tell.
+ * Returns the current step; null while the user is off the guided path. The other arguments are what the run does not
+ * tell: the timeout under which the user has watched a false positive, and whether they have caused any.
  */
-export function guideStepOf(run: Run, tooShortMs: number | null = null): Suggestion | null {
+export function guideStepOf(
+  run: Run,
+  tooShortMs: number | null = null,
+  hasShortened = false,
+): Suggestion | null {
   if (!capabilitiesOf(run).hasTrace) return null
   const { scenario, branches } = run.store.get()
   const { nodes, params, actions } = scenario
@@ -56,7 +60,7 @@ export function guideStepOf(run: Run, tooShortMs: number | null = null): Suggest
   }
   if (!sameScenario(settings, opening)) return null
   if (!isEnlarged) return detectionStepOf(run)
-  return params.tFailMs === tFailMs && tooShortMs === null
+  return params.tFailMs === tFailMs && tooShortMs === null && !hasShortened
     ? accuracyStepOf(run)
     : tradeOffStepOf(run, tooShortMs)
 }
