@@ -85,7 +85,7 @@ for (const viewport of [
     await expect(caption).toContainText(`${observer} gets a new timestamp for ${member}`)
     await page.getByRole('slider', { name: 'Timeout', exact: true }).fill('2000')
     await guide.getByRole('button', { name: 'Kill n4 to measure it' }).click()
-    await expect(guide).toContainText('at a price: detecting the real failure took 1.8 s')
+    await expect(guide).toContainText('but slower detection. Here it took 1.8 s')
     await expect(page.locator('.first-lesson')).toHaveCount(0)
     if (viewport.width > 390) await expect(arrange).toBeVisible()
   })

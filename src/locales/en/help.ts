@@ -102,7 +102,7 @@ export const enGuide = {
       `Even with ${timeout}, some timestamps arrive too late, so false positives remain.`,
     price: ({ timeout, detectionTime }: GuideFacts): string =>
       detectionTime
-        ? `Fewer false positives come at a price: detecting the real failure took ${detectionTime}.`
+        ? `A longer timeout means fewer false positives, but slower detection. Here it took ${detectionTime}.`
         : `A longer timeout means fewer false positives. The price: a real failure now goes undetected for about ${timeout}.`,
   },
   /** What to click, by control. */

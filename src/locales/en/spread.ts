@@ -124,7 +124,7 @@ export const enSpread = ({ number, plural }: Format) => {
       ages: {
         heading: 'How old the timestamps are',
         summary: (count: number, share: string): string =>
-          `In the last ${rounds(count)}, ${share} of the rows for running members were stale.`,
+          `Sampled once a round for the last ${rounds(count)}, ${share} of the rows for running members were stale.`,
         axis: 'age of a row’s timestamp',
         bar: (from: string, to: string, share: string): string =>
           `${from} to ${to} old: ${share} of the rows`,

@@ -82,7 +82,7 @@ export const zhGuide: typeof enGuide = {
     lengthen: ({ timeout }) => `即使等 ${timeout}，仍有时间戳来得太晚，所以还有误报。`,
     price: ({ timeout, detectionTime }) =>
       detectionTime
-        ? `超时越长，误报越少。代价是：检测到真正的故障用了 ${detectionTime}。`
+        ? `超时越长，误报越少，但检测越慢。这次检测到故障用了 ${detectionTime}。`
         : `超时越长，误报越少。代价是：真正的故障现在要过约 ${timeout}才会被检测到。`,
   },
   asks: {

@@ -104,7 +104,8 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       },
       ages: {
         heading: '时间戳有多旧',
-        summary: (count, share) => `最近 ${number(count)} 轮，运行中成员的记录有 ${share} 被标记为过期。`,
+        summary: (count, share) =>
+          `最近 ${number(count)} 轮每轮抽样一次，运行中成员的记录有 ${share} 被标记为过期。`,
         axis: '时间戳距今多久',
         bar: (from, to, share) => `距今 ${from}到 ${to}：占 ${share}`,
         timeout: (time) => `超时：${time}`,
