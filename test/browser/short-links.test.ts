@@ -27,6 +27,7 @@ test('Share deflates a long link, which opens when it is followed, typed or past
   for (const open of [() => openPage(page, link), () => page.goto(link), () => paste(page, link)]) {
     await open()
     await expect.poll(() => call(page, 'digest')).toBe(digest)
+    expect(await call(page, 'link'), 'programs decode it').toContain('#run=')
     await call(page, 'load', { nodes: 2 })
     await expect(page).toHaveURL(/#run=/)
   }

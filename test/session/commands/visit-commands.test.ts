@@ -121,6 +121,18 @@ test('lessons in a row leave no branch, undo step or speed behind', async () => 
   expect(run.player.store.get().roundsPerSecond).toBe(2)
 })
 
+test('no undo step leads to a lesson’s discarded branch', async () => {
+  const { run } = openSmallRun()
+  for (const seed of [98, 99]) await run.rerun((base) => ({ ...base, seed }))
+  await visit(run, 'lesson')
+  // The step that leaves the lesson takes the place of one of the user's own.
+  for (let steps = 0; steps < 3; steps++) await run.undo()
+  await run.switchBranch(3)
+  await run.leave('lesson', [other(3)])
+  expect(run.store.get()).toMatchObject({ branch: 2, history: [{ branch: 0 }], undone: [] })
+  expect(run.store.get().branches).toHaveLength(3)
+})
+
 test('after a reload within a lesson, its comparison and story stay out of the original run', async () => {
   const { run: left } = openSmallRun()
   const [{ scenario }, before] = [left.store.get(), left.viewState.get()]
