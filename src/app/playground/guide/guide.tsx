@@ -250,7 +250,7 @@ function useIsFollowed(step: GuideStep | null, playing: boolean): boolean {
 
 /**
  * Keeps the step while a change is computed. The old run with the new topic would bring back an earlier prompt.
- * Going back in the run never advances it.
+ * Going back in the run advances it only onto a false positive, as its own button does.
  */
 function useGuideStep(run: Run, now: ReturnType<typeof guideStepOf>): typeof now {
   const { scenario, wantedScenario } = run.store.get()
