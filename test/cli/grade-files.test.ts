@@ -163,6 +163,7 @@ describe('the rows', () => {
         'ada.js': PASSES,
         'bob.js': PASSES,
         'submissions.zip': zipOf({ 'ada.js': PASSES, 'bob.js': BROKEN }),
+        '2026.tar.gz': '',
       },
       ['ada.js', 'bob.js'],
       0,

@@ -56,11 +56,13 @@ const PICTURE = /\.(png|jpe?g|gif|svg|webp|avif|heic|bmp|tiff?)$/i
 const ATTEMPT_NUMBER = /(?<!\d)\d\d?$/
 /** Words for a version or a part of someone's work, and for the teacher's material. */
 const GENERIC_NAME =
-  /^(draft|final|old|new|backup|v|version|part|code|src|report|handout|assignment|task|instruction|screenshot|picture|image|img|figure|fig|asset)s?[ _-]?\d{0,2}$/i
+  /^(draft|final|old|new|v|version|part|code|src|report|starter|skeleton|assignment|task|instruction|screenshot|picture|image|img|figure|fig|asset)s?[ _-]?\d{0,2}$/i
+/** These are nobody's name, so they count anywhere, as in `lab3-handout` or `backup-2027-01-30`. */
+const GENERIC_WORD = /handout|backup/i
 
 /**
  * Looks inside a folder or zip file that may be a class, one student's work, or a wrapper around either.
- * With a single script, or only versions of one, it is taken for one student's unless it `isClass`.
+ * With a single script, it is taken for one student's unless it `isClass`.
  */
 export function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Item[] {
   const whole = wholeItem(node)
@@ -72,7 +74,6 @@ export function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Item[]
   }
   if (isProject(folder)) return [whole]
   const items = itemsOfClass(folder, onNote)
-  if (!isClass && areVersions(items)) return [whole]
   const owned = items.filter(({ owner }) => owner)
   const owner = owned[0]?.owner
   if (!owner) return isClass && items.some(({ author }) => author) ? items : [whole]
@@ -94,12 +95,7 @@ export function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Item[]
 
 /** Whether a name, such as `old.zip` or `screenshots`, is not a person's. */
 export function isGenericName(name: string): boolean {
-  return GENERIC_NAME.test(stemOf(name))
-}
-
-function areVersions(items: readonly Item[]): boolean {
-  const work = items.filter(({ node, owner }) => owner || hasScript(node))
-  return work.length > 1 && work.every(({ node }) => isGenericName(node.name))
+  return GENERIC_NAME.test(stemOf(name)) || GENERIC_WORD.test(name)
 }
 
 function wholeItem(node: TreeNode): Item {
@@ -120,7 +116,10 @@ function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): It
   if (hasSections)
     onNote(`Took the folders in ${folder.path} for sections, and each folder in those for a student.`)
   const sources = work.filter((node) => isSourceOf(node, work))
-  const areScriptsLoose = hasUnzippedWork && work.every((node) => !isContainer(node) || extras.includes(node))
+  // Several such zip files are students' own, beside the files that they were given to start from.
+  const source = sources.length === 1 ? sources[0] : undefined
+  const areScriptsLoose =
+    hasUnzippedWork && work.filter(isContainer).every((node) => node === source || extras.includes(node))
 
   const items = children.flatMap((node): Item | Item[] => {
     const owner = ownerOf(node, identities.get(node.name))
@@ -128,12 +127,10 @@ function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): It
     const inside = contentsOf(node)
     if (inside && ((hasSections && work.includes(node)) || holdsStudents(inside)))
       return itemsOfClass(inside, onNote, true)
-    // Several such zip files are students' own, beside the files that they were given to start from.
-    if (inside && sources.length === 1 && sources.includes(node))
-      return itemsOfClass(unwrapped(inside), onNote, true)
+    if (inside && node === source) return itemsOfClass(unwrapped(inside), onNote, true)
+    if (extras.includes(node)) return { node, owner: null, skipReason: NOT_A_STUDENT }
     const isDocument = !isFolderNode(node) && !isArchive(node) && !work.includes(node)
     const isAside = isDocument || (areScriptsLoose && !work.includes(node) && isArchiveOrPictures(node))
-    if (extras.includes(node)) return { node, owner: null, skipReason: NOT_A_STUDENT }
     if (!isAside) return wholeItem(node)
     const isStudents = !isDocument || (!hasSections && !TEACHERS_FILE.test(node.name))
     const author = (isStudents && wholeItem(node).owner) || undefined

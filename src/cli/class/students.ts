@@ -123,8 +123,7 @@ async function readNamedFile(path: string, context: Context): Promise<Submission
 function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradebook: boolean): Item[] {
   // A lone folder or zip file with a name like Canvas's may be the whole class.
   const identities = identitiesIn(roots.filter((root) => roots.length > 1 || !isContainer(root)))
-  const divided = new Map<TreeNode, Item[]>()
-  const all = roots.flatMap((root): Item | Item[] => {
+  return roots.flatMap((root): Item | Item[] => {
     const owner = ownerInPath(root.path) ?? ownerOf(root, identities.get(root.name) ?? identityIn(root.name))
     const whole = { node: root, owner: owner ?? ownerNamed(root.path, root) }
     if (owner || !isContainer(root)) return whole
@@ -134,17 +133,12 @@ function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradeboo
     if (roots.length === 1 || items.some(({ owner }) => owner?.platform)) return items
     // In `class/*`, the argument names the student better than a folder inside it does.
     if (countOwners(items) < 2) return items.map((item) => ({ ...item, owner: whole.owner }))
-    divided.set(root, items)
+    if (isGradebook)
+      onNote(
+        `Took ${root.path} for several students' work. If it is one student's, give only the folder around it.`,
+      )
     return items
   })
-  // Among single students' folders, one with several loose scripts may be a student's too.
-  if (isGradebook && divided.size < roots.length)
-    for (const [{ path }, items] of divided)
-      if (items.some(({ node, owner }) => owner && !isContainer(node)))
-        onNote(
-          `Took ${path} for several students' work. If it is one student's, give only the folder around it.`,
-        )
-  return all
 }
 
 /** A pattern may reach into a student's folder. */

@@ -204,7 +204,12 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
     ['ada/draft/g.js', 'ada/final/g.js', 'bob/lab/g.js'],
     { ada: 2, bob: 1 },
   ],
-  'one student’s versions': [['ada/draft/g.js', 'ada/final/g.js', 'ada/v3.zip'], { ada: 2 }],
+  'sections with a handout that is named after the lab': [
+    ['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js', 'Lab3-handout.tar.gz'],
+    { ada: 1, bob: 1, cy: 1 },
+  ],
+  'a script with a dated backup': [['ada/g.js', 'ada/backup-2027-01-30.zip'], { ada: 1 }],
+  'starter code beside folders': [['ada/g.js', 'bob/g.js', 'starter.zip'], { ada: 1, bob: 1 }],
   'zip files beside one script': [
     ['class/ada.js', 'class/bob.zip', 'class/cy.zip'],
     { ada: 1, bob: 1, cy: 1 },
@@ -398,13 +403,11 @@ describe('standard error', () => {
     expect(Object.fromEntries(await studentsIn(section))).toEqual({ ada: 1, bob: 1 })
   })
 
-  test.each([
-    [['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js'], /^$/],
-    [['A/ada.js', 'A/bob.js', 'B/cy.js', 'B/di.js'], /^$/],
-    [['A/gossip.js', 'A/util.js', 'B/gossip.js'], /A for several students' work/],
-  ])('doubts the arguments of %j only if they may be students', async (names, note) => {
-    const folder = folderWith(different(...names))
-    expect(await notesAbout(join(folder, 'A'), join(folder, 'B'))).toMatch(note)
+  test('says if an argument was taken for several students, even if every argument was', async () => {
+    const folder = folderWith(different('A/gossip.js', 'A/util.js', 'B/gossip.js', 'B/util.js'))
+    expect(await notesAbout(join(folder, 'A'), join(folder, 'B'))).toMatch(
+      /A for several students' work.*\n.*B for several/,
+    )
   })
 
   test.each([
