@@ -47,7 +47,7 @@ function claimOf(student: Person, roster: Roster, knowsIds: boolean): Match {
   }
   const [entry] = entries
   if (entry && contradicts(student, entry, named, roster))
-    return { by: 'id', entries: named, problem: `this id belongs to ${entry.name}` }
+    return { by: 'id', entries: named, problem: `this id belongs to ${entry.name || entry.label}` }
   const ids = new Set(entries.map(({ id }) => id))
   if (ids.size > 1) return { by: 'id', entries, problem: `the file's name fits ${[...ids].join(' and ')}` }
   if (entry) return { by: 'id', entries }
@@ -72,16 +72,14 @@ function contradicts(
   roster: Roster,
 ): boolean {
   // Blackboard's download has only the user name.
-  if (id === null || entry.name === '' || named.includes(entry)) return false
+  if (id === null || named.includes(entry)) return false
+  // Moodle has a group's name in a column after the participant's.
+  const namesGroup = ({ cells }: Entry): boolean => cells.slice(2).some((cell) => isSameName(name, cell))
+  if (platform === 'Moodle' && roster.entries.some(namesGroup)) return true
+  if (entry.name === '') return false
   // With anonymous marking, Moodle's download has the word from the identifier in place of a name.
   const letters = (text: string): string => wordsOf(text).join('').replace(/\d/g, '')
   if (letters(name) === '' || (platform === 'Moodle' && letters(name) === letters(entry.cells[0] ?? '')))
     return false
-  // Moodle has a group's name in a column after the participant's.
-  const isGroup = roster.entries.some(({ cells }) => cells.slice(2).some((cell) => isSameName(name, cell)))
-  return (
-    named.length > 0 ||
-    (platform === 'Moodle' && isGroup) ||
-    !maySharePart(name, entry.name, platform === 'Canvas')
-  )
+  return named.length > 0 || !maySharePart(name, entry.name, platform === 'Canvas')
 }

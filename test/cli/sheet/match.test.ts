@@ -113,6 +113,10 @@ test('the number of a group in Moodle is not a participant’s', () => {
   ])
   const chinese = [lines[0], 'Participant 7,王芳,,Blue,']
   expect(rowsOf(chinese, 'Moodle', 'Blue/7')).toEqual(['this id belongs to 王芳'])
+  const numbered = [lines[0], 'Participant 7,Ada,,1,', 'Participant 8,Bob,,2,']
+  expect(rowsOf(numbered, 'Moodle', '2/7')).toEqual(['this id belongs to Ada'])
+  const anonymous = ['Identifier,Status,Group,Grade', 'Participant 7,,Red,', 'Participant 8,,Blue,']
+  expect(rowsOf(anonymous, 'Moodle', 'Blue/7')).toEqual(['this id belongs to Participant 7'])
 })
 
 test.each(['Last Name,First Name,Username,Lab |12', 'Nachname,Vorname,Benutzername,Lab |12'])(
