@@ -42,10 +42,8 @@ export async function prepareSheet(
       `${source} is not Moodle's grading worksheet, or the marks that Canvas, Blackboard or Brightspace exports. In Moodle, export from the assignment's submissions, not from the gradebook: choose "Download grading worksheet", after enabling it under the assignment's feedback types. The file's headings are:${list(sheet.headings)}`,
     )
   const column = findColumn(sheet, heading, source)
-  if (!roster.takesMarks(column))
-    throw new CliError(
-      `The column "${sheet.headings[column]}" is not for marks: ${roster.platform} does not import them from it.`,
-    )
+  if (roster.keyColumns.includes(column))
+    throw new CliError(`The column "${sheet.headings[column]}" is not for marks: it names the students.`)
   if (column === 0) throw new CliError('The first column cannot be filled. Keep the order of the export.')
 
   return (marks) => {

@@ -7,8 +7,8 @@ import type { Sheet } from './sheet.ts'
 export interface Roster {
   readonly platform: Platform
   readonly entries: readonly Entry[]
-  /** Whether the platform imports marks from a column. */
-  takesMarks(column: number): boolean
+  /** The columns of the id and the name. */
+  readonly keyColumns: readonly number[]
   /** Returns the highest mark of a column, if the sheet states it. */
   maximumOf(column: number): number | null
 }
@@ -31,8 +31,6 @@ interface Format {
   columnsIn(sheet: Sheet): { readonly id: number; readonly name: readonly number[] } | null
   /** What the sheet has before an id. */
   readonly idPrefix?: RegExp
-  /** Whether the importer ignores a column. */
-  ignores?(sheet: Sheet, column: number): boolean
   maximumIn(sheet: Sheet, column: number): string | undefined
 }
 
@@ -50,9 +48,11 @@ const FORMATS: readonly Format[] = [
       const name = columnsCalled(sheet, 'Student', 'FirstName', 'LastName')
       return id !== undefined && name.length > 0 ? { id, name } : null
     },
-    // In English, it says "(read only)".
-    ignores: (sheet, column) => canvasHeadCells(sheet, column).some((cell) => /^[(（].+[)）]$/.test(cell)),
-    maximumIn: (sheet, column) => canvasHeadCells(sheet, column).find((cell) => numberIn(cell) !== null),
+    maximumIn(sheet, column) {
+      const [id = 0] = columnsCalled(sheet, 'ID')
+      // The points possible are in one of the rows without an id.
+      return sheet.rows.find((cells) => !cells[id] && numberIn(cells[column]) !== null)?.[column]
+    },
   },
   {
     platform: 'Brightspace',
@@ -93,26 +93,8 @@ const FORMATS: readonly Format[] = [
       return { id: 0, name: headings[1] === 'Status' ? [] : [1] }
     },
     idPrefix: /^\D+/,
-    ignores: (sheet, column) => (moodleGradeColumn(sheet) ?? column) !== column,
     maximumIn: ({ rows }, column) => rows[0]?.[column + 1],
   },
-]
-
-/** Further columns that describe a student, or end a row. */
-const OTHER_KEYS = [
-  'SIS User ID',
-  'SIS Login ID',
-  'Integration ID',
-  'Root Account',
-  'Section',
-  'Student ID',
-  'ID number',
-  'Username',
-  'Email',
-  'Email address',
-  'End-of-Line Indicator',
-  'Last Access',
-  'Availability',
 ]
 
 /**
@@ -120,7 +102,7 @@ const OTHER_KEYS = [
  * @throws a `CliError` if the export lacks what is needed to find the students.
  */
 export function rosterOf(sheet: Sheet): Roster | null {
-  for (const { platform, columnsIn, idPrefix = '', ignores, maximumIn } of FORMATS) {
+  for (const { platform, columnsIn, idPrefix = '', maximumIn } of FORMATS) {
     const columns = columnsIn(sheet)
     if (!columns) continue
     const entries = sheet.rows.flatMap((cells, index) => {
@@ -134,11 +116,10 @@ export function rosterOf(sheet: Sheet): Roster | null {
         ? { index, cells, id: id.replace(idPrefix, ''), name, label: name ? labelOf(name, id) : id }
         : []
     })
-    const keyColumns = [columns.id, ...columns.name, ...columnsCalled(sheet, ...OTHER_KEYS)]
     return {
       platform,
       entries,
-      takesMarks: (column) => !keyColumns.includes(column) && !ignores?.(sheet, column),
+      keyColumns: [columns.id, ...columns.name],
       maximumOf: (column) => numberIn(maximumIn(sheet, column)),
     }
   }
@@ -148,21 +129,6 @@ export function rosterOf(sheet: Sheet): Roster | null {
 /** Reads a number with a decimal point or comma. */
 export function numberIn(cell = ''): number | null {
   return /^\d+([.,]\d+)?$/.test(cell) ? Number(cell.replace(',', '.')) : null
-}
-
-/** Returns a column's cells in the rows above the students, which have the points possible. */
-function canvasHeadCells(sheet: Sheet, column: number): string[] {
-  const [id = 0] = columnsCalled(sheet, 'ID')
-  return sheet.rows.flatMap((cells) => (cells[id] ? [] : (cells[column] ?? [])))
-}
-
-/** In another language, the grade is known by the maximum after it: the last column with one number in every row. */
-function moodleGradeColumn(sheet: Sheet): number | undefined {
-  const rows = sheet.rows.filter(([first]) => first)
-  const maximum = rows[0]?.findLastIndex(
-    (cell, column) => numberIn(cell) !== null && rows.every((cells) => cells[column] === cell),
-  )
-  return columnsCalled(sheet, 'Grade')[0] ?? (maximum !== undefined && maximum > 2 ? maximum - 1 : undefined)
 }
 
 /** Returns the columns that exist, in the order of the `names`. */
