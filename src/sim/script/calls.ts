@@ -174,14 +174,14 @@ function compileIdiom(node: CallExpression, context: CompileContext): Evaluate |
 
 /** Lets the stepper return to a call's line. */
 function traced(node: CallExpression | NewExpression, context: CompileContext, call: Evaluate): Evaluate {
-  const { onStep, scope, machine, routine } = context
+  const { onStep, scope, machine, routine, routineDepth } = context
   if (!onStep) return call
   const names = scope.visible()
   return (locals) => {
     const answer = call(locals)
     // The stepper returns to this line only if it has left it.
     if (machine.returnedTo === node)
-      onStep({ at: node, machine, routine, names, locals, depth: scope.depth, answer })
+      onStep({ at: node, machine, routine, routineDepth, names, locals, depth: scope.depth, answer })
     machine.returnedTo = null
     return answer
   }

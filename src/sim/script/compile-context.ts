@@ -46,6 +46,8 @@ export interface LineMoment {
   readonly locals: Locals
   /** The number of frames around `locals`. */
   readonly depth: number
+  /** The number of frames around that of the enclosing function. */
+  readonly routineDepth: number
   /** Whether the line is the condition of an `if`. */
   readonly isCondition?: boolean
   /** The return value of the call that just finished. */
@@ -67,6 +69,8 @@ export interface CompileContext {
   readonly scope: Scope
   /** The enclosing function; empty at the top level. */
   readonly routine: string
+  /** The number of frames around that function's own. */
+  readonly routineDepth: number
   /** The enclosing classes, innermost first. */
   readonly classes: readonly ClassNode[]
   /** Set in the members of a class with `extends`, and in their arrow functions. */

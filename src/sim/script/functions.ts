@@ -73,6 +73,7 @@ export function compileCode(
     ...outer,
     scope: frame.inner(false),
     routine: name,
+    routineDepth: frame.depth,
     labels: [],
     subclass: isArrow ? outer.subclass : subclass,
   }

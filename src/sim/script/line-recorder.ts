@@ -2,7 +2,13 @@
 
 import type { Rng } from '../core/math/rng.ts'
 import type { Env, Outgoing } from '../core/protocol.ts'
-import { type Binding, type LineListener, type LineMoment, outerFrame } from './compile-context.ts'
+import {
+  type Binding,
+  type LineListener,
+  type LineMoment,
+  type Locals,
+  outerFrame,
+} from './compile-context.ts'
 import { MAX_STRING_LENGTH } from './limits.ts'
 import { lineAndColumn, type SourceRange } from './script-error.ts'
 import { isStatelessClass, SHOWN_BEFORE, toShown } from './shown-value.ts'
@@ -31,6 +37,8 @@ export interface LineStep extends SourceRange {
   readonly routine: string
   /** The step that called this function, or −1 for a hook. */
   readonly caller: number
+  /** Set at the first line of a callback's second or later call, which has new local variables. */
+  readonly isCalledAgain?: true
   /** The local and global variables before the line runs. */
   readonly locals: readonly NamedValue[]
   readonly globals: readonly NamedValue[]
@@ -138,7 +146,7 @@ export function createLineRecorder(text: string): LineRecorder {
     },
     step(moment) {
       if (steps.length >= MAX_STEPS) return
-      const caller = callerOf(moment, steps.length)
+      const { caller, isCalledAgain } = callerOf(moment, steps.length)
       // Changes before the first line were made by the caller, not by the script.
       if (open === null) changesOf(moment.machine.globals)
       close()
@@ -150,6 +158,7 @@ export function createLineRecorder(text: string): LineRecorder {
         ...lineAndColumn(text, start),
         routine,
         caller,
+        ...(isCalledAgain && { isCalledAgain }),
         locals: localsOf(moment),
         globals: named(),
         ...(answer !== undefined && { answer: snapshotValue(undefined, answer) }),
@@ -183,18 +192,20 @@ export function createLineRecorder(text: string): LineRecorder {
  * Returns a tracker for the step that called the current function. Frames are identified by their stack
  * depth, so the repeated calls of a callback read like the passes of a loop.
  */
-function createCallers(): (moment: LineMoment, last: number) => number {
+function createCallers(): (moment: LineMoment, last: number) => { caller: number; isCalledAgain: boolean } {
   let outgoing: readonly Outgoing[] = []
-  let stack: readonly { readonly levels: number; readonly caller: number }[] = []
-  return ({ machine }, last) => {
+  let stack: { readonly levels: number; readonly caller: number; readonly frame: Locals }[] = []
+  return ({ machine, locals, depth, routineDepth }, last) => {
     // Each hook call starts with a new `outgoing` array.
     if (machine.outgoing !== outgoing) stack = []
     outgoing = machine.outgoing
     const { levels } = machine
-    stack = stack.filter((one) => one.levels <= levels)
-    if (stack.at(-1)?.levels !== levels)
-      stack = [...stack, { levels, caller: stack.length === 0 ? -1 : last }]
-    return stack.at(-1)?.caller ?? -1
+    const frame = outerFrame(locals, depth - routineDepth)
+    const same = stack.find((one) => one.levels === levels)
+    stack = stack.filter((one) => one.levels < levels)
+    const caller = same?.caller ?? (stack.length === 0 ? -1 : last)
+    stack.push({ levels, caller, frame })
+    return { caller, isCalledAgain: same !== undefined && same.frame !== frame }
   }
 }
 

@@ -256,6 +256,7 @@ function createContext(
     predefined: predefinedNames(declaration),
     onStep: listener?.step,
     routine: '',
+    routineDepth: 0,
     classes: [],
     subclass: undefined,
     guards: new Map(),

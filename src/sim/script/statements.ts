@@ -409,13 +409,13 @@ function head(
   context: CompileContext,
   isCondition = false,
 ): (locals: Locals) => void {
-  const { machine, onStep, routine, scope } = context
+  const { machine, onStep, routine, routineDepth, scope } = context
   const steps = parts.reduce((sum, part) => sum + countNodes(part), 0)
   const at = { start: parts[0]?.start ?? 0, end: parts.at(-1)?.end ?? 0 }
   if (!onStep) return () => spend(machine, steps, at)
   const names = scope.visible()
   return (locals) => {
     spend(machine, steps, at)
-    onStep({ at, machine, routine, names, locals, depth: scope.depth, isCondition })
+    onStep({ at, machine, routine, routineDepth, names, locals, depth: scope.depth, isCondition })
   }
 }

@@ -8,7 +8,7 @@ import { changedMembers } from './member-rows.ts'
 export function localChanges({ steps }: ReplayedCall, at: number): readonly NamedValue[] {
   const step = steps[at] as LineStep
   const after = steps.find((candidate, i) => i > at && isOfSameCall(candidate, step))
-  return after?.locals.filter((local) => isNew(local, step.locals)) ?? []
+  return after && !after.isCalledAgain ? after.locals.filter((local) => isNew(local, step.locals)) : []
 }
 
 /** Returns the node's state and the local variables once a step has run. */

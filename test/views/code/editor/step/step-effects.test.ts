@@ -7,7 +7,7 @@ import { TIMESTAMPS } from '../../../../../src/sim/script/listings/timestamps.ts
 import { type ReplayedCall, replayCall } from '../../../../../src/sim/script/replay-call.ts'
 import { scriptProtocol } from '../../../../../src/sim/script/script-protocol.ts'
 import { marksOfLine } from '../../../../../src/views/code/editor/step/line-marks.ts'
-import { memberChangedBy } from '../../../../../src/views/code/editor/step/step-effects.ts'
+import { memberChangedBy, variablesAfter } from '../../../../../src/views/code/editor/step/step-effects.ts'
 import { isolatedNode } from '../../../../support/isolated-node.ts'
 import { programOf } from '../../../../support/listings.ts'
 
@@ -65,4 +65,22 @@ describe('the highlighted member, while the focus is on n1', () => {
     const at = call.steps.findIndex(({ routine }) => routine === 'start')
     expect(memberChangedBy(call, at, 1, 4)).toBe(member)
   })
+})
+
+test.each([
+  ['a callback', 'ids.forEach((id) => { const time = id * 10; memberList[id] = time })'],
+  ['a callback that calls', 'ids.forEach((id) => { const time = id * 10; memberList[id] = same(time) })'],
+  ['a loop', 'for (const id of ids) { const time = id * 10; memberList[id] = time }'],
+])('the last line of %s shows the variables of its own pass', (_, code) => {
+  const text = `let memberList = {}, ids = [1, 2]
+    function same(value) { return value }
+    function start() { ${code} }`
+  const { env } = isolatedNode(protocol, { nodes: 3 })
+  const call = replayCall(text, protocol, { does: 'start' }, null, env)
+  const at = call.steps.findIndex(({ changes }) => changes[0]?.path === 'memberList[1]')
+  expect(variablesAfter(call, at).locals).toEqual([
+    { name: 'id', value: 1 },
+    { name: 'time', value: 10 },
+  ])
+  expect(marksOfLine({ text, followed: call, messages: en }, at)[0]?.notes).not.toContain('id = 2')
 })
