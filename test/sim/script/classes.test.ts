@@ -288,3 +288,7 @@ test.each([
   expect(() => sentBy(lines(999))).not.toThrow()
   expect(() => sentBy(lines(99_999))).toThrow('too-many-steps')
 })
+
+test('the stepper shows a Set with its members', () => {
+  expect(formatAsCode(new Set([1, 2]), '', en)).toBe('Set { 1, 2 }')
+})
