@@ -55,7 +55,6 @@ export function callShapes(
   calls: readonly Call[],
   width: number,
   opacity: number,
-  ink: Ink = 'ink',
 ): Shape[] {
   const size = arrowSize(input)
   const [shafts, arrived]: [Curve[], Curve[]] = [[], []]
@@ -71,8 +70,8 @@ export function callShapes(
   }
   if (shafts.length === 0) return []
   return [
-    { shape: 'curves', points: coordinatesOf(shafts), ink, width, opacity, dash: [] },
-    arrowheads(arrived, (input.sizes?.isTag ? 1.9 : 1.15) * size + width, ink, Math.sqrt(opacity)),
+    { shape: 'curves', points: coordinatesOf(shafts), ink: 'ink', width, opacity, dash: [] },
+    arrowheads(arrived, (input.sizes?.isTag ? 1.9 : 1.15) * size + width, 'ink', Math.sqrt(opacity)),
     ...losses,
   ]
 }

@@ -7,6 +7,7 @@ import { greatest, groups, sort } from 'd3'
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { LabelledCall, ShownStep, Timeout } from '../../../model/cluster.ts'
 import { NO_CHANGES } from '../../../model/lists/changes.ts'
+import type { MemberListRow } from '../../../model/lists/member-lists.ts'
 import { pointOn } from '../../../ui/draw/curve.ts'
 import { type Box, boxAround, directionOf, distance, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, textWidth } from '../../../ui/draw/pen.ts'
@@ -100,21 +101,12 @@ export function timedOutLinks(input: SceneInput, { timeouts, earlier }: ShownSte
  */
 function drainedTables(tables: TableInput, { timeouts, changes }: ShownStep, left: number): TableInput {
   if (left === 0) return { ...tables, changes }
-  const { lists } = tables
-  const leftOf = (observer: number, member: number): number | null => {
-    const actual = lists.left(observer, member)
+  const row = (observer: number, member: number): MemberListRow => {
+    const actual = tables.lists.row(observer, member)
     const timesOut = timeouts.some((timeout) => timeout.observer === observer && timeout.member === member)
-    return timesOut && actual !== null ? Math.max(actual, left) : actual
+    return timesOut && actual.left !== null ? { ...actual, left: Math.max(actual.left, left) } : actual
   }
-  return {
-    ...tables,
-    changes: NO_CHANGES,
-    lists: {
-      ...lists,
-      left: leftOf,
-      row: (observer, member) => ({ ...lists.row(observer, member), left: leftOf(observer, member) }),
-    },
-  }
+  return { ...tables, changes: NO_CHANGES, lists: { ...tables.lists, row } }
 }
 
 interface PlacedLabel {

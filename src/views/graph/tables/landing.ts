@@ -19,7 +19,7 @@ export interface Landing {
   readonly copy: Box
   /** The box of the receiver's list; null if the message was lost or there are no rows to compare. */
   readonly list: Box | null
-  /** The point of the card that lies on the centre of the sender's list when the animation starts. */
+  /** The point of the card that lies on the centre of the sender's table when the animation starts. */
   readonly anchor: Point
   /**
    * `drawCopy` and `drawList` each draw relative to their own top left corner. `merged` is the progress, from
@@ -55,12 +55,7 @@ function turnsOf(tables: TableInput, merge: Merge, members: readonly number[]) {
       const listsOf = (member: number): MemberLists => (stepOf(member, merged) === 1 ? after : before)
       return {
         ...tables,
-        lists: {
-          ...after,
-          row: (node, member) => listsOf(member).row(node, member),
-          left: (node, member) => listsOf(member).left(node, member),
-          belief: (node, member) => listsOf(member).belief(node, member),
-        },
+        lists: { ...after, row: (node, member) => listsOf(member).row(node, member) },
         changes: (_node, member) => (stepOf(member, merged) === 1 ? changes(flight.to, member) : null),
       }
     },
@@ -102,19 +97,13 @@ export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, o
   const card = messageCard({ heading: merge.shortKind, lines, note, ink: 'ink', omitsNames }, format)
   const list = isLost || members.length === 0 ? null : { x: card.size.width + GAP, y: 0, ...format.size }
   const { stepOf, fateOf, tablesAt } = turnsOf(tables, merge, members)
-  const fromMiddle = sizes?.table && {
-    x: sizes.table.valueRight - sizes.table.size.width / 2,
-    y: sizes.table.size.height / 2,
-  }
+  const own = sizes?.table ?? format
   return {
     size: list ? { width: list.x + list.width, height: Math.max(list.height, card.size.height) } : card.size,
     scale,
     copy: { x: 0, y: 0, ...card.size },
     list,
-    anchor:
-      hasTable && fromMiddle
-        ? { x: card.valueRight - fromMiddle.x, y: fromMiddle.y }
-        : { x: card.size.width / 2, y: card.size.height / 2 },
+    anchor: { x: card.valueRight - (own.valueRight - own.size.width / 2), y: own.size.height / 2 },
     drawCopy: (pen, merged) => card.draw(pen, (row) => fateOf(row, merged)),
     drawList(pen, merged) {
       drawCard(pen, format.size, true)
