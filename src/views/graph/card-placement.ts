@@ -16,7 +16,7 @@ import {
   scaled,
 } from '../../ui/draw/geometry.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
-import { RING_REACH } from './layout/list-placement.ts'
+import { RING_REACH, squareAt } from './layout/list-placement.ts'
 import { positionOf, radiusOf, type SceneInput } from './scene-input.ts'
 
 /** What a card should not cover. */
@@ -32,10 +32,6 @@ interface Obstacles {
 /** How many pixels further from its preferred place a card will go to uncover each kind of obstacle. */
 const COSTS = { involved: 100_000, tool: 20_000, text: 10_000, bystander: 600, arrow: 80 }
 const GAP = 4
-
-export function squareAt(at: Point, reach: number): Box {
-  return boxAround(at, { width: 2 * reach, height: 2 * reach })
-}
 
 function bodyBox(input: SceneInput, node: number, radii: number): Box {
   return squareAt(positionOf(input, node), radii * radiusOf(input, node))

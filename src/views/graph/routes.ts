@@ -5,7 +5,7 @@
 
 import { greatest, min } from 'd3'
 import { LOST_AT } from '../../model/cluster.ts'
-import { type Curve, curveThrough, headingOn, pointOn, sliceOf } from '../../ui/draw/curve.ts'
+import { type Curve, coordinatesOf, curveThrough, headingOn, pointOn, sliceOf } from '../../ui/draw/curve.ts'
 import {
   between,
   bisect,
@@ -16,7 +16,7 @@ import {
   moved,
   type Point,
 } from '../../ui/draw/geometry.ts'
-import type { Ink, Triangles } from '../../ui/draw/shape.ts'
+import type { Curves, Ink, Triangles } from '../../ui/draw/shape.ts'
 import { detourMiddle } from './detours.ts'
 import { MAX_ALL_PAIRS } from './layout/links.ts'
 import { RING_REACH } from './layout/list-placement.ts'
@@ -146,6 +146,10 @@ function crossingOf(route: Curve, wall: Wall): number | undefined {
   const isBehind = (share: number): boolean => depthBehind(wall, pointOn(route, share)) > 0
   if (isBehind(0) === isBehind(1)) return undefined
   return bisect(0, 1, 0.001, (share) => isBehind(share) === isBehind(0))[0]
+}
+
+export function curved(curves: readonly Curve[], ink: Ink, width: number, dash: number[] = []): Curves {
+  return { shape: 'curves', points: coordinatesOf(curves), ink, width, opacity: 1, dash }
 }
 
 /** Returns an arrowhead of this length for the end of each curve. */

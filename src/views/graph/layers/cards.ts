@@ -6,12 +6,12 @@ import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { clearPlace, flightBetween } from '../card-placement.ts'
-import { listBox, OUTLINE_REACH } from '../layout/list-placement.ts'
+import { listBox, OUTLINE_REACH, turned } from '../layout/list-placement.ts'
 import { eased, routeBetween } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { type MessageCard, messageCard } from '../tables/card.ts'
 import { excerpt } from '../tables/table.ts'
-import { listBoxOf } from './lists.ts'
+import { listBoxesOf, listBoxOf } from './lists.ts'
 import { arrowSize, isPointed, messagePosition } from './messages.ts'
 
 export interface PlacedCard {
@@ -21,10 +21,8 @@ export interface PlacedCard {
 }
 
 const CARD_LINES = 8
-/**
- * The directions in which to try placing a card, as angles in radians from its message's direction of flight.
- */
-const CARD_ANGLES = [2, -2, 3, -3, 1, -1, 4].map((eighths) => (eighths * Math.PI) / 4)
+/** The directions in which to try placing a card, as fractions of a full turn from its message's direction of flight. */
+const CARD_ANGLES = [2, -2, 3, -3, 1, -1, 4].map((eighths) => eighths / 8)
 
 function cardScale({ scale }: SceneInput): number {
   return 0.95 * Math.max(0.9, scale)
@@ -55,12 +53,10 @@ export function placeCards(input: SceneInput): PlacedCard[] {
 
   const size = arrowSize(input)
   const at = messagePosition(input, message)
-  const boxes = CARD_ANGLES.map((turn) => {
-    const angle = Math.atan2(at.heading.y, at.heading.x) + turn
-    const direction = { x: Math.cos(angle), y: Math.sin(angle) }
-    return listBox(at, direction, scaled(card.size, cardScale(input)), 0.8 * size)
-  })
-  const taken = [...cluster.order.flatMap((node) => listBoxOf(input, node) ?? []), ...(viewport.tools ?? [])]
+  const boxes = CARD_ANGLES.map((turns) =>
+    listBox(at, turned(at.heading, turns), scaled(card.size, cardScale(input)), 0.8 * size),
+  )
+  const taken = [...listBoxesOf(input), ...(viewport.tools ?? [])]
   const others = flying.filter((other) => other !== message).map((other) => messagePosition(input, other))
   const obstacles = [
     ...withGap(taken, 2),
@@ -68,7 +64,7 @@ export function placeCards(input: SceneInput): PlacedCard[] {
     ...withGap(others, size),
   ]
   const involved = [message.from, message.to]
-  const texts = involved.flatMap((node) => listBoxOf(input, node) ?? [])
+  const texts = listBoxesOf(input, involved)
   const box =
     firstClear(boxes, obstacles, { x: 0, y: 0, ...viewport.size }) ??
     clearPlace(input, boxes[0] as Box, { involved, texts, arrow: [at] })

@@ -7,21 +7,18 @@ import { createPen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { dialRadius } from '../layout/by-age.ts'
 import type { SceneInput } from '../scene-input.ts'
+import { disc } from './body.ts'
 
 const TIMEOUT_DASH = [7, 5]
 /** The timeout's label makes way for its handle. */
 const ABOVE_KNOB_PX = 22
 
 export function dialShapes({ cluster, projection, viewport }: SceneInput): Shape[] {
-  return cluster.metric.circles.map(({ distance, isTimeout }) => ({
-    shape: 'circle',
-    ...projection.offset,
-    r: projection.scale.x * dialRadius(distance),
-    fill: null,
-    ink: isTimeout ? 'stale' : 'bodyEdge',
-    width: isTimeout ? 2.5 * Math.sqrt(viewport.textScale) : 1,
-    dash: isTimeout ? TIMEOUT_DASH : [],
-  }))
+  return cluster.metric.circles.map(({ distance, isTimeout }) => {
+    const circle = disc(projection.offset, projection.scale.x * dialRadius(distance), null, 'bodyEdge')
+    if (!isTimeout) return circle
+    return { ...circle, ink: 'stale', width: 2.5 * Math.sqrt(viewport.textScale), dash: TIMEOUT_DASH }
+  })
 }
 
 /**

@@ -21,12 +21,13 @@ import { createPen, type Pen } from '../../../ui/draw/pen.ts'
 import { firstClear } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
-import { clearPlace, flightBetween, squareAt } from '../card-placement.ts'
+import { clearPlace, flightBetween } from '../card-placement.ts'
+import { squareAt } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { type Landing, landingOf } from '../tables/landing.ts'
 import type { TableInput } from '../tables/table.ts'
-import { listBoxOf, listShapes } from './lists.ts'
+import { listBoxesOf, listBoxOf, listShapes } from './lists.ts'
 
 export interface ExchangeScene {
   /**
@@ -142,7 +143,7 @@ function restingPlaces(
   const { from, to } = flight
   const { scale, list } = landing
   const size = scaled(landing.size, scale)
-  const lists = (replaced ? [from] : [from, to]).flatMap((node) => listBoxOf(input, node) ?? [])
+  const lists = listBoxesOf(input, replaced ? [from] : [from, to])
   const route = routeBetween(input, from, to)
   const wanted =
     list && replaced ? moved(replaced, list, -scale) : boxAround(list ? positionOf(input, to) : end, size)

@@ -4,7 +4,7 @@
  */
 import { cross, polygonHull, range } from 'd3'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
-import { coordinatesOf, headingOn, sliceOf } from '../../../ui/draw/curve.ts'
+import { headingOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { between, boxAround, centreOf, clampBox, distance, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
@@ -13,11 +13,11 @@ import { dialAngle, dialOrder } from '../layout/by-age.ts'
 import { polar } from '../layout/homes.ts'
 import { MAX_FULLY_LINKED, MAX_LINKED } from '../layout/links.ts'
 import { project } from '../layout/projection.ts'
-import { arrowheads, routeBetween } from '../routes.ts'
+import { arrowheads, curved, routeBetween } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawnLinks } from '../styles.ts'
 import { MAX_WALLED_SIDES, sidesShown } from '../walls.ts'
-import { listBoxOf } from './lists.ts'
+import { listBoxesOf } from './lists.ts'
 
 const WALL_WIDTH = 3
 
@@ -30,16 +30,15 @@ function sideLetter(side: number): string {
  * that.
  */
 export function cutLinks(input: SceneInput): readonly NodePair[] {
-  const { network, size, topology } = input.cluster
+  const { network, size, order, topology } = input.cluster
   const { sides, isCut } = network
   if (input.layoutName === 'age') return []
   const isMesh = topology.shape === 'mesh'
   if (isMesh && (sides !== null || size > MAX_FULLY_LINKED)) return network.cutLinks
-  // In a mesh, a cut is drawn even between nodes that have no link yet.
-  const { order } = input.cluster
   // A cut is a fact, so it stays after the nodes have given the link up.
   const links =
     topology.style !== 'overlay' && input.layoutName === 'links' ? input.layout.links : drawnLinks(input)
+  // In a mesh, a cut is drawn even between nodes that have no link yet.
   const pairs =
     isMesh && topology.style !== 'overlay'
       ? cross(order, order).filter(([a, b]) => a < b)
@@ -62,7 +61,7 @@ const LABEL_SHARES = [0.08, 0.92, 0.2, 0.8, 0.35, 0.65, 0.5]
 
 /** Names the first wall, where that covers no node or list. */
 export function wallLabels(input: SceneInput): Shape[] {
-  const { walls, viewport, cluster, positions, radius, t } = input
+  const { walls, viewport, positions, radius, t } = input
   if (walls[0] === undefined) return []
   const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = walls[0].ends
   const size = WALL_TEXT * viewport.textScale
@@ -70,7 +69,7 @@ export function wallLabels(input: SceneInput): Shape[] {
   const boxes = LABEL_SHARES.map((share) =>
     clampBox(boxAround(between({ x: x1, y: y1 }, { x: x2, y: y2 }, share), label), viewport.size),
   )
-  const lists = cluster.order.flatMap((node) => listBoxOf(input, node) ?? [])
+  const lists = listBoxesOf(input)
   const box = firstClear(boxes, [...lists, ...withGap(positions, radius), ...(viewport.tools ?? [])])
   if (!box) return []
   const shapes: Shape[] = []
@@ -98,11 +97,10 @@ function drawCut(shapes: Shape[], input: SceneInput, [a, b]: NodePair): void {
     const stop = 0.5 - GAP_PX / 2 / (distance(route[0], route[2]) || 1)
     const open = sliceOf(route, 0, stop)
     const [{ x, y }, { x: dx, y: dy }] = [open[2], headingOn(route, stop)]
-    const style = { shape: 'curves', ink: 'alarm', width: 1.25, opacity: 1 } as const
-    shapes.push({ ...style, points: coordinatesOf([open]), dash: [] })
+    shapes.push(curved([open], 'alarm', 1.25))
     shapes.push(line(x - dy * BAR_PX, y + dx * BAR_PX, x + dy * BAR_PX, y - dx * BAR_PX, 'alarm', 2.5))
     if (isCut(to, from)) continue
-    shapes.push({ ...style, points: coordinatesOf([sliceOf(route, 0.5, 1)]), dash: [2, 4] })
+    shapes.push(curved([sliceOf(route, 0.5, 1)], 'alarm', 1.25, [2, 4]))
     shapes.push(arrowheads([open, route], 1.5 * BAR_PX, 'alarm'))
   }
 }

@@ -6,11 +6,11 @@ import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { isFailed, LIVE } from '../../../sim/core/members/belief.ts'
 import { secondSubnet } from '../../../sim/core/network/topology.ts'
-import { type Curve, coordinatesOf, sliceOf } from '../../../ui/draw/curve.ts'
+import { type Curve, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, distance } from '../../../ui/draw/geometry.ts'
-import type { Curves, Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
+import type { Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
 import { BOTH_ALIVE, isGivenUp, type Link, linkBetween, MAX_FULLY_LINKED } from '../layout/links.ts'
-import { wayBetween } from '../routes.ts'
+import { curved, wayBetween } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 import { endKey } from '../transitions.ts'
 import { accusationsIn } from './accusations.ts'
@@ -105,10 +105,6 @@ function straight(
     pair.flatMap((node) => [positionOf(input, node).x, positionOf(input, node).y]),
   )
   return { shape: 'strokes', points, ink, width, opacity, dash: [] }
-}
-
-function curved(curves: readonly Curve[], ink: Ink, width: number, dash: readonly number[] = []): Curves {
-  return { shape: 'curves', points: coordinatesOf(curves), ink, width, opacity: 1, dash }
 }
 
 /** Returns the opacity of healthy links. Larger clusters get fainter ones, because more of them cross. */

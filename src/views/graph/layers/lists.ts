@@ -55,6 +55,10 @@ export function listBoxOf(input: SceneInput, node: number): Box | null {
   return listBox(positionOf(input, node), labelSide, scaled(size, scale), radiusOf(input, node), sizes.reach)
 }
 
+export function listBoxesOf(input: SceneInput, nodes = input.cluster.order): Box[] {
+  return nodes.flatMap((node) => listBoxOf(input, node) ?? [])
+}
+
 export function listShapes(input: SceneInput, tables: TableInput | null, node: number): Shape[] {
   const box = listBoxOf(input, node)
   const isUp = input.cluster.state(node) === 'running' || input.cluster.state(node) === 'paused'
@@ -233,13 +237,10 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   // Clamping to the screen may have pushed a box back over its node, so prefer the boxes that are clear of
   // it.
   const body = withGap([position], radius)
-  const list = listBoxOf(input, node)
-  const own = list ? [...body, list] : body
+  const own = [...body, ...listBoxesOf(input, [node])]
   // A large cluster has no free place, and searching it for every badge would be slow.
-  const others = cluster.size > MAX_FULLY_LINKED ? [] : cluster.order
-  const all = others.flatMap((other) =>
-    [...withGap([positionOf(input, other)], input.radius), listBoxOf(input, other) ?? []].flat(),
-  )
+  const all =
+    cluster.size > MAX_FULLY_LINKED ? [] : [...withGap(input.positions, input.radius), ...listBoxesOf(input)]
   const box =
     firstClear(boxes, [...own, ...all]) ??
     firstClear(boxes, own) ??

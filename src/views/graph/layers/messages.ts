@@ -4,11 +4,11 @@
  */
 
 import { type Call, isDown, type ShownMessage } from '../../../model/cluster.ts'
-import { type Curve, coordinatesOf, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
+import { type Curve, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
 import { arrowShapes, PLAIN_ARROW } from '../arrows.ts'
-import { arrowheads, routeBetween, shareFlown } from '../routes.ts'
+import { arrowheads, curved, routeBetween, shareFlown } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { disc } from './body.ts'
 
@@ -70,7 +70,7 @@ export function callShapes(
   }
   if (shafts.length === 0) return []
   return [
-    { shape: 'curves', points: coordinatesOf(shafts), ink: 'ink', width, opacity, dash: [] },
+    { ...curved(shafts, 'ink', width), opacity },
     arrowheads(arrived, (input.sizes?.isTag ? 1.9 : 1.15) * size + width, 'ink', Math.sqrt(opacity)),
     ...losses,
   ]

@@ -1,10 +1,10 @@
 /** Lists the selected node's partial view in a corner, where the overlay has no room for a table beside each node. */
-import { sort } from 'd3'
-import { type Box, overlaps, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import { cross, sort } from 'd3'
+import { type Box, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { boxOfLabel, createPen } from '../../../ui/draw/pen.ts'
+import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import { isLabel, type Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
-import { distanceToBox } from '../layout/list-placement.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawCard } from '../tables/table.ts'
 
@@ -54,8 +54,6 @@ function freeCorner(
   if (spare < 0) return undefined
   const labels = drawn.flatMap(({ shapes }) => shapes.filter(isLabel)).map(boxOfLabel)
   const xs = [room.x + room.width - size.width - PADDING, room.x + PADDING]
-  return [room.y + spare, room.y + spare / 2]
-    .flatMap((y) => xs.map((x) => ({ x, y, ...size })))
-    .filter((box) => !labels.some((label) => overlaps(label, box)))
-    .find((box) => positions.every((position) => distanceToBox(position, box) > radius))
+  const boxes = cross([room.y + spare, room.y + spare / 2], xs, (y, x) => ({ x, y, ...size }))
+  return firstClear(boxes, [...labels, ...withGap(positions, radius)])
 }

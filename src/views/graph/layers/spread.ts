@@ -3,7 +3,7 @@ import { cross, range } from 'd3'
 import { isDown, isNewHolder, type Spread } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { REMOVED } from '../../../sim/core/members/belief.ts'
-import { type Curve, coordinatesOf, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
+import { type Curve, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen, textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
@@ -12,8 +12,9 @@ import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
 import { NUMBER_SIZE } from '../list-formats.ts'
-import { arrowheads, routeBetween } from '../routes.ts'
+import { arrowheads, curved, routeBetween } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
+import type { Title } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
 import { badgeShapes, drawLabel, listBoxOf } from './lists.ts'
 
@@ -64,9 +65,9 @@ export function spreadShapes(input: SceneInput): Shape[] {
   const isReplying = input.kinds[cluster.step?.calls[0]?.kind ?? -1]?.arrow.isHollow === true
   const growing = flown > 0 && flown < 1 ? delivery.map((route) => sliceOf(route, 0, flown)) : []
   return [
-    lines(highlighted, 'follow', 9 * width, cluster.step ? 0.18 : 0.35),
+    { ...curved(highlighted, 'follow', 9 * width), opacity: cluster.step ? 0.18 : 0.35 },
     // Wasted calls have no heads, so that the only arrow at a node is the one that told it.
-    lines(routes(wasted), 'soft', width, 0.55, [1.5 * width, 3.5 * width]),
+    { ...curved(routes(wasted), 'soft', width, [1.5 * width, 3.5 * width]), opacity: 0.55 },
     ...told(earlier, { width, head, opacity: input.layoutName === 'tree' ? 0.85 : 0.6 }),
     ...told(latest, bold),
     ...arrows(growing, bold, isReplying),
@@ -130,10 +131,6 @@ function lineLabels(input: SceneInput, routes: (pairs: readonly NodePair[]) => C
   return shapes
 }
 
-function lines(routes: Curve[], ink: Ink, width: number, opacity: number, dash: number[] = []): Shape {
-  return { shape: 'curves', points: coordinatesOf(routes), ink, width, opacity, dash }
-}
-
 interface ArrowStyle {
   readonly width: number
   readonly head: number
@@ -147,7 +144,7 @@ function arrows(routes: Curve[], { width, head, opacity }: ArrowStyle, isReply: 
     sliceOf(route, 0, Math.max(0, 1 - (0.8 * head) / (2 * distance(route[1], route[2])))),
   )
   return [
-    lines(shafts, 'follow', width, opacity, isReply ? [5 + width, 2 + width] : []),
+    { ...curved(shafts, 'follow', width, isReply ? [5 + width, 2 + width] : []), opacity },
     { ...arrowheads(routes, head, 'follow', opacity), hollow: isReply },
   ]
 }
@@ -176,14 +173,8 @@ function labelParts({ cluster, t }: SceneInput, spread: Spread, node: number): r
   return round === null ? [labels.has] : labels.after(round)
 }
 
-interface SpreadLabel {
-  readonly text: string
-  readonly ink: Ink
-  readonly bold: boolean
-}
-
 /** Says when a node got the update; null if it lacks it. */
-export function spreadLabel(input: SceneInput, spread: Spread, node: number): SpreadLabel | null {
+export function spreadLabel(input: SceneInput, spread: Spread, node: number): Title | null {
   const text = labelParts(input, spread, node).join(' ')
   const bold = isNewHolder(spread, node)
   return text === '' ? null : { text, ink: bold ? 'follow' : 'ink', bold }

@@ -4,10 +4,10 @@
  * them.
  */
 import { greatest, groups, sort } from 'd3'
-import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import type { LabelledCall, ShownStep, Timeout } from '../../../model/cluster.ts'
 import { NO_CHANGES } from '../../../model/lists/changes.ts'
 import type { MemberListRow } from '../../../model/lists/member-lists.ts'
+import { LIVE } from '../../../sim/core/members/belief.ts'
 import { pointOn } from '../../../ui/draw/curve.ts'
 import { type Box, boxAround, directionOf, distance, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, textWidth } from '../../../ui/draw/pen.ts'
@@ -18,11 +18,11 @@ import { clearPlace } from '../card-placement.ts'
 import { distanceToBox, listBox } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
 import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
-import type { TableInput } from '../tables/table.ts'
+import { drawTimeLeft, type TableInput } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
 import { type ExchangeScene, exchangeScene, FLIGHT } from './exchange.ts'
 import { mutualShapes } from './links.ts'
-import { listBoxOf, listShapes } from './lists.ts'
+import { listBoxesOf, listShapes } from './lists.ts'
 import { callShapes } from './messages.ts'
 
 /** When a step animates a timeout, the bar starts at this fraction of its full length and empties. */
@@ -41,11 +41,7 @@ export function stepScene(input: SceneInput, tables: TableInput, step: ShownStep
     isLost: call.isLost && flown === 1,
   }))
   const left = LAST_STRETCH * Math.max(0, 1 - progress.step / TAKES_EFFECT)
-  const ofCalls = callLabels(
-    input,
-    step.calls,
-    step.nodes.flatMap((node) => listBoxOf(input, node) ?? []),
-  )
+  const ofCalls = callLabels(input, step.calls, listBoxesOf(input, step.nodes))
   const labels = [...ofCalls, ...timerLabels(input, step, left, ofCalls)]
   const labelBoxes = labels.map(({ box }) => box)
   // While its content is being fetched, a message is only an arrow.
@@ -126,8 +122,7 @@ function labelScale({ viewport }: SceneInput): number {
 export function probeLabels(input: SceneInput): Shape[] {
   const lengthOf = ({ from, to }: LabelledCall): number =>
     distance(positionOf(input, from), positionOf(input, to))
-  const taken =
-    input.probe.length > 0 ? input.cluster.order.flatMap((node) => listBoxOf(input, node) ?? []) : []
+  const taken = input.probe.length > 0 ? listBoxesOf(input) : []
   return groups(input.probe, ({ label }) => label)
     .flatMap(([, calls]) => callLabels(input, [greatest(calls, lengthOf) as LabelledCall], taken))
     .flatMap(({ shapes }) => shapes)
@@ -178,14 +173,12 @@ function timerLabels(
   const lists = timeouts.length > 0 && showsEntries(input) ? before().lists : null
   const hasBar = ({ observer, member }: Timeout): boolean =>
     (level === 'table' || member === cluster.focus) && (lists?.left(observer, member) ?? null) !== null
-  const firstOfNode = timeouts.filter(
-    ({ observer }, at) => timeouts.findIndex((other) => other.observer === observer) === at,
-  )
+  const firstOfNode = groups(timeouts, ({ observer }) => observer).map(([, [first]]) => first as Timeout)
   const unshown = firstOfNode.filter((timeout) => !hasBar(timeout))
   if (unshown.length === 0) return []
   const scale = labelScale(input)
   const placed: PlacedLabel[] = []
-  const taken = [...others.map(({ box }) => box), ...nodes.flatMap((node) => listBoxOf(input, node) ?? [])]
+  const taken = [...others.map(({ box }) => box), ...listBoxesOf(input, nodes)]
   const bodies = withGap(input.positions, input.radius)
   for (const { observer, member, label } of unshown.length > MAX_LABELS ? unshown.slice(0, 1) : unshown) {
     const waiting = t.steps.waiting(member)
@@ -214,6 +207,5 @@ function drawTimer(pen: Pen, size: Size, text: string, left: number): void {
     anchor: 'middle',
   })
   const track = { x: 6, y: LABEL_HEIGHT, width: size.width - 12, height: BAR_HEIGHT }
-  pen.rect(track, { fill: 'mute', radius: 4 })
-  pen.rect({ ...track, width: track.width * left }, { fill: BELIEF_LOOKS.alive.fill, radius: 4 })
+  drawTimeLeft(pen, track, { belief: LIVE, left })
 }

@@ -1,21 +1,14 @@
 /** Marks the nodes that hold a wrong verdict or suspicion about any member, where their tables do not show that. */
-import { max, min, sum } from 'd3'
+import { max, min, range, sum } from 'd3'
 import { mistakesOf } from '../../../model/cluster.ts'
-import {
-  type Box,
-  encloses,
-  moved,
-  overlaps,
-  type Point,
-  type Size,
-  scaled,
-} from '../../../ui/draw/geometry.ts'
+import { type Box, moved, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import { createPen, MIN_TEXT_PX, textWidth } from '../../../ui/draw/pen.ts'
+import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import { drawWrongSign } from '../../beliefs/label.ts'
-import { distanceToBox, listBox, OUTWARD_ANGLES, RING_REACH, turned } from '../layout/list-placement.ts'
+import { listBox, OUTWARD_ANGLES, RING_REACH, turned } from '../layout/list-placement.ts'
 import { positionOf, type SceneInput, showsEntries } from '../scene-input.ts'
-import { listBoxOf } from './lists.ts'
+import { listBoxesOf } from './lists.ts'
 
 const MIN_MARKED_RADIUS = 7
 
@@ -68,27 +61,22 @@ export function wrongMarkShapes(input: SceneInput, texts: () => readonly Box[]):
     (max(positions, (at) => at[axis]) ?? 0) - (min(positions, (at) => at[axis]) ?? 0)
   const hasRoom = (form: number): boolean => {
     const sizes = tags.map((wording) => scaled(sizeOf(wording[form] as string), scale))
-    return (
-      hasTags && sum(sizes, ({ width, height }) => width * height) <= MAX_COVER * spanOf('x') * spanOf('y')
-    )
+    return sum(sizes, ({ width, height }) => width * height) <= MAX_COVER * spanOf('x') * spanOf('y')
   }
-  const forms = (marked.length > MAX_TWO_LINE_TAGS ? [1, 2] : [0, 1, 2]).filter(hasRoom)
-  const cardsOf = (): Box[] => cluster.order.flatMap((node) => listBoxOf(input, node) ?? [])
-  const taken = forms.length > 0 ? [...cardsOf(), ...texts(), ...(viewport.tools ?? [])] : []
+  const forms = hasTags ? range(marked.length > MAX_TWO_LINE_TAGS ? 1 : 0, 3).filter(hasRoom) : []
+  const taken = forms.length > 0 ? [...listBoxesOf(input), ...texts(), ...(viewport.tools ?? [])] : []
   const shapes: Shape[] = []
 
   const addTag = (node: number, side: Point, tag: string): boolean => {
     const size = sizeOf(tag)
-    const boxAt = (turns: number): Box =>
-      listBox(positionOf(input, node), turned(side, turns), scaled(size, scale), radius, 0.9)
-    const isFree = (box: Box): boolean =>
-      encloses(viewport.room, box) &&
-      !taken.some((other) => overlaps(box, other, 1)) &&
-      positions.every((at, other) => other === node || distanceToBox(at, box) > RING_REACH * radius + 2)
-    const turns = OUTWARD_ANGLES.find((each) => isFree(boxAt(each)))
-    if (turns === undefined) return false
-    taken.push(boxAt(turns))
-    const pen = createPen(shapes, boxAt(turns), scale)
+    const boxes = OUTWARD_ANGLES.map((turns) =>
+      listBox(positionOf(input, node), turned(side, turns), scaled(size, scale), radius, 0.9),
+    )
+    const others = withGap(positions.toSpliced(node, 1), RING_REACH * radius + 2)
+    const box = firstClear(boxes, [...withGap(taken, 1), ...others], viewport.room)
+    if (!box) return false
+    taken.push(box)
+    const pen = createPen(shapes, box, scale)
     pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink: 'alarmText', radius: 5 })
     for (const [line, text] of tag.split('\n').entries())
       pen.text(text, size.width / 2, 1.5 + (line + 0.5) * LINE_HEIGHT, TEXT_STYLE)

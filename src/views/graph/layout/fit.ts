@@ -3,7 +3,7 @@
  * detailed, a node's list is drawn as a table, a card with one entry, a short label, or not at all (the node is a
  * dot). Lists face outwards and never overlap.
  */
-import { type Box, boxAround, distance, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
+import { type Box, distance, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import type { CardFormat } from '../tables/sentence-card.ts'
 import type { TableFormat } from '../tables/table.ts'
 import { ROW_PITCH } from './honeycomb.ts'
@@ -15,6 +15,7 @@ import {
   OUTWARD_ANGLES,
   placeLists,
   RING_REACH,
+  squareAt,
   tagBox,
 } from './list-placement.ts'
 import { NO_ZOOM, type Projection, project, projectionFor, type Viewport, zoomed } from './projection.ts'
@@ -174,8 +175,7 @@ function mostDetailed(fitting: Fitting): Geometry {
   const { textScale } = viewport
   const numbers = options.lists.at(-1) as ListSizes
   const smallText = 0.9 * textScale
-  const margin = squareAround(plainMargin(layout, viewport))
-  const plain = fixed ?? projectionFor(layout, viewport, margin)
+  const plain = fixed ?? projectionFor(layout, viewport, plainMargin(layout, viewport))
   // The dial's nodes move constantly, so fix the level at `number` to keep it from flickering.
   if (layout.dialRadius !== undefined && placesOneByOne(layout))
     return withLists(fitting, plain, numbers, smallText, true) as Geometry
@@ -307,9 +307,9 @@ function withLists(
   }
   if (!isPlaced || fixed !== null || layout.dialRadius !== undefined) return withProjection(plain)
 
-  const margin = squareAround(plainMargin(layout, viewport))
+  const margin = plainMargin(layout, viewport)
   const { radius } = geometryOf(layout, projectionFor(atHome(layout), viewport, margin), sizes, scale)
-  const body = squareAround(sizes.reach * radius)
+  const body = squareAt(ORIGIN, sizes.reach * radius)
   const extents = positions.map((_, node) =>
     union(body, listBox(ORIGIN, preferredSideOf(node), fullSizeOf(node), radius, sizes.reach)),
   )
@@ -339,7 +339,7 @@ function withLists(
 function withTags({ layout, viewport, fixed }: Fitting, sizes: ListSizes, scale: number): Geometry | null {
   const radius = scale * sizes.maxRadius
   const tag = tagBox(ORIGIN, scaled(sizes.sizeOf(0), scale), radius)
-  const extent = union(squareAround(OUTLINE_REACH * radius), tag)
+  const extent = union(squareAt(ORIGIN, OUTLINE_REACH * radius), tag)
   // The fit has room for every node, so none has to be stopped at the edge.
   const { confine: _, ...projection } = fixed ?? projectionFor(layout, viewport, extent)
   const { x, y } = projection.scale
@@ -361,9 +361,14 @@ function hasRoom(layout: Layout, { sizes, radius, spacing, scale }: Geometry, li
 }
 
 /** Returns the margin, in pixels, that a node at the edge of the picture needs if it has no list. */
-function plainMargin({ positions, spacing, dialRadius }: Layout, { room, textScale }: Viewport): number {
+function plainMargin({ positions, spacing, dialRadius }: Layout, { room, textScale }: Viewport): Box {
   const span = 2 * (dialRadius ?? Math.max(1, ...positions.map(({ y }) => Math.abs(y))))
-  return Math.min(30 * textScale, room.height / 7, 6 * textScale + (0.45 * spacing * room.height) / span)
+  const reach = Math.min(
+    30 * textScale,
+    room.height / 7,
+    6 * textScale + (0.45 * spacing * room.height) / span,
+  )
+  return squareAt(ORIGIN, reach)
 }
 
 /**
@@ -377,10 +382,6 @@ function preferredSide({ x, y }: Point, { table, level }: ListSizes, isWide: boo
   const [dx, dy] = [x * bias, y]
   const length = Math.hypot(dx, dy)
   return length < 0.05 ? DOWN : { x: dx / length, y: dy / length }
-}
-
-function squareAround(reach: number): Box {
-  return boxAround(ORIGIN, { width: 2 * reach, height: 2 * reach })
 }
 
 function union(a: Box, b: Box): Box {

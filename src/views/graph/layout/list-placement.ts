@@ -123,6 +123,10 @@ export function turned({ x, y }: Point, turns: number): Point {
   return { x: x * cos - y * sin, y: x * sin + y * cos }
 }
 
+export function squareAt(at: Point, reach: number): Box {
+  return boxAround(at, { width: 2 * reach, height: 2 * reach })
+}
+
 export function distanceToBox({ x, y }: Point, box: Box): number {
   return Math.hypot(
     Math.max(0, box.x - x, x - box.x - box.width),

@@ -121,8 +121,10 @@ export interface TableInput {
   /** Whether a row holds the update that is being followed. */
   marks?(observer: number, member: number): boolean
   /** Returns a line to write in place of the column headings, such as when the followed update arrived. */
-  title?(observer: number): { readonly text: string; readonly ink: Ink; readonly bold: boolean } | null
+  title?(observer: number): Title | null
 }
+
+export type Title = { readonly text: string; readonly ink: Ink; readonly bold: boolean }
 
 function rowsOf(lists: MemberLists, observer: number): readonly number[] {
   return lists.wholeList(observer)?.members ?? lists.members
@@ -269,12 +271,11 @@ function drawName(
   y: number,
   { member }: MemberListRow,
 ): void {
-  const isEmphasised = member === focus
   pen.text(lists.table?.rowNames[member] ?? nodeName(member), padding, y, {
     size: textSize,
     maxWidth: valueLeft - padding - 1,
-    ink: isEmphasised ? 'ink' : 'soft',
-    bold: isEmphasised,
+    ink: member === focus ? 'ink' : 'soft',
+    bold: member === focus,
   })
 }
 
@@ -332,9 +333,9 @@ function drawState(
 }
 
 /** Draws the bar of an entry's timer. It turns amber when the entry is overdue. */
-export function drawTimeLeft(pen: Pen, track: Box, { belief, left }: MemberListRow): void {
-  const share = left ?? 0
-  const { fill } = BELIEF_LOOKS[belief === LIVE && share >= OVERDUE ? 'alive' : 'suspicion']
+export function drawTimeLeft(pen: Pen, track: Box, row: Pick<MemberListRow, 'belief' | 'left'>): void {
+  const share = row.left ?? 0
+  const { fill } = BELIEF_LOOKS[row.belief === LIVE && share >= OVERDUE ? 'alive' : 'suspicion']
   pen.rect(track, { fill: 'mute', radius: 4 })
   pen.rect({ ...track, width: track.width * share }, { fill, radius: 4 })
 }
