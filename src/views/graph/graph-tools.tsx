@@ -6,8 +6,7 @@ import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { ViewTools } from '../caption/view-tools.tsx'
 import { arrangeChoices } from './arrangements.ts'
-import type { GraphZoom } from './use-zoom.ts'
-import { ZOOM_STEP } from './use-zoom.ts'
+import { type GraphZoom, ZOOM_STEP } from './use-zoom.ts'
 
 interface Props {
   readonly run: SessionHandle

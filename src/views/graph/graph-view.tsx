@@ -29,7 +29,7 @@ import { DialHandle, useDialTimeout } from './dial-handle.tsx'
 import { GraphTools } from './graph-tools.tsx'
 import { GraphTooltip } from './graph-tooltip.tsx'
 import { MAX_LINKED } from './layout/links.ts'
-import { NodeButton } from './node-button.tsx'
+import { NodeButton, WAYS } from './node-button.tsx'
 import { usePartitionDraft } from './partition-draft.ts'
 import { useGraphPointer } from './use-pointer.ts'
 import { placeButton, useRenderer } from './use-renderer.ts'
@@ -165,14 +165,6 @@ function GraphSlot() {
     [graph],
   )
   return <div className="graph-slot" ref={offer} />
-}
-
-/** The direction of each arrow key. */
-const WAYS: Readonly<Record<string, Point>> = {
-  ArrowLeft: { x: -1, y: 0 },
-  ArrowRight: { x: 1, y: 0 },
-  ArrowUp: { x: 0, y: -1 },
-  ArrowDown: { x: 0, y: 1 },
 }
 
 /** The cosine of about 80°. A node that is almost straight above another is not to its right. */

@@ -1,7 +1,7 @@
 /** The transparent button over each node of the graph, for focus, selection and dragging. */
 import { type D3DragEvent, drag, select } from 'd3'
 import { type KeyboardEvent, memo, type RefObject, useEffect, useEffectEvent, useRef } from 'react'
-import { distance, type Point } from '../../ui/draw/geometry.ts'
+import { distance, moved, type Point } from '../../ui/draw/geometry.ts'
 import { elementCentre } from '../menu-request.ts'
 import { useOpenMenu } from '../use-open-menu.ts'
 import { toggleSide, usePartitionDraft } from './partition-draft.ts'
@@ -20,11 +20,12 @@ interface Props {
 
 /** While Shift is held, the arrow keys drag the node by this much. */
 const NUDGE_PX = 16
-const NUDGES: Readonly<Record<string, readonly [number, number]>> = {
-  ArrowLeft: [-NUDGE_PX, 0],
-  ArrowRight: [NUDGE_PX, 0],
-  ArrowUp: [0, -NUDGE_PX],
-  ArrowDown: [0, NUDGE_PX],
+/** The direction of each arrow key. */
+export const WAYS: Readonly<Record<string, Point>> = {
+  ArrowLeft: { x: -1, y: 0 },
+  ArrowRight: { x: 1, y: 0 },
+  ArrowUp: { x: 0, y: -1 },
+  ArrowDown: { x: 0, y: 1 },
 }
 
 /** Makes a node on the canvas focusable, labelled, selectable and draggable. */
@@ -52,12 +53,12 @@ export const NodeButton = memo(function NodeButton({
       point({ target: { kind: 'node', node }, ...elementCentre(event.currentTarget) })
       return
     }
-    const way = event.shiftKey ? NUDGES[event.key] : undefined
+    const way = event.shiftKey ? WAYS[event.key] : undefined
     const position = renderer.current?.input?.positions[node]
     if (!way || !position) return
     event.preventDefault()
     event.stopPropagation()
-    hold({ x: position.x + way[0], y: position.y + way[1] })
+    hold(moved(position, way, NUDGE_PX))
   }
   return (
     <button
@@ -81,23 +82,19 @@ export const NodeButton = memo(function NodeButton({
 })
 
 /**
- * Calls `moved` with the button's centre, in graph coordinates, while it is dragged, and with null on
+ * Calls `onDrag` with the button's centre, in graph coordinates, while it is dragged, and with null on
  * release.
  */
-function useDrag(button: RefObject<HTMLElement | null>, moved: (at: Point | null) => void): void {
-  const onMove = useEffectEvent(moved)
+function useDrag(button: RefObject<HTMLElement | null>, onDrag: (at: Point | null) => void): void {
+  const onMove = useEffectEvent(onDrag)
   useEffect(() => {
     const element = button.current
     const graph = element?.parentElement
     if (!element || !graph) return
     let isDragging = false
-    const centre = (): Point => {
-      const [{ x, y }, origin] = [elementCentre(element), graph.getBoundingClientRect()]
-      return { x: x - origin.x, y: y - origin.y }
-    }
     const behaviour = drag<HTMLElement, unknown, Point>()
       .container(graph)
-      .subject(centre)
+      .subject(() => moved(elementCentre(element), graph.getBoundingClientRect(), -1))
       .clickDistance(CLICK_DISTANCE)
       .touchable(true)
       .on('drag', (event: D3DragEvent<HTMLElement, unknown, Point>) => {

@@ -79,7 +79,10 @@ const ROUND_STEPS = 16
 
 /** Returns the nodes on the smaller side of the line, or null if all are on one side. */
 export function splitByLine(line: readonly Point[], positions: readonly Point[]): readonly number[] | null {
-  const around = isClosed(line) ? line : prolonged(line, positions)
+  const [first, last] = [line[0], line.at(-1)]
+  if (!first || !last) return null
+  const isClosed = distance(first, last) < Math.min(CLOSED_PX, CLOSED_SHARE * sum(pairs(line, distance)))
+  const around = isClosed ? line : prolonged(line, positions)
   if (around === null) return null
   const polygon = around.map(({ x, y }): [number, number] => [x, y])
   const inside = positions.flatMap(({ x, y }, node) => (polygonContains(polygon, [x, y]) ? [node] : []))
@@ -89,32 +92,22 @@ export function splitByLine(line: readonly Point[], positions: readonly Point[])
   return [...positions.keys()].filter((node) => !enclosed.has(node))
 }
 
-function isClosed(line: readonly Point[]): boolean {
-  const first = line[0]
-  const last = line.at(-1)
-  if (!first || !last || line.length < 3) return false
-  const length = sum(pairs(line, distance))
-  return distance(first, last) < Math.min(CLOSED_PX, CLOSED_SHARE * length)
-}
-
 /**
  * Closes an open line into a polygon, by extending both ends and joining them with an arc around the graph.
  */
 function prolonged(line: readonly Point[], positions: readonly Point[]): readonly Point[] | null {
-  const first = line[0]
-  const last = line.at(-1)
-  if (!first || !last) return null
   const all = [...line, ...positions]
   const centre = centroid(all)
   const far = 4 * (1 + Math.max(...all.map((point) => distance(point, centre))))
-  const start = outward(first, line, far)
-  const end = outward(last, [...line].reverse(), far)
+  const start = outward(line, far)
+  const end = outward(line.toReversed(), far)
   if (start === null || end === null) return null
   return [start, ...line, end, ...wayRound(end, start, centre)]
 }
 
-/** Returns the point `far` pixels beyond an end of the line, continuing in the line's direction. */
-function outward(end: Point, line: readonly Point[], far: number): Point | null {
+/** Returns the point `far` pixels before the start of a line, continuing in its direction. */
+function outward(line: readonly Point[], far: number): Point | null {
+  const end = line[0] as Point
   const from = line.find((point) => distance(point, end) >= DIRECTION_PX) ?? line.at(-1)
   return from && distance(from, end) > 0 ? moved(end, directionOf(from, end), far) : null
 }

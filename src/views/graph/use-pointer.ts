@@ -1,21 +1,11 @@
 /** Pointer handling on the graph: hover, selection and context menus. */
-import { type MouseEvent, type PointerEvent, type RefObject, useRef } from 'react'
+import { type DOMAttributes, type MouseEvent, type RefObject, useRef } from 'react'
 import type { SessionHandle } from '../../session/session.ts'
 import { elementCentre, type MenuTarget } from '../menu-request.ts'
 import { useOpenMenu } from '../use-open-menu.ts'
 import type { GraphRenderer } from './renderer.ts'
 
-/** The pointer handlers of the graph's container. */
-export interface PointerHandlers {
-  onPointerDown(event: PointerEvent<HTMLElement>): void
-  onPointerMove(event: PointerEvent<HTMLElement>): void
-  onPointerUp(event: PointerEvent<HTMLElement>): void
-  /** Called when the system takes over the pointer for its own gesture. */
-  onPointerCancel(event: PointerEvent<HTMLElement>): void
-  onPointerLeave(event: PointerEvent<HTMLElement>): void
-  onContextMenu(event: MouseEvent<HTMLElement>): void
-  onClick(event: MouseEvent<HTMLElement>): void
-}
+type Spot = Pick<MouseEvent, 'target' | 'currentTarget' | 'clientX' | 'clientY'>
 
 /** How long a touch must last to count as a long press. */
 const LONG_MS = 500
@@ -28,7 +18,7 @@ const SLACK_PX = 8
 export function useGraphPointer(
   run: SessionHandle,
   renderer: RefObject<GraphRenderer | null>,
-): PointerHandlers {
+): DOMAttributes<HTMLElement> {
   const openMenu = useOpenMenu()
   const point: typeof openMenu = (pointed) => {
     if (!renderer.current?.input?.cluster.takesFaults) return
@@ -43,7 +33,7 @@ export function useGraphPointer(
     const found = renderer.current?.targetAt({ x: clientX - box.left, y: clientY - box.top }, by) ?? {
       kind: 'cluster',
     }
-    const node = target instanceof Element ? nodeOf(target) : null
+    const node = nodeOf(target)
     return node !== null && found.kind !== 'message' ? { kind: 'node', node } : found
   }
   const letGo = (): void => {
@@ -55,7 +45,8 @@ export function useGraphPointer(
     onPointerDown(event) {
       letGo()
       if (event.pointerType === 'mouse' || !event.isPrimary) return
-      const spot = spotOf(event)
+      // React clears `currentTarget` after dispatch, so the timer needs a copy.
+      const spot = { ...event }
       const timer = window.setTimeout(() => {
         swallowClick()
         point({ target: targetOf(spot, 'touch'), x: spot.clientX, y: spot.clientY })
@@ -66,11 +57,12 @@ export function useGraphPointer(
       const { x, y } = touch.current ?? { x: event.clientX, y: event.clientY }
       if (Math.hypot(event.clientX - x, event.clientY - y) > SLACK_PX) letGo()
       if (event.pointerType !== 'mouse' || event.buttons !== 0) return
-      const target = targetOf(spotOf(event), 'mouse')
+      const target = targetOf(event, 'mouse')
       renderer.current?.highlight(target)
       event.currentTarget.dataset.over = target.kind
     },
     onPointerUp: letGo,
+    // The system has taken over the pointer for its own gesture.
     onPointerCancel: letGo,
     onPointerLeave(event) {
       renderer.current?.highlight(null)
@@ -80,11 +72,10 @@ export function useGraphPointer(
       event.preventDefault()
       letGo()
       // A menu opened by keyboard has no pointer position.
-      const focused = event.button !== 2 && event.target instanceof Element ? nodeOf(event.target) : null
+      const focused = event.button === 2 ? null : nodeOf(event.target)
       const at =
         focused === null ? { x: event.clientX, y: event.clientY } : elementCentre(event.target as Element)
-      const target: MenuTarget =
-        focused === null ? targetOf(spotOf(event), 'mouse') : { kind: 'node', node: focused }
+      const target: MenuTarget = focused === null ? targetOf(event, 'mouse') : { kind: 'node', node: focused }
       point({ target, ...at })
     },
     onClick(event) {
@@ -95,7 +86,7 @@ export function useGraphPointer(
         event.currentTarget.contains(getSelection()?.anchorNode ?? null)
       )
         return
-      const target = targetOf(spotOf(event), 'mouse')
+      const target = targetOf(event, 'mouse')
       if (target.kind === 'message' || target.kind === 'link')
         point({ target, x: event.clientX, y: event.clientY })
       // Clicking a node's list selects the node, just as clicking its button does.
@@ -123,20 +114,8 @@ function swallowClick(): void {
     window.addEventListener(next, () => over.abort(), { capture: true, signal })
 }
 
-/** A copy of an event's target and position. React clears `currentTarget` after dispatch. */
-interface Spot {
-  readonly target: EventTarget
-  readonly currentTarget: Element
-  readonly clientX: number
-  readonly clientY: number
-}
-
-function spotOf({ target, currentTarget, clientX, clientY }: Spot): Spot {
-  return { target, currentTarget, clientX, clientY }
-}
-
-/** Returns the node whose button contains the element, or null. */
-function nodeOf(element: Element): number | null {
-  const button = element.closest<HTMLElement>('.graph-node')
+/** Returns the node whose button contains the target, or null. */
+function nodeOf(target: EventTarget): number | null {
+  const button = target instanceof Element ? target.closest<HTMLElement>('.graph-node') : null
   return button && Number(button.dataset.node)
 }
