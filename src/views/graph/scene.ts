@@ -97,7 +97,7 @@ export function graphScene(input: SceneInput): GraphScene {
     shapes,
     groups: [
       ...uncovered(groups, covers),
-      ...selectedViewGroups(input, groups),
+      ...selectedViewGroups(input, taken),
       ...cards.map((card) => cardGroup(input, card)),
     ],
     cards,

@@ -1,9 +1,11 @@
 /** Draws an arrow for each accusation in imported logs, which record no messages. */
 
 import { type Accusation, perMoment } from '../../../model/cluster.ts'
+import { curveThrough } from '../../../ui/draw/curve.ts'
 import { directionOf, distance, offsetFrom, type Point } from '../../../ui/draw/geometry.ts'
-import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
 import { OUTLINE_REACH } from '../layout/list-placement.ts'
+import { arrowheads } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
 
 const STYLES: Readonly<Record<Accusation['kind'], { readonly ink: Ink; readonly dash: readonly number[] }>> =
@@ -35,23 +37,13 @@ export function accusationArrow(
 ): Shape[] {
   const length = distance(from, to)
   if (length <= 2 * gap) return []
-  const at = (along: number, aside = 0): [number, number] => {
-    const { x, y } = offsetFrom(from, directionOf(from, to), along, aside + Math.min(5, gap / 4))
-    return [x, y]
-  }
+  const at = (along: number): Point => offsetFrom(from, directionOf(from, to), along, Math.min(5, gap / 4))
   const { ink, dash } = STYLES[kind]
   const width = isCurrent ? 3 : 1.25
-  const [tip, head] = [length - gap, 5 + 2.5 * width]
-  const points = [...at(tip), ...at(tip - head, head * 0.45), ...at(tip - head, -head * 0.45)]
+  const head = 5 + 2.5 * width
+  const [start, base, tip] = [at(gap), at(length - gap - head), at(length - gap)]
   return [
-    {
-      shape: 'strokes',
-      points: [...at(gap), ...at(tip - head)],
-      ink,
-      width,
-      opacity: isCurrent ? 1 : 0.7,
-      dash,
-    },
-    { shape: 'triangles', points, ink, opacity: 1, hollow: kind === 'signal' },
+    { ...line(start.x, start.y, base.x, base.y, ink, width), opacity: isCurrent ? 1 : 0.7, dash },
+    { ...arrowheads([curveThrough(base, tip)], head, ink), hollow: kind === 'signal' },
   ]
 }

@@ -146,14 +146,10 @@ function drawSectors(shapes: Shape[], input: SceneInput): void {
   if (starts.length > MAX_WALLED_SIDES) return
   const at = (radius: number, rank: number): Point =>
     project(projection, polar(radius, rank === 0 ? 0 : dialAngle(rank - 0.5, around.length)))
-  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
+  const ink = sideA ? 'ink' : 'alarm'
   for (const [index, start] of starts.entries()) {
     const [inner, outer] = [at(0.13, start), at(1, start)]
-    pen.strokes(
-      [inner.x, inner.y, outer.x, outer.y],
-      sideA ? 'ink' : 'alarm',
-      WALL_WIDTH * viewport.textScale,
-    )
+    shapes.push(line(inner.x, inner.y, outer.x, outer.y, ink, WALL_WIDTH * viewport.textScale))
     const middle = (start + (starts[index + 1] ?? around.length)) / 2
     addLetter(shapes, at(1, middle), sideOf(around[start] as number), viewport.textScale)
   }

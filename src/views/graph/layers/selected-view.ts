@@ -1,9 +1,9 @@
 /** Lists the selected node's partial view in a corner, where the overlay has no room for a table beside each node. */
 import { cross, sort } from 'd3'
 import { type Box, type Size, scaled } from '../../../ui/draw/geometry.ts'
-import { boxOfLabel, createPen } from '../../../ui/draw/pen.ts'
+import { createPen } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
-import { isLabel, type Shape } from '../../../ui/draw/shape.ts'
+import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawCard } from '../tables/table.ts'
@@ -13,13 +13,13 @@ const LINE_HEIGHT = 15
 const PADDING = 4
 const TEXT_SIZE = 12
 
-export function selectedViewGroups(input: SceneInput, drawn: readonly Group[]): Group[] {
+export function selectedViewGroups(input: SceneInput, texts: () => readonly Box[]): Group[] {
   const { cluster, level, viewport, observer, t } = input
   const { lists, selected } = cluster
   if (!lists?.capacity || selected === null || level === 'table') return []
   const rows = (lists.wholeList(selected)?.members ?? []).map((member) => lists.row(selected, member))
   const size = { width: WIDTH, height: (rows.length + 1) * LINE_HEIGHT + 2 * PADDING }
-  const corner = freeCorner(input, drawn, scaled(size, viewport.textScale))
+  const corner = freeCorner(input, texts(), scaled(size, viewport.textScale))
   if (rows.length === 0 || !corner) return []
 
   const shapes: Shape[] = []
@@ -47,13 +47,12 @@ export function selectedViewGroups(input: SceneInput, drawn: readonly Group[]): 
 /** Returns a place at the bottom, or else halfway up a side, that covers no node or label. The tools are at the top. */
 function freeCorner(
   { viewport: { room }, positions, radius }: SceneInput,
-  drawn: readonly Group[],
+  texts: readonly Box[],
   size: Size,
 ): Box | undefined {
   const spare = room.height - size.height
   if (spare < 0) return undefined
-  const labels = drawn.flatMap(({ shapes }) => shapes.filter(isLabel)).map(boxOfLabel)
   const xs = [room.x + room.width - size.width - PADDING, room.x + PADDING]
   const boxes = cross([room.y + spare, room.y + spare / 2], xs, (y, x) => ({ x, y, ...size }))
-  return firstClear(boxes, [...labels, ...withGap(positions, radius)])
+  return firstClear(boxes, [...texts, ...withGap(positions, radius)])
 }
