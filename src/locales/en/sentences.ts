@@ -11,22 +11,29 @@ export type Wording = readonly string[]
 const wording = (...texts: string[]): Wording => texts
 
 export const enSentences = ({ number, countdown }: Format) => ({
-  /** The first line, by belief. Where “thinks” does not fit, quotes keep it from being read as a fact. */
+  /**
+   * The first line, by belief. Where “thinks” does not fit, quotes keep it from being read as a fact. Only a verdict, which
+   * has a solid label, may go without them.
+   */
   claims: {
     unknown: (name: string) => wording(`has no entry for ${name}`, `${name} unknown`, `no ${name}`),
     live: (name: string) => wording(`thinks ${name} is alive`, `“${name} is alive”`, `“${name} alive”`),
-    suspect: (name: string) => wording(`suspects ${name}`, `${name} suspect`),
-    stale: (name: string) => wording(`thinks ${name} is stale`, `“${name} is stale”`, `“${name} stale”`),
-    dead: (name: string) => wording(`thinks ${name} is dead`, `“${name} is dead”`, `“${name} dead”`),
-    removed: (name: string) => wording(`has removed ${name}`, `removed ${name}`, `“${name} gone”`),
+    suspect: (name: string) => wording(`suspects ${name}`, `${name} suspect`, `${name}?`),
+    stale: (name: string) =>
+      wording(`thinks ${name} is stale`, `“${name} is stale”`, `“${name} stale”`, `${name} stale`),
+    dead: (name: string) =>
+      wording(`thinks ${name} is dead`, `“${name} is dead”`, `“${name} dead”`, `${name} dead`),
+    removed: (name: string) =>
+      wording(`has removed ${name}`, `removed ${name}`, `“${name} gone”`, `${name} gone`),
   },
   /** Goes before the wordings of `live` if the member is down. */
   undetected: (name: string): string => `still thinks ${name} is alive`,
   /** Takes the place of a wrong suspicion's evidence on a small card. */
   mistaken: 'wrong',
   wronglySuspects: (name: string) =>
-    wording(`wrongly suspects ${name}`, `suspects ${name}`, `${name} suspect`),
-  presumesDead: (name: string) => wording(`presumes ${name} dead`, `“${name} is dead”`, `“${name} dead”`),
+    wording(`wrongly suspects ${name}`, `suspects ${name}`, `${name} suspect`, `${name}?`),
+  presumesDead: (name: string) =>
+    wording(`presumes ${name} dead`, `“${name} is dead”`, `“${name} dead”`, `${name} dead`),
   running: (name: string) => wording(`${name} is running`, `${name} is up`),
 
   /** The second line, while the member is listed. */
@@ -34,7 +41,7 @@ export const enSentences = ({ number, countdown }: Format) => ({
   givesUp: (leftMs: number) => wording(`gives up in ${countdown(leftMs)}`, `${countdown(leftMs)} left`),
   suspectsIn: (leftMs: number) => wording(`suspects it in ${countdown(leftMs)}`, `${countdown(leftMs)} left`),
   phi: (value: string, threshold: string) =>
-    wording(`suspicion φ ${value} of ${threshold}`, `φ ${value} of ${threshold}`),
+    wording(`suspicion φ ${value} of ${threshold}`, `φ ${value} of ${threshold}`, `φ ${value}/${threshold}`),
   phiRises: (value: string, leftMs: number): string => `φ ${value}, limit in ${countdown(leftMs)}`,
   phiDue: (value: string, threshold: string) =>
     wording(`φ ${value}: about to give up`, `φ ${value} ≥ ${threshold}`, 'check due'),

@@ -8,10 +8,12 @@ import { describedEvents } from '../../../src/model/simulated/seen-events.ts'
 import { timelineMarks } from '../../../src/model/timeline-marks.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { OPENING } from '../../../src/session/opening.ts'
-import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
+import { BELIEFS, DEAD, SUSPECT } from '../../../src/sim/core/members/belief.ts'
+import { boxOfLabel, createPen } from '../../../src/ui/draw/pen.ts'
 import { distanceToBox } from '../../../src/views/graph/layout/list-placement.ts'
 import { keyRow } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
+import { drawSentence, SHORT_CARD } from '../../../src/views/graph/tables/sentence-card.ts'
 import { someOf } from '../../support/cases.ts'
 import { drawCluster, drawGraph, labelsAt, labelsOf, SCREENS, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -128,6 +130,19 @@ describe('a card', () => {
     }
     expect(values[1]).toBeGreaterThan(values[0])
     expect(values[2]).toBeGreaterThan(values[1])
+  })
+
+  test.each([en, zh])('keeps its text legible at the smallest size, in $language', ({ sentences }) => {
+    const shapes = []
+    const pen = createPen(shapes, { x: 0, y: 0 }, 0.8)
+    const { claims, wronglySuspects, presumesDead, phi } = sentences
+    const beliefs = Object.entries(claims).map(([name, claim]) => [BELIEFS.indexOf(name), claim])
+    for (const [belief, claim] of [...beliefs, [SUSPECT, wronglySuspects], [DEAD, presumesDead]]) {
+      const sentence = { row: { belief, left: null }, claim: claim('n20'), evidence: phi('10.5', '8') }
+      drawSentence(pen, SHORT_CARD, sentence, false)
+    }
+    expect(labelsOf(shapes)).toHaveLength(16)
+    expect(textsOf(shapes.filter(({ size }) => size < 9.99))).toEqual([])
   })
 
   test('gives way to a note at a paused node, which the caption does not count', async () => {
