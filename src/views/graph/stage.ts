@@ -18,7 +18,6 @@ import { project, unproject, type Viewport } from './layout/projection.ts'
 import { listFormats } from './list-formats.ts'
 import type { Staging } from './scene-input.ts'
 import { styleOf } from './styles.ts'
-import { SHORT_CARD } from './tables/sentence-card.ts'
 import { clusterDuring, createSnapTimer, createStepTimer, FINISHED } from './transitions.ts'
 
 const LAYOUTS: Readonly<Record<LayoutName, (cluster: Cluster) => Layout>> = {
@@ -127,13 +126,13 @@ export function createStage(): Stage {
       // During a drag the picture keeps its scale, so that the node stays under the pointer.
       if (target === null || isResized || (needsFit && held === null)) {
         const formats = listFormats(cluster, layoutName, layout, viewport, isOneRow)
-        // Once the sentences have run out of room, they stay away until playback stops. Otherwise they would flicker.
-        const wasShort =
-          isPlaying && !isResized && target?.layout === layout && target.sizes?.card === SHORT_CARD
+        // Once the cards have run out of room, they stay short, or away, until playback stops. Otherwise they would flicker.
+        const last = isPlaying && !isResized && target?.layout === layout ? target : null
+        const wasCramped = formats.lists.at(-1)?.card && (last?.level === 'number' || last?.level === 'dot')
         const geometry = fitLayout(
           layout,
           viewport,
-          wasShort ? { ...formats, lists: formats.lists.slice(-1) } : formats,
+          wasCramped ? { ...formats, lists: last.sizes ? [last.sizes] : [] } : formats,
           isHeld && !isResized ? target?.projection : undefined,
         )
         target = { ...geometry, layoutName, layout, formats, viewport, progress: FINISHED }

@@ -136,18 +136,21 @@ test.each(someOf([12, 5, 8, 20, 24], 1))(
   },
 )
 
-test('sentences that run out of room during playback come back when it stops', async () => {
-  const run = await open(24, { kind: 'partition', members: '0-11', forTicks: 160 })
+test.each([
+  ['1366×650', 24, 'card', 'number'],
+  ['390×664', 20, 'number', 'dot'],
+])('at %s, cards that run out of room wait until playback stops', async (size, nodes, usual, cramped) => {
+  const run = await open(nodes, { kind: 'partition', members: `0-${nodes / 2 - 1}`, forTicks: 160 })
   const stage = createStage()
   const levelAt = async (tick, motion) => {
     await drawAt(run, tick)
     const cluster = { ...readTracedCluster(run, en), motion }
-    return stage.step(cluster, run.viewState.get(), ROOMS['1366×650'], AT_ONCE).level
+    return stage.step(cluster, run.viewState.get(), ROOMS[size], AT_ONCE).level
   }
-  expect(await levelAt(HEALTHY, 'playing')).toBe('card')
-  expect(await levelAt(250, 'playing')).toBe('number')
-  expect(await levelAt(HEALTHY, 'playing')).toBe('number')
-  expect(await levelAt(HEALTHY, 'still')).toBe('card')
+  expect(await levelAt(HEALTHY, 'playing')).toBe(usual)
+  expect(await levelAt(250, 'playing')).toBe(cramped)
+  expect(await levelAt(HEALTHY, 'playing')).toBe(cramped)
+  expect(await levelAt(HEALTHY, 'still')).toBe(usual)
 })
 
 describe.each(someOf(Object.keys(ROOMS), 1))('at %s', (name) => {

@@ -173,9 +173,11 @@ interface Fitting {
 function mostDetailed(fitting: Fitting): Geometry {
   const { layout, viewport, options, fixed } = fitting
   const { textScale } = viewport
-  const numbers = options.lists.at(-1) as ListSizes
+  const numbers = options.lists.at(-1)
   const smallText = 0.9 * textScale
   const plain = fixed ?? projectionFor(layout, viewport, plainMargin(layout, viewport))
+  const dots = geometryOf(layout, plain, null, textScale)
+  if (!numbers) return dots
   // The dial's nodes move constantly, so fix the level at `number` to keep it from flickering.
   if (layout.dialRadius !== undefined && placesOneByOne(layout))
     return withLists(fitting, plain, numbers, smallText, true) as Geometry
@@ -197,7 +199,6 @@ function mostDetailed(fitting: Fitting): Geometry {
     ? null
     : mostDetailed({ ...fitting, layout: atHome(layout), options: { ...options, gone: [] } })
   const levels = options.lists.slice(limit?.sizes ? options.lists.indexOf(limit.sizes) : 0)
-  const dots = geometryOf(layout, plain, null, textScale)
   for (const sizes of limit?.sizes === null ? [] : levels)
     for (const scale of scalesOf(sizes)) {
       if (sizes === limit?.sizes && scale > limit.scale) continue
@@ -209,7 +210,7 @@ function mostDetailed(fitting: Fitting): Geometry {
         : withLists(fitting, plain, sizes, scale, false)
       if (geometry) return geometry
     }
-  const mayOmit = options.omits || (fixed !== null && !numbers?.isTag && dots.radius >= NAMED_RADIUS)
+  const mayOmit = options.omits || (fixed !== null && !numbers.isTag && dots.radius >= NAMED_RADIUS)
   return (mayOmit && withLists(fitting, plain, numbers, smallText, true)) || dots
 }
 
