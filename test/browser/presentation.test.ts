@@ -174,3 +174,15 @@ test('a link sets the caption, the language, the speed and the hidden parts', as
     tick: 30,
   })
 })
+
+test('a presentation’s stage keeps its height when playback falls behind', async ({ page }) => {
+  await openPage(page, '/')
+  await page.keyboard.press('p')
+  await expect(page.locator('html')).toHaveAttribute('data-present', 'true')
+  const before = await page.locator('main').boundingBox()
+  // The note appears only on a slow machine.
+  await page.locator('.pace').evaluate((pace) => {
+    pace.append(Object.assign(document.createElement('small'), { textContent: 'reaches 1.4 rounds/s' }))
+  })
+  expect(await page.locator('main').boundingBox()).toEqual(before)
+})
