@@ -43,9 +43,15 @@ function answersOf({ form, accepted }: Question, answer: Answer, text: QuestionT
     case 'choice':
       return { kind: 'choice', right, options: choices.map(({ answer, reply }) => ({ text: answer, reply })) }
     case 'number': {
+      const exact = { value: right, tolerance: 0 }
+      if (!accepted) return { kind: 'number', right: exact }
       // Moodle accepts both bounds.
-      const [low, high] = accepted ?? [right, right]
-      return { kind: 'number', right: { value: (low + high) / 2, tolerance: (high - low) / 2 } }
+      const [low, high] = accepted
+      return {
+        kind: 'number',
+        right: exact,
+        accepted: { value: (low + high) / 2, tolerance: (high - low) / 2 },
+      }
     }
     case 'nodes':
       return { kind: 'word', right: nodeName(right) }

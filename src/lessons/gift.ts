@@ -22,7 +22,10 @@ export type GiftAnswers =
     }
   | {
       readonly kind: 'number'
+      /** Moodle shows its value as the correct answer. */
       readonly right: Range
+      /** Other answers that get full marks. */
+      readonly accepted?: Range
       /** Wrong answers that get their own feedback. */
       readonly wrong?: readonly (Range & { readonly reply: string })[]
     }
@@ -51,12 +54,14 @@ function writeAnswers(answers: GiftAnswers): string {
     case 'number': {
       const wrong = (answers.wrong ?? []).map((one) => `\n  =%0%${writeRange(one)}#${escaped(one.reply)}`)
       const right = writeRange(answers.right)
-      return wrong.length === 0 ? `#${right}` : `#\n  =${right}${wrong.join('')}`
+      const others = answers.accepted ? [`\n  =${writeRange(answers.accepted)}`, ...wrong] : wrong
+      return others.length === 0 ? `#${right}` : `#\n  =${right}${others.join('')}`
     }
     case 'word':
       return `=${escaped(answers.right)}`
     case 'order':
-      return answers.events.map((event, at) => `\n  =${at + 1} -> ${escaped(event)}`).join('')
+      // Moodle shuffles the left side, and offers the right side in a menu.
+      return answers.events.map((event, at) => `\n  =${escaped(event)} -> ${at + 1}`).join('')
   }
 }
 

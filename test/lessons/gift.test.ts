@@ -1,6 +1,7 @@
 /** The exported questions stand alone, and mark no expected mistake as right. */
 import { describe, expect, test } from 'vitest'
 import { lessonsAsGift, worksheetsAsGift } from '../../src/cli/gift.ts'
+import { writeGift } from '../../src/lessons/gift.ts'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { enQuiz } from '../../src/locales/en/quiz.ts'
 import { loadMessages } from '../../src/locales/index.ts'
@@ -68,11 +69,20 @@ slowTest('the export accepts the right numbers and no expected mistake, and link
     const gift = exported[index]?.replace(/\\([:=])/g, '$1') ?? ''
     expect(gift).toContain(`::${lessonTitles[name]?.title} ${at + 1}::`)
     expect(gift).toContain(`https://example.org/gossip/?lesson=${name}&at=${at + 1}-ask&locale=en {`)
-    const [, value, tolerance] = /\{#([\d.]+):([\d.]+)/.exec(gift) ?? []
+    const ranges = [...gift.matchAll(/(?:\{#|\n {2}=)([\d.]+):([\d.]+)/g)]
     const { right = [], wrong = [] } = NUMBERS[id] ?? {}
-    const accepted = [...right, ...wrong].filter((one) => Math.abs(one - Number(value)) <= Number(tolerance))
+    const accepted = [...right, ...wrong].filter((one) =>
+      ranges.some(([, value, tolerance]) => Math.abs(one - Number(value)) <= Number(tolerance)),
+    )
     expect(accepted, id).toEqual(right)
+    if (id in NUMBERS) expect(ranges[0][2], `${id} begins with the exact value`).toBe('0')
+    if (id === 'asking 1') expect(gift).toContain('{#\n  =5:0\n  =5.5:1.5\n')
   }
+})
+
+test('an ordering question has the events on the left, which Moodle shuffles', () => {
+  const answers = { kind: 'order', events: ['ping', 'ack'] }
+  expect(writeGift([{ title: '', text: '', answers, why: '' }])).toContain('=ping -> 1\n  =ack -> 2')
 })
 
 test('an exported exercise links to its seed', async () => {
