@@ -19,6 +19,9 @@ export class CliError extends Error {
   }
 }
 
+/** Ends a command that has already said what failed, with `EXIT_FAILURE` and no further message. */
+export class ReportedFailure extends Error {}
+
 /** Returns the value, or throws the problem as a sentence. `source` names the file that it came from. */
 export function unwrap<T>(result: Result<T>, source?: string): T {
   if (result.ok) return result.value

@@ -61,7 +61,9 @@ export async function gradeFiles(
   // The tests are deterministic, so identical scripts share one run of them.
   const results = new Map<string, Promise<Grade | Interruption>>()
   const gradeFile = async (submission: StudentFile): Promise<Pick<GradedFile, 'row' | 'limit' | 'text'>> => {
-    const { path } = submission
+    const { path, obstacle, problem } = submission
+    if (obstacle)
+      return { text: undefined, limit: obstacle, row: untestedRow(path, `Not graded. ${problem}`) }
     let scenario: Scenario
     try {
       scenario = loadSubmission(submission, task !== undefined)

@@ -18,7 +18,7 @@ import { unchangedTemplate } from '../sim/script/templates.ts'
 import { findWarnings } from '../sim/script/warnings.ts'
 import { CliError, reasonOf, unwrap } from './errors.ts'
 import { alignColumns } from './output.ts'
-import type { Obstacle } from './submission.ts'
+import { OBSTACLES, type Obstacle } from './submission.ts'
 
 export interface Row {
   readonly file: string
@@ -47,6 +47,9 @@ export interface StudentRow extends Row {
   /** The other students who handed in the same script. */
   readonly identicalTo: readonly string[]
   readonly isLate: boolean
+  readonly hasGenericName: boolean
+  /** Whether the row leaves the exit code alone, because it may be nobody's. */
+  readonly isExtra: boolean
   /** The limit of the machine that left the script without a mark, if any. */
   readonly limit: Limit | null
 }
@@ -139,9 +142,12 @@ export function labelOf(name: string, id: string | null): string {
 
 const MAX_LISTED_STUDENTS = 2
 
-export function notesOf({ limit, isLate, unchanged, identicalTo }: StudentRow): string[] {
+export const GENERIC_NAME_NOTE = 'named like a backup or a handout'
+
+export function notesOf({ limit, hasGenericName, isLate, unchanged, identicalTo }: StudentRow): string[] {
   const notes: string[] = []
   if (limit) notes.push(`not graded: ${limit}`)
+  if (hasGenericName) notes.push(GENERIC_NAME_NOTE)
   if (isLate) notes.push('late')
   if (unchanged) notes.push(`unchanged ${unchanged}`)
   const listed = identicalTo.slice(0, MAX_LISTED_STUDENTS)
@@ -150,7 +156,7 @@ export function notesOf({ limit, isLate, unchanged, identicalTo }: StudentRow): 
   return notes
 }
 
-/** Returns what standard error ends with, or nothing if every row passed. */
+/** Counts the rows that failed, and names those without a mark. Returns nothing if every row passed. */
 export function summaryOf(rows: readonly StudentRow[], timeout: number): string {
   const failed = rows.filter(({ passed, limit }) => !passed && !limit)
   const ungraded = rows.filter(({ limit }) => limit)
@@ -158,7 +164,7 @@ export function summaryOf(rows: readonly StudentRow[], timeout: number): string 
   if (ungraded.length === 0) return lines.join('')
   lines.push(`${ungraded.length} of ${rows.length} could not be graded:`)
   for (const { student, studentId, limit, file } of ungraded) {
-    const place = limit === 'unreadable file' || limit === 'unopened archive' ? ` ${file}` : ''
+    const place = OBSTACLES.some((obstacle) => obstacle === limit) ? ` ${file}` : ''
     lines.push(showControls(`  ${labelOf(student, studentId)}: ${limit}${place}`))
   }
   const remedies = new Set(ungraded.flatMap(({ limit }) => (limit ? remedyFor(limit, timeout) : [])))
@@ -167,7 +173,9 @@ export function summaryOf(rows: readonly StudentRow[], timeout: number): string 
 
 function remedyFor(limit: Limit, timeout: number): string {
   if (limit === 'time limit') return `To give them more than ${timeout} s, raise --timeout.`
-  if (limit === 'unreadable file') return 'Check that the files exist, and that you may read them.'
+  if (limit === 'unreadable file')
+    return 'Check that the files exist, that you may read them, and that scripts are text in UTF-8.'
+  if (limit === 'unclear online text') return 'Save the code as a .js file of the same name, and grade again.'
   if (limit === 'unopened archive') return 'Replace each archive with the files in it, and grade again.'
   return 'To give each script more memory, lower --jobs.'
 }

@@ -22,7 +22,7 @@ import { stormCommand } from './commands/storm.ts'
 import { sweepCommand } from './commands/sweep.ts'
 import { theoryCommand } from './commands/theory.ts'
 import type { Context } from './context.ts'
-import { CliError, EXIT_FAILURE, EXIT_USAGE } from './errors.ts'
+import { CliError, EXIT_FAILURE, EXIT_USAGE, ReportedFailure } from './errors.ts'
 import { examples, withVisibleControls } from './output.ts'
 import { VERSION } from './package-info.ts'
 
@@ -70,6 +70,7 @@ export async function runCli(args: readonly string[], host: Context): Promise<nu
   } catch (error) {
     // Commander has already printed its message, or the help.
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : EXIT_USAGE
+    if (error instanceof ReportedFailure) return EXIT_FAILURE
     if (!(error instanceof CliError) && !readStorm(error)) throw error
     context.stderr(`error: ${(error as Error).message}\n`)
     return error instanceof CliError ? error.exitCode : EXIT_FAILURE

@@ -2,7 +2,7 @@
 import { describeError } from '../formats/describe-error.ts'
 import { decodeText } from '../formats/encoding.ts'
 import { readScenarioFile } from '../formats/reader.ts'
-import { looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
+import { hasScriptName, looksLikeScript, withUnixLineEndings } from '../formats/script-file.ts'
 import { TASK_PROTOCOL } from '../lessons/tasks.ts'
 import { inflate } from '../session/share/deflate.ts'
 import { readFragment } from '../session/share/link.ts'
@@ -15,6 +15,7 @@ import {
 } from '../sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { parses } from '../sim/script/parse.ts'
+import { BLACKBOARD_RECEIPT } from './class/platforms.ts'
 import { compileErrorOf } from './compile-script.ts'
 import { CliError, unwrap } from './errors.ts'
 
@@ -22,27 +23,37 @@ import { CliError, unwrap } from './errors.ts'
 const REPORT_NAME = /\.(md|tex|rtf|html?)$/i
 
 /** What kept us from seeing whether a file has a script. */
-export type Obstacle = 'unreadable file' | 'unopened archive'
+export const OBSTACLES = ['unreadable file', 'unopened archive', 'unclear online text'] as const
+export type Obstacle = (typeof OBSTACLES)[number]
 
 /** A file's text, or why it has none. */
-export type Submission = { readonly path: string; readonly obstacle?: Obstacle } & (
+export type Submission = {
+  readonly path: string
+  readonly obstacle?: Obstacle
+  /** Whether the text is a script that was taken from a platform's online text. */
+  readonly isPasted?: boolean
+} & (
   | { readonly text: string; readonly problem?: undefined }
   | { readonly text?: undefined; readonly problem: string }
 )
 
-export const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
+const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
 
 export function submissionOf(path: string, bytes: Result<Uint8Array>): Submission {
   if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE, obstacle: 'unopened archive' }
   if (!bytes.ok) return { path, problem: describeError(bytes.error) }
   const decoded = decodeText(bytes.value)
-  if (!decoded.ok) return { path, problem: 'The file is not readable text. Save it as plain text in UTF-8.' }
+  if (!decoded.ok) {
+    const problem = 'The file is not readable text. Save it as plain text in UTF-8.'
+    // A picture or a PDF is not meant to be text.
+    return { path, problem, obstacle: hasScriptName(path) ? 'unreadable file' : undefined }
+  }
   return decoded.value.trim() === '' ? { path, problem: 'The file is empty.' } : { path, text: decoded.value }
 }
 
 /** Whether it is an archive, but not a zip file. */
 export function isOtherArchive(name: string): boolean {
-  return /\.(rar|7z|tar|t?gz|bz2|xz)$/i.test(name)
+  return /\.(rar|7z|tar|t?gz|t?bz2|t?xz|zst|zipx)$/i.test(name)
 }
 
 /** @throws a `CliError` if the file cannot be tested. */
@@ -61,9 +72,9 @@ export function loadSubmission({ path, text, problem }: Submission, isTask: bool
 }
 
 /** Whether a file has a script, a scenario with one, or a link to one, whatever its name says. */
-export function holdsScript({ path, text = '' }: Submission): boolean {
-  if (holdsLink(text, path)) return true
-  if (REPORT_NAME.test(path)) return false
+export function holdsScript({ path, text = '', isPasted }: Submission): boolean {
+  if (isPasted || holdsLink(text, path)) return true
+  if (REPORT_NAME.test(path) || BLACKBOARD_RECEIPT.test(path)) return false
   return looksLikeScript(text) || /"code"\s*:\s*\{/.test(text)
 }
 

@@ -154,10 +154,14 @@ describe('the rows', () => {
   test.each<[Files, string[], number]>([
     [{ 'lab1/gossip.js': PASSES, 'lab1/screenshots/a.png': '' }, ['gossip.js'], 0],
     [{ 'ada/gossip.js': PASSES, 'ada/backup.zip': zipOf({ 'draft.js': BROKEN }) }, ['gossip.js'], 0],
-    [{ 'gossip.js': PASSES, 'backup.zip': zipOf({ 'gossip.js': BROKEN }) }, ['gossip.js'], 0],
+    [{ 'gossip.js': PASSES, 'backup.zip': zipOf({ 'gossip.js': BROKEN }) }, ['gossip.js', 'gossip.js'], 0],
     [{ 'ada/draft.js': DRAFT, 'ada/lab.zip': zipOf({ 'final.js': PASSES }) }, ['draft.js', 'final.js'], 1],
     [{ 'ada.js': PASSES, 'bob.zip': zipOf({ 'gossip.js': BROKEN }) }, ['ada.js', 'gossip.js'], 1],
-    [{ 'ada.js': PASSES, 'handout.zip': zipOf({ 'task.pdf': '' }), 'old.tar.gz': '' }, ['ada.js'], 0],
+    [
+      { 'ada.js': PASSES, 'handout.zip': zipOf({ 'task.pdf': '' }), 'old.tar.gz': '' },
+      ['ada.js', 'old.tar.gz'],
+      0,
+    ],
     [
       {
         'ada.js': PASSES,
@@ -165,10 +169,14 @@ describe('the rows', () => {
         'submissions.zip': zipOf({ 'ada.js': PASSES, 'bob.js': BROKEN }),
         '2026.tar.gz': '',
       },
-      ['ada.js', 'bob.js'],
-      0,
+      ['2026.tar.gz', 'ada.js', 'bob.js'],
+      1,
     ],
-    [{ 'ada.js': PASSES, 'Bilder/a.png': '', 'lab3.rar': '', 'lab3.zip': zipOf({}) }, ['ada.js'], 0],
+    [
+      { 'ada.js': PASSES, 'Bilder/a.png': '', 'lab3.rar': '', 'lab3.zip': zipOf({}) },
+      ['ada.js', 'lab3.rar'],
+      1,
+    ],
     [{ 'ada/g.js': PASSES, 'di.rar': '', 'fay/a.png': '' }, ['g.js', 'di.rar', 'a.png'], 1],
     [{ 'ada/gossip.spec.js': PASSES }, ['gossip.spec.js'], 0],
   ])('of layout %# are those of its students’ scripts', async (files, names, code) => {

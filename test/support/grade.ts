@@ -14,9 +14,12 @@ export const scriptThat = (outcome: string): string => `let memberList = {} // $
 
 /** Runs `grade --tests all`, with `scripted-grades.mjs` in place of the slow tests. */
 export function gradeQuickly(args: readonly string[], overrides: Parameters<typeof cli>[1] = {}) {
-  if (IS_FULL) return gradeInProcesses(args, overrides)
-  return cliWith(gradeByComment, [...GRADE_ALL, ...args], overrides)
+  return IS_FULL ? gradeInProcesses(args, overrides) : gradeInPlace(args, overrides)
 }
+
+/** Like `gradeQuickly`, but never in child processes, for a test that grades many classes. */
+export const gradeInPlace: typeof cli = (args, overrides) =>
+  cliWith(gradeByComment, [...GRADE_ALL, ...args], overrides)
 
 /** Like `gradeQuickly`, in real child processes, as it always is in the full suite. */
 export const gradeInProcesses: typeof gradeQuickly = (args, overrides) =>

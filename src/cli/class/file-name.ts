@@ -11,6 +11,11 @@ const CHINESE = /[\xb0-\xf7][\xa1-\xfe]/
 /** Words of GBK's most common characters. Some, such as 郑伟, are valid UTF-8 too. */
 const CHINESE_WORDS = /(?<![A-Za-z])([\xb0-\xd7][\xa1-\xfe]){2,}(?![A-Za-z])/g
 
+/** A Cyrillic, Greek or Armenian word. Read as UTF-8, a Chinese name mixes alphabets or cases. */
+const ALPHABETIC_WORD = /^([А-Я]?[а-я]+|[Α-Ω]?[ά-ία-ω]+|[Ա-Ֆ]?[ա-ֆ]+)$/
+/** Two letters fit by chance, as those of 谢芯 do. */
+const MIN_DIFFERENT_LETTERS = 3
+
 type Decoder = (bytes: Buffer) => string
 
 /** Reads UTF-8, GBK or code page 850. */
@@ -23,7 +28,17 @@ export function decoderFor(names: readonly Buffer[]): Decoder {
   const binary = names.map((name) => name.toString('latin1')).join('/')
   const bytes = Buffer.from(binary, 'latin1')
   const isAllChinese = !/[\x80-\xff]/.test(binary.replace(CHINESE_WORDS, ''))
-  return isUtf8(bytes) && !isAllChinese ? decodeUtf8 : legacyDecoderFor(bytes)
+  return isUtf8(bytes) && (!isAllChinese || isAlphabetic(bytes.toString()))
+    ? decodeUtf8
+    : legacyDecoderFor(bytes)
+}
+
+function isAlphabetic(text: string): boolean {
+  const words = text.match(/\P{ASCII}+/gu) ?? []
+  return (
+    words.every((word) => ALPHABETIC_WORD.test(word)) &&
+    words.some((word) => new Set(word).size >= MIN_DIFFERENT_LETTERS)
+  )
 }
 
 function legacyDecoderFor(bytes: Buffer): Decoder {

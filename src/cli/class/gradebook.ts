@@ -9,7 +9,6 @@ import {
   type StudentRow,
   untestedRow,
 } from '../grade-report.ts'
-import type { Obstacle } from '../submission.ts'
 import type { Student, StudentFile } from './students.ts'
 
 export interface GradedFile {
@@ -32,7 +31,7 @@ export interface Mark {
 const PLAIN_NUMBER = /^[1-9]\d{0,10}$/
 
 /** Adds the student to each row, and the other students who handed in the same script. */
-export function studentRows(files: readonly GradedFile[]): StudentRow[] {
+function studentRows(files: readonly GradedFile[]): StudentRow[] {
   const authors = new Map<string | undefined, Set<Student>>()
   for (const { student, text } of files)
     if (text !== undefined) authors.set(text, (authors.get(text) ?? new Set<Student>()).add(student))
@@ -40,6 +39,8 @@ export function studentRows(files: readonly GradedFile[]): StudentRow[] {
     ...row,
     limit,
     isLate: submission.isLate,
+    hasGenericName: student.hasGenericName ?? false,
+    isExtra: student.isExtra,
     student: student.name,
     studentId: student.id,
     identicalTo: [...(authors.get(text) ?? [])]
@@ -48,20 +49,32 @@ export function studentRows(files: readonly GradedFile[]): StudentRow[] {
   }))
 }
 
-/** Returns one mark for each student. A file with one of the `obstacles` is not graded, like one that ran out of time. */
-export function marksOf(files: readonly GradedFile[], obstacles: readonly Obstacle[]): Mark[] {
+/** Returns one mark for each student. A file that could not be opened might have been better than the rest. */
+export function marksOf(files: readonly GradedFile[]): Mark[] {
   const rows = studentRows(files)
   return [...filesByStudent(files)].map(([student, own]) => {
     const row = rows[files.indexOf(fileThatCounts(own))] as StudentRow
     const mark = { student, row, fileCount: own.length }
-    const unread = student.unread.find(({ obstacle }) => obstacle && obstacles.includes(obstacle))
+    const [unread] = student.unread
     if ((row.passed && !row.unchanged) || !unread?.obstacle) return mark
     const ungraded = untestedRow(unread.path, `Not graded. ${unread.problem}`)
     return { ...mark, row: { ...row, ...ungraded, limit: unread.obstacle } }
   })
 }
 
-/** Returns the scripts from zip files that do no better than the student's other files, and so get no row. */
+/** Returns a row for each script, and for each unopened file that leaves its student without a mark. */
+export function fileRows(files: readonly GradedFile[]): StudentRow[] {
+  const spares = unusedSpares(files)
+  const unlisted = marksOf(files).filter(({ row }) => files.every((file) => file.row.file !== row.file))
+  return studentRows(files).flatMap((row, index) => {
+    const file = files[index] as GradedFile
+    const isLast = file.submission === file.student.submissions.at(-1)
+    const unopened = unlisted.flatMap((mark) => (isLast && mark.student === file.student ? mark.row : []))
+    return spares.includes(file) ? unopened : [row, ...unopened]
+  })
+}
+
+/** Returns the scripts from zip files and online text that do no better than the student's other files, and so get no row. */
 export function unusedSpares(files: readonly GradedFile[]): GradedFile[] {
   return [...filesByStudent(files).values()].flatMap((own) => {
     const counted = fileThatCounts(own)

@@ -3,7 +3,7 @@ import { MAX_FILE_BYTES, TOO_LONG } from '../../formats/reader.ts'
 import { hasScriptName } from '../../formats/script-file.ts'
 import { ok } from '../../sim/core/result.ts'
 import { CliError } from '../errors.ts'
-import { holdsScript, isOtherArchive, type Submission, submissionOf } from '../submission.ts'
+import { holdsScript, type Submission, submissionOf } from '../submission.ts'
 import {
   describeSize,
   type FileNode,
@@ -14,6 +14,7 @@ import {
   ReadError,
   type TreeNode,
 } from './file-tree.ts'
+import { withPastedScript } from './online-text.ts'
 import { BLACKBOARD_RECEIPT } from './platforms.ts'
 
 export const MAX_STUDENT_ZIP_BYTES = 100 * MEGABYTE
@@ -26,6 +27,7 @@ const MAX_UNPACKED_SCRIPTS = 50
 const CONFIG_SCRIPT = /\.config\.[cm]?js$/i
 /** Usually a test of the script, but some students give the script itself such a name. */
 const TEST_SCRIPT = /\.(test|spec)\.[cm]?js$/i
+const QUOTED_CODE = /function.{1,6}on(Round|Message)/
 const MAX_LISTED_NAMES = 3
 
 /** Is told about each file that gets no row. */
@@ -34,8 +36,10 @@ export type OnSkip = (path: string, reason: string) => void
 export const NOT_A_SCRIPT = 'it is not a script.'
 
 export type FoundSubmission = Submission & {
-  /** Whether it is in a zip file beside a script that is not. It may well be a backup. */
+  /** Whether it is in a zip file or in online text, beside a script that is not. It may well be a backup. */
   readonly isSpare?: boolean
+  /** Set if the row stands for a missing script. A document may still have code in it. */
+  readonly lack?: 'no script' | 'code in a document'
 }
 
 interface Findings {
@@ -57,22 +61,27 @@ interface Usage {
 /** Returns a student's scripts. If there is none, returns one submission with the cause, so that nobody is overlooked. */
 export function submissionsIn(
   nodes: readonly TreeNode[],
-  onSkip: OnSkip,
+  onSkip: OnSkip = () => {},
 ): { readonly rows: FoundSubmission[]; readonly unread: Submission[] } {
   const found = noFindings()
   const files = nodes.flatMap(filesIn)
   for (const file of files) if (!isZip(file)) addFile(file, found)
-  const unzipped = found.scripts.filter(isNotTest)
+  const unzipped = found.scripts.filter((script) => isNotTest(script) && !script.isPasted)
   const usage = { bytes: 0, files: 0, scripts: 0 }
   for (const zip of files.filter(isZip)) addZip(zip, found, usage)
 
-  const { problems, others, unread } = found
+  const { problems, others } = found
   const scripts = found.scripts.some(isNotTest) ? found.scripts.filter(isNotTest) : found.scripts
   const rows = scripts.length > 0 ? scripts : [problems.shift() ?? noScript(nodes, others.splice(0))]
+  // Beside a script, online text that does not parse is a report about it.
+  const unread = found.unread.filter(
+    ({ obstacle }) => obstacle !== 'unclear online text' || scripts.length === 0,
+  )
   for (const { path, problem = '' } of problems) onSkip(path, problem)
   for (const { path } of others) if (!BLACKBOARD_RECEIPT.test(path)) onSkip(path, NOT_A_SCRIPT)
   for (const test of found.scripts) if (!scripts.includes(test)) onSkip(test.path, 'it is named like a test.')
-  const isSpare = (row: Submission): boolean => unzipped.length > 0 && !unzipped.includes(row)
+  const isSpare = (row: Submission): boolean =>
+    row.isPasted ? rows.length > 1 : unzipped.length > 0 && !unzipped.includes(row)
   return { rows: rows.map((row) => ({ ...row, isSpare: isSpare(row) })), unread }
 }
 
@@ -108,7 +117,7 @@ function noFindings(): Findings {
 
 function readSubmission({ path, size, read }: FileNode): Submission {
   try {
-    return submissionOf(path, size > MAX_FILE_BYTES ? TOO_LONG : ok(read()))
+    return withPastedScript(submissionOf(path, size > MAX_FILE_BYTES ? TOO_LONG : ok(read())))
   } catch (error) {
     return unreadFile(path, error)
   }
@@ -125,8 +134,7 @@ function addFile(file: FileNode, found: Findings): boolean {
   const isFound = isScriptGiven(file, () => submission)
   if (submission.obstacle) found.unread.push(submission)
   if (isFound) found.scripts.push(submission)
-  else if (isOtherArchive(file.name) || submission.obstacle === 'unreadable file')
-    found.problems.push(submission)
+  else if (submission.obstacle) found.problems.push(submission)
   else found.others.push(file)
   return isFound
 }
@@ -175,10 +183,20 @@ function checkUsage({ bytes, files, scripts }: Usage): void {
     throw new CliError(`The zip file has more than the limit of ${MAX_UNPACKED_SCRIPTS} scripts.`)
 }
 
-function noScript(nodes: readonly TreeNode[], files: readonly FileNode[]): Submission {
+function noScript(nodes: readonly TreeNode[], files: readonly FileNode[]): FoundSubmission {
   const [first] = files
-  if (!first) return { path: nodes[0]?.path ?? '', problem: 'No script was handed in: there are no files.' }
+  if (!first)
+    return {
+      path: nodes[0]?.path ?? '',
+      problem: 'No script was handed in: there are no files.',
+      lack: 'no script',
+    }
   const names = files.slice(0, MAX_LISTED_NAMES).map(({ name }) => name)
   const more = files.length > names.length ? ` and ${files.length - names.length} more` : ''
-  return { path: first.path, problem: `No script was handed in, only ${names.join(', ')}${more}.` }
+  const hasCode = files.some((file) => QUOTED_CODE.test(readSubmission(file).text ?? ''))
+  return {
+    path: first.path,
+    problem: `No script was handed in, only ${names.join(', ')}${more}.`,
+    lack: hasCode ? 'code in a document' : 'no script',
+  }
 }

@@ -4,11 +4,11 @@
  * 1. What a platform named is that student's, however deep it lies.
  * 2. Otherwise each script, folder and archive is a student's. Sections are opened, and so is a lone folder or zip file,
  *    unless it holds one student's work.
- * 3. Backups and handouts are known by a generic name, and are nobody's.
+ * 3. What is named like a backup or a handout does not shape the class. Its contents decide whether it gets a row.
  */
 import { dirname, join, resolve } from 'node:path'
 import { hasScriptName } from '../../formats/script-file.ts'
-import { isOtherArchive, OTHER_ARCHIVE, type Submission } from '../submission.ts'
+import { isOtherArchive, type Submission } from '../submission.ts'
 import {
   type FolderNode,
   filesIn,
@@ -20,6 +20,13 @@ import {
   type TreeNode,
   visibleChildren,
 } from './file-tree.ts'
+import {
+  genericWordIn,
+  isCalledBackupOrHandout,
+  isWhollyGeneric,
+  namesSeveralPeople,
+  sharedWordOf,
+} from './generic-name.ts'
 import { isScript, MAX_STUDENT_ZIP_BYTES, mayHoldScript, NOT_A_SCRIPT, unreadFile } from './hand-in.ts'
 import { GRADESCOPE_METADATA, type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
 
@@ -29,8 +36,10 @@ export interface Item {
   readonly owner: Owner | null
   /** Why it gets no row, unless it has an owner. */
   readonly skipReason?: string
-  /** Who something without a script, such as `cy.pdf`, is named after. It counts only in a gradebook. */
+  /** Who something without a script, such as `cy.pdf`, is named after. It counts in a gradebook, or if it cannot be opened. */
   readonly author?: Owner
+  /** Whose row a backup or a handout becomes, if it may hold work that no other row has. */
+  readonly extraOwner?: Owner
   /** The row of this zip file, which may be the whole class, if it cannot be opened. */
   readonly unread?: Submission
 }
@@ -38,14 +47,14 @@ export interface Item {
 export interface Owner extends Identity {
   /** Tells namesakes apart, and the same student in two downloads. */
   readonly key: string
+  /** Whether the name is that of a backup or a handout. */
+  readonly hasGenericName?: boolean
 }
 
 /** Is told what was assumed about a layout. */
 export type OnNote = (note: string) => void
 
 const MAX_DOWNLOAD_BYTES = 1000 * MEGABYTE
-
-const NOT_A_STUDENT = "its name is not a student's. If it is someone's work, rename it after them."
 
 /** What one person's project has at its top, and a class's download does not. */
 const PROJECT_FILE = /^(\.git|\.github|\.gitignore|package\.json|src|docs?|tests?)$/
@@ -54,11 +63,6 @@ const TEACHERS_FILE = /^(readme|licen[cs]e|index)\b|\.(csv|tsv|xlsx?|ods|json|ya
 const PICTURE = /\.(png|jpe?g|gif|svg|webp|avif|heic|bmp|tiff?)$/i
 /** The end of `part1` or `submission_2`. */
 const ATTEMPT_NUMBER = /(?<!\d)\d\d?$/
-/** Words for a version or a part of someone's work, and for the teacher's material. */
-const GENERIC_NAME =
-  /^(draft|final|old|new|v|version|part|code|src|report|starter|skeleton|assignment|task|instruction|screenshot|picture|image|img|figure|fig|asset)s?[ _-]?\d{0,2}$/i
-/** These are nobody's name, so they count anywhere, as in `lab3-handout` or `backup-2027-01-30`. */
-const GENERIC_WORD = /handout|backup/i
 
 /**
  * Looks inside a folder or zip file that may be a class, one student's work, or a wrapper around either.
@@ -83,7 +87,7 @@ export function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Item[]
     const hasRival = items.some(
       ({ node, author }) => author && author.key !== owner.key && isArchive(node) && !contentsOf(node),
     )
-    return owner.platform || isClass || hasRival ? items : [whole]
+    return owner.platform || isClass || hasRival || hasSeveralStudents(items) ? items : [whole]
   }
   // The only folder or zip file is a wrapper, unless Canvas named it after its one student.
   const inner = owned.flatMap(({ node }) => itemsOf(node, onNote))
@@ -93,13 +97,29 @@ export function itemsOf(node: TreeNode, onNote: OnNote, isClass = false): Item[]
   return [...(isWrapper ? others.map(withoutAuthor) : others), ...inner]
 }
 
-/** Whether a name, such as `old.zip` or `screenshots`, is not a person's. */
-export function isGenericName(name: string): boolean {
-  return GENERIC_NAME.test(stemOf(name)) || GENERIC_WORD.test(name)
+export function hasSeveralStudents(items: readonly Item[]): boolean {
+  const extras = items.filter(({ node, extraOwner }) => extraOwner && isArchive(node))
+  return countOwners(items) > 1 || namesSeveralPeople(extras.map(({ node }) => node.name))
 }
 
 function wholeItem(node: TreeNode): Item {
-  return { node, owner: ownerNamed(isFolderNode(node) ? node.name : stemOf(node.name), node) }
+  return { node, owner: namesakeOf(node) }
+}
+
+function namesakeOf(node: TreeNode): Owner {
+  return ownerNamed(isFolderNode(node) ? node.name : stemOf(node.name), node)
+}
+
+/** Returns what is named like a backup or a handout. A word that all siblings share says nothing about any of them. */
+function genericAmong(nodes: readonly TreeNode[], work: readonly TreeNode[]): TreeNode[] {
+  const siblings = nodes.filter((node) => work.includes(node) || isFolderNode(node) || isArchive(node))
+  const shared = sharedWordOf(siblings.map(({ name }) => name))
+  return nodes.filter(({ name }) => {
+    const word = genericWordIn(name)
+    // With one script among them, `part1` and `part2` are not a class.
+    const isPart = work.length < 2 && isWhollyGeneric(name)
+    return word !== undefined && (word !== shared || isPart)
+  })
 }
 
 function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): Item[] {
@@ -108,11 +128,13 @@ function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): It
   const unnamed = children.filter(({ name }) => !identities.has(name))
   const work = unnamed.filter(hasScript)
   const hasUnzippedWork = work.some((node) => !isZip(node))
-  const extras = unnamed.filter(
-    (node) => isGenericName(node.name) && (!work.includes(node) || (isZip(node) && hasUnzippedWork)),
+  const generic = genericAmong(
+    children,
+    children.filter((node) => identities.has(node.name) || work.includes(node)),
   )
-  const candidates = children.filter((node) => work.includes(node) || !extras.includes(node))
-  const hasSections = !isSection && identities.size === 0 && isDividedIntoSections(candidates)
+  const extras = generic.filter((node) => !work.includes(node) || (isZip(node) && hasUnzippedWork))
+  const sections = isSection || identities.size > 0 ? [] : sectionsAmong(children, work, generic)
+  const hasSections = sections.length > 0
   if (hasSections)
     onNote(`Took the folders in ${folder.path} for sections, and each folder in those for a student.`)
   const sources = work.filter((node) => isSourceOf(node, work))
@@ -125,16 +147,19 @@ function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): It
     const owner = ownerOf(node, identities.get(node.name))
     if (owner) return { node, owner }
     const inside = contentsOf(node)
-    if (inside && ((hasSections && work.includes(node)) || holdsStudents(inside)))
+    if (inside && (sections.includes(node) || holdsStudents(inside)))
       return itemsOfClass(inside, onNote, true)
     if (inside && node === source) return itemsOfClass(unwrapped(inside), onNote, true)
-    if (extras.includes(node)) return { node, owner: null, skipReason: NOT_A_STUDENT }
+    const hasGenericName =
+      generic.includes(node) && (!hasScriptName(node.name) || isCalledBackupOrHandout(node.name))
+    const namesake = { ...namesakeOf(node), hasGenericName }
+    if (extras.includes(node)) return { node, owner: null, extraOwner: namesake }
     const isDocument = !isFolderNode(node) && !isArchive(node) && !work.includes(node)
     const isAside = isDocument || (areScriptsLoose && !work.includes(node) && isArchiveOrPictures(node))
-    if (!isAside) return wholeItem(node)
+    if (!isAside) return { node, owner: namesake }
     const isStudents = !isDocument || (!hasSections && !TEACHERS_FILE.test(node.name))
-    const author = (isStudents && wholeItem(node).owner) || undefined
-    return { node, owner: null, author, skipReason: describeLackOfScript(node) }
+    const skipReason = isDocument ? NOT_A_SCRIPT : 'it has no script.'
+    return { node, owner: null, author: isStudents ? namesake : undefined, skipReason }
   })
   // A platform names every student's file.
   const isNamed = items.some(({ owner }) => owner?.platform)
@@ -155,14 +180,16 @@ function isArchiveOrPictures(node: TreeNode): boolean {
   return files.length > 0 && files.every(({ name }) => PICTURE.test(name))
 }
 
-function describeLackOfScript(node: TreeNode): string {
-  if (!isContainer(node)) return isOtherArchive(node.name) ? OTHER_ARCHIVE : NOT_A_SCRIPT
-  try {
-    open(node)
-    return 'it has no script.'
-  } catch (error) {
-    return (error as Error).message
-  }
+/** Returns the sections of a class, if it has any. A handout with a script may lie beside them. */
+function sectionsAmong(
+  nodes: readonly TreeNode[],
+  work: readonly TreeNode[],
+  generic: readonly TreeNode[],
+): TreeNode[] {
+  const withGenericWork = nodes.filter((node) => work.includes(node) || !generic.includes(node))
+  const withoutGeneric = nodes.filter((node) => !generic.includes(node))
+  const divided = [withGenericWork, withoutGeneric].find(isDividedIntoSections) ?? []
+  return divided.filter((node) => work.includes(node))
 }
 
 /**
@@ -172,15 +199,19 @@ function describeLackOfScript(node: TreeNode): string {
 function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
   const isWork = (node: TreeNode): boolean => isZip(node) || hasScriptName(node.name)
   const sections: string[][] = []
+  let hasDownload = false
   for (const node of nodes.filter(isContainer)) {
     const inside = contentsOf(node)
-    if (!inside || holdsStudents(inside) || hasProjectFile(inside)) return false
+    if (!inside || hasProjectFile(inside)) return false
+    hasDownload ||= holdsStudents(inside)
     const children = visibleChildren(inside)
     if (children.some(isWork)) return false
     const students = children.filter((child) => filesIn(child).some(isWork))
-    if (students.every(({ name }) => isGenericName(name))) return false
+    if (students.every(({ name }) => isWhollyGeneric(name))) return false
     sections.push(students.map(({ name }) => name.toLowerCase().replace(ATTEMPT_NUMBER, '')))
   }
+  // Beside a download, a folder with one folder in it is a late student's.
+  if (hasDownload && (sections.length < 2 || sections.some((students) => students.length < 2))) return false
   const names = sections.flat()
   const scriptCount = nodes.filter(({ name }) => hasScriptName(name)).length
   return (
@@ -233,10 +264,12 @@ function isProject(folder: FolderNode): boolean {
     .flatMap(filesIn)
   const isBackup = (zip: TreeNode): boolean =>
     folder.children.includes(zip) &&
-    isGenericName(zip.name) &&
+    genericWordIn(zip.name) !== undefined &&
     !holdsStudents(contentsOf(zip)) &&
     filesIn(folder).some(isScript)
-  return files.filter(isZip).every(isBackup) && files.filter(isScript).length <= 1
+  const zips = files.filter(isZip)
+  if (namesSeveralPeople(zips.map(({ name }) => name))) return false
+  return zips.every(isBackup) && files.filter(isScript).length <= 1
 }
 
 function hasScript(node: TreeNode): boolean {

@@ -1,26 +1,34 @@
 /** Divides the `grade` command's arguments among students, and says what it had to assume. */
 import { existsSync } from 'node:fs'
-import { dirname, join, resolve, sep } from 'node:path'
+import { basename, dirname, join, resolve, sep } from 'node:path'
+import { hasScriptName } from '../../formats/script-file.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Context } from '../context.ts'
 import { readBytes } from '../input.ts'
 import { expandPatterns } from '../paths.ts'
-import { type Submission, submissionOf } from '../submission.ts'
+import { holdsScript, type Submission, submissionOf } from '../submission.ts'
+import { withoutNeedlessExtras } from './extras.ts'
 import { filesIn, isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
+import { isCalledBackupOrHandout, isWhollyGeneric } from './generic-name.ts'
 import { type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
 import {
   countOwners,
+  hasSeveralStudents,
   type Item,
-  isGenericName,
   itemsOf,
   type OnNote,
   type Owner,
   ownerNamed,
   ownerOf,
 } from './layout.ts'
-import { GRADESCOPE_METADATA, type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
+import { withPastedScript } from './online-text.ts'
+import { GRADESCOPE_METADATA, identitiesIn, identityIn, stemOf } from './platforms.ts'
 
-export interface Student extends Pick<Identity, 'name' | 'id' | 'platform' | 'userNames'> {
+export interface Student extends Omit<Owner, 'key' | 'isLate'> {
+  /** Whether it would be skipped as a backup or a handout, but for its contents. It does not change the exit code. */
+  readonly isExtra: boolean
+  /** Whether the files were found in a platform's download, and so are all that the student handed in. */
+  readonly isFromDownload: boolean
   /** Never empty. */
   readonly submissions: readonly StudentFile[]
   /** The files that could not be looked into, and so may hold a better script. */
@@ -54,11 +62,13 @@ export async function findStudents(
   const onNote: OnNote = (note) => context.stderr(`${showControls(note)}\n`)
   const onSkip: OnSkip = (path, reason) => onNote(`Skipped ${path}: ${reason}`)
   const roots = expandPatterns(args).map(treeAt)
-  const items = withoutUnpackedCopies(itemsOfArguments(roots, onNote, isGradebook), onNote)
+  const found = withoutUnpackedCopies(itemsOfArguments(roots, onNote, isGradebook), onNote)
+  const items = withoutNeedlessExtras(found, roots)
   const handIns = new Map<string, HandIn>()
   for (const [position, item] of items.entries()) {
-    const { node, author, unread, skipReason = '' } = item
-    const owner = item.owner ?? (isGradebook ? author : null)
+    const { node, author, extraOwner, unread, skipReason = '' } = item
+    const owner =
+      item.owner ?? extraOwner ?? (author && (isGradebook || cannotBeOpened(node)) ? author : null)
     if (!owner) {
       onSkip(node.path, skipReason)
       continue
@@ -73,10 +83,17 @@ export async function findStudents(
     const { submissions, unread } = await filesOf(handIn, roots, context, onSkip)
     const doubt = isGradebook && doubtAbout(handIn, submissions, roots, handIns.size === 1)
     if (doubt) onNote(doubt)
-    const { name, id, platform, userNames } = handIn.owner
-    students.push({ name, id, platform, userNames, submissions, unread })
+    const { key, isLate, ...owner } = handIn.owner
+    const isExtra = handIn.items.every((item) => !item.owner && item.extraOwner)
+    const isFromDownload =
+      owner.platform !== undefined && !handIn.items.some(({ node }) => roots.includes(node))
+    students.push({ ...owner, isExtra, isFromDownload, submissions, unread })
   }
   return students
+}
+
+function cannotBeOpened(node: TreeNode): boolean {
+  return submissionsIn([node]).unread.length > 0
 }
 
 async function filesOf(
@@ -112,9 +129,10 @@ function isWithin(path: string, place: string): boolean {
 }
 
 /** A file that the command line names always gets a row. It may be standard input or a pipe. */
-async function readNamedFile(path: string, context: Context): Promise<Submission> {
+async function readNamedFile(path: string, context: Context): Promise<FoundSubmission> {
   try {
-    return submissionOf(path, await readBytes(path, context, false))
+    const submission = withPastedScript(submissionOf(path, await readBytes(path, context, false)))
+    return hasScriptName(path) || holdsScript(submission) ? submission : { ...submission, lack: 'no script' }
   } catch (error) {
     return { path, problem: (error as Error).message, obstacle: 'unreadable file' }
   }
@@ -132,7 +150,7 @@ function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradeboo
     if (!isGradebook && countOwners(items) === 0) return whole
     if (roots.length === 1 || items.some(({ owner }) => owner?.platform)) return items
     // In `class/*`, the argument names the student better than a folder inside it does.
-    if (countOwners(items) < 2) return items.map((item) => ({ ...item, owner: whole.owner }))
+    if (!hasSeveralStudents(items)) return items.map((item) => ({ ...item, owner: whole.owner }))
     if (isGradebook)
       onNote(
         `Took ${root.path} for several students' work. If it is one student's, give only the folder around it.`,
@@ -155,18 +173,22 @@ function ownerInPath(path: string): Owner | null {
 /** Leaves out whatever a download's zip file has that was also unpacked beside it. */
 function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Item[] {
   const zips = new Set<string>()
-  const kept = items.filter(({ node, owner }) => {
+  const kept = items.flatMap((item): Item | [] => {
+    const { node, owner } = item
     const zip = zipAround(node.path)
-    if (zip === undefined) return true
+    if (zip === undefined) return item
     // Only a platform's name is sure to be the same student's in a folder of another name.
     const place = owner?.platform ? dirname(zip) : stemOf(zip)
     const isCopy = ({ name, path }: TreeNode): boolean =>
       name === node.name &&
       zipAround(path) === zipAround(zip) &&
       (dirname(path) === dirname(zip) || isWithin(path, place))
-    if (!items.some((other) => isCopy(other.node))) return true
+    if (!items.some((other) => isCopy(other.node))) return item
+    // Unlike a download, a backup may have other scripts under the same names.
+    if (owner && isCalledBackupOrHandout(basename(zip)))
+      return { node, owner: null, extraOwner: { ...owner, hasGenericName: true } }
     zips.add(zip)
-    return false
+    return []
   })
   for (const zip of zips)
     onNote(
@@ -198,14 +220,15 @@ function doubtAbout(
     return `Took ${folder?.path ?? scripts.join(', ')} for one student's work. ${remedyFor(folder, roots)}`
   const [node] = nodes
   if (!node || scripts.length > 0 || isFolderNode(node) || roots.includes(node)) return null
-  return `Took ${node.path} for the work of a student without a script. If it is not, move it out of the folder.`
+  const lack = submissions.some(({ obstacle }) => obstacle) ? '' : ' without a script'
+  return `Took ${node.path} for the work of a student${lack}. If it is not, move it out of the folder.`
 }
 
 /** Files that differ first in a name such as `old.zip` or `draft` are versions of one person's work. */
 function mayBeSeveralPeoples(paths: readonly string[]): boolean {
   const parts = [...new Set(paths)].map((path) => path.split(sep))
   const fork = parts[0]?.findIndex((name, depth) => parts.some((other) => other[depth] !== name)) ?? 0
-  return parts.filter((names) => !isGenericName(names[fork] ?? '')).length > 1
+  return parts.filter((names) => !isWhollyGeneric(names[fork] ?? '')).length > 1
 }
 
 function remedyFor(folder: TreeNode | undefined, roots: readonly TreeNode[]): string {

@@ -6,17 +6,16 @@ import { BASIC_TESTS, LAB_TESTS, type LabTest } from '../../experiments/grading/
 import { TASKS } from '../../lessons/tasks.ts'
 import { enTasks } from '../../locales/en/code-tasks.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
-import { type GradedFile, gradebookCsv, marksOf, studentRows, unusedSpares } from '../class/gradebook.ts'
-import { findStudents } from '../class/students.ts'
+import { fileRows, gradebookCsv, marksOf, unusedSpares } from '../class/gradebook.ts'
 import type { Context } from '../context.ts'
-import { CliError, EXIT_FAILURE } from '../errors.ts'
+import { CliError, EXIT_FAILURE, ReportedFailure } from '../errors.ts'
 import { type GradingOptions, gradeFiles } from '../grade-files.ts'
-import { type StudentRow, saveFailures, summaryOf, tableOf } from '../grade-report.ts'
+import { GENERIC_NAME_NOTE, type StudentRow, saveFailures, summaryOf, tableOf } from '../grade-report.ts'
 import { countOption, parseDecimal, seedOption } from '../options.ts'
 import { alignColumns, examples, printReport } from '../output.ts'
 import { expandPatterns } from '../paths.ts'
 import { withProgress } from '../progress-bar.ts'
-import type { PrintSheet } from '../sheet/fill.ts'
+import type { Filled, PrintSheet } from '../sheet/fill.ts'
 
 interface Options extends GradingOptions {
   readonly failures?: string
@@ -88,31 +87,43 @@ export function gradeCommand(context: Context): Command {
 async function grade(paths: readonly string[], options: Options, context: Context): Promise<void> {
   const printSheet = await openSheet(paths, options, context)
   const isGradebook = options.csv === true || printSheet !== null
+  const { findStudents } = await import('../class/students.ts')
   const students = await findStudents(paths, context, { isGradebook })
   const graded = await withProgress(context, (onProgress) =>
     gradeFiles(students, options, context, onProgress),
   )
-  const marks = marksOf(graded, printSheet ? ['unreadable file', 'unopened archive'] : ['unreadable file'])
-  const rows = isGradebook ? marks.map(({ row }) => row) : fileRows(graded, context)
+  const marks = marksOf(graded)
+  const rows = isGradebook ? marks.map(({ row }) => row) : fileRows(graded)
+  if (!isGradebook)
+    for (const { row } of unusedSpares(graded))
+      context.stderr(`Skipped ${showControls(row.file)}: another of the student's files counts.\n`)
 
-  let filled: number | undefined
+  let filled: Filled | undefined
   if (printSheet) filled = printSheet(marks)
   else if (options.csv) context.stdout(gradebookCsv(marks, testNamesOf(rows, options)))
   else if (options.json) printJson(rows, options, context)
   else printTable(rows, context)
   if (options.task === undefined && options.tests === undefined) context.stderr(OMITTED_TESTS_NOTE)
   if (options.failures !== undefined) saveFailures(rows, options.failures, options.task)
-  const summary = [filled === 0 ? 'No row was filled.' : '', summaryOf(rows, options.timeout)]
-    .join(' ')
-    .trim()
-  if (summary) throw new CliError(summary, EXIT_FAILURE)
+  finish(rows, filled, options, context)
 }
 
-function fileRows(files: readonly GradedFile[], context: Context): StudentRow[] {
-  const spares = unusedSpares(files)
-  for (const { row } of spares)
-    context.stderr(`Skipped ${showControls(row.file)}: another of the student's files counts.\n`)
-  return studentRows(files).filter((_, index) => !spares.includes(files[index] as GradedFile))
+/** Prints the last lines, and throws if the exit code is not 0. */
+function finish(
+  rows: readonly StudentRow[],
+  filled: Filled | undefined,
+  { timeout }: Options,
+  context: Context,
+): void {
+  const summary = summaryOf(rows, timeout)
+  const hasFailed = rows.some(({ passed, isExtra }) => !passed && !isExtra)
+  if (filled?.count === 0) throw new CliError(`No row was filled. ${summary}`.trim(), EXIT_FAILURE)
+  if (hasFailed && !filled) throw new CliError(summary, EXIT_FAILURE)
+  if (summary) context.stderr(`${summary}\n`)
+  if (summary && !hasFailed) context.stderr(`Those rows are ${GENERIC_NAME_NOTE}, so the exit code is 0.\n`)
+  // A student's failure is no error in the sheet.
+  if (filled) context.stderr(`${filled.sentence}\n`)
+  if (hasFailed) throw new ReportedFailure()
 }
 
 /** Checks the sheet and the paths before any grading starts. Returns null without `--fill`. */
@@ -139,7 +150,9 @@ function testNamesOf(rows: readonly StudentRow[], { task, tests = BASIC_TESTS }:
 }
 
 function printJson(rows: readonly StudentRow[], { task, seed }: Options, context: Context): void {
-  const scripts = rows.map(({ limit, isLate, ...script }) => script)
+  const scripts = rows.map(({ limit, isLate, hasGenericName, isExtra, ...script }) =>
+    hasGenericName ? { ...script, note: GENERIC_NAME_NOTE } : script,
+  )
   printReport(context, { task: task ?? null, seed, scripts })
 }
 

@@ -3,9 +3,10 @@ import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Mark } from '../class/gradebook.ts'
 import type { Context } from '../context.ts'
 import { CliError, unwrap } from '../errors.ts'
-import { labelOf, notesOf, passedCount, type Row, type StudentRow } from '../grade-report.ts'
+import { labelOf, notesOf, passedCount, type Row } from '../grade-report.ts'
 import { nameOf, readBytes } from '../input.ts'
 import { type Match, matchStudents } from './match.ts'
+import { containsName } from './names.ts'
 import { type Entry, numberIn, type Roster, rosterOf } from './roster.ts'
 import { readSheet, type Sheet } from './sheet.ts'
 
@@ -15,14 +16,20 @@ interface FillOptions {
   readonly points: number | undefined
 }
 
-interface Result extends Match {
-  readonly row: StudentRow
+interface Result extends Match, Mark {
   /** As it is written in the sheet. */
   readonly mark: string
+  /** Why a 0 is not written. */
+  readonly doubt?: string
 }
 
-/** Returns how many rows were filled. */
-export type PrintSheet = (marks: readonly Mark[]) => number
+export interface Filled {
+  /** How many rows were filled. */
+  readonly count: number
+  readonly sentence: string
+}
+
+export type PrintSheet = (marks: readonly Mark[]) => Filled
 
 /** @throws a `CliError` if the sheet or the column cannot be filled. */
 export async function prepareSheet(
@@ -42,8 +49,8 @@ export async function prepareSheet(
       `${source} is not Moodle's grading worksheet, or the marks that Canvas, Blackboard or Brightspace exports. In Moodle, export from the assignment's submissions, not from the gradebook: choose "Download grading worksheet", after enabling it under the assignment's feedback types. The file's headings are:${list(sheet.headings)}`,
     )
   const column = findColumn(sheet, heading, source)
-  if (roster.keyColumns.includes(column))
-    throw new CliError(`The column "${sheet.headings[column]}" is not for marks: it names the students.`)
+  if (roster.reservedColumns.includes(column))
+    throw new CliError(`The column "${sheet.headings[column]}" is not for marks: the platform fills it in.`)
   if (column === 0) throw new CliError('The first column cannot be filled. Keep the order of the export.')
 
   return (marks) => {
@@ -53,12 +60,14 @@ export async function prepareSheet(
       marks.map(({ student }) => student),
       roster,
     )
-    const results = marks.map(({ row }, index) => ({ ...(matches[index] as Match), row, mark: format(row) }))
+    const matched = marks.map((mark, index) => ({
+      ...mark,
+      ...(matches[index] as Match),
+      mark: format(mark.row),
+    }))
+    const results = matched.map((result) => ({ ...result, doubt: doubtAboutZero(result, matched) }))
     const cells = new Map(results.filter(isFilled).map((result) => [entryOf(result).index, result.mark]))
     context.stdoutBytes(sheet.withCells(column, cells))
-    context.stderr(
-      `Filled "${showControls(sheet.headings[column] ?? '')}" in ${cells.size} of ${roster.entries.length} rows.\n`,
-    )
     const fullMark = points ?? marks.find(({ row }) => row.tests.length > 0)?.row.tests.length
     const maximum = roster.maximumOf(column)
     if (fullMark && maximum && fullMark !== maximum)
@@ -66,7 +75,11 @@ export async function prepareSheet(
         `A full mark is ${fullMark}, but the column's maximum is ${maximum}. To scale the marks, use --points ${maximum}.\n`,
       )
     context.stderr(describeFilled(results.filter(isFilled), column) + describeRest(results, roster))
-    return cells.size
+    const title = showControls(sheet.headings[column] ?? '')
+    return {
+      count: cells.size,
+      sentence: `Filled "${title}" in ${cells.size} of ${roster.entries.length} rows.`,
+    }
   }
 }
 
@@ -88,8 +101,31 @@ function findColumn({ headings }: Sheet, heading: string | undefined, source: st
   return headings.indexOf(first)
 }
 
-function isFilled({ problem, row }: Result): boolean {
-  return !problem && !row.limit
+/** A 0 needs evidence that the student handed in nothing better. */
+function doubtAboutZero(result: Result, all: readonly Result[]): string | undefined {
+  const { problem, row, student, by } = result
+  if (problem || row.limit || passedCount(row) > 0) return undefined
+  const entry = entryOf(result)
+  const other = all.find((other) => other.problem && !hasNoScript(other) && mayBelongTo(other, entry))
+  if (other) return `${row.file} would get 0, but ${other.row.file} may be theirs too`
+  if (!hasNoScript(result)) return undefined
+  if (student.submissions.some(({ lack }) => lack === 'code in a document'))
+    return `${row.file} is not a script, but it or another of their documents has code`
+  // Anyone may name a file as Canvas does, but not with an id from the sheet.
+  if (student.isFromDownload && (student.isCertain || by === 'id')) return undefined
+  return `${row.file} has no script, but only a platform's whole download shows that they handed in nothing else`
+}
+
+function hasNoScript({ student, row }: Result): boolean {
+  return !row.limit && row.tests.length === 0 && student.submissions.every(({ lack }) => lack)
+}
+
+function mayBelongTo({ student, entries }: Result, entry: Entry): boolean {
+  return entries.includes(entry) || (!student.platform && containsName(student.name, entry.name))
+}
+
+function isFilled({ problem, doubt, row }: Result): boolean {
+  return !problem && !doubt && !row.limit
 }
 
 function entryOf({ entries }: Result): Entry {
@@ -124,13 +160,16 @@ function describeRest(results: readonly Result[], roster: Roster): string {
   const unfilled = roster.entries.flatMap((entry) => {
     const claims = results.filter(({ entries }) => entries.includes(entry))
     if (claims.some(isFilled)) return []
-    if (claims.some(({ problem }) => !problem)) return `${entry.label}: not graded`
-    return `${entry.label}: ${claims.length > 0 ? 'a submission below may be theirs' : 'no submission found'}`
+    const own = claims.find(({ problem }) => !problem)
+    if (own) return `${entry.label}: ${own.doubt ?? 'not graded'}`
+    const mayHaveOne = results.some((result) => result.problem && mayBelongTo(result, entry))
+    return `${entry.label}: ${mayHaveOne ? 'a submission below may be theirs' : 'no submission found'}`
   })
-  const unmatched = results.flatMap(({ row, mark, problem }) => {
+  const unmatched = results.flatMap((result) => {
+    const { row, mark, problem } = result
     const facts = [
       labelOf(row.student, row.studentId),
-      ...(row.limit ? [] : [`mark ${mark}`]),
+      ...(row.limit ? [] : [hasNoScript(result) ? 'no script' : `mark ${mark}`]),
       ...notesOf(row),
     ]
     return problem ? `${facts.join(', ')}: ${problem}` : []

@@ -4,7 +4,7 @@ import type { Student } from '../class/students.ts'
 import { isSameName, maySharePart, wordsOf } from './names.ts'
 import type { Entry, Roster } from './roster.ts'
 
-type Person = Pick<Student, 'name' | 'id' | 'platform' | 'userNames'>
+type Person = Pick<Student, 'name' | 'id' | 'platform' | 'userNames' | 'isExtra'>
 
 export interface Match {
   readonly by: 'id' | 'name'
@@ -20,16 +20,21 @@ const EXTENSION = /\.([cm]?js|json|zip|txt)$/i
 export function matchStudents(students: readonly Person[], roster: Roster): Match[] {
   const knowsIds = students.some((student) => entriesWithId(student, roster).length > 0)
   const claims = students.map((student) => claimOf(student, roster, knowsIds))
-  return claims.map((claim) => {
+  // An id beats a name, and either beats what was found in a backup.
+  const rankOf = (index: number): number => {
+    if (students[index]?.isExtra) return 0
+    return claims[index]?.by === 'id' ? 2 : 1
+  }
+  return claims.map((claim, index) => {
     const { by, entries, problem } = claim
     const [entry, another] = entries
     if (problem) return claim
     if (!entry) return { ...claim, problem: 'no matching row' }
     if (another) return { ...claim, problem: `several rows fit this ${by}` }
-    const isRival = (other: Match): boolean =>
+    const isRival = (other: Match, otherIndex: number): boolean =>
       other !== claim &&
       !other.problem &&
-      (by === 'name' || other.by === 'id') &&
+      rankOf(otherIndex) >= rankOf(index) &&
       other.entries.includes(entry)
     return claims.some(isRival) ? { ...claim, problem: `another submission has this ${by}` } : claim
   })

@@ -24,6 +24,13 @@ export function isSameName(name: string, other: string, isJoined = false): boole
   )
 }
 
+/** Whether a text, such as `Ada Berg - gossip`, has every word of a name. */
+export function containsName(text: string, name: string): boolean {
+  const words = wordsOf(text)
+  const isInText = (word: string): boolean => (CJK.test(word) ? text.includes(word) : words.includes(word))
+  return name !== '' && wordsOf(name).every(isInText)
+}
+
 /** Whether they may have a word in common, even if one of them is transliterated or has lost its accents. */
 export function maySharePart(name: string, other: string, isJoined: boolean): boolean {
   const hasWordOf = (text: string, source: string, isTextJoined: boolean): boolean =>

@@ -7,8 +7,8 @@ import type { Sheet } from './sheet.ts'
 export interface Roster {
   readonly platform: Platform
   readonly entries: readonly Entry[]
-  /** The columns of the id and the name. */
-  readonly keyColumns: readonly number[]
+  /** The columns that are not for marks, such as the id and the name. */
+  readonly reservedColumns: readonly number[]
   /** Returns the highest mark of a column, if the sheet states it. */
   maximumOf(column: number): number | null
 }
@@ -38,6 +38,14 @@ interface Format {
 const MOODLE_IDENTIFIER = /^(\D+)\d+$/
 /** The heading of a mark ends in the number of its column. */
 const BLACKBOARD_HEADING = /\|\d+$/
+
+/** What the platforms export about a student, besides the id and the name that we match. */
+const RESERVED_HEADINGS = [
+  ...['SIS User ID', 'SIS Login ID', 'Integration ID', 'Root Account', 'Section'], // Canvas
+  ...['Username', 'Email', 'End-of-Line Indicator'], // Brightspace
+  ...['Student ID', 'Last Access', 'Availability'], // Blackboard
+  ...['ID number', 'Email address', 'Status', 'Group', 'Maximum Grade', 'Grade can be changed'], // Moodle
+]
 
 /** The first that fits counts. */
 const FORMATS: readonly Format[] = [
@@ -106,20 +114,21 @@ export function rosterOf(sheet: Sheet): Roster | null {
     const columns = columnsIn(sheet)
     if (!columns) continue
     const entries = sheet.rows.flatMap((cells, index) => {
-      const id = cells[columns.id]
+      const id = cells[columns.id] ?? ''
       const name = columns.name
         .map((column) => cells[column])
         .join(' ')
         .trim()
-      // Canvas's rows for the points possible and for posting have no id.
-      return id
-        ? { index, cells, id: id.replace(idPrefix, ''), name, label: name ? labelOf(name, id) : id }
-        : []
+      // Canvas's rows for the points possible and for posting have no id. In Brightspace, a student need not have one.
+      const isStudent = id !== '' || (platform === 'Brightspace' && name !== '')
+      if (!isStudent) return []
+      const label = name ? labelOf(name, id || null) : id
+      return { index, cells, id: id.replace(idPrefix, ''), name, label }
     })
     return {
       platform,
       entries,
-      keyColumns: [columns.id, ...columns.name],
+      reservedColumns: [columns.id, ...columns.name, ...columnsCalled(sheet, ...RESERVED_HEADINGS)],
       maximumOf: (column) => numberIn(maximumIn(sheet, column)),
     }
   }

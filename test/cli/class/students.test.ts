@@ -206,7 +206,7 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
   ],
   'sections with a handout that is named after the lab': [
     ['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js', 'Lab3-handout.tar.gz'],
-    { ada: 1, bob: 1, cy: 1 },
+    { ada: 1, bob: 1, cy: 1, 'Lab3-handout': UNPACK },
   ],
   'a script with a dated backup': [['ada/g.js', 'ada/backup-2027-01-30.zip'], { ada: 1 }],
   'starter code beside folders': [['ada/g.js', 'bob/g.js', 'starter.zip'], { ada: 1, bob: 1 }],
@@ -238,7 +238,7 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
     ['ada/g.js', 'ada/Bilder/a.png', 'ada/handout.zip', 'ada/gus.zip'],
     { ada: 1 },
   ],
-  'a 7z file beside one script': [['w/ada.js', 'w/di.7z', 'w/old.7z'], { ada: 1, di: UNPACK }],
+  'a 7z file beside one script': [['w/ada.js', 'w/di.7z', 'w/old.7z'], { ada: 1, di: UNPACK, old: UNPACK }],
   'hand-written names, one of them late': [
     ['lab_3_2_bob.js', 'lab_late_3_1_ada.js'],
     { lab_3_2_bob: 1, lab_late_3_1_ada: 1 },
@@ -248,7 +248,7 @@ const DOWNLOADS: Record<string, [string[], Record<string, number | string>]> = {
   'a project with a backup': [['ada/src/g.js', 'ada/docs/a.pdf', 'ada/backup.zip'], { ada: 1 }],
   'handouts beside scripts': [
     ['ada.js', 'bob.js', 'cy/a.pdf', 'figure.png', 'handout.zip', 'old.tar.gz'],
-    { ada: 1, bob: 1, cy: NO_SCRIPT },
+    { ada: 1, bob: 1, cy: NO_SCRIPT, old: UNPACK },
   ],
   'handouts beside folders': [['ada/g.js', 'bob/g.js', 'handout.zip', 'task.pdf'], { ada: 1, bob: 1 }],
   'handouts beside a download': [['A.zip', 'handout.zip', 'task.pdf'], { 'Ada (1)': 1, 'Bob (2)': 1 }],
@@ -424,7 +424,7 @@ describe('standard error', () => {
     [['lab_3_2701_ada.js', 'lab_3_2702_bob.js', 'hw_1_2703_cy.js'], /ada\.js, .*bob\.js for one student's/],
     [['A/ada/g.js', 'A/bob/g.js', 'B/cy/g.js'], /for sections/],
     [['ada.js', 'bob.js', 'cy.pdf'], /^Took .*cy\.pdf for the work of a student without a script.*move it/],
-    [['ada.js', 'bob.js', 'cy.rar'], /^Took .*cy\.rar for the work of a student without a script/],
+    [['ada.js', 'bob.js', 'cy.rar'], /^Took .*cy\.rar for the work of a student\. If/],
     [['ada/g.js', 'bob/g.js', 'img/a.png'], /^Skipped .*img: its name is not a student's.*rename it/],
     [['ada/draft/g.js', 'ada/final/g.js', 'bob/g.js'], /^$/],
     [['A/code/ada.js', 'A/code/bob.js', 'B/code/cy.js'], /A for one student's/],

@@ -94,7 +94,14 @@ function zipWithRawNames(names: readonly Buffer[], flagged: Files = {}): Buffer 
   return zip
 }
 
-const GBK = { 张三: 'd5c5c8fd', 郑伟: 'd6a3ceb0', 谢英: 'd0bbd3a2', 谢喆: 'd0bb86b4' }
+const GBK = {
+  张三: 'd5c5c8fd',
+  郑伟: 'd6a3ceb0',
+  谢英: 'd0bbd3a2',
+  谢喆: 'd0bb86b4',
+  谢芯: 'd0bbd0be',
+  谢小小: 'd0bbd0a1d0a1',
+}
 const inGbk = (name: string): Buffer => Buffer.concat([Buffer.from(GBK[name], 'hex'), Buffer.from('/a.js')])
 const inUtf8 = (name: string): Buffer => Buffer.from(`${name.normalize('NFD')}/a.js`)
 const namesIn = (zip: Buffer): string[] => readZip(zip).map(({ name }) => name.replace('/a.js', ''))
@@ -105,6 +112,10 @@ test.each([
   [['谢喆', '郑伟'], inGbk],
   [['张三', '郑伟'], inUtf8],
   [['Conceição', 'Søren'], inUtf8],
+  [['谢芯'], inGbk],
+  [['谢小小'], inGbk],
+  [['анна', 'иван'], inUtf8],
+  [['ελενη'], inUtf8],
   [['Иван', 'лев'], inUtf8],
 ])('the unflagged names %j share one encoding', (names, encode) => {
   expect(namesIn(zipWithRawNames(names.map(encode)))).toEqual(names)

@@ -27,8 +27,8 @@ slowTest('each file gets a row, and a bad one fails alone', async () => {
   const files = save(STORM, 'function onRound( {', '', `//${'x'.repeat(20_000)}`, '{"nodes":3}', WORKS)
   const { stdout, stderr, code } = await cli(['grade', 'missing.js', ...files])
   const rows = [
-    /^File +Result +Tests +Detection +Messages\/node\/s +False positives \(10% loss\) +Failed +Reason$/,
-    /FAIL +Cannot read missing\.js/,
+    /^File +Result +Tests +Detection +Messages\/node\/s +False positives \(10% loss\) +Failed +Note +Reason$/,
+    /- +not graded: unreadable file +Not graded\. Cannot read missing\.js/,
     /0\.js +FAIL +0\/5 .*message storm/,
     /FAIL +The script does not compile\. Line 1: /,
     /FAIL +The file is empty/,
@@ -39,13 +39,16 @@ slowTest('each file gets a row, and a bad one fails alone', async () => {
   expect(stdout.split('\n')).toEqual(rows.map((row) => expect.stringMatching(row)))
   expect(stderr.split('\n')).toEqual([
     '4 of the 9 tests were not run: restart, partition, clocks, scale. To run them too, add --tests all.',
-    'error: 6 of 7 failed.',
+    'error: 5 of 7 failed.',
+    '1 of 7 could not be graded:',
+    '  missing.js: unreadable file missing.js',
+    expect.stringContaining('Check that the files exist'),
   ])
   expect(code).toBe(1)
 })
 
 test.each(['--tests join', '--task undead'])('with %s, no note lists the other tests', async (flags) => {
-  expect((await cli(`grade ${flags} missing.js`)).stderr).toBe('error: 1 of 1 failed.')
+  expect((await cli(`grade ${flags} -`, { stdin: '' })).stderr).toBe('error: 1 of 1 failed.')
 })
 
 test('a script has the same error on the same line, however it was saved', async () => {

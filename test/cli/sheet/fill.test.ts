@@ -38,13 +38,13 @@ test('Canvas gets scaled marks, and a note of what was late or has no row', asyn
   const { text, stderr, code } = await fill(CANVAS, files, '--column', 'Gossip lab', '--points', '10')
   expect(text).toBe(CANVAS.replace('8.00,,', '8.00,10,').replace('7.00,,', '7.00,6.67,'))
   expect(stderr.split('\n')).toEqual([
-    'Filled "Gossip lab (7002)" in 2 of 2 rows.',
     "A full mark is 10, but the column's maximum is 9. To scale the marks, use --points 9.",
     'These have a note, which costs no points:',
     '  Two, Student (124): late; identical to gone (125)',
     'These submissions were not matched to a row. Enter their marks yourself:',
     '  gone (125), mark 6.67, identical to twostudent (124): no matching row',
-    'error: 2 of 3 failed.',
+    '2 of 3 failed.',
+    'Filled "Gossip lab (7002)" in 2 of 2 rows.',
   ])
   expect(code).toBe(1)
 })
@@ -58,7 +58,6 @@ test('in Moodle, no script gives 0, and a row without a mark or a submission kee
   const { text, stderr, code } = await fill(sheet, files, '--column', 'Grade', '--points', '100')
   expect(text).toBe(sheet.replace('50.00', '0'))
   expect(stderr.split('\n')).toEqual([
-    'Filled "Grade" in 1 of 3 rows.',
     'These cells were overwritten:',
     '  Student One (Participant 5012): was 50.00, now 0',
     'These get 0, because no test could run:',
@@ -66,10 +65,11 @@ test('in Moodle, no script gives 0, and a row without a mark or a submission kee
     'These rows were left as they were:',
     '  Student Two (Participant 5013): not graded',
     '  Student Three (Participant 5014): no submission found',
-    'error: 1 of 2 failed.',
+    '1 of 2 failed.',
     '1 of 2 could not be graded:',
     '  Student Two (5013): process lost',
     'To give each script more memory, lower --jobs.',
+    'Filled "Grade" in 1 of 3 rows.',
   ])
   expect(code).toBe(1)
 })
@@ -93,6 +93,51 @@ test('Brightspace’s students are found by name', async () => {
   const { text, stderr } = await fill(sheet, files, '--column', 'Gossip lab')
   expect(stderr).toContain('All 2 were matched by name, not by id.')
   expect(text).toBe(sheet.replace('One,Student,', 'One,Student,9').replace('Two,Student,', 'Two,Student,6'))
+})
+
+test('a Brightspace row without an id is found by name', async () => {
+  const sheet = exported('brightspace-export').replace('#302', '')
+  const files = { '301-77 - Student One - Feb 1, 2027 1015 AM/g.js': ALL }
+  const { text } = await fill(sheet, files, '--column', 'Gossip lab')
+  expect(text).toBe(sheet.replace('One,Student,', 'One,Student,9'))
+})
+
+test('Canvas’s other identifiers cannot be filled', async () => {
+  const { text, stderr, code } = await fill(CANVAS, { 'Student One.js': ALL }, '--column', 'SIS User')
+  expect([text, stderr, code]).toEqual(['', expect.stringContaining('"SIS User ID" is not for marks'), 2])
+})
+
+const ONE = 'Student One_5012_assignsubmission_file'
+
+test.each<[Files, RegExp]>([
+  [{ 'Student One.pdf': '%PDF', 'Student One - gossip.js': ALL }, /One\.pdf would get 0, but .*gossip\.js/],
+  [{ 'Student One.js': '{', 'Student One (2).js': ALL }, /One\.js would get 0, but .*\(2\)\.js/],
+  [{ [`${ONE}/a.pdf`]: '%PDF', 'Student One.js': ALL }, /a\.pdf would get 0, but .*One\.js/],
+  [{ 'Student One.pdf': '%PDF' }, /One\.pdf has no script, but only a platform/],
+  [{ 'Student One/': '' }, /One has no script, but only a platform/],
+  [{ [`${ONE}/a.md`]: STARTER_SCRIPT }, /a\.md is not a script, but .* has code/],
+])('a doubtful 0 is not written, and the reason is given (%#)', async (files, reason) => {
+  const { text, stderr } = await fill(MOODLE, { ...files, 'Student Two.js': SIX }, '--column', 'Grade')
+  expect(text).toBe(MOODLE.replace(/(two@.*?),,/, '$1,6,'))
+  expect(stderr).toMatch(reason)
+})
+
+test('a script that fails every test gets 0, also without a platform', async () => {
+  const { text } = await fill(MOODLE, { 'Student One.js': scriptThat('passes 0') }, '--column', 'Grade')
+  expect(text).toBe(MOODLE.replace(',,', ',0,'))
+})
+
+test('a report that a pattern picks from a download gets no 0', async () => {
+  const folder = folderWith({ [`${ONE}/a.pdf`]: '%PDF', [`${ONE}/g.js`]: ALL })
+  const args = ['--fill', '-', '--column', 'Grade', join(folder, '*/*.pdf')]
+  expect((await gradeQuickly(args, { stdin: MOODLE })).stdout).toBe(MOODLE.trimEnd())
+})
+
+test('a backup of the download does not take a student’s row', async () => {
+  const files = { [`${ONE}/g.js`]: ALL, 'backup.zip': zipOf({ [`${ONE}/g.js`]: SIX }) }
+  const { text, stderr, code } = await fill(MOODLE, files, '--column', 'Grade')
+  expect([text, code]).toEqual([MOODLE.replace(',,', ',9,'), 0])
+  expect(stderr).toContain('mark 6, named like a backup or a handout')
 })
 
 test('a mark has a decimal comma if the sheet’s numbers do', async () => {
@@ -119,7 +164,7 @@ test('a cell is named if its value changes, and so is a match by name', async ()
   const sheet = CANVAS.replace('8.00,,', '8.00,EX,').replace('7.00,,', '7.00,9.00,')
   const files = { 'Student Two/g.js': `${ALL}!`, 'onestudent_123_71_g.js': ALL }
   const { stderr, code } = await fill(sheet, files, '--column', 'Gossip')
-  expect(stderr.split('\n').slice(1)).toEqual([
+  expect(stderr.split('\n').slice(0, -1)).toEqual([
     'These were matched by name, not by id:',
     expect.stringMatching(/^ {2}Two, Student \(124\): .*g\.js$/),
     'These cells were overwritten:',
@@ -193,6 +238,9 @@ test.each([
   ['--fill - --column Lab', 'Student,ID,Lab,Lab\n', /several headings/],
   ['--fill - --column Lab', 'Lab,Student,ID\n', /first column/],
   ['--fill - --column ID', CANVAS, /"ID" is not for marks/],
+  ['--fill - --column Email', MOODLE, /not for marks/],
+  ['--fill - --column Username', exported('brightspace-export'), /not for marks/],
+  ['--fill - --column Student', exported('blackboard-download'), /not for marks/],
   ['--fill - --column Full', MOODLE, /not for marks/],
   ['--fill - --column Lab', 'Name,Lab\nAda,\n', /is not Moodle's grading worksheet/],
   ['--fill - --column Lab', 'Login,Name,Lab\nab12,Ada,\ncd13,Bob,\n', /is not Moodle's/],

@@ -1,0 +1,42 @@
+/** Recognises the names of backups, handouts and versions. Such a name is a hint, and never a reason to skip a script. */
+import { stemOf } from './platforms.ts'
+
+/** Words for a version or a part of someone's work, and for the teacher's material. */
+const WHOLE_NAME =
+  /^(draft|final|old|new|v|version|part|code|src|report|starter|skeleton|assignment|task|instruction|screenshot|picture|image|img|figure|fig|asset)s?[ _-]?\d{0,2}$/i
+/** These count anywhere in a name, as in `lab3-handout` or `backup-2027-01-30`. */
+const BACKUP_OR_HANDOUT = /(handout|backup)s?/i
+
+/** Returns the word that makes a name generic, such as `old` in `old-2.zip`. */
+export function genericWordIn(name: string): string | undefined {
+  const match = WHOLE_NAME.exec(stemOf(name)) ?? BACKUP_OR_HANDOUT.exec(name)
+  return match?.[1]?.toLowerCase()
+}
+
+export function isCalledBackupOrHandout(name: string): boolean {
+  return BACKUP_OR_HANDOUT.test(name)
+}
+
+/** Returns the generic word that several names all have, as the clones of `lab3-handout` do. */
+export function sharedWordOf(names: readonly string[]): string | undefined {
+  const [word, ...others] = new Set(names.map(genericWordIn))
+  const areSeveral = new Set(names.map(stemOf)).size > 1
+  return areSeveral && others.length === 0 ? word : undefined
+}
+
+/** Whether nothing in a name could be a person's: true of `old` and `backup-2027`, but not of `ada-handout`. */
+export function isWhollyGeneric(name: string): boolean {
+  return genericWordIn(name) !== undefined && otherLettersIn(name) === ''
+}
+
+/** Whether generic names differ as people's do, like `ada-handout.zip` and `bob-handout.zip`. */
+export function namesSeveralPeople(names: readonly string[]): boolean {
+  const personal = names.filter((name) => isCalledBackupOrHandout(name) && !isWhollyGeneric(name))
+  const differ = (a: string, b: string): boolean =>
+    genericWordIn(a) === genericWordIn(b) && otherLettersIn(a) !== otherLettersIn(b)
+  return personal.some((a) => personal.some((b) => differ(a, b)))
+}
+
+function otherLettersIn(name: string): string {
+  return stemOf(name).replace(WHOLE_NAME, '').replace(BACKUP_OR_HANDOUT, '').replace(/\P{L}/gu, '')
+}
