@@ -26,3 +26,5 @@ const files = {
 }
 writeFileSync(inProject(product), await coursePackage(language, files, isOneEntry))
 console.log(product)
+// Moodle's default method wants a score, which only the single entry sends. Scripts read the path from standard output.
+if (!isOneEntry) console.error('In Moodle, set Grading method → Learning objects, or every grade stays 0.')

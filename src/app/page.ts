@@ -40,6 +40,8 @@ export type LayoutStep = 'question' | 'stop' | 'practice' | 'form' | 'table' | '
 interface Layout {
   /** Until the first screen has loaded, nothing that can wait competes with it for the network. */
   readonly hasFirstScreen: boolean
+  /** Whether the page was embedded without a run or a lesson to show. */
+  readonly linksToFullPage?: boolean
   readonly step?: LayoutStep
   readonly phase?: QuestionPhase
   readonly isPreparing?: boolean

@@ -58,6 +58,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const snapshot = readTabSnapshot()
   const fragment = snapshot?.fragment ?? route.runFragment()
   const isOpening = !isEmbedded && !isRunFragment(fragment)
+  const linksToFullPage = isEmbedded && !isRunFragment(route.runFragment()) && route.get().lesson === null
   const run = openRun(fragment, {
     ...cluster,
     inflate: await inflateFor(fragment),
@@ -75,6 +76,7 @@ export async function startPage(root: Element, { trusted, ...cluster }: Runtime)
   const language = await openPageLanguage(preferences, run.viewState)
   const page = createPage({ run, route, preferences, language })
   if (isOpening) page.opening.offer()
+  page.layout.set({ linksToFullPage })
   // A visitor who follows a link came for that run and gets no guide.
   page.guide.set(snapshot?.guide ?? { isOpen: !isRunFragment(fragment) })
   window.playground = createApi(page)

@@ -277,3 +277,34 @@ test('the embed code from Share contains the current run', async ({ page }) => {
   await expect.poll(() => call(page, 'digest')).toBe(digest)
   await expect(page.getByRole('banner')).toBeHidden()
 })
+
+test('an embedded page links to its full form, unless its address names a run or a lesson', async ({
+  page,
+  baseURL,
+}) => {
+  const link = page.getByRole('link', { name: 'Open the full page' })
+  await openPage(page, '/?embed=1&theme=dark')
+  await call(page, 'step', 2)
+  await expect(page.locator('header')).toBeHidden()
+  await expect(link).toHaveAttribute('href', `${baseURL}?theme=dark`)
+  const [full] = await Promise.all([page.context().waitForEvent('page'), link.click()])
+  await expect(full.getByRole('link', { name: 'Lessons' })).toBeVisible()
+  await full.close()
+  for (const address of [`/?embed=1#run=${btoa('{"scenario":{}}')}`, '/?embed=1&lesson=rumour', '/']) {
+    await openPage(page, address)
+    await expect(link).toHaveCount(0)
+  }
+})
+
+test('in a frame of Moodle’s size, the caption has the stage’s width', async ({ page }) => {
+  await page.setViewportSize({ width: 714, height: 666 })
+  for (const address of ['/?lesson=rumour', '/']) {
+    await openPage(page, address)
+    const [stage, caption, tools] = await Promise.all(
+      ['.stage', '.caption-words', '.caption-tools'].map((part) => page.locator(part).boundingBox()),
+    )
+    expect(caption.width).toBeGreaterThan(0.9 * stage.width)
+    expect(caption.width).toBeLessThanOrEqual(stage.width)
+    expect(tools.y).toBeGreaterThanOrEqual(caption.y + caption.height)
+  }
+})

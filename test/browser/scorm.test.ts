@@ -31,6 +31,7 @@ async function stepUntil(playground: FrameLocator, text: string): Promise<void> 
 test('a student stops, resumes in an empty browser, and is credited with two lessons', async ({ page }) => {
   test.setTimeout(300_000)
   const made = spawnSync(process.execPath, ['scripts/scorm/build-scorm.mjs'], { cwd: root, encoding: 'utf8' })
+  expect(made.stderr).toMatch(/Grading method → Learning objects.*\n$/)
   const files = unzipSync(readFileSync(inProject(made.stdout.trim().split('\n').at(-1) ?? '')))
   files['runtime.js'] = readFileSync(inProject('node_modules/scorm-again/dist/scorm12.js'))
   await page.route(`${PLATFORM}/**`, (route) => {

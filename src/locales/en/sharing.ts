@@ -124,6 +124,7 @@ export const enEmbedding = {
     panel: 'With the details panel',
     line: 'Embed code',
     copy: 'Copy the code',
+    fullPage: 'Open the full page, with lessons',
     noCommand: (name: string) =>
       `There is no command called “${name}”. Those on window.playground are listed in docs/scripting.md.`,
   },

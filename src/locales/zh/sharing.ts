@@ -119,6 +119,7 @@ export const zhEmbedding: typeof enEmbedding = {
     panel: '在画面旁显示详情',
     line: '嵌入代码',
     copy: '复制代码',
+    fullPage: '打开完整页面（含课程）',
     noCommand: (name) => `没有名为“${name}”的命令。window.playground 上的命令见 docs/scripting.md。`,
   },
 }

@@ -102,7 +102,9 @@ function UnderCaption({ text }: { readonly text: string }) {
     const row = line.parentElement as HTMLElement
     const caption = row.querySelector('.caption-words') as HTMLElement
     const sizes = new ResizeObserver(() => {
-      const spare = row.offsetHeight - caption.offsetHeight
+      // On a narrow stage, the tools have a second track below the caption's.
+      const spare =
+        Math.round(Number.parseFloat(getComputedStyle(row).gridTemplateRows)) - caption.offsetHeight
       line.toggleAttribute('data-fits', line.offsetHeight > 0 && line.offsetHeight <= spare)
     })
     for (const element of [line, row, caption]) sizes.observe(element)

@@ -23,6 +23,7 @@ import {
   useSupportedViews,
   whyUnsupported,
 } from '../../../views/registry.ts'
+import { FullPageLink } from '../../embed/full-page-link.tsx'
 import { usePage } from '../../page.ts'
 import { togglePresenting, toggleSplitView } from '../commands.ts'
 import { HistoryTools, PresenterTools, RunTools } from './run-tools.tsx'
@@ -143,6 +144,7 @@ export function StageHead({ run }: SessionProps) {
           </div>
         )}
       </div>
+      {!present && <FullPageLink />}
       {reason && (
         <div className="stage-notice" role="status">
           <Notice isToast text={reason} cause={reason} onDismiss={dismissReason} />
