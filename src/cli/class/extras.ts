@@ -23,7 +23,7 @@ export function withoutNeedlessExtras(items: readonly Item[], roots: readonly Tr
 function reasonToSkip(node: TreeNode, graded: ReadonlySet<string>): string | null {
   const { rows, unread } = submissionsIn([node])
   if (unread.length > 0) return null
-  if (rows.some(({ lack }) => lack))
+  if (rows.some(({ isMissing }) => isMissing))
     return "its name is not a student's, and it has no script. If it is someone's work, rename it after them."
   const texts = rows.map(({ text = '' }) => withUnixLineEndings(text))
   if (texts.every(isTemplate)) return 'it has only an unchanged template.'

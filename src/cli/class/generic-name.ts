@@ -13,10 +13,6 @@ export function genericWordIn(name: string): string | undefined {
   return match?.[1]?.toLowerCase()
 }
 
-export function isCalledBackupOrHandout(name: string): boolean {
-  return BACKUP_OR_HANDOUT.test(name)
-}
-
 /** Returns the generic word that several names all have, as the clones of `lab3-handout` do. */
 export function sharedWordOf(names: readonly string[]): string | undefined {
   const [word, ...others] = new Set(names.map(genericWordIn))
@@ -24,19 +20,20 @@ export function sharedWordOf(names: readonly string[]): string | undefined {
   return areSeveral && others.length === 0 ? word : undefined
 }
 
-/** Whether nothing in a name could be a person's: true of `old` and `backup-2027`, but not of `ada-handout`. */
+/** Whether nothing in a name could be a person's: true of `old` and `lab3-backup`, but not of `ada-handout`. */
 export function isWhollyGeneric(name: string): boolean {
   return genericWordIn(name) !== undefined && otherLettersIn(name) === ''
 }
 
-/** Whether generic names differ as people's do, like `ada-handout.zip` and `bob-handout.zip`. */
+/** Whether handouts are named after several people, like `ada-handout.zip` and `bob-handout.zip`. */
 export function namesSeveralPeople(names: readonly string[]): boolean {
-  const personal = names.filter((name) => isCalledBackupOrHandout(name) && !isWhollyGeneric(name))
-  const differ = (a: string, b: string): boolean =>
-    genericWordIn(a) === genericWordIn(b) && otherLettersIn(a) !== otherLettersIn(b)
-  return personal.some((a) => personal.some((b) => differ(a, b)))
+  const handouts = names.filter((name) => genericWordIn(name) === 'handout' && !isWhollyGeneric(name))
+  return new Set(handouts.map(otherLettersIn)).size > 1
 }
 
 function otherLettersIn(name: string): string {
-  return stemOf(name).replace(WHOLE_NAME, '').replace(BACKUP_OR_HANDOUT, '').replace(/\P{L}/gu, '')
+  return stemOf(name)
+    .replace(WHOLE_NAME, '')
+    .replace(BACKUP_OR_HANDOUT, '')
+    .replace(/lab|gossip|\P{L}/giu, '')
 }

@@ -55,10 +55,12 @@ export function marksOf(files: readonly GradedFile[]): Mark[] {
   return [...filesByStudent(files)].map(([student, own]) => {
     const row = rows[files.indexOf(fileThatCounts(own))] as StudentRow
     const mark = { student, row, fileCount: own.length }
-    const [unread] = student.unread
+    // Beside a script that earns a mark, online text that does not compile is a report about it.
+    const hasOwnMark = passedCount(row) > 0 && !row.unchanged
+    const unread = student.unread.find(({ obstacle }) => obstacle !== 'unclear online text' || !hasOwnMark)
     if ((row.passed && !row.unchanged) || !unread?.obstacle) return mark
     const ungraded = untestedRow(unread.path, `Not graded. ${unread.problem}`)
-    return { ...mark, row: { ...row, ...ungraded, limit: unread.obstacle } }
+    return { ...mark, row: { ...row, ...ungraded, identicalTo: [], limit: unread.obstacle } }
   })
 }
 

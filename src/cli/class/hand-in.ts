@@ -38,8 +38,8 @@ export const NOT_A_SCRIPT = 'it is not a script.'
 export type FoundSubmission = Submission & {
   /** Whether it is in a zip file or in online text, beside a script that is not. It may well be a backup. */
   readonly isSpare?: boolean
-  /** Set if the row stands for a missing script. A document may still have code in it. */
-  readonly lack?: 'no script' | 'code in a document'
+  /** Whether the row stands for a missing script. */
+  readonly isMissing?: boolean
 }
 
 interface Findings {
@@ -47,6 +47,8 @@ interface Findings {
   /** The archives and other files that could not be read. */
   readonly problems: Submission[]
   readonly others: FileNode[]
+  /** The paths of those others that have code in them. */
+  readonly quotations: string[]
   /** Whatever has an obstacle, whether or not it gets a row. */
   readonly unread: Submission[]
 }
@@ -62,7 +64,7 @@ interface Usage {
 export function submissionsIn(
   nodes: readonly TreeNode[],
   onSkip: OnSkip = () => {},
-): { readonly rows: FoundSubmission[]; readonly unread: Submission[] } {
+): { readonly rows: FoundSubmission[]; readonly unread: Submission[]; readonly skippedCode?: string } {
   const found = noFindings()
   const files = nodes.flatMap(filesIn)
   for (const file of files) if (!isZip(file)) addFile(file, found)
@@ -70,19 +72,20 @@ export function submissionsIn(
   const usage = { bytes: 0, files: 0, scripts: 0 }
   for (const zip of files.filter(isZip)) addZip(zip, found, usage)
 
-  const { problems, others } = found
+  const { problems, others, unread } = found
   const scripts = found.scripts.some(isNotTest) ? found.scripts.filter(isNotTest) : found.scripts
+  const tests = found.scripts.filter((script) => !scripts.includes(script))
   const rows = scripts.length > 0 ? scripts : [problems.shift() ?? noScript(nodes, others.splice(0))]
-  // Beside a script, online text that does not parse is a report about it.
-  const unread = found.unread.filter(
-    ({ obstacle }) => obstacle !== 'unclear online text' || scripts.length === 0,
-  )
   for (const { path, problem = '' } of problems) onSkip(path, problem)
   for (const { path } of others) if (!BLACKBOARD_RECEIPT.test(path)) onSkip(path, NOT_A_SCRIPT)
-  for (const test of found.scripts) if (!scripts.includes(test)) onSkip(test.path, 'it is named like a test.')
+  for (const test of tests) onSkip(test.path, 'it is named like a test.')
   const isSpare = (row: Submission): boolean =>
     row.isPasted ? rows.length > 1 : unzipped.length > 0 && !unzipped.includes(row)
-  return { rows: rows.map((row) => ({ ...row, isSpare: isSpare(row) })), unread }
+  return {
+    rows: rows.map((row) => ({ ...row, isSpare: isSpare(row) })),
+    unread,
+    skippedCode: tests[0]?.path ?? found.quotations[0],
+  }
 }
 
 /** Whether a file is meant as a script, unlike a report that was handed in with it. */
@@ -112,7 +115,7 @@ function totalSize(files: readonly FileNode[]): number {
 }
 
 function noFindings(): Findings {
-  return { scripts: [], problems: [], others: [], unread: [] }
+  return { scripts: [], problems: [], others: [], quotations: [], unread: [] }
 }
 
 function readSubmission({ path, size, read }: FileNode): Submission {
@@ -136,6 +139,7 @@ function addFile(file: FileNode, found: Findings): boolean {
   if (isFound) found.scripts.push(submission)
   else if (submission.obstacle) found.problems.push(submission)
   else found.others.push(file)
+  if (!isFound && QUOTED_CODE.test(submission.text ?? '')) found.quotations.push(file.path)
   return isFound
 }
 
@@ -156,6 +160,7 @@ function addZip(zip: FileNode, found: Findings, usage: Usage): void {
   found.scripts.push(...inside.scripts.filter(isNew))
   found.problems.push(...inside.problems)
   found.others.push(...inside.others)
+  found.quotations.push(...inside.quotations)
   found.unread.push(...inside.unread)
 }
 
@@ -189,14 +194,13 @@ function noScript(nodes: readonly TreeNode[], files: readonly FileNode[]): Found
     return {
       path: nodes[0]?.path ?? '',
       problem: 'No script was handed in: there are no files.',
-      lack: 'no script',
+      isMissing: true,
     }
   const names = files.slice(0, MAX_LISTED_NAMES).map(({ name }) => name)
   const more = files.length > names.length ? ` and ${files.length - names.length} more` : ''
-  const hasCode = files.some((file) => QUOTED_CODE.test(readSubmission(file).text ?? ''))
   return {
     path: first.path,
     problem: `No script was handed in, only ${names.join(', ')}${more}.`,
-    lack: hasCode ? 'code in a document' : 'no script',
+    isMissing: true,
   }
 }

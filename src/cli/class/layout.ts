@@ -20,13 +20,7 @@ import {
   type TreeNode,
   visibleChildren,
 } from './file-tree.ts'
-import {
-  genericWordIn,
-  isCalledBackupOrHandout,
-  isWhollyGeneric,
-  namesSeveralPeople,
-  sharedWordOf,
-} from './generic-name.ts'
+import { genericWordIn, isWhollyGeneric, namesSeveralPeople, sharedWordOf } from './generic-name.ts'
 import { isScript, MAX_STUDENT_ZIP_BYTES, mayHoldScript, NOT_A_SCRIPT, unreadFile } from './hand-in.ts'
 import { GRADESCOPE_METADATA, type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
 
@@ -113,12 +107,17 @@ function namesakeOf(node: TreeNode): Owner {
 /** Returns what is named like a backup or a handout. A word that all siblings share says nothing about any of them. */
 function genericAmong(nodes: readonly TreeNode[], work: readonly TreeNode[]): TreeNode[] {
   const siblings = nodes.filter((node) => work.includes(node) || isFolderNode(node) || isArchive(node))
-  const shared = sharedWordOf(siblings.map(({ name }) => name))
+  const namesOf = (some: readonly TreeNode[]): string[] => some.map(({ name }) => name)
+  // With one script among them, `part1` and `part2` are not a class.
+  const shared =
+    sharedWordOf(namesOf(work)) ?? sharedWordOf(namesOf(siblings).filter((name) => !isWhollyGeneric(name)))
   return nodes.filter(({ name }) => {
     const word = genericWordIn(name)
-    // With one script among them, `part1` and `part2` are not a class.
-    const isPart = work.length < 2 && isWhollyGeneric(name)
-    return word !== undefined && (word !== shared || isPart)
+    // Beside `lab3-handout-ada` and `lab3-handout-bob`, `lab3-handout.pdf` is still the handout.
+    const isOriginal = siblings
+      .filter((other) => genericWordIn(other.name) === word)
+      .every((other) => other.name.includes(stemOf(name)))
+    return word !== undefined && (word !== shared || isOriginal)
   })
 }
 
@@ -150,8 +149,7 @@ function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): It
     if (inside && (sections.includes(node) || holdsStudents(inside)))
       return itemsOfClass(inside, onNote, true)
     if (inside && node === source) return itemsOfClass(unwrapped(inside), onNote, true)
-    const hasGenericName =
-      generic.includes(node) && (!hasScriptName(node.name) || isCalledBackupOrHandout(node.name))
+    const hasGenericName = generic.includes(node) && !hasScriptName(node.name)
     const namesake = { ...namesakeOf(node), hasGenericName }
     if (extras.includes(node)) return { node, owner: null, extraOwner: namesake }
     const isDocument = !isFolderNode(node) && !isArchive(node) && !work.includes(node)
@@ -202,7 +200,8 @@ function isDividedIntoSections(nodes: readonly TreeNode[]): boolean {
   let hasDownload = false
   for (const node of nodes.filter(isContainer)) {
     const inside = contentsOf(node)
-    if (!inside || hasProjectFile(inside)) return false
+    if (!inside) continue
+    if (hasProjectFile(inside)) return false
     hasDownload ||= holdsStudents(inside)
     const children = visibleChildren(inside)
     if (children.some(isWork)) return false

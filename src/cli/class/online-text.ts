@@ -1,14 +1,14 @@
 /** Finds a script that a student pasted into a platform's text box, which the download has as a web page. */
 import { convert, type HtmlToTextOptions } from 'html-to-text'
 import { looksLikeScript } from '../../formats/script-file.ts'
-import { parses } from '../../sim/script/parse.ts'
-import { holdsScript, type Submission } from '../submission.ts'
+import { holdsScript, loadSubmission, type Submission } from '../submission.ts'
 
 /** Moodle's name for the page, and Canvas's. */
 const ONLINE_TEXT = /(onlinetext|_text)\.html$/i
 
 const AS_TYPED: HtmlToTextOptions = {
   wordwrap: false,
+  preserveNewlines: true,
   limits: { maxDepth: 100 },
   selectors: [
     // Canvas puts the assignment's title above the text.
@@ -25,14 +25,27 @@ export function withPastedScript(submission: Submission): Submission {
   if (html === undefined || !ONLINE_TEXT.test(path)) return submission
   const whole = plainText(html, AS_TYPED)
   if (!looksLikeScript(whole)) return submission
-  if (parses(whole)) return { path, text: whole, isPasted: true }
+  if (compiles(whole)) return { path, text: whole, isPasted: true }
   // Beside a link to the run, the code is a quotation.
   if (holdsScript(submission)) return submission
   const blocks = plainText(html, CODE_BLOCKS)
-  if (looksLikeScript(blocks) && parses(blocks)) return { path, text: blocks, isPasted: true }
+  const countOf = (text: string): number => text.split('\n').filter(looksLikeScript).length
+  if (countOf(blocks) === countOf(whole) && compiles(blocks)) return { path, text: blocks, isPasted: true }
   // A greeting before the code cannot be told from a syntax error.
-  const problem = 'The online text has code, but does not parse as a script.'
+  const problem = 'The online text has code, but does not compile as a script.'
   return { path, problem, obstacle: 'unclear online text' }
+}
+
+/** Parsing is not enough, because `Hello` is a statement. */
+function compiles(text: string): boolean {
+  return [false, true].some((isTask) => {
+    try {
+      loadSubmission({ path: '', text }, isTask)
+      return true
+    } catch {
+      return false
+    }
+  })
 }
 
 /** Editors indent with non-breaking spaces. */

@@ -9,7 +9,7 @@ import { expandPatterns } from '../paths.ts'
 import { holdsScript, type Submission, submissionOf } from '../submission.ts'
 import { withoutNeedlessExtras } from './extras.ts'
 import { filesIn, isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
-import { isCalledBackupOrHandout, isWhollyGeneric } from './generic-name.ts'
+import { genericWordIn, isWhollyGeneric } from './generic-name.ts'
 import { type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
 import {
   countOwners,
@@ -33,6 +33,8 @@ export interface Student extends Omit<Owner, 'key' | 'isLate'> {
   readonly submissions: readonly StudentFile[]
   /** The files that could not be looked into, and so may hold a better script. */
   readonly unread: readonly Submission[]
+  /** The path of a file that has code but was not graded, such as `answer.md`. */
+  readonly skippedCode?: string
 }
 
 export type StudentFile = FoundSubmission & {
@@ -80,14 +82,14 @@ export async function findStudents(
   }
   const students: Student[] = []
   for (const handIn of handIns.values()) {
-    const { submissions, unread } = await filesOf(handIn, roots, context, onSkip)
+    const { submissions, unread, skippedCode } = await filesOf(handIn, roots, context, onSkip)
     const doubt = isGradebook && doubtAbout(handIn, submissions, roots, handIns.size === 1)
     if (doubt) onNote(doubt)
     const { key, isLate, ...owner } = handIn.owner
     const isExtra = handIn.items.every((item) => !item.owner && item.extraOwner)
     const isFromDownload =
       owner.platform !== undefined && !handIn.items.some(({ node }) => roots.includes(node))
-    students.push({ ...owner, isExtra, isFromDownload, submissions, unread })
+    students.push({ ...owner, isExtra, isFromDownload, submissions, unread, skippedCode })
   }
   return students
 }
@@ -101,7 +103,7 @@ async function filesOf(
   roots: readonly TreeNode[],
   context: Context,
   onSkip: OnSkip,
-): Promise<Pick<Student, 'submissions' | 'unread'>> {
+): Promise<Pick<Student, 'submissions' | 'unread' | 'skippedCode'>> {
   const files: StudentFile[] = []
   const toSearch: TreeNode[] = []
   for (const item of items) {
@@ -112,12 +114,12 @@ async function filesOf(
   }
   const unreadNamed = files.filter(({ obstacle }) => obstacle)
   if (toSearch.length === 0) return { submissions: files, unread: unreadNamed }
-  const { rows, unread } = submissionsIn(toSearch, onSkip)
+  const { rows, unread, skippedCode } = submissionsIn(toSearch, onSkip)
   for (const found of rows) {
     const item = items.find(({ node }) => isWithin(found.path, node.path)) as OrderedItem
     files.push(fileOf(found, item))
   }
-  return { submissions: files, unread: [...unreadNamed, ...unread] }
+  return { submissions: files, unread: [...unreadNamed, ...unread], skippedCode }
 }
 
 function fileOf(submission: FoundSubmission, { position, owner }: OrderedItem): StudentFile {
@@ -132,7 +134,7 @@ function isWithin(path: string, place: string): boolean {
 async function readNamedFile(path: string, context: Context): Promise<FoundSubmission> {
   try {
     const submission = withPastedScript(submissionOf(path, await readBytes(path, context, false)))
-    return hasScriptName(path) || holdsScript(submission) ? submission : { ...submission, lack: 'no script' }
+    return hasScriptName(path) || holdsScript(submission) ? submission : { ...submission, isMissing: true }
   } catch (error) {
     return { path, problem: (error as Error).message, obstacle: 'unreadable file' }
   }
@@ -185,7 +187,7 @@ function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Item[] {
       (dirname(path) === dirname(zip) || isWithin(path, place))
     if (!items.some((other) => isCopy(other.node))) return item
     // Unlike a download, a backup may have other scripts under the same names.
-    if (owner && isCalledBackupOrHandout(basename(zip)))
+    if (owner && genericWordIn(basename(zip)) && !cannotBeOpened(node))
       return { node, owner: null, extraOwner: { ...owner, hasGenericName: true } }
     zips.add(zip)
     return []

@@ -1,4 +1,5 @@
 /** `grade --fill`: writes the marks into one column of a platform's sheet, and reports whatever it could not place. */
+import { basename } from 'node:path'
 import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Mark } from '../class/gradebook.ts'
 import type { Context } from '../context.ts'
@@ -74,6 +75,13 @@ export async function prepareSheet(
       context.stderr(
         `A full mark is ${fullMark}, but the column's maximum is ${maximum}. To scale the marks, use --points ${maximum}.\n`,
       )
+    const ofPlatform = results.filter(({ student }) => student.platform === roster.platform)
+    if (
+      roster.platform !== 'Brightspace' &&
+      ofPlatform.length > 0 &&
+      ofPlatform.every(({ by }) => by === 'name')
+    )
+      context.stderr('No id in the download is in the sheet. Check that both are from the same assignment.\n')
     context.stderr(describeFilled(results.filter(isFilled), column) + describeRest(results, roster))
     const title = showControls(sheet.headings[column] ?? '')
     return {
@@ -108,20 +116,22 @@ function doubtAboutZero(result: Result, all: readonly Result[]): string | undefi
   const entry = entryOf(result)
   const other = all.find((other) => other.problem && !hasNoScript(other) && mayBelongTo(other, entry))
   if (other) return `${row.file} would get 0, but ${other.row.file} may be theirs too`
+  if (student.skippedCode) return `they would get 0, but ${student.skippedCode} has code that was not graded`
   if (!hasNoScript(result)) return undefined
-  if (student.submissions.some(({ lack }) => lack === 'code in a document'))
-    return `${row.file} is not a script, but it or another of their documents has code`
   // Anyone may name a file as Canvas does, but not with an id from the sheet.
   if (student.isFromDownload && (student.isCertain || by === 'id')) return undefined
   return `${row.file} has no script, but only a platform's whole download shows that they handed in nothing else`
 }
 
 function hasNoScript({ student, row }: Result): boolean {
-  return !row.limit && row.tests.length === 0 && student.submissions.every(({ lack }) => lack)
+  return !row.limit && row.tests.length === 0 && student.submissions.every(({ isMissing }) => isMissing)
 }
 
-function mayBelongTo({ student, entries }: Result, entry: Entry): boolean {
-  return entries.includes(entry) || (!student.platform && containsName(student.name, entry.name))
+function mayBelongTo({ student, row, entries }: Result, entry: Entry): boolean {
+  return (
+    entries.includes(entry) ||
+    (!student.platform && containsName(`${student.name} ${basename(row.file)}`, entry.name))
+  )
 }
 
 function isFilled({ problem, doubt, row }: Result): boolean {

@@ -45,6 +45,7 @@ const RESERVED_HEADINGS = [
   ...['Username', 'Email', 'End-of-Line Indicator'], // Brightspace
   ...['Student ID', 'Last Access', 'Availability'], // Blackboard
   ...['ID number', 'Email address', 'Status', 'Group', 'Maximum Grade', 'Grade can be changed'], // Moodle
+  ...['Last modified (submission)', 'Last modified (grade)'],
 ]
 
 /** The first that fits counts. */

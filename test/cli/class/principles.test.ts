@@ -60,6 +60,18 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
       'a 9, b 9, b 3*',
       0,
     ],
+    [
+      'a later version of the class',
+      { ...TWO, 'final.zip': zipOf({ ...TWO, 'b.js': own('b', 3) }) },
+      'a 9, b 9, b 3*',
+      0,
+    ],
+    [
+      'sections beside a damaged zip file',
+      { 'A/a/g.js': own('a'), 'A/b/g.js': own('b'), 'B/c/g.js': own('c'), 'd.zip': 'PK' },
+      'a 9, b 9, c 9, d -',
+      1,
+    ],
     ['a handout with the skeleton', { ...TWO, 'handout.zip': zipped(SKELETON_SCRIPT) }, 'a 9, b 9', 0],
     ['a handout without a script', { ...TWO, 'handout.zip': zipOf({ 'a.pdf': '' }) }, 'a 9, b 9', 0],
     [
@@ -76,6 +88,9 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
         'lab3-handout-c/README.md': 'To do',
         'lab3-handout-c/.git/HEAD': '',
         'README.md': 'The class',
+        'lab3-handout.pdf': '%PDF',
+        'lab3-handout.zip': zipped(SKELETON_SCRIPT),
+        'screenshots/a.png': '',
       },
       'lab3-handout-a 9, lab3-handout-b 9, lab3-handout-c 0',
       1,
@@ -94,6 +109,7 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
       'one student’s backup and handout',
       inFolder('a', {
         'g.js': own('a'),
+        'backup-monday.zip': zipped(own('a', 2)),
         'my-backup.zip': zipped(own('a', 3)),
         'lab3-handout.zip': zipped(own('x', 0)),
       }),
@@ -115,6 +131,11 @@ describe('online text', () => {
   const PAGE = 'A_1_assignsubmission_onlinetext/onlinetext.html'
   const FILE = 'A_1_assignsubmission_file/g.js'
 
+  test('that is unclear leaves no 0 for another file', async () => {
+    const files = { [PAGE]: `<p>Use this:</p>${own('a')}`, [FILE]: own('a', 0) }
+    expect(await rowsOf(files, '--csv')).toEqual(['A -', 1])
+  })
+
   test('in the form that Moodle writes passes its tests, also as an argument', async () => {
     const folder = folderWith({ [PAGE]: readFileSync(join(import.meta.dirname, 'onlinetext.txt')) })
     for (const path of [folder, join(folder, PAGE)]) {
@@ -129,6 +150,9 @@ describe('online text', () => {
     ['from Canvas', { 'a_11_text.html': `<body><h1>Lab 3: A B</h1><div>${own('a')}</div></body>` }, 'a 9'],
     ['that fails', { [PAGE]: `<p>${own('a', 3)}</p>` }, 'A 3'],
     ['after a greeting', { [PAGE]: `<p>Here is my code:</p><p>${own('a')}</p>` }, 'A -'],
+    ['after a word that parses', { [PAGE]: `<p>Hello</p><p>${own('a')}</p>` }, 'A -'],
+    ['below its file’s name', { [PAGE]: `<p>gossip.js</p><pre>${own('a')}</pre>` }, 'A 9'],
+    ['partly in a block', { [PAGE]: `<p>Hi</p><pre>${own('a', 0)}</pre>function onRound() {}` }, 'A -'],
     ['without code', { [PAGE]: '<p>Sorry</p>' }, 'A 0'],
     ['that quotes a file', { [PAGE]: `<pre>${own('a', 0)}</pre>`, [FILE]: own('a') }, 'A 9'],
     ['that discusses a file', { [PAGE]: `<p>I began with<br>${own('a')}</p>`, [FILE]: own('a', 6) }, 'A 6'],

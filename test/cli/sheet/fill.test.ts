@@ -115,7 +115,10 @@ test.each<[Files, RegExp]>([
   [{ [`${ONE}/a.pdf`]: '%PDF', 'Student One.js': ALL }, /a\.pdf would get 0, but .*One\.js/],
   [{ 'Student One.pdf': '%PDF' }, /One\.pdf has no script, but only a platform/],
   [{ 'Student One/': '' }, /One has no script, but only a platform/],
-  [{ [`${ONE}/a.md`]: STARTER_SCRIPT }, /a\.md is not a script, but .* has code/],
+  [{ [`${ONE}/a.md`]: STARTER_SCRIPT }, /a\.md has code that was not graded/],
+  [{ [`${ONE}/a.md`]: STARTER_SCRIPT, [`${ONE}/plot.js`]: '{' }, /a\.md has code/],
+  [{ [`${ONE}/g.test.js`]: ALL, [`${ONE}/g.js`]: '{' }, /test\.js has code/],
+  [{ [`${ONE}/a.pdf`]: '%PDF', 'late/Student One.js': ALL }, /late.Student One\.js may be theirs/],
 ])('a doubtful 0 is not written, and the reason is given (%#)', async (files, reason) => {
   const { text, stderr } = await fill(MOODLE, { ...files, 'Student Two.js': SIX }, '--column', 'Grade')
   expect(text).toBe(MOODLE.replace(/(two@.*?),,/, '$1,6,'))
@@ -131,6 +134,19 @@ test('a report that a pattern picks from a download gets no 0', async () => {
   const folder = folderWith({ [`${ONE}/a.pdf`]: '%PDF', [`${ONE}/g.js`]: ALL })
   const args = ['--fill', '-', '--column', 'Grade', join(folder, '*/*.pdf')]
   expect((await gradeQuickly(args, { stdin: MOODLE })).stdout).toBe(MOODLE.trimEnd())
+})
+
+test.each([
+  [5012, false],
+  [77, true],
+])('with the id %i, another assignment’s sheet is suspected: %s', async (id, warns) => {
+  const { stderr } = await fill(
+    MOODLE,
+    { [`Student One_${id}_assignsubmission_file/g.js`]: ALL },
+    '--column',
+    'Grade',
+  )
+  expect(stderr.includes('the same assignment')).toBe(warns)
 })
 
 test('a backup of the download does not take a student’s row', async () => {
