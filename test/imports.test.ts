@@ -56,6 +56,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     'node:',
     'commander',
     'csv-parse',
+    'html-to-text',
     'fflate',
     'tinyglobby',
     'tinypool',

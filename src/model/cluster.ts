@@ -4,8 +4,9 @@
  * round samples, and `logged/` for a real cluster's logs.
  */
 
+import { cross } from 'd3'
 import type { Pair } from '../session/view-state.ts'
-import { BELIEFS } from '../sim/core/members/belief.ts'
+import { BELIEFS, isFailed } from '../sim/core/members/belief.ts'
 import type { MessageKind } from '../sim/core/protocol.ts'
 import type { BeliefBlocks } from '../sim/core/records/round-sample.ts'
 import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
@@ -48,6 +49,8 @@ export interface Cluster extends Capabilities {
    * is split. Cards then say what a node waits for, and no node is shaded.
    */
   readonly isFocusInTrouble: boolean
+  /** Set if the topic is a partition. Each node then speaks of the other side, and not of the focus member. */
+  readonly isAboutSides?: boolean
   /** Set on the first screen, where nothing is emphasised because the user has done nothing yet. */
   readonly isUntouched?: boolean
   readonly selected: number | null
@@ -81,6 +84,8 @@ export interface Cluster extends Capabilities {
   readonly metric: Metric
   /** Every node's member list. Null if the recording does not hold whole lists. */
   readonly lists: MemberLists | null
+  /** Lists that hold at least every entry for the focus member. Logs have none. */
+  readonly focusEntries?: MemberLists
   /**
    * Returns a lookup of the list rows that changed in the current step or, without a step, in the current
    * round.
@@ -230,6 +235,19 @@ export interface Call {
   readonly isLost: boolean
   /** Whether the caller has given the receiver up, and calls it only because it is a seed. */
   readonly isSeedRetry?: boolean
+  /** Whether the call, or its reply, has changed an entry for the focus member. */
+  hasUpdated?(): boolean
+}
+
+/** While a failure is the topic, a picture at rest keeps the other calls in the background. */
+export function concernsTopic(
+  cluster: Cluster,
+  { from, to, hasUpdated }: Pick<Call, 'from' | 'to' | 'hasUpdated'>,
+): boolean {
+  const { focus, network } = cluster
+  if (!cluster.isFocusInTrouble || cluster.motion !== 'still' || cluster.spread) return true
+  if (cluster.isAboutSides) return network.sides?.[from] !== network.sides?.[to]
+  return from === focus || to === focus || hasUpdated?.() === true
 }
 
 export interface LabelledCall extends Call {
@@ -325,12 +343,12 @@ export function wrongVerdict(cluster: Cluster, observer: number, member: number)
   return cluster.checkVerdict(observer, member, cluster.belief(observer, member))
 }
 
-/** The members that each running node is wrong about. */
-export const mistakesOf = perMoment((cluster) =>
-  cluster.order.filter(cluster.observes).map((node) => ({
-    node,
-    members: cluster.order.filter((member) => wrongVerdict(cluster, node, member)),
-  })),
+/** Each running node that wrongly presumes a member dead, as [observer, member]. */
+export const wrongVerdictsOf = perMoment((cluster): readonly NodePair[] =>
+  cross(cluster.order.filter(cluster.observes), cluster.order).filter(
+    ([observer, member]) =>
+      isFailed(cluster.belief(observer, member)) && wrongVerdict(cluster, observer, member),
+  ),
 )
 
 /** The fraction of its path at which a message that the network drops is drawn as lost. */

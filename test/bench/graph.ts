@@ -5,8 +5,8 @@ import { median } from './statistics.ts'
 import { formatTable, verdict } from './table.ts'
 
 const TARGET = 0.9
-/** On a thread that is slowed as on a phone, small clusters should reach half the bare canvas's rate. */
-const SLOWED = { slowdown: 4, sizes: [5, 12], target: 0.5 }
+/** On a thread that is slowed as on a phone, it should reach half the bare canvas's rate. */
+const SLOWED = { slowdown: 4, sizes: [5, 12, 64], target: 0.5 }
 const ROUNDS_PER_SECOND = 2
 const TICKS_PER_ROUND = 10
 export const PAGE = { viewport: { width: 1440, height: 900 }, locale: 'en', serviceWorkers: 'block' } as const

@@ -238,7 +238,7 @@ test('a call to a removed seed is explained, unless a topology dictates it', asy
     await drawAt(run, 400)
     return (await stepUntil(run, /n0 is down/)).at(-1)
   }
-  expect(await captionIn('full')).toContain('seed retry: n0 was given up, but is a seed node')
+  expect(await captionIn('full')).toContain('seed retry: n0 is presumed dead, but is a seed node')
   expect(await captionIn('ring')).not.toContain('seed')
 })
 

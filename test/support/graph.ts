@@ -55,6 +55,12 @@ export const textsOf = (shapes) => labelsOf(shapes).map(({ text }) => text)
 export const labelsAt = ({ scene }, node) =>
   scene.groups.find(({ kind, label }) => kind === 'list' && label.startsWith(`n${node}’`))?.shapes ?? []
 
+/** Returns the text of each card of a crowd. */
+export const groupCardsIn = ({ scene }) =>
+  scene.groups
+    .filter(({ kind }) => kind === 'group-card')
+    .map(({ shapes }) => textsOf(shapes).join(' ').replaceAll('\u00a0', ' '))
+
 /** Returns a room in which the run's graph has each level of detail that it can have. */
 export function areasByLevel(run) {
   const areas = new Map()

@@ -74,7 +74,7 @@ test('the detection of a paused node counts from its crash, unless it was alread
     `n3 detected by all after | 0.8 s | counted from the crash, not the pause | ${NONE}`,
   )
   expect(await killedAt(200)).toBe(
-    'Have detected n3 | 4 of 4 | already given up when it went down | False positives in total | 4 | Show one',
+    'Have detected n3 | 4 of 4 | already presumed dead when it went down | False positives in total | 4 | Show one',
   )
 })
 

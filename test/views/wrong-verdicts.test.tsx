@@ -6,6 +6,7 @@ import { describedEvents } from '../../src/model/simulated/seen-events.ts'
 import { timelineMarks } from '../../src/model/timeline-marks.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { metricsOf } from '../../src/sim/trace/queries/metrics.ts'
+import { wrongLinks } from '../../src/views/graph/layers/links.ts'
 import { marksOf, publishMarks } from '../../src/views/graph/marks.ts'
 import { flattenScene } from '../../src/views/graph/scene.ts'
 import { legendItems } from '../../src/views/legend/items.ts'
@@ -88,7 +89,7 @@ describe('with a short timeout', () => {
     expect(textsOf(labelsAt(picture, 0)).join(' ')).toContain('n4 2.00 wrongly stale')
     expect(alarmMarks(picture)).toHaveLength(1)
     expect(picture.input.cluster.caption().text).toBe(
-      'n3 is down. 4 of 4 nodes have removed its stale entry. n0 is wrong about n4, which has not failed.',
+      'n3 is down. 4 of 4 nodes have removed its stale entry. n0 is wrong about n4.',
     )
     expect(markupOf(<MemberList run={run} observer={0} />, t).match(/title="wrong: it is up"/g)).toHaveLength(
       1,
@@ -112,12 +113,15 @@ describe('a paused node that is taken for dead', () => {
     const run = await runAt(140, 1500, [PAUSE])
     const areas = areasByLevel(run)
     const at = (level) => drawGraph(run, { area: areas.get(level) })
-    // Each of the four accusers has a label or a sign. Among tiny dots, the accused has one sign instead.
-    for (const level of areas.keys()) expect(alarmMarks(await at(level)), level).toHaveLength(4)
-    expect(alarmMarks(await drawGraph(run, { area: { width: 75, height: 50 } }))).toHaveLength(1)
+    // Each of the four accusers has a red link, and a label wherever it has a list.
+    for (const level of areas.keys()) {
+      const picture = await at(level)
+      expect(wrongLinks(picture.input).toFocus, level).toHaveLength(4)
+      expect(alarmMarks(picture), level).toHaveLength(level === 'dot' ? 0 : 4)
+    }
     expect(textsOf(labelsAt(await at('table'), 0))).toContain('wrongly stale')
     expect(textsOf(labelsAt(await drawGraph(run, SCREENS.phone), 0))).toContain('wrongly stale')
-    expect(textsOf(labelsAt(await at('number'), 0)).join()).toMatch(/^“n4 (is )?dead”,wrong/)
+    expect(textsOf(labelsAt(await at('number'), 0)).join()).toMatch(/^n4 dead,wrong/)
     run.viewState.set({ arrange: 'age' })
     expect(alarmMarks(await drawGraph(run))).toHaveLength(4)
     run.viewState.set({ arrange: 'links', observer: 0 })
@@ -137,14 +141,14 @@ describe('a paused node that is taken for dead', () => {
   test('is not called detected, and its return earns no tick', async () => {
     const run = await runAt(140, 1500, [{ ...PAUSE, forTicks: 85 }])
     expect(readTracedCluster(run, t).caption().text).toBe(
-      '4 of 4 nodes take n4 for dead, although it is only paused.',
+      '4 of 4 nodes presume n4 dead, although it is only paused.',
     )
     await drawAt(run, 250)
     expect(verdictsIn(run)).toEqual([])
     const marks = timelineMarks(describedEvents(run, run.events), t, run.schedule.timeBase).filter(
       ({ tick }) => tick >= PAUSE.at,
     )
-    expect(marks.map(({ text }) => text)).toContain('n4 taken for dead')
+    expect(marks.map(({ text }) => text)).toContain('n4 presumed dead')
     expect(marks.filter(({ icon, text }) => icon === 'check' || text.includes('detect'))).toEqual([])
   })
 })

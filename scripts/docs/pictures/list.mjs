@@ -89,9 +89,22 @@ export const PICTURES = {
     size: [900, 640],
   },
   sentences: {
-    shows: '4 nodes are wrong about 3 members',
+    shows: 'n8 is running, but 2 nodes presume it dead',
     run: { scenario: { nodes: 12, params: { ...FIVE_NODES.params, tFailMs: 750 } }, tick: 130 },
     size: [900, 640],
+  },
+  groups: {
+    shows: 'n3 is down',
+    run: {
+      scenario: {
+        protocol: 'swim',
+        nodes: 64,
+        params: { roundMs: 250, acquainted: true },
+        actions: [{ at: 400, kind: 'kill', node: 3 }],
+      },
+      tick: 450,
+    },
+    size: [1200, 640],
   },
   merge: {
     shows: 'n1 takes 1 newer entry',

@@ -34,7 +34,7 @@ export const enChallenges: ByName<ChallengeText> = {
       ...RULES,
       forbidden: 'All nodes must keep running as they are. Start again, and try the network.',
       waiting: '{node} is still alive in {count} of 11 lists. Play on.',
-      others: '{observer} has given up on {node}. Only n5 may be taken for dead.',
+      others: '{observer} presumes {node} dead. Only n5 may be presumed dead.',
       believed:
         'Well after the timeout, n5 is still alive in {count} of 11 lists. Its heartbeats go from n5 to n0: that direction must fail for over a second, while n0 still reaches the others.',
     },
@@ -51,7 +51,7 @@ export const enChallenges: ByName<ChallengeText> = {
       ahead:
         '{node}’s clock is ahead, so its timestamps look newer to the others. Start again, and make them look old.',
       waiting: '{node} is still alive in {count} of 11 lists. Play on.',
-      others: '{observer} has given up on {node}. Your action must single out one node.',
+      others: '{observer} presumes {node} dead. Your action must single out one node.',
       believed:
         '{node} is still alive in {count} of 11 lists. Its clock must stay behind by more than the timeout of 5 seconds.',
     },

@@ -29,7 +29,7 @@ export const enClusterStatus = ({ number, percent, plural }: Format) => ({
     },
     converged: 'All beliefs are correct.',
     recovered: 'All beliefs are correct again: the false positives have ended.',
-    waiting: 'A paused node has not failed. Taking it for dead would be wrong.',
+    waiting: 'A paused node has not failed. Presuming it dead would be wrong.',
     cut: (sizes: readonly number[]): string =>
       `${sizes.map(number).join(' + ')} nodes cannot reach each other.`,
     outOfDate: (nodes: readonly number[]): string =>
@@ -73,7 +73,7 @@ export const enClusterStatus = ({ number, percent, plural }: Format) => ({
       const sure = detected - suspicious
       const verdict =
         truth === 'frozen'
-          ? `${sure > 0 ? 'wrongly ' : ''}${plural(sure, 'takes', 'take')} it for dead`
+          ? `${sure > 0 ? 'wrongly ' : ''}${plural(sure, 'presumes', 'presume')} it dead`
           : 'have detected it'
       return [
         // A suspicion is not yet a detection: the member may still refute it.

@@ -54,7 +54,7 @@ export const enEvents = ({ number, plural }: Format) => ({
     recovery: 'no wrong belief is left',
     stillDown: (what: string): string => `${what}, although it is down`,
     onlyPaused: (what: string): string => `${what}, although it is only paused`,
-    takenForDead: (node: number): string => `${nodeName(node)} taken for dead`,
+    takenForDead: (node: number): string => `${nodeName(node)} presumed dead`,
     joined: (sentences: readonly string[]): string => `${sentences.join('; ')}.`,
     isFirst,
     /** Several observers reach the same belief in one tick, before any other. */
@@ -65,7 +65,7 @@ export const enEvents = ({ number, plural }: Format) => ({
       `the first ${number(count)} ${action(nodeName(member), belief)}`,
     falseAlarm: (what: string): string => `false positive: ${what}`,
     wrongSuspicion: (what: string): string => `wrong suspicion: ${what}`,
-    takenForDeadMany: (count: number): string => `${number(count)} nodes taken for dead`,
+    takenForDeadMany: (count: number): string => `${number(count)} nodes presumed dead`,
     over: (what: string): string => `ended: ${what}`,
     cutOff: (what: string): string => `cut off: ${what}`,
     /** All other nodes hold `belief`. Null means that their beliefs differ, but none is alive. */

@@ -24,7 +24,6 @@ export const enGraph = ({ number, plural }: Format) => {
       left: (time: string): string => `${time} left`,
       /** φ has passed the threshold, but the node looks at it only once a round. */
       checkDue: 'check due',
-      running: 'running',
       monitor: 'monitor',
       outOf: (reports: number, majority: number): string => `${number(reports)} of ${number(majority)}`,
       /** A belief with its timer. */

@@ -23,7 +23,7 @@ export const enLargeCluster = ({ number, duration, list, plural }: Format) => ({
   neverKnown: (node: number): string =>
     `${nodeName(node)} went down before any node had heard of it, so none will detect it.`,
   givenUpBefore: (nodes: number, wereWrong: boolean): string =>
-    `${number(nodes)} had given it up before it failed${wereWrong ? plural(nodes, ': a false positive', ': false positives') : ''}.`,
+    `${number(nodes)} had presumed it dead before it failed${wereWrong ? plural(nodes, ': a false positive', ': false positives') : ''}.`,
   back: (node: number, round: number): string => `${nodeName(node)} came back in round ${number(round)}.`,
   suspectedFirst: (names: string, round: number): string =>
     `${names} suspected it first, in round ${number(round)}.`,

@@ -41,7 +41,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       inWords: (truth: string): string => `wrong: it is ${truth}`,
       wrongly: (belief: string): string => `${belief}, wrongly`,
       summary: (observers: readonly number[], members: readonly number[]): string =>
-        `${named(observers, 'nodes')} ${are(observers.length)} wrong about ${named(members, 'members')}, which ${plural(members.length, 'has', 'have')} not failed.`,
+        `${named(observers, 'nodes')} ${are(observers.length)} wrong about ${named(members, 'other members')}.`,
       echo: (node: number): string =>
         `Old news that ${nodeName(node)} is dead keeps going round: nodes add ${nodeName(node)} back, then wrongly drop it again.`,
       legend: 'accuses a member that is not down',
@@ -67,9 +67,9 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       across: (alive: number, suspected: number, entries: number): string => {
         if (entries === 0) return 'The sides do not know of each other.'
         if (alive + suspected === 0)
-          return 'Each side thinks that the other nodes are dead, but they are only cut off.'
+          return 'Each side presumes the other nodes dead, but they are only cut off.'
         if (alive === 0)
-          return 'Every node now suspects the nodes that it cannot reach, or thinks that they are dead.'
+          return 'Every node now suspects the nodes that it cannot reach, or presumes them dead.'
         if (alive === entries) return 'No node has detected that yet.'
         return `The sides are giving up on each other: ${number(alive)} of ${number(entries)} entries still ${plural(alive, 'says', 'say')} “alive”.`
       },
@@ -94,7 +94,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       removed: (node: number, removed: number, others: number): string =>
         `${nodeName(node)} is down. ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its stale entry.`,
       resumed: (node: number, expired: number): string =>
-        `When ${nodeName(node)} resumed, it found ${entries(expired)} of its own list too old, and gave ${plural(expired, 'that member', 'those members')} up.`,
+        `When ${nodeName(node)} resumed, it found ${entries(expired)} of its own list too old, and presumed ${plural(expired, 'that member', 'those members')} dead.`,
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
       left: (node: number, believers: number, others: number): string =>
         others === 0
@@ -102,14 +102,19 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
           : `${nodeName(node)} has left, and is listed as alive by ${number(believers)} of ${count(others, 'node', 'nodes')}.`,
       listed: (node: number, believers: number, others: number): string =>
         `${nodeName(node)} is listed as alive by ${number(believers)} of ${count(others, 'other node', 'other nodes')}.`,
-      falsePositive: (node: number, noticed: number, others: number): string =>
-        `${nodeName(node)} is running, but is no longer listed as alive by ${number(noticed)} of ${count(others, 'other node', 'other nodes')}.`,
+      falsePositive(node: number, sure: number, suspicious: number): string {
+        const clauses = [
+          sure > 0 && `${count(sure, 'node presumes', 'nodes presume')} it dead`,
+          suspicious > 0 && `${count(suspicious, 'node suspects', 'nodes suspect')} it`,
+        ]
+        return `${nodeName(node)} is running, but ${clauses.filter(Boolean).join(' and ')}.`
+      },
       failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }: Failure): string => {
         const what = `${nodeName(node)} is ${isFrozen ? 'paused' : 'down'}`
         if (observers === 0) return `${what}, and no running node has an entry for it.`
         const sure = noticed - suspicious
         if (isFrozen && sure > 0)
-          return `${number(sure)} of ${count(observers, 'node', 'nodes')} ${plural(sure, 'takes', 'take')} ${nodeName(node)} for dead, although it is only paused.`
+          return `${number(sure)} of ${count(observers, 'node', 'nodes')} ${plural(sure, 'presumes', 'presume')} ${nodeName(node)} dead, although it is only paused.`
         if (believers === 0 && suspicious > 0) {
           const rest = sure > 0 ? `; ${number(sure)} ${plural(sure, 'has', 'have')} declared it dead` : ''
           return `${what}. ${number(suspicious)} of ${count(observers, 'node', 'nodes')} ${plural(suspicious, 'suspects', 'suspect')} it${rest}.`

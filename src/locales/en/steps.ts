@@ -135,7 +135,7 @@ export const enSteps = ({ number, plural, list }: Format) => {
     /** Why a node calls a member that it has given up. */
     stillCalled: {
       seed: (member: number): string =>
-        `This is a seed retry: ${nodeName(member)} was given up, but is a seed node, and may come back.`,
+        `This is a seed retry: ${nodeName(member)} is presumed dead, but is a seed node, and may come back.`,
       reconnect: (member: number): string =>
         `${nodeName(member)} was declared dead, but failed members are retried now and then.`,
     },

@@ -22,7 +22,6 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
       phi: 'φ',
       left: (time) => `剩 ${time}`,
       checkDue: '待检查',
-      running: '运行中',
       monitor: '监控节点',
       outOf: (reports, majority) => `${number(reports)}/${number(majority)}`,
       timed: (state, timer) => `${state} · ${timer}`,

@@ -28,7 +28,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       inWords: (truth) => `有误：实际${truth}`,
       wrongly: (belief) => `${belief}，判断有误`,
       summary: (observers, members) =>
-        `${named(observers, '个节点')}对 ${named(members, '个成员')}的判断有误：对方并未宕机。`,
+        `${named(observers, '个节点')}对 ${named(members, '个其他成员')}的判断有误。`,
       echo: (node) => `“${nodeName(node)} 已失效”的旧消息还在流传：节点刚把它加回来，又错误地将它移除。`,
       legend: '指控了并未宕机的成员',
     },
@@ -70,7 +70,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       removed: (node, removed, others) =>
         `${nodeName(node)} 已宕机。${number(others)} 个节点中，${number(removed)} 个已移除它的过期条目。`,
       resumed: (node, expired) =>
-        `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是放弃了这些成员。`,
+        `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是推定这些成员已失效。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
       left: (node, believers, others) =>
         others === 0
@@ -78,8 +78,13 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
           : `${nodeName(node)} 已离开；${number(others)} 个节点中，${number(believers)} 个认为它存活。`,
       listed: (node, believers, others) =>
         `其余 ${number(others)} 个节点中，${number(believers)} 个认为 ${nodeName(node)} 存活。`,
-      falsePositive: (node, noticed, others) =>
-        `${nodeName(node)} 仍在运行，但其余 ${number(others)} 个节点中有 ${number(noticed)} 个不再认为它存活。`,
+      falsePositive(node, sure, suspicious) {
+        const clauses = [
+          sure > 0 && `${number(sure)} 个节点推定它已失效`,
+          suspicious > 0 && `${number(suspicious)} 个节点怀疑它`,
+        ]
+        return `${nodeName(node)} 仍在运行，但 ${clauses.filter(Boolean).join('，')}。`
+      },
       failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }) => {
         const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已宕机'}`
         if (observers === 0) return `${what}，运行中的节点都没有它的条目。`

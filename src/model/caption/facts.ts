@@ -196,7 +196,7 @@ function readPhase(
     : null
 }
 
-/** Finds the false positives' observers and members, leaving out a focus member that has stopped. */
+/** Finds the wrongly accused members, except a stopped focus member, and the observers that accuse any but the focus member. */
 function readWrongVerdicts(run: Run, focus: number) {
   const { frame } = run
   const checkVerdict = createVerdictCheck(run, frame)
@@ -211,7 +211,7 @@ function readWrongVerdicts(run: Run, focus: number) {
       const wrong = isRunning(frame, observer) ? checkVerdict(observer, member, belief) : null
       if (wrong === 'back') returned.push(member)
       if (wrong === null || wrong === 'back') continue
-      observers.add(observer)
+      if (member !== focus) observers.add(observer)
       members.add(member)
     }
   }

@@ -128,7 +128,7 @@ const RULES = [
     return hasEnded && join(t, t.narration.whole, rest())
   }),
 
-  // Wrong verdicts. They replace the caption of a running focus member, unless that is the topic.
+  // Wrong verdicts.
   rule('member-back', 'simulated', ({ comeback }, t) => {
     const back = comeback()
     return back && t.narration.back(back.member, back.behind, back.observers)
@@ -138,12 +138,11 @@ const RULES = [
     if (member === null) return null
     return isAboutMember ? `${rest()} ${t.verdicts.echo(member)}` : t.verdicts.echo(member)
   }),
-  rule('others-accused', 'trace', ({ topic, isSplit, echoed, verdicts, isAboutMember }, t, rest) => {
+  rule('others-accused', 'trace', ({ topic, isSplit, echoed, verdicts }, t, rest) => {
     if (isSplit() || echoed() !== null) return null
     const { observers, members } = verdicts()
-    if (members.every((member) => member === topic.member)) return null
-    const summary = t.verdicts.summary(observers, members)
-    return isAboutMember ? `${rest()} ${summary}` : summary
+    const others = members.filter((member) => member !== topic.member)
+    return others.length > 0 && join(t, rest(), t.verdicts.summary(observers, others))
   }),
 
   // The focus member
@@ -185,7 +184,8 @@ const RULES = [
     })
   }),
   rule('member-accused', 'simulated', ({ counts }, t) => {
-    return counts.detected > 0 && t.narration.falsePositive(counts.node, counts.detected, countAware(counts))
+    const { node, detected, suspicious } = counts
+    return detected > 0 && t.narration.falsePositive(node, detected - suspicious, suspicious)
   }),
   rule(
     'member-alone',

@@ -34,6 +34,10 @@ export interface EntrySummary {
   readonly evidence: Wording
   /** What makes this protocol give up on a member that is running and reachable, if that is known. */
   readonly misledBy?: 'lateUpdate' | 'failedPing' | 'clocks' | undefined
+  /** Who passed a suspicion on, or null if the observer's own probe failed. Undefined if that is not known. */
+  readonly informant?: number | null
+  /** Set if the observer compares φ with a threshold. Once φ is due, the verdict comes with its next check. */
+  readonly phi?: { readonly value: number; readonly isDue: boolean }
   /** The ways to word its running timer, longest first, as in "1.2 s left". Empty if none is running. */
   readonly timer: Wording
 }
@@ -82,6 +86,8 @@ export interface MemberLists {
   remark(observer: number, member: number): string
   /** A sentence that explains when an entry times out; null if the protocol has no single rule for that. */
   readonly rule: string | null
+  /** Says what a node waits for from the member of this name, or from any. It is for a picture without tables. */
+  awaited?(name: string | null): string | undefined
   /** Whether every node's entry for this member is recorded at the cursor. */
   covers(member: number): boolean
   /**

@@ -54,6 +54,8 @@ export function readMemberLists(
     isNew: columns.isNew ?? ((receiver, entry) => isNewTo(frame, receiver, entry)),
     drains,
     rule,
+    // A lesson about one entry has its own words for that, and may be asking for it.
+    awaited: (name) => (run.viewState.get().oneRow ? undefined : columns.awaited?.(name)),
     remark,
     row,
     stamp,

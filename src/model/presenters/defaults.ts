@@ -151,6 +151,8 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
     },
     drains: true,
     rule: t.node.entries.rule[isCounter ? 'heartbeat' : 'timestamp'](format.duration(failMs)),
+    awaited: (name) =>
+      t.sentences.awaited[isCounter ? 'heartbeat' : 'timestamp'](name, format.exactSeconds(failMs)),
     timeout(observer, member) {
       if (beliefs[observer * nodes + member] !== LIVE) return NO_TIMEOUT
       const leftMs = Math.max(0, failMs - ageMs(observer * nodes + member))

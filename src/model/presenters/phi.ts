@@ -51,6 +51,7 @@ export const phi: Partial<Presenter> = {
     return {
       headings: { value: t.lists.stamps.heartbeat, detail: t.lists.phi, state: t.lists.timeLeft },
       drains: true,
+      awaited: (name) => t.sentences.awaited.phi(name, t.format.number(rules.threshold)),
       // The verdict comes with the node's next check, so `leftMs` would promise it too early.
       timeout(observer, member) {
         const silence = silenceOf(observer, member)
@@ -63,13 +64,13 @@ export const phi: Partial<Presenter> = {
         const threshold = t.format.number(rules.threshold)
         const number = `${t.lists.phi} ${detail}`
         const leftMs = silenceOf(observer, member)?.leftMs
-        if (leftMs === 0)
-          return { number, evidence: t.sentences.phiDue(detail, threshold), timer: [t.lists.checkDue] }
-        const evidence = t.sentences.phi(detail, threshold)
+        const phi = { value: phiOf(observer, member) ?? 0, isDue: leftMs === 0 }
+        if (phi.isDue)
+          return { number, phi, evidence: t.sentences.phiDue(threshold), timer: [t.lists.checkDue] }
         // During the acceptable pause φ stands still, so only the time shows what the node waits for.
         const isFlat = isInTrouble && leftMs !== undefined && detail === t.format.tenths(0)
-        const rising = isFlat ? [t.sentences.phiRises(detail, leftMs)] : []
-        return { number, evidence: [...rising, ...evidence], timer: [number] }
+        const evidence = isFlat ? t.sentences.phiRises(detail, leftMs) : t.sentences.phi(detail, threshold)
+        return { number, phi, evidence, timer: [number] }
       },
       cells(observer, member, { state, belief }) {
         const value = phiOf(observer, member)

@@ -148,6 +148,7 @@ export interface Columns {
   ): Partial<EntrySummary>
   remark?(observer: number, member: number): string
   readonly rule?: string
+  awaited?(name: string | null): string
 }
 
 /** Every node's entry for the focus member. */

@@ -70,14 +70,15 @@ export const redis: Partial<Presenter> = {
         }
       },
       summary(observer, { member, belief, value, leftMs }) {
-        const { majority, reports, suspectsIn, untilPingFails } = t.sentences
+        const { majority, reports, suspectsIn, unaware } = t.sentences
         if (value === NOT_LISTED) return { evidence: [] }
         if (belief === DEAD) return { evidence: majority, misledBy: 'failedPing' }
         const count = reportsOf(observer, member, belief)
         const number = count > 0 ? value : ''
         if (belief === SUSPECT) return { number, evidence: reports(count, majorityAt(observer)) }
         // No number of reports convicts a member that the node does not suspect itself.
-        return { number, evidence: leftMs === null ? untilPingFails : suspectsIn(leftMs) }
+        if (leftMs !== null) return { number, evidence: suspectsIn(leftMs) }
+        return { number, evidence: frame.up[member] === 1 ? [] : unaware }
       },
     }
   },

@@ -4,10 +4,10 @@ import { type EntrySummary, type MemberListRow, NOT_LISTED } from '../lists/memb
 import type { Columns, Source } from './presenter.ts'
 import { isTimestamp } from './stamps.ts'
 
-/** After one of these, a false positive need not come from a message that was merely late or lost. */
-const OTHER_CAUSES = new Set([
-  ...['cut', 'one-way', 'firewall', 'partition', 'swizzle', 'freeze'],
-  ...['offset', 'drift', 'garble', 'flip', 'remove', 'conflict'],
+/** Under these faults, a false positive comes from a message that was late or lost. Any other may have its own effect. */
+const FAULTS_WITH_KNOWN_REASON = new Set([
+  ...['loss', 'latency', 'spikes', 'reorder', 'duplicates', 'region', 'slow', 'heal'],
+  ...['drop', 'delay', 'deliver', 'duplicate', 'call', 'kill', 'crash', 'leave'],
 ])
 
 export function summaryOf(
@@ -44,7 +44,8 @@ export function summaryOf(
   const { tick } = source.frame
   // A script may judge by any rule.
   if (scenario.code) return { ...summary, evidence, misledBy: undefined }
-  if (!scenario.actions.some(({ at, kind }) => at < tick && OTHER_CAUSES.has(kind))) return summary
+  if (scenario.actions.every(({ at, kind }) => at >= tick || FAULTS_WITH_KNOWN_REASON.has(kind)))
+    return summary
   const aheadMs = clockOf(observer).at(tick) - clockOf(member).at(tick)
   const isSkewed = isTimestamp(run.protocol) && aheadMs >= Number(scenario.params.tFailMs)
   return { ...summary, misledBy: isSkewed ? 'clocks' : undefined }

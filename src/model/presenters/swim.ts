@@ -24,6 +24,7 @@ import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter, type Reason, type Source } from './presenter.ts'
 import { formatStamp } from './stamps.ts'
+import { awaitedAcks, informantOf } from './swim-causes.ts'
 import { timeLeft } from './timers.ts'
 
 export const swim: Partial<Presenter> = {
@@ -33,8 +34,19 @@ export const swim: Partial<Presenter> = {
   marksOwnRow: true,
   rival: 'timestamps',
 
-  columns({ run, frame, t }) {
+  columns(source) {
+    const { run, frame, t } = source
+    const { code, params } = run.schedule.scenario
+    let targets: ReadonlyMap<number, number> | undefined
+    const awaitsAck = (observer: number, member: number): boolean => {
+      // During playback, a probe is over before its card can be read.
+      if (run.player.store.get().playing) return false
+      targets ??= awaitedAcks(source)
+      return targets.get(observer) === member
+    }
     return {
+      awaited:
+        !code && params.suspicion && params.indirectChecks !== 0 ? t.sentences.awaited.probe : undefined,
       headings: { value: t.lists.stamps.incarnation, detail: t.lists.timer, state: t.lists.state },
       timeout(observer, member) {
         if (frame.beliefs[observer * frame.nodes + member] !== SUSPECT) return NO_TIMEOUT
@@ -45,7 +57,7 @@ export const swim: Partial<Presenter> = {
         brief: state,
       }),
       summary(observer, { member, belief, value, leftMs }, held, isInTrouble) {
-        const { noAnswer, hasLeft, givesUp, untilPingFails } = t.sentences
+        const { noAnswer, hasLeft, givesUp, suspicion, unaware } = t.sentences
         const isGone = frame.up[member] !== 1 && frame.reason[member] === LEFT
         if (isFailed(belief) && isGone) return { evidence: hasLeft(member) }
         if (isFailed(belief)) return { evidence: noAnswer(member), misledBy: 'failedPing' }
@@ -55,9 +67,14 @@ export const swim: Partial<Presenter> = {
         )
         const isAsked = run.viewState.get().oneRow
         const number = value !== NOT_LISTED && (hasRefuted || isAsked) ? t.picture.counter(value) : ''
+        const informant =
+          belief === SUSPECT && isInTrouble && !code ? informantOf(source, observer, member) : undefined
+        if (informant !== undefined) return { number, informant, evidence: suspicion(informant, leftMs) }
         if (leftMs !== null) return { number, evidence: givesUp(leftMs) }
         if (number !== '' && (isAsked || !isInTrouble)) return { number, evidence: held }
-        return { number, evidence: belief === LIVE && observer !== member ? untilPingFails : [] }
+        if (belief !== LIVE || !isInTrouble) return { number, evidence: [] }
+        if (awaitsAck(observer, member)) return { number, evidence: t.sentences.awaitsAck }
+        return { number, evidence: frame.up[member] === 1 ? [] : unaware }
       },
       remark(observer, member) {
         const note = (name: string): number => noteOf({ run, frame }, name, observer, member) ?? 0

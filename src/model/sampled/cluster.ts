@@ -62,6 +62,7 @@ export function readSampledCluster(run: Run, t: Messages): Cluster | null {
     left: lists.left,
     metric: spread ? followingMetric(run, t, metric, spread) : ownMetric,
     lists: null,
+    focusEntries: lists,
     changes: () => NO_CHANGES,
     spread,
     messages() {

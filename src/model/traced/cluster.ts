@@ -11,11 +11,13 @@ import { isInTrouble } from '../../session/steps/steps.ts'
 import { followedIn } from '../../session/topic/followed.ts'
 import { isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
 import { ABSENT, beliefName } from '../../sim/core/members/belief.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
 import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'
 import { traceFacts } from '../caption/facts.ts'
 import { captionOf } from '../caption/rules.ts'
-import { type Cluster, type LabelledCall, LOST_AT } from '../cluster.ts'
+import { isCrowd } from '../cards/group-cards.ts'
+import { type Cluster, type LabelledCall, LOST_AT, type Network } from '../cluster.ts'
 import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { readMemberLists } from '../lists/rows.ts'
@@ -55,6 +57,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const metric = presenter.metric({ run, frame, t }, entries)
   const parts = simulatedParts(run, t)
   const isFocusInTrouble = parts.detectsFailures && (parts.network.sides !== null || isTroubled(run, focus))
+  const isAboutSides = isFocusInTrouble && speaksOfSides(run, parts.network)
   const isUntouched = showsOpening(run)
   const ownMetric = isFocusInTrouble || isUntouched ? unshaded(metric) : metric
   const reading = readStep(run, t)
@@ -84,28 +87,46 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
       followed,
       caller,
       isUntouched,
+      isAboutSides,
     ],
     focus,
     isFocusInTrouble,
+    isAboutSides,
     isUntouched,
     belief,
     checkVerdict: lists.checkVerdict,
     left: lists.left,
     metric: spread ? followingMetric(run, t, metric, spread) : ownMetric,
     lists,
+    focusEntries: lists,
     changes: () => (isUntouched ? NO_CHANGES : (step?.changes ?? changesInRound(run, t, lists))),
     spread,
     messages: () => tracedMessages(run, lists, focus),
-    calls: () => (isChoosing(run) ? [] : tracedCalls(run)),
-    probe: () => (isChoosing(run) ? [] : focusProbe(run, focus, t)),
+    calls: () => (isChoosing(run) ? [] : tracedCalls(run, focus)),
+    probe: () => (isChoosing(run) || isAboutSides ? [] : focusProbe(run, focus, t)),
     isAboutFailure: () => isAboutFailure(run),
     retriesSeeds: () => retriesSeeds(run),
-    describe: (node) => lists.table?.describeNode(node) ?? describeNode(run, lists, node, t),
+    describe(node) {
+      const own = lists.table?.describeNode(node) ?? describeNode(run, lists, node, t)
+      // A node in a crowd has no card for its entry.
+      const hasEntry =
+        isCrowd({ ...capabilities, ...parts, spread }) && node !== focus && parts.observes(node)
+      return hasEntry ? `${own} · ${describeCell(run, { observer: node, subject: focus }, t)}` : own
+    },
     step,
     merge: reading && !step?.isDelivery ? reading.merge : null,
     describePair: (pair) => describeCell(run, pair, t),
     caption: () => captionOf(traceFacts({ run, lists, spread, reading }, t), t),
   }
+}
+
+/** A partition gives way to a topic of one member, and to the dial, which has one member at its centre. */
+function speaksOfSides(run: Run, { sides }: Network): boolean {
+  const { frame, viewState } = run
+  const { kind, member } = topicOf(run)
+  if (sides === null || kind === 'member' || kind === 'update' || viewState.get().arrange === 'age')
+    return false
+  return isRunning(frame, member) && frame.up.some((isUp, node) => isUp && sides[node] !== sides[member])
 }
 
 /** Describes a node's actual state and the others' beliefs about it, or one observer's belief. */

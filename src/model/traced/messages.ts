@@ -113,11 +113,18 @@ function shownProgress(flight: InFlightMessage, shownTick: number): number {
   return loss !== null && loss.tick < shownTick ? reach : reach * messageProgress(flight, shownTick)
 }
 
-export function tracedCalls(run: Run): Call[] {
+export function tracedCalls(run: Run, focus: number): Call[] {
   const { trace, shownTick, protocol } = run
   const round = Math.ceil(shownTick / trace.ticksPerRound) - 1
-  return flightsToDraw(run, round, round)
-    .filter(({ kind, bornTick }) => bornTick < shownTick && protocol.messageKinds[kind]?.shape !== 'answer')
+  const flights = flightsToDraw(run, round, round)
+  const isReply = ({ kind }: InFlightMessage): boolean => protocol.messageKinds[kind]?.shape === 'answer'
+  const hasUpdated = (flight: InFlightMessage): boolean =>
+    dueAt(flight, shownTick) < shownTick &&
+    updaters(trace, focus)
+      .of(round)
+      .has(messageKey(trace.nodes, flight.from, flight.seq))
+  return flights
+    .filter((flight) => flight.bornTick < shownTick && !isReply(flight))
     .map((flight) => {
       const { from, to, kind, loss } = flight
       return {
@@ -127,6 +134,11 @@ export function tracedCalls(run: Run): Call[] {
         progress: shownProgress(flight, shownTick),
         isLost: loss !== null && loss.tick < shownTick,
         isSeedRetry: isSeedRetry(run, flight),
+        hasUpdated: () =>
+          hasUpdated(flight) ||
+          flights.some(
+            (reply) => reply.from === to && reply.to === from && isReply(reply) && hasUpdated(reply),
+          ),
       }
     })
 }

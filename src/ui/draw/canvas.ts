@@ -94,14 +94,6 @@ const PAINTERS: { readonly [Kind in Shape as Kind['shape']]: Painter<Kind> } = {
     context.stroke()
   },
 
-  sector(context, { x, y, r, from, to, ink }, palette) {
-    context.fillStyle = palette[ink]
-    context.beginPath()
-    context.moveTo(x, y)
-    context.arc(x, y, r, (from - 0.25) * 2 * Math.PI, (to - 0.25) * 2 * Math.PI)
-    context.fill()
-  },
-
   label(context, label, palette) {
     context.font = `${label.weight} ${label.size}px ${palette.font}`
     context.fillStyle = palette[label.ink]

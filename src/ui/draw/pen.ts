@@ -14,9 +14,10 @@ export interface TextStyle {
   readonly maxWidth?: number
 }
 
-type RectStyle = Partial<Pick<Rect, 'fill' | 'ink' | 'line' | 'radius' | 'dash' | 'opacity'>>
+export type RectStyle = Partial<Pick<Rect, 'fill' | 'ink' | 'line' | 'radius' | 'dash' | 'opacity'>>
 
 export interface Pen {
+  readonly scale: number
   /** Writes a line of text whose middle is at height `y`, and returns its width. */
   text(text: string, x: number, y: number, style: TextStyle): number
   /** Returns the width that `text` would return without a `maxWidth`. */
@@ -66,6 +67,7 @@ export function createPen(shapes: Shape[], origin: Point, scale: number): Pen {
     })
   }
   return {
+    scale,
     strokes,
     measure: (text, size, bold) => textWidth(text, Math.max(size, minSize), bold),
     text(text, x, y, { size: requested, ink = 'ink', bold = false, anchor = 'start', maxWidth }) {

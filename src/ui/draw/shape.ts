@@ -66,11 +66,6 @@ export interface Arc {
   readonly dash: readonly number[]
 }
 
-/** A filled sector of a disc, between two angles as in an arc. */
-export interface Sector extends Pick<Arc, 'x' | 'y' | 'r' | 'from' | 'to' | 'ink'> {
-  readonly shape: 'sector'
-}
-
 export interface Label {
   readonly shape: 'label'
   readonly x: number
@@ -141,18 +136,7 @@ export interface Triangles {
   readonly hollow: boolean
 }
 
-export type Shape =
-  | Rect
-  | Circle
-  | Arc
-  | Sector
-  | Label
-  | Polygon
-  | Dots
-  | Cross
-  | Strokes
-  | Curves
-  | Triangles
+export type Shape = Rect | Circle | Arc | Label | Polygon | Dots | Cross | Strokes | Curves | Triangles
 export type Scene = readonly Shape[]
 
 export function filledRect({ x, y, width, height }: Box, fill: Ink, opacity = 1): Rect {

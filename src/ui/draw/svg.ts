@@ -9,7 +9,6 @@ import {
   type Ink,
   POLYGON_LINE,
   type Scene,
-  type Sector,
   type Shape,
   type Strokes,
   type Triangles,
@@ -74,8 +73,6 @@ export function svgElements(shape: Shape, inks: Inks): readonly SvgElement[] {
     }
     case 'arc':
       return [path(arcPath(shape), stroke(inks[shape.ink], shape.width, shape.dash))]
-    case 'sector':
-      return [path(`${arcPath(shape)}L${round(shape.x)},${round(shape.y)}Z`, { fill: inks[shape.ink] })]
     case 'label': {
       const { x, y, size, weight, ink, anchor, text } = shape
       const font = { 'font-size': size, 'font-weight': weight }
@@ -139,7 +136,7 @@ function pair(points: readonly number[], at: number): string {
 }
 
 /** Draws two half arcs, because an SVG arc cannot end at its starting point. */
-function arcPath({ x, y, r, from, to }: Arc | Sector): string {
+function arcPath({ x, y, r, from, to }: Arc): string {
   const at = (turn: number): string => {
     const angle = (turn - 0.25) * 2 * Math.PI
     return `${round(x + r * Math.cos(angle))},${round(y + r * Math.sin(angle))}`

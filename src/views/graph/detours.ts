@@ -1,23 +1,23 @@
 /** Finds a curve through the narrow gaps of a honeycomb. Lengths are in node radii. */
-import { cross, range } from 'd3'
-import { contains, directionOf, distance, moved, offsetFrom, type Point } from '../../ui/draw/geometry.ts'
+import { cross, range, sort } from 'd3'
+import { curveThrough, pointOn } from '../../ui/draw/curve.ts'
+import { directionOf, distance, moved, offsetFrom, type Point } from '../../ui/draw/geometry.ts'
+import { firstClear } from '../../ui/draw/placement.ts'
+import { squareAt } from './layout/list-placement.ts'
 import { project } from './layout/projection.ts'
 import { positionOf, type SceneInput } from './scene-input.ts'
 import { depthBehind } from './walls.ts'
 
-/** What a curve should avoid around a node. Touching the body is worst, because the curve would seem to end there. */
-const BODY = { x: 0, y: 0, reach: 1.8, weight: 8 }
-const TAG = [-1, 1].map((x) => ({ x, y: 2, reach: 1, weight: 1 }))
+/** How far a curve should stay from a node's centre. If it touched the body, it would seem to end there. */
+const CLEARANCE = 1.8
+const COST_OF_NEARING = 8
 /** The curves to try: how far along the way the control point lies, and how far the middle swerves. */
-const BENDS = cross(
-  [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9],
-  range(-12, 12.25, 0.25),
-  (lean, swerve) => ({ lean, swerve }),
-)
+const LEANS = sort(range(0.02, 1, 0.06), (lean) => Math.abs(lean - 0.5))
+const BENDS = cross(LEANS, range(-18, 18.25, 0.25), (lean, swerve) => ({ lean, swerve }))
 const TOUCHING = 1.05
 const COST_OF_TOUCHING = 20
 const COST_PER_SWERVE = 0.04
-const MAX_SWERVE_PER_LENGTH = 0.35
+const MAX_SWERVE_PER_LENGTH = 0.45
 
 /** A curve's midpoint, in shares of the distance between its ends. */
 interface Bend {
@@ -43,18 +43,14 @@ export function detourMiddle(input: SceneInput, a: number, b: number): Point {
 }
 
 function bestBend(input: SceneInput, a: number, b: number): Bend {
-  const { positions, radius, walls, viewport, sizes } = input
+  const { positions, radius, walls, viewport } = input
   const [start, end] = [positionOf(input, a), positionOf(input, b)]
   const length = distance(start, end) || 1
   const way = directionOf(start, end)
   const obstacles = positions
-    .flatMap((position, node) => {
-      const parts = [...(node === a || node === b ? [] : [BODY]), ...(sizes?.isTag ? TAG : [])]
-      return parts.map((part) => {
-        const { x, y } = moved(moved(position, part, radius), start, -1)
-        return { part, share: (x * way.x + y * way.y) / length, aside: (y * way.x - x * way.y) / radius }
-      })
-    })
+    .filter((_, node) => node !== a && node !== b)
+    .map((position) => moved(position, start, -1))
+    .map(({ x, y }) => ({ share: (x * way.x + y * way.y) / length, aside: (y * way.x - x * way.y) / radius }))
     .filter(({ share }) => share > 0 && share < 1)
 
   const ownWalls = walls.filter((wall) => depthBehind(wall, start) > 0 && depthBehind(wall, end) > 0)
@@ -63,23 +59,26 @@ function bestBend(input: SceneInput, a: number, b: number): Bend {
   const allowed = BENDS.filter(
     ({ lean, swerve }) =>
       Math.abs(swerve) * radius < MAX_SWERVE_PER_LENGTH * length &&
-      contains(viewport.room, middleOf(lean, 1.1 * swerve)) &&
       ownWalls.every((wall) => depthBehind(wall, middleOf(lean, 2 * swerve)) > 0),
   )
+  const isOnStage = (at: Point): boolean =>
+    firstClear([squareAt(at, radius / 2)], viewport.tools ?? [], viewport.room) !== undefined
+  const staysInside = (middle: Point): boolean =>
+    range(0.1, 1, 0.1).every((share) => isOnStage(pointOn(curveThrough(start, end, middle), share)))
   let best = { lean: 0.5, swerve: 0, cost: Number.POSITIVE_INFINITY }
   for (const { lean, swerve } of allowed) {
     let cost = COST_PER_SWERVE * Math.abs(swerve)
-    for (const { part, share, aside } of obstacles) {
+    for (const { share, aside } of obstacles) {
       if (cost >= best.cost) break
       // The curve's parameter where it passes the obstacle, and its slope there.
       const speed = Math.sqrt(lean * lean + (1 - 2 * lean) * share)
       const t = share / (lean + speed)
       const slope = (2 * (1 - 2 * t) * swerve * radius) / (speed * length)
       const gap = Math.abs(aside - 4 * t * (1 - t) * swerve) / Math.sqrt(1 + slope * slope)
-      if (gap < part.reach) cost += part.weight * (part.reach - gap) ** 2
-      if (part === BODY && gap < TOUCHING) cost += COST_OF_TOUCHING
+      if (gap < CLEARANCE) cost += COST_OF_NEARING * (CLEARANCE - gap) ** 2
+      if (gap < TOUCHING) cost += COST_OF_TOUCHING
     }
-    if (cost < best.cost) best = { lean, swerve, cost }
+    if (cost < best.cost && staysInside(middleOf(lean, swerve))) best = { lean, swerve, cost }
   }
   return { along: 0.25 + best.lean / 2, across: (best.swerve * radius) / length }
 }

@@ -3,10 +3,10 @@
  * level.
  */
 
+import { isCrowd } from '../../model/cards/group-cards.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'
-import { TAG_SIZE } from './layers/tags.ts'
 import type { FitOptions, ListSizes } from './layout/fit.ts'
 import type { Layout } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
@@ -29,7 +29,6 @@ const LIMITS = {
   compactTable: { reach: OUTLINE_REACH, maxRadius: 15, minSpacing: 54, minScale: 0.9 },
   // A card comes closer to its node, which leaves more room for the ring of nodes.
   card: { reach: RING_REACH, maxRadius: 18, minSpacing: 54, minScale: 0.8 },
-  tag: { reach: OUTLINE_REACH, maxRadius: 12.8, minSpacing: 50, minScale: 0.8 },
   label: { reach: OUTLINE_REACH, maxRadius: 22, minSpacing: 0, minScale: 0.8 },
 }
 
@@ -50,8 +49,6 @@ const SHORT_CARDS: ListSizes = {
 }
 /** Two lines of a node table. */
 const TABLE_LINES: ListSizes = { level: 'card', sizeOf: () => ({ width: 116, height: 34 }), ...LIMITS.card }
-
-const TAGS: ListSizes = { level: 'number', isTag: true, sizeOf: () => TAG_SIZE, ...LIMITS.tag }
 
 function tableLevel(table: TableFormat): ListSizes {
   return {
@@ -82,16 +79,16 @@ export function listFormats(
     if (lists?.capacity) return COUNT_SIZE
     if (isWord && cluster.size <= MAX_FULLY_LINKED) return SHORT_CARD
     if (lists?.table) return TABLE_BRIEF_SIZE
-    if (cluster.detectsFailures) return TAG_SIZE
-    return { width: isWord ? 78 : 54, height: NUMBER_HEIGHT }
+    return { width: isWord || cluster.detectsFailures ? 78 : 54, height: NUMBER_HEIGHT }
   }
-  const numbers: ListSizes =
-    layout.isHoneycomb && lists ? TAGS : { level: 'number', sizeOf: numberSize, ...LIMITS.label }
-  const hasSentences = lists !== null && cluster.detectsFailures && cluster.size <= MAX_FULLY_LINKED
+  const numbers: ListSizes = { level: 'number', sizeOf: numberSize, ...LIMITS.label }
+  const hasSentences =
+    lists !== null && cluster.detectsFailures && (cluster.size <= MAX_FULLY_LINKED || isCrowd(cluster))
   let entries = hasSentences ? [SENTENCES, SHORT_CARDS] : [numbers]
   if (lists?.table) entries = [TABLE_LINES, numbers]
   const options = {
     lists: entries.slice(-1),
+    needsZoom: isCrowd(cluster),
     omits: !cluster.hasShortNames,
     // Long names may not all fit, so the selected node and the focus member are placed first.
     priority: cluster.hasShortNames ? order : [...first, ...order.filter((node) => !first.includes(node))],

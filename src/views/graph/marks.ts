@@ -1,20 +1,19 @@
 /** Tracks which marks a run's graph currently shows, so that the legend lists only those. */
 
+import { stancesOf } from '../../model/cards/stance.ts'
 import { type Call, perMoment, wrongVerdict } from '../../model/cluster.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import type { Session } from '../../session/session.ts'
 import { createStore } from '../../session/store.ts'
-import { beliefName, isFailed, isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
+import { beliefName, isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { cutLinks } from './layers/faults.ts'
+import { wrongLinks } from './layers/links.ts'
 import { endsAtStoppedNode } from './layers/messages.ts'
-import { hasWrongSign, isWronglyJudged } from './layers/nodes.ts'
 import { ringsShown } from './layers/ring.ts'
 import { hasRoundMark, spreadLines } from './layers/spread.ts'
-import { holdoutsOf } from './layers/tags.ts'
-import { wrongNodes } from './layers/wrong-marks.ts'
 import { isGivenUp } from './layout/links.ts'
-import { type SceneInput, showsEntries } from './scene-input.ts'
+import { type SceneInput, showsEntries, showsGroups } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
 
 interface Marks {
@@ -22,7 +21,7 @@ interface Marks {
   readonly names: ReadonlySet<string> | null
   /** Whether every member list is shown in full, so that the side panel need not repeat one. */
   readonly hasWholeLists: boolean
-  /** Whether each node shows at least its entry for the focus member. */
+  /** Whether the graph shows every node's belief about the focus member. */
   readonly hasRows: boolean
   /** Set while the matrix shows numbers instead of a heat map. */
   readonly hasMatrixNumbers?: boolean
@@ -40,7 +39,7 @@ export function publishMarks(run: Session, input: SceneInput): void {
   const old = marksOf(run).get().names
   const names = new Set([...(input.cluster.motion === 'still' ? [] : (old ?? [])), ...marksIn(input)])
   if (names.size !== old?.size || [...names].some((name) => !old.has(name))) marksOf(run).set({ names })
-  const hasRows = input.level !== 'dot' && !input.formats.omits
+  const hasRows = showsGroups(input) || (input.level !== 'dot' && !input.formats.omits)
   marksOf(run).set({ hasWholeLists: showsWholeLists(input), hasRows })
 }
 
@@ -69,32 +68,20 @@ function markOf(belief: number, isWrong: boolean): string {
   return isWrong ? `wrongly ${beliefName(belief)}` : beliefName(belief)
 }
 
-/** The verdicts that colour a large cluster's dots. */
-const verdictsOnDots = perMoment((cluster): ReadonlySet<string> => {
-  const { order, focus, belief, observes } = cluster
-  const judges = order.filter(
-    (node) => cluster.detectsFailures && observes(node) && isFailed(belief(node, focus)),
-  )
-  return new Set(
-    judges.map((node) => markOf(belief(node, focus), wrongVerdict(cluster, node, focus) !== null)),
-  )
-})
-
 /** Sums up the entries that the nodes show: the legend's names for their labels, and whether any has a timer. */
 function entriesIn(input: SceneInput) {
   const { cluster, level, observer } = input
-  const entries = { labels: new Set<string>(), hasWrong: false, hasTimer: false }
+  const entries = { labels: new Set<string>(), hasTimer: false }
   const isCovered = cluster.spread !== null && level !== 'table'
-  if (!showsEntries(input) || !cluster.detectsFailures || isCovered) return entries
-  const members = level !== 'table' && observer === null ? [cluster.focus] : cluster.order
+  if (!(showsEntries(input) || showsGroups(input)) || !cluster.detectsFailures || isCovered) return entries
+  const stances = level !== 'table' && observer === null ? stancesOf(cluster) : null
   for (const node of observer === null ? cluster.order.filter(cluster.observes) : [observer])
-    for (const member of members) {
+    for (const member of stances ? [stances[node]?.member ?? node] : cluster.order) {
       const belief = cluster.belief(node, member)
       entries.hasTimer ||= cluster.left(node, member) !== null
       if (!isSuspectedOrFailed(belief)) continue
       const isWrong = wrongVerdict(cluster, node, member) !== null
       entries.labels.add(markOf(belief, isWrong))
-      entries.hasWrong ||= isWrong
     }
   return entries
 }
@@ -105,15 +92,13 @@ function marksIn(input: SceneInput): string[] {
   const links = drawnLinks(input).flatMap(({ states }) => (states ? [states] : []))
   const linkStates = new Set(links.map((ends) => (ends.some(isGivenUp) ? 'broken' : ends[0])))
   const entries = entriesIn(input)
-  // Tables and cards have room for the word.
-  const isLabelled = level === 'number' && !input.sizes?.card
   const isCrossedOut = (message: Pick<Call, 'to' | 'progress'>): boolean => !endsAtStoppedNode(input, message)
   const states = statesOf(cluster)
   const hasLists = level === 'table' || (level === 'card' && !spread)
   const { latest, earlier, wasted } = spreadLines(input)
-  const rings = [...ringsShown(input)]
+  const rings = [...ringsShown(input).values()].flat()
   const isShown = {
-    wrong: hasWrongSign(input) || wrongNodes(input).length > 0 || (entries.hasWrong && isLabelled),
+    'wrong link': Object.values(wrongLinks(input)).some((pairs) => pairs.length > 0),
     call: calls.length > 0 && !spread,
     'seed retry': calls.some(({ isSeedRetry }) => isSeedRetry),
     link: linkStates.has('alive'),
@@ -122,10 +107,8 @@ function marksIn(input: SceneInput): string[] {
     stretched: linkStates.has('suspect'),
     snapped: linkStates.has('broken'),
     ring: rings.length > 0,
-    entry: showsEntries(input) && cluster.detectsFailures,
+    entry: (showsEntries(input) || showsGroups(input)) && cluster.detectsFailures,
     body: true,
-    holdout:
-      input.sizes?.isTag === true && input.observer === null && !spread && holdoutsOf(cluster).length > 0,
     'told now': latest.length > 0,
     told: earlier.length > 0,
     reply: [...latest, ...earlier].some(([, to]) => spread?.isByReply(to)),
@@ -152,11 +135,7 @@ function marksIn(input: SceneInput): string[] {
   return [
     ...Object.keys(isShown).filter((name) => isShown[name as keyof typeof isShown]),
     ...entries.labels,
-    ...rings.flatMap(([member, parts]) => {
-      const isWrong = isWronglyJudged(cluster, member)
-      return parts.map(({ belief }) => markOf(belief, isWrong && isSuspectedOrFailed(belief)))
-    }),
-    ...(cluster.hasAllPairs || spread ? [] : verdictsOnDots(cluster)),
+    ...rings.map(({ belief, isWrong }) => markOf(belief, isWrong)),
     ...[...states].flatMap((each) => STATE_MARKS[each] ?? []),
     ...(cluster.hasAllPairs ? order : [cluster.focus])
       .flatMap(cluster.badges)

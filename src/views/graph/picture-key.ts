@@ -1,7 +1,7 @@
 /** Builds the key: the sentence or two below the caption that explain how to read the graph. */
 
 import type { Messages } from '../../locales/index.ts'
-import type { Cluster } from '../../model/cluster.ts'
+import { type Cluster, wrongVerdictsOf } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
 import { pathTo } from './layers/spread.ts'
@@ -38,13 +38,17 @@ export function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages):
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
   if (cluster.order.some(isPurple)) return [metric.shadeKey]
+  const hasRedLinks =
+    cluster.lists && !hasKeyRow(cluster) && !cluster.network.sides && wrongVerdictsOf(cluster)[0]
+  if (hasRedLinks) return [picture.wrongLinks]
   return [hasFailingLink(cluster) ? picture.links : '']
 }
 
 /** Whether the picture has a link that is about to snap. */
 function hasFailingLink(cluster: Cluster): boolean {
   const { detectsFailures, size, lists, focus } = cluster
-  if (!detectsFailures || size > MAX_LINKED || (isHoneycomb(cluster) && lists)) return false
+  if (!detectsFailures || cluster.isAboutSides || size > MAX_LINKED || (isHoneycomb(cluster) && lists))
+    return false
   return linksOf(cluster).some(
     ({ a, b, states }) =>
       (a === focus || b === focus) && states !== null && !states.some(isGivenUp) && states[0] !== 'alive',
@@ -64,6 +68,7 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): str
     !isDial &&
     isHoneycomb(cluster) &&
     isBetweenRounds(cluster) &&
+    !cluster.isAboutSides &&
     !cluster.spread &&
     !cluster.step &&
     cluster.calls().some(({ from, to }) => from === cluster.focus || to === cluster.focus)

@@ -221,8 +221,8 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
     painted: () => drawn && paintedOf(drawn.input, drawn.scene),
     settled() {
       const cluster = drawn && readCluster(run, drawn.input.t)
-      if (!drawn || !cluster) return null
-      const { t, compared, viewport } = drawn.input
+      if (!drawn || !cluster || !viewport) return null
+      const { t, compared } = drawn.input
       const staging = createStage().step(cluster, run.viewState.get(), viewport, AT_ONCE)
       const input = sceneInputOf(run, cluster, staging, { t, compared, pointed: null, sideA: null })
       return paintedOf(input, graphScene(input))

@@ -107,7 +107,8 @@ export function sceneInputOf(
   const isCrowded = cluster.size > MAX_FULLY_LINKED && (motion === 'playing' || spread !== null)
   // All the calls in a honeycomb would be a tangle.
   const isOffTopic = ({ from, to }: Pick<Call, 'from' | 'to'>): boolean =>
-    staging.layout.isHoneycomb === true && from !== cluster.focus && to !== cluster.focus
+    staging.layout.isHoneycomb === true &&
+    (cluster.isAboutSides === true || (from !== cluster.focus && to !== cluster.focus))
   // A followed update has arrows of its own, which leave out only the calls that were lost.
   const isCallShown = ({ from, to, isLost }: Call): boolean =>
     spread ? isLost && cluster.observes(to) && spread.has(from) !== spread.has(to) : !isOffTopic({ from, to })
@@ -158,9 +159,14 @@ export function radiusOf({ radius, layoutName, cluster, viewport }: SceneInput, 
   return layoutName === 'age' && node === cluster.metric.centre ? centreRadius(radius, viewport) : radius
 }
 
-/** Whether the nodes show their entries, at least for the focus member. Otherwise rings sum up the beliefs. */
+/** Whether the nodes show their entries, at least for the focus member. */
 export function showsEntries({ cluster, level }: SceneInput): boolean {
   return cluster.lists !== null && level !== 'dot'
+}
+
+/** Whether each body has the look of its node's belief, which the groups' cards explain. */
+export function showsGroups(input: SceneInput): boolean {
+  return input.viewport.groupPlaces !== undefined && input.observer === null && !showsEntries(input)
 }
 
 /** Whether the picture rests at the end of a round. Its arrows then sum that round up; otherwise they are messages. */

@@ -13,13 +13,14 @@ import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/c
 import { choiceShapes } from './layers/choices.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'
 import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
+import { groupCards } from './layers/group-cards.ts'
 import { listShapes } from './layers/lists.ts'
 import { messageShapes } from './layers/messages.ts'
 import { markShapes, nodeShapes } from './layers/nodes.ts'
+import { awaitedNote, mistakesNote } from './layers/notes.ts'
 import { selectedViewGroups } from './layers/selected-view.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
 import { probeLabels, stepScene, timedOutLinks } from './layers/step.ts'
-import { wrongMarkShapes } from './layers/wrong-marks.ts'
 import type { SceneInput } from './scene-input.ts'
 import { linkShapes } from './styles.ts'
 import type { TableInput } from './tables/table.ts'
@@ -68,10 +69,12 @@ export function graphScene(input: SceneInput): GraphScene {
     ...wallLabels(input),
     ...probeLabels(input),
   ]
-  marks.push(...wrongMarkShapes(input, () => [...taken(), ...marks.filter(isLabel).map(boxOfLabel)]))
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
     { kind: 'outlines', label: null, shapes: marks },
+    ...groupCards(input),
+    ...awaitedNote(input),
+    ...mistakesNote(input),
   ]
 
   if (step && tables) {

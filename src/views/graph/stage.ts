@@ -11,6 +11,7 @@ import { layoutFor } from './arrangements.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
 import { fitLayout, noteSize } from './layout/fit.ts'
+import { withGroupPlaces } from './layout/group-places.ts'
 import type { Layout, LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { FINE_ANGLES, placeLists } from './layout/list-placement.ts'
@@ -89,9 +90,10 @@ export function createStage(): Stage {
       // Fitting is suspended during a drag, so force a new fit on release.
       if (at === null) target = null
     },
-    step(current, { arrange, oneRow = false, present = false, view, isHeld }, viewport, elapsedMs) {
+    step(current, { arrange, oneRow = false, present = false, view, isHeld }, whole, elapsedMs) {
       const stepProgress = advanceStep(current, elapsedMs)
       const cluster = clusterDuring(current, stepProgress)
+      const viewport = withGroupPlaces(whole, cluster)
       const layoutName = layoutFor(cluster, arrange)
       const followed = layoutName === 'tree' && cluster.spread?.origin
       const { shape, style } = cluster.topology

@@ -4,6 +4,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import { bisect, centroid, contains, type Point } from '../../ui/draw/geometry.ts'
 import type { Geometry } from './layout/fit.ts'
+import { isHoneycomb } from './layout/honeycomb.ts'
 import type { LayoutName } from './layout/layout.ts'
 import type { Viewport } from './layout/projection.ts'
 
@@ -78,7 +79,7 @@ function wallBetween(
   own: readonly Point[],
   others: readonly Point[],
   spanned: readonly Point[],
-  { radius, viewport }: WallInput,
+  { cluster, radius, viewport }: WallInput,
 ): Omit<Wall, 'side' | 'members'> | null {
   const gapAt = (angle: number) => {
     const [dx, dy] = [Math.cos(angle), Math.sin(angle)]
@@ -92,7 +93,8 @@ function wallBetween(
     gap =
       greatest([gap, gapAt(gap.angle - turn), gapAt(gap.angle + turn)], ({ clearance }) => clearance) ?? gap
   const { dx, dy, at, clearance } = gap
-  if (clearance < 1.5 * radius) return null
+  // A honeycomb's rows interlock, so a wall has to graze them.
+  if (clearance < (isHoneycomb(cluster) ? 0.7 : 1.5) * radius) return null
   const [first = 0, last = 0] = extent(spanned, ({ x, y }) => y * dx - x * dy)
   const overhang = Math.max(24, 3 * radius)
   const pointAt = (across: number): Point => ({ x: at * dx - across * dy, y: at * dy + across * dx })

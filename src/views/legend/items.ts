@@ -31,7 +31,6 @@ export function legendItems(
     text: t.ends.killed,
     hides: true,
   }
-  const wrong: LegendItem = { name: 'wrong', sign: LEGEND_SYMBOLS.wrong, text: t.verdicts.legend }
   const items = (all: LegendItems): LegendItem[] => all.filter((item) => item !== false && item !== undefined)
   if (signs !== 'all') return items(matrixLegendItems(run, t, seenInMatrix))
   const all = items([
@@ -40,8 +39,6 @@ export function legendItems(
     { name: 'reply', sign: LEGEND_SYMBOLS.reply, text: t.picture.following.legend.reply },
     { name: 'wasted', sign: LEGEND_SYMBOLS.wasted, text: t.picture.following.legend.wasted },
     { name: 'rounds', sign: LEGEND_SYMBOLS.rounds, text: t.picture.following.legend.rounds },
-    wrong,
-    { name: 'holdout', sign: LEGEND_SYMBOLS.holdout, text: t.picture.legend.holdout },
     { name: 'call', sign: LEGEND_SYMBOLS.call, text: t.picture.legend.call },
     { name: 'seed retry', sign: LEGEND_SYMBOLS.seedRetry, text: t.picture.legend.seedRetry },
     ...linkItems(run, t),

@@ -68,13 +68,11 @@ export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
   ring: all(arc(0, 0.7, alive.fill), arc(0.72, 0.98, verdict.fill)),
   wrong: drawn((pen) => drawWrongSign(pen, { x: 0, y: 0 }, 7)),
-  holdout: drawn((pen) =>
-    pen.rect({ x: -7, y: -7, width: 14, height: 14 }, { fill: 'mute', ink: 'ink', line: 2, radius: 4 }),
-  ),
+  wrongLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], 'alarmText', 2.5, [2, 2])),
   killed: cross(4.5, 'alarm'),
   link: link('bodyEdge'),
   weakLink: link(suspicion.fill, [4, 2.5]),
-  stretchedLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], suspicion.fill, 3, [2, 2])),
+  stretchedLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], suspicion.fill, 3, [7, 3])),
   snappedLink: drawn((pen) => pen.strokes([-8, 4, -3, 1.5, 3, -1.5, 8, -4], verdict.fill, 1.25)),
   call: drawn((pen) => {
     pen.strokes([-8, 0, 4, 0], 'ink', 1.25)

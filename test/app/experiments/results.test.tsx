@@ -51,7 +51,7 @@ function sweepOver(measure, scenario, name, values, trials = 20) {
 slowTest('false suspicions keep their value, and are not called false positives', () => {
   const results = sweepOver('calm', { protocol: 'swim', nodes: 8 }, 'loss', [20])
   expect(textOf(results, { first: 'falseAlarms' })).toMatch(
-    /^Healthy members suspected or given up .*Median.*232\.5/,
+    /^Healthy members suspected or presumed dead .*Median.*232\.5/,
   )
   expect(textOf(results)).toMatch(/^False positives \(in 180 rounds\)/)
   expect(sweepRows(results.plan, results.found, ['falsePositives'])[0].p50).toBe(0)
@@ -86,9 +86,9 @@ test('an older result says what it lacks, and does not count it as unfinished', 
   }))
   expect(createTrialCollector(plan, older).found()).toEqual(older)
   const text = textOf({ plan, found: older })
-  expect(text).toContain('Its “Detected by all” is now called “Suspected or given up by all”.')
+  expect(text).toContain('Its “Detected by all” is now called “Suspected or presumed dead by all”.')
   expect(text).toContain('the new way of counting “Detected by all” and “First detected”')
-  expect(text).toContain('Suspected or given up by all: the median')
+  expect(text).toContain('Suspected or presumed dead by all: the median')
   expect(text).not.toContain('unfinished')
 })
 

@@ -106,7 +106,7 @@ describe('the graph', () => {
     const belief = vi.spyOn(replay.frame, 'belief')
     const scene = graphScene({ ...staged, cluster: readLoggedCluster(replay, en) }).shapes
     const live = scene.flatMap((shape) =>
-      shape.shape === 'sector' && shape.ink === 'bar' ? [shape.to - shape.from] : [],
+      shape.shape === 'arc' && shape.ink === 'bar' ? [shape.to - shape.from] : [],
     )
     expect(live).toEqual(names.map(() => 1 / 199))
     expect(belief.mock.calls.length).toBeLessThanOrEqual(2 * rows.length)

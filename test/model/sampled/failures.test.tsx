@@ -106,7 +106,7 @@ slowTest('a verdict just before the kill, in the same round, is a false positive
   engine.run(155)
   const mistaken = engine.hosts.flatMap((host, node) => (host.members().beliefs[9] === LIVE ? [] : node))
   expect(mistaken).toContain(169)
-  expect(status).toContain(`${mistaken.length} had given it up before it failed: `)
+  expect(status).toContain(`${mistaken.length} had presumed it dead before it failed: `)
   expect(status).toMatch(/false positives?\. .* detected the failure/)
   expect(status).not.toContain('n169')
 })

@@ -282,7 +282,7 @@ test('during a partition the caption is about the split', async () => {
     / nodes\. The sides are giving up on each other: \d+ of 64 entries still say “alive”\.$/,
   )
   expect(await captionAt(250)).toMatch(
-    / nodes\. Each side thinks that the other nodes are dead, but they are only cut off\.$/,
+    / nodes\. Each side presumes the other nodes dead, but they are only cut off\.$/,
   )
   expect(await captionAt(400)).not.toContain('split')
 })

@@ -1,8 +1,7 @@
-/** A mesh of 64 nodes on a small laptop: names, tags, calls and the key. */
+/** A mesh of 64 nodes on a small laptop: names, calls and the key. */
 import { min, range } from 'd3'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
-import { isFailed } from '../../../src/sim/core/members/belief.ts'
 import { spreadOf } from '../../../src/sim/trace/queries/infection.ts'
 import { pointOn } from '../../../src/ui/draw/curve.ts'
 import { contains, distance } from '../../../src/ui/draw/geometry.ts'
@@ -12,7 +11,7 @@ import { wayBetween } from '../../../src/views/graph/routes.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
 import { slowTest } from '../../support/cases.ts'
-import { drawGraph, labelsAt, SCREENS, textsOf } from '../../support/graph.ts'
+import { drawGraph, groupCardsIn, labelsAt, SCREENS, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -26,15 +25,9 @@ async function draw(tick, actions = [], followed = null, protocol = undefined) {
   return { run, ...(await drawGraph(run, SCREENS['small laptop'])) }
 }
 
-test('each node has its name and its timestamp for the focus member, and the key says which calls are drawn', async () => {
+test('each node has only its name, and the key says which calls are drawn', async () => {
   const picture = await draw(90)
-  for (const node of NODES) {
-    const seconds = picture.run.frame.stamps[node * 64] / 1000
-    expect(textsOf(labelsAt(picture, node))).toEqual([
-      node === 0 ? 'n0 running' : `n0 t=${seconds.toFixed(2)}`,
-      `n${node}`,
-    ])
-  }
+  for (const node of NODES) expect(textsOf(labelsAt(picture, node))).toEqual([`n${node}`])
   expect(exportedCaption(picture.input.cluster, 'links', en)).toMatch(
     /newer its timestamp for n0.*only the calls to and from n0/,
   )
@@ -56,46 +49,31 @@ test.each([
   expect(keyRow(cluster, 'links', en).includes('only the calls')).toBe(areOwn)
 })
 
-slowTest('a call from n0 to any node crosses no other node', async () => {
+slowTest('a call from n0 to any node stays on the stage, and crosses no other node', async () => {
   const { input } = await draw(90)
   for (const to of NODES.slice(1)) {
     const points = range(0, 1, 0.005).map((share) => pointOn(wayBetween(input, 0, to), share))
+    expect(points.every((point) => contains(input.viewport.room, point))).toBe(true)
     const others = input.positions.filter((_, node) => node !== 0 && node !== to)
-    expect(
-      min(others, (other) => min(points, (point) => distance(point, other))),
-      `n${to}`,
-    ).toBeGreaterThan(input.radius)
+    expect
+      .soft(
+        min(others, (other) => min(points, (point) => distance(point, other))),
+        `n${to}`,
+      )
+      .toBeGreaterThan(input.radius)
   }
 })
 
-test('each verdict names its member, and leaves no stubs', async () => {
+test('one card names the verdicts, which leave no stubs', async () => {
   const picture = await draw(230, [{ at: 80, kind: 'kill', node: 20 }])
-  for (const node of NODES)
-    expect(textsOf(labelsAt(picture, node))[0]).toBe(node === 20 ? 'n20 killed' : 'n20 stale')
+  expect(groupCardsIn(picture)[1]).toMatch(/^63 nodes presume n20 dead/)
   expect(new Set(drawnLinks(picture.input).flatMap(({ states }) => states))).toEqual(new Set(['alive']))
 })
 
-slowTest('the few nodes without a verdict are framed among the many that have one', async () => {
-  const { run } = await draw(80, [{ at: 400, kind: 'kill', node: 20 }], null, 'swim')
-  const counts = new Set()
-  for (let tick = 500; tick < 800; tick++) {
-    await drawAt(run, tick)
-    const holdouts = NODES.filter((node) => node !== 20 && !isFailed(run.frame.beliefs[node * 64 + 20]))
-    if (counts.has(holdouts.length) || counts.has(0)) continue
-    counts.add(holdouts.length)
-    const { input, scene } = await drawGraph(run, SCREENS['small laptop'])
-    const frames = scene.shapes.filter(({ fill, ink }) => fill === 'mute' && ink === 'ink')
-    const framed = NODES.filter((node) => frames.some((box) => contains(box, input.positions[node])))
-    expect(framed).toEqual(holdouts.length <= 63 / 8 ? holdouts : [])
-  }
-  expect([...counts].some((count) => count > 0 && count <= 63 / 8)).toBe(true)
-})
-
-test('the sides of a partition keep their tags', async () => {
+test('the sides of a partition have a wall between them, and look alike', async () => {
   const picture = await draw(240, [{ at: 80, kind: 'partition', members: '0-31' }])
   expect(picture.input.walls).toHaveLength(2)
-  for (const node of NODES)
-    expect(textsOf(labelsAt(picture, node))[0]).toMatch(node < 32 ? /^n0 (t=|running)/ : /^n0 stale$/)
+  expect(picture.scene.shapes.filter(({ fill }) => fill === 'alarmText')).toHaveLength(64)
 })
 
 test('the infection tree names its source, and tells replies from calls', async () => {

@@ -13,7 +13,7 @@ import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
 import { marksOf, publishMarks } from '../../../src/views/graph/marks.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
 import { slowTest } from '../../support/cases.ts'
-import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
+import { drawCluster, groupCardsIn, textsOf, viewportOf } from '../../support/graph.ts'
 import { sampleOf, sampleRounds } from '../../support/samples.ts'
 
 const NODES = 600
@@ -43,6 +43,26 @@ function graphOf(raw, rounds) {
     return { run, input, scene, radiusOf, sample: source.now }
   }
 }
+
+test('the groups have the same cards as in a smaller crowd', () => {
+  const at = graphOf(
+    { params: { exchange: 'push-pull', tFailMs: 3000 }, actions: [{ at: 140, kind: 'kill', node: 0 }] },
+    28,
+  )
+  for (const round of [16, 22, 28]) {
+    const picture = at(round)
+    const alive = picture.sample.beliefs.slice(1).filter((belief) => belief === LIVE).length
+    const expected = [
+      [alive, 'still think n0 is alive giving up in'],
+      [NODES - 1 - alive, 'presume n0 dead'],
+    ]
+    expect(groupCardsIn(picture).slice(1)).toEqual(
+      expected.flatMap(([count, claim]) =>
+        count > 0 ? expect.stringMatching(`^${count} nodes ${claim}`) : [],
+      ),
+    )
+  }
+})
 
 slowTest('nodes that hold one belief fill its band as separate dots', () => {
   const { input } = graphOf({ protocol: 'swim', nodes: 4096, params: { acquainted: true } }, 1)(1)

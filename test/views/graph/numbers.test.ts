@@ -170,19 +170,27 @@ function checkTable(picture, node, now, before) {
   }
 }
 
-const CLAIMS = [/no entry|unknown|^no n/, /alive”?$/, /stale”?$/, /removed|gone/, /suspect/, /dead”?$/]
+const CLAIMS = [
+  /no entry|unknown|^no n/,
+  /alive”?$|give up on|is late/,
+  /stale”?$/,
+  /removed|gone/,
+  /suspect/,
+  /dead”?$/,
+]
 
 /** A card names the focus member, and has the belief, a bar for its timer, and no number that is not the entry's. */
 function checkSentence(picture, node, now) {
   const { input, scene } = picture
-  const { focus } = input.cluster
+  const { focus, isAboutSides } = input.cluster
   const { belief, value, detail, left, leftMs, isWrong } = now(focus)
   const box = listBoxOf(input, node)
   const [claim, evidence = ''] = labelsAt(picture, node)
     .filter((label) => contains(box, label))
     .map(({ text }) => text)
+  if (isAboutSides) return checkSides(input.cluster, node, now, claim, evidence)
   expect(claim).toContain(`n${focus}`)
-  if (node === focus) expect(claim).toMatch(/is (running|up)$/)
+  if (node === focus) expect(claim).toMatch(/is (running|running, but|up)$/)
   else expect(claim).toMatch(CLAIMS[isWrong && isVerdict(belief) ? DEAD : belief])
   expect(/wrong/.test(claim + evidence), `${claim}, ${evidence}`).toBe(isWrong)
 
@@ -199,8 +207,26 @@ function checkSentence(picture, node, now) {
   const solid = rects.filter(({ fill }) => SOLID_FILLS.includes(fill)).map(({ fill }) => fill)
   expect(solid).toEqual(isVerdict(belief) ? [isWrong ? 'alarmText' : 'dead'] : [])
   const [track, bar] = rects.filter(({ fill, height }) => BAR_FILLS.includes(fill) && height < 8)
-  if (left === null) expect(track).toBeUndefined()
+  if (left === null || input.cluster.lists.headings.detail === 'φ') expect(track).toBeUndefined()
   else expect(bar.width / track.width).toBeCloseTo(left, 3)
+}
+
+/** In a partition, a card names or counts the members beyond it that its node thinks worst of. */
+function checkSides({ order, network: { sides }, lists }, node, now, claim, evidence) {
+  const beyond = order.filter((member) => lists.frame.up[member] && sides[member] !== sides[node])
+  const holding = (...beliefs) => beyond.filter((member) => beliefs.includes(now(member).belief))
+  const [members, words] = [
+    [holding(STALE, DEAD, REMOVED), /dead/],
+    [holding(SUSPECT), /suspect/],
+    [holding(LIVE), /alive|φ ≥/],
+    [holding(UNKNOWN), /no entry|unknown/],
+  ].find(([some]) => some.length > 0)
+  expect(`${claim} ${evidence}`).toMatch(words)
+  const isOne = members.length === 1 || evidence.includes('≥')
+  const names = isOne
+    ? members.map((one) => `n${one}`)
+    : [`n${members[0]}–n${members.at(-1)}`, `${members.length} nodes`]
+  expect(names).toContain(/n\d+(–n\d+)?|\d+ nodes/.exec(claim)[0])
 }
 
 /** A rumour's label says whether the node has heard it, and whether it has stopped spreading it. */

@@ -101,7 +101,7 @@ test.each([
   ['laptop', 5, 'table'],
   ['laptop', 6, 'table'],
   ['laptop', 12, 'card'],
-  ['laptop', 40, 'number'],
+  ['laptop', 40, 'dot'],
   ['laptop', 128, 'dot'],
   ['small laptop', 5, 'table'],
   ['small laptop', 12, 'card'],

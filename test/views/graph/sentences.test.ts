@@ -1,5 +1,5 @@
 /** What the nodes' cards and marks say, when they are purple, and that the rest of the page agrees with them. */
-import { cross, min, range } from 'd3'
+import { cross, range, sum } from 'd3'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
@@ -8,13 +8,14 @@ import { describedEvents } from '../../../src/model/simulated/seen-events.ts'
 import { timelineMarks } from '../../../src/model/timeline-marks.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { OPENING } from '../../../src/session/opening.ts'
-import { BELIEFS, DEAD, SUSPECT } from '../../../src/sim/core/members/belief.ts'
-import { boxOfLabel, createPen } from '../../../src/ui/draw/pen.ts'
-import { distanceToBox } from '../../../src/views/graph/layout/list-placement.ts'
+import { happeningsOf } from '../../../src/session/steps/happenings.ts'
+import { BELIEFS, DEAD, LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
+import { createPen } from '../../../src/ui/draw/pen.ts'
+import { wrongLinks } from '../../../src/views/graph/layers/links.ts'
+import { messageShapes } from '../../../src/views/graph/layers/messages.ts'
 import { keyRow } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
-import { drawSentence, SHORT_CARD } from '../../../src/views/graph/tables/sentence-card.ts'
-import { someOf } from '../../support/cases.ts'
+import { drawSentence, FULL_CARD, SHORT_CARD } from '../../../src/views/graph/tables/sentence-card.ts'
 import { drawCluster, drawGraph, labelsAt, labelsOf, SCREENS, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -39,7 +40,6 @@ const cardAt = (picture, node) =>
     .replaceAll('\u00a0', ' ')
 const cardsOf = (picture) => picture.input.cluster.order.map((node) => cardAt(picture, node))
 const isPurple = ({ ink, fill, tint = 1 }) => ink === 'follow' || (fill === 'follow' && tint > 0)
-const marksIn = ({ scene }) => scene.groups.find(({ kind }) => kind === 'outlines').shapes
 
 describe('a card', () => {
   test.each([
@@ -75,8 +75,8 @@ describe('a card', () => {
   test('says why a node is wrong although nothing is broken', async () => {
     const cards = cardsOf(await drawGraph(await openAt(130, { params: HASTY })))
     expect([cards[8], cards[2], cards[9]]).toEqual([
-      'n8 is running',
-      'presumes n8 dead / wrong: update is late',
+      'n8 is running, but / 2 nodes presume it dead',
+      'presumes n8 dead / wrong: no update in time',
       'thinks n8 is alive / gives up in 0.5 s',
     ])
   })
@@ -106,15 +106,76 @@ describe('a card', () => {
     expect(cardAt(await drawGraph(run), 1)).toMatch(/φ 0\.0, limit in \d\.\d s$/)
   })
 
-  test('counts down only across a partition', async () => {
+  test('speaks of the other side of a partition, before the verdicts and after them', async () => {
     const run = await openAt(100, { actions: [SPLIT] })
-    const early = cardsOf(await drawGraph(run))
-    expect([early[1], early[7]]).toEqual([
-      expect.stringContaining('has timestamp'),
-      expect.stringContaining('gives up in'),
-    ])
+    const others = range(12).map((node) => (node < 6 ? 'n6–n11' : 'n0–n5'))
+    expect(cardsOf(await drawGraph(run))).toEqual(
+      others.map((side) => expect.stringContaining(`thinks ${side} are alive / first timeout in`)),
+    )
     await drawAt(run, 160)
-    expect(cardAt(await drawGraph(run), 7)).toBe('presumes n0 dead / wrong: only cut off')
+    const picture = await drawGraph(run)
+    expect(cardsOf(picture)).toEqual(others.map((side) => `presumes ${side} dead / wrong: only cut off`))
+    expect(wrongLinks(picture.input)).toEqual({ toFocus: [], others: [] })
+  })
+
+  test('counts down only across a partition if the nodes are arranged around one member', async () => {
+    const run = await openAt(100, { actions: [SPLIT] })
+    run.viewState.set({ arrange: 'age' })
+    const cards = cardsOf(await drawGraph(run))
+    expect([cards[1], cards[7]]).toEqual([
+      expect.stringContaining('“n0 alive” / t='),
+      expect.stringContaining(' s left'),
+    ])
+  })
+
+  test('does not blame a late update for a counter that has restarted', async () => {
+    const actions = [
+      { at: 1200, kind: 'kill', node: 1 },
+      { at: 1280, kind: 'restart', node: 1 },
+    ]
+    const cards = cardsOf(
+      await drawGraph(await openAt(1520, { protocol: 'heartbeats', seed: 3, params: {}, actions })),
+    )
+    expect(new Set(cards.filter((card) => card.includes('wrong')))).toEqual(
+      new Set(['presumes n1 dead / wrong: it is running']),
+    )
+  })
+
+  test('says in SWIM who waits for an ack, whose probe failed, and who was told', async () => {
+    const run = await openAt(400, { ...SWIM, actions: [{ ...KILL, at: 400 }] })
+    const [waiting, causes] = [new Set(), new Map()]
+    for (const tick of range(405, 520, 5)) {
+      await drawAt(run, tick)
+      for (const [node, card] of cardsOf(await drawGraph(run)).entries()) {
+        if (card.includes('awaits an ack')) waiting.add(node)
+        else if (card.startsWith('suspects')) causes.set(node, /\/ (.*);/.exec(card)[1])
+        else if (node !== 3) expect(card).toBe('still thinks n3 is alive / has not detected it yet')
+      }
+    }
+    const onsets = range(run.trace.rounds)
+      .flatMap((round) => happeningsOf(run, round).happenings)
+      .filter(
+        ({ tick, changes }) => tick < 515 && changes.some(({ member, to }) => member === 3 && to === SUSPECT),
+      )
+    expect(causes).toEqual(
+      new Map(
+        onsets.map(({ node, from, failedProbe }) => [
+          node,
+          failedProbe ? 'probe failed' : `told by n${from}`,
+        ]),
+      ),
+    )
+    expect([...waiting]).toContain(onsets[0].node)
+    expect(waiting.size).toBeLessThan(onsets.length)
+  })
+
+  test('is about to give up once φ has reached the threshold, and has no bar', async () => {
+    const picture = await drawGraph(
+      await openAt(480, { protocol: 'phi', params: { pauseMs: 0 }, actions: [{ ...KILL, at: 400 }] }),
+    )
+    expect(cardAt(picture, 9)).toBe('about to give up on n3 / at its next check: φ ≥ 8')
+    expect(cardAt(picture, 0)).toBe('still thinks n3 is alive / suspicion φ 6.0 of 8')
+    expect(picture.scene.shapes.filter(({ fill }) => fill === 'mute')).toEqual([])
   })
 
   test('shows φ rising towards its threshold', async () => {
@@ -133,16 +194,34 @@ describe('a card', () => {
   })
 
   test.each([en, zh])('keeps its text legible at the smallest size, in $language', ({ sentences }) => {
-    const shapes = []
-    const pen = createPen(shapes, { x: 0, y: 0 }, 0.8)
-    const { claims, wronglySuspects, presumesDead, phi } = sentences
-    const beliefs = Object.entries(claims).map(([name, claim]) => [BELIEFS.indexOf(name), claim])
-    for (const [belief, claim] of [...beliefs, [SUSPECT, wronglySuspects], [DEAD, presumesDead]]) {
-      const sentence = { row: { belief, left: null }, claim: claim('n20'), evidence: phi('10.5', '8') }
-      drawSentence(pen, SHORT_CARD, sentence, false)
+    const { claims, wrong } = sentences
+    const lines = (who) => [
+      ...Object.entries(claims).map(([name, claim]) => [
+        BELIEFS.indexOf(name),
+        claim(who),
+        sentences.phi('7.5', '8'),
+      ]),
+      ...Object.values(wrong).map((reason) => [DEAD, sentences.presumesDead(who), reason]),
+      [SUSPECT, sentences.wronglySuspects(who), sentences.suspicion(null, 9900)],
+      [SUSPECT, claims.suspect(who), sentences.suspicion(20, 9900)],
+      [LIVE, sentences.undetected(who), sentences.unaware],
+      [LIVE, sentences.undetected(who), sentences.awaitsAck],
+      [LIVE, sentences.aboutToGiveUp(who), sentences.phiDue('8')],
+      [LIVE, sentences.runningBut(who), sentences.presumedDeadBy(23)],
+    ]
+    const all = ['n3', 'n20'].flatMap((name) => lines({ name, count: 1 }))
+    for (const [card, scale] of [
+      [SHORT_CARD, 0.8],
+      [FULL_CARD, 0.8],
+      [FULL_CARD, 1],
+    ]) {
+      const shapes = []
+      const pen = createPen(shapes, { x: 0, y: 0 }, scale)
+      for (const [belief, claim, evidence] of all)
+        drawSentence(pen, card, { belief, left: null, claim, evidence }, false)
+      expect(labelsOf(shapes)).toHaveLength(2 * all.length)
+      expect.soft(textsOf(shapes.filter(({ size }) => size < 9.99))).toEqual([])
     }
-    expect(labelsOf(shapes)).toHaveLength(16)
-    expect(textsOf(shapes.filter(({ size }) => size < 9.99))).toEqual([])
   })
 
   test('gives way to a note at a paused node, which the caption does not count', async () => {
@@ -172,65 +251,74 @@ test.each([
   expect(en.format.countdown(ms)).toBe(`${text}\u00a0s`)
 })
 
-describe('a node that is wrong', () => {
-  /** The words of the marks, by the node that each is nearest to. */
-  function tagsOf(picture) {
-    const tags = {}
-    const shapes = marksIn(picture)
-    for (const box of shapes.filter(({ shape, ink }) => shape === 'rect' && ink === 'alarmText')) {
-      const gaps = picture.input.positions.map((at) => distanceToBox(at, box))
-      const lines = labelsOf(shapes).filter((label) => distanceToBox(boxOfLabel(label), box) === 0)
-      tags[gaps.indexOf(min(gaps))] = textsOf(lines).join(' ')
-    }
-    return tags
-  }
+const notesIn = ({ scene }) => scene.groups.flatMap(({ kind, label }) => (kind === 'graph-note' ? label : []))
 
-  test('names one or two members, unless its card has said it all', async () => {
+test('a picture says once what the nodes wait for', async () => {
+  expect(notesIn(await drawGraph(await openAt(100, { actions: [KILL] }), SCREENS['small laptop']))).toEqual([
+    expect.stringContaining('waits for a newer timestamp from n3'),
+  ])
+})
+
+describe('a wrong verdict', () => {
+  test('is a strong link to the focus member, which stands out, and a thin one with one label to any other', async () => {
     const picture = await drawGraph(await openAt(130, { params: HASTY }))
-    expect(tagsOf(picture)).toEqual({ 0: 'wrong about n11', 1: 'wrong about n9', 2: 'wrong about n8, n9' })
-    expect(cardAt(picture, 5)).toContain('wrong')
+    const { input, scene } = picture
+    expect(wrongLinks(input)).toEqual({
+      toFocus: [
+        [2, 8],
+        [5, 8],
+      ],
+      others: [
+        [0, 11],
+        [1, 9],
+        [2, 9],
+      ],
+    })
+    const [thin, strong] = scene.shapes.filter(({ shape, ink }) => shape === 'curves' && /alarm/.test(ink))
+    expect([thin.points.length / 6, strong.points.length / 6, strong.width / thin.width]).toEqual([3, 2, 3])
+    expect(notesIn(picture)).toContain('n9 and n11 are also wrongly presumed dead')
+    expect(scene.shapes.filter(({ shape, width }) => shape === 'circle' && width > 2)).toMatchObject([
+      input.positions[8],
+    ])
+    expect(input.cluster.caption().text).toBe(
+      'n8 is running, but 2 nodes presume it dead. 3 nodes are wrong about n9 and n11.',
+    )
   })
 
-  test('counts more, also while the topic is a crash', async () => {
-    const run = await openAt(160, { params: HASTY, actions: [KILL] })
-    run.viewState.set({ present: true })
-    const picture = await drawGraph(run, SCREENS.presentation)
-    expect(picture.input.cluster.caption().text).toContain('n1 is wrong about 3 members')
-    expect(tagsOf(picture)).toEqual({ 1: 'wrong about 3 members' })
+  test('has its link while the topic is a crash, unlike a correct one', async () => {
+    const { input } = await drawGraph(await openAt(160, { params: HASTY, actions: [KILL] }))
+    expect(input.cluster.caption().text).toMatch(/^n3 is down.* n1 is wrong about 3 other members/)
+    expect(wrongLinks(input)).toMatchObject({ toFocus: [], others: { length: 3 } })
   })
 
-  test('keeps to one line in a partition', async () => {
-    const tags = tagsOf(await drawGraph(await openAt(160, { actions: [SPLIT] })))
-    expect(Object.values(tags)).toEqual(range(12).map(() => '6 wrong beliefs'))
+  test.each([24, 25])('has a link only up to 24 nodes: %i', async (nodes) => {
+    const { input } = await drawGraph(await openAt(200, { nodes, params: HASTY }))
+    const wrong = cross(range(nodes), range(nodes)).filter((pair) => wrongVerdict(input.cluster, ...pair))
+    expect(wrong).not.toEqual([])
+    expect(Object.values(wrongLinks(input)).flat().sort()).toEqual(nodes === 24 ? wrong.sort() : [])
+  })
+})
+
+describe('the calls at rest', () => {
+  const countStrong = (input) =>
+    sum(messageShapes(input), ({ shape, opacity, points }) =>
+      shape === 'curves' && opacity > 0.1 ? points.length / 6 : 0,
+    )
+
+  test('fade unless they reach a failed member or change an entry for it', async () => {
+    const run = await openAt(70, { actions: [KILL] })
+    const { input } = await drawGraph(run)
+    const updates = happeningsOf(run, 6).happenings.filter(({ learned }) => learned.includes(3))
+    const concerns = ({ from, to }) =>
+      to === 3 || updates.some((one) => [one.from, one.node].sort().join() === [from, to].sort().join())
+    expect(updates).not.toEqual([])
+    expect(countStrong(input)).toBe(input.calls.filter(concerns).length)
+    expect(countStrong(input)).toBeLessThan(11)
+    expect(countStrong(drawCluster(run, { ...input.cluster, motion: 'playing' }).input)).toBe(11)
   })
 
-  test('has only a sign while more than twelve are wrong during playback', async () => {
-    const run = await openAt(160, { nodes: 20, actions: [SPLIT] })
-    const cluster = readTracedCluster(run, en)
-    expect(Object.keys(tagsOf(drawCluster(run, cluster))).length).toBeGreaterThan(12)
-    const playing = drawCluster(run, { ...cluster, motion: 'playing' })
-    expect(tagsOf(playing)).toEqual({})
-    expect(marksIn(playing).filter(({ fill }) => fill === 'alarmText')).toHaveLength(20)
-  })
-
-  const sizes = someOf([20, 64], 1)
-
-  test.each(sizes)('has one mark among %i nodes, on any screen, and no other node has', async (nodes) => {
-    const run = await openAt(200, { nodes, params: { ...PARAMS, tFailMs: 750 } })
-    for (const [screen, t] of cross([SCREENS.laptop, SCREENS.phone], [en, zh])) {
-      const picture = await drawGraph(run, screen, t)
-      const { cluster, labelSides } = picture.input
-      const wrong = range(nodes).filter((node) =>
-        range(nodes).some(
-          (member) => wrongVerdict(cluster, node, member) && (member !== cluster.focus || !labelSides[node]),
-        ),
-      )
-      const marks = marksIn(picture).filter(
-        ({ shape, ink, fill }) => shape === 'rect' && [ink, fill].includes('alarmText'),
-      )
-      expect(wrong.length).toBeGreaterThan(0)
-      expect(marks).toHaveLength(wrong.length)
-    }
+  test('stay as they are in a healthy cluster', async () => {
+    expect(countStrong((await drawGraph(await openAt(70))).input)).toBe(12)
   })
 })
 

@@ -51,7 +51,7 @@ describe('a presented failure', () => {
     ['heartbeats', /alive \| gives up in \d\.\d\ss/],
     ['all-to-all', /alive \| gives up in \d\.\d\ss/],
     ['phi', /alive \| suspicion φ \d\.\d of 8/],
-    ['swim', /suspects n3 \| gives up in \d\.\d\ss/],
+    ['swim', /suspects n3 \| probe failed; \d\.\d\ss left/],
     ['redis', /suspects n3 \| PFAIL: \d of 3 reports/],
     ['ring', /gives up in \d\.\d\ss.*until told otherwise|until told otherwise.*gives up in \d\.\d\ss/],
     ['central', /gives up in \d\.\d\ss \| monitor.*relies on the monitor/],
@@ -171,7 +171,8 @@ describe('a wrongly accused member', () => {
   })
 
   test('has the only amber links', async () => {
-    const { input } = await drawGraph(await openAt({ nodes: 12, params: HASTY }, 130))
+    const actions = [{ at: 400, kind: 'loss', percent: 20 }]
+    const { input } = await drawGraph(await openAt({ protocol: 'swim', nodes: 12, actions }, 600))
     const amber = drawnLinks(input).filter(({ states }) => states.some((state) => state !== 'alive'))
     expect(amber).not.toEqual([])
     for (const { a, b } of amber) expect([a, b]).toContain(input.cluster.focus)
@@ -207,11 +208,11 @@ slowTest('no node wears two rings, at any level of detail', async () => {
     const { x, y } = input.positions[3]
     const rings = flattenScene(scene).filter(
       (shape) =>
-        shape.shape === 'circle' &&
+        ['circle', 'arc'].includes(shape.shape) &&
         shape.x === x &&
         shape.y === y &&
         shape.r > 1.15 * input.radius &&
-        shape.fill !== 'paper',
+        (shape.fill ?? shape.ink) !== 'paper',
     )
     expect(rings, level).toHaveLength(1)
   }

@@ -3,6 +3,8 @@
  * the body shows a symbol for that state.
  */
 
+import { lookOf } from '../../../model/belief-look.ts'
+import type { Stance } from '../../../model/cards/stance.ts'
 import type { ActualState } from '../../../model/cluster.ts'
 import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/members/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
@@ -36,6 +38,22 @@ export function bodyLabel({ x, y }: Point, text: string, radius: number, tint: n
     weight: 600,
     ink: tint > DARK_TINT ? 'paper' : 'ink',
   }
+}
+
+/** Draws a body in the look of its node's own belief. Its outline and its lightness tell the beliefs apart without colour. */
+export function stanceBody(at: Point, r: number, { kind, belief, isWrong, left }: Stance): Shape[] {
+  const { fill } = lookOf(belief, isWrong)
+  if (kind === 'failed') return [disc(at, r, fill, null)]
+  if (kind === 'unknown') return [disc(at, r, 'paper', 'bodyEdge', 1, [1.5, 2.5])]
+  const body =
+    kind === 'alive'
+      ? disc(at, r, 'paper', 'soft')
+      : { ...disc(at, r, fill, 'ink', 1.25, [3, 2]), tint: 0.55 }
+  if (left === null) return [body]
+  return [
+    { shape: 'arc', x: at.x, y: at.y, r: 1.2 * r, from: 0, to: left, ink: fill, width: 0.22 * r, dash: [] },
+    body,
+  ]
 }
 
 /** The smallest radius, in pixels, at which a body has room for a detailed symbol. */

@@ -3,8 +3,8 @@
  * labels.
  */
 import { type Box, boxAround, overlaps } from '../../../ui/draw/geometry.ts'
-import { createPen, textWidth } from '../../../ui/draw/pen.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import { textTag } from '../../../ui/draw/text-box.ts'
 import { dialRadius } from '../layout/by-age.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { disc } from './body.ts'
@@ -36,14 +36,11 @@ export function dialLabels(
   const write = (distance: number, label: string, ink: Ink, risePx = 0): void => {
     const { x, y } = projection.offset
     const at = { x, y: y - projection.scale.x * dialRadius(distance) - risePx }
-    const pen = createPen(shapes, at, scale)
-    const style = { size: 13, bold: ink !== 'soft', anchor: 'middle', ink } as const
-    const width = textWidth(label, style.size, style.bold) + 6
-    const box = boxAround(at, { width: width * scale, height: 18 * scale })
+    const tag = textTag({ text: label, size: 13, bold: ink !== 'soft', ink }, scale)
+    const box = boxAround(at, tag)
     if (ink === 'soft' && covered.some((other) => overlaps(box, other))) return
     covered.push({ ...box, height: box.height + 1.5 * risePx })
-    pen.rect({ x: -width / 2, y: -9, width, height: 18 }, { fill: 'paper', radius: 5 })
-    pen.text(label, 0, 0, style)
+    shapes.push(...tag.at(box))
   }
   for (const { distance, label, isTimeout } of circles)
     if (label && isTimeout) write(distance, label, 'staleText', dial ? ABOVE_KNOB_PX * viewport.textScale : 0)

@@ -5,10 +5,11 @@
 import { cross, polygonHull, range } from 'd3'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { headingOn, sliceOf } from '../../../ui/draw/curve.ts'
-import { between, boxAround, centreOf, clampBox, distance, type Point } from '../../../ui/draw/geometry.ts'
-import { createPen, textWidth } from '../../../ui/draw/pen.ts'
+import { between, boxAround, clampBox, distance, type Point } from '../../../ui/draw/geometry.ts'
+import { createPen } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import { line, type Shape } from '../../../ui/draw/shape.ts'
+import { textTag } from '../../../ui/draw/text-box.ts'
 import { dialAngle, dialOrder } from '../layout/by-age.ts'
 import { polar } from '../layout/homes.ts'
 import { MAX_FULLY_LINKED, MAX_LINKED } from '../layout/links.ts'
@@ -64,19 +65,14 @@ export function wallLabels(input: SceneInput): Shape[] {
   const { walls, viewport, positions, radius, t } = input
   if (walls[0] === undefined) return []
   const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = walls[0].ends
-  const size = WALL_TEXT * viewport.textScale
-  const label = { width: textWidth(t.picture.wall, size, true) + size, height: 1.5 * size }
+  const text = { text: t.picture.wall, size: WALL_TEXT, ink: 'alarmText', bold: true } as const
+  const label = textTag(text, viewport.textScale)
   const boxes = LABEL_SHARES.map((share) =>
     clampBox(boxAround(between({ x: x1, y: y1 }, { x: x2, y: y2 }, share), label), viewport.size),
   )
   const lists = listBoxesOf(input)
   const box = firstClear(boxes, [...lists, ...withGap(positions, radius), ...(viewport.tools ?? [])])
-  if (!box) return []
-  const shapes: Shape[] = []
-  const pen = createPen(shapes, centreOf(box), 1)
-  pen.rect(boxAround({ x: 0, y: 0 }, label), { fill: 'paper', radius: 4 })
-  pen.text(t.picture.wall, 0, 0, { size, ink: 'alarmText', bold: true, anchor: 'middle' })
-  return shapes
+  return box ? label.at(box) : []
 }
 
 const GAP_PX = 6
@@ -119,9 +115,10 @@ const TINT_CORNERS = range(0, 2 * Math.PI, Math.PI / 12)
  * Draws a tinted, rounded hull behind each side that has a wall. Sides whose nodes are mixed together get no
  * tint.
  */
-export function sideTints({ walls, radius }: SceneInput): Shape[] {
-  return walls.map(({ members, clearance }) => {
+export function sideTints({ walls, radius, layout }: SceneInput): Shape[] {
+  return walls.flatMap(({ members, clearance }) => {
     const reach = Math.min(TINT_REACH * radius, clearance - 2 * WALL_WIDTH)
+    if (reach < radius && layout.isHoneycomb) return []
     const centres = members.map(({ x, y }): [number, number] => [x, y])
     const outline = cross(
       polygonHull(centres) ?? centres,

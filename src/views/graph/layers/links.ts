@@ -1,8 +1,9 @@
 /**
  * Draws the links. A link is faint, except that those of the focus member turn amber while an entry is overdue or
- * suspect. It snaps when either end gives the other up, and is then gone.
+ * suspect. It snaps when either end gives the other up, and is then gone. If that verdict is wrong, red dots take its place.
  */
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
+import { type Call, wrongVerdictsOf } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { isFailed, LIVE } from '../../../sim/core/members/belief.ts'
 import { secondSubnet } from '../../../sim/core/network/topology.ts'
@@ -30,6 +31,10 @@ function isSnapped({ states }: Link): boolean {
   return states?.some(isGivenUp) ?? false
 }
 
+function keysOf(calls: readonly Call[]) {
+  return calls.flatMap(({ from, to }) => [endKey(from, to), endKey(to, from)])
+}
+
 export function mutualLinks(input: SceneInput): readonly Link[] {
   const { cluster, layout, observer, progress } = input
   // Removing an entry breaks no link, because that snapped with the verdict.
@@ -42,16 +47,25 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
   const isTimedOut = ({ a, b }: Link): boolean =>
     (hasRoom || timedOut.length <= MAX_SNAPPING) &&
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
-  // The nodes of a honeycomb show their beliefs themselves, and amber links would cover them.
-  const focus = observer ?? (layout.isHoneycomb && cluster.lists ? null : cluster.focus)
+  // The nodes of a honeycomb show their beliefs themselves, and a partition is about no one member.
+  const focus =
+    observer ?? ((layout.isHoneycomb && cluster.lists) || cluster.isAboutSides ? null : cluster.focus)
   // A probe's arrows would lie on their links.
-  const probed = input.probe.flatMap(({ from, to }) => [endKey(from, to), endKey(to, from)])
+  const probed = keysOf(input.probe)
+  // So would a call's, and a dark arrow on an amber link is muddy.
+  const called =
+    cluster.motion === 'still' && probed.length === 0
+      ? keysOf(input.calls.filter(({ progress }) => progress === 1))
+      : []
+  // Beside a verdict, the entries that are merely overdue would be a second story.
+  const hasRedLinks = wrongLinks(input).toFocus.length > 0
   const shown = (link: Link): Link | [] => {
     const { a, b, states } = link
     if (states === null || probed.includes(endKey(a, b))) return []
     if (isHealthy(link) || isTimedOut(link)) return link
     const isAboutFocus = a === focus || b === focus
-    if (!isSnapped(link)) return isAboutFocus ? link : { a, b, states: BOTH_ALIVE }
+    const isQuiet = called.includes(endKey(a, b)) || (hasRedLinks && !states.includes('suspect'))
+    if (!isSnapped(link)) return isAboutFocus && !isQuiet ? link : { a, b, states: BOTH_ALIVE }
     const isSnapping = progress.snaps.has(endKey(a, b)) || progress.snaps.has(endKey(b, a))
     return isSnapping && (isAboutFocus || hasRoom) ? link : []
   }
@@ -108,8 +122,8 @@ function straight(
 }
 
 /** Returns the opacity of healthy links. Larger clusters get fainter ones, because more of them cross. */
-function healthyOpacity({ cluster, sizes }: SceneInput): number {
-  return sizes?.isTag ? 0.07 : clamp(0.5 / Math.sqrt(cluster.size), 0.1, 0.22)
+function healthyOpacity({ cluster }: SceneInput): number {
+  return clamp(0.5 / Math.sqrt(cluster.size), 0.08, 0.22)
 }
 
 function outlineWidth({ radius, viewport }: SceneInput): number {
@@ -152,7 +166,36 @@ function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
   const { suspicion, verdict } = BELIEF_LOOKS
   return [
     curved(overdue, suspicion.fill, 1.5 * width, [6, 5]),
-    curved(suspect, suspicion.fill, 2.6 * width, [2.5, 3]),
+    curved(suspect, suspicion.fill, 2.6 * width, [10, 4]),
     curved(stubs, verdict.fill, 1.25 * width),
+  ]
+}
+
+export const THIN_DOTS = [1.5, 3]
+
+/** Returns the wrong verdicts that get a red link, as [observer, member]. A partition's wall explains its own. */
+export function wrongLinks(input: SceneInput): Record<'toFocus' | 'others', readonly NodePair[]> {
+  const { cluster, layoutName, muted, progress } = input
+  const hasLinks = cluster.size <= MAX_FULLY_LINKED && cluster.lists !== null && !cluster.spread
+  const pairs = (hasLinks ? wrongVerdictsOf(cluster) : []).filter(
+    ([observer, member]) =>
+      (input.observer ?? observer) === observer &&
+      cluster.network.sides?.[observer] === cluster.network.sides?.[member] &&
+      !muted.beliefs.has(cluster.belief(observer, member)) &&
+      !progress.snaps.has(endKey(observer, member)),
+  )
+  const toFocus = pairs.filter(([, member]) => member === cluster.focus && !cluster.isAboutSides)
+  return { toFocus, others: layoutName === 'links' ? pairs.filter((pair) => !toFocus.includes(pair)) : [] }
+}
+
+export function wrongLinkShapes(input: SceneInput): Shape[] {
+  const { toFocus, others } = wrongLinks(input)
+  const width = Math.sqrt(input.viewport.textScale)
+  // The dots of two nodes that accuse each other must coincide, or they would fill each other's gaps.
+  const ways = (pairs: readonly NodePair[]): Curve[] =>
+    pairs.map(([a, b]) => wayBetween(input, Math.min(a, b), Math.max(a, b)))
+  return [
+    curved(ways(others), 'alarm', width, THIN_DOTS),
+    curved(ways(toFocus), 'alarmText', 3 * width, [3, 3]),
   ]
 }

@@ -1,7 +1,7 @@
 /** Draws a node's member list at the current level of detail, and its badges. */
 
+import { sentenceOf } from '../../../model/cards/sentence.ts'
 import type { Badge } from '../../../model/cluster.ts'
-import { sentenceOf } from '../../../model/presenters/sentence.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'
 import {
@@ -20,14 +20,13 @@ import type { Shape } from '../../../ui/draw/shape.ts'
 import { drawBeliefLabel } from '../../beliefs/label.ts'
 import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
-import { listBox, tagBox } from '../layout/list-placement.ts'
+import { listBox } from '../layout/list-placement.ts'
 import { LINE_HEIGHT, NUMBER_HEIGHT, NUMBER_SIZE } from '../list-formats.ts'
 import { addClockSymbol, addSlowSymbol } from '../node-symbols.ts'
 import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { entryLabel } from '../tables/entry-label.ts'
 import { drawLines, drawSentence } from '../tables/sentence-card.ts'
 import { drawCard, drawTable, type TableInput } from '../tables/table.ts'
-import { holdoutShapes, holdoutsOf, tagShapes } from './tags.ts'
 
 /**
  * Whether a node's own list is shown: the node is up, and no other node is the chosen observer. A paused node keeps
@@ -50,8 +49,6 @@ export function listBoxOf(input: SceneInput, node: number): Box | null {
   if (layoutName === 'age' && node === cluster.metric.centre && cluster.state(node) === 'running') return null
   const isNote = level === 'number' ? input.formats.gone.includes(node) : !showsOwnList(input, node)
   const size = isNote ? noteSize(sizes, node) : sizes.sizeOf(node)
-  if (sizes.isTag && node !== cluster.selected)
-    return tagBox(positionOf(input, node), scaled(size, scale), input.radius)
   return listBox(positionOf(input, node), labelSide, scaled(size, scale), radiusOf(input, node), sizes.reach)
 }
 
@@ -75,14 +72,9 @@ function shapesInBox(input: SceneInput, tables: TableInput | null, node: number,
   if (tables && observer !== null && observer !== node) drawObserved(pen, input, tables, node, size)
   else if (tables && sizes?.card && isRunning) {
     const sentence = sentenceOf(cluster, tables.lists, node, input.t)
-    if (input.muted.beliefs.has(sentence.row.belief)) return []
-    shapes.push(...cardShapes(input, node, box))
+    if (input.muted.beliefs.has(sentence.belief)) return []
+    shapes.push(...cardShapes(input, node, box, sentence.isOwn))
     drawSentence(pen, sizes.card, sentence, cluster.metric.shade(node) > 0)
-  } else if (level === 'number' && isRunning && cluster.detectsFailures) {
-    // Among one observer's entries, this tag would seem to be about the observer.
-    if (observer !== null) return []
-    if (sizes?.isTag && holdoutsOf(cluster).includes(node)) shapes.push(...holdoutShapes(input, node, box))
-    shapes.push(...tagShapes(input, node, box))
   } else if (level === 'number' || tables === null || !showsOwnList(input, node))
     return labelShapes(input, node)
   else if (sizes?.table) {
@@ -101,7 +93,7 @@ const TAIL_SIZE = 7
  * Draws an empty card, with a tail that points at its node as in a speech bubble. Without one, the name of
  * the member on the card is taken for the name of the node.
  */
-function cardShapes(input: SceneInput, node: number, box: Box): Shape[] {
+function cardShapes(input: SceneInput, node: number, box: Box, isFocus = false): Shape[] {
   const shapes: Shape[] = []
   const position = positionOf(input, node)
   const inset = TAIL_SIZE * input.scale
@@ -116,7 +108,11 @@ function cardShapes(input: SceneInput, node: number, box: Box): Shape[] {
     2 * TAIL_SIZE,
     'bodyEdge',
   )
-  createPen(shapes, { x: 0, y: 0 }, 1).rect(box, { fill: 'panel', ink: 'line', radius: 4 * input.scale })
+  createPen(shapes, { x: 0, y: 0 }, 1).rect(box, {
+    fill: 'panel',
+    ink: isFocus ? 'ink' : 'line',
+    radius: 4 * input.scale,
+  })
   return shapes
 }
 
@@ -159,15 +155,19 @@ function labelShapes(input: SceneInput, node: number): Shape[] {
   const { cluster, level, sizes, formats } = input
   const { metric } = cluster
   const state = cluster.state(node)
+  // Without the member's name, a belief would seem to be about the node itself.
+  const about = cluster.detectsFailures ? `${cluster.name(cluster.focus)} ` : ''
   if (state === 'running')
-    return drawLabel(input, node, [metric.text(node)], { ink: metric.shade(node) > 0 ? 'follow' : 'soft' })
+    return drawLabel(input, node, [about + metric.text(node)], {
+      ink: metric.shade(node) > 0 ? 'follow' : 'soft',
+    })
   // A node that is not running has a symbol in its body instead of its name, so write the name here.
   const name = cluster.name(node)
   if (!cluster.hasShortNames)
     return drawLabel(input, node, [name], node === cluster.focus ? { bold: true } : {})
   const lines = [name]
   if (level !== 'number') lines.push(cluster.note(node))
-  else if (sizes?.isTag || (sizes?.card && !formats.gone.includes(node))) lines.push(stateWord(input, node))
+  else if (sizes?.card && !formats.gone.includes(node)) lines.push(stateWord(input, node))
   return drawLabel(input, node, lines, { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
 }
 

@@ -3,7 +3,7 @@
  * arrowheads.
  */
 
-import { type Call, isDown, type ShownMessage } from '../../../model/cluster.ts'
+import { type Call, concernsTopic, isDown, type ShownMessage } from '../../../model/cluster.ts'
 import { type Curve, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
@@ -33,6 +33,9 @@ export function messagePosition(
 export function isPointed({ pointed }: SceneInput, { from, seq }: ShownMessage): boolean {
   return pointed?.kind === 'message' && pointed.from === from && pointed.seq === seq
 }
+
+/** The opacity of a call that has nothing to do with the topic. */
+const FADED = 0.08
 
 function lossMark(at: Point, size: number, opacity = 1): Shape {
   return { shape: 'cross', x: at.x, y: at.y, size: 0.65 * size, ink: 'alarm', width: 0.28 * size, opacity }
@@ -65,13 +68,13 @@ export function callShapes(
     const end = Math.max(0, 1 - size / distance(route[0], route[2]))
     shafts.push(sliceOf(route, 0, Math.min(shareFlown(input, route, progress), end)))
     if (isLost && !endsAtStoppedNode(input, { to, progress }))
-      losses.push(lossMark(messagePosition(input, { from, to, progress }), size))
+      losses.push(lossMark(messagePosition(input, { from, to, progress }), size, opacity > FADED ? 1 : 0.25))
     else if (progress === 1) arrived.push(route)
   }
   if (shafts.length === 0) return []
   return [
     { ...curved(shafts, 'ink', width), opacity },
-    arrowheads(arrived, (input.sizes?.isTag ? 1.9 : 1.15) * size + width, 'ink', Math.sqrt(opacity)),
+    arrowheads(arrived, (input.layout.isHoneycomb ? 1.9 : 1.15) * size + width, 'ink', Math.sqrt(opacity)),
     ...losses,
   ]
 }
@@ -109,9 +112,10 @@ export function messageShapes(input: SceneInput): Shape[] {
     const tail = moved(at, heading, -TRAIL * Math.min(1, 8 * progress))
     if (loss !== null) {
       if (endsAtStoppedNode(input, message)) continue
+      const opacity = concernsTopic(cluster, message) ? loss : FADED
       heads.push(
-        { ...line(tail.x, tail.y, at.x, at.y, 'alarm', 1.5), opacity: 0.6 * loss },
-        lossMark(at, size, loss),
+        { ...line(tail.x, tail.y, at.x, at.y, 'alarm', 1.5), opacity: 0.6 * opacity },
+        lossMark(at, size, opacity),
       )
       continue
     }
@@ -130,14 +134,23 @@ export function messageShapes(input: SceneInput): Shape[] {
     ([ink, points]): Shape => ({ shape: 'strokes', points, ink, width, opacity: 0.45, dash: [] }),
   )
   const callWidth = input.layout.isHoneycomb ? 1.75 : 1.25
-  // The calls are faint where a followed update's tree or a probe has to stand out.
-  const usualOpacity = cluster.spread ? 0.25 : clamp(2.6 / Math.sqrt(calls.length), 0.2, 0.72)
-  const opacity = probe.length > 0 ? 0.08 : usualOpacity
-  const shapesOf = (some: readonly Call[]): Shape[] =>
-    callShapes(input, some, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)
+  const strong = probe.length > 0 ? [] : calls.filter((call) => concernsTopic(cluster, call))
+  // The calls are faint where a followed update's tree has to stand out.
+  const usualOpacity = cluster.spread ? 0.25 : clamp(2.6 / Math.sqrt(strong.length), 0.2, 0.72)
+  const shapesOf = (some: readonly Call[], opacity: number): Shape[] => {
+    const draw = (alike: readonly Call[]): Shape[] =>
+      callShapes(input, alike, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)
+    return [
+      ...draw(some.filter(({ isSeedRetry }) => !isSeedRetry)),
+      ...draw(some.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
+    ]
+  }
   return [
-    ...shapesOf(calls.filter(({ isSeedRetry }) => !isSeedRetry)),
-    ...shapesOf(calls.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
+    ...shapesOf(
+      calls.filter((call) => !strong.includes(call)),
+      FADED,
+    ),
+    ...shapesOf(strong, usualOpacity),
     ...callShapes(input, probe, 2 * Math.sqrt(viewport.textScale), 1),
     ...lines,
     ...heads,

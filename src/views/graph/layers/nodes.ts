@@ -1,10 +1,12 @@
 /**
  * Draws the nodes. A node's body shows its actual state and its shade, and where no entries are shown, its ring
- * shows what the others believe about it. When the cluster is viewed as one observer, both show that observer's belief.
+ * shows what the others believe about it. In a crowd, the body shows the node's own belief instead.
+ * When the cluster is viewed as one observer, both show that observer's belief.
  */
 
 import { greatest, min, range } from 'd3'
-import { BELIEF_LOOKS, lookOf } from '../../../model/belief-look.ts'
+import { lookOf } from '../../../model/belief-look.ts'
+import { groupsOf, type Stance, stancesOf } from '../../../model/cards/stance.ts'
 import { type Cluster, isNewHolder, perMoment, wrongVerdict } from '../../../model/cluster.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'
 import {
@@ -19,22 +21,21 @@ import {
   type Point,
   type Size,
 } from '../../../ui/draw/geometry.ts'
-import { createPen, MIN_TEXT_PX, textWidth } from '../../../ui/draw/pen.ts'
+import { MIN_TEXT_PX, textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear } from '../../../ui/draw/placement.ts'
-import { type Dots, type Ink, outlinedRect, type Shape } from '../../../ui/draw/shape.ts'
-import { drawWrongSign } from '../../beliefs/label.ts'
+import { type Dots, line, outlinedRect, type Shape } from '../../../ui/draw/shape.ts'
+import { textTag } from '../../../ui/draw/text-box.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { polar } from '../layout/homes.ts'
 import { MAX_LINKED } from '../layout/links.ts'
 import { distanceToBox, listBox, OUTLINE_REACH, RING_REACH, squareAt } from '../layout/list-placement.ts'
 import { eased } from '../routes.ts'
-import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
+import { positionOf, radiusOf, type SceneInput, showsEntries, showsGroups } from '../scene-input.ts'
 import { sidesShown } from '../walls.ts'
-import { addBelievedBody, addIdleBody, bodyLabel, disc } from './body.ts'
+import { addBelievedBody, addIdleBody, bodyLabel, disc, stanceBody } from './body.ts'
 import { addLetter, hasWall } from './faults.ts'
 import { addRing, type RingPart, ringsShown } from './ring.ts'
 import { hasRoundMark } from './spread.ts'
-import { marksWrongNodes } from './wrong-marks.ts'
 
 /**
  * The smallest radius, in pixels, at which the dial's nodes get an outline. Smaller ones are painted as
@@ -47,14 +48,6 @@ const OUTLINED_RADIUS = 7
 const SYMBOL_RADIUS = 4
 const MIN_DOT_RADIUS = 0.9
 const DOT_TINTS = 8
-const DOT_FILLS: readonly Ink[] = [
-  'removed',
-  'follow',
-  'live',
-  BELIEF_LOOKS.verdict.fill,
-  BELIEF_LOOKS['wrong verdict'].fill,
-]
-const MIN_WRONG_RADIUS = 5
 const MAX_LETTERED_ON_DIAL = 12
 
 export interface NodeShapes {
@@ -64,21 +57,14 @@ export interface NodeShapes {
 }
 
 export function nodeShapes(input: SceneInput): NodeShapes {
-  const { cluster, radius, viewport, layoutName } = input
+  const { cluster, radius, viewport } = input
   const margin = 12 * radius + 100
-  const sight = {
-    x: -margin,
-    y: -margin,
-    width: viewport.size.width + 2 * margin,
-    height: viewport.size.height + 2 * margin,
-  }
+  const sight = { x: 0, y: 0, ...viewport.size }
   const rings = ringsShown(input)
-  const isDial = layoutName === 'age'
-  const { batches, others } =
-    isDial && radius < OUTLINED_RADIUS ? dotsOf(cluster) : { batches: [], others: cluster.order }
+  const { batches, others } = hasDots(input) ? dotsOf(cluster) : { batches: [], others: cluster.order }
   const bodies = new Map<number, Shape[]>()
   for (const node of others) {
-    if (!contains(sight, positionOf(input, node))) continue
+    if (distanceToBox(positionOf(input, node), sight) > margin) continue
     const shapes: Shape[] = []
     addNode(shapes, input, node, rings.get(node))
     addCornerMarks(shapes, input, node)
@@ -97,6 +83,10 @@ export function nodeShapes(input: SceneInput): NodeShapes {
   return { dots, bodies }
 }
 
+export function hasDots({ layoutName, radius }: SceneInput): boolean {
+  return layoutName === 'age' && radius < OUTLINED_RADIUS
+}
+
 interface Batch extends Pick<Dots, 'fill' | 'tint'> {
   readonly belief: number
   readonly nodes: number[]
@@ -107,7 +97,7 @@ interface Batch extends Pick<Dots, 'fill' | 'tint'> {
  * individually.
  */
 const dotsOf = perMoment((cluster) => {
-  const batches = new Map<number, Batch>()
+  const batches = new Map<string, Batch>()
   const others: number[] = []
   for (const node of cluster.order) {
     if (node === cluster.metric.centre || cluster.state(node) !== 'running') {
@@ -116,8 +106,7 @@ const dotsOf = perMoment((cluster) => {
     }
     const belief = cluster.belief(node, cluster.focus)
     const shading = dotShading(cluster, node)
-    // A tint is at most 1, so each combination of belief, fill and tint gets a different key.
-    const key = 2 * DOT_FILLS.length * belief + 2 * DOT_FILLS.indexOf(shading.fill) + shading.tint
+    const key = `${belief} ${shading.fill} ${shading.tint}`
     const batch = batches.get(key) ?? { ...shading, belief, nodes: [] }
     batches.set(key, batch)
     batch.nodes.push(node)
@@ -132,14 +121,13 @@ function withContrast(shade: number): number {
 
 /** Returns a dot's colour. A dot has no outline, so its palest tint is darker than a body's. */
 function dotShading(cluster: Cluster, node: number): Pick<Dots, 'fill' | 'tint'> {
-  const look = lookOf(
-    cluster.belief(node, cluster.focus),
-    wrongVerdict(cluster, node, cluster.focus) !== null,
-  )
-  if (look.isSolid && cluster.detectsFailures && !cluster.spread) return { fill: look.fill, tint: 0.9 }
+  const belief = cluster.belief(node, cluster.focus)
+  const look = lookOf(belief, cluster.checkVerdict(node, cluster.focus, belief) !== null)
+  if (look.tone !== 'alive' && cluster.detectsFailures && !cluster.spread)
+    return { fill: look.fill, tint: 0.9 }
   const shade = cluster.metric.shade(node)
-  const isListed = cluster.belief(node, cluster.focus) === LIVE && !cluster.spread
-  if (shade === 0) return isListed ? { fill: 'live', tint: 0.8 } : { fill: 'removed', tint: 0.8 }
+  const isListed = belief === LIVE && !cluster.spread
+  if (shade === 0) return { fill: isListed ? 'live' : 'removed', tint: 0.8 }
   return { fill: 'follow', tint: 0.45 + (0.55 * Math.ceil(shade * DOT_TINTS)) / DOT_TINTS }
 }
 
@@ -161,10 +149,10 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
     const belief = cluster.belief(observer, node)
     const isWrong = wrongVerdict(cluster, observer, node) !== null
     if (!showsEntries(input))
-      addRing(shapes, position, radius, [{ belief, count: 1 }], muted.beliefs, isWrong)
+      addRing(shapes, position, radius, [{ belief, count: 1, isWrong }], muted.beliefs)
     if (addBelievedBody(shapes, position, radius, belief)) name(0)
   } else {
-    if (ring) addRing(shapes, position, radius, ring, muted.beliefs, isWronglyJudged(cluster, node))
+    if (ring) addRing(shapes, position, radius, ring, muted.beliefs)
     // Protocols that detect no failures have no rings, so their bodies can be larger.
     const r = cluster.detectsFailures || input.layoutName === 'age' ? radius : 1.2 * radius
     if (state === 'running') {
@@ -173,47 +161,46 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
       const isNew = cluster.spread !== null && isNewHolder(cluster.spread, node)
       if (isNew && node !== cluster.selected && radius >= OUTLINED_RADIUS)
         shapes.push(disc(position, r + 0.2 * radius, null, 'follow', radius / 11))
-      shapes.push({ ...disc(position, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint })
-      name(tint)
+      const stance = showsGroups(input) && tint === 0 ? stancesOf(cluster)[node] : null
+      const hasLook = stance && !muted.beliefs.has(stance.belief)
+      shapes.push(...(hasLook ? stanceBody(position, r, stance) : [shadedBody(position, r, tint)]))
+      if (node === cluster.focus && standsOut(input)) shapes.push(focusOutline(position, r))
+      name(hasLook && stance.kind === 'failed' ? 1 : tint)
     } else addIdleBody(shapes, position, Math.max(r, cluster.hasActualStates ? SYMBOL_RADIUS : 0), state)
   }
 }
 
-export function isWronglyJudged(cluster: Cluster, member: number): boolean {
-  if (!cluster.hasActualStates || !['running', 'paused'].includes(cluster.state(member))) return false
-  return cluster.order.some(
-    (observer) => cluster.observes(observer) && wrongVerdict(cluster, observer, member),
-  )
+function shadedBody(at: Point, r: number, tint: number): Shape {
+  return { ...disc(at, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint }
 }
 
-const isFocusWronglyJudged = perMoment((cluster) => isWronglyJudged(cluster, cluster.focus))
-
-/** Whether the focus member wears the sign of a wrong verdict, because its accusers have no mark. */
-export function hasWrongSign(input: SceneInput): boolean {
-  const { cluster, observer } = input
-  if (showsEntries(input) || cluster.spread) return false
-  if (observer === null) return !marksWrongNodes(input) && isFocusWronglyJudged(cluster)
-  return wrongVerdict(cluster, observer, cluster.focus) !== null
+function focusOutline(at: Point, r: number): Shape {
+  const width = Math.max(2.5, r / 4)
+  return disc(at, r + width / 3, null, 'ink', width)
 }
 
-/** Draws that sign on a node's ring, clear of its list and its corner marks. */
-function addWrongMark(shapes: Shape[], input: SceneInput, node: number): void {
-  const size = Math.max(MIN_WRONG_RADIUS, 0.42 * radiusOf(input, node))
-  drawWrongSign(createPen(shapes, besideNode(input, node, 0.5, -1.25), 1), { x: 0, y: 0 }, size)
+/** Whether everyone speaks of the focus member. Tables speak of all members, unless one is accused. */
+function standsOut({ cluster, level, observer }: SceneInput): boolean {
+  if (!cluster.detectsFailures || cluster.spread || cluster.isAboutSides || observer !== null) return false
+  return level !== 'table' || groupsOf(cluster).has('failed') || groupsOf(cluster).has('suspect')
 }
 
-/**
- * Returns a point near a node. `along` is the offset towards its list and `across` is sideways, both in node
- * radii.
- */
-function besideNode(input: SceneInput, node: number, along: number, across: number): Point {
-  const radius = radiusOf(input, node)
-  return offsetFrom(
-    positionOf(input, node),
-    input.labelSides[node] ?? { x: 0, y: 1 },
-    along * radius,
-    across * radius,
-  )
+/** Draws the mark of a group's nodes, for its card. Without a group, it is the mark of the topic. */
+export function sampleShapes(input: SceneInput, stances: readonly Stance[], at: Point, r: number): Shape[] {
+  const { cluster } = input
+  const stance = stances.find(({ left }) => left !== null) ?? stances[0]
+  if (stance) {
+    if (cluster.metric.shade(stance.node) > 0) return [shadedBody(at, r, 0.6)]
+    if (hasDots(input)) return [{ ...disc(at, 0.7 * r, null, null), ...dotShading(cluster, stance.node) }]
+    return stanceBody(at, r, { ...stance, left: stance.left === null ? null : 0.6 })
+  }
+  const state = cluster.state(cluster.focus)
+  const shapes: Shape[] = []
+  if (state !== 'running') addIdleBody(shapes, at, r, state)
+  else if (!cluster.isAboutSides) shapes.push(focusOutline(at, r))
+  else if (input.walls.length === 0) addLetter(shapes, at, 0, r / 11)
+  else shapes.push(line(at.x, at.y - r, at.x, at.y + r, 'alarm', 3))
+  return shapes
 }
 
 /**
@@ -223,7 +210,10 @@ function besideNode(input: SceneInput, node: number, along: number, across: numb
 function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void {
   const { cluster } = input
   const radius = radiusOf(input, node)
-  const corner = (side: number): Point => besideNode(input, node, -0.61, 1.22 * side)
+  const position = positionOf(input, node)
+  const labelSide = input.labelSides[node] ?? { x: 0, y: 1 }
+  const corner = (side: number): Point =>
+    offsetFrom(position, labelSide, -0.61 * radius, 1.22 * side * radius)
   const isUp = cluster.state(node) === 'running' || cluster.state(node) === 'paused'
   const side = cluster.size > MAX_LINKED || !isUp ? undefined : sidesShown(input)?.(node)
   // On a dial with many nodes, there is no room for letters between them.
@@ -237,7 +227,6 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void 
   const rounds = String(cluster.spread?.round(node))
   const r = Math.max(7, 0.42 * radius)
   // Outside the ring, the mark covers neither a neighbour nor an arrow.
-  const position = positionOf(input, node)
   const isInGrid = cluster.topology.shape === 'grid'
   const outwards = input.labelSides[node] ?? directionOf(centroid(input.positions), position)
   const at =
@@ -271,50 +260,46 @@ export function markShapes(input: SceneInput): Shape[] {
       shapes.push({ ...outlinedRect(squareAt(position, reach + 1), 'ink', 2), dash, radius: reach / 4 })
     else shapes.push(disc(position, reach, null, 'ink', 2, dash))
   }
-  if (hasWrongSign(input)) addWrongMark(shapes, input, cluster.focus)
 
   const tags: Box[] = []
-  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
-  const size = TAG_SIZE * viewport.textScale
-  for (const node of new Set([centre, cluster.selected])) {
+  for (const node of new Set([
+    cluster.isAboutSides ? null : centre,
+    cluster.selected,
+    ...fewStopped(input),
+  ])) {
     const isSource = layoutName === 'tree' && node === cluster.spread?.origin
     if (node === null || (isNamed(input, node) && !isSource)) continue
     const name = isSource ? input.t.picture.following.labels.source(node) : cluster.name(node)
     const { x, y } = positionOf(input, node)
-    const tag = { width: textWidth(name, size, true) + 8, height: 1.4 * size }
-    const below = OUTLINE_REACH * radiusOf(input, node) + 5 + tag.height / 2
-    const wanted = isSource
-      ? clearestBox(input, node, tag)
-      : clampBox(boxAround({ x, y: y + below }, tag), viewport.size)
+    const ink = node !== cluster.selected && cluster.metric.shade(node) > 0 ? 'follow' : 'ink'
+    const isMain = node === centre || node === cluster.selected
+    const tag = textTag(
+      { text: name, size: TAG_SIZE, ink, bold: isMain },
+      viewport.textScale,
+      isMain ? { ink } : { opacity: 0.7 },
+    )
+    // In a honeycomb, a tag that hung any lower would seem to belong to the next row.
+    const reach = input.layout.isHoneycomb ? input.radius : OUTLINE_REACH * radiusOf(input, node) + 5
+    const below = reach + tag.height / 2
+    const wanted =
+      isSource || !(isMain || input.layout.isHoneycomb)
+        ? clearestBox(input, node, tag)
+        : clampBox(boxAround({ x, y: y + below }, tag), viewport.size)
     const box = firstClear([wanted], tags) ?? boxAround({ x, y: y - below }, tag)
     if (!contains({ x: 0, y: 0, ...viewport.size }, { x, y })) continue
     tags.push(box)
-    const ink = node !== cluster.selected && cluster.metric.shade(node) > 0 ? 'follow' : 'ink'
-    pen.rect(box, { fill: 'paper', ink, radius: 4 })
-    pen.text(name, box.x + box.width / 2, box.y + box.height / 2, { size, ink, bold: true, anchor: 'middle' })
-  }
-  for (const node of unnamedStopped(input)) {
-    const name = cluster.name(node)
-    const box = clearestBox(input, node, { width: textWidth(name, size, true), height: size })
-    if (!firstClear([box], tags)) continue
-    tags.push(box)
-    pen.text(name, box.x + box.width / 2, box.y + box.height / 2, { size, ink: 'ink', anchor: 'middle' })
+    shapes.push(...tag.at(box))
   }
   return shapes
 }
 
 /** More names, or more nodes around them, would clutter a picture that has no room for labels. */
-const MAX_NAMED = { stopped: 3, nodes: 16 }
+const MAX_NAMED = { stopped: 3, nodes: 64 }
 
-/** Returns the few nodes that are not running and have neither a label nor a tag. */
-function unnamedStopped(input: SceneInput): number[] {
-  const { cluster, viewport } = input
+function fewStopped({ cluster }: SceneInput): number[] {
   if (cluster.size > MAX_NAMED.nodes || !cluster.hasShortNames) return []
   const stopped = range(cluster.size).filter((node) => cluster.state(node) !== 'running')
-  if (stopped.length > MAX_NAMED.stopped) return []
-  return stopped
-    .filter((node) => node !== cluster.metric.centre && node !== cluster.selected && !isNamed(input, node))
-    .filter((node) => contains({ x: 0, y: 0, ...viewport.size }, positionOf(input, node)))
+  return stopped.length > MAX_NAMED.stopped ? [] : stopped
 }
 
 /** Returns the box beside a node that is furthest from the other nodes. */

@@ -1,6 +1,6 @@
 /**
  * Draws the ring around a node, which shows what the other nodes believe about it. There is no ring while
- * they all believe it alive, or where they show their entries themselves.
+ * they all believe it alive, or where they show their beliefs themselves.
  */
 
 import { lookOf } from '../../../model/belief-look.ts'
@@ -9,13 +9,13 @@ import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
-import { type SceneInput, showsEntries } from '../scene-input.ts'
-import { disc } from './body.ts'
+import { type SceneInput, showsEntries, showsGroups } from '../scene-input.ts'
 
 /** A segment of a ring: a belief, and the number of nodes that hold it. */
 export interface RingPart {
   readonly belief: number
   readonly count: number
+  readonly isWrong: boolean
 }
 
 /** The clockwise order of the beliefs on a ring. */
@@ -32,8 +32,8 @@ const MAX_SEGMENTS = 16
  */
 export function ringsShown(input: SceneInput): ReadonlyMap<number, readonly RingPart[]> {
   const { cluster, layoutName } = input
-  if (!cluster.hasAllPairs || !cluster.detectsFailures || cluster.spread || showsEntries(input))
-    return new Map()
+  if (!cluster.hasAllPairs || !cluster.detectsFailures || cluster.spread) return new Map()
+  if (showsEntries(input) || showsGroups(input)) return new Map()
   const rings = [...ringsOf(cluster).entries()].filter(
     ([member, parts]) =>
       (layoutName !== 'age' || member === cluster.metric.centre) &&
@@ -48,9 +48,16 @@ const ringsOf = perMoment((cluster): readonly (readonly RingPart[])[] => {
 })
 
 function ringOf(cluster: Cluster, observers: readonly number[], member: number): RingPart[] {
+  // Whether a belief is wrong depends only on the member's state, so any observer will do.
+  const judge = observers.find((observer) => observer !== member) ?? member
+  const partOf = (belief: number, count: number): RingPart => ({
+    belief,
+    count,
+    isWrong: cluster.checkVerdict(judge, member, belief) !== null,
+  })
   if (observers.length <= MAX_SEGMENTS) {
     const parts = observers.flatMap((observer) =>
-      observer === member ? [] : { belief: cluster.belief(observer, member), count: 1 },
+      observer === member ? [] : partOf(cluster.belief(observer, member), 1),
     )
     return parts.every(({ belief }) => belief === parts[0]?.belief) ? parts.slice(0, 1) : parts
   }
@@ -63,17 +70,12 @@ function ringOf(cluster: Cluster, observers: readonly number[], member: number):
     known++
   }
   counts[UNKNOWN] = observers.length - known - (cluster.observes(member) ? 1 : 0)
-  return RING_ORDER.flatMap((belief) => (counts[belief] ? { belief, count: counts[belief] } : []))
+  return RING_ORDER.flatMap((belief) => (counts[belief] ? partOf(belief, counts[belief]) : []))
 }
 
 const SEGMENT_GAP = 0.025
-/**
- * Below this node radius, in pixels, dashes would blur, so beliefs differ by the ring's thickness instead.
- * These small rings are made of filled shapes, which paint five times as fast as strokes.
- */
-const MIN_DASHED_RADIUS = 13
-/** The outer radius of a small ring, in node radii. */
-const SMALL_REACH = { thin: 1.25, suspect: 1.4, solid: 1.55 }
+/** Below this node radius, in pixels, dashes would blur, so a suspicion differs by the ring's thickness instead. */
+const MIN_DASHED_RADIUS = 7
 
 /**
  * Draws a ring in the look of each belief: thin for alive, dashed for suspect and solid for a verdict. Removed is hollow
@@ -85,7 +87,6 @@ export function addRing(
   radius: number,
   parts: readonly RingPart[],
   hidden: ReadonlySet<number>,
-  isWrong: boolean,
 ): void {
   const total = parts.reduce((sum, { count }) => sum + count, 0)
   const width = radius * 0.22
@@ -95,28 +96,17 @@ export function addRing(
   const isDisputed = parts.some(({ belief }) => belief !== parts[0]?.belief)
   const gap = isDisputed && parts.length === total ? SEGMENT_GAP : 0
   let start = 0
-  for (const { belief, count } of parts) {
+  for (const { belief, count, isWrong } of parts) {
     const [from, to] = [start + gap / 2, start + count / total - gap / 2]
     start += count / total
     if (hidden.has(belief)) continue
     const { fill, isSolid } = lookOf(belief, isWrong)
-    if (radius < MIN_DASHED_RADIUS) {
-      const ink = belief === UNKNOWN ? 'bodyEdge' : fill
-      const reach = isSolid ? SMALL_REACH.solid : SMALL_REACH[belief === SUSPECT ? 'suspect' : 'thin']
-      if (parts.length === 1) shapes.push(disc({ x, y }, reach * radius, ink, null))
-      else shapes.push({ shape: 'sector', x, y, r: reach * radius, from, to, ink })
-      continue
-    }
-    const add = (ink: Ink, dash: readonly number[], thickness: number): void => {
-      if (parts.length === 1)
-        shapes.push({ shape: 'circle', x, y, r, fill: null, ink, width: thickness, dash })
-      else shapes.push({ shape: 'arc', x, y, r, from, to, ink, width: thickness, dash })
-    }
-    if (belief === LIVE) add(fill, [], 0.6 * width)
-    if (belief === SUSPECT) add(fill, [width * 0.4, width * 0.4], 1.3 * width)
+    const add = (ink: Ink, dash: readonly number[], thickness: number): void =>
+      void shapes.push({ shape: 'arc', x, y, r, from, to, ink, width: thickness, dash })
+    if (belief === LIVE) add(fill, [], 0.5 * width)
+    if (belief === SUSPECT) add(fill, radius < MIN_DASHED_RADIUS ? [] : [2, 2], width)
     if (isSolid) add(fill, [], 1.3 * width)
-    if (belief === REMOVED) add('paper', [], 1.3 * width - 2.5)
+    if (belief === REMOVED) add('paper', [], 0.4 * width)
     if (belief === UNKNOWN) add('bodyEdge', [1.5, 3], 1.5)
   }
-  if (radius < MIN_DASHED_RADIUS) shapes.push(disc({ x, y }, 1.1 * radius, 'paper', null))
 }

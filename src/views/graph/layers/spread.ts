@@ -5,9 +5,10 @@ import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { REMOVED } from '../../../sim/core/members/belief.ts'
 import { type Curve, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
-import { createPen, textWidth } from '../../../ui/draw/pen.ts'
+import { textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import { textTag } from '../../../ui/draw/text-box.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
@@ -108,16 +109,14 @@ function lineLabels(input: SceneInput, routes: (pairs: readonly NodePair[]) => C
   const onArrows = routes(told).map((route) => range(0, 1, 0.025).map((share) => pointOn(route, share)))
   const taken = withGap(positions, RING_REACH * radius + size)
   const shapes: Shape[] = []
-  const pen = createPen(shapes, { x: 0, y: 0 }, 1)
   const labelOne = (pairs: readonly NodePair[], text: string, ink: Ink): void => {
+    const tag = textTag({ text, size, ink }, 1, { lineHeight: 1.3 * size, padding: { x: 2, y: 0 } })
     for (const [share, pair] of cross(LABEL_SHARES, pairs)) {
-      const at = pointOn(routes([pair])[0] as Curve, share)
-      const box = boxAround(at, { width: textWidth(text, size) + 4, height: 1.3 * size })
+      const box = boxAround(pointOn(routes([pair])[0] as Curve, share), tag)
       const otherArrows = onArrows.filter((_, index) => told[index] !== pair).flat()
       if (!firstClear([box], [...taken, ...withGap(otherArrows, size / 3)])) continue
       taken.push(box)
-      pen.rect(box, { fill: 'paper' })
-      pen.text(text, at.x, at.y, { size, ink, anchor: 'middle' })
+      shapes.push(...tag.at(box))
       return
     }
   }
@@ -199,7 +198,7 @@ export function spreadLabelShapes(input: SceneInput, node: number): Shape[] | nu
 
 /** Whether a node shows its number of rounds as a small mark, because it has no room for a label. */
 export function hasRoundMark(
-  { cluster, labelSides, radius, layoutName, level }: SceneInput,
+  { cluster, labelSides, radius, layoutName, layout, level }: SceneInput,
   node: number,
 ): boolean {
   if (!cluster.spread?.round(node) || layoutName === 'age') return false
@@ -208,7 +207,9 @@ export function hasRoundMark(
   // Inside a grid, a label would cover an arrow.
   if (cluster.size > MAX_FULLY_LINKED || cluster.topology.shape === 'grid')
     return (
-      radius >= NAMED_RADIUS && level !== 'table' && (level !== 'dot' || cluster.size <= MAX_FULLY_LINKED)
+      radius >= NAMED_RADIUS &&
+      level !== 'table' &&
+      (level !== 'dot' || layout.isHoneycomb === true || cluster.size <= MAX_FULLY_LINKED)
     )
   return !labelSides[node] || (level !== 'table' && cluster.state(node) === 'paused')
 }

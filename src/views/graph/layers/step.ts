@@ -14,6 +14,7 @@ import { createPen, type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
+import { textTag } from '../../../ui/draw/text-box.ts'
 import { clearPlace } from '../card-placement.ts'
 import { distanceToBox, listBox } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
@@ -128,6 +129,9 @@ export function probeLabels(input: SceneInput): Shape[] {
     .flatMap(({ shapes }) => shapes)
 }
 
+/** A solid label would be a verdict. */
+const CALL_LABEL = { fill: 'panel', ink: 'ink', radius: 12, padding: { x: 6, y: 1 } } as const
+
 /** Labels calls. Each label keeps clear of the boxes in `texts`, and adds its own. */
 function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Box[]): PlacedLabel[] {
   const scale = labelScale(input)
@@ -135,25 +139,18 @@ function callLabels(input: SceneInput, calls: readonly LabelledCall[], texts: Bo
     const text = shortLabel ?? label
     if (!text) return []
     const route = routeBetween(input, from, to)
-    const size = { width: textWidth(text, LABEL_SIZE, true) + 12, height: LABEL_HEIGHT }
+    const tag = textTag({ text, size: LABEL_SIZE, bold: true }, scale, CALL_LABEL)
     const at = pointOn(route, shareFlown(input, route, progress) / 2)
-    return [{ text, size, at, involved: [from, to], length: distance(route[0], route[2]) }]
+    return [{ tag, at, involved: [from, to], length: distance(route[0], route[2]) }]
   })
   // The messages of one step have the same purpose, so if room is short, only the longest arrow is labelled.
-  const hasRoom =
-    labels.length <= MAX_LABELS && labels.every(({ size, length }) => length > 1.6 * scale * size.width)
-  return (hasRoom ? labels : sort(labels, ({ length }) => -length).slice(0, 1)).map(
-    ({ text, size, at, involved }) => {
-      const box = clearPlace(input, boxAround(at, scaled(size, scale)), { involved, texts })
-      texts.push(box)
-      const shapes: Shape[] = []
-      const pen = createPen(shapes, box, scale)
-      // A solid label would be a verdict.
-      pen.rect({ x: 0, y: 0, ...size }, { fill: 'panel', ink: 'ink', radius: LABEL_HEIGHT / 2 })
-      pen.text(text, size.width / 2, size.height / 2, { size: LABEL_SIZE, bold: true, anchor: 'middle' })
-      return { box, shapes }
-    },
-  )
+  const hasRoom = labels.length <= MAX_LABELS && labels.every(({ tag, length }) => length > 1.6 * tag.width)
+  const shown = hasRoom ? labels : sort(labels, ({ length }) => -length).slice(0, 1)
+  return shown.map(({ tag, at, involved }) => {
+    const box = clearPlace(input, boxAround(at, tag), { involved, texts })
+    texts.push(box)
+    return { box, shapes: tag.at(box) }
+  })
 }
 
 /** A timer that is further than this from its node, in node radii, could be taken for another node's. */

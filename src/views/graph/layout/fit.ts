@@ -6,18 +6,8 @@
 import { type Box, distance, type Point, type Size, scaled } from '../../../ui/draw/geometry.ts'
 import type { CardFormat } from '../tables/sentence-card.ts'
 import type { TableFormat } from '../tables/table.ts'
-import { ROW_PITCH } from './honeycomb.ts'
 import type { Layout } from './layout.ts'
-import {
-  ANGLES,
-  listBox,
-  OUTLINE_REACH,
-  OUTWARD_ANGLES,
-  placeLists,
-  RING_REACH,
-  squareAt,
-  tagBox,
-} from './list-placement.ts'
+import { ANGLES, listBox, OUTWARD_ANGLES, placeLists, RING_REACH, squareAt } from './list-placement.ts'
 import { NO_ZOOM, type Projection, project, projectionFor, type Viewport, zoomed } from './projection.ts'
 
 type DetailLevel = 'table' | 'card' | 'number' | 'dot'
@@ -29,8 +19,6 @@ export interface ListSizes {
   readonly table?: TableFormat
   /** The card's format, if the focus member's entry is put in words. */
   readonly card?: CardFormat
-  /** Set if the level is `number` and every entry hangs below its node, as in a honeycomb. */
-  readonly isTag?: true
   sizeOf(node: number): Size
   /** The distance from a node's centre to its list and its selection outline, in node radii. */
   readonly reach: number
@@ -60,20 +48,17 @@ export interface Geometry {
 }
 
 const MAX_DOT_RADIUS = 14
+/** Larger bodies would leave an arrow no way between them. */
+const MAX_HONEYCOMB_RADIUS = 12
 /** The smallest node radius, in pixels, at which a name inside the node is legible. */
 export const NAMED_RADIUS = 10
 const RADIUS_PER_SPACING = 0.3
-/** A honeycomb has few arrows between neighbours, so the names get that room. */
-const HONEYCOMB_RADIUS_PER_SPACING = 0.33
 /** Above this many nodes, the bodies are drawn smaller, so that they and their links can be told apart. */
 const MAX_FULL_SIZE_NODES = 128
 const SMALL_RADIUS_PER_SPACING = 0.22
 /** The scales to try for the lists, largest first. */
 const SCALES = [1, 0.9, 0.8]
-/** Tags are small, so they also grow where there is room. */
-const TAG_SCALES = [2, 1.6, 1.3, 1.15, ...SCALES]
-const MAX_TAG_GROWTH = 1.3
-/** In a presentation, so do compact tables and cards. */
+/** In a presentation, compact tables and cards also grow where there is room. */
 const PRESENTED_GROWTH = [1.3, 1.15]
 /**
  * Up to this many nodes, each list gets its own direction from its node. With more, lists would keep changing
@@ -99,6 +84,8 @@ const DISPLACED_GIVE = 0.7
 export interface FitOptions {
   /** The available levels, the most detailed first. The last is `number`. If there are none, the nodes are dots. */
   readonly lists: readonly ListSizes[]
+  /** Set if the nodes have no lists until the user zooms in. */
+  readonly needsZoom?: boolean
   /** The nodes in the order in which their lists are placed. Earlier ones get the first choice of room. */
   readonly priority: readonly number[]
   /** Whether to omit a list that has no room, instead of lowering the level of detail for all nodes. */
@@ -144,12 +131,18 @@ export function fitLayout(
   options: FitOptions,
   fixed?: Projection,
 ): Geometry {
-  if (fixed) return mostDetailed({ layout, viewport, options, fixed })
-  const whole = mostDetailed({ layout, viewport: { ...viewport, zoom: NO_ZOOM }, options, fixed: null })
+  const unzoomed = options.needsZoom ? { ...options, lists: [] } : options
+  if (fixed) return mostDetailed({ layout, viewport, options: unzoomed, fixed })
+  const whole = mostDetailed({
+    layout,
+    viewport: { ...viewport, zoom: NO_ZOOM },
+    options: unzoomed,
+    fixed: null,
+  })
   const { zoom } = viewport
   if (zoom.k === 1) return whole
   const first = whole.sizes ? options.lists.indexOf(whole.sizes) : -1
-  const lists = zoom.k >= MIN_DETAIL_ZOOM ? options.lists : options.lists.slice(first)
+  const lists = zoom.k >= MIN_DETAIL_ZOOM ? options.lists : unzoomed.lists.slice(first)
   return mostDetailed({
     layout,
     viewport,
@@ -187,8 +180,7 @@ function mostDetailed(fitting: Fitting): Geometry {
   const scales = [...new Set([textScale, Math.sqrt(textScale)])].flatMap((size) =>
     SCALES.map((scale) => scale * size),
   )
-  const scalesOf = ({ isTag, table, level }: ListSizes): number[] => {
-    if (isTag) return TAG_SCALES.filter((scale) => scale <= MAX_TAG_GROWTH * textScale)
+  const scalesOf = ({ table, level }: ListSizes): number[] => {
     if (!placesOneByOne(layout)) return [smallText]
     const growth = (table?.isCompact || level === 'card') && textScale > 1 ? PRESENTED_GROWTH : []
     return [...growth.map((factor) => factor * textScale), ...scales]
@@ -205,12 +197,13 @@ function mostDetailed(fitting: Fitting): Geometry {
       if (scale < sizes.minScale && placesOneByOne(layout)) continue
       // Lists only take room from the nodes, so skip the work if the nodes are too close even without them.
       if (dots.spacing < DISPLACED_GIVE * scale * sizes.minSpacing) continue
-      const geometry = sizes.isTag
-        ? withTags(fitting, sizes, scale)
-        : withLists(fitting, plain, sizes, scale, false)
+      const geometry = withLists(fitting, plain, sizes, scale, false)
       if (geometry) return geometry
     }
-  const mayOmit = options.omits || (fixed !== null && !numbers.isTag && dots.radius >= NAMED_RADIUS)
+  const isRoomy = layout.isHoneycomb
+    ? dots.spacing >= 1.2 * textScale * numbers.sizeOf(0).width
+    : dots.radius >= NAMED_RADIUS
+  const mayOmit = options.omits || (fixed !== null && isRoomy)
   return (mayOmit && withLists(fitting, plain, numbers, smallText, true)) || dots
 }
 
@@ -247,9 +240,8 @@ function geometryOf(
   const level = sizes?.level ?? 'dot'
   const spacing = layout.spacing * Math.min(projection.scale.x, projection.scale.y)
   const isSmall = layout.positions.length > MAX_FULL_SIZE_NODES
-  const fullShare = layout.isHoneycomb ? HONEYCOMB_RADIUS_PER_SPACING : RADIUS_PER_SPACING
-  const share = isSmall ? SMALL_RADIUS_PER_SPACING : fullShare
-  const largest = sizes?.maxRadius ?? MAX_DOT_RADIUS
+  const share = isSmall ? SMALL_RADIUS_PER_SPACING : RADIUS_PER_SPACING
+  const largest = sizes?.maxRadius ?? (layout.isHoneycomb ? MAX_HONEYCOMB_RADIUS : MAX_DOT_RADIUS)
   const radius = Math.min(largest * scale, share * spacing)
   const positions = layout.positions.map((point) => project(projection, point))
   return { level, sizes, scale, radius, positions, labelSides: [], projection, spacing }
@@ -334,18 +326,6 @@ function withLists(
       reversed,
     )
   )
-}
-
-/** Hangs a tag below each node of a honeycomb. Returns null if the rows or the columns are too close for that. */
-function withTags({ layout, viewport, fixed }: Fitting, sizes: ListSizes, scale: number): Geometry | null {
-  const radius = scale * sizes.maxRadius
-  const tag = tagBox(ORIGIN, scaled(sizes.sizeOf(0), scale), radius)
-  const extent = union(squareAt(ORIGIN, OUTLINE_REACH * radius), tag)
-  // The fit has room for every node, so none has to be stopped at the edge.
-  const { confine: _, ...projection } = fixed ?? projectionFor(layout, viewport, extent)
-  const { x, y } = projection.scale
-  if (x < tag.width || ROW_PITCH * y < tag.y + tag.height + radius) return null
-  return { ...geometryOf(layout, projection, sizes, scale), labelSides: layout.positions.map(() => DOWN) }
 }
 
 const ORIGIN: Point = { x: 0, y: 0 }

@@ -1,13 +1,10 @@
-/**
- * The shape of a large mesh: a disc of staggered rows. However it is stretched, each node has a gap below it for a
- * label.
- */
+/** The shape of a large mesh: a disc of staggered rows. */
 import { cross, max, range, sort } from 'd3'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import { MAX_FULLY_LINKED } from './links.ts'
 
-export const ROW_PITCH = Math.sqrt(3) / 2
+const ROW_PITCH = Math.sqrt(3) / 2
 /** The disc is this much wider than tall, because most stages are. */
 const ASPECT = 1.3
 /** How far beside the disc a failed node stands, in layout units. */

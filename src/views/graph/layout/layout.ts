@@ -29,7 +29,7 @@ export interface Layout {
   readonly outliers?: ReadonlySet<number>
   /** Set if the homes lie on a ring, which leaves room for each node's list inside or outside it. */
   readonly isRing?: boolean
-  /** Set if the homes lie in staggered rows, which leave room for a label below each node. */
+  /** Set if the homes lie in staggered rows. */
   readonly isHoneycomb?: boolean
   /**
    * The position that each node must reach as an outlier. The fit reserves room there, so a failure needs no

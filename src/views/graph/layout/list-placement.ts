@@ -43,11 +43,6 @@ export function listBox(
   return boxAround(moved(position, labelSide, far), size)
 }
 
-/** Returns the box of a tag, which hangs below a node's ring. */
-export function tagBox({ x, y }: Point, { width, height }: Size, radius: number): Box {
-  return { x: x - width / 2, y: y + RING_REACH * radius, width, height }
-}
-
 /** Returns the rotations to try, as fractions of a full turn, if a box has no room in its preferred direction. */
 const anglesUpTo = (limit: number, step: number): number[] =>
   range(0, limit + step, step).flatMap((turns) => (turns === 0 ? 0 : [turns, -turns]))

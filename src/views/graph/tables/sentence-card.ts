@@ -1,8 +1,8 @@
 /** Draws the card that stands in for a node's table. Lengths are in pixels at scale 1. */
 import type { Wording } from '../../../locales/en/sentences.ts'
 import { lookOf } from '../../../model/belief-look.ts'
+import type { Sentence } from '../../../model/cards/sentence.ts'
 import type { TableParts } from '../../../model/lists/member-lists.ts'
-import type { Sentence } from '../../../model/presenters/sentence.ts'
 import { isSuspectedOrFailed } from '../../../sim/core/members/belief.ts'
 import type { Size } from '../../../ui/draw/geometry.ts'
 import type { Pen, TextStyle } from '../../../ui/draw/pen.ts'
@@ -18,32 +18,32 @@ export const FULL_CARD: CardFormat = { width: 132, height: 36, textSize: 13 }
 export const SHORT_CARD: CardFormat = { width: 66, height: 32, textSize: 11 }
 
 const BAR_HEIGHT = 3
-/** Rather than drop words, a line shrinks to this share of its size. */
-const MIN_SHRINK = 0.85
 
 /** Draws the belief, its evidence below it, and a bar for its timer. */
 export function drawSentence(pen: Pen, card: CardFormat, sentence: Sentence, isShaded: boolean): void {
-  const { row, claim, evidence, isWrong } = sentence
+  const { belief, left, claim, evidence, isWrong } = sentence
   const { width, height, textSize } = card
-  const maxWidth = 0.94 * width
+  const maxWidth = 0.97 * width
+  // All cards in a picture are equally brief. A card that is drawn smaller cannot shrink its text as much.
+  const sentenceIndex = pen.scale < 1 ? -2 : 0
   const write = (wording: Wording, y: number, style: Partial<TextStyle>): void => {
-    const fitting = wording.find((text) => pen.measure(text, MIN_SHRINK * textSize, style.bold) <= maxWidth)
-    const text = fitting ?? wording.at(-1) ?? ''
+    const text = wording.at(card === SHORT_CARD ? -1 : sentenceIndex) ?? wording[0] ?? ''
     pen.text(text, width / 2, y, { size: textSize, anchor: 'middle', maxWidth, ...style })
   }
   const lineHeight = (height - BAR_HEIGHT) / 2
   const claimHeight = evidence.length > 0 ? lineHeight + 0.5 : height
-  const look = lookOf(row.belief, isWrong)
-  if (isSuspectedOrFailed(row.belief)) {
-    const label = { belief: row.belief, texts: [''], wrongTexts: isWrong ? [''] : undefined }
+  const look = lookOf(belief, isWrong)
+  if (isSuspectedOrFailed(belief)) {
+    const label = { belief, texts: [''], wrongTexts: isWrong ? [''] : undefined }
     drawBeliefLabel(pen, { x: 0, y: 0, width, height: claimHeight }, label, textSize)
   }
   write(claim, claimHeight / 2 + 0.5, { ink: look.text, bold: look.isBold || sentence.isOwn })
-  const plainInk = isShaded ? 'follow' : 'soft'
-  const y = 1.5 * lineHeight + (row.left === null ? BAR_HEIGHT / 2 : -0.5)
+  const unshadedInk = sentence.isOwn ? 'ink' : 'soft'
+  const plainInk = isShaded ? 'follow' : unshadedInk
+  const y = 1.5 * lineHeight + (left === null ? BAR_HEIGHT / 2 : -0.5)
   write(evidence, y, { ink: look.tone === 'wrong verdict' ? look.fill : plainInk })
-  if (row.left !== null)
-    drawTimeLeft(pen, { x: 2, y: height - BAR_HEIGHT, width: width - 4, height: BAR_HEIGHT }, row)
+  if (left !== null)
+    drawTimeLeft(pen, { x: 2, y: height - BAR_HEIGHT, width: width - 4, height: BAR_HEIGHT }, sentence)
 }
 
 /** Draws a node's data table as two lines. The second has the main values and is bold. */

@@ -1,0 +1,188 @@
+/** Words the cards of a crowd: one for what has really happened, and one for each group of nodes that agree. */
+import { extent, greatest, least, rollup } from 'd3'
+import type { Messages } from '../../locales/index.ts'
+import { perObject } from '../../sim/core/per-object.ts'
+import type { Ink } from '../../ui/draw/shape.ts'
+import { type Cluster, isDown, perMoment } from '../cluster.ts'
+import type { EntrySummary, MemberLists } from '../lists/member-lists.ts'
+import { runningLines } from './sentence.ts'
+import { groupsOf, type Stance, type StanceKind } from './stance.ts'
+
+export interface GroupCard {
+  readonly kind: 'fact' | StanceKind
+  readonly claim: string
+  /** Further lines, the most important first. */
+  readonly details: readonly string[]
+  /** The card where it has only a line or two. */
+  readonly brief: string
+  /** What the mark on the group's bodies means. */
+  readonly key?: string
+  readonly ink: Ink
+  /** Empty for the fact. */
+  readonly stances: readonly Stance[]
+}
+
+interface Group {
+  readonly cluster: Cluster
+  readonly lists: MemberLists
+  readonly stances: readonly Stance[]
+  readonly t: Messages
+}
+
+const MAX_NODES_WITH_CARDS = 24
+
+/** Whether the cluster has a card for each group of nodes that agree, and none for a node. */
+export function isCrowd({
+  size,
+  detectsFailures,
+  hasRounds,
+  spread,
+}: Pick<Cluster, 'size' | 'detectsFailures' | 'hasRounds' | 'spread'>): boolean {
+  return size > MAX_NODES_WITH_CARDS && detectsFailures && hasRounds && !spread
+}
+
+const cardsIn = perObject((t: Messages) =>
+  perMoment((cluster): readonly GroupCard[] => {
+    const lists = cluster.focusEntries
+    if (!lists) return []
+    const groups = [...groupsOf(cluster)].map(([kind, stances]): GroupCard => {
+      const group = { cluster, lists, stances, t }
+      const claim = claimOf(kind, group)
+      const details = DETAILS[kind](group)
+      const isWrong = kind === 'failed' && stances.every((stance) => stance.isWrong)
+      const brief = cluster.isAboutSides ? claim : [claim, ...details.slice(0, 1)].join(' · ')
+      return {
+        kind,
+        stances,
+        claim,
+        details,
+        brief,
+        key: keyOf(kind, group),
+        ink: isWrong ? 'alarmText' : 'ink',
+      }
+    })
+    const fact = factOf(cluster, t)
+    return [
+      { ...fact, kind: 'fact', stances: [], brief: [fact.claim, ...fact.details].join(' '), ink: 'ink' },
+      ...groups,
+    ]
+  }),
+)
+
+export function groupCardsOf(cluster: Cluster, t: Messages): readonly GroupCard[] {
+  return cardsIn(t)(cluster)
+}
+
+function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'details'> {
+  const { groups: words } = t.sentences
+  const {
+    focus,
+    network: { sides },
+  } = cluster
+  if (!cluster.observes(focus)) return { claim: `${cluster.name(focus)} ${cluster.note(focus)}`, details: [] }
+  const present = sides ? cluster.order.filter((node) => !isDown(cluster, node)) : []
+  if (cluster.isAboutSides) {
+    const sizes = rollup(
+      present,
+      ({ length }) => length,
+      (node) => sides?.[node],
+    )
+    return { claim: words.split, details: [words.sides([...sizes.values()])] }
+  }
+  const { claim, evidence } = runningLines(cluster, t)
+  const beyond = present.filter((node) => sides?.[node] !== sides?.[focus]).length
+  const [detail = beyond > 0 && words.cutOffFrom(beyond)] = evidence
+  return { claim: claim[0] as string, details: detail ? [detail] : [] }
+}
+
+function claimOf(kind: StanceKind, { cluster, stances, t }: Group): string {
+  const { groups: words } = t.sentences
+  const side = stances.some(({ isPartial }) => isPartial) ? words.partOfOtherSide : words.otherSide
+  const name = cluster.isAboutSides ? side : cluster.name(cluster.focus)
+  const isUndetected = kind === 'alive' && isDown(cluster, cluster.focus)
+  return words[isUndetected ? 'stillAlive' : kind](stances.length, name)
+}
+
+function keyOf(kind: StanceKind, { cluster, stances, t }: Group): string | undefined {
+  const { keys } = t.sentences.groups
+  if (kind === 'failed') return keys.filled
+  if (stances.some(({ node }) => cluster.metric.shade(node) > 0)) return keys.shade
+  return stances.some(({ left }) => left !== null) ? keys.timer : undefined
+}
+
+const DETAILS: Readonly<Record<StanceKind, (group: Group) => string[]>> = {
+  alive(group) {
+    const { cluster, lists, stances, t } = group
+    const { groups: words } = t.sentences
+    if (!cluster.isFocusInTrouble) {
+      if (!lists.drains) return []
+      const [low = 0, high = 0] = extent(stances, ({ node, member }) => lists.stamp(node, member))
+      return [words.holds(lists.headings.value, lists.stampText(low), lists.stampText(high))]
+    }
+    // Elsewhere a timer ends in a suspicion, or only a few nodes have one.
+    const waits = lists.drains ? [...describeTimers(group), ...describePhi(group)] : []
+    const isUnaware = cluster.isAboutSides || !cluster.observes(cluster.focus)
+    return waits.length === 0 && isUnaware ? [words.unaware] : waits
+  },
+
+  suspect(group) {
+    if (group.cluster.isAboutSides) return [...describeMistake(group), ...describeTimers(group)]
+    const informants = summariesOf(group).map(({ informant }) => informant)
+    const probed = informants.filter((informant) => informant === null).length
+    const isKnown = informants.length > 0 && !informants.includes(undefined)
+    const causes = isKnown ? [group.t.sentences.groups.causes(probed, informants.length - probed)] : []
+    return [...causes, ...describeTimers(group)]
+  },
+
+  failed(group) {
+    const { lists, stances, t } = group
+    if (stances.every(({ isWrong }) => isWrong)) return describeMistake(group)
+    const beliefs = [...new Set(stances.map(({ belief }) => belief))].sort()
+    return [t.sentences.groups.states(beliefs.map(lists.stateText))]
+  },
+
+  unknown: () => [],
+}
+
+/** A large cluster's samples hold no reasons. */
+function summariesOf({ cluster: { lists, isAboutSides }, stances }: Group): EntrySummary[] {
+  return lists
+    ? stances.map(({ node, member }) => lists.summary(node, lists.row(node, member), !isAboutSides))
+    : []
+}
+
+function describeTimers({ cluster, lists, stances, t }: Group): string[] {
+  // A large cluster's timers are all equally long, which saves reading thousands of rows.
+  const leftOf = ({ left }: Stance): number => left ?? 0
+  const read = cluster.hasAllPairs
+    ? stances
+    : ([least(stances, leftOf), greatest(stances, leftOf)] as Stance[])
+  const [lowMs, highMs] = extent(read, ({ node, member }) => lists.row(node, member).leftMs)
+  if (lowMs === undefined) return []
+  const { firstTimeout, giveUp } = t.sentences.groups
+  return [cluster.isAboutSides ? firstTimeout(lowMs) : giveUp(lowMs, highMs)]
+}
+
+function describePhi(group: Group): string[] {
+  const { format, sentences } = group.t
+  const values = summariesOf(group).flatMap(({ phi }) => phi ?? [])
+  const rising = values.filter(({ isDue }) => !isDue)
+  const [low, high] = extent(rising, ({ value }) => value)
+  const lines = low === undefined ? [] : [sentences.groups.phi(format.tenths(low), format.tenths(high))]
+  return rising.length < values.length
+    ? [...lines, sentences.groups.due(values.length - rising.length)]
+    : lines
+}
+
+/** Gives a reason only if it holds for the whole group. */
+function describeMistake(group: Group): string[] {
+  const { cluster, stances, t } = group
+  const truths = stances.map(({ node, member, belief }) => cluster.checkVerdict(node, member, belief))
+  if (truths.includes(null)) return []
+  const summaries = truths.includes('running') ? summariesOf(group) : []
+  const [reason, other] = new Set(
+    truths.map((truth, index) => (truth === 'running' && summaries[index]?.misledBy) || truth),
+  )
+  const state = cluster.observes(cluster.focus) ? 'running' : 'paused'
+  return t.sentences.wrong[reason && !other ? reason : state].slice(0, 1)
+}

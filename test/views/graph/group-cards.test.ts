@@ -1,0 +1,202 @@
+/** The cards of a crowd: what they count, what they say, and where they stand. */
+import { cross, range } from 'd3'
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { en } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
+import { detectsFailures } from '../../../src/sim/core/protocol.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
+import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
+import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
+import { squareAt } from '../../../src/views/graph/layout/list-placement.ts'
+import { wholePicture } from '../../../src/views/graph/scene.ts'
+import { slowShare, slowTest, someOf } from '../../support/cases.ts'
+import { drawGraph, groupCardsIn, labelsAt, labelsOf, SCREENS, textsOf } from '../../support/graph.ts'
+import { invariant } from '../../support/invariant.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const PARAMS = { exchange: 'push-pull', tFailMs: 3000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+const KILL = { at: 80, kind: 'kill', node: 3 }
+const SPLIT = { at: 80, kind: 'partition', members: '0-15' }
+const SWIM = { protocol: 'swim', params: { roundMs: 250, acquainted: true } }
+
+async function openAt(tick, raw = {}) {
+  const run = openLocalRun(scenarioOf({ nodes: 32, seed: 7, params: PARAMS, ...raw }))
+  await drawAt(run, tick)
+  return run
+}
+
+const groupsIn = ({ scene }) => scene.groups.filter(({ kind }) => kind === 'group-card')
+
+/** The verb of each belief's card, the worst first. */
+const VERBS = {
+  dead: 'presume',
+  stale: 'presume',
+  removed: 'presume',
+  suspect: 'suspect',
+  live: 'think',
+  unknown: 'no entry',
+}
+
+invariant(
+  'the cards count the beliefs in frame()',
+  slowShare(400),
+  {
+    protocols: LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name),
+    nodes: { min: 25, max: 32 },
+    rounds: { min: 4, max: 24 },
+  },
+  async ({ scenario, rounds }, rng) => {
+    const run = openLocalRun(scenario)
+    run.viewState.set({ arrange: rng(() => fc.constantFrom('links', 'age')) })
+    const lastTick = rounds * scenario.params.ticksPerRound
+    for (const tick of [lastTick, rng(() => fc.nat(lastTick))]) {
+      await drawAt(run, tick)
+      const picture = await drawGraph(run)
+      const { focus, network, order } = picture.input.cluster
+      const { up, frozen } = run.frame
+      const { beliefs } = toPlainFrame(run.frameAtCursor())
+      const [fact, ...claims] = groupsIn(picture).map(({ label }) => label)
+      const isSplit = fact.includes('split')
+      const expected = {}
+      for (const node of order.filter((node) => up[node] && !frozen[node] && (isSplit || node !== focus))) {
+        const members = isSplit
+          ? order.filter((other) => up[other] && network.sides[other] !== network.sides[node])
+          : [focus]
+        const worst = Object.keys(VERBS).find((belief) =>
+          members.some((one) => beliefs[node][one] === belief),
+        )
+        expected[VERBS[worst]] = (expected[VERBS[worst]] ?? 0) + 1
+      }
+      const said = claims.map((claim) => [
+        /presume|suspect|think|no entry/.exec(claim)[0],
+        Number.parseInt(claim, 10),
+      ])
+      expect(Object.fromEntries(said)).toEqual(expected)
+      for (const claim of claims) expect(claim).toContain(isSplit ? 'the other side' : `n${focus}`)
+    }
+  },
+)
+
+const SCENES = [
+  [
+    'all is well',
+    80,
+    {},
+    [/^n0 is running$/, /^31 nodes think n0 is alive holding its timestamp [\d.]+ to 1\.75/],
+  ],
+  [
+    'a crash is undetected',
+    130,
+    { actions: [KILL] },
+    [/^n3 killed/, /^31 nodes still think n3 is alive giving up in 1\.5 s ring/],
+  ],
+  [
+    'it is detected',
+    210,
+    { actions: [KILL] },
+    [/^n3 killed/, /^31 nodes presume n3 dead its entry is stale/],
+  ],
+  [
+    'a pause is too long',
+    210,
+    { actions: [{ ...KILL, kind: 'freeze' }] },
+    [/^n3 paused/, /^31 .* wrong: only paused/],
+  ],
+  [
+    'the timeout is too short',
+    130,
+    { params: { ...PARAMS, tFailMs: 1000 } },
+    [/is running, but \d+ nodes? presumes? it dead$/, /alive giving up in/, /dead wrong: no update in time/],
+  ],
+  [
+    'a partition is undetected',
+    100,
+    { actions: [SPLIT] },
+    [/into 16 \+ 16 nodes/, /^32 nodes think the other side is alive first timeout/],
+  ],
+  [
+    'it is detected on both sides',
+    210,
+    { actions: [SPLIT] },
+    [/split/, /^32 nodes presume the other side dead wrong: only cut off/],
+  ],
+  [
+    'SWIM has begun to detect one',
+    200,
+    { ...SWIM, actions: [SPLIT] },
+    [/split/, /^32 nodes suspect part of the other side/],
+  ],
+]
+
+test.each(SCENES)('the cards say what is so when %s, also in an export', async (_, tick, raw, cards) => {
+  const picture = await drawGraph(await openAt(tick, raw))
+  expect(groupCardsIn(picture)).toEqual(cards.map((card) => expect.stringMatching(card)))
+  const exported = textsOf(wholePicture(picture.input)).join(' ')
+  for (const { label } of groupsIn(picture)) expect(exported).toContain(label)
+})
+
+const STAGES = [
+  ...Object.values(SCREENS),
+  { area: { width: 470, height: 185 } }, // Half of a comparison
+  { area: { width: 1100, height: 455 }, textScale: 4 / 3 }, // Presented at 1280×720
+]
+
+test.each(someOf(SCENES, 1))('the cards are legible and cover nothing when %s', async (_, tick, raw) => {
+  const run = await openAt(tick, raw)
+  for (const [stage, t] of cross(STAGES, [en, zh])) {
+    const { input, scene } = await drawGraph(run, stage, t)
+    const labels = scene.groups
+      .filter(({ kind }) => ['group-card', 'graph-note'].includes(kind))
+      .flatMap(({ shapes }) => labelsOf(shapes))
+    const taken = input.positions.map((at) => squareAt(at, input.radius))
+    expect(labels.length).toBeGreaterThan(1)
+    for (const label of labels) {
+      const box = boxOfLabel(label)
+      expect(label.size, label.text).toBeGreaterThan(9.99)
+      expect(encloses({ x: 0, y: 0, ...stage.area }, box), label.text).toBe(true)
+      expect(
+        taken.filter((other) => overlaps(box, other)),
+        label.text,
+      ).toEqual([])
+      taken.push(box)
+    }
+  }
+})
+
+slowTest(
+  'a suspicion spreads over the bodies, which differ without colour, while the cards hold still',
+  async () => {
+    const run = await openAt(80, { ...SWIM, nodes: 64, actions: [KILL] })
+    const [counts, places] = [new Set(), new Set()]
+    for (const tick of range(90, 260, 10)) {
+      await drawAt(run, tick)
+      const picture = await drawGraph(run)
+      const suspects = toPlainFrame(run.frame).beliefs.filter((row) => row[3] === 'suspect').length
+      expect(
+        picture.scene.shapes.filter(({ shape, dash }) => shape === 'circle' && dash.length > 0),
+      ).toHaveLength(suspects)
+      counts.add(suspects)
+      for (const {
+        label,
+        shapes: [frame],
+      } of groupsIn(picture))
+        places.add([/killed|think|suspect/.exec(label), frame.x, frame.y].join())
+    }
+    expect(counts.size).toBeGreaterThan(4)
+    expect([...places].map((place) => place.split(',')[0])).toEqual(['killed', 'think', 'suspect'])
+  },
+)
+
+test('pointing and zooming give a node’s own numbers', async () => {
+  const run = await openAt(80)
+  const picture = await drawGraph(run)
+  const stamp = (run.frame.stamps[15 * 32] / 1000).toFixed(2)
+  expect(textsOf(labelsAt(picture, 15))).toEqual(['n15'])
+  expect(picture.input.cluster.describe(15)).toContain(`timestamp ${stamp}`)
+  const { x, y } = picture.input.positions[15]
+  const zoomed = await drawGraph(run, { zoom: { k: 2, x: -x, y: -y } })
+  expect(textsOf(labelsAt(zoomed, 15)).join()).toContain(stamp)
+})
