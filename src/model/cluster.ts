@@ -49,8 +49,11 @@ export interface Cluster extends Capabilities {
    * is split. Cards then say what a node waits for, and no node is shaded.
    */
   readonly isFocusInTrouble: boolean
-  /** Set if the topic is a partition. Each node then speaks of the other side, and not of the focus member. */
-  readonly isAboutSides?: boolean
+  /**
+   * Each node's side, if the topic is a partition, or the split that one has left behind. A node then speaks of the
+   * other side, and not of the focus member.
+   */
+  readonly topicSides?: ArrayLike<number>
   /** Set on the first screen, where nothing is emphasised because the user has done nothing yet. */
   readonly isUntouched?: boolean
   readonly selected: number | null
@@ -246,7 +249,7 @@ export function concernsTopic(
 ): boolean {
   const { focus, network } = cluster
   if (!cluster.isFocusInTrouble || cluster.motion !== 'still' || cluster.spread) return true
-  if (cluster.isAboutSides) return network.sides?.[from] !== network.sides?.[to]
+  if (cluster.topicSides) return network.sides === null || network.sides[from] !== network.sides[to]
   return from === focus || to === focus || hasUpdated?.() === true
 }
 

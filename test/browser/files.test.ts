@@ -145,7 +145,7 @@ test('an unfinished sweep of 1.2.0 continues with its runs, which gain the newer
   page,
 }) => {
   const results = readFileSync(inProject('test/support/unfinished-sweep-1.2.0.jsonl'), 'utf8')
-  const notice = page.getByText('“First detected” is now called “First suspected or given up”')
+  const notice = page.getByText('“First detected” is now called “First suspected or presumed dead”')
   await openPage(page)
   await drop(page, results)
   await expect(notice).toBeVisible()

@@ -103,6 +103,7 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
     /** The second line of a wrong verdict, by what misled the node. */
     wrong: {
       running: wording('wrong: it is running', 'wrong'),
+      allRunning: wording('wrong: still running', 'wrong'),
       paused: wording('wrong: only paused', 'wrong'),
       cutOff: wording('wrong: only cut off', 'wrong'),
       back: wording('wrong: it is back', 'wrong'),
@@ -139,14 +140,18 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
       failed: (count: number, name: string): string => `${nodesThat(count, 'presume')} ${name} dead`,
       unknown: (count: number, name: string): string =>
         `${nodes(count)} ${plural(count, 'has', 'have')} no entry for ${name}`,
+      removed: (count: number, name: string): string =>
+        `${nodes(count)} ${plural(count, 'has', 'have')} removed ${name}`,
+      onlyAt: (fact: string, count: number): string => `${fact} at ${nodes(count)}`,
       otherSide: 'the other side',
       partOfOtherSide: 'part of the other side',
       split: 'The network is split into',
+      stillSplit: 'The cluster is still split into',
       cutOffFrom: (count: number): string => `but is cut off from ${nodes(count)}`,
-      sides: (sizes: readonly number[]): string => `${sizes.map(number).join(' + ')} nodes`,
+      sides: (sizes: readonly number[]): string => `${sizes.map(number).join(' + ')} running nodes`,
       holds: (kind: string, low: string, high: string): string => `holding its ${kind} ${span(low, high)}`,
-      giveUp: (lowMs: number, highMs: number): string =>
-        `giving up in ${span(countdown(lowMs), countdown(highMs))}`,
+      timeLeft: (lowMs: number, highMs: number): string =>
+        `${span(countdown(lowMs), countdown(highMs))} left to hear from it`,
       firstTimeout: (leftMs: number): string => `first timeout in ${countdown(leftMs)}`,
       phi: (low: string, high: string): string => `suspicion φ ${span(low, high)}`,
       due: (count: number): string => `${nodes(count)} ${plural(count, 'is', 'are')} about to give up`,
@@ -158,12 +163,12 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
         ]
           .filter(Boolean)
           .join('; '),
-      states: (states: readonly string[]): string => `its entry is ${states.join(' or ')}`,
+      states: (states: readonly string[]): string => `listed as ${states.join(' or ')}`,
       /** What the marks on the bodies mean. */
       keys: {
-        timer: 'ring: how much time is left',
+        timer: 'arc around a node: its time left',
         shade: 'the more purple, the newer',
-        filled: 'filled: an accuser, not a dead node',
+        filled: 'filled: has given up, but is running',
       },
     },
   }

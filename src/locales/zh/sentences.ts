@@ -63,6 +63,7 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
 
     wrong: {
       running: ['误报：它仍在运行', '误报'],
+      allRunning: ['误报：对方仍在运行', '误报'],
       paused: ['误报：它只是暂停', '误报'],
       cutOff: ['误报：只是被隔离', '误报'],
       back: ['有误：它已恢复', '有误'],
@@ -94,13 +95,16 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
       suspect: (count, name) => withSpaces`${nodes(count)}怀疑${name}`,
       failed: (count, name) => withSpaces`${nodes(count)}推定${name}已失效`,
       unknown: (count, name) => withSpaces`${nodes(count)}没有${name}的条目`,
+      removed: (count, name) => `${nodes(count)}已移除 ${name}`,
+      onlyAt: (fact, count) => `其中 ${number(count)} 个：${fact}`,
       otherSide: '另一侧',
       partOfOtherSide: '另一侧部分节点',
       split: '网络被分成',
+      stillSplit: '集群仍分成',
       cutOffFrom: (count) => `但与 ${nodes(count)}不连通`,
-      sides: (sizes) => `${sizes.map(number).join(' + ')} 个节点`,
+      sides: (sizes) => `${sizes.map(number).join(' + ')} 个运行中的节点`,
       holds: (kind, low, high) => `记录的${kind}为 ${span(low, high)}`,
-      giveUp: (lowMs, highMs) => `${span(countdown(lowMs), countdown(highMs))}后放弃`,
+      timeLeft: (lowMs, highMs) => `还会等它 ${span(countdown(lowMs), countdown(highMs))}`,
       firstTimeout: (leftMs) => `最早 ${countdown(leftMs)}后超时`,
       phi: (low, high) => `怀疑度 φ ${span(low, high)}`,
       due: (count) => `${nodes(count)}即将放弃`,
@@ -110,7 +114,7 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
           .filter(Boolean)
           .join('，'),
       states: (states) => withSpaces`标记为${states.join('或')}`,
-      keys: { timer: '圆环表示剩余时间', shade: '紫色越浓越新', filled: '实心的是判定者，并未宕机' },
+      keys: { timer: '节点外的圆弧表示剩余时间', shade: '紫色越浓越新', filled: '实心的是判定者，并未宕机' },
     },
   }
 }

@@ -41,6 +41,18 @@ export function hasPartitionEnded({ schedule, frame: { tick } }: Run): boolean {
   return latest?.fault.kind === 'partition' && latest.until <= tick
 }
 
+/** Returns the sides of the last partition, if it has healed but no node lists a member of another side as alive. */
+export function sidesStillApart(run: Run): Int32Array | null {
+  const { nodes, beliefs, up } = run.frame
+  const sides = hasPartitionEnded(run) ? lastHealing(run)?.sides : undefined
+  if (!sides) return null
+  const hasMet = beliefs.some((belief, pair) => {
+    const member = pair % nodes
+    return belief === LIVE && up[member] === 1 && sides[member] !== sides[Math.floor(pair / nodes)]
+  })
+  return hasMet ? null : sides
+}
+
 /** Covers the time from the end of the last partition until just after its sides have met; otherwise null. */
 export function readHealing(run: Run): Sides | null {
   const { frame, trace } = run

@@ -1,6 +1,7 @@
 /** Words the cards of a crowd: one for what has really happened, and one for each group of nodes that agree. */
 import { extent, greatest, least, rollup } from 'd3'
 import type { Messages } from '../../locales/index.ts'
+import { REMOVED } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import type { Ink } from '../../ui/draw/shape.ts'
 import { type Cluster, isDown, perMoment } from '../cluster.ts'
@@ -50,7 +51,7 @@ const cardsIn = perObject((t: Messages) =>
       const claim = claimOf(kind, group)
       const details = DETAILS[kind](group)
       const isWrong = kind === 'failed' && stances.every((stance) => stance.isWrong)
-      const brief = cluster.isAboutSides ? claim : [claim, ...details.slice(0, 1)].join(' · ')
+      const brief = cluster.topicSides ? claim : [claim, ...details.slice(0, 1)].join(' · ')
       return {
         kind,
         stances,
@@ -75,19 +76,20 @@ export function groupCardsOf(cluster: Cluster, t: Messages): readonly GroupCard[
 
 function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'details'> {
   const { groups: words } = t.sentences
-  const {
-    focus,
-    network: { sides },
-  } = cluster
+  const { focus, network } = cluster
+  const sides = cluster.topicSides ?? network.sides
   if (!cluster.observes(focus)) return { claim: `${cluster.name(focus)} ${cluster.note(focus)}`, details: [] }
   const present = sides ? cluster.order.filter((node) => !isDown(cluster, node)) : []
-  if (cluster.isAboutSides) {
+  if (cluster.topicSides) {
     const sizes = rollup(
       present,
-      ({ length }) => length,
+      (side) => side.filter(cluster.observes).length,
       (node) => sides?.[node],
     )
-    return { claim: words.split, details: [words.sides([...sizes.values()])] }
+    return {
+      claim: network.sides ? words.split : words.stillSplit,
+      details: [words.sides([...sizes.values()])],
+    }
   }
   const { claim, evidence } = runningLines(cluster, t)
   const beyond = present.filter((node) => sides?.[node] !== sides?.[focus]).length
@@ -98,7 +100,9 @@ function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'detai
 function claimOf(kind: StanceKind, { cluster, stances, t }: Group): string {
   const { groups: words } = t.sentences
   const side = stances.some(({ isPartial }) => isPartial) ? words.partOfOtherSide : words.otherSide
-  const name = cluster.isAboutSides ? side : cluster.name(cluster.focus)
+  const name = cluster.topicSides ? side : cluster.name(cluster.focus)
+  if (cluster.state(cluster.focus) === 'left' && stances.every(({ belief }) => belief === REMOVED))
+    return words.removed(stances.length, name)
   const isUndetected = kind === 'alive' && isDown(cluster, cluster.focus)
   return words[isUndetected ? 'stillAlive' : kind](stances.length, name)
 }
@@ -119,14 +123,13 @@ const DETAILS: Readonly<Record<StanceKind, (group: Group) => string[]>> = {
       const [low = 0, high = 0] = extent(stances, ({ node, member }) => lists.stamp(node, member))
       return [words.holds(lists.headings.value, lists.stampText(low), lists.stampText(high))]
     }
-    // Elsewhere a timer ends in a suspicion, or only a few nodes have one.
-    const waits = lists.drains ? [...describeTimers(group), ...describePhi(group)] : []
-    const isUnaware = cluster.isAboutSides || !cluster.observes(cluster.focus)
+    const waits = [...describeTimers(group), ...describePhi(group)]
+    const isUnaware = cluster.topicSides || !cluster.observes(cluster.focus)
     return waits.length === 0 && isUnaware ? [words.unaware] : waits
   },
 
   suspect(group) {
-    if (group.cluster.isAboutSides) return [...describeMistake(group), ...describeTimers(group)]
+    if (group.cluster.topicSides) return [...describeMistake(group), ...describeTimers(group)]
     const informants = summariesOf(group).map(({ informant }) => informant)
     const probed = informants.filter((informant) => informant === null).length
     const isKnown = informants.length > 0 && !informants.includes(undefined)
@@ -137,6 +140,9 @@ const DETAILS: Readonly<Record<StanceKind, (group: Group) => string[]>> = {
   failed(group) {
     const { lists, stances, t } = group
     if (stances.every(({ isWrong }) => isWrong)) return describeMistake(group)
+    // Without a timeout of its own, a node's verdict needs the protocol's reason.
+    const [reason] = lists.drains ? [] : (summariesOf(group)[0]?.evidence ?? [])
+    if (reason && reason !== t.sentences.presumedDead[0]) return [reason]
     const beliefs = [...new Set(stances.map(({ belief }) => belief))].sort()
     return [t.sentences.groups.states(beliefs.map(lists.stateText))]
   },
@@ -145,9 +151,9 @@ const DETAILS: Readonly<Record<StanceKind, (group: Group) => string[]>> = {
 }
 
 /** A large cluster's samples hold no reasons. */
-function summariesOf({ cluster: { lists, isAboutSides }, stances }: Group): EntrySummary[] {
+function summariesOf({ cluster: { lists, topicSides }, stances }: Group): EntrySummary[] {
   return lists
-    ? stances.map(({ node, member }) => lists.summary(node, lists.row(node, member), !isAboutSides))
+    ? stances.map(({ node, member }) => lists.summary(node, lists.row(node, member), !topicSides))
     : []
 }
 
@@ -159,19 +165,24 @@ function describeTimers({ cluster, lists, stances, t }: Group): string[] {
     : ([least(stances, leftOf), greatest(stances, leftOf)] as Stance[])
   const [lowMs, highMs] = extent(read, ({ node, member }) => lists.row(node, member).leftMs)
   if (lowMs === undefined) return []
-  const { firstTimeout, giveUp } = t.sentences.groups
-  return [cluster.isAboutSides ? firstTimeout(lowMs) : giveUp(lowMs, highMs)]
+  const { firstTimeout, timeLeft } = t.sentences.groups
+  const isWholeRange = !cluster.topicSides && stances.every(({ left }) => left !== null)
+  return [isWholeRange ? timeLeft(lowMs, highMs) : firstTimeout(lowMs)]
 }
 
 function describePhi(group: Group): string[] {
-  const { format, sentences } = group.t
+  const {
+    format,
+    sentences: { groups: words },
+  } = group.t
   const values = summariesOf(group).flatMap(({ phi }) => phi ?? [])
   const rising = values.filter(({ isDue }) => !isDue)
+  const due = rising.length < values.length ? [words.due(values.length - rising.length)] : []
   const [low, high] = extent(rising, ({ value }) => value)
-  const lines = low === undefined ? [] : [sentences.groups.phi(format.tenths(low), format.tenths(high))]
-  return rising.length < values.length
-    ? [...lines, sentences.groups.due(values.length - rising.length)]
-    : lines
+  if (low === undefined) return due
+  const range = words.phi(format.tenths(low), format.tenths(high))
+  // A node that does not monitor the member has no φ for it.
+  return [values.length < group.stances.length ? words.onlyAt(range, rising.length) : range, ...due]
 }
 
 /** Gives a reason only if it holds for the whole group. */

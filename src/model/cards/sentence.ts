@@ -20,7 +20,7 @@ export interface Sentence extends Lines, Pick<Stance, 'belief' | 'left' | 'isWro
 
 /** `lists` may differ from the cluster's, because a step shows them as they were when its message was sent. */
 export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: number, t: Messages): Sentence {
-  const { isFocusInTrouble, isAboutSides, network } = cluster
+  const { isFocusInTrouble, topicSides, network } = cluster
   const words = t.sentences
   const { kind, member, members, belief, isWrong } = stanceOf(cluster, observer, lists)
   const who = subjectOf(cluster, members, t)
@@ -28,13 +28,16 @@ export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: numbe
   // A partition does not keep a member's updates from its own side.
   const isOnItsSide = network.sides !== null && network.sides[observer] === network.sides[member]
   const isWaiting = isFocusInTrouble && !(isOnItsSide && cluster.observes(member))
-  const { evidence, misledBy = 'running', phi } = lists.summary(observer, row, isWaiting && !isAboutSides)
+  // A partition is reason enough for a suspicion, so its cause is not looked up.
+  const needsReason = isWaiting && (!topicSides || lists.drains)
+  const { evidence, misledBy = 'running', phi } = lists.summary(observer, row, needsReason)
+  const truth = lists.checkVerdict(observer, member, belief)
   const claim = words.claims[beliefName(belief)](who)
   // A bar that drains under a number that rises would contradict it.
   const plain = { claim, evidence, belief, left: phi ? null : row.left, isWrong, isOwn: observer === member }
 
   if (plain.isOwn) return { ...plain, ...runningLines(cluster, t, evidence) }
-  if (isAboutSides && !phi?.isDue) {
+  if (topicSides && !phi?.isDue) {
     const timer = row.leftMs === null ? words.unaware : words.firstTimeout(row.leftMs)
     const waiting = kind === 'alive' ? timer : []
     const hasOwnEvidence = phi !== undefined || kind === 'suspect'
@@ -44,13 +47,15 @@ export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: numbe
     return {
       ...plain,
       claim: withShort(whole, who.name),
-      evidence: withShort(isWrong ? words.wrong.cutOff : why, words.ofSide[kind]),
+      evidence: withShort(
+        truth ? words.wrong[truth === 'running' ? 'allRunning' : truth] : why,
+        words.ofSide[kind],
+      ),
     }
   }
   if (kind === 'unknown') return { ...plain, evidence: [] }
   if (phi?.isDue) return { ...plain, claim: words.aboutToGiveUp(subjectOf(cluster, [member], t)) }
   if (kind === 'alive' && isDown(cluster, member)) return { ...plain, claim: words.undetected(who) }
-  const truth = lists.checkVerdict(observer, member, belief)
   if (truth === null) return plain
   const reason = words.wrong[truth === 'running' ? misledBy : truth]
   // The reason takes the line that would explain "stale", which newcomers read as "late".

@@ -34,11 +34,9 @@ function kindOf(belief: number): StanceKind {
 export function stanceOf(cluster: Cluster, node: number, entries: Entries = cluster): Stance {
   let members = [cluster.focus]
   let isPartial = false
-  if (cluster.isAboutSides) {
-    const { sides } = cluster.network
-    const beyond = cluster.order.filter(
-      (other) => sides?.[other] !== sides?.[node] && !isDown(cluster, other),
-    )
+  const sides = cluster.topicSides
+  if (sides) {
+    const beyond = cluster.order.filter((other) => sides[other] !== sides[node] && !isDown(cluster, other))
     const byKind = group(beyond, (other) => kindOf(entries.belief(node, other)))
     members = WORST_FIRST.map((kind) => byKind.get(kind)).find(Boolean) ?? members
     isPartial = byKind.size > 1
@@ -61,7 +59,7 @@ export function stanceOf(cluster: Cluster, node: number, entries: Entries = clus
 /** By node. Null for one that is not running, and for the member that the others speak of. */
 export const stancesOf = perMoment((cluster) =>
   cluster.order.map((node) => {
-    const isSubject = node === cluster.focus && !cluster.isAboutSides
+    const isSubject = node === cluster.focus && !cluster.topicSides
     return cluster.observes(node) && !isSubject ? stanceOf(cluster, node) : null
   }),
 )

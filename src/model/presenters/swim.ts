@@ -50,7 +50,11 @@ export const swim: Partial<Presenter> = {
       headings: { value: t.lists.stamps.incarnation, detail: t.lists.timer, state: t.lists.state },
       timeout(observer, member) {
         if (frame.beliefs[observer * frame.nodes + member] !== SUSPECT) return NO_TIMEOUT
-        return timeLeft({ run, frame }, run.details.timerOf(observer, member, frame.tick))
+        const timer = run.details.timerOf(observer, member, frame.tick)
+        // Without the next round's timers at hand, they would vanish for a moment when it begins.
+        const nextRound = Math.ceil(frame.tick / run.trace.ticksPerRound)
+        if (!code && nextRound <= run.trace.rounds) run.details.prefetch(nextRound)
+        return timeLeft({ run, frame }, timer)
       },
       cells: (_observer, _member, { leftMs, state }) => ({
         detail: leftMs === null ? '' : t.format.countdown(leftMs),

@@ -15,6 +15,7 @@ import { isRunning } from '../../sim/trace/frame.ts'
 import { beliefCountsOf } from '../../sim/trace/queries/detection.ts'
 import { tracedCapabilities } from '../capabilities.ts'
 import { traceFacts } from '../caption/facts.ts'
+import { sidesStillApart } from '../caption/partition.ts'
 import { captionOf } from '../caption/rules.ts'
 import { isCrowd } from '../cards/group-cards.ts'
 import { type Cluster, type LabelledCall, LOST_AT, type Network } from '../cluster.ts'
@@ -57,7 +58,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const metric = presenter.metric({ run, frame, t }, entries)
   const parts = simulatedParts(run, t)
   const isFocusInTrouble = parts.detectsFailures && (parts.network.sides !== null || isTroubled(run, focus))
-  const isAboutSides = isFocusInTrouble && speaksOfSides(run, parts.network)
+  const topicSides = isFocusInTrouble ? topicSidesOf(run, parts.network) : undefined
   const isUntouched = showsOpening(run)
   const ownMetric = isFocusInTrouble || isUntouched ? unshaded(metric) : metric
   const reading = readStep(run, t)
@@ -87,11 +88,11 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
       followed,
       caller,
       isUntouched,
-      isAboutSides,
+      topicSides !== undefined,
     ],
     focus,
     isFocusInTrouble,
-    isAboutSides,
+    topicSides,
     isUntouched,
     belief,
     checkVerdict: lists.checkVerdict,
@@ -103,7 +104,7 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     spread,
     messages: () => tracedMessages(run, lists, focus),
     calls: () => (isChoosing(run) ? [] : tracedCalls(run, focus)),
-    probe: () => (isChoosing(run) || isAboutSides ? [] : focusProbe(run, focus, t)),
+    probe: () => (isChoosing(run) || topicSides ? [] : focusProbe(run, focus, t)),
     isAboutFailure: () => isAboutFailure(run),
     retriesSeeds: () => retriesSeeds(run),
     describe(node) {
@@ -121,12 +122,12 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
 }
 
 /** A partition gives way to a topic of one member, and to the dial, which has one member at its centre. */
-function speaksOfSides(run: Run, { sides }: Network): boolean {
+function topicSidesOf(run: Run, network: Network): Cluster['topicSides'] {
   const { frame, viewState } = run
   const { kind, member } = topicOf(run)
-  if (sides === null || kind === 'member' || kind === 'update' || viewState.get().arrange === 'age')
-    return false
-  return isRunning(frame, member) && frame.up.some((isUp, node) => isUp && sides[node] !== sides[member])
+  if (kind === 'member' || kind === 'update' || viewState.get().arrange === 'age') return undefined
+  const sides = isRunning(frame, member) && (network.sides ?? sidesStillApart(run))
+  return sides && frame.up.some((isUp, node) => isUp && sides[node] !== sides[member]) ? sides : undefined
 }
 
 /** Describes a node's actual state and the others' beliefs about it, or one observer's belief. */

@@ -32,10 +32,11 @@ export function SideBySide({ run, otherRun, view, names }: Props) {
   const [here, there] = useMemo(createLinkedViews, [])
   const cut = wide ? undefined : ({ '--cut': `inset(0 0 0 ${share}%)` } as CSSProperties)
   const showsBoth = share > 0 && share < 100
+  const common = { view, sharesPicture: showsBoth && !wide }
   return (
     <div className={wide ? 'compare-pair' : 'compare-pair layered'} data-shows-both={showsBoth}>
-      <Side heading={names.here} view={view} run={run} other={otherRun} linked={here} />
-      <Side heading={names.there} view={view} run={otherRun} other={run} linked={there} style={cut} />
+      <Side heading={names.here} {...common} run={run} other={otherRun} linked={here} />
+      <Side heading={names.there} {...common} run={otherRun} other={run} linked={there} style={cut} />
       {!wide && (
         <input
           type="range"
@@ -112,15 +113,19 @@ interface SideProps extends Pick<Props, 'run' | 'view'> {
   readonly heading: string
   /** Absent until a comparison has been chosen. */
   readonly other?: RunHandle
+  readonly sharesPicture?: boolean
   readonly linked?: LinkedView | undefined
   readonly style?: CSSProperties | undefined
 }
 
 /** One half of the comparison, which marks the messages that the other run lacks. */
-export function Side({ heading, view, run, other, linked, style }: SideProps) {
+export function Side({ heading, view, run, other, linked, style, sharesPicture }: SideProps) {
   // The other run may reach the cursor later.
   const live = useLive(other ?? run)
-  const compared = useMemo(() => (other ? createComparedRun(peek(run), live) : null), [run, other, live])
+  const compared = useMemo(
+    () => (other ? { ...createComparedRun(peek(run), live), sharesPicture } : null),
+    [run, other, live, sharesPicture],
+  )
   return (
     <section className="compare-side" aria-label={heading}>
       <h2>{heading}</h2>

@@ -38,16 +38,16 @@ export function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages):
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
   if (cluster.order.some(isPurple)) return [metric.shadeKey]
-  const hasRedLinks =
-    cluster.lists && !hasKeyRow(cluster) && !cluster.network.sides && wrongVerdictsOf(cluster)[0]
-  if (hasRedLinks) return [picture.wrongLinks]
+  const isWhole = !cluster.network.sides && !cluster.topicSides
+  if (cluster.lists && !hasKeyRow(cluster) && isWhole && wrongVerdictsOf(cluster).length > 0)
+    return [picture.wrongLinks]
   return [hasFailingLink(cluster) ? picture.links : '']
 }
 
 /** Whether the picture has a link that is about to snap. */
 function hasFailingLink(cluster: Cluster): boolean {
   const { detectsFailures, size, lists, focus } = cluster
-  if (!detectsFailures || cluster.isAboutSides || size > MAX_LINKED || (isHoneycomb(cluster) && lists))
+  if (!detectsFailures || cluster.topicSides || size > MAX_LINKED || (isHoneycomb(cluster) && lists))
     return false
   return linksOf(cluster).some(
     ({ a, b, states }) =>
@@ -68,7 +68,7 @@ export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): str
     !isDial &&
     isHoneycomb(cluster) &&
     isBetweenRounds(cluster) &&
-    !cluster.isAboutSides &&
+    !cluster.topicSides &&
     !cluster.spread &&
     !cluster.step &&
     cluster.calls().some(({ from, to }) => from === cluster.focus || to === cluster.focus)

@@ -108,7 +108,7 @@ export function sceneInputOf(
   // All the calls in a honeycomb would be a tangle.
   const isOffTopic = ({ from, to }: Pick<Call, 'from' | 'to'>): boolean =>
     staging.layout.isHoneycomb === true &&
-    (cluster.isAboutSides === true || (from !== cluster.focus && to !== cluster.focus))
+    (cluster.topicSides !== undefined || (from !== cluster.focus && to !== cluster.focus))
   // A followed update has arrows of its own, which leave out only the calls that were lost.
   const isCallShown = ({ from, to, isLost }: Call): boolean =>
     spread ? isLost && cluster.observes(to) && spread.has(from) !== spread.has(to) : !isOffTopic({ from, to })
@@ -166,7 +166,7 @@ export function showsEntries({ cluster, level }: SceneInput): boolean {
 
 /** Whether each body has the look of its node's belief, which the groups' cards explain. */
 export function showsGroups(input: SceneInput): boolean {
-  return input.viewport.groupPlaces !== undefined && input.observer === null && !showsEntries(input)
+  return input.viewport.groupPlaces !== undefined && !showsEntries(input)
 }
 
 /** Whether the picture rests at the end of a round. Its arrows then sum that round up; otherwise they are messages. */

@@ -29,7 +29,7 @@ const LAYOUTS: Readonly<Record<LayoutName, (cluster: Cluster) => Layout>> = {
 
 /** The part of the view state that affects the layout. */
 type StageState = Pick<ViewState, 'arrange'> &
-  Partial<Pick<ViewState, 'oneRow' | 'present' | 'view'>> & {
+  Partial<Pick<ViewState, 'oneRow' | 'present' | 'view' | 'observer'>> & {
     /** Whether the dial's timeout is being dragged, during which the dial holds still. */
     readonly isHeld?: boolean
   }
@@ -90,10 +90,10 @@ export function createStage(): Stage {
       // Fitting is suspended during a drag, so force a new fit on release.
       if (at === null) target = null
     },
-    step(current, { arrange, oneRow = false, present = false, view, isHeld }, whole, elapsedMs) {
+    step(current, { arrange, oneRow = false, present = false, view, isHeld, observer }, whole, elapsedMs) {
       const stepProgress = advanceStep(current, elapsedMs)
       const cluster = clusterDuring(current, stepProgress)
-      const viewport = withGroupPlaces(whole, cluster)
+      const viewport = typeof observer === 'number' && cluster.lists ? whole : withGroupPlaces(whole, cluster)
       const layoutName = layoutFor(cluster, arrange)
       const followed = layoutName === 'tree' && cluster.spread?.origin
       const { shape, style } = cluster.topology

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
@@ -12,7 +13,15 @@ import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { squareAt } from '../../../src/views/graph/layout/list-placement.ts'
 import { wholePicture } from '../../../src/views/graph/scene.ts'
 import { slowShare, slowTest, someOf } from '../../support/cases.ts'
-import { drawGraph, groupCardsIn, labelsAt, labelsOf, SCREENS, textsOf } from '../../support/graph.ts'
+import {
+  drawCluster,
+  drawGraph,
+  groupCardsIn,
+  labelsAt,
+  labelsOf,
+  SCREENS,
+  textsOf,
+} from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -55,7 +64,7 @@ invariant(
     for (const tick of [lastTick, rng(() => fc.nat(lastTick))]) {
       await drawAt(run, tick)
       const picture = await drawGraph(run)
-      const { focus, network, order } = picture.input.cluster
+      const { focus, topicSides, order } = picture.input.cluster
       const { up, frozen } = run.frame
       const { beliefs } = toPlainFrame(run.frameAtCursor())
       const [fact, ...claims] = groupsIn(picture).map(({ label }) => label)
@@ -63,7 +72,7 @@ invariant(
       const expected = {}
       for (const node of order.filter((node) => up[node] && !frozen[node] && (isSplit || node !== focus))) {
         const members = isSplit
-          ? order.filter((other) => up[other] && network.sides[other] !== network.sides[node])
+          ? order.filter((other) => up[other] && topicSides[other] !== topicSides[node])
           : [focus]
         const worst = Object.keys(VERBS).find((belief) =>
           members.some((one) => beliefs[node][one] === belief),
@@ -71,7 +80,7 @@ invariant(
         expected[VERBS[worst]] = (expected[VERBS[worst]] ?? 0) + 1
       }
       const said = claims.map((claim) => [
-        /presume|suspect|think|no entry/.exec(claim)[0],
+        /presume|suspect|think|no entry/.exec(claim.replace('removed', 'presume'))[0],
         Number.parseInt(claim, 10),
       ])
       expect(Object.fromEntries(said)).toEqual(expected)
@@ -82,6 +91,24 @@ invariant(
 
 const SCENES = [
   [
+    'the sides have never met',
+    40,
+    { actions: [{ ...SPLIT, at: 0 }] },
+    [/split/, /^32 nodes have no entry for the other side$/],
+  ],
+  [
+    'a member has said goodbye',
+    240,
+    { ...SWIM, actions: [{ ...KILL, kind: 'leave' }] },
+    [/^n3 left/, /^31 nodes have removed n3 n3 left the cluster/],
+  ],
+  [
+    'only monitors have a φ',
+    210,
+    { protocol: 'phi', params: { monitors: 5, carrier: 'direct' }, actions: [{ ...KILL, at: 200 }] },
+    [/killed/, /^31 .* at 5 nodes/],
+  ],
+  [
     'all is well',
     80,
     {},
@@ -91,14 +118,9 @@ const SCENES = [
     'a crash is undetected',
     130,
     { actions: [KILL] },
-    [/^n3 killed/, /^31 nodes still think n3 is alive giving up in 1\.5 s ring/],
+    [/^n3 killed/, /^31 nodes still think n3 is alive 1\.5 s left to hear from it arc/],
   ],
-  [
-    'it is detected',
-    210,
-    { actions: [KILL] },
-    [/^n3 killed/, /^31 nodes presume n3 dead its entry is stale/],
-  ],
+  ['it is detected', 210, { actions: [KILL] }, [/^n3 killed/, /^31 nodes presume n3 dead listed as stale/]],
   [
     'a pause is too long',
     210,
@@ -109,13 +131,17 @@ const SCENES = [
     'the timeout is too short',
     130,
     { params: { ...PARAMS, tFailMs: 1000 } },
-    [/is running, but \d+ nodes? presumes? it dead$/, /alive giving up in/, /dead wrong: no update in time/],
+    [
+      /is running, but \d+ nodes? presumes? it dead$/,
+      /alive .* left to hear from it/,
+      /dead wrong: no update in time/,
+    ],
   ],
   [
     'a partition is undetected',
     100,
     { actions: [SPLIT] },
-    [/into 16 \+ 16 nodes/, /^32 nodes think the other side is alive first timeout/],
+    [/into 16 \+ 16 running nodes$/, /^32 nodes think the other side is alive first timeout/],
   ],
   [
     'it is detected on both sides',
@@ -190,6 +216,13 @@ slowTest(
   },
 )
 
+test('the timers of a suspicion do not vanish when a round begins', async () => {
+  const run = await openAt(200, { ...SWIM, actions: [KILL] })
+  await drawGraph(run)
+  await drawAt(run, 201)
+  expect(groupCardsIn(drawCluster(run, readTracedCluster(run, en))).at(-1)).toMatch(/suspect.*left to hear/)
+})
+
 test('pointing and zooming give a node’s own numbers', async () => {
   const run = await openAt(80)
   const picture = await drawGraph(run)
@@ -199,4 +232,17 @@ test('pointing and zooming give a node’s own numbers', async () => {
   const { x, y } = picture.input.positions[15]
   const zoomed = await drawGraph(run, { zoom: { k: 2, x: -x, y: -y } })
   expect(textsOf(labelsAt(zoomed, 15)).join()).toContain(stamp)
+})
+
+test('there are no cards where the picture is one node’s view, or a part of each of two runs', async () => {
+  const run = await openAt(130, { actions: [KILL] })
+  expect(groupsIn(await drawGraph(run, {}, en, { compared: { sharesPicture: true } }))).toEqual([])
+  run.viewState.set({ observer: 5 })
+  const picture = await drawGraph(run)
+  expect(groupsIn(picture)).toEqual([])
+  expect(picture.input.viewport.room.width).toBe(SCREENS.laptop.area.width)
+  expect(
+    picture.scene.shapes.filter(({ shape }) => shape === 'arc'),
+    'its timers',
+  ).toHaveLength(31)
 })

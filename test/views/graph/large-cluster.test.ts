@@ -53,7 +53,7 @@ test('the groups have the same cards as in a smaller crowd', () => {
     const picture = at(round)
     const alive = picture.sample.beliefs.slice(1).filter((belief) => belief === LIVE).length
     const expected = [
-      [alive, 'still think n0 is alive giving up in'],
+      [alive, 'still think n0 is alive .* left to hear from it'],
       [NODES - 1 - alive, 'presume n0 dead'],
     ]
     expect(groupCardsIn(picture).slice(1)).toEqual(

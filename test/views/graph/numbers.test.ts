@@ -182,13 +182,13 @@ const CLAIMS = [
 /** A card names the focus member, and has the belief, a bar for its timer, and no number that is not the entry's. */
 function checkSentence(picture, node, now) {
   const { input, scene } = picture
-  const { focus, isAboutSides } = input.cluster
+  const { focus, topicSides } = input.cluster
   const { belief, value, detail, left, leftMs, isWrong } = now(focus)
   const box = listBoxOf(input, node)
   const [claim, evidence = ''] = labelsAt(picture, node)
     .filter((label) => contains(box, label))
     .map(({ text }) => text)
-  if (isAboutSides) return checkSides(input.cluster, node, now, claim, evidence)
+  if (topicSides) return checkSides(input.cluster, node, now, claim, evidence)
   expect(claim).toContain(`n${focus}`)
   if (node === focus) expect(claim).toMatch(/is (running|running, but|up)$/)
   else expect(claim).toMatch(CLAIMS[isWrong && isVerdict(belief) ? DEAD : belief])
@@ -212,7 +212,7 @@ function checkSentence(picture, node, now) {
 }
 
 /** In a partition, a card names or counts the members beyond it that its node thinks worst of. */
-function checkSides({ order, network: { sides }, lists }, node, now, claim, evidence) {
+function checkSides({ order, topicSides: sides, lists }, node, now, claim, evidence) {
   const beyond = order.filter((member) => lists.frame.up[member] && sides[member] !== sides[node])
   const holding = (...beliefs) => beyond.filter((member) => beliefs.includes(now(member).belief))
   const [members, words] = [

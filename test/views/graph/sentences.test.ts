@@ -16,6 +16,7 @@ import { messageShapes } from '../../../src/views/graph/layers/messages.ts'
 import { keyRow } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { drawSentence, FULL_CARD, SHORT_CARD } from '../../../src/views/graph/tables/sentence-card.ts'
+import { endKey } from '../../../src/views/graph/transitions.ts'
 import { drawCluster, drawGraph, labelsAt, labelsOf, SCREENS, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -139,6 +140,22 @@ describe('a card', () => {
     expect(new Set(cards.filter((card) => card.includes('wrong')))).toEqual(
       new Set(['presumes n1 dead / wrong: it is running']),
     )
+  })
+
+  test('does not blame a partition for a verdict from a crash', async () => {
+    const actions = [KILL, { at: 200, kind: 'restart', node: 3 }, { ...SPLIT, at: 201 }]
+    expect(cardAt(await drawGraph(await openAt(210, { actions })), 7)).toBe(
+      'presumes n3 dead / wrong: it is back',
+    )
+  })
+
+  test('speaks of the other side after a partition has healed, until the sides have met', async () => {
+    const run = await openAt(161, { actions: [{ ...SPLIT, forTicks: 100 }] })
+    const picture = await drawGraph(run)
+    expect(cardAt(picture, 1)).toBe('presumes n6–n11 dead / wrong: still running')
+    expect(wrongLinks(picture.input)).toEqual({ toFocus: [], others: [] })
+    await drawAt(run, 600)
+    expect(cardAt(await drawGraph(run), 1)).toContain('thinks n0 is alive')
   })
 
   test('says in SWIM who waits for an ack, whose probe failed, and who was told', async () => {
@@ -283,6 +300,12 @@ describe('a wrong verdict', () => {
     expect(input.cluster.caption().text).toBe(
       'n8 is running, but 2 nodes presume it dead. 3 nodes are wrong about n9 and n11.',
     )
+  })
+
+  test('has its link while the old one is still snapping, which may outlast it', async () => {
+    const { input } = await drawGraph(await openAt(130, { params: HASTY }))
+    const progress = { step: 1, snaps: new Map([[endKey(2, 8), 0.1]]) }
+    expect(wrongLinks({ ...input, progress }).toFocus).toContainEqual([2, 8])
   })
 
   test('has its link while the topic is a crash, unlike a correct one', async () => {

@@ -44,16 +44,13 @@ export function bodyLabel({ x, y }: Point, text: string, radius: number, tint: n
 export function stanceBody(at: Point, r: number, { kind, belief, isWrong, left }: Stance): Shape[] {
   const { fill } = lookOf(belief, isWrong)
   if (kind === 'failed') return [disc(at, r, fill, null)]
-  if (kind === 'unknown') return [disc(at, r, 'paper', 'bodyEdge', 1, [1.5, 2.5])]
+  if (kind === 'unknown') return [disc(at, r, 'paper', 'soft', 1, [1.5, 2.5])]
   const body =
     kind === 'alive'
       ? disc(at, r, 'paper', 'soft')
       : { ...disc(at, r, fill, 'ink', 1.25, [3, 2]), tint: 0.55 }
   if (left === null) return [body]
-  return [
-    { shape: 'arc', x: at.x, y: at.y, r: 1.2 * r, from: 0, to: left, ink: fill, width: 0.22 * r, dash: [] },
-    body,
-  ]
+  return [{ shape: 'arc', ...at, r: 1.3 * r, from: 0, to: left, ink: fill, width: 0.22 * r, dash: [] }, body]
 }
 
 /** The smallest radius, in pixels, at which a body has room for a detailed symbol. */

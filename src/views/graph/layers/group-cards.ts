@@ -13,7 +13,7 @@ const MIN_DETAILED_ROW = 330
 
 export function groupCards(input: SceneInput): Group[] {
   const { cluster, viewport, muted, t } = input
-  if (!viewport.groupPlaces || !showsGroups(input)) return []
+  if (!viewport.groupPlaces || !showsGroups(input) || input.compared?.sharesPicture) return []
   const { boxes, scale, isCompact } = viewport.groupPlaces
   const style = isCompact ? ROW : CARD
   const { indent, lineHeight, padding } = style
@@ -36,7 +36,7 @@ function cardLines(
   { kind, claim, details, key, ink }: GroupCard,
   width: number,
 ): TextLine[] {
-  const claims = input.cluster.isAboutSides ? wrapText(claim, 14.5, width) : [claim]
+  const claims = input.cluster.topicSides && kind !== 'unknown' ? wrapText(claim, 14.5, width) : [claim]
   const strong = (text: string): TextLine => ({ text, size: 13.5, ink, bold: true })
   const plain = (text: string): TextLine => ({ text, size: 12.5, ink: 'soft' })
   const rest = key && !hasDots(input) ? [...details, key] : details

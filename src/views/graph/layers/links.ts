@@ -49,7 +49,7 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
   // The nodes of a honeycomb show their beliefs themselves, and a partition is about no one member.
   const focus =
-    observer ?? ((layout.isHoneycomb && cluster.lists) || cluster.isAboutSides ? null : cluster.focus)
+    observer ?? ((layout.isHoneycomb && cluster.lists) || cluster.topicSides ? null : cluster.focus)
   // A probe's arrows would lie on their links.
   const probed = keysOf(input.probe)
   // So would a call's, and a dark arrow on an amber link is muddy.
@@ -173,18 +173,18 @@ function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
 
 export const THIN_DOTS = [1.5, 3]
 
-/** Returns the wrong verdicts that get a red link, as [observer, member]. A partition's wall explains its own. */
+/** Returns the wrong verdicts that get a red link, as [observer, member]. Links would seem to join a partition's sides. */
 export function wrongLinks(input: SceneInput): Record<'toFocus' | 'others', readonly NodePair[]> {
-  const { cluster, layoutName, muted, progress } = input
+  const { cluster, layoutName, muted } = input
   const hasLinks = cluster.size <= MAX_FULLY_LINKED && cluster.lists !== null && !cluster.spread
+  const sides = cluster.topicSides ?? cluster.network.sides
   const pairs = (hasLinks ? wrongVerdictsOf(cluster) : []).filter(
     ([observer, member]) =>
       (input.observer ?? observer) === observer &&
-      cluster.network.sides?.[observer] === cluster.network.sides?.[member] &&
-      !muted.beliefs.has(cluster.belief(observer, member)) &&
-      !progress.snaps.has(endKey(observer, member)),
+      sides?.[observer] === sides?.[member] &&
+      !muted.beliefs.has(cluster.belief(observer, member)),
   )
-  const toFocus = pairs.filter(([, member]) => member === cluster.focus && !cluster.isAboutSides)
+  const toFocus = pairs.filter(([, member]) => member === cluster.focus && !cluster.topicSides)
   return { toFocus, others: layoutName === 'links' ? pairs.filter((pair) => !toFocus.includes(pair)) : [] }
 }
 

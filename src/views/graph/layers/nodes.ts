@@ -1,13 +1,13 @@
 /**
  * Draws the nodes. A node's body shows its actual state and its shade, and where no entries are shown, its ring
  * shows what the others believe about it. In a crowd, the body shows the node's own belief instead.
- * When the cluster is viewed as one observer, both show that observer's belief.
+ * When the cluster is viewed as one observer, each body shows that observer's belief about it.
  */
 
 import { greatest, min, range } from 'd3'
 import { lookOf } from '../../../model/belief-look.ts'
-import { groupsOf, type Stance, stancesOf } from '../../../model/cards/stance.ts'
-import { type Cluster, isNewHolder, perMoment, wrongVerdict } from '../../../model/cluster.ts'
+import { groupsOf, type Stance, stanceOf, stancesOf } from '../../../model/cards/stance.ts'
+import { type Cluster, isNewHolder, perMoment } from '../../../model/cluster.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'
 import {
   type Box,
@@ -146,11 +146,11 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
     if (holdsName(input, node)) shapes.push(bodyLabel(position, cluster.name(node), radius, tint))
   }
   if (observer !== null && observer !== node) {
-    const belief = cluster.belief(observer, node)
-    const isWrong = wrongVerdict(cluster, observer, node) !== null
-    if (!showsEntries(input))
-      addRing(shapes, position, radius, [{ belief, count: 1, isWrong }], muted.beliefs)
-    if (addBelievedBody(shapes, position, radius, belief)) name(0)
+    const stance = stanceOf({ ...cluster, focus: node, topicSides: undefined }, observer)
+    if (!showsEntries(input) && !muted.beliefs.has(stance.belief)) {
+      shapes.push(...stanceBody(position, radius, stance))
+      name(stance.kind === 'failed' ? 1 : 0)
+    } else if (addBelievedBody(shapes, position, radius, stance.belief)) name(0)
   } else {
     if (ring) addRing(shapes, position, radius, ring, muted.beliefs)
     // Protocols that detect no failures have no rings, so their bodies can be larger.
@@ -181,7 +181,7 @@ function focusOutline(at: Point, r: number): Shape {
 
 /** Whether everyone speaks of the focus member. Tables speak of all members, unless one is accused. */
 function standsOut({ cluster, level, observer }: SceneInput): boolean {
-  if (!cluster.detectsFailures || cluster.spread || cluster.isAboutSides || observer !== null) return false
+  if (!cluster.detectsFailures || cluster.spread || cluster.topicSides || observer !== null) return false
   return level !== 'table' || groupsOf(cluster).has('failed') || groupsOf(cluster).has('suspect')
 }
 
@@ -197,9 +197,9 @@ export function sampleShapes(input: SceneInput, stances: readonly Stance[], at: 
   const state = cluster.state(cluster.focus)
   const shapes: Shape[] = []
   if (state !== 'running') addIdleBody(shapes, at, r, state)
-  else if (!cluster.isAboutSides) shapes.push(focusOutline(at, r))
-  else if (input.walls.length === 0) addLetter(shapes, at, 0, r / 11)
-  else shapes.push(line(at.x, at.y - r, at.x, at.y + r, 'alarm', 3))
+  else if (!cluster.topicSides) shapes.push(focusOutline(at, r))
+  else if (input.walls.length > 0) shapes.push(line(at.x, at.y - r, at.x, at.y + r, 'alarm', 3))
+  else if (cluster.network.sides) addLetter(shapes, at, 0, r / 11)
   return shapes
 }
 
@@ -254,19 +254,13 @@ export function markShapes(input: SceneInput): Shape[] {
     if (node === null) continue
     const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
     const reach = Math.max((input.sizes?.reach ?? OUTLINE_REACH) * radius, radius + 5)
-    const hasRing =
-      observer === null ? ringsShown(input).has(node) : node !== observer && !showsEntries(input)
-    if (hasRing)
+    if (ringsShown(input).has(node) && (observer ?? node) === node)
       shapes.push({ ...outlinedRect(squareAt(position, reach + 1), 'ink', 2), dash, radius: reach / 4 })
     else shapes.push(disc(position, reach, null, 'ink', 2, dash))
   }
 
   const tags: Box[] = []
-  for (const node of new Set([
-    cluster.isAboutSides ? null : centre,
-    cluster.selected,
-    ...fewStopped(input),
-  ])) {
+  for (const node of new Set([cluster.topicSides ? null : centre, cluster.selected, ...fewStopped(input)])) {
     const isSource = layoutName === 'tree' && node === cluster.spread?.origin
     if (node === null || (isNamed(input, node) && !isSource)) continue
     const name = isSource ? input.t.picture.following.labels.source(node) : cluster.name(node)
@@ -324,5 +318,8 @@ function holdsName(input: SceneInput, node: number): boolean {
 function isNamed(input: SceneInput, node: number): boolean {
   const { cluster, labelSides } = input
   const hasNameInside = cluster.state(node) === 'running' && holdsName(input, node)
+  // A crowd's first card names the one node with that mark, and a tag would hide the arrows that reach it.
+  const isUnique = cluster.observes(node) || fewStopped(input).length === 1
+  if (node === cluster.focus && isUnique && input.layout.isHoneycomb && showsGroups(input)) return true
   return hasNameInside || (Boolean(labelSides[node]) && cluster.state(node) !== 'running')
 }

@@ -5,7 +5,7 @@ import { firstClear, type Obstacle, withGap } from '../../../ui/draw/placement.t
 import type { Ink } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { type TextBox, textBox } from '../../../ui/draw/text-box.ts'
-import { type SceneInput, showsGroups } from '../scene-input.ts'
+import type { SceneInput } from '../scene-input.ts'
 import { THIN_DOTS, wrongLinks } from './links.ts'
 import { listBoxesOf } from './lists.ts'
 
@@ -13,9 +13,9 @@ import { listBoxesOf } from './lists.ts'
 export function awaitedNote(input: SceneInput): Group[] {
   const { cluster, level, viewport, observer } = input
   const { room, groupPlaces, textScale } = viewport
-  const label = cluster.focusEntries?.awaited?.(cluster.isAboutSides ? null : cluster.name(cluster.focus))
-  const hasCards = groupPlaces ? showsGroups(input) && !groupPlaces.isCompact : level === 'card'
-  if (!label || !hasCards || cluster.spread || observer !== null) return []
+  const label = cluster.focusEntries?.awaited?.(cluster.topicSides ? null : cluster.name(cluster.focus))
+  const hasCards = groupPlaces ? level === 'dot' && !groupPlaces.isCompact : level === 'card'
+  if (!label || !hasCards || cluster.spread || observer !== null || input.compared?.sharesPicture) return []
   const note = noteOf(label, 'soft', groupPlaces ? 255 : 330, groupPlaces?.scale ?? textScale, 0)
   const x = room.x + room.width - (groupPlaces ? 0 : note.width)
   const corner = { ...note, x, y: room.y + room.height - note.height }
@@ -23,7 +23,7 @@ export function awaitedNote(input: SceneInput): Group[] {
   return box ? [{ kind: 'graph-note', label, shapes: note.at(box) }] : []
 }
 
-/** If its corner is taken, it lies among the links. */
+/** If its corner is taken, it lies among the links, provided that they are too many to follow anyway. */
 export function mistakesNote(input: SceneInput): Group[] {
   const { room, textScale } = input.viewport
   const { toFocus, others } = wrongLinks(input)
@@ -32,7 +32,8 @@ export function mistakesNote(input: SceneInput): Group[] {
   const label = input.t.sentences.otherMistakes(members, toFocus.length > 0)
   const note = noteOf(label, 'alarmText', 165, Math.sqrt(textScale), 26)
   const corner = { ...note, x: room.x, y: room.y + room.height - note.height }
-  const box = firstClear([corner, boxAround(centroid(input.positions), note)], obstaclesOf(input))
+  const middle = others.length > input.cluster.size ? [boxAround(centroid(input.positions), note)] : []
+  const box = firstClear([corner, ...middle], obstaclesOf(input))
   if (!box) return []
   const shapes = note.at(box)
   createPen(shapes, box, Math.sqrt(textScale)).strokes([4, 10, 25, 10], 'alarm', 1.25, THIN_DOTS)
