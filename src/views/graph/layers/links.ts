@@ -45,6 +45,7 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
   // In a large cluster, the stubs of many links would cover the nodes.
   const hasRoom = cluster.size <= MAX_FULLY_LINKED
   const isTimedOut = ({ a, b }: Link): boolean =>
+    timedOut.length > 0 &&
     (hasRoom || timedOut.length <= MAX_SNAPPING) &&
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
   // The nodes of a honeycomb show their beliefs themselves, and a partition is about no one member.
@@ -61,7 +62,7 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
   const hasRedLinks = wrongLinks(input).toFocus.length > 0
   const shown = (link: Link): Link | [] => {
     const { a, b, states } = link
-    if (states === null || probed.includes(endKey(a, b))) return []
+    if (states === null || (probed.length > 0 && probed.includes(endKey(a, b)))) return []
     if (isHealthy(link) || isTimedOut(link)) return link
     const isAboutFocus = a === focus || b === focus
     const isQuiet = called.includes(endKey(a, b)) || (hasRedLinks && !states.includes('suspect'))
