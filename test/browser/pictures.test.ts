@@ -96,6 +96,8 @@ test('two views are saved side by side', async ({ page }) => {
 
 test('the printed graph is one canvas, which has the arrows', async ({ page }) => {
   await openRun(page)
+  // While the crash is the topic, this round's calls are all faded.
+  await call(page, 'select', 0)
   await waitForLayout(page)
   const darkness = await page.evaluate(() => {
     const arrows = document.querySelector('.graph-canvas') as HTMLCanvasElement

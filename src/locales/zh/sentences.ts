@@ -21,7 +21,7 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
     wronglySuspects: ({ name }) => [`错误地怀疑 ${name}`, `怀疑 ${name}`],
     presumesDead: ({ name }) => [withSpaces`推定${name}已失效`, `“${name} 失效”`],
 
-    ofSide: { alive: '“存活”', suspect: '被怀疑', failed: '误报失效', unknown: '未知' },
+    ofSide: { alive: '“存活”', suspect: '“可疑”', failed: '误报失效', unknown: '未知' },
 
     running: ({ name }) => [`${name} 正在运行`, `${name} 在运行`],
     runningBut: ({ name }) => [`${name} 正在运行，但`, `${name} 在运行`],
