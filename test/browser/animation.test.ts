@@ -47,8 +47,8 @@ test('a GIF shows the rounds, and leaves the run and its workers as they were', 
         context.clearRect(0, 0, 1280, 720)
         context.drawImage(image, 0, 0)
         const pixels = new Uint32Array(context.getImageData(0, 0, 1280, 720).data.buffer)
-        // Okabe–Ito's orange, as an RGBA word.
-        const hasStale = pixels.includes(0xff009fe6)
+        // A verdict's dark fill, as an RGBA word. The legend's sample alone has fewer pixels.
+        const hasStale = pixels.filter((pixel) => pixel === 0xff52463b).length > 1500
         found.push({
           ms: Number(image.duration) / 1000,
           width: image.displayWidth,
@@ -62,6 +62,7 @@ test('a GIF shows the rounds, and leaves the run and its workers as they were', 
     (await save(page, 'GIF')).toString('base64'),
   )
   expect(frames.map(({ ms }) => ms)).toEqual([...Array.from({ length: 10 }, () => 50), 2000])
+  expect(frames[0].hasStale).toBe(false)
   expect(frames.at(-1)).toMatchObject({ width: 1280, hasStale: true, paper: frames[0]?.paper })
   expect(await call(page, 'state')).toEqual(before)
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(workers)
