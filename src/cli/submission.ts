@@ -1,4 +1,5 @@
 /** Reads a student's file for the `grade` command: a script, or a scenario or link that holds one. */
+import { extname } from 'node:path'
 import { describeError } from '../formats/describe-error.ts'
 import { decodeText } from '../formats/encoding.ts'
 import { readScenarioFile } from '../formats/reader.ts'
@@ -37,11 +38,19 @@ export type Submission = {
   | { readonly text?: undefined; readonly problem: string }
 )
 
+const ZIP_SIGNATURE = Buffer.from('PK\x03\x04', 'latin1')
 const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
 
 export function submissionOf(path: string, bytes: Result<Uint8Array>): Submission {
   if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE, obstacle: 'unopened archive' }
   if (!bytes.ok) return { path, problem: describeError(bytes.error) }
+  // With an extension, it may be a document, because Word's files are zip files too.
+  if (extname(path) === '' && ZIP_SIGNATURE.equals(bytes.value.subarray(0, ZIP_SIGNATURE.length)))
+    return {
+      path,
+      problem: 'The zip file has no extension. Add .zip to its name.',
+      obstacle: 'unopened archive',
+    }
   const decoded = decodeText(bytes.value)
   if (!decoded.ok) {
     const problem = 'The file is not readable text. Save it as plain text in UTF-8.'

@@ -37,6 +37,8 @@ async function rowsOf(files: Files, flag: '--csv' | '--json') {
 describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
   test.each<[string, Files, string, number]>([
     ['a damaged zip file', { ...TWO, 'c.zip': 'PK' }, 'a 9, b 9, c -', 1],
+    ['a zip file without an extension', { ...TWO, 'c/lab': zipped(own('c')) }, 'a 9, b 9, c -', 1],
+    ['a Word file', { ...TWO, 'c/a.docx': zipOf({ 'a.xml': '' }) }, 'a 9, b 9, c 0', 1],
     ['a 7z file', { ...TWO, 'c.7z': '7z' }, 'a 9, b 9, c -', 1],
     [
       'a script that is not text',
