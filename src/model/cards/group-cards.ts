@@ -93,8 +93,8 @@ function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'detai
   }
   const { claim, evidence } = runningLines(cluster, t)
   const beyond = present.filter((node) => sides?.[node] !== sides?.[focus]).length
-  const [detail = beyond > 0 && words.cutOffFrom(beyond)] = evidence
-  return { claim: claim[0] as string, details: detail ? [detail] : [] }
+  const cutOff = beyond > 0 ? [words.cutOffFrom(beyond)] : []
+  return { claim: claim[0] as string, details: evidence.length > 0 ? evidence.slice(0, 1) : cutOff }
 }
 
 function claimOf(kind: StanceKind, { cluster, stances, t }: Group): string {

@@ -43,14 +43,14 @@ export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: numbe
     const hasOwnEvidence = phi !== undefined || kind === 'suspect'
     const why = hasOwnEvidence ? evidence : waiting
     const whole = kind === 'failed' ? words.presumesDead(who) : claim
+    // That one member is back or paused says nothing about the others.
+    const ofAll = network.sides ? words.wrong.cutOff : words.wrong.allRunning
+    const mistake = truth && (who.count > 1 ? ofAll : words.wrong[truth])
     // A small card needs both lines for the belief.
     return {
       ...plain,
       claim: withShort(whole, who.name),
-      evidence: withShort(
-        truth ? words.wrong[truth === 'running' ? 'allRunning' : truth] : why,
-        words.ofSide[kind],
-      ),
+      evidence: withShort(mistake ?? why, words.ofSide[kind]),
     }
   }
   if (kind === 'unknown') return { ...plain, evidence: [] }

@@ -5,7 +5,7 @@ import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/mem
 import type { Point } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
-import { drawBeliefLabel, drawWrongSign } from '../beliefs/label.ts'
+import { drawBeliefLabel } from '../beliefs/label.ts'
 import { type Arrow, arrowShapes } from '../graph/arrows.ts'
 import {
   addClockSymbol,
@@ -67,7 +67,6 @@ const { alive, suspicion, verdict } = BELIEF_LOOKS
 export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
   ring: all(arc(0, 0.7, alive.fill), arc(0.72, 0.98, verdict.fill)),
-  wrong: drawn((pen) => drawWrongSign(pen, { x: 0, y: 0 }, 7)),
   wrongLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], 'alarmText', 2.5, [2, 2])),
   killed: cross(4.5, 'alarm'),
   link: link('bodyEdge'),

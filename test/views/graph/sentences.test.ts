@@ -158,6 +158,17 @@ describe('a card', () => {
     expect(cardAt(await drawGraph(run), 1)).toContain('thinks n0 is alive')
   })
 
+  test('does not say of a whole side that it is back', async () => {
+    const actions = [
+      { ...KILL, node: 0 },
+      { at: 200, kind: 'restart', node: 0 },
+      { ...SPLIT, at: 200 },
+    ]
+    expect(cardAt(await drawGraph(await openAt(300, { actions })), 7)).toBe(
+      'presumes n0–n5 dead / wrong: only cut off',
+    )
+  })
+
   test('says in SWIM who waits for an ack, whose probe failed, and who was told', async () => {
     const run = await openAt(400, { ...SWIM, actions: [{ ...KILL, at: 400 }] })
     const [waiting, causes] = [new Set(), new Map()]
