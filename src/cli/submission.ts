@@ -45,7 +45,8 @@ export function submissionOf(path: string, bytes: Result<Uint8Array>): Submissio
   if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE, obstacle: 'unopened archive' }
   if (!bytes.ok) return { path, problem: describeError(bytes.error) }
   // With an extension, it may be a document, because Word's files are zip files too.
-  if (extname(path) === '' && ZIP_SIGNATURE.equals(bytes.value.subarray(0, ZIP_SIGNATURE.length)))
+  const lacksExtension = path !== '-' && extname(path) === ''
+  if (lacksExtension && ZIP_SIGNATURE.equals(bytes.value.subarray(0, ZIP_SIGNATURE.length)))
     return {
       path,
       problem: 'The zip file has no extension. Add .zip to its name.',
