@@ -1,4 +1,4 @@
-import { type ConsoleMessage, expect, type Page, type WebError } from '@playwright/test'
+import { type ConsoleMessage, expect, type Page, test as plain, type WebError } from '@playwright/test'
 import type { Playground } from '../../src/app/api/api.ts'
 import { some } from '../support/some.ts'
 import { test as base } from './shared-context.ts'
@@ -22,6 +22,14 @@ export const isConsoleProblem = (message: ConsoleMessage): boolean =>
 function letRoutesGo(page: Page): void {
   page.unrouteAll({ behavior: 'ignoreErrors' }).catch(() => undefined)
 }
+
+/** For tests that provoke errors or check the console themselves. Each has a fresh context. */
+export const unwatched = plain.extend({
+  async page({ page }, use) {
+    await use(page)
+    letRoutesGo(page)
+  },
+})
 
 /** Monitors every page: a CSP violation, an error or a warning fails the test. */
 export const test = base.extend<{ readonly watched: undefined }>({

@@ -1,8 +1,7 @@
 /** What stays usable while the network is down. test/engines/browsers/downloads.test.ts drops each file in turn. */
-import { expect, test } from '@playwright/test'
 import { showView, switchToChinese } from './controls.ts'
 import { openEditor } from './editor.ts'
-import { call, openPage } from './fixture.ts'
+import { call, expect, openPage, unwatched as test } from './fixture.ts'
 
 test('a retry without a connection keeps the page, its draft and its undo history', async ({ page }) => {
   await openPage(page)

@@ -1,9 +1,9 @@
-import { type Route, test as unwatched } from '@playwright/test'
+import type { Route } from '@playwright/test'
 import { URL_DEBOUNCE_MS } from '../../src/app/browser/url-sync.ts'
 import { readFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { showPage } from './controls.ts'
-import { call, crashOnReload, expect, openPage, type Page, test } from './fixture.ts'
+import { call, crashOnReload, expect, openPage, type Page, test, unwatched } from './fixture.ts'
 
 const branches = (page: Page) =>
   page.evaluate(() => JSON.parse(sessionStorage.getItem('gossip-playground-left') ?? '{}').file ?? '')

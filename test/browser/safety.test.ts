@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { expect, test } from '@playwright/test'
 import { inProject } from '../../scripts/project.mjs'
-import { isConsoleProblem } from './fixture.ts'
+import { expect, isConsoleProblem, unwatched as test } from './fixture.ts'
 
 // Query the server directly: this checks the headers, not how a browser interprets them.
 const ask = (path: string, init?: RequestInit) => fetch(new URL(path, test.info().project.use.baseURL), init)

@@ -1,5 +1,5 @@
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Page, unwatched as test } from './fixture.ts'
 
 const built = pathToFileURL(fileURLToPath(new URL('../../dist/index.html', import.meta.url))).href
 
