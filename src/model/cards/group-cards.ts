@@ -190,6 +190,12 @@ function describeMistake(group: Group): string[] {
   const { cluster, stances, t } = group
   const truths = stances.map(({ node, member, belief }) => cluster.checkVerdict(node, member, belief))
   if (truths.includes(null)) return []
+  if (cluster.topicSides) {
+    // That one member is back or paused says nothing about the rest of its side.
+    const { cutOff, allRunning } = t.sentences.wrong
+    if (cluster.network.sides) return cutOff.slice(0, 1)
+    return truths.includes('paused') ? [] : allRunning.slice(0, 1)
+  }
   const summaries = truths.includes('running') ? summariesOf(group) : []
   const [reason, other] = new Set(
     truths.map((truth, index) => (truth === 'running' && summaries[index]?.misledBy) || truth),

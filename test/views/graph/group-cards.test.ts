@@ -150,6 +150,18 @@ const SCENES = [
     [/split/, /^32 nodes presume the other side dead wrong: only cut off/],
   ],
   [
+    'one member of each side has restarted',
+    300,
+    {
+      actions: [
+        SPLIT,
+        ...[0, 16].map((node) => ({ ...KILL, at: 90, node })),
+        ...[0, 16].map((node) => ({ at: 280, kind: 'restart', node })),
+      ],
+    },
+    [/split/, /^30 nodes presume the other side dead wrong: only cut off/, /^2 nodes have no entry/],
+  ],
+  [
     'SWIM has begun to detect one',
     200,
     { ...SWIM, actions: [SPLIT] },
