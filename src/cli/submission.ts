@@ -1,5 +1,4 @@
 /** Reads a student's file for the `grade` command: a script, or a scenario or link that holds one. */
-import { extname } from 'node:path'
 import { describeError } from '../formats/describe-error.ts'
 import { decodeText } from '../formats/encoding.ts'
 import { readScenarioFile } from '../formats/reader.ts'
@@ -39,17 +38,18 @@ export type Submission = {
 )
 
 const ZIP_SIGNATURE = Buffer.from('PK\x03\x04', 'latin1')
+/** Documents that are zip files inside. */
+const OFFICE_NAME = /\.((doc|dot|xls|ppt|pps|vsd)[xm]|od[tspg]|pages|key|numbers|epub|o?xps)$/i
 const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
 
 export function submissionOf(path: string, bytes: Result<Uint8Array>): Submission {
   if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE, obstacle: 'unopened archive' }
   if (!bytes.ok) return { path, problem: describeError(bytes.error) }
-  // With an extension, it may be a document, because Word's files are zip files too.
-  const lacksExtension = path !== '-' && extname(path) === ''
-  if (lacksExtension && ZIP_SIGNATURE.equals(bytes.value.subarray(0, ZIP_SIGNATURE.length)))
+  const mayBeArchive = path !== '-' && !OFFICE_NAME.test(path) && !hasScriptName(path)
+  if (mayBeArchive && ZIP_SIGNATURE.equals(bytes.value.subarray(0, ZIP_SIGNATURE.length)))
     return {
       path,
-      problem: 'The zip file has no extension. Add .zip to its name.',
+      problem: 'This is a zip file. Add .zip to its name.',
       obstacle: 'unopened archive',
     }
   const decoded = decodeText(bytes.value)

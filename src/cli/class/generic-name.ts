@@ -22,18 +22,21 @@ export function sharedWordOf(names: readonly string[]): string | undefined {
 
 /** Whether nothing in a name could be a person's: true of `old` and `lab3-backup`, but not of `ada-handout`. */
 export function isWhollyGeneric(name: string): boolean {
-  return genericWordIn(name) !== undefined && otherLettersIn(name) === ''
+  return genericWordIn(name) !== undefined && personalPartOf(name) === ''
 }
 
 /** Whether handouts are named after several people, like `ada-handout.zip` and `bob-handout.zip`. */
 export function namesSeveralPeople(names: readonly string[]): boolean {
   const handouts = names.filter((name) => genericWordIn(name) === 'handout' && !isWhollyGeneric(name))
-  return new Set(handouts.map(otherLettersIn)).size > 1
+  return new Set(handouts.map(personalPartOf)).size > 1
 }
 
-function otherLettersIn(name: string): string {
-  return stemOf(name)
+/** Returns what may be a person's name or student number. In a backup's name, a long number is usually a date. */
+function personalPartOf(name: string): string {
+  const numbers = genericWordIn(name) === 'handout' ? (name.match(/\d{4,}/g) ?? []) : []
+  const letters = stemOf(name)
     .replace(WHOLE_NAME, '')
     .replace(BACKUP_OR_HANDOUT, '')
     .replace(/lab|gossip|\P{L}/giu, '')
+  return letters + numbers.join('')
 }

@@ -14,7 +14,7 @@ import {
   ReadError,
   type TreeNode,
 } from './file-tree.ts'
-import { withPastedScript } from './online-text.ts'
+import { QUOTED_CODE, withPastedScript } from './online-text.ts'
 import { BLACKBOARD_RECEIPT } from './platforms.ts'
 
 export const MAX_STUDENT_ZIP_BYTES = 100 * MEGABYTE
@@ -27,7 +27,6 @@ const MAX_UNPACKED_SCRIPTS = 50
 const CONFIG_SCRIPT = /\.config\.[cm]?js$/i
 /** Usually a test of the script, but some students give the script itself such a name. */
 const TEST_SCRIPT = /\.(test|spec)\.[cm]?js$/i
-const QUOTED_CODE = /function.{1,6}on(Round|Message)/
 const MAX_LISTED_NAMES = 3
 
 /** Is told about each file that gets no row. */
@@ -86,6 +85,10 @@ export function submissionsIn(
     unread,
     skippedCode: tests[0]?.path ?? found.quotations[0],
   }
+}
+
+export function cannotBeOpened(node: TreeNode): boolean {
+  return submissionsIn([node]).unread.length > 0
 }
 
 /** Whether a file is meant as a script, unlike a report that was handed in with it. */

@@ -21,7 +21,14 @@ import {
   visibleChildren,
 } from './file-tree.ts'
 import { genericWordIn, isWhollyGeneric, namesSeveralPeople, sharedWordOf } from './generic-name.ts'
-import { isScript, MAX_STUDENT_ZIP_BYTES, mayHoldScript, NOT_A_SCRIPT, unreadFile } from './hand-in.ts'
+import {
+  cannotBeOpened,
+  isScript,
+  MAX_STUDENT_ZIP_BYTES,
+  mayHoldScript,
+  NOT_A_SCRIPT,
+  unreadFile,
+} from './hand-in.ts'
 import { GRADESCOPE_METADATA, type Identity, identitiesIn, identityIn, stemOf } from './platforms.ts'
 
 /** A file or folder, and whose it is. */
@@ -116,9 +123,13 @@ function genericAmong(nodes: readonly TreeNode[], work: readonly TreeNode[]): Tr
     // Beside `lab3-handout-ada` and `lab3-handout-bob`, `lab3-handout.pdf` is still the handout.
     const isOriginal = siblings
       .filter((other) => genericWordIn(other.name) === word)
-      .every((other) => other.name.includes(stemOf(name)))
+      .every((other) => wordsIn(stemOf(name)).every((part) => wordsIn(other.name).includes(part)))
     return word !== undefined && (word !== shared || isOriginal)
   })
+}
+
+function wordsIn(name: string): string[] {
+  return name.match(/\p{L}+|\d+/gu) ?? []
 }
 
 function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): Item[] {
@@ -165,7 +176,9 @@ function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): It
 }
 
 function withoutAuthor(item: Item): Item {
-  return isFolderNode(item.node) || isArchive(item.node) ? item : { ...item, author: undefined }
+  const { node } = item
+  const mayHoldWork = isFolderNode(node) || isArchive(node) || cannotBeOpened(node)
+  return mayHoldWork ? item : { ...item, author: undefined }
 }
 
 function isArchive(node: TreeNode): boolean {

@@ -6,6 +6,9 @@ import { holdsScript, loadSubmission, type Submission } from '../submission.ts'
 /** Moodle's name for the page, and Canvas's. */
 const ONLINE_TEXT = /(onlinetext|_text)\.html$/i
 
+/** Finds code anywhere in a line, such as after a line number. */
+export const QUOTED_CODE = /function.{1,6}on(Round|Message)|(let|const|var) +memberList/
+
 const AS_TYPED: HtmlToTextOptions = {
   wordwrap: false,
   preserveNewlines: true,
@@ -14,7 +17,12 @@ const AS_TYPED: HtmlToTextOptions = {
     // Canvas puts the assignment's title above the text.
     { selector: 'h1', format: 'skip' },
     { selector: 'a', format: 'inline' },
-    { selector: 'p', options: { leadingLineBreaks: 1, trailingLineBreaks: 1 } },
+    // By default, the lines of quotations and lists get a prefix, and a table's rows run together.
+    ...['p', 'blockquote', 'ol', 'ul', 'li', 'tr'].map((selector) => ({
+      selector,
+      format: 'block',
+      options: { leadingLineBreaks: 1, trailingLineBreaks: 1 },
+    })),
   ],
 }
 const CODE_BLOCKS: HtmlToTextOptions = { ...AS_TYPED, baseElements: { selectors: ['pre'] } }
@@ -24,7 +32,7 @@ export function withPastedScript(submission: Submission): Submission {
   const { path, text: html } = submission
   if (html === undefined || !ONLINE_TEXT.test(path)) return submission
   const whole = plainText(html, AS_TYPED)
-  if (!looksLikeScript(whole)) return submission
+  if (!QUOTED_CODE.test(whole)) return submission
   if (compiles(whole)) return { path, text: whole, isPasted: true }
   // Beside a link to the run, the code is a quotation.
   if (holdsScript(submission)) return submission
@@ -38,6 +46,7 @@ export function withPastedScript(submission: Submission): Submission {
 
 /** Parsing is not enough, because `Hello` is a statement. */
 function compiles(text: string): boolean {
+  if (!looksLikeScript(text)) return false
   return [false, true].some((isTask) => {
     try {
       loadSubmission({ path: '', text }, isTask)

@@ -10,7 +10,7 @@ import { holdsScript, type Submission, submissionOf } from '../submission.ts'
 import { withoutNeedlessExtras } from './extras.ts'
 import { filesIn, isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
 import { genericWordIn, isWhollyGeneric } from './generic-name.ts'
-import { type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
+import { cannotBeOpened, type FoundSubmission, type OnSkip, submissionsIn } from './hand-in.ts'
 import {
   countOwners,
   hasSeveralStudents,
@@ -92,10 +92,6 @@ export async function findStudents(
     students.push({ ...owner, isExtra, isFromDownload, submissions, unread, skippedCode })
   }
   return students
-}
-
-function cannotBeOpened(node: TreeNode): boolean {
-  return submissionsIn([node]).unread.length > 0
 }
 
 async function filesOf(

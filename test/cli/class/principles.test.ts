@@ -38,6 +38,40 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
   test.each<[string, Files, string, number]>([
     ['a damaged zip file', { ...TWO, 'c.zip': 'PK' }, 'a 9, b 9, c -', 1],
     ['a zip file without an extension', { ...TWO, 'c/lab': zipped(own('c')) }, 'a 9, b 9, c -', 1],
+    ['a zip file with a dot in its name', { ...TWO, 'c/lab3.1': zipped(own('c')) }, 'a 9, b 9, c -', 1],
+    [
+      'a zip file without an extension beside a download',
+      {
+        'a_1_assignsubmission_file/g.js': own('a'),
+        b: zipped(own('b')),
+        'notes.docx': zipOf({ 'a.xml': '' }),
+      },
+      'a 9, b -',
+      1,
+    ],
+    [
+      'handouts returned under student numbers',
+      {
+        '.gitignore': '',
+        'a.js': own('a'),
+        '1001-handout.zip': zipped(own('b')),
+        '1002-handout.zip': zipped(own('c')),
+      },
+      '1001-handout 9*, 1002-handout 9*, a 9',
+      0,
+    ],
+    [
+      'numbered clones with one script',
+      { 'handout-1001/README.md': 'To do', 'handout-1002/g.js': own('a') },
+      'handout-1001 0, handout-1002 9',
+      1,
+    ],
+    [
+      'a clone whose name begins the others',
+      { 'handout-dan/README.md': 'To do', 'handout-dana/g.js': own('a'), 'handout-daniel/g.js': own('b') },
+      'handout-dan 0, handout-dana 9, handout-daniel 9',
+      1,
+    ],
     ['a Word file', { ...TWO, 'c/a.docx': zipOf({ 'a.xml': '' }) }, 'a 9, b 9, c 0', 1],
     ['a 7z file', { ...TWO, 'c.7z': '7z' }, 'a 9, b 9, c -', 1],
     [
@@ -150,6 +184,14 @@ describe('online text', () => {
     ['indented', { [PAGE]: `<div>&nbsp; <span>${own('a')}</span></div><div>let x = 1 &lt; 2</div>` }, 'A 9'],
     ['in a code block', { [PAGE]: `<p>Here is my code:</p><pre><code>${own('a')}\n</code></pre>` }, 'A 9'],
     ['from Canvas', { 'a_11_text.html': `<body><h1>Lab 3: A B</h1><div>${own('a')}</div></body>` }, 'a 9'],
+    ['as a quotation', { [PAGE]: `<blockquote><p>${own('a')}</p></blockquote>` }, 'A 9'],
+    ['as a numbered list', { [PAGE]: `<ol><li>// Mine</li><li>${own('a')}</li></ol>` }, 'A 9'],
+    [
+      'as a table',
+      { [PAGE]: `<table><tr><td>// Mine</td></tr><tr><td>${own('a')}</td></tr></table>` },
+      'A 9',
+    ],
+    ['with line numbers', { [PAGE]: `<table><tr><td>1</td><td>${own('a')}</td></tr></table>` }, 'A -'],
     ['that fails', { [PAGE]: `<p>${own('a', 3)}</p>` }, 'A 3'],
     ['after a greeting', { [PAGE]: `<p>Here is my code:</p><p>${own('a')}</p>` }, 'A -'],
     ['after a word that parses', { [PAGE]: `<p>Hello</p><p>${own('a')}</p>` }, 'A -'],
