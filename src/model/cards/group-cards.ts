@@ -6,7 +6,7 @@ import { perObject } from '../../sim/core/per-object.ts'
 import type { Ink } from '../../ui/draw/shape.ts'
 import { type Cluster, isDown, perMoment } from '../cluster.ts'
 import type { EntrySummary, MemberLists } from '../lists/member-lists.ts'
-import { runningLines } from './sentence.ts'
+import { mistakeAboutSide, runningLines } from './sentence.ts'
 import { groupsOf, type Stance, type StanceKind } from './stance.ts'
 
 export interface GroupCard {
@@ -190,12 +190,7 @@ function describeMistake(group: Group): string[] {
   const { cluster, stances, t } = group
   const truths = stances.map(({ node, member, belief }) => cluster.checkVerdict(node, member, belief))
   if (truths.includes(null)) return []
-  if (cluster.topicSides) {
-    // That one member is back or paused says nothing about the rest of its side.
-    const { cutOff, allRunning } = t.sentences.wrong
-    if (cluster.network.sides) return cutOff.slice(0, 1)
-    return truths.includes('paused') ? [] : allRunning.slice(0, 1)
-  }
+  if (cluster.topicSides) return mistakeAboutSide(cluster, t).slice(0, 1)
   const summaries = truths.includes('running') ? summariesOf(group) : []
   const [reason, other] = new Set(
     truths.map((truth, index) => (truth === 'running' && summaries[index]?.misledBy) || truth),

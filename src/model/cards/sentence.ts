@@ -43,9 +43,7 @@ export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: numbe
     const hasOwnEvidence = phi !== undefined || kind === 'suspect'
     const why = hasOwnEvidence ? evidence : waiting
     const whole = kind === 'failed' ? words.presumesDead(who) : claim
-    // That one member is back or paused says nothing about the others.
-    const ofAll = network.sides ? words.wrong.cutOff : words.wrong.allRunning
-    const mistake = truth && (who.count > 1 ? ofAll : words.wrong[truth])
+    const mistake = truth && (who.count > 1 ? mistakeAboutSide(cluster, t) : words.wrong[truth])
     // A small card needs both lines for the belief.
     return {
       ...plain,
@@ -89,4 +87,11 @@ function subjectOf({ name }: Cluster, members: readonly number[], t: Messages): 
     name: isRange ? `${name(first)}–${name(last)}` : t.sentences.nodes(count),
     count,
   }
+}
+
+/** Why a verdict on a whole side is wrong. That one member is back or paused says nothing about the others. */
+export function mistakeAboutSide({ network, order, state }: Cluster, { sentences }: Messages): Wording {
+  if (network.sides) return sentences.wrong.cutOff
+  const isAnyPaused = order.some((node) => state(node) === 'paused')
+  return isAnyPaused ? [sentences.mistaken, sentences.mistaken] : sentences.wrong.allRunning
 }

@@ -169,6 +169,15 @@ describe('a card', () => {
     )
   })
 
+  test.each([
+    ['all run', [], 'wrong: still running'],
+    ['one is paused', [{ at: 290, kind: 'freeze', node: 2 }], 'wrong'],
+  ])('gives a true reason about a side after a heal, when %s', async (_, pause, reason) => {
+    const run = await openAt(300, { actions: [SPLIT, ...pause, { at: 299, kind: 'heal' }] })
+    run.viewState.load({ topic: 'network', focus: 0 })
+    expect(cardAt(await drawGraph(run), 7)).toBe(`presumes n0–n5 dead / ${reason}`)
+  })
+
   test('says in SWIM who waits for an ack, whose probe failed, and who was told', async () => {
     const run = await openAt(400, { ...SWIM, actions: [{ ...KILL, at: 400 }] })
     const [waiting, causes] = [new Set(), new Map()]
