@@ -123,13 +123,15 @@ function genericAmong(nodes: readonly TreeNode[], work: readonly TreeNode[]): Tr
     // Beside `lab3-handout-ada` and `lab3-handout-bob`, `lab3-handout.pdf` is still the handout.
     const isOriginal = siblings
       .filter((other) => genericWordIn(other.name) === word)
-      .every((other) => wordsIn(stemOf(name)).every((part) => wordsIn(other.name).includes(part)))
+      .every((other) => spacedWords(other.name).includes(spacedWords(stemOf(name))))
     return word !== undefined && (word !== shared || isOriginal)
   })
 }
 
-function wordsIn(name: string): string[] {
-  return name.match(/\p{L}+|\d+/gu) ?? []
+/** Puts a space around each word and number, so that `dan` is not found in `daniel`. */
+function spacedWords(name: string): string {
+  const words = name.match(/\p{L}+|\d+/gu) ?? []
+  return ` ${words.join(' ')} `
 }
 
 function itemsOfClass(folder: FolderNode, onNote: OnNote, isSection = false): Item[] {

@@ -72,6 +72,16 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
       'handout-dan 0, handout-dana 9, handout-daniel 9',
       1,
     ],
+    [
+      'a clone with the lab’s own number',
+      {
+        'lab3-handout-1/g.js': own('a'),
+        'lab3-handout-2/g.js': own('b'),
+        'lab3-handout-3/README.md': 'To do',
+      },
+      'lab3-handout-1 9, lab3-handout-2 9, lab3-handout-3 0',
+      1,
+    ],
     ['a Word file', { ...TWO, 'c/a.docx': zipOf({ 'a.xml': '' }) }, 'a 9, b 9, c 0', 1],
     ['a 7z file', { ...TWO, 'c.7z': '7z' }, 'a 9, b 9, c -', 1],
     [
