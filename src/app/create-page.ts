@@ -42,7 +42,7 @@ export function createPage(parts: PageParts): Page {
     opening: createOpening(run, route),
     editor: createStore({ line: null, openedText: null, code: null, runEdit: null, histories: [] }),
     graph: createStore({ slot: null, zoom: null, partition: null }),
-    timeout: createStore({ slider: null, isDragged: false }),
+    timeout: createStore({ slider: null, isHeld: false }),
     pictures: createStore({ first: null, second: null }),
     timeline: createStore({ marks: [] }),
     layout: createStore({ hasFirstScreen: false }),

@@ -6,12 +6,17 @@ import { explicitMember } from './topic/topic-reducer.ts'
 /** At this tick every list is full, and the next message has rows that win and rows that lose. */
 export const OPENING = { nodes: 5, tick: 40 } as const
 
-/** Whether the run rests at that moment as it opens, in the graph and with nothing selected, as opposed to passing through it. */
-export function showsOpening({ frame, player, viewState, schedule, registry }: Run): boolean {
-  if (frame.tick !== OPENING.tick || explicitMember(viewState.get(), frame.nodes) !== null) return false
+/** Whether the graph shows the opening run, at any position, and no member has been chosen. */
+export function isOpeningRun({ frame, viewState, schedule, registry }: Run): boolean {
+  if (frame.nodes !== OPENING.nodes || explicitMember(viewState.get(), frame.nodes) !== null) return false
   const { view, arrange } = viewState.get()
   if ((view || 'graph') !== 'graph' || arrange !== 'links') return false
-  const { playing, lastMove, cursorTick } = player.store.get()
-  if (playing || lastMove !== 'other' || cursorTick !== frame.tick) return false
   return sameScenario(schedule.scenario, defaultScenario(registry, OPENING.nodes))
+}
+
+/** Whether that run rests at its opening moment, as opposed to passing through it. */
+export function showsOpening(run: Run): boolean {
+  const { playing, lastMove, cursorTick } = run.player.store.get()
+  const isResting = !playing && lastMove === 'other' && cursorTick === run.frame.tick
+  return isResting && cursorTick === OPENING.tick && isOpeningRun(run)
 }

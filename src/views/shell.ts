@@ -50,8 +50,8 @@ export interface OfferedSlider {
   /** Moves the thumb. The run follows at once if it is short enough. */
   drag(value: number, gesture: GestureKey): void
   change(value: number, gesture: GestureKey): void
-  /** Keeps the picture on its focus member, although the new runs may accuse another. */
-  holdTopic(): void
+  /** Keeps the focus member, and sets `isHeld`. */
+  hold(): void
 }
 
 export interface Shell {
@@ -59,8 +59,8 @@ export interface Shell {
   close(kind: 'editor'): void
   readonly editor: Store<EditorState>
   readonly graph: Store<GraphState>
-  /** The protocol's slider, unless it is absent or locked, and whether a view's handle is dragging it. */
-  readonly timeout: Store<{ readonly slider: OfferedSlider | null; readonly isDragged: boolean }>
+  /** The protocol's slider, unless it is absent or locked, and whether the user is at work on it, so that axes must hold. */
+  readonly timeout: Store<{ readonly slider: OfferedSlider | null; readonly isHeld: boolean }>
   readonly pictures: Store<StagePictures>
   /** The marks that a view adds to the timeline. */
   readonly timeline: Store<{ readonly marks: readonly TimelineMark[] }>

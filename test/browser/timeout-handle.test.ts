@@ -44,6 +44,105 @@ async function touchDrag(page: Page, [x, y]: readonly number[], [dx, dy]: readon
   await session.detach()
 }
 
+/** What a change of the timeout must leave alone. */
+async function restOf(page: Page) {
+  const { tick } = await call(page, 'state')
+  const chart = await page.locator('.age-chart h3, .topic-heading').allTextContents()
+  const [note] = await page.locator('.age-chart .note').allTextContents()
+  const xTicks = await page.locator('.tick.x').evaluateAll((all) => all.map((one) => one.outerHTML))
+  return { tick, chart, bold: note?.match(/n\d+/)?.[0], xTicks }
+}
+
+/** Drags a knob and lets go. It must stay within 2 px of the pointer, also once the new run is shown. */
+async function expectSteadyDrag(page: Page, knob: Locator, [dx, dy]: readonly number[], isTouch = false) {
+  await expect(knob).toBeInViewport()
+  const [x, y] = await centreOf(knob)
+  const [rest, timeout] = [await restOf(page), await knob.locator('input').inputValue()]
+  const expectInPlace = async () => {
+    await call(page, 'digest')
+    await waitForLayout(page)
+    const [atX, atY] = await centreOf(knob)
+    expect(Math.hypot(atX - x - dx, atY - y - dy)).toBeLessThanOrEqual(2)
+    expect(await restOf(page)).toEqual(rest)
+  }
+  if (isTouch) await touchDrag(page, [x, y], [dx, dy])
+  else {
+    await page.mouse.move(x, y)
+    await page.mouse.down()
+    await page.mouse.move(x + dx, y + dy, { steps: 4 })
+    await expectInPlace()
+    await page.mouse.up()
+  }
+  await expect(knob.locator('input')).not.toHaveValue(timeout)
+  await expectInPlace()
+}
+
+test.use({ viewport: { width: 1366, height: 650 } })
+
+const PARTITION = { ...SCENARIO, actions: [{ at: 110, kind: 'partition', members: '0,1,2' }] }
+
+for (const [name, view, selector = '.age-chart'] of [
+  ['after a kill', { selected: 3 }],
+  ['in a partition', { scenario: PARTITION, topic: 'network' }],
+  ['presented', { present: true }],
+  ['on the circle', { arrange: 'age' }, '.graph'],
+  ['in the histogram', { view: 'spread', chart: 'timestamps' }, '.spread'],
+] as const)
+  test(`${name}, a drag up and down changes only the timeout`, async ({ page }) => {
+    if (name === 'presented') await page.setViewportSize({ width: 1280, height: 720 })
+    await openPage(page, linkTo(view))
+    await waitForLayout(page)
+    for (const by of [-22, 75, -40])
+      await expectSteadyDrag(
+        page,
+        page.locator(`${selector} .knob`),
+        selector === '.spread' ? [-2 * by, 0] : [0, by],
+      )
+  })
+
+test('in the first cluster, steps and timeouts leave a plot of 150 px in its place', async ({ page }) => {
+  await openPage(page, '/')
+  await page.locator('.graph-node[data-node="2"]').click()
+  await page.getByRole('button', { name: 'Kill n2' }).click()
+  const chart = page.locator('.age-chart .chart')
+  await expect(chart).toBeInViewport({ ratio: 1 })
+  expect(Number(await chart.locator('> svg').getAttribute('height'))).toBeGreaterThanOrEqual(150)
+  const box = await chart.boundingBox()
+  await page.locator('.next-message').click()
+  for (const rounds of [-2, 4, 8]) {
+    await waitForLayout(page)
+    expect(await chart.boundingBox()).toEqual(box)
+    await call(page, 'step', rounds)
+  }
+  await expect(page.locator('html')).toHaveAttribute('data-guide', 'noticed')
+  for (const by of [-22, 105]) await expectSteadyDrag(page, page.locator('.age-chart .knob'), [0, by])
+})
+
+test('the line can pass a peak beyond the slider’s range, and a lost capture ends its drag', async ({
+  page,
+}) => {
+  const actions = [{ at: 60, kind: 'freeze', node: 3, forTicks: 220 }]
+  await openPage(
+    page,
+    linkTo({ scenario: { nodes: 5, params: { ...SCENARIO.params, tFailMs: 4000 }, actions }, tick: 320 }),
+  )
+  const knob = page.locator('.age-chart .knob')
+  await expect(knob.locator('input')).toHaveAttribute('aria-orientation', 'vertical')
+  await expect(sliderOf(page)).toHaveAttribute('max', '5000')
+  await expect(page.locator('.trade-off .wrong')).toBeVisible()
+  const [x, y] = await centreOf(knob)
+  await page.mouse.move(x, y)
+  await page.mouse.down()
+  await page.mouse.move(x, y - 70, { steps: 3 })
+  await expect(page.locator('.trade-off .reading .value')).toHaveText('0')
+  const timeout = await timeoutOf(page)
+  await page.locator('.timeout-handle').evaluate((handle) => handle.releasePointerCapture(1))
+  await page.mouse.move(x, y, { steps: 20 })
+  await expect(page.locator('[data-dragged]')).toHaveCount(0)
+  expect(await timeoutOf(page)).toBe(timeout)
+  await page.mouse.up()
+})
+
 test.describe('with a mouse, a finger and keys', () => {
   test.use({ sharesContext: false, hasTouch: true })
 
@@ -90,6 +189,14 @@ test.describe('with a mouse, a finger and keys', () => {
         })
     })
 
+  test('on a phone, a drag up and down changes only the timeout', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 })
+    await openPage(page, linkTo({ selected: 3 }))
+    await page.locator('aside > .handle').tap()
+    for (const by of [-22, 75, -40])
+      await expectSteadyDrag(page, page.locator('.age-chart .knob'), [0, by], true)
+  })
+
   test('a finger that moves down over the line leaves the timeout alone', async ({ page }) => {
     await openPage(page, linkTo({}))
     const first = await digestOf(page)
@@ -133,7 +240,7 @@ test('a drag leaves the age chart’s axes alone, and a click changes nothing', 
   expect(await ticks()).toEqual(before)
 })
 
-test('after a drag, the dial returns to its size', async ({ page }) => {
+test('once the pointer has left, the dial returns to its size', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page, linkTo({ arrange: 'age' }))
   const first = await digestOf(page)
@@ -147,6 +254,7 @@ test('after a drag, the dial returns to its size', async ({ page }) => {
   await expect.poll(radius).toBeLessThan(0.6 * before)
   await page.mouse.up()
   expect(await digestOf(page)).not.toBe(first)
+  await page.locator('.position').hover()
   await expect.poll(radius).toBeGreaterThan(0.8 * before)
 })
 
@@ -193,16 +301,7 @@ test('the guide’s steps about the timeout are done with the handle', async ({ 
   await call(page, 'step', 6)
   await expect(root).toHaveAttribute('data-guide', 'shorten')
   const knob = page.locator('.age-chart .knob')
-  const dragBy = async (dy: number) => {
-    await expect(knob).toBeInViewport()
-    const [x, y] = await centreOf(knob)
-    await page.mouse.move(x, y)
-    await page.mouse.down()
-    await page.mouse.move(x, y + dy, { steps: 4 })
-    await digestOf(page)
-    await expect.poll(() => centreOf(knob)).toEqual([x, y + dy].map((at) => expect.closeTo(at, -0.5)))
-    await page.mouse.up()
-  }
+  const dragBy = (dy: number) => expectSteadyDrag(page, knob, [0, dy])
   await dragBy(62)
   await expect(root).toHaveAttribute('data-guide', 'mistaken')
   // The first timeout must not bring back the steps before it.
@@ -215,6 +314,7 @@ test('the guide’s steps about the timeout are done with the handle', async ({ 
     await page.locator('.guide-action').click()
   }
   await expect(root).toHaveAttribute('data-guide', 'recovered')
+  await waitForLayout(page)
   await dragBy(-62)
   await expect(root).toHaveAttribute('data-guide', 'price')
 })

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { readAges } from '../../src/model/simulated/ages.ts'
+import { withTimeoutRounds } from '../../src/session/samples/scale-up.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -37,10 +38,41 @@ test.each(['timestamps', 'heartbeats'])(
   },
 )
 
-test('a shorter timeout moves the limit and not the axis', async () => {
-  const [long, short] = await Promise.all([2000, 1000].map((tFailMs) => agesAt(100, { params: { tFailMs } })))
-  expect([long.limit, short.limit]).toEqual([2000, 1000])
-  expect([short.top, short.domain]).toEqual([long.top, long.domain])
+test.each([
+  ['a healthy cluster', []],
+  ['a crash', [KILL]],
+  ['a partition', [{ at: 60, kind: 'partition', members: '0,3' }]],
+])('in %s, another timeout keeps the bold observer, and the axes while they are held', async (_, actions) => {
+  const run = openLocalRun(scenarioOf({ nodes: 8, params: { tFailMs: 2000 }, actions }))
+  const read = (isHeld) => readAges({ run, frame: run.frame, t: en }, 3, undefined, isHeld)
+  await drawAt(run, 300)
+  const { emphasised, top, domain } = read(false)
+  for (const rounds of [4, 1, 20]) {
+    await run.rerun((base) => withTimeoutRounds(base, rounds))
+    run.player.draw(0, false)
+    expect(read(true)).toMatchObject({ limit: 250 * rounds, emphasised, top, domain })
+  }
+  expect(read(false).emphasised).toBe(emphasised)
+  expect(read(false).top).toBeGreaterThan(Math.max(top, 5000))
+})
+
+test.each([
+  [250, [{ ...KILL, at: 200 }]],
+  [2000, []],
+  [5000, [{ at: 60, kind: 'freeze', node: 3, forTicks: 220 }]],
+])('with a timeout of %i ms, the axis fits the peaks and the line', async (tFailMs, actions) => {
+  const { lines, top } = await agesAt(320, { params: { tFailMs, exchange: 'push-pull' }, actions })
+  const highest = Math.max(tFailMs, ...[...lines.values()].flat().map(([, age]) => age))
+  expect(highest / top).toBeGreaterThan(0.35)
+  expect(highest / top).toBeLessThan(0.92)
+})
+
+test('the marks are verdicts, and do not pile up', async () => {
+  const { marks, verdicts } = await agesAt(200, { nodes: 12, params: { tFailMs: 750 } })
+  expect(verdicts.length).toBeGreaterThan(30)
+  expect(verdicts).toEqual(expect.arrayContaining(marks))
+  expect(marks.length).toBeGreaterThan(4)
+  expect(marks.length).toBeLessThanOrEqual(14)
 })
 
 test('the window stays on the detection, and the head start accounts for its time', async () => {

@@ -29,19 +29,19 @@ const panelOf = (run, results = {}) =>
   panelFigures(run, { now: tradeOffOf(run), before: null, healthy: null, ...results }, t)
 
 test.each([
-  [90, 'kill', ['False positives in total | 0']],
-  [120, 'kill', ['Have detected n3 | 0 of 4', 'False positives in total | 0']],
-  [160, 'kill', ['n3 detected by all after | 1.0 s', 'False positives in total | 0']],
-  [160, 'freeze', ['Wrong about n3 now | 4', 'False positives in total | 4']],
+  [90, 'kill', ['False positives so far | 0']],
+  [120, 'kill', ['Have detected n3 | 0 of 4', 'False positives so far | 0']],
+  [160, 'kill', ['n3 detected by all after | 1.0 s', 'False positives so far | 0']],
+  [160, 'freeze', ['Wrong about n3 now | 4', 'False positives so far | 4']],
 ])('the panel at tick %i of a run with a %s', async (tick, kind, lines) => {
   expect(panelOf(await runAt(tick, kind)).map(lineOf)).toEqual(lines)
 })
 
 test.each([
   [120, 120, ['before: 0 of 4', 'before: 0']],
-  [120, 160, ['before: not yet at 3.0 s', 'before: 0 at 3.0 s']],
-  [160, 120, ['before: all after 1.0 s', 'before: 0 at 4.0 s']],
-  [160, 200, ['before: 1.0 s', 'before: 0 at 4.0 s']],
+  [120, 160, []],
+  [160, 120, ['before: all after 1.0 s']],
+  [160, 200, ['before: 1.0 s']],
 ])('the values from tick %i, beside those of tick %i', async (earlier, tick, expected) => {
   const figures = panelOf(await runAt(tick), { before: tradeOffOf(await runAt(earlier)) })
   expect(figures.flatMap(({ notes }) => notes).map(plain)).toEqual(expected)
@@ -52,9 +52,9 @@ test('a large cluster’s counts are lower bounds, and are never rounded up', as
   const lineFor = (falsePositives) =>
     lineOf(totalFigure(run, { falsePositives, coverage: { members: [3], fromRound: 0 } }, t))
   expect(lineFor({ givenUp: 0, suspected: 7 })).toBe(
-    'False positives in total | 0 seen | wrongly suspected: at least 7',
+    'False positives so far | 0 seen | wrongly suspected: at least 7',
   )
-  expect(lineFor({ givenUp: 199_999, suspected: 0 })).toBe('False positives in total | at least | 199,999')
+  expect(lineFor({ givenUp: 199_999, suspected: 0 })).toBe('False positives so far | at least | 199,999')
 })
 
 test('a comparison has short labels, and adds the traffic', async () => {

@@ -14,7 +14,7 @@ import { plain, textsOf } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
 
 const OPENING = { params: { exchange: 'push-pull', tFailMs: 2000 } }
-const NONE = 'False positives in total | 0'
+const NONE = 'False positives so far | 0 | all nodes'
 const act = (kind, at, node = 3) => ({ at, kind, node })
 
 function open(raw, ...actions) {
@@ -74,7 +74,7 @@ test('the detection of a paused node counts from its crash, unless it was alread
     `n3 detected by all after | 0.8 s | counted from the crash, not the pause | ${NONE}`,
   )
   expect(await killedAt(200)).toBe(
-    'Have detected n3 | 4 of 4 | already presumed dead when it went down | False positives in total | 4 | Show one',
+    'Have detected n3 | 4 of 4 | already presumed dead when it went down | False positives so far | 4 | Show one',
   )
 })
 
@@ -87,7 +87,7 @@ test('a suspicion violates accuracy only once it becomes a verdict', async () =>
     properties: [],
   })
   const later = await pageAt(run, 500)
-  expect(later.figures).toContain('False positives in total | 4')
+  expect(later.figures).toContain('False positives so far | 4')
   expect(later.properties).toContain('Accuracy is violated')
 })
 

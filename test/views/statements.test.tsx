@@ -1,6 +1,6 @@
 /** What the stage says about the opening run is true, and names its cause. */
 import { expect, test } from 'vitest'
-import { Figures } from '../../src/app/playground/controls/trade-off-figures.tsx'
+import { TradeOffFigures } from '../../src/app/playground/controls/trade-off-figures.tsx'
 import { NodeDetails, NodeList } from '../../src/app/playground/node/node-panel.tsx'
 import { RunPanel } from '../../src/app/playground/run-panel.tsx'
 import { en as t } from '../../src/locales/en.ts'
@@ -109,7 +109,7 @@ test.each([
 ])('a leave in %s has no detection time, and is called silent: %s', async (protocol, isSilent) => {
   const run = await open(protocol, { kind: 'leave', node: 2 })
   expect((await after(run, run.player.step(10))).caption().text.includes('no goodbye')).toBe(isSilent)
-  expect(textOf(<Figures run={run} />)).toBe('False positives in total 0')
+  expect(textOf(<TradeOffFigures run={run} />)).toBe('False positives so far 0 all nodes')
 })
 
 test.each([
@@ -174,12 +174,12 @@ test('the ring’s steps lead to the node that waits', async () => {
   expect(caption().text).toMatch(/n3 is down\. n4 waits another .* to hear from n3/)
 })
 
-test('a presented merge has its table instead of the chart', async () => {
+test('a presented merge has its table below the chart', async () => {
   const run = await open()
   run.viewState.set({ present: true })
   await after(run, run.player.stepMessage(1))
   const markup = markupOf(<RunPanel run={run} />, t)
-  expect([markup.includes('merge-table'), markup.includes('age-chart')]).toEqual([true, false])
+  expect(markup).toMatch(/age-chart.*merge-table/)
 })
 
 test.each([

@@ -5,7 +5,7 @@ import type { RunHandle, RunProps } from '../../session/session.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { RoundButton } from '../../ui/controls/round-button.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { NodeList, NodePanel } from '../playground/node/node-panel.tsx'
+import { NodeControls, NodeData, NodeList } from '../playground/node/node-panel.tsx'
 
 export interface LessonPanelProps extends RunProps {
   /** The name of a lesson, challenge or task. It may come from a link, and so be unknown. */
@@ -32,7 +32,13 @@ export function LessonHeader({ title, leave, close }: HeaderProps) {
 /** Shows the selected node's panel, so that the student can act on it without leaving the lesson. */
 export function SelectedNodePanel({ run }: RunProps) {
   const selected = useViewState(run, (viewState) => viewState.selected)
-  return selected === null ? null : <NodePanel key={selected} run={run} node={selected} />
+  if (selected === null) return null
+  return (
+    <div key={selected}>
+      <NodeControls run={run} node={selected} />
+      <NodeData run={run} node={selected} />
+    </div>
+  )
 }
 
 function useHasLists(run: RunHandle): boolean {

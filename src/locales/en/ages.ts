@@ -8,10 +8,12 @@ export const enAges = {
     phi: (member: number): string => `φ of ${nodeName(member)}`,
   },
   lines(emphasised: number, drawn: number, all: number): string {
-    if (all === 1) return `at ${nodeName(emphasised)}`
+    if (all === 1) return `As ${nodeName(emphasised)} sees it.`
     const others = drawn < all ? `${drawn - 1} of the ${all - 1} others` : 'the others'
-    return `at ${nodeName(emphasised)} (bold) and ${others}`
+    return `As ${nodeName(emphasised)} (bold) and ${others} see it.`
   },
+  noLine: (emphasised: number, member: number): string =>
+    `${nodeName(emphasised)} has no line: it did not list ${nodeName(member)} in this time.`,
   timeout: 'timeout',
   threshold: 'threshold',
   outages: {

@@ -40,6 +40,7 @@ export const enControls = {
     detecting: (node: number): string => `Have detected ${nodeName(node)}`,
     showLast: 'Show the last detection',
     showOne: 'Show one',
+    note: (node: number, note: string): string => `Detection of ${nodeName(node)}: ${note}.`,
     notes: {
       already: 'already presumed dead when it went down',
       fromCrash: 'counted from the crash, not the pause',
@@ -55,12 +56,12 @@ export const enControls = {
     },
     standing: 'False positives now',
     standingAbout: (node: number): string => `Wrong about ${nodeName(node)} now`,
-    falsePositives: 'False positives in total',
+    falsePositives: 'False positives so far',
+    allNodes: 'all nodes',
     falsePositivesTitle: 'How often a node presumed another dead that had not crashed',
     suspicions: (count: string): string => `wrongly suspected: ${count}`,
     notYet: 'not yet',
     allAfter: (time: string): string => `all after ${time}`,
     before: (value: string): string => `before: ${value}`,
-    at: (value: string, time: string): string => `${value} at ${time}`,
   },
 }

@@ -53,6 +53,8 @@ export interface GuideFacts {
   readonly node: number
   /** The node that is wrong about `node`, in a false positive. */
   readonly observer: number
+  /** The member that Show me one will be about. */
+  readonly accused: number
   readonly timeout: string
   /** How long all nodes took to detect the kill; null until they have. */
   readonly detectionTime: string | null
@@ -60,8 +62,6 @@ export interface GuideFacts {
 
 export const enGuide = {
   back: 'Back to the guide',
-  /** Follows the first prompt where there is room. */
-  lists: 'Each lists when every member was last known alive.',
   /** How a prompt's own button is read aloud. */
   press: (button: string): string => `Press ${button}.`,
   measure: 'Measure it',
@@ -91,18 +91,20 @@ export const enGuide = {
     spread: ({ node }: GuideFacts): string =>
       `Each node tells the one it calls, and any that call it. Count the rounds until all have ${nodeName(node)}’s timestamp.`,
     shorten: (_facts: GuideFacts): string =>
-      'A timestamp takes a few rounds to reach everyone. What if nodes wait less?',
-    mistaken: (_facts: GuideFacts): string =>
-      'The past was run again with this timeout. Running nodes were presumed dead: false positives.',
+      'A timestamp takes a few rounds to reach everyone, and 4 rounds are 1\u00a0s. What if nodes wait less?',
+    mistaken: ({ node, accused }: GuideFacts): string =>
+      accused === node
+        ? `The past was run again. ${nodeName(node)} was running, but was presumed dead: a false positive.`
+        : `${nodeName(node)}’s chart has no mistake. But ${nodeName(accused)} was presumed dead while running: a false positive.`,
     accused: ({ node, observer, timeout }: GuideFacts): string =>
       `${nodeName(node)} is running, but ${nodeName(observer)}’s latest timestamp for it is over ${timeout} old. So ${nodeName(observer)} presumes it dead.`,
     recovered: ({ node, observer }: GuideFacts): string =>
       `${nodeName(node)}’s timestamp was only late, and ${nodeName(observer)} takes ${nodeName(node)} back. What if ${nodeName(observer)} had waited?`,
     lengthen: ({ timeout }: GuideFacts): string =>
       `Even with ${timeout}, some timestamps arrive too late, so false positives remain.`,
-    price: ({ timeout, detectionTime }: GuideFacts): string =>
+    price: ({ node, timeout, detectionTime }: GuideFacts): string =>
       detectionTime
-        ? `A longer timeout means fewer false positives, but slower detection. Here it took ${detectionTime}.`
+        ? `A longer timeout means fewer false positives, but slower detection. For ${nodeName(node)} it took ${detectionTime}.`
         : `A longer timeout means fewer false positives. The price: a real failure now goes undetected for about ${timeout}.`,
   },
   /** What to click, by control. */

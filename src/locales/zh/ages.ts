@@ -9,10 +9,12 @@ export const zhAges: typeof enAges = {
     phi: (member) => `${nodeName(member)} 的 φ`,
   },
   lines(emphasised, drawn, all) {
-    if (all === 1) return `${nodeName(emphasised)} 所见`
+    if (all === 1) return `${nodeName(emphasised)} 所见。`
     const others = drawn < all ? `其余 ${all - 1} 个节点中的 ${drawn - 1} 个` : '其他节点'
-    return `${nodeName(emphasised)}（粗线）和${others}所见`
+    return `${nodeName(emphasised)}（粗线）和${others}所见。`
   },
+  noLine: (emphasised, member) =>
+    `${nodeName(emphasised)} 没有线：这段时间它的列表里没有 ${nodeName(member)}。`,
   timeout: '超时',
   threshold: '阈值',
   outages: {

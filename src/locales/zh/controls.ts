@@ -35,6 +35,7 @@ export const zhControls: typeof enControls = {
     detecting: (node) => `已检测到 ${nodeName(node)} 的节点`,
     showLast: '查看最后一次检测',
     showOne: '查看一例',
+    note: (node, note) => `对 ${nodeName(node)} 的检测：${note}。`,
     notes: {
       already: '宕机之前已被判定失效',
       fromCrash: '从宕机算起，不含暂停',
@@ -50,12 +51,12 @@ export const zhControls: typeof enControls = {
     },
     standing: '当前误报',
     standingAbout: (node) => `当前对 ${nodeName(node)} 的误报`,
-    falsePositives: '误报总数',
+    falsePositives: '至今的误报',
+    allNodes: '所有节点',
     falsePositivesTitle: '节点放弃了并未宕机的成员的次数',
     suspicions: (count) => `错误的怀疑：${count}`,
     notYet: '未全部检测到',
     allAfter: (time) => `${time}后全部检测到`,
     before: (value) => `调整前：${value}`,
-    at: (value, time) => `${value}（${time}时）`,
   },
 }

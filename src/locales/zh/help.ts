@@ -52,7 +52,6 @@ export const zhHelp: typeof enHelp = {
 
 export const zhGuide: typeof enGuide = {
   back: '回到引导',
-  lists: '每个节点都记录着最后一次确知各成员存活的时间。',
   press: (button) => `点击“${button}”。`,
   measure: '测一测',
   killAndMeasure: (node) => `终止 ${nodeName(node)} 测一测`,
@@ -73,16 +72,19 @@ export const zhGuide: typeof enGuide = {
     follow: ({ node }) => `${nodeName(node)} 每轮都会写入一个时间戳。`,
     spread: ({ node }) =>
       `两个节点一联系，知道的一方就告诉另一方。数一数 ${nodeName(node)} 的时间戳几轮能传遍。`,
-    shorten: () => '一个时间戳要好几轮才能传遍所有节点。如果节点不等这么久呢？',
-    mistaken: () => '已用这个超时从头重新运行。有正常的节点被推定为失效，这叫作误报。',
+    shorten: () => '一个时间戳要好几轮才能传遍所有节点，而 4 轮就是 1 秒。如果节点不等这么久呢？',
+    mistaken: ({ node, accused }) =>
+      accused === node
+        ? `已从头重新运行。${nodeName(node)} 运行正常，却曾被推定为失效，这叫作误报。`
+        : `${nodeName(node)} 的图中没有误判。但 ${nodeName(accused)} 运行正常，却曾被推定为失效，这叫作误报。`,
     accused: ({ node, observer, timeout }) =>
       `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是推定它已失效。`,
     recovered: ({ node, observer }) =>
       `${nodeName(node)} 的时间戳只是迟到了，${nodeName(observer)} 重新认为它存活。如果 ${nodeName(observer)} 多等一会儿呢？`,
     lengthen: ({ timeout }) => `即使等 ${timeout}，仍有时间戳来得太晚，所以还有误报。`,
-    price: ({ timeout, detectionTime }) =>
+    price: ({ node, timeout, detectionTime }) =>
       detectionTime
-        ? `超时越长，误报越少，但检测越慢。这次检测到故障用了 ${detectionTime}。`
+        ? `超时越长，误报越少，但检测越慢。检测到 ${nodeName(node)} 的故障用了 ${detectionTime}。`
         : `超时越长，误报越少。代价是：真正的故障现在要过约 ${timeout}才会被检测到。`,
   },
   asks: {

@@ -8,7 +8,7 @@ import { compact, type Figure, NO_VALUE } from './figure.ts'
 /** A shorter time would read as 0.0 s. */
 const MIN_ROUNDED_MS = 50
 
-export function detectionFigure({ player }: Run, detection: Detection, t: Messages, before?: string): Figure {
+export function detectionFigure({ player }: Run, detection: Detection, t: Messages): Figure {
   const { figures } = t.controls
   const { node, ms, last, isSampled } = detection
   const { detected } = isSampled ? t.largeCluster.figures : figures
@@ -16,12 +16,12 @@ export function detectionFigure({ player }: Run, detection: Detection, t: Messag
     label: ms ? detected(node) : figures.detecting(node),
     value: describeDetection(detection, t),
     link: ms && last ? { label: figures.showLast, onClick: () => player.revisit({ ...last, node }) } : null,
-    notes: compact([noteOn(detection, t), before]),
+    notes: compact([noteOnDetection(detection, t)]),
   }
 }
 
 /** Picks the note without which the figure would mislead. */
-function noteOn(detection: Detection, { controls, largeCluster }: Messages): string | null {
+export function noteOnDetection(detection: Detection, { controls, largeCluster }: Messages): string | null {
   const { ms, counts, wasPaused, headStart, hasRestarted, isSampled } = detection
   const { notes } = controls.figures
   if (ms === 0) return notes.already

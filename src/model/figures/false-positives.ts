@@ -6,10 +6,11 @@ import { isFailed } from '../../sim/core/members/belief.ts'
 import type { FalsePositives } from '../../sim/trace/queries/failure-record.ts'
 import type { Cluster } from '../cluster.ts'
 import { readCluster } from '../read.ts'
+import { markedFalsePositives } from '../simulated/ages.ts'
 import type { TradeOff } from '../trade-off.ts'
 import { compact, describeCount, type Figure } from './figure.ts'
 
-export function totalFigure(run: Run, now: TradeOff, t: Messages, before?: string): Figure {
+export function totalFigure(run: Run, now: TradeOff, t: Messages, notes: readonly string[] = []): Figure {
   const { figures } = t.controls
   const { atLeast, noneSeen } = t.largeCluster.figures
   const { givenUp = null, suspected = 0, latest = null } = now.falsePositives ?? {}
@@ -21,9 +22,12 @@ export function totalFigure(run: Run, now: TradeOff, t: Messages, before?: strin
     prefix: now.coverage && givenUp ? atLeast : null,
     value: now.coverage ? bound : describeCount(givenUp, t),
     isWrong: Boolean(givenUp),
-    button: latest && { label: figures.showOne, onClick: () => showOne(run, latest) },
+    button: latest && {
+      label: figures.showOne,
+      onClick: () => showOne(run, markedFalsePositives(run, t)[0] ?? latest),
+    },
     layout: 'reading',
-    notes: compact([before, suspected > 0 && figures.suspicions(describeTotal(suspected, now, t))]),
+    notes: compact([...notes, suspected > 0 && figures.suspicions(describeTotal(suspected, now, t))]),
   }
 }
 

@@ -1,6 +1,10 @@
 /** The data of the age chart: how old each observer's entry for one member has been, and the verdicts that followed. */
 
+import { greatest, max } from 'd3'
+import { topicOf } from '../../session/topic/topic.ts'
+import { perObject } from '../../sim/core/per-object.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { perTrace } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
@@ -13,12 +17,13 @@ import { presenterFor } from '../presenters/registry.ts'
 
 /** Every observer in a cluster of 24. */
 const MAX_LINES = 23
-const MAX_WINDOW_ROUNDS = 160
-const PHI_WINDOW_ROUNDS = 48
-/** The lowest top of the y axis, in rounds or in units of φ. */
-const MIN_TOP = 10
-/** The share of the y axis below the limit, at most. The verdicts are marked above it. */
-const MAX_LIMIT_SHARE = 0.81
+/** The time axis grows with the run, by this many rounds at a time, so that it rarely changes. */
+const WINDOW_STEP_ROUNDS = 4
+const WINDOW_ROUNDS = { first: 12, least: 20, most: 160, phi: 48 }
+/** A higher φ runs off the chart. So does an age beyond the longest window, such as a corrupted timestamp's. */
+const MAX_FITTED_PHI = 20
+/** This many marks fit side by side. */
+const MAX_MARKS = 14
 
 /** A null value is a gap in the line. */
 export type AgePoint = readonly [tick: number, value: number | null]
@@ -26,6 +31,8 @@ export type AgePoint = readonly [tick: number, value: number | null]
 export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   readonly member: number
   readonly top: number
+  /** The highest value that the axis was fitted to. The endless climb after a crash does not count. */
+  readonly peak: number
   readonly domain: readonly [fromTick: number, toTick: number]
   /** Where an outage that still lasts ends: at the cursor, or at the chart's edge. */
   readonly nowTick: number
@@ -35,6 +42,8 @@ export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   readonly lines: ReadonlyMap<number, readonly AgePoint[]>
   /** Those of the observers that have a line. */
   readonly verdicts: readonly Verdict[]
+  /** The verdicts that are marked: as many as fit, beginning with the emphasised observer's latest. */
+  readonly marks: readonly Verdict[]
   readonly outages: readonly Outage[]
   /**
    * How long before a crash the emphasised observer's timeout began to run; negative if it began afterwards. Null
@@ -60,44 +69,105 @@ const charts = perTrace((trace) => {
   return { known, close: trace.listen({ cut: forget, restore: forget }) }
 })
 
-/**
- * Returns null if there is nothing to plot. `spotlit` is the observer in the step that is shown. The axes are laid out
- * for `axisLimit`, by default the run's own limit.
- */
-export function readAges(source: Source, member: number, spotlit?: number, axisLimit?: number): Ages | null {
-  const { known } = charts(source.run.trace)
-  const key = `${member} ${spotlit} ${axisLimit} ${source.run.frame.tick}`
-  if (!known.has(key)) {
-    known.clear()
-    known.set(key, computeAges(source, member, spotlit, axisLimit))
-  }
-  return known.get(key) ?? null
+interface Shown {
+  readonly ages: Ages
+  readonly tick: number
+  readonly scenario: Scenario
+  readonly spotlit: number | undefined
 }
 
-function computeAges(source: Source, member: number, spotlit?: number, axisLimit?: number): Ages | null {
+/** The chart that a page has shown last. It outlasts the trace, which another timeout replaces. */
+const memoryOf = perObject((_: Source['run']['viewState']): { shown?: Shown } => ({}))
+
+/** What a new chart takes over from the one before. */
+type Kept = { readonly [Name in 'emphasised' | 'domain' | 'top']: Ages[Name] | undefined }
+
+/**
+ * Returns null if there is nothing to plot. `spotlit` is the observer in the step that is shown. Another timeout keeps
+ * the emphasised observer, and with `holdsAxes` also the axes.
+ */
+export function readAges(source: Source, member: number, spotlit?: number, holdsAxes = false): Ages | null {
+  const { trace, frame, viewState, schedule } = source.run
+  const { tick } = frame
+  const { scenario } = schedule
+  const memory = memoryOf(viewState)
+  const { shown } = memory
+  const last = shown?.ages.member === member && isSameCluster(shown.scenario, scenario) ? shown : undefined
+  const isSameInstant = last?.tick === tick
+  const keepsObserver = isSameInstant && (last.scenario !== scenario || last.spotlit === spotlit)
+  const kept = {
+    emphasised: keepsObserver ? last.ages.emphasised : undefined,
+    domain: holdsAxes && isSameInstant ? last.ages.domain : undefined,
+    top: holdsAxes ? last?.ages.top : undefined,
+  }
+  const { known } = charts(trace)
+  const key = `${member} ${spotlit} ${holdsAxes} ${tick}`
+  if (!known.has(key)) {
+    known.clear()
+    known.set(key, computeAges(source, member, spotlit, kept))
+  }
+  const ages = known.get(key) ?? null
+  if (ages) memory.shown = { ages, tick, scenario, spotlit }
+  return ages
+}
+
+function isSameCluster(a: Scenario, b: Scenario): boolean {
+  return a.protocol === b.protocol && a.nodes === b.nodes && a.actions.length === b.actions.length
+}
+
+/** The false positives that are marked in the focus member's chart, in the order of `Ages.marks`. */
+export function markedFalsePositives(run: Source['run'], t: Source['t']): Verdict[] {
+  const { frame, schedule, viewState } = run
+  const { member } = topicOf(run)
+  const { shown } = memoryOf(viewState)
+  // The chart on the page may be holding its axes, so do not lay out another.
+  const isShown =
+    shown?.ages.member === member && shown.tick === frame.tick && shown.scenario === schedule.scenario
+  const ages = isShown ? shown.ages : computeAges({ run, frame, t }, member)
+  return ages?.marks.filter(({ kind }) => kind === 'false-positive') ?? []
+}
+
+/** The stretch of time to plot. It ends at the cursor, or soon after all have detected a crash. */
+function domainOf({ run }: Source, { kind, limit }: AgeMeasure, outage: Outage | undefined): Ages['domain'] {
+  const { ticksPerRound, roundMs } = run.schedule.scenario.params
+  const { first, least, most, phi } = WINDOW_ROUNDS
+  const inSteps = (count: number): number => WINDOW_STEP_ROUNDS * Math.ceil(count / WINDOW_STEP_ROUNDS)
+  const limitRounds = kind === 'phi' ? 0 : limit / roundMs
+  const longest = kind === 'phi' ? phi : Math.min(most, Math.max(least, inSteps(2.5 * limitRounds)))
+  let endTick = run.frame.tick
+  if (outage?.endTick === null && outage.kind !== 'pause' && outage.detectedTick !== null) {
+    // Leave room for the detection under a longer timeout.
+    const spareRounds = kind === 'phi' ? phi / 4 : 2 + limitRounds / 2
+    endTick = Math.min(endTick, outage.detectedTick + spareRounds * ticksPerRound)
+  }
+  const endRound = Math.ceil(endTick / ticksPerRound)
+  const rounds = Math.min(longest, Math.max(first, inSteps(endRound)))
+  const fromRound = Math.max(endRound - rounds, run.trace.heldFrom(endRound))
+  return [fromRound * ticksPerRound, (fromRound + rounds) * ticksPerRound]
+}
+
+/** Fits the y axis, in rounds or in units of φ. It leaves room to drag the line up, and past the highest peak. */
+function topFor(peak: number, limit: number): number {
+  const needed = Math.max(1.4 * limit, 1.1 * peak, peak + Math.min(peak, 4))
+  // Round up to 4, 5, 6, 8, 10, 12 and so on, so that the axis rarely changes during playback.
+  const power = 2 ** Math.floor(Math.log2(needed))
+  return power * ([1, 1.25, 1.5].find((factor) => factor * power >= needed) ?? 2)
+}
+
+function computeAges(source: Source, member: number, spotlit?: number, kept?: Kept): Ages | null {
   const measure = ageMeasureOf(source)
   if (measure === null) return null
   const { trace, frame, schedule } = source.run
   const { params } = schedule.scenario
   const { kind, limit } = measure
-  const unit = kind === 'phi' ? 1 : params.roundMs
-  // The axes change only by doubling, so that a slider visibly moves the limit and not the lines.
-  let top = MIN_TOP * unit
-  while ((axisLimit ?? limit) > MAX_LIMIT_SHARE * top) top *= 2
-  const rounds = kind === 'phi' ? PHI_WINDOW_ROUNDS : Math.min(MAX_WINDOW_ROUNDS, (2 * top) / unit)
-
   const outages = outagesAt(trace, frame.tick).filter(({ node }) => node === member)
   const latest = outages.at(-1)
-  // Nothing more happens to a crashed member once all have detected it, so the window stays on its detection.
-  const detectedTick = latest?.endTick === null && latest.kind !== 'pause' ? latest.detectedTick : null
-  // The crash is in its middle if possible, so that another timeout leaves the window where it is.
-  const centredTick = (latest?.tick ?? 0) + (rounds / 2) * trace.ticksPerRound
-  const restingTick = Math.max(centredTick, (detectedTick ?? frame.tick) + 2 * trace.ticksPerRound)
-  const endTick = Math.min(frame.tick, restingTick)
+  const domain = kept?.domain ?? domainOf(source, measure, latest)
+  const [fromTick] = domain
+  const endTick = Math.min(frame.tick, domain[1])
   const endRound = Math.ceil(endTick / trace.ticksPerRound)
-  const fromRound = Math.max(endRound - rounds, trace.heldFrom(endRound))
+  const fromRound = fromTick / trace.ticksPerRound
   if (trace.missing({ from: fromRound, to: endRound }) !== null) return null
-  const fromTick = fromRound * trace.ticksPerRound
   if (fromTick >= endTick) return null
 
   const silences = silencesOf(trace, member, fromRound, endTick)
@@ -107,13 +177,27 @@ function computeAges(source: Source, member: number, spotlit?: number, axisLimit
   const verdicts = verdictsAbout(trace, member, fromTick, endTick).filter(({ observer }) =>
     observers.includes(observer),
   )
+  const unit = kind === 'phi' ? 1 : params.roundMs
+  const ceiling = kind === 'phi' ? MAX_FITTED_PHI : WINDOW_ROUNDS.most * unit
+  const isDown = latest?.endTick === null && latest.kind !== 'pause'
+  const peakOf = (observer: number): number => {
+    const spans = silences[observer]?.slice(0, isDown ? -1 : undefined) ?? []
+    const values = spans.map((span) => measure.valueAt(observer, span, span.untilTick) ?? 0)
+    return max(values.filter((value) => value <= ceiling)) ?? 0
+  }
+  const peak = max(observers, peakOf) ?? 0
+  const top = kept?.top ?? unit * topFor(peak / unit, limit / unit)
+
   // The line of a node that is down has ended, and says nothing about the present.
   const isUp = (observer: number): boolean => frame.up[observer] === 1
   const verdictsOfLiving = verdicts.filter(({ observer }) => isUp(observer))
+  const running = observers.filter((observer) => isRunning(frame, observer))
   const emphasised =
+    kept?.emphasised ??
     observers.find((observer) => observer === spotlit) ??
     mostTelling(verdictsOfLiving, frame.tick)?.observer ??
-    observers.find((observer) => isRunning(frame, observer)) ??
+    // A shorter timeout meets the highest peak first.
+    greatest(running, peakOf) ??
     observers.find(isUp) ??
     observers[0]
   if (emphasised === undefined) return null
@@ -122,13 +206,14 @@ function computeAges(source: Source, member: number, spotlit?: number, axisLimit
   const stride = Math.ceil(others.length / (MAX_LINES - 1))
   const drawn = [...others.filter((_, index) => index % stride === 0), emphasised]
   const lineOf = (observer: number): AgePoint[] =>
-    linePoints(measure, observer, silences[observer] ?? [], top)
+    linePoints(measure, observer, silences[observer] ?? [], Math.max(top, limit))
+  const drawnVerdicts = verdicts.filter(({ observer }) => drawn.includes(observer))
 
   const headStartMs = (): number | null => {
     const detection = verdicts.findLast(({ observer }) => observer === emphasised)
     const span = silences[emphasised]?.at(-1)
     if (kind === 'phi' || latest?.kind !== 'crash' || latest.endTick !== null) return null
-    if (!span || detection?.kind !== 'detection' || detection.tick !== detectedTick) return null
+    if (!span || detection?.kind !== 'detection' || detection.tick !== latest.detectedTick) return null
     const ageMs = measure.valueAt(emphasised, span, latest.tick) ?? 0
     const tookMs = clockAt(detection.tick - latest.tick, params)
     // A wrong clock or a pause of the observer would be a second cause.
@@ -141,15 +226,26 @@ function computeAges(source: Source, member: number, spotlit?: number, axisLimit
     limit,
     member,
     top,
-    domain: [fromTick, fromTick + rounds * trace.ticksPerRound],
-    nowTick: Math.min(frame.tick, fromTick + rounds * trace.ticksPerRound),
-    observers: observers.length,
+    peak,
+    domain,
+    nowTick: endTick,
+    observers: others.length + 1,
     emphasised,
     lines: new Map(drawn.map((observer) => [observer, lineOf(observer)])),
-    verdicts: verdicts.filter(({ observer }) => drawn.includes(observer)),
+    verdicts: drawnVerdicts,
+    marks: marksAmong(drawnVerdicts, emphasised, (domain[1] - fromTick) / MAX_MARKS),
     outages: outages.filter((outage) => (outage.endTick ?? endTick) > fromTick),
     headStartMs: headStartMs(),
   }
+}
+
+function marksAmong(verdicts: readonly Verdict[], emphasised: number, minGapTicks: number): Verdict[] {
+  const latestFirst = verdicts.toReversed()
+  const own = latestFirst.filter(({ observer }) => observer === emphasised)
+  const marks: Verdict[] = []
+  for (const verdict of [...own, ...latestFirst])
+    if (marks.every(({ tick }) => Math.abs(tick - verdict.tick) >= minGapTicks)) marks.push(verdict)
+  return marks
 }
 
 /** The verdict that has just been reached, or else the latest false positive, or else the latest detection. */

@@ -3,7 +3,7 @@
 import { greatest } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
-import { showsOpening } from '../../session/opening.ts'
+import { isOpeningRun, showsOpening } from '../../session/opening.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt, spreadingUpdate } from '../../session/steps/deliveries.ts'
 import { type Happening, happeningsOf } from '../../session/steps/happenings.ts'
@@ -60,7 +60,8 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const isFocusInTrouble = parts.detectsFailures && (parts.network.sides !== null || isTroubled(run, focus))
   const topicSides = isFocusInTrouble ? topicSidesOf(run, parts.network) : undefined
   const isUntouched = showsOpening(run)
-  const ownMetric = isFocusInTrouble || isUntouched ? unshaded(metric) : metric
+  // A shade is about one member, which means nothing to a newcomer until they have selected one.
+  const ownMetric = isFocusInTrouble || isOpeningRun(run) ? unshaded(metric) : metric
   const reading = readStep(run, t)
   const step = reading && {
     ...showStep(run, t, reading),

@@ -1,41 +1,33 @@
 /** Lays the timeout's handle over the dial's circle. */
-import { easeCubicInOut, interpolateNumber, timer } from 'd3'
-import { type RefObject, useEffect, useEffectEvent, useState } from 'react'
+import { type RefObject, useState } from 'react'
 import { LIMIT } from '../../model/presenters/presenter.ts'
 import { distance } from '../../ui/draw/geometry.ts'
-import { REDUCED_MOTION } from '../../ui/hooks/use-media.ts'
 import { usePainter } from '../../ui/painters.ts'
 import { TimeoutHandle } from '../timeout/timeout-handle.tsx'
+import { useEased } from '../timeout/use-eased.ts'
 import { type DrawnLimit, type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 import { dialRadius } from './layout/by-age.ts'
 import type { GraphRenderer } from './renderer.ts'
 
-const REFIT_MS = 600
+interface DialTimeout extends Timeout {
+  /** The timeout to whose scale the dial is drawn. */
+  readonly axis: number
+}
 
-/** The dial is drawn to the scale of its timeout. It holds still during a drag, and then eases to the new scale. */
-export function useDialTimeout(limit: DrawnLimit | undefined): Timeout {
-  const timeout = useTimeout(limit, { refits: true })
-  const { axis, value, isDragged, slider } = timeout
-  const [held, setHeld] = useState<number | null>(null)
-  if (isDragged && held !== axis) setHeld(axis)
-  if (!slider && held !== null) setHeld(null)
-  const refit = useEffectEvent(() => {
-    const axisAt = interpolateNumber(held ?? axis, axis)
-    const isInstant = matchMedia(REDUCED_MOTION).matches
-    const easing = timer((elapsedMs) => {
-      const isOver = isInstant || elapsedMs >= REFIT_MS
-      setHeld(isOver ? null : axisAt(easeCubicInOut(elapsedMs / REFIT_MS)))
-    })
-    return () => easing.stop()
-  })
-  const isDue = held !== null && !isDragged && axis === value
-  useEffect(() => (isDue ? refit() : undefined), [isDue])
+/** The dial is drawn to the scale of its timeout. It holds from a drag until the pointer has left, and then eases to the new scale. */
+export function useDialTimeout(limit: DrawnLimit | undefined): DialTimeout {
+  const timeout = useTimeout(limit)
+  const isHeld = timeout.placement !== null
+  const inRun = limit?.value ?? 0
+  const [scale, setScale] = useState(inRun)
+  if (!isHeld && scale !== inRun) setScale(inRun)
+  const axis = useEased(scale, isHeld)
   // Outside a drag, the circle waits for the run, and so keeps its place.
-  return held === null ? { ...timeout, line: axis } : { ...timeout, axis: held }
+  return { ...timeout, isHeld, axis, line: isHeld ? timeout.line : inRun }
 }
 
 interface Props {
-  readonly timeout: Timeout
+  readonly timeout: DialTimeout
   readonly renderer: RefObject<GraphRenderer | null>
 }
 

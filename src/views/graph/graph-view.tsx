@@ -56,11 +56,11 @@ export function GraphView({ run }: SessionProps) {
   const timeout = useDialTimeout(
     cluster && layoutFor(cluster, arrange) === 'age' ? cluster.metric.limit : undefined,
   )
-  const { axis, line, value, isDragged } = timeout
+  const { axis, line, value, isHeld } = timeout
   const hasHandle = timeout.slider !== null
   const page = useMemo(
-    () => ({ t, compared, sideA, dial: hasHandle ? { axis, line, value, isDragged } : undefined }),
-    [t, compared, sideA, hasHandle, axis, line, value, isDragged],
+    () => ({ t, compared, sideA, dial: hasHandle ? { axis, line, value, isHeld } : undefined }),
+    [t, compared, sideA, hasHandle, axis, line, value, isHeld],
   )
   const renderer = useRenderer(run, stage, page)
   const pointer = useGraphPointer(run, renderer)

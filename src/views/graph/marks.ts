@@ -15,12 +15,15 @@ import { hasRoundMark, spreadLines } from './layers/spread.ts'
 import { isGivenUp } from './layout/links.ts'
 import { type SceneInput, showsEntries, showsGroups } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
+import { showsWholeMerge } from './tables/landing.ts'
 
 interface Marks {
   /** The names of the legend items that appear in the graph. Null until the graph has been drawn. */
   readonly names: ReadonlySet<string> | null
   /** Whether every member list is shown in full, so that the side panel need not repeat one. */
   readonly hasWholeLists: boolean
+  /** Whether the step's merge, if there is one, is shown with all its rows. */
+  readonly hasWholeMerge: boolean
   /** Whether the graph shows every node's belief about the focus member. */
   readonly hasRows: boolean
   /** Set while the matrix shows numbers instead of a heat map. */
@@ -28,7 +31,7 @@ interface Marks {
 }
 
 export const marksOf = perObject((_: Session) =>
-  createStore<Marks>({ names: null, hasWholeLists: false, hasRows: false }),
+  createStore<Marks>({ names: null, hasWholeLists: false, hasWholeMerge: false, hasRows: false }),
 )
 
 /**
@@ -40,7 +43,7 @@ export function publishMarks(run: Session, input: SceneInput): void {
   const names = new Set([...(input.cluster.motion === 'still' ? [] : (old ?? [])), ...marksIn(input)])
   if (names.size !== old?.size || [...names].some((name) => !old.has(name))) marksOf(run).set({ names })
   const hasRows = showsGroups(input) || (input.level !== 'dot' && !input.formats.omits)
-  marksOf(run).set({ hasWholeLists: showsWholeLists(input), hasRows })
+  marksOf(run).set({ hasWholeLists: showsWholeLists(input), hasWholeMerge: showsWholeMerge(input), hasRows })
 }
 
 function showsWholeLists({ cluster: { lists }, sizes, formats, observer, viewport }: SceneInput): boolean {

@@ -39,7 +39,7 @@ export interface SceneContext {
   /** The nodes on side A while a partition is being drawn. */
   readonly sideA: ReadonlySet<number> | null
   /** The scale of the dial, if its timeout circle is a handle. */
-  readonly dial?: DialScale & { readonly isDragged: boolean }
+  readonly dial?: DialScale & { readonly isHeld: boolean }
   /** Overrides the player's playback speed, for an exported animation. */
   readonly roundsPerSecond?: number
 }

@@ -9,7 +9,7 @@ import { Select } from '../../ui/controls/select.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { NumberField } from '../fields/number-field.tsx'
 
-export function TablePanel({ run, node, level }: NodeProps & { readonly level: number }) {
+export function TablePanel({ run, node }: NodeProps) {
   const t = useMessages()
   const { frameOf, table } = presenterFor(run.protocol)
   const frame = frameOf(run)
@@ -17,7 +17,7 @@ export function TablePanel({ run, node, level }: NodeProps & { readonly level: n
   if (!presenter || frame.up[node] !== 1) return null
   return (
     <section className="table-panel">
-      <h3 aria-level={level}>{t.tables.of(node)}</h3>
+      <h3 aria-level={2}>{t.tables.of(node)}</h3>
       <dl>
         {presenter.rowNames.map((name, row) => (
           <div key={name}>

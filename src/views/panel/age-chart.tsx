@@ -1,6 +1,6 @@
 /** The chart of one member's age at every observer, against the timeout. */
 import './age-chart.css'
-import { line, ticks } from 'd3'
+import { greatest, line, sort, ticks } from 'd3'
 import { type AgePoint, type Ages, ageMeasureOf, readAges } from '../../model/simulated/ages.ts'
 import { observerInStep } from '../../model/simulated/current-step.ts'
 import type { NodeProps } from '../../model/use-run.ts'
@@ -9,18 +9,22 @@ import { clockAt } from '../../sim/core/time/clock.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import type { Series } from '../../ui/chart/series.tsx'
-import { fontScale } from '../../ui/draw/text-width.ts'
+import { fontScale, widthInEms } from '../../ui/draw/text-width.ts'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { TimeoutHandle } from '../timeout/timeout-handle.tsx'
+import { useEased } from '../timeout/use-eased.ts'
 import { type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 
-const HEIGHT_PX = 164
+/** The axes take 36 px of this. */
+const HEIGHT_PX = 188
 /** A presentation has larger type, and shares its column with a node's actions. */
 const PRESENTED_HEIGHT_PX = 132
 /** The handle's knob is mostly in the margin, where it covers no line. */
 const KNOB_OUTSET_PX = 5
+/** The line's label and the marks need the rest of the plot's height. */
+const MAX_LINE_SHARE = 0.94
 
 const VERDICT_STYLES = [
   { kind: 'false-positive', color: 'alarm-text', marker: 'wrong' },
@@ -34,7 +38,7 @@ export function AgeChart({ run, node }: NodeProps) {
   const measure = ageMeasureOf(source)
   const name = measure?.kind === 'phi' ? 'threshold' : 'tFailMs'
   const timeout = useTimeout(measure ? { name, value: measure.limit } : undefined)
-  const ages = readAges(source, node, observerInStep(run, node), timeout.axis)
+  const ages = readAges(source, node, observerInStep(run, node), timeout.isHeld)
   return ages && <AgeSection run={run} ages={ages} timeout={timeout} />
 }
 
@@ -44,43 +48,47 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
   const { kind, member, limit, emphasised, lines, observers, headStartMs } = ages
   const { params } = run.schedule.scenario
   const limitName = kind === 'phi' ? t.threshold : t.timeout
-  const highTicks = ticks(0, ages.top, 2).filter((value) => value > timeout.line + 0.35 * ages.top)
+  // A line that is taken beyond the held axis stretches it.
+  const top = useEased(Math.max(ages.top, timeout.line / MAX_LINE_SHARE), timeout.isHeld)
+  const fromTick = useEased(ages.domain[0], timeout.isHeld)
+  const toTick = useEased(ages.domain[1], timeout.isHeld)
+  // The line's label takes two rows: its value, and its name above that.
+  const isClear = (value: number): boolean =>
+    value < timeout.line - 0.12 * top || value > timeout.line + 0.26 * top
   const describe = kind === 'phi' ? format.number : format.exactSeconds
-  // Marks on every line would pile up.
   const series = VERDICT_STYLES.map(
     (style): Series => ({
       ...style,
       mark: 'dots',
       name: t.verdicts[style.kind],
-      points: ages.verdicts
-        .filter((verdict) => verdict.kind === style.kind && verdict.observer === emphasised)
+      points: sort(ages.marks, ({ tick }) => tick)
+        .filter((verdict) => verdict.kind === style.kind)
         .map(({ tick, observer, to }) => ({
           x: tick,
           // Just above the line, so that a low peak is not hidden by its own mark.
-          y: limit + 0.09 * ages.top,
+          y: limit + 0.06 * top,
           label: t.verdict(t.verdicts[style.kind], observer, format.seconds(clockAt(tick, params))),
           onSelect: () => void run.player.revisit({ tick, node: member, observer, to }),
         })),
     }),
   ).filter(({ points }) => points.length > 0)
   return (
-    <section className="age-chart" data-holds-still ref={ref}>
-      <h2>
+    <section className="age-chart" ref={ref}>
+      <h3>
         <Names>{t.heading[kind](member)}</Names>
-      </h2>
-      <p className="note">
-        <Names>{t.lines(emphasised, lines.size, observers)}</Names>
-      </p>
+      </h3>
       <Chart
         width={width}
         height={(run.viewState.get().present ? PRESENTED_HEIGHT_PX : HEIGHT_PX) * fontScale()}
         label={t.heading[kind](member)}
-        x={{ domain: ages.domain, unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
+        x={{ domain: [fromTick, toTick], unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
         y={{
-          domain: [0, ages.top],
-          ticks: [0, timeout.line, ...highTicks],
+          domain: [0, top],
+          ticks: [timeout.line, ...ticks(0, top, 3).filter(isClear)],
           format: (value) => describe(value === timeout.line ? timeout.value : value),
-          marginFor: limitName,
+          // The margin does not change with the value.
+          marginFor:
+            greatest([limitName, describe(kind === 'phi' ? 10.5 : 10_250)], (text) => widthInEms(text)) ?? '',
         }}
         series={series}
         background={(layout) => <AgeLines ages={ages} limit={timeout.line} layout={layout} />}
@@ -88,6 +96,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
           <TimeoutHandle
             timeout={timeout}
             direction="vertical"
+            peak={ages.peak}
             path={`M${left},${y(timeout.line)}H${right}`}
             knob={{ x: right + KNOB_OUTSET_PX, y: y(timeout.line) }}
             valueAt={(point) => y.copy().clamp(false).invert(point.y)}
@@ -101,6 +110,13 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
           </text>
         )}
       </Chart>
+      <p className="note">
+        <Names>
+          {lines.get(emphasised)?.length
+            ? t.lines(emphasised, lines.size, observers)
+            : t.noLine(emphasised, member)}
+        </Names>
+      </p>
       {headStartMs !== null && headStartMs !== 0 && (
         <p className="note">
           <Names>
@@ -126,10 +142,11 @@ function AgeLines({
 }) {
   const t = useMessages().ages
   const { left, right, top, bottom, x, y } = layout
+  const unclampedX = x.copy().clamp(false)
   const unclampedY = y.copy().clamp(false)
   const path = line<AgePoint>()
     .defined(([, value]) => value !== null)
-    .x(([tick]) => x(tick) - left)
+    .x(([tick]) => unclampedX(tick) - left)
     .y(([, value]) => unclampedY(value ?? 0) - top)
   const outage = ages.outages.at(-1)
   const isOnRight = outage && x(outage.tick) > left + 0.6 * (right - left)

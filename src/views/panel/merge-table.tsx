@@ -11,7 +11,7 @@ import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { EntryLabel } from './entry-cells.tsx'
 
-export function MergeTable({ run }: RunProps) {
+export function MergeTable({ run, isUnseen }: RunProps & { readonly isUnseen?: boolean }) {
   const t = useMessages()
   const merge = useCluster(run)?.merge
   if (!merge?.rows || merge.isLost) return null
@@ -23,7 +23,7 @@ export function MergeTable({ run }: RunProps) {
   })
   if (lines.length === 0) return null
   return (
-    <section className="merge-table">
+    <section className={isUnseen ? 'merge-table unseen' : 'merge-table'}>
       <h2>
         <Names>{t.lists.message(nodeName(from), nodeName(to))}</Names>
       </h2>

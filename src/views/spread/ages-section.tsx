@@ -8,6 +8,7 @@ import { INK_VARIABLES } from '../../ui/draw/palette.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useSharedExtent, useSharedRounds } from '../compare/linked-views.ts'
 import { TimeoutHandle } from '../timeout/timeout-handle.tsx'
+import { useEased } from '../timeout/use-eased.ts'
 import { type Timeout, useTimeout } from '../timeout/use-timeout.ts'
 
 interface Props {
@@ -47,7 +48,6 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
   return (
     <section className="spread-part">
       <h2>{ages.heading}</h2>
-      <p>{sentence}</p>
       <Chart
         width={width}
         height={HEIGHT_PX}
@@ -59,6 +59,7 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
           <TimeoutHandle
             timeout={timeout}
             direction="horizontal"
+            peak={(shown.length - 1) * roundMs}
             path={`M${x(timeoutRounds)},${top}V${bottom}`}
             knob={{ x: x(timeoutRounds), y: top + KNOB_BELOW * (bottom - top) }}
             valueAt={(point) => x.copy().clamp(false).invert(point.x) * roundMs}
@@ -74,16 +75,17 @@ export function AgesSection({ distribution: { rounds, timeoutMs, bins }, roundMs
           },
         ]}
       />
+      <p>{sentence}</p>
     </section>
   )
 }
 
-/** Keeps an axis's extent during a drag, and afterwards while it is within `tolerance` times what is needed. */
-function useSteady(needed: number, { slider, isDragged }: Timeout, tolerance = 1): number {
+/** Keeps an axis's extent during a hold, and afterwards while it is within `tolerance` times what is needed. */
+function useSteady(needed: number, { slider, isHeld }: Timeout, tolerance = 1): number {
   const [extent, setExtent] = useState(needed)
   const isOff = Math.max(needed / extent, extent / needed) > (slider ? tolerance : 1)
-  if (isOff && !isDragged) setExtent(needed)
-  return extent
+  if (isOff && !isHeld) setExtent(needed)
+  return useEased(extent, isHeld)
 }
 
 /** Returns a belief's colour as a chart names it. */

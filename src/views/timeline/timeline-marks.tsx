@@ -56,6 +56,7 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
               key={key}
               type="button"
               className={`timeline-mark ${look}`}
+              data-kind={event?.kind}
               style={{ transform: `translateX(${x}px)` }}
               title={[text, track.describe(tick), ...notes].join(', ')}
               aria-label={[text, ...notes].join(', ')}

@@ -6,8 +6,7 @@ import type { GestureKey } from '../../session/rerun/commands.ts'
 import { clamp, distance, type Point } from '../../ui/draw/geometry.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { type OfferedSlider, useShell } from '../shell.ts'
-import { holdInPlace } from './hold-in-place.ts'
+import type { OfferedSlider } from '../shell.ts'
 import type { Timeout } from './use-timeout.ts'
 
 /** Coordinates are in pixels, from the corner of the nearest positioned ancestor. */
@@ -17,6 +16,8 @@ interface Props {
   readonly path: string
   readonly knob: Point
   readonly direction: 'horizontal' | 'vertical'
+  /** The highest value in the picture. The handle can pass it, even beyond the slider's range. */
+  readonly peak?: number
   /** The value at a point, which may be beyond the axis. */
   valueAt(point: Point): number
 }
@@ -24,7 +25,8 @@ interface Props {
 interface Drag {
   readonly start: Point
   readonly startValue: number
-  hasMoved: boolean
+  /** Null until the pointer has moved. */
+  latest: { readonly line: number; readonly value: number } | null
   /** The value that a pointer stands for, relative to where it took hold. */
   lineAt(event: PointerEvent): number
 }
@@ -37,25 +39,23 @@ export function TimeoutHandle(props: Props) {
   return slider && <Handle {...props} slider={slider} />
 }
 
-function Handle({ timeout, slider, path, knob, direction, valueAt }: Props & { slider: OfferedSlider }) {
+function Handle({
+  timeout,
+  slider,
+  path,
+  knob,
+  direction,
+  peak = 0,
+  valueAt,
+}: Props & { slider: OfferedSlider }) {
   const { controls } = useMessages()
-  const shell = useShell()
-  const { minimum, maximum, step, name } = slider.range
-  const { value, isDragged, note } = timeout
-  const box = useRef<HTMLDivElement>(null)
+  const { minimum, step, name } = slider.range
+  const maximum = Math.max(slider.range.maximum, minimum + step * Math.ceil((peak + step - minimum) / step))
+  const { value, placement, place } = timeout
   const input = useRef<HTMLInputElement>(null)
   // Each drag is one undo step, and so is a series of key presses.
   const drag = useRef<Drag | null>(null)
   const keys = useRef<GestureKey>({})
-  useEffect(() => {
-    if (!isDragged) return
-    shell.timeout.set({ isDragged: true })
-    const release = holdInPlace(box.current?.closest('[data-holds-still]'))
-    return () => {
-      release()
-      shell.timeout.set({ isDragged: false })
-    }
-  }, [shell, isDragged])
 
   const grab = (event: PointerEvent<HTMLElement>): void => {
     // The graph would take a long press for its own.
@@ -67,51 +67,50 @@ function Handle({ timeout, slider, path, knob, direction, valueAt }: Props & { s
     const { left, top } = event.currentTarget.getBoundingClientRect()
     const under = ({ clientX, clientY }: PointerEvent): number =>
       valueAt({ x: clientX - left, y: clientY - top })
-    const offset = value - under(event)
+    const offset = timeout.line - under(event)
     drag.current = {
       start: { x: event.clientX, y: event.clientY },
       startValue: value,
-      hasMoved: false,
-      lineAt: (to) => clamp(under(to) + offset, minimum, maximum),
+      latest: null,
+      lineAt: (to) => under(to) + offset,
     }
     keys.current = {}
   }
   const move = (event: PointerEvent): void => {
     if (!drag.current || !event.isPrimary) return
-    if (!drag.current.hasMoved) {
-      if (distance(drag.current.start, { x: event.clientX, y: event.clientY }) < SLOP_PX) return
-      drag.current.hasMoved = true
-      slider.holdTopic()
-    }
-    const line = drag.current.lineAt(event)
+    const { start, latest, lineAt } = drag.current
+    if (!latest && distance(start, { x: event.clientX, y: event.clientY }) < SLOP_PX) return
+    slider.hold()
+    const line = clamp(lineAt(event), minimum, maximum)
     const next = Math.min(maximum, minimum + step * Math.round((line - minimum) / step))
-    note(next, line)
+    drag.current.latest = { line, value: next }
+    place({ line, value: next, isDragged: true })
     if (next !== value) slider.drag(next, drag.current)
   }
-  const letGo = (last: number): void => {
+  const letGo = (isCancelled = false): void => {
     const ended = drag.current
     drag.current = null
-    if (!ended?.hasMoved) return
-    note(last)
-    slider.change(last, ended)
+    if (!ended?.latest) return
+    place(isCancelled ? null : { ...ended.latest, isDragged: false })
+    slider.change(isCancelled ? ended.startValue : ended.latest.value, ended)
   }
   // A key may take the picture away in the middle of a drag.
-  const onUnmount = useEffectEvent(() => letGo(value))
+  const onUnmount = useEffectEvent(() => letGo())
   useEffect(() => () => onUnmount(), [])
 
   const label = controls.handle(lookUpLabel(controls.sliders, name))
   return (
     <div
-      ref={box}
       className="timeout-handle"
       data-direction={direction}
-      data-dragged={isDragged || undefined}
+      data-dragged={placement?.isDragged || undefined}
       title={controls.dragIt}
       onPointerDown={grab}
       onPointerMove={move}
-      onPointerUp={({ isPrimary }) => isPrimary && letGo(value)}
+      onPointerUp={({ isPrimary }) => isPrimary && letGo()}
+      onLostPointerCapture={({ target, currentTarget }) => target === currentTarget && letGo()}
       // The browser cancels a touch that turns out to be a scroll.
-      onPointerCancel={() => letGo(drag.current?.startValue ?? value)}
+      onPointerCancel={() => letGo(true)}
     >
       <svg aria-hidden="true">
         <path d={path} />
@@ -127,9 +126,11 @@ function Handle({ timeout, slider, path, knob, direction, valueAt }: Props & { s
           step={step}
           value={value}
           aria-label={label}
+          aria-orientation={direction}
           aria-valuetext={slider.describe(value)}
           onChange={({ target }) => {
-            note(target.valueAsNumber)
+            slider.hold()
+            place(null)
             slider.change(target.valueAsNumber, keys.current)
           }}
           onBlur={() => {

@@ -13,47 +13,40 @@ export interface DrawnLimit {
 export interface Timeout {
   /** The slider's value, with which the run may still be catching up. */
   readonly value: number
-  /** Where to draw the line. During a drag that is at the pointer, which may be between two values. */
+  /** Where to draw the line. During a hold it stays where the pointer put it, which may be between two values. */
   readonly line: number
-  /** The timeout for which to lay out the axis. It stays while the handle moves the line, so that nothing else moves. */
-  readonly axis: number
   /** Null where the page offers no slider for this limit. */
   readonly slider: OfferedSlider | null
-  readonly isDragged: boolean
-  /** Records that the handle has given the slider a value, from a pointer at `line` or else from a key or a release. */
-  note(value: number, line?: number): void
+  /** Whether the user is at work on the timeout, by any control. The axes must then stay as they are. */
+  readonly isHeld: boolean
+  /** Null unless the line is where a pointer put it. */
+  readonly placement: Placement | null
+  place(placement: Placement | null): void
 }
 
-/** The handle's latest move. It is forgotten when the timeout is changed in another way. */
-interface Move {
+interface Placement {
+  readonly line: number
+  /** The value that the slider was given for it. */
   readonly value: number
-  readonly line: number | undefined
-  readonly axis: number
+  readonly isDragged: boolean
 }
 
-/** With `refits`, the axis stays only during a drag. */
-export function useTimeout(limit: DrawnLimit | undefined, { refits = false } = {}): Timeout {
-  const offered = useStore(useShell().timeout, ({ slider }) => slider)
+export function useTimeout(limit: DrawnLimit | undefined): Timeout {
+  const { slider: offered, isHeld } = useStore(useShell().timeout)
   // The slider does not set the second run of a comparison.
   const isSecond = useContext(LinkedViewContext)?.side === 'there'
   const slider = offered && offered.range.name === limit?.name && !isSecond ? offered : null
   const value = slider?.value ?? limit?.value ?? 0
-  const [move, setMove] = useState<Move | null>(null)
-  const [seen, setSeen] = useState(value)
-  const isDragged = move?.line !== undefined
-  if (seen !== value) {
-    setSeen(value)
-    if (move?.value !== value && !isDragged) setMove(null)
-  }
-  if (move && !slider) setMove(null)
-  const kept = move && !refits ? move.axis : 0
-  const axis = isDragged ? move.axis : Math.max(kept, limit?.value ?? 0)
+  const [latest, place] = useState<Placement | null>(null)
+  if (latest && !(isHeld && slider)) place(null)
+  // Undo, for example, may have changed the timeout since.
+  const placement = latest?.isDragged || latest?.value === value ? latest : null
   return {
     value,
-    line: move?.line ?? value,
-    axis,
+    line: placement?.line ?? value,
     slider,
-    isDragged,
-    note: (next, line) => setMove({ value: next, line, axis }),
+    isHeld: isHeld && slider !== null,
+    placement,
+    place,
   }
 }

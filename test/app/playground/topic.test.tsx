@@ -6,7 +6,7 @@ import { killOrRestart, toggleFollow } from '../../../src/app/playground/command
 import { rerunWithBaseline } from '../../../src/app/playground/controls/baseline.ts'
 import { withSetting } from '../../../src/app/playground/controls/changes.ts'
 import { repeatFaults } from '../../../src/app/playground/controls/repeat-offer.tsx'
-import { Figures, TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
+import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
 import { faultsInForce } from '../../../src/app/playground/faults/in-force.ts'
 import { targetOf, trySuggestion } from '../../../src/app/playground/guide/suggestions.ts'
 import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
@@ -23,6 +23,7 @@ import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { ReturnButton } from '../../../src/views/caption/captioned.tsx'
 import { RunFigures } from '../../../src/views/compare/run-figures.tsx'
+import { FollowPanel } from '../../../src/views/follow/follow-panel.tsx'
 import { SMALL_REGISTRY } from '../../session/samples/stub-cluster.ts'
 import { share, slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
 import { openLocalCluster } from '../../support/local-cluster.ts'
@@ -62,7 +63,9 @@ async function pageOf(run: Run) {
     panel: plain(panel),
     caption: cluster.caption().text,
     highlighted: cluster.focus,
-    figures: textOf(<Figures run={run} />),
+    figures: textOf(
+      panel.includes('follow-panel') ? <FollowPanel run={run} /> : <TradeOffFigures run={run} />,
+    ),
     headings: [...panel.matchAll(/<h2.*?<\/h2>|<hr/g)].map(([tag]) => (tag === '<hr' ? RULE : plain(tag))),
     wayBack: textOf(<ReturnButton run={run} />),
   }
@@ -298,7 +301,7 @@ test('after a kill, another selection and Undo, the buttons and the topic each h
   await run.undo()
   const { headings, figures, panel } = await pageOf(run)
   expect(headings).toEqual(['n1', RULE, 'About n2', 'Age of n2’s timestamp'])
-  expect(figures).toBe('Wrong about n2 now 0 False positives in total 0')
+  expect(figures).toBe('Wrong about n2 now 0 False positives so far 0')
   expect(panel).not.toContain('n3')
 })
 
@@ -442,7 +445,7 @@ test('the false positives of a split stand until it has healed', async () => {
   const run = await open()
   await run.inject(SPLIT)
   await run.player.step(12)
-  expect((await pageOf(run)).figures).toContain('False positives now 12 False positives in total 12')
+  expect((await pageOf(run)).figures).toContain('False positives now 12 False positives so far 12')
   run.viewState.set({ present: true })
   await showOne(run, tradeOffOf(run).falsePositives.latest)
   const { figures, highlighted } = await pageOf(run)
@@ -451,7 +454,7 @@ test('the false positives of a split stand until it has healed', async () => {
   expect(run.viewState.get().selected).toBeNull()
   await run.inject({ kind: 'heal' })
   await run.player.step(60)
-  expect((await pageOf(run)).figures).toContain('False positives now 0 False positives in total 12')
+  expect((await pageOf(run)).figures).toContain('False positives now 0 False positives so far 12')
 })
 
 slowTest(
@@ -484,8 +487,7 @@ slowTest(
     await expectTexts('n1’s timestamp', 'Nodes that have n1’s')
     // The sentences about the topic stay in its part, above the selected node's.
     run.viewState.dispatch({ type: 'select', node: 4 })
-    const parts = markupOf(<RunPanel run={run} />, t).split('<hr')
-    expect(parts.map((part) => part.includes('sample-status'))).toEqual([true, false])
+    expect(markupOf(<RunPanel run={run} />, t)).toMatch(/follow-panel.*sample-status.*node-data/)
   },
 )
 

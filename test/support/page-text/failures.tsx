@@ -76,12 +76,15 @@ export const FIGURES: TextCheck = {
   should(witness, run, t) {
     const mistakes = mistakesOf(witness).length
     const suspicions = witness.facts.filter(({ what, to }) => what === 'false-alarm' && to === 4).length
+    const [label, value, note] = detectionOf(witness, run, t)
     return [
-      ...detectionOf(witness, run, t),
-      'False positives in total',
+      ...(label ? [label, value] : []),
+      'False positives so far',
       t.format.number(mistakes),
       ...(mistakes > 0 ? ['Show one'] : []),
+      'all nodes',
       ...(suspicions > 0 ? [`wrongly suspected: ${suspicions}`] : []),
+      ...(note ? [`Detection of ${label.match(/n\d+/)}: ${note}.`] : []),
     ].map(plain)
   },
 }

@@ -2,12 +2,11 @@
 import { useEffect, useEffectEvent, useId, useLayoutEffect, useRef, useState } from 'react'
 import { lookUpLabel } from '../../../locales/label.ts'
 import type { GestureKey } from '../../../session/rerun/commands.ts'
-import { peek } from '../../../session/session.ts'
-import { topicOf } from '../../../session/topic/topic.ts'
 import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
 import type { MainParameter } from '../../../sim/core/parameters/main-parameter.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { usePage } from '../../page.ts'
+import { useHold } from './use-hold.ts'
 
 /** How long a slider says what it affects after its last use. */
 const SCOPE_MS = 4000
@@ -33,9 +32,11 @@ export function SettingSlider({ range, value, describe, canFollow, change, hasHa
   const input = useRef<HTMLInputElement>(null)
   // The thumb's value during a drag that the run does not follow.
   const [dragged, setDragged] = useState<number | null>(null)
-  // A larger value from the settings extends the range, which must not shrink again under the pointer.
+  // A larger value from the settings or a handle extends the range, which must not shrink again under the pointer.
   const [maximum, setMaximum] = useState(range.maximum)
-  if (value > maximum) setMaximum(value)
+  const shown = dragged ?? value
+  if (shown > maximum) setMaximum(shown)
+  const hold = useHold()
   // One drag, or one series of key presses, is one undo step.
   const gesture = useRef({ isDrag: false })
   const [isUsed, setUsed] = useState(false)
@@ -52,17 +53,14 @@ export function SettingSlider({ range, value, describe, canFollow, change, hasHa
   }
   const drag = (next: number, key: GestureKey): void => {
     showScope()
+    if (hasHandles) hold()
     if (canFollow?.()) apply(next, key)
     // A drag that ends where it began fires no event on release, so nothing would clear its value.
     else setDragged(next === value ? null : next)
   }
-  const shown = dragged ?? value
   useLayoutEffect(() => {
     if (!hasHandles) return
-    const { run } = page
-    const holdTopic = (): void =>
-      run.viewState.dispatch({ type: 'highlight', member: topicOf(peek(run)).member })
-    const slider = { range: { ...range, maximum }, value: shown, describe, drag, change: apply, holdTopic }
+    const slider = { range: { ...range, maximum }, value: shown, describe, drag, change: apply, hold }
     page.timeout.set({ slider })
     return () => page.timeout.set({ slider: null })
   })

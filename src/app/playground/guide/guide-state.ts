@@ -14,11 +14,11 @@ export interface GuideState {
   readonly isSuggesting: boolean
   /** The timeout under which the user has watched a false positive. */
   readonly tooShortMs: number | null
-  /** The furthest position at which the false positives were counted. */
+  /** The position at which the guide last reported false positives; 0 if it has not. */
   readonly countedTick: number
   /** False positives come and go, but the conclusion stays. */
   readonly hasConcluded: boolean
-  /** Whether the age chart stands under the prompt, instead of in its usual place. */
+  /** Whether the prompt needs the age chart, even while an update is followed. */
   readonly hasChart: boolean
   /** The last moment that fitted the guide, to return to after the user has left its path. */
   readonly lastOnPath: {

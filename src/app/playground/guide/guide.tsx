@@ -1,14 +1,12 @@
 /** The first-visit guide, which says what the picture shows and what to click next. */
 import './guide.css'
-import { type ReactNode, useEffect, useLayoutEffect, useRef } from 'react'
+import { useEffect, useLayoutEffect, useRef } from 'react'
 import type { Messages } from '../../../locales/index.ts'
-import { isSteppingMessages } from '../../../model/lists/merge.ts'
 import { latestDetection } from '../../../model/trade-off.ts'
 import { useLive } from '../../../model/use-run.ts'
 import { OPENING } from '../../../session/opening.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
 import { peek, type Run, type RunProps } from '../../../session/session.ts'
-import { topicOf } from '../../../session/topic/topic.ts'
 import { topicStateOf } from '../../../session/topic/topic-reducer.ts'
 import type { Verdict } from '../../../sim/trace/queries/verdicts.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -18,11 +16,10 @@ import { useStore } from '../../../ui/hooks/use-store.ts'
 import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
-import { AgeChart } from '../../../views/panel/age-chart.tsx'
 import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
 import { type Page, usePage } from '../../page.ts'
 import { finishGuide } from '../start-over.ts'
-import { bringFalsePositiveIntoView, pickFalsePositive } from './false-positive.ts'
+import { pickFalsePositive } from './false-positive.ts'
 import { GuideButton } from './guide-button.tsx'
 import { closeGuide } from './guide-state.ts'
 import {
@@ -66,11 +63,12 @@ const STEPPED: readonly GuideStep[] = ['merge', 'join', 'choose', 'kill']
 /** The steps about the timeout, which can be done with its handle in the age chart. */
 const CHARTED: readonly GuideStep[] = ['shorten', 'mistaken', 'accused', 'recovered', 'lengthen', 'price']
 
-/** Shows a new user the next step, and sets data attributes so that CSS highlights its control. The children follow the prompt. */
-export function Guide({ run: handle, children }: RunProps & { readonly children: ReactNode }) {
+/** Shows a new user the next step, and sets data attributes so that CSS highlights its control. */
+export function Guide({ run: handle }: RunProps) {
   const page = usePage()
   const run = useLive(handle)
-  const { guide, dismiss, format } = useMessages()
+  const t = useMessages()
+  const { guide, dismiss, format } = t
   const isCompact = useMedia(PHONE)
   const { playing, lastMove, cursorTick } = run.player.store.get()
   // A stepped round takes some seconds, and a second press would skip it.
@@ -118,61 +116,40 @@ export function Guide({ run: handle, children }: RunProps & { readonly children:
     wasPressed.current = false
   }, [next])
   const box = useRef<HTMLDivElement>(null)
-  // A phone's sheet is low, and may have been scrolled to reach a button.
+  // A phone's sheet is low, and may have been scrolled to reach a button. A chart that is in use stays in view.
   useEffect(() => {
-    if (step) box.current?.closest('.panel')?.scrollTo({ top: 0 })
+    if (step) box.current?.closest('.panel:not(:has(.timeout-handle:focus-within))')?.scrollTo({ top: 0 })
   }, [step])
   const isFollowed = useIsFollowed(step, playing)
   // A program's twelve-node run must play on when it is told to.
   const awaitsTimeout = isFollowed && step === 'wait' && nodes === OPENING.nodes
   useEffect(() => (awaitsTimeout ? pauseBeforeTimeout(run) : undefined), [run, awaitsTimeout])
-  const isDragged = useStore(page.timeout, (state) => state.isDragged)
-  const hasChart = useStore(page.guide, (state) => state.hasChart)
+  const isAboutTimeout = step !== null && CHARTED.includes(step)
   // A phone's sheet has room only for the figures.
-  const wantsChart = step !== null && CHARTED.includes(step) && !isCompact
-  // The chart under the pointer stays, with its member and its moment.
+  const hasChart = isAboutTimeout && !isCompact
   useLayoutEffect(() => {
-    if (!isDragged) page.guide.set({ hasChart: wantsChart })
-  }, [page, wantsChart, isDragged])
-  useLayoutEffect(() => () => page.guide.set({ hasChart: false }), [page])
-  const isShortened = step === 'mistaken'
-  // Once for each timeout. After that, the selection and the position are the user's again.
-  const shownMs = useRef<number | null>(null)
+    page.guide.set({ hasChart })
+    return () => page.guide.set({ hasChart: false })
+  }, [page, hasChart])
+  // The followed node's buttons have done their work, and make room before the chart appears.
+  useLayoutEffect(() => {
+    if (isAboutTimeout && run.viewState.get().followed) run.viewState.dispatch({ type: 'select', node: null })
+  }, [run, isAboutTimeout])
+  // A followed update would hide the false positives. Its member stays the focus.
   useEffect(() => {
-    if (!isShortened || shownMs.current === timeoutMs) return
-    if (isDragged) return run.viewState.dispatch({ type: 'follow', update: null })
-    shownMs.current = timeoutMs
-    bringFalsePositiveIntoView(run)
-  }, [run, isShortened, timeoutMs, isDragged])
-  // Another timeout has another step at this position, so go back to the round in which the mistakes were counted.
-  useEffect(() => {
-    if (isShortened) page.guide.set({ countedTick: Math.max(page.guide.get().countedTick, cursorTick) })
-  }, [page, isShortened, cursorTick])
-  const isLengthened = step === 'lengthen' || step === 'price'
-  useEffect(() => {
-    if (isLengthened && isSteppingMessages(run))
-      void run.player.seek(Math.ceil(Math.max(page.guide.get().countedTick, run.shownTick)))
-  }, [page, run, isLengthened])
-  // The last prompt is about the killed node, whichever was selected on the way.
-  useEffect(() => {
-    const [kill] = run.store.get().scenario.actions
-    if (step === 'price' && kill && !isDragged) turnTo(run, Number(kill.node))
-  }, [run, step, isDragged])
-  const chart = hasChart && <AgeChart run={run} node={topicOf(run).member} />
-  if (step === null)
-    return (
-      <>
-        <Suggestion run={run} />
-        {chart}
-        {children}
-      </>
-    )
-  const detectionMs = step === 'price' ? latestDetection(run)?.ms : null
+    if (step !== 'mistaken') return
+    run.viewState.dispatch({ type: 'follow', update: null })
+    page.guide.set({ countedTick: run.frame.tick })
+  }, [page, run, step])
+  if (step === null) return <Suggestion run={run} />
+  const detection = step === 'price' ? latestDetection(run) : null
+  const example = step === 'mistaken' ? pickFalsePositive(run, t) : null
   const facts = {
-    node,
+    node: detection?.node ?? node,
+    accused: example?.member ?? node,
     observer: verdict?.observer ?? 0,
     timeout: format.exactSeconds(timeoutMs),
-    detectionTime: detectionMs ? format.roughly(detectionMs) : null,
+    detectionTime: detection?.ms ? format.roughly(detection.ms) : null,
   }
   const explanation = guide.explains[step](facts)
   const actionOf = (): GuideAction => {
@@ -182,25 +159,15 @@ export function Guide({ run: handle, children }: RunProps & { readonly children:
     if (next !== 'example' && next !== 'recovery') return { label }
     const press = (): void => {
       wasPressed.current = true
-      showFalsePositive(run, verdict)
+      showFalsePositive(run, t, verdict)
     }
     return { label, press }
   }
   return (
-    <>
-      <div className={isLast ? 'guide last' : 'guide'} ref={box}>
-        <GuidePrompt
-          text={step === 'start' && !isCompact ? `${explanation} ${guide.lists}` : explanation}
-          action={actionOf()}
-          isNarration={NARRATED.includes(step)}
-        />
-        {step !== 'start' && (
-          <RoundButton icon="close" label={dismiss} onClick={() => closeGuide(page.guide)} />
-        )}
-      </div>
-      {chart}
-      {children}
-    </>
+    <div className={isLast ? 'guide last' : 'guide'} ref={box}>
+      <GuidePrompt text={explanation} action={actionOf()} isNarration={NARRATED.includes(step)} />
+      <RoundButton icon="close" label={dismiss} onClick={() => closeGuide(page.guide)} />
+    </div>
   )
 }
 
@@ -305,11 +272,9 @@ function rememberPlace(page: Page): void {
 }
 
 /** Shows the end of the false positive that is in the spotlight, or else the start of one. */
-function showFalsePositive(run: Run, shown: Verdict | undefined): void {
-  const verdict = shown ?? pickFalsePositive(run)
+function showFalsePositive(run: Run, t: Messages, shown: Verdict | undefined): void {
+  const verdict = shown ?? pickFalsePositive(run, t)
   if (!verdict) return
-  // The node that was selected to be followed has no part in this story.
-  run.viewState.dispatch({ type: 'select', node: null })
   void run.player.showStep({
     tick: shown?.endTick ?? verdict.tick,
     node: verdict.member,

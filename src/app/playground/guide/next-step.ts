@@ -48,10 +48,10 @@ export function guideStepOf(
   const { nodes, params, actions } = scenario
   if (nodes >= MANY_NODES) return null
   if (actions.length > 1 || actions.some(({ kind }) => kind !== 'kill')) return null
-  // The prompts are true of the opening's settings only. The guide itself asks for another timeout.
+  // The prompts are true of the opening's settings only, but with any timeout.
   const opening = defaultScenario(run.registry, nodes)
   const isEnlarged = nodes > OPENING.nodes && branches.some((branch) => branch.scenario.nodes < nodes)
-  const { tFailMs = 0, tCleanupMs = 0 } = (isEnlarged ? opening : scenario).params
+  const { tFailMs = 0, tCleanupMs = 0 } = opening.params
   const settings = {
     ...scenario,
     seed: opening.seed,
@@ -109,8 +109,10 @@ function detectionStepOf(run: Run): Suggestion {
   const node = selected ?? Math.min(NODE_TO_KILL, nodes - 1)
   const isAtStart = cursorTick === 0 || (cursorTick === OPENING.tick && selected === null)
   if (isAtStart && !playing) return { step: 'start', node }
-  if (isSteppingMessages(run) && (selected === null || !isConverged(frame))) return { step: 'merge', node }
-  if (!isConverged(frame)) return { step: 'join', node }
+  // Under a short timeout, nodes that have joined still disagree.
+  const isJoining = !isConverged(frame) && !falsePositivesAt(run.trace, frame.tick)?.givenUp
+  if (isSteppingMessages(run) && (selected === null || isJoining)) return { step: 'merge', node }
+  if (isJoining) return { step: 'join', node }
   return { step: selected === null ? 'choose' : 'kill', node }
 }
 

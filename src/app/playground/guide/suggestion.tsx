@@ -24,7 +24,6 @@ import { Names } from '../../../ui/names.tsx'
 import { useSpokenPrompt } from '../../notices/spoken-prompt.ts'
 import { usePage } from '../../page.ts'
 import { RouteLink } from '../../route-link.tsx'
-import { baselineOf } from '../controls/baseline.ts'
 import { returnToGuide } from '../start-over.ts'
 import { whenOpen } from '../when-open.ts'
 import { GuideButton } from './guide-button.tsx'
@@ -63,8 +62,8 @@ export function Suggestion({ run: handle }: RunProps) {
   const isUntouched = subtractActions(scenario.actions, FIRST_WRITES).length === 0
   const isAsking = isUntouched || (hasSizePrompt && run.viewState.get().followed !== null)
   if (!isAsking && !lesson && !canReturn) return null
-  // A selected node's actions, or the figures after a slider has moved, need the room.
-  const isBrief = run.viewState.get().selected !== null || baselineOf(page) !== null
+  // A selected node's actions need the room.
+  const isBrief = run.viewState.get().selected !== null
   const background = hasSizePrompt ? explainTimeout(run, t) : suggestions.protocols[protocol]?.holds
   const namesLesson = title !== undefined && !isAsking
   return (

@@ -36,22 +36,14 @@ import { CallButton, OnlyMyCalls } from './call-button.tsx'
 import './node-panel.css'
 import '../../../views/panel/panel-head.css'
 
-/** Shows a node's state, actions and member list. The children follow the actions. */
-export function NodePanel({
-  run: handle,
-  node,
-  children,
-}: RunProps & { readonly node: number; readonly children?: ReactNode }) {
+type SelectedProps = RunProps & { readonly node: number }
+
+/** A node's state and buttons. Their height is the same whether it is up or down. */
+export function NodeControls({ run: handle, node }: SelectedProps) {
   const run = useLive(handle)
   const t = useMessages()
-  const { pair, observer, followed } = useStore(run.viewState)
-  const { frame } = run
   const { hasTrace, hasMemberLists, hasStamps } = capabilitiesOf(run)
-  const up = frame.up[node] === 1
-  // A node that is down has no view of the cluster and produces no stamp to follow.
-  const hasViewActions = up || observer === node || followed?.member === node
-  const { describeHealth } = presenterFor(run.protocol)
-  const health = up && describeHealth?.({ run, frame, t }, node)
+  const up = run.frame.up[node] === 1
   const section = useRef<HTMLElement>(null)
   // Scroll to the top for each node, unless a failure's story is being read.
   useEffect(() => {
@@ -69,16 +61,28 @@ export function NodePanel({
         />
       </div>
       <NodeActions run={run} node={node} />
-      {health && <p className="note figure">{health}</p>}
-      {hasViewActions && hasMemberLists && (
+      {hasMemberLists && (
         <div className="view-actions">
           {hasStamps && <FollowNext run={run} node={node} />}
           {hasTrace && <ObserverButton run={run} node={node} />}
         </div>
       )}
-      {children}
-      {hasTrace && pair?.observer === node && <PairDetails run={run} pair={pair} />}
-      <NodeList run={run} node={node} level={3} />
+    </section>
+  )
+}
+
+/** What a node holds, and where it runs. */
+export function NodeData({ run: handle, node }: SelectedProps) {
+  const run = useLive(handle)
+  const t = useMessages()
+  const { pair } = useStore(run.viewState)
+  const { frame, protocol } = run
+  const health = frame.up[node] === 1 && presenterFor(protocol).describeHealth?.({ run, frame, t }, node)
+  return (
+    <section className="node-data">
+      {capabilitiesOf(run).hasTrace && pair?.observer === node && <PairDetails run={run} pair={pair} />}
+      <NodeList run={run} node={node} />
+      {health && <p className="note figure">{health}</p>}
       <NodeDetails run={run} node={node} />
     </section>
   )
@@ -99,18 +103,17 @@ export function PresenterActions({ run: handle }: RunProps) {
 }
 
 interface NodeListProps extends NodeProps {
-  readonly level?: number
   readonly isUnseen?: boolean
 }
 
 /** What a node holds, under a heading: its member list, or its table. A node that is down holds nothing. */
-export function NodeList({ run, node, level = 2, isUnseen = false }: NodeListProps) {
+export function NodeList({ run, node, isUnseen = false }: NodeListProps) {
   const t = useMessages()
   if (run.frame.up[node] !== 1) return null
-  if (tableOf(run.protocol)) return <TablePanel run={run} node={node} level={level} />
+  if (tableOf(run.protocol)) return <TablePanel run={run} node={node} />
   return (
     <>
-      <h3 aria-level={level}>
+      <h3 aria-level={2}>
         <Names>{memberListsOf(run, t).title(node)}</Names>
       </h3>
       <MemberList run={run} observer={node} isUnseen={isUnseen} />
@@ -207,6 +210,7 @@ function ObserverButton({ run, node }: NodeProps) {
       type="button"
       className="quiet"
       aria-pressed={sees}
+      disabled={run.frame.up[node] !== 1 && !sees}
       title={t.seeTitle}
       onClick={() => run.viewState.set({ observer: sees ? null : node })}
     >

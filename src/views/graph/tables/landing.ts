@@ -68,22 +68,38 @@ const GAP = 3
 /** Below this width, the compact table is used, because a full one would leave no room for the two nodes. */
 const NARROW_PX = 560
 
-export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, omitsNames = false): Landing {
-  const { sizes, viewport, t } = input
-  const { merged: after, changes, flight, isLost, isScripted } = merge
-  const rows = merge.rows ?? []
-  const rowOf = (member: number): MessageRow | null => rows.findLast((row) => row.member === member) ?? null
+/** Returns the members that a merge would list, and how many lines there is room for. */
+function roomFor(input: SceneInput, { merged: after, rows, changes, flight, isLost }: Merge) {
+  const { sizes, viewport } = input
   const hasTable = sizes?.table !== undefined
   const showsAll = !isLost && (hasTable || after.capacity !== null || after.table !== undefined)
   const isConcerned = (member: number): boolean =>
-    rowOf(member) !== null || changes(flight.to, member) !== null
+    rows?.some((row) => row.member === member) || changes(flight.to, member) !== null
   const concerned = after.members.filter((member) => showsAll || isConcerned(member))
   const isNarrow = viewport.room.width < NARROW_PX * viewport.textScale
   const isCompact = hasTable ? sizes.table?.isCompact : isNarrow && !after.table
   const scale = hasTable || !isNarrow ? input.scale : 1
   const fitting = fittingLines(after, (0.9 * viewport.room.height) / scale)
   const maxLines = MAX_LINES[isNarrow ? 'narrow' : 'wide']
-  const members = excerpt(concerned, showsAll ? fitting : Math.min(fitting, maxLines), (member) => {
+  const lines = showsAll ? fitting : Math.min(fitting, maxLines)
+  return { concerned, isConcerned, lines, hasTable, isCompact, scale }
+}
+
+/** Whether no row of the step's merge is left out. */
+export function showsWholeMerge(input: SceneInput): boolean {
+  const { merge } = input.cluster
+  if (merge === null) return true
+  const { concerned, lines } = roomFor(input, merge)
+  return concerned.length <= lines
+}
+
+export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, omitsNames = false): Landing {
+  const { sizes, t } = input
+  const { merged: after, changes, flight, isLost, isScripted } = merge
+  const rows = merge.rows ?? []
+  const rowOf = (member: number): MessageRow | null => rows.findLast((row) => row.member === member) ?? null
+  const { concerned, isConcerned, lines: maxLines, hasTable, isCompact, scale } = roomFor(input, merge)
+  const members = excerpt(concerned, maxLines, (member) => {
     if (member === tables.focus) return 3
     return changes(flight.to, member) ? 2 : Number(isConcerned(member))
   })

@@ -91,8 +91,13 @@ test.each([2, 3, 4])(
       await drawAt(run, 90)
     }
     await setTimeoutRounds(rounds)
+    run.viewState.dispatch({ type: 'highlight', member: 0 })
     expect(guideStepOf(run).step).toBe('mistaken')
-    const { member: node, observer, tick, endTick } = pickFalsePositive(run)
+    const { member: node, observer, tick, endTick } = pickFalsePositive(run, en)
+    expect(node).toBe(0)
+    expect(readAges({ run, frame: run.frame, t: en }, 0).marks).toContainEqual(
+      expect.objectContaining({ tick, observer }),
+    )
     for (const [at, step, belief] of [
       [tick, 'accused', STALE],
       [endTick, 'recovered', LIVE],
@@ -139,5 +144,27 @@ test.each([false, true])(
     run.player.pause()
     await drawAt(run, 50)
     expect(guideStepOf(run)?.step).toBe('rewound')
+  },
+)
+
+test('Show me one turns to another member only if the chart has no mark', async () => {
+  const run = openLocalRun(withTimeoutRounds(defaultScenario(WORKER_REGISTRY, 12), 5))
+  await drawAt(run, 100)
+  const cases = new Set()
+  for (let member = 0; member < 12; member++) {
+    run.viewState.dispatch({ type: 'highlight', member })
+    const hasMark = readAges({ run, frame: run.frame, t: en }, member).marks.length > 0
+    expect(pickFalsePositive(run, en).member === member).toBe(hasMark)
+    cases.add(hasMark)
+  }
+  expect(cases.size).toBe(2)
+})
+
+test.each([1, 4, 16])(
+  'a timeout of %i rounds keeps the first cluster on the guide’s path',
+  async (rounds) => {
+    const run = openLocalRun(withTimeoutRounds(defaultScenario(WORKER_REGISTRY, 5), rounds))
+    await drawAt(run, 60)
+    expect(guideStepOf(run).step).toBe('choose')
   },
 )

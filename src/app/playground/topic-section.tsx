@@ -1,0 +1,93 @@
+/** The panel's parts about the topic: its heading, figures and chart, and the table of the focus member's entries. */
+import { useEffect, useRef } from 'react'
+import { ageMeasureOf } from '../../model/simulated/ages.ts'
+import { useLive } from '../../model/use-run.ts'
+import { isEmbedded } from '../../session/page-parts.ts'
+import type { Run, RunProps } from '../../session/session.ts'
+import { spreadsRumour } from '../../session/topic/followed.ts'
+import { topicOf } from '../../session/topic/topic.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
+import { PHONE } from '../../ui/layouts.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
+import { FollowPanel } from '../../views/follow/follow-panel.tsx'
+import { marksOf } from '../../views/graph/marks.ts'
+import { AgeChart } from '../../views/panel/age-chart.tsx'
+import { MemberEntries } from '../../views/panel/member-entries.tsx'
+import { legendOf, supportedViews } from '../../views/registry.ts'
+import { usePage } from '../page.ts'
+import { TradeOffFigures } from './controls/trade-off-figures.tsx'
+
+export function TopicSection({ run: handle }: RunProps) {
+  const run = useLive(handle)
+  const { about } = useMessages().controls.figures
+  const { kind, member } = topicOf(run)
+  const { hasFigures, hasChart, isIdle } = useTopicParts(run)
+  const box = useScrollToResult(followsChosenUpdate(run))
+  return (
+    <div className="topic" data-idle={isIdle || undefined} ref={box}>
+      {hasFigures && (
+        <>
+          <h2 className="topic-heading">
+            <Names>{kind === 'network' ? about.network : about.member(member)}</Names>
+          </h2>
+          <TradeOffFigures run={run} chart={hasChart && <AgeChart run={run} node={member} />} />
+        </>
+      )}
+      {kind === 'update' && <FollowPanel run={run} />}
+    </div>
+  )
+}
+
+/** What the other nodes hold for the focus member. */
+export function FocusEntries({ run: handle }: RunProps) {
+  const run = useLive(handle)
+  const viewState = useStore(run.viewState)
+  const hasRows = useStore(marksOf(run), (marks) => marks.hasRows)
+  const { hasChart } = useTopicParts(run)
+  const { selected } = viewState
+  const { member } = topicOf(run)
+  const hasFailed = !isRunning(run.frame, member)
+  if (followsChosenUpdate(run) || !(hasChart || hasFailed || selected !== null)) return null
+  // Without the topic's heading, the table would seem to be the selected node's.
+  if (selected !== null && selected !== member && !detectsFailures(run.protocol)) return null
+  const isOnGraph = hasRows && legendOf(supportedViews(run)) === 'all' && !isEmbedded(viewState)
+  return <MemberEntries run={run} member={member} isOpenByDefault={hasFailed && !(hasChart && isOnGraph)} />
+}
+
+/** A rumour is always the topic, so its tables need not give way to it. */
+export function followsChosenUpdate(run: Run): boolean {
+  return topicOf(run).kind === 'update' && !spreadsRumour(run.protocol)
+}
+
+/** The first screen stays plain: the chart waits until there is something to explain, or the guide needs it. */
+function useTopicParts(run: Run) {
+  const t = useMessages()
+  const isInGuide = useStore(usePage().guide, (guide) => guide.hasChart)
+  const { frame, trace, schedule } = run
+  const { selected, present } = run.viewState.get()
+  const isFollowing = topicOf(run).kind === 'update'
+  const { givenUp = 0, suspected = 0 } = falsePositivesAt(trace, frame.tick) ?? {}
+  const isChanged = schedule.scenario.actions.length > 0 || run.store.get().history.at(-1)?.isRerun === true
+  const isIdle = !isChanged && givenUp + suspected === 0 && !isFollowing && !isInGuide
+  const hasFigures = detectsFailures(run.protocol) && (isInGuide || !isFollowing)
+  const canChart = hasFigures && ageMeasureOf({ run, frame, t }) !== null
+  return { hasFigures, hasChart: canChart && (!isIdle || selected !== null || present), isIdle }
+}
+
+/** A phone's low sheet has room for one part. It scrolls to the topic when the user follows an update or moves the slider. */
+function useScrollToResult(isFollowing: boolean) {
+  const box = useRef<HTMLDivElement>(null)
+  const isHeld = useStore(usePage().timeout, (state) => state.isHeld)
+  const isWanted = isFollowing || isHeld
+  useEffect(() => {
+    const topic = box.current
+    if (!isWanted || !topic || topic.matches(':focus-within') || !matchMedia(PHONE).matches) return
+    const panel = topic.closest('aside:not(.large) .panel:not(:has(> .guide:not(.suggestion)))')
+    panel?.scrollBy({ top: topic.getBoundingClientRect().top - panel.getBoundingClientRect().top })
+  }, [isWanted])
+  return box
+}
