@@ -1,19 +1,20 @@
 /** Labels for a sweep's axes and values. */
 
 import { groups } from 'd3'
-import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import type { Cell, SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
-import type { Scenario } from '../../sim/core/scenario.ts'
+import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
-import { formatSettingValue, settingLabel, unitOf } from '../../views/compare/describe-change.ts'
+import { formatSettingValue, PRESET, settingLabel, unitOf } from '../../views/compare/describe-change.ts'
 import { latencyMs } from '../../views/compare/protocol-change.ts'
 import { isTickDuration } from '../../views/fields/rounds-input.ts'
+import { changesFromOpening, describeField } from '../stated-settings.ts'
 
 function parameterOf(name: string): Parameter | undefined {
   return [LOSS, ...DECLARATIONS.flatMap(parametersOf)].find((parameter) => parameter.name === name)
@@ -61,13 +62,13 @@ export function describeSweepCluster({ cells }: Pick<SweepPlan, 'cells'>, messag
     const [value, ...others] = new Set(cells.map(({ scenario }) => scenario[name]))
     return value === undefined || others.length > 0
       ? []
-      : [`${settingLabel(name, messages)}: ${axisValueLabel(name, value, { cells }, messages)}`]
+      : [messages.compare.is(settingLabel(name, messages), axisValueLabel(name, value, { cells }, messages))]
   })
   return facts.join(' · ')
 }
 
-/** Describes the cluster, and the round length, timeout and loss unless an axis shows them. */
-export function describeConditions(plan: SweepPlan, messages: Messages): string {
+/** Describes the cluster, the round, loss and timeout, and what else differs from the playground, unless an axis shows it. */
+export function describeConditions(plan: SweepPlan, registry: Registry, messages: Messages): string {
   const { cells, across, lines } = plan
   const facts = ['roundMs', LOSS.name].flatMap((name) => {
     if (name === across.name || name === lines?.name) return []
@@ -75,7 +76,7 @@ export function describeConditions(plan: SweepPlan, messages: Messages): string 
       name === LOSS.name ? steadyLoss(scenario) : (scenario.params[name] ?? []),
     )
     const labels = [...new Set(values)].map((value) => axisValueLabel(name, value, plan, messages))
-    return labels.length > 0 ? `${axisTitle(name, messages)}: ${labels.join(' / ')}` : []
+    return labels.length > 0 ? messages.compare.is(axisTitle(name, messages), labels.join(' / ')) : []
   })
   // Compared protocols may each bring their own latency, which a reader must know.
   const latencies = new Set(
@@ -83,9 +84,55 @@ export function describeConditions(plan: SweepPlan, messages: Messages): string 
   )
   if (latencies.size > 1 && [across.name, lines?.name].includes('cluster'))
     facts.push(messages.compare.latency([[...latencies].join(' / ')]))
-  return [describeSweepCluster(plan, messages), ...facts, ...describeTimeouts(plan, messages)]
+  return [
+    describeSweepCluster(plan, messages),
+    ...facts,
+    ...describeTimeouts(plan, messages),
+    ...describeChanges(plan, registry, messages),
+  ]
     .filter(Boolean)
     .join(' · ')
+}
+
+/** States the remaining settings that differ from the playground's. Those of only some cells follow these cells' name. */
+function describeChanges(plan: SweepPlan, registry: Registry, messages: Messages): string[] {
+  const { cells, across, lines } = plan
+  const shown = [across.name, lines?.name, 'roundMs']
+  // A preset sets every parameter.
+  if (shown.includes(PRESET)) return []
+  const changes = groups(cells, ({ scenario }) => scenario.protocol).flatMap(([protocol, own]) => {
+    const changesOf = changesFromOpening(protocol, registry)
+    return own.flatMap((cell) => {
+      const timeout = describeTimeout(cell.scenario, registry, messages)
+      return changesOf(cell.scenario)
+        .filter(({ name }) => !shown.includes(name) && (name !== timeout?.name || timeout.isDerived))
+        .map((parameter) => ({ cell, text: describeField(parameter, cell.scenario, registry, messages) }))
+    })
+  })
+  const facts = groups(changes, ({ text }) => text).map(([text, alike]) => ({
+    text,
+    scope: cellsLabel(
+      plan,
+      alike.map(({ cell }) => cell),
+      messages,
+    ),
+  }))
+  return groups(facts, ({ scope }) => scope).map(([scope, alike]) => {
+    const texts = alike.map(({ text }) => text).join(' · ')
+    return scope ? messages.measure.valueAt(scope, texts) : texts
+  })
+}
+
+/** Names some of a plan's cells, by one axis if that is enough. All of them need no name. */
+function cellsLabel(plan: SweepPlan, cells: readonly Cell[], messages: Messages): string {
+  if (cells.length === plan.cells.length) return ''
+  for (const key of ['line', 'across'] as const) {
+    const axis = key === 'line' ? plan.lines : plan.across
+    const values = [...new Set(cells.map((cell) => cell[key] ?? ''))]
+    if (axis && cells.length === (values.length * plan.cells.length) / axis.values.length)
+      return valuesLabel(plan, axis.name, values, messages)
+  }
+  return cells.map((cell) => cellLabel(plan, cell, messages)).join(' / ')
 }
 
 /** States each cell's own timeout, by the axes on which it depends. Says nothing if an axis shows it. */

@@ -51,6 +51,7 @@ export function SweepResults({ progress, registry, first = '', answer }: Props) 
   const growth = expected.theory ? [] : logFitsOf(plan, rows)
   const fit = growth.find((one) => one !== null)
   const addressOf = ({ cell, trial }: TrialDot): string => trialUrl(plan, cell, trial, registry)
+  const conditions = useMemo(() => describeConditions(plan, registry, t), [plan, registry, t])
   const worst = useMemo(() => worstOf(dots), [dots])
   // The theories give means. Counts are often 0 or a few integers, so their median would hide the trend.
   const centre = rows[0]?.unit === 'ms' && !expected.theory ? 'p50' : 'mean'
@@ -69,7 +70,7 @@ export function SweepResults({ progress, registry, first = '', answer }: Props) 
           ` ${measure.unfinished(unfinished, dots.length, MAX_TRIAL_ROUNDS)}`}
       </Answer>
       <h3>{heading}</h3>
-      <p className="note">{describeConditions(plan, t)}</p>
+      <p className="note">{conditions}</p>
       {width > 0 && (
         <SweepChart
           plan={plan}

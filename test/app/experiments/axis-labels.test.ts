@@ -47,7 +47,9 @@ test('an axis of ticks shows times, by the length of each cell’s tick', () => 
 test('the conditions state each protocol’s own timeout, at each size if it depends on that', () => {
   const conditionsAt = (values: number[]): string => {
     const clusters = {
-      timestamps: { params: { tFailMs: 2000 } },
+      timestamps: {
+        params: { tFailMs: 2000, exchange: 'push-pull', latencyMinTicks: 4, latencyMaxTicks: 4 },
+      },
       swim: { protocol: 'swim', params: { roundMs: 250 } },
     }
     const lines = { name: 'cluster', values: Object.keys(clusters) }
@@ -56,7 +58,7 @@ test('the conditions state each protocol’s own timeout, at each size if it dep
       LOCAL_REGISTRY,
     )
     if (!plan.ok) throw new Error(plan.error.code)
-    return describeConditions(plan.value, en).replace(/\s/g, ' ')
+    return describeConditions(plan.value, LOCAL_REGISTRY, en).replace(/\s/g, ' ')
   }
   expect(conditionsAt([5])).toMatch(/Timeout \(timestamps\): 2 s · Suspicion \(SWIM\): 1.5 s$/)
   expect(conditionsAt([5, 12, 16])).toMatch(

@@ -40,7 +40,9 @@ export function ClusterTimeoutForm({ cluster, start }: PlanFormProps) {
   const { own } = t.timeout
   const raw = useMemo(() => clusterTimeoutPlan(cluster), [cluster])
   const plan = useMemo(() => readPlan(raw, cluster.registry), [raw, cluster])
-  const about = plan.ok ? describeConditions(plan.value, t) : t.errors[plan.error.code](plan.error.values)
+  const about = plan.ok
+    ? describeConditions(plan.value, cluster.registry, t)
+    : t.errors[plan.error.code](plan.error.values)
   const limits = plan.ok && describeLimits(plan.value, cluster.registry, t)
   return (
     <section className="measure-cluster">
@@ -109,7 +111,7 @@ export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
         )}
       </Answer>
       <h3>{heading}</h3>
-      <p className="note">{describeConditions(plan, t)}</p>
+      <p className="note">{describeConditions(plan, registry, t)}</p>
       {width > 0 && (
         <Chart
           className="measure-chart"

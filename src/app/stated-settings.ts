@@ -1,0 +1,65 @@
+/** The settings that an experiment or a lesson must state, so that its result can be repeated in the playground. */
+
+import type { Messages } from '../locales/index.ts'
+import { LOSS, steadyLoss } from '../sim/core/actions/steady-loss.ts'
+import { parametersOf } from '../sim/core/parameters/cluster-parameters.ts'
+import { defaultOf, type Parameter, valueIn } from '../sim/core/parameters/parameter.ts'
+import { DEFAULT_SEED, type Registry, type Scenario, withoutDefaults } from '../sim/core/scenario.ts'
+import { describeSetting, settingLabel } from '../views/compare/describe-change.ts'
+import { isTickDuration } from '../views/fields/rounds-input.ts'
+import { initialScenarioOf } from './playground/controls/changes.ts'
+
+/**
+ * Returns a function that lists the fields to change in the settings form, once `protocol` is picked, to get a
+ * scenario's parameters. A field that follows another, as T_cleanup follows T_fail, needs no change. A custom protocol
+ * has no opening settings to differ from.
+ */
+export function changesFromOpening(
+  protocol: string,
+  registry: Registry,
+): (scenario: Scenario) => Parameter[] {
+  const declaration = registry.protocols.find(({ name }) => name === protocol)
+  if (!declaration) return () => []
+  const opening = withoutDefaults(initialScenarioOf(protocol, registry), registry) as Scenario
+  // These open with other values at other sizes, so they are always stated.
+  const bySize = declaration.paramsForSize?.(opening.nodes) ?? {}
+  return ({ params }) =>
+    parametersOf(declaration).filter((parameter) => {
+      const { name, applies } = parameter
+      if (applies?.(params) === false) return false
+      return name in bySize || params[name] !== (opening.params[name] ?? defaultOf(parameter, params))
+    })
+}
+
+/** States a parameter with the label and the unit of its field. */
+export function describeField(
+  parameter: Parameter,
+  scenario: Scenario,
+  registry: Registry,
+  t: Messages,
+): string {
+  const { name } = parameter
+  const value = valueIn(scenario.params, parameter)
+  return isTickDuration(parameter)
+    ? t.compare.is(settingLabel(name, t), t.settings.rounds(Number(value) / scenario.params.ticksPerRound))
+    : describeSetting({ name, value }, scenario, registry, t)
+}
+
+/** States one run's protocol and size, and each setting in which it differs from the playground. */
+export function describeRunSettings(scenario: Scenario, registry: Registry, t: Messages): string {
+  const { protocol, nodes, seed } = scenario
+  const loss = steadyLoss(scenario)
+  const cluster = {
+    protocol,
+    nodes,
+    ...(seed !== DEFAULT_SEED && { seed }),
+    ...(loss > 0 && { [LOSS.name]: loss }),
+  }
+  const changesOf = changesFromOpening(protocol, registry)
+  return [
+    ...Object.entries(cluster).map(([name, value]) =>
+      describeSetting({ name, value }, scenario, registry, t),
+    ),
+    ...changesOf(scenario).map((parameter) => describeField(parameter, scenario, registry, t)),
+  ].join(' · ')
+}
