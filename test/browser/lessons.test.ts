@@ -445,6 +445,7 @@ test('a wrong order marks the misplaced events, and names the first mistake', as
     await page.locator('.order-guess button').nth(event).click()
   await page.locator(PRIME).click()
   await skipRun(page)
+  await expect(page.locator('.lesson-settings')).toHaveText(/^Protocol: SWIM · Nodes: 6 · .*Round: 1\ss$/)
   await expect(page.locator('.order-guess em')).toHaveText([
     'you: 1',
     '✗ you: 3',

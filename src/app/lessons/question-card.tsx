@@ -1,6 +1,6 @@
 /** One question of a lesson in all its phases: the guess, the run, the result and the explanation. */
 
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { type Answer, isCompleteAnswer, type Question } from '../../lessons/lesson.ts'
 import { fillFigures, keepUnits, type QuestionText } from '../../lessons/lesson-text.ts'
 import { useLive } from '../../model/use-run.ts'
@@ -10,6 +10,7 @@ import { readScenario } from '../../sim/core/scenario.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { PHONE_UPRIGHT } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { describeRunSettings } from '../stated-settings.ts'
 import { describeEarlierAnswer } from './answers.ts'
 import type { StoredAnswer } from './course/answered.ts'
 import { ChoiceGuess } from './guess/choice-guess.tsx'
@@ -20,7 +21,7 @@ import { NumberGuess } from './guess/number-guess.tsx'
 import { OrderGuess } from './guess/order-guess.tsx'
 import { MoreBelow, readFrom } from './in-sight.tsx'
 import type { LessonSession } from './lesson-session.ts'
-import { type LessonState, phasesOf } from './lesson-state.ts'
+import { type LessonState, parseScenario, phasesOf } from './lesson-state.ts'
 import { ListHint } from './panel-parts.tsx'
 
 interface Props extends RunProps {
@@ -103,6 +104,7 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
           {describeEarlierAnswer(question, texts, earlier, messages).join(messages.steps.space)}
         </p>
       )}
+      {isOver && !question.logs && <SettingsNote run={handle} question={question} />}
       {phase === 'ask' && !hasRead && <ListHint run={run} />}
       <PhaseButtons
         // Remount, so that a click meant for one phase's button cannot hit the next phase's.
@@ -116,6 +118,16 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
       />
     </>
   )
+}
+
+/** What it takes to get the same result in the playground. */
+function SettingsNote({ run, question }: Pick<Props, 'run' | 'question'>) {
+  const t = useMessages()
+  const text = useMemo(
+    () => describeRunSettings(parseScenario(question, run), run.registry, t),
+    [run, question, t],
+  )
+  return <p className="note lesson-settings">{text}</p>
 }
 
 /** Returns the partial answer at the displayed frame, or null if the question has none. */
