@@ -55,7 +55,7 @@ export function QuestionCard({ run: handle, question, texts, session, state, ear
   useEffect(() => {
     if (!hasRead) return
     heading.current?.focus({ preventScroll: true })
-    readFrom(heading.current, heading.current?.nextElementSibling)
+    readFrom(heading.current, heading.current?.parentElement?.querySelector('h2 ~ :not(.hint)'))
   }, [hasRead])
   const shownAnswer = (): Answer | null => {
     if (phase === 'ask' || isAway) return null

@@ -80,6 +80,7 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
   )
   return (
     <div className="curve-guess" ref={ref} style={{ minHeight: height }}>
+      {change && <p className="hint">{t.help}</p>}
       {width > 0 &&
         (change ? (
           <div
@@ -99,7 +100,6 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
         ) : (
           chart
         ))}
-      {change && <p className="hint">{t.help}</p>}
     </div>
   )
 }

@@ -18,6 +18,7 @@ export function OrderGuess(props: GuessProps<OrderForm>) {
     }
     return (
       <>
+        <p className="hint">{t.help}</p>
         <fieldset className="choice-guess order-guess" aria-label={texts.question}>
           {events.map((event, i) => {
             const rank = rankIn(guess, i)
@@ -35,7 +36,6 @@ export function OrderGuess(props: GuessProps<OrderForm>) {
             )
           })}
         </fieldset>
-        <p className="hint">{t.help}</p>
       </>
     )
   }
