@@ -10,18 +10,18 @@ test('on a phone, the settings of Your turn take one row', async ({ page }) => {
   expect(chip.x + chip.width).toBeLessThanOrEqual(390)
 })
 
-test('the two presented figures are aligned, one above the other', async ({ page }) => {
+test('the two presented figures are level', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openPage(page)
   await page.keyboard.press('p')
   await expect(page.locator('html')).toHaveAttribute('data-present', 'true')
   await page.locator('.actions .kill').click()
+  // This label takes one line, and the other takes two.
   await expect(page.locator('.trade-off dt').first()).toContainText('Have detected')
   const values = page.locator('.trade-off .value')
   await expect(values.first()).toBeVisible()
-  const [upper, lower] = [await values.first().boundingBox(), await values.last().boundingBox()]
-  expect(upper.x).toBeCloseTo(lower.x, 0)
-  expect(upper.y + upper.height).toBeLessThan(lower.y)
+  const [left, right] = [await values.first().boundingBox(), await values.last().boundingBox()]
+  expect(left.y).toBeCloseTo(right.y, 0)
 })
 
 for (const locale of ['en', 'zh'])

@@ -131,8 +131,8 @@ for (const [width, height] of [
             for (const part of ['.trade-off', '.age-chart h3', '.stage-caption'])
               await expect(page.locator(part)).toContainText('n4')
             await expect(page.locator('.first-lesson'), 'there is one way on').toHaveCount(0)
-            await expect(page.locator('.guide')).toContainText('took 2.8 s')
-            await expect(page.locator('.trade-off')).toContainText(/n4 detected by all after2\.8\ss/)
+            await expect(page.locator('.guide')).toContainText('took 2.9 s')
+            await expect(page.locator('.trade-off')).toContainText(/n4 detected by all after2\.9\ss/)
           }
           const position = await page.locator('.position b').innerText()
           await (value ? control.fill(value) : control.click())

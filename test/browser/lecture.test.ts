@@ -68,7 +68,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await expectFrame('short-timeout', /wrong about n0/, /0\.3\ss.*before: 1\.8\ss/)
   const left = await round()
   await button('Show one').click()
-  await expectFrame('false-positive', /for n0 .* mark it stale/, /Wrong about n0 now/)
+  await expectFrame('false-positive', /for .*n3.* stale/, /Wrong about n3 now/)
   await button(`Back to round ${left}`).click()
   await expect.poll(round).toBe(left)
   for (let i = 0; i < 6; i++) await timeout.press('ArrowRight')

@@ -49,7 +49,9 @@ async function restOf(page: Page) {
   const { tick } = await call(page, 'state')
   const chart = await page.locator('.age-chart h3, .topic-heading').allTextContents()
   const [note] = await page.locator('.age-chart .note').allTextContents()
-  const xTicks = await page.locator('.tick.x').evaluateAll((all) => all.map((one) => one.outerHTML))
+  const xTicks = await page
+    .locator('.chart-figure:has(.knob) .tick.x')
+    .evaluateAll((all) => all.map((one) => one.outerHTML))
   return { tick, chart, bold: note?.match(/n\d+/)?.[0], xTicks }
 }
 

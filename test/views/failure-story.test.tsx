@@ -54,7 +54,9 @@ test('a verdict that outlasts a restart is out of date, and no false positive', 
 
 test('a node restarts before it is detected', async () => {
   const { figures } = await pageAt(open(OPENING, act('kill', 100), act('restart', 120)), 400)
-  expect(figures).toBe(`Have detected n3 | 0 of 4 | it restarted before it was detected | ${NONE}`)
+  expect(figures).toBe(
+    `Have detected n3 | 0 of 4 | ${NONE} | Detection of n3: it restarted before it was detected.`,
+  )
 })
 
 test.each(['central', 'ring', 'phi', 'redis'])(
@@ -71,10 +73,10 @@ test('the detection of a paused node counts from its crash, unless it was alread
   const killedAt = async (tick) =>
     (await pageAt(open(OPENING, act('freeze', 100), act('kill', tick)), 300)).figures
   expect(await killedAt(140)).toBe(
-    `n3 detected by all after | 0.8 s | counted from the crash, not the pause | ${NONE}`,
+    `n3 detected by all after | 0.8 s | ${NONE} | Detection of n3: counted from the crash, not the pause.`,
   )
   expect(await killedAt(200)).toBe(
-    'Have detected n3 | 4 of 4 | already presumed dead when it went down | False positives so far | 4 | Show one',
+    'Have detected n3 | 4 of 4 | False positives so far | 4 | Show one | all nodes | Detection of n3: already presumed dead when it went down.',
   )
 })
 
@@ -104,7 +106,7 @@ test('with every node killed, nothing is counted', async () => {
   const run = open(OPENING, ...[0, 1, 2, 3, 4].map((node) => act('kill', 100, node)))
   expect(await pageAt(run, 120)).toMatchObject({
     caption: 'No node is up.',
-    figures: `Have detected n3 | – | no node is running | ${NONE}`,
+    figures: `Have detected n3 | – | ${NONE} | Detection of n3: no node is running.`,
     status: 'No node is up.',
   })
 })

@@ -76,7 +76,7 @@ export const zhGuide: typeof enGuide = {
     mistaken: ({ node, accused }) =>
       accused === node
         ? `已从头重新运行。${nodeName(node)} 运行正常，却曾被推定为失效，这叫作误报。`
-        : `${nodeName(node)} 的图中没有误判。但 ${nodeName(accused)} 运行正常，却曾被推定为失效，这叫作误报。`,
+        : `${nodeName(node)} 的图中没有标记。但 ${nodeName(accused)} 运行正常，却曾被推定为失效，这叫作误报。`,
     accused: ({ node, observer, timeout }) =>
       `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是推定它已失效。`,
     recovered: ({ node, observer }) =>

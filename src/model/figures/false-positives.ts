@@ -42,14 +42,14 @@ export function showOne(
   { player, viewState }: Run,
   mistake: NonNullable<FalsePositives['latest']>,
 ): Promise<void> {
-  const arrival = player.revisit({ ...mistake, node: mistake.member })
+  const { tick, member, observer, to } = mistake
+  const arrival = player.revisit({ tick, node: member, observer, to })
   const { present, selected } = viewState.get()
   // A presenter's buttons act on the selected node, so select the one that made the mistake.
   if (present) {
-    viewState.dispatch({ type: 'select', node: mistake.observer })
-    viewState.dispatch({ type: 'highlight', member: mistake.member })
-  } else if (selected !== mistake.observer && selected !== mistake.member)
-    viewState.dispatch({ type: 'select', node: null })
+    viewState.dispatch({ type: 'select', node: observer })
+    viewState.dispatch({ type: 'highlight', member })
+  } else if (selected !== observer && selected !== member) viewState.dispatch({ type: 'select', node: null })
   return arrival
 }
 

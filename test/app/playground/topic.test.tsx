@@ -66,7 +66,10 @@ async function pageOf(run: Run) {
     figures: textOf(
       panel.includes('follow-panel') ? <FollowPanel run={run} /> : <TradeOffFigures run={run} />,
     ),
-    headings: [...panel.matchAll(/<h2.*?<\/h2>|<hr/g)].map(([tag]) => (tag === '<hr' ? RULE : plain(tag))),
+    // A rule separates the selected node's buttons from the topic.
+    headings: [...panel.matchAll(/<h[23](?! aria-level).*?<\/h[23]>|class="topic"/g)].map(([tag]) =>
+      tag.startsWith('<') ? plain(tag) : RULE,
+    ),
     wayBack: textOf(<ReturnButton run={run} />),
   }
 }
@@ -214,15 +217,11 @@ async function expectPage(run: Run, { topic, selected, left, actions }: Model): 
   expect(figures.startsWith('False positives now'), figures).toBe(kind === 'network')
   if (kind !== 'network') expect(figures.match(/\bn\d/)?.[0] ?? name).toBe(name)
 
-  const hasTwoParts = selected !== null && selected !== node
   const [first, second] = headings
     .join(' ')
     .split(RULE)
     .map((part) => [...new Set(part.match(/\bn\d/g))])
-  if (kind === 'network' && selected === node) expect([first, second]).toEqual([[], [name]])
-  else if (!hasTwoParts) expect([first.filter((other) => other !== name), second]).toEqual([[], undefined])
-  else if (kind === 'update') expect([first, second]).toEqual([[name], [`n${selected}`]])
-  else expect([first, second]).toEqual([[`n${selected}`], [name]])
+  expect([first, second]).toEqual([selected === null ? [] : [`n${selected}`], [name]])
 
   // In the middle of a round or a step, a pending call has the caption to itself.
   const isPlan = pendingCalls(run).length > 0 && caption.startsWith('Chosen for round')
@@ -284,9 +283,9 @@ async function presentTwoKills(): Promise<Run> {
 
 test('the chart’s bold observer is a node that is up', async () => {
   const run = await presentTwoKills()
-  expect((await pageOf(run)).panel).toContain('at n1 (bold)')
+  expect((await pageOf(run)).panel).toContain('As n4 (bold)')
   await run.player.step(6)
-  const boldOf = async () => Number(/at n(\d) \(bold/.exec((await pageOf(run)).panel)[1])
+  const boldOf = async () => Number(/As n(\d) \(bold/.exec((await pageOf(run)).panel)[1])
   await run.inject({ kind: 'kill', node: await boldOf() })
   run.viewState.dispatch({ type: 'select', node: 3 })
   const bold = await boldOf()
@@ -301,7 +300,7 @@ test('after a kill, another selection and Undo, the buttons and the topic each h
   await run.undo()
   const { headings, figures, panel } = await pageOf(run)
   expect(headings).toEqual(['n1', RULE, 'About n2', 'Age of n2’s timestamp'])
-  expect(figures).toBe('Wrong about n2 now 0 False positives so far 0')
+  expect(figures).toBe('Wrong about n2 now 0 False positives so far 0 all nodes')
   expect(panel).not.toContain('n3')
 })
 
@@ -334,7 +333,7 @@ test('a node that was selected and deselected while following leaves no heading 
   await run.player.step(1)
   for (const node of [4, null]) run.viewState.dispatch({ type: 'select', node })
   run.viewState.set({ present: true })
-  expect((await pageOf(run)).headings).toEqual(['n2', expect.stringContaining('Nodes that have n2’s')])
+  expect((await pageOf(run)).headings).toEqual(['n2', RULE, expect.stringContaining('Nodes that have n2’s')])
 })
 
 test('Undo does not overtake a Kill that was pressed before the picture arrived', async () => {
@@ -373,7 +372,7 @@ test('a slider leaves the topic on a node that the user has selected', async () 
   run.viewState.dispatch({ type: 'select', node: 1 })
   await pageOf(run)
   await rerunWithBaseline(pageFor(run), (base) => withSetting(base, 'tFailMs', 3000, run.registry), {})
-  expect((await pageOf(run)).headings).toEqual(['n1', 'Age of n1’s timestamp'])
+  expect((await pageOf(run)).headings).toEqual(['n1', RULE, 'About n1', 'Age of n1’s timestamp'])
 })
 
 test('a slider keeps the topic that Show one has chosen, and Rewind forgets the way back', async () => {
