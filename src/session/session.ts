@@ -229,18 +229,18 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const history = withIncidents(parts, createRunHistory(parts))
   const shown = () => {
     const { trace, schedule, protocol } = run
-    const focus = topicOf({ ...run, frame: cursor.frameAtCursor() }).member
+    const topic = topicOf({ ...run, frame: cursor.frameAtCursor() })
     const { followsFocus } = cursor.store.get()
     return {
       trace,
       schedule,
       protocol,
-      member: followsFocus ? focus : null,
+      topic: followsFocus ? topic : null,
       update: followsFocus ? followedIn(run) : null,
     }
   }
   const positionAfter = ({ at }: Action): number =>
-    run.samples ? wanted.tick : positionAfterAction(run, at, shown().member)
+    run.samples ? wanted.tick : positionAfterAction(run, at, shown().topic)
   const player: Player = createPlayer(parts, shown, () => {
     const { scenario, crashes } = store.get()
     if (runsOriginalRule(scenario))

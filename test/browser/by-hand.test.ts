@@ -40,7 +40,7 @@ test('the guide survives a detour and a reload, until it is closed', async ({ pa
   await expect(guide).toContainText('Back to the guide')
   await call(page, 'undo')
   await expect(guide).toContainText('n4 writes no more')
-  await slider(page, 'Timeout').fill('750')
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption({ label: 'SWIM' })
   await expect(guide).toContainText('Back to the guide')
   await page.reload()
   await expect(page.locator('.branches-button')).toBeVisible()

@@ -79,16 +79,19 @@ test('Redis says that a majority turns PFAIL into FAIL', async () => {
 test('a script’s timer names the belief, and claims no reason', async () => {
   const code = { text: PROTOCOL_LISTINGS[0].text }
   const run = await afterFault({ params: { tFailMs: 2000 }, code }, { at: 100 })
-  expect((await stepUntil(run, /n3 stale/)).at(-1)).toMatch(/^n\d.* marks? n3 stale\.$/)
+  expect((await stepUntil(run, /n3 stale/)).at(-1)).toMatch(/^3 rounds pass\. n\d.* marks? n3 stale\.$/)
 })
 
-test('following is switched off once nothing more concerns the member', async () => {
+test('once nothing more concerns the member, the cursor stays until the checkbox is cleared', async () => {
   // Without its monitor, n3 is never detected, and no message goes to it.
   const actions = [0, 3].map((node) => ({ at: 60, kind: 'kill', node }))
   const run = openLocalRun(scenarioOf({ protocol: 'central', nodes: 5, actions }), {
     viewState: { focus: 3 },
   })
   await drawAt(run, 80)
+  expect(await pressStep(run)).toMatch(/^There is no step about this/)
+  expect(run.frame.tick).toBe(80)
+  run.player.setFollowsFocus(false)
   expect(await pressStep(run)).toMatch(/sends a heartbeat to n0, but n0 is down/)
   expect(run.player.store.get().followsFocus).toBe(false)
   await run.act({ kind: 'kill', node: 1 })
@@ -107,7 +110,7 @@ describe('SWIM', () => {
   test('tells one probe from the ping to the suspicion, and keeps its messages in the picture', async () => {
     const run = await afterFault({ protocol: 'swim' }, { at: 30 })
     expect(await stepUntil(run, /suspect/)).toEqual([
-      'n0 pings n3, but n3 is down.',
+      '2 rounds pass. n0 pings n3, but n3 is down.',
       'n0 has had no ack (reply) from n3 for 0.5 s, so it asks 3 others to try.',
       'n0 asks n1, n2, and n4 to ping n3.',
       'n1, n2, and n4 ping n3 for n0, but n3 is down.',

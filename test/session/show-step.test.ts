@@ -48,7 +48,9 @@ test('an event without a step is shown just after it', async () => {
 test('a round’s steps depend on the followed member, whichever was asked for first', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5, actions: [KILL] }))
   await drawAt(run, 200)
-  const [all, about, again] = [null, 3, null].map((member) => stepsOf(run, 15, member))
+  const [all, about, again] = [null, 3, null].map((member) =>
+    stepsOf(run, 15, member && { kind: 'member', member }),
+  )
   expect(about.length).toBeLessThan(all.length)
   expect(again).toBe(all)
 })

@@ -111,8 +111,6 @@ export const enErrors = (
       `A heartbeat comes every ${figure(Number(neededMs) / 1000)} s, and ${label(name)} is shorter. No interval will be recorded.`,
     'too-many-branches': ({ maximum }) =>
       `The page keeps at most ${figure(maximum)} branches. Save the run as a file, then reload the page to start again.`,
-    'no-news': ({ rounds }) =>
-      `No such event for ${rounds} rounds. Kill a node, or wait for another kind of event.`,
     'needs-trace': () =>
       'This needs a record of every message, which the page keeps for up to 256 nodes. Choose fewer nodes in the settings.',
     'incident-open': () =>

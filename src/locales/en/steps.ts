@@ -122,6 +122,31 @@ export const enSteps = ({ number, plural, list }: Format) => {
     replyOnItsWay: 'The reply is on its way.',
     showReply: 'Show the reply',
     duplicate: 'This is a duplicate that the network made.',
+    losses: (routes: readonly string[]): string =>
+      `The network loses ${number(routes.length)} messages${routes.length > MAX_NAMED ? '' : `: ${list(routes)}`}.`,
+    garbled: 'A fault flipped a bit in it.',
+    retimed: (time: string): string => `A fault made it take ${time}.`,
+    later: (rounds: number): string => `${number(rounds)} rounds pass.`,
+    noStep: (rounds: number, isFiltered: boolean): string =>
+      isFiltered
+        ? `There is no step about this in the next ${number(rounds)} rounds. To see all steps, clear the checkbox under ⋯.`
+        : `There is no step in the next ${number(rounds)} rounds.`,
+    noEvent: (rounds: number): string =>
+      `There is no event to stop at in the next ${number(rounds)} rounds. Press again to look further.`,
+    /** How the cluster got round a fault. */
+    harmless: {
+      cut: (a: number, b: number): string => `The link ${nodeName(a)}–${nodeName(b)} is cut.`,
+      reached: (prober: number, target: number, helper: number): string =>
+        `${nodeName(prober)} could not reach ${nodeName(target)}, but ${nodeName(helper)} could.`,
+      heard: (prober: number, target: number, helper: number): string =>
+        `${nodeName(prober)} had no ack from ${nodeName(target)}, but ${nodeName(helper)} had one.`,
+      tcp: 'The ping over TCP got through.',
+      nobody: 'Nobody is suspected.',
+      trusts: (prober: number, target: number): string =>
+        `${nodeName(prober)} does not suspect ${nodeName(target)}.`,
+      detour: (observer: number, member: number, informant: number): string =>
+        `${nodeName(observer)} still hears of ${nodeName(member)} through others, last from ${nodeName(informant)}.`,
+    },
     newerStamp: (from: Nodes, to: Nodes, member: number, stamp: string): string =>
       `${does(to, 'receives')} a newer ${stamp} for ${nodeName(member)} from ${names(from)}.`,
     refutes: (node: number, isSuspicion: boolean, incarnation: string): string =>
@@ -218,6 +243,10 @@ export const enSteps = ({ number, plural, list }: Format) => {
     verdict: (member: number, belief: string): string => `${nodeName(member)}: ${belief}`,
     follows: (member: number): string => `only ${nodeName(member)}`,
     followsTitle: (member: number): string => `Step only to what concerns ${nodeName(member)}`,
+    followsFault: 'only the fault',
+    followsFaultTitle: 'Step only to what the network’s fault affects',
+    followsCall: 'only the call',
+    followsCallTitle: 'Step only to what comes of your call',
     /** Between two sentences. */
     space: ' ',
   }

@@ -98,7 +98,6 @@ export const zhErrors = (
       `每 ${figure(Number(neededMs) / 1000)} 秒才有一次心跳，而${label(name)}更短：不会记录任何心跳间隔。`,
     'too-many-branches': ({ maximum }) =>
       `页面最多保留 ${figure(maximum)} 个分支。请将运行保存为文件，然后刷新页面重新开始。`,
-    'no-news': ({ rounds }) => `${rounds} 轮内没有发生此类事件。请终止一个节点，或选择其他事件。`,
     'needs-trace': () =>
       '此功能需要每条消息的记录，而页面只为不超过 256 个节点的集群保留这种记录。请在设置中减少节点数。',
     'incident-open': () => '页面正在回放真实集群的日志，而此功能需要模拟运行。关闭日志即可回到你的运行。',

@@ -102,6 +102,28 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     showReply: '查看应答',
     replyOnItsWay: '应答正在途中。',
     duplicate: '这是网络产生的重复消息。',
+    losses: (routes) =>
+      `网络丢失了 ${number(routes.length)} 条消息${routes.length > MAX_NAMED ? '' : `：${routes.join('、')}`}。`,
+    garbled: '故障翻转了其中的一个比特。',
+    retimed: (time) => `受故障影响，它用了 ${time}才送达。`,
+    later: (rounds) => `过了 ${number(rounds)} 轮。`,
+    noStep: (rounds, isFiltered) =>
+      isFiltered
+        ? `接下来的 ${number(rounds)} 轮里没有与此有关的步骤。要看所有步骤，请取消 ⋯ 中的勾选。`
+        : `接下来的 ${number(rounds)} 轮里没有任何步骤。`,
+    noEvent: (rounds) => `接下来的 ${number(rounds)} 轮里没有要找的事件。再按一次可继续向后查找。`,
+    harmless: {
+      cut: (a, b) => `链路 ${nodeName(a)}–${nodeName(b)} 已切断。`,
+      reached: (prober, target, helper) =>
+        `${nodeName(prober)} 联系不上 ${nodeName(target)}，但 ${nodeName(helper)} 联系上了。`,
+      heard: (prober, target, helper) =>
+        `${nodeName(prober)} 没收到 ${nodeName(target)} 的 ack，但 ${nodeName(helper)} 收到了。`,
+      tcp: 'TCP ping 成功了。',
+      nobody: '没有节点被怀疑。',
+      trusts: (prober, target) => `${nodeName(prober)} 没有怀疑 ${nodeName(target)}。`,
+      detour: (observer, member, informant) =>
+        `${nodeName(observer)} 仍能经其他节点得知 ${nodeName(member)} 的消息，最近一次来自 ${nodeName(informant)}。`,
+    },
     newerStamp: (from, to, member, stamp) =>
       withSpaces`${names(to)} 从 ${names(from)} 收到 ${nodeName(member)} 较新的${stamp}。`,
     refutes: (node, isSuspicion, incarnation) =>
@@ -181,6 +203,10 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     verdict: (member, belief) => `${nodeName(member)}：${belief}`,
     follows: (member) => `只看 ${nodeName(member)}`,
     followsTitle: (member) => `只在与 ${nodeName(member)} 有关的步骤停下`,
+    followsFault: '只看故障',
+    followsFaultTitle: '只在受网络故障影响的步骤停下',
+    followsCall: '只看这次联系',
+    followsCallTitle: '只在你指定的联系引出的步骤停下',
     space: '',
   }
 }

@@ -24,6 +24,7 @@ import type { Phase, Spread } from '../cluster.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeStamp, hasMeaningfulAge } from '../presenters/stamps.ts'
+import { reportAtCursor } from '../simulated/current-step.ts'
 import { messagesInFlight } from '../simulated/messages-in-flight.ts'
 import { actualSides } from '../simulated/sides.ts'
 import { readPlan } from '../traced/chosen-calls.ts'
@@ -118,6 +119,7 @@ function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
     reading,
     spread: followed,
     caller,
+    report: reportAtCursor(run),
     plan: readPlan(run, t),
     phase: isSlowRound ? readPhase(run) : null,
     /** The running nodes, apart from the focus member. */

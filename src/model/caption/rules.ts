@@ -10,6 +10,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { showsOpening } from '../../session/opening.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
+import { subjectAt } from '../../session/steps/filter.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
@@ -21,6 +22,7 @@ import { describeStorm } from '../storm.ts'
 import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
 import { stepCaption } from '../traced/step-caption.ts'
 import { countExpiredOnResume, type Facts, type Recordings } from './facts.ts'
+import { describeCut } from './harmless.ts'
 import { countAcross, hasPartitionEnded, separateGroups } from './partition.ts'
 
 const RULES = [
@@ -46,6 +48,17 @@ const RULES = [
     const isInPlan = plan.calls.some(({ node, to }) => node === member || to === member)
     const isRoutine = kind === 'run' || (kind === 'member' && isInPlan)
     return isRoutine ? join(t, ...plan.sentences) : join(t, rest(), ...plan.sentences)
+  }),
+
+  // What Next step or the search for an event has passed over
+  rule('nothing-found', 'trace', ({ run, report, topic }, t) => {
+    if (report?.outcome === 'no-event') return t.steps.noEvent(report.rounds)
+    if (report?.outcome !== 'no-step') return null
+    const isFiltered = run.player.store.get().followsFocus && subjectAt(run, topic, run.frame) !== null
+    return t.steps.noStep(report.rounds, isFiltered)
+  }),
+  rule('rounds-later', 'trace', ({ report }, t, rest) => {
+    return report && report.rounds > 1 && join(t, t.steps.later(report.rounds), rest())
   }),
 
   // The followed update
@@ -143,6 +156,12 @@ const RULES = [
     const { observers, members } = verdicts()
     const others = members.filter((member) => member !== topic.member)
     return others.length > 0 && join(t, rest(), t.verdicts.summary(observers, others))
+  }),
+
+  // A cut link that has not split the network
+  rule('link-cut', 'trace', ({ run, counts, isAboutMember, isSplit }, t, rest) => {
+    const cut = !isAboutMember && !isSplit() && counts.detected === 0 && describeCut(run, t)
+    return cut && join(t, cut.name, ...(cut.outcome.length > 0 ? cut.outcome : [rest()]))
   }),
 
   // The focus member

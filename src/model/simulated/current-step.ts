@@ -1,5 +1,6 @@
 /** Finds the step that is in the spotlight. */
 
+import type { SearchReport } from '../../session/player/player-state.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
@@ -13,7 +14,7 @@ export function stepAtCursor(run: Run): Step | null {
   const { cursorTick, followsFocus } = run.player.store.get()
   // A delivery of the followed update is shown by itself, even if the focus member's steps would group it.
   const keepsToFocus = followsFocus && deliveryAt(run, cursorTick) === null
-  return stepAt(run, cursorTick, keepsToFocus ? topicOf(run).member : null)
+  return stepAt(run, cursorTick, keepsToFocus ? topicOf(run) : null)
 }
 
 /** Returns the last node that changes its belief about a member in the step at the cursor. */
@@ -21,4 +22,10 @@ export function observerInStep(run: Run, member: number): number | undefined {
   const changesBelief = ({ changes }: Happening): boolean =>
     changes.some((change) => change.member === member)
   return stepAtCursor(run)?.happenings.findLast(changesBelief)?.node
+}
+
+/** Returns how the search that led to the cursor, or left it where it is, has ended. */
+export function reportAtCursor({ player, store }: Run): SearchReport | null {
+  const { report, cursorTick, playing } = player.store.get()
+  return !playing && report?.tick === cursorTick && report.scenario === store.get().scenario ? report : null
 }

@@ -6,11 +6,12 @@
 import { groups } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
+import { nodeName } from '../../locales/node-name.ts'
 import type { Run } from '../../session/session.ts'
-import type { Happening } from '../../session/steps/happenings.ts'
+import { type Happening, isMessage, revives } from '../../session/steps/happenings.ts'
+import { faultEffectOn } from '../../session/steps/network-faults.ts'
 import { wasPausedDuring } from '../../session/steps/probes.ts'
 import { replyTo } from '../../session/steps/reply.ts'
-import { isMessage, revives } from '../../session/steps/steps.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { distinct } from '../../sim/core/lists.ts'
 import { SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
@@ -22,6 +23,7 @@ import { scriptForNode } from '../../sim/core/user-code/custom-protocol.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { believedSidesOf } from '../../sim/trace/queries/sides.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
+import { describeHarmlessStep } from '../caption/harmless.ts'
 import type { Merge } from '../lists/member-lists.ts'
 import type { Reason } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
@@ -44,12 +46,14 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
   const sentences = isMessage(first)
     ? [
         describeMessages,
+        describeFault,
         explainDeadSender,
         explainCall,
         describeWaiting,
         describeMerge,
         describeChanges,
         explainAck,
+        describeHarmless,
         explainRelay,
         announceReply,
         describeReunion,
@@ -84,8 +88,13 @@ function describeMessages(context: Context): string[] {
   })
   const sentences = alike.map(([, messages]) => {
     const to = distinct(messages.map(({ node }) => node))
-    const fate = t.steps.fates[fateOf(messages[0] as Happening, after)]
-    return fate(describePurpose(context, messages), to, messages.length)
+    const fate = fateOf(messages[0] as Happening, after)
+    // Lists of the senders and of the receivers would not say who wrote to whom.
+    if (fate === 'lost' && to.length > 1 && distinct(messages.map(({ from }) => from)).length > 1)
+      return t.steps.losses(
+        messages.map(({ from, node }) => `${nodeName(from)}\u00a0→\u00a0${nodeName(node)}`),
+      )
+    return t.steps.fates[fate](describePurpose(context, messages), to, messages.length)
   })
   const areDuplicates = happenings.every(({ seq }) => seq !== originalSeq(seq))
   return areDuplicates ? [...sentences, t.steps.duplicate] : sentences
@@ -105,6 +114,20 @@ function describePurpose({ run, t, merge }: Context, messages: readonly Happenin
     kind && !kind.isOwn ? presenterFor(protocol).purposeOf(kind.name, schedule.scenario.params) : ''
   const about = (merge?.rows ?? changes).map(({ member }) => member)
   return t.steps.purposes[name]?.(from, to, about) ?? t.steps.sends(from, to, kindName(t.messageKinds, kind))
+}
+
+/** Says what a fault did to a message that arrives all the same. */
+function describeFault({ run, t, step }: Context): string[] {
+  const [{ kind, flight }, another] = step.happenings
+  if (kind !== 'deliver' || !flight || another) return []
+  const effect = faultEffectOn(run, flight)
+  if (effect === 'garbled') return [t.steps.garbled]
+  if (effect !== 'retimed' || flight.moves.length > 0) return []
+  return [t.steps.retimed(t.format.seconds(clockAt(flight.dueTick - flight.sentTick, run.schedule.timeBase)))]
+}
+
+function describeHarmless({ run, t, step, after }: Context): string[] {
+  return describeHarmlessStep(run, t, step, after.frame)
 }
 
 /** Says why a node calls a member that it has given up. */

@@ -3,11 +3,10 @@ import { least, sort } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { kindName, shortKindName } from '../../locales/label.ts'
 import type { Run } from '../../session/session.ts'
-import type { Happening } from '../../session/steps/happenings.ts'
-import { isInTrouble, isMessage, type Step } from '../../session/steps/steps.ts'
+import { type Happening, isMessage, probeOf } from '../../session/steps/happenings.ts'
+import type { Step } from '../../session/steps/steps.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { LIVE } from '../../sim/core/members/belief.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
@@ -29,16 +28,6 @@ export interface StepReading {
 }
 
 const [frameBefore, frameAfter] = [createFrameReader(), createFrameReader()]
-
-/**
- * Returns the focus member if it is in trouble (see `isInTrouble`), in which case stepping can be restricted
- * to it. The result does not depend on whether the user has that restriction switched on.
- */
-export function memberInTrouble(run: Run): number | null {
-  const member = topicOf(run).member
-  const canFollow = run.kind === 'trace' && detectsFailures(run.protocol)
-  return canFollow && isInTrouble(run.frame, member) ? member : null
-}
 
 /** One act can change several beliefs. The label shows the first, and the caption begins with it. */
 function withMemberFirst(step: Step, member: number): Step {
@@ -172,11 +161,6 @@ export function waitingIn({ step, after }: Pick<StepReading, 'step' | 'after'>):
 function touches({ kind, node, changes, learned }: Happening, member: number): boolean {
   const isRoutine = kind === 'wake' && member === node
   return changes.some((change) => change.member === member) || (learned.includes(member) && !isRoutine)
-}
-
-/** Returns the probe of which a message or a timeout is a part. */
-function probeOf({ part, retries, failedProbe }: Happening) {
-  return part?.probe ?? failedProbe ?? retries[0]?.part?.probe
 }
 
 function timeoutsOf(happening: Happening, { stateText }: MemberLists, t: Messages): Timeout[] {

@@ -59,8 +59,8 @@ export function createScheduleCommands(
   const focusOn = (action: Action, isDue: boolean, by: Actor): void => {
     const target = actionTarget(parts, action)
     if (isDue) viewState.dispatch({ type: 'act', target, by })
-    if (target.kind !== 'member') return
-    if (!isDue) viewState.dispatch({ type: 'highlight', member: target.member })
+    if (target.kind !== 'member' && target.kind !== 'network') return
+    if (!isDue && target.kind === 'member') viewState.dispatch({ type: 'highlight', member: target.member })
     if (!viewState.get().followed) cursor.store.set({ followsFocus: true })
   }
 

@@ -1,5 +1,6 @@
 /** The player's state, and the encoding of its speed in links and files. */
 
+import type { Scenario } from '../../sim/core/scenario.ts'
 import { NEVER } from '../../sim/core/time/clock.ts'
 import type { TopicState } from '../topic/topic-reducer.ts'
 
@@ -7,6 +8,15 @@ import type { TopicState } from '../topic/topic-reducer.ts'
 export interface Place {
   readonly tick: number
   readonly topic: TopicState
+}
+
+/** How a search for the next step or event ended. It applies while the cursor rests at `tick` of `scenario`. */
+export interface SearchReport {
+  readonly scenario: Scenario
+  readonly tick: number
+  readonly outcome: 'found' | 'no-step' | 'no-event'
+  /** The rounds that were skipped, or searched in vain. */
+  readonly rounds: number
 }
 
 /** Immutable plain data. */
@@ -29,8 +39,9 @@ export interface PlayerState {
   readonly destinationTick: number | null
   /** The kind of event that "next event" jumps to. */
   readonly eventFilter: EventFilter
-  /** Whether steps keep to the focus member while it is down, paused, suspected or given up. */
+  /** Whether steps keep to the topic; see `steps/filter.ts`. */
   readonly followsFocus: boolean
+  readonly report: SearchReport | null
   /** The node for which the user is picking a partner, or null. */
   readonly caller: number | null
   /** Whether the calls that the user chooses are to be the only ones in their round. */
@@ -80,6 +91,7 @@ export const PLAYER_RESET = {
   computing: false,
   destinationTick: null,
   followsFocus: true,
+  report: null,
   caller: null,
   onlyMyCalls: false,
   returnPlace: null,

@@ -13,11 +13,19 @@ import type { StepSource } from '../steps/happenings.ts'
 import { arrivalOf } from '../steps/reply.ts'
 import { goToStep, type Moment } from '../steps/show-step.ts'
 import type { Watched } from '../store.ts'
+import type { Topic } from '../topic/topic.ts'
 import { explicitMember, type Followed, topicStateOf } from '../topic/topic-reducer.ts'
 import type { Controls } from './controls.ts'
 import { type Breakpoint, createPlaybackLoop } from './playback-loop.ts'
-import { type EventFilter, type PlayerState, SPEEDS } from './player-state.ts'
-import { findNextEvent, findPreviousEvent, nextStep } from './search.ts'
+import { type EventFilter, type PlayerState, type SearchReport, SPEEDS } from './player-state.ts'
+import {
+  findNextEvent,
+  findPreviousEvent,
+  MAX_STEP_SEARCH_ROUNDS,
+  nextInProbe,
+  nextStep,
+  previousStep,
+} from './search.ts'
 
 /** A simulated run's positions are ticks, and its steps are rounds. */
 export interface Player extends Controls {
@@ -32,7 +40,7 @@ export interface Player extends Controls {
   stepMessage(steps: number): Promise<void>
   /** Shows the step in which a message arrives, or is lost. */
   showArrival(message: InFlightMessage): Promise<void>
-  /** Sets whether those steps keep to the focus member while it is in trouble. */
+  /** Sets whether those steps keep to the topic. */
   setFollowsFocus(followsFocus: boolean): void
   /** Starts picking a partner for a node, or stops with null. */
   setCaller(caller: number | null): void
@@ -71,14 +79,15 @@ interface TakenStep {
   readonly to: number
   /** Whether `from` was shown as a step, and not as the end of a round or a pause. */
   readonly wasStep: boolean
+  readonly report: SearchReport | null
 }
 
 const MAX_TAKEN = 1000
 
-/** Creates a player. `shown` returns the run at the cursor, and the member and update that its steps follow. */
+/** Creates a player. `shown` returns the run at the cursor, and the topic and update that its steps follow. */
 export function createPlayer(
   { store: runStore, viewState, cursor, commands, wanted }: CommandContext,
-  shown: () => StepSource & { readonly member: number | null; readonly update: Followed | null },
+  shown: () => StepSource & { readonly topic: Topic | null; readonly update: Followed | null },
   breakpoint: () => Breakpoint | null,
 ): Player {
   const { store } = cursor
@@ -99,6 +108,7 @@ export function createPlayer(
   /** Stops playback and moves. A `play` before the arrival continues from the target, and a `pause` cancels it. */
   const move = (target: () => number, lastMove: PlayerState['lastMove'] = 'other'): Promise<void> => {
     stopPlaying()
+    store.set({ report: null })
     return commands.run(() => wanted.set({ tick: Math.max(0, target()), lastMove }))
   }
   const step = (rounds: number, lastMove?: PlayerState['lastMove']): Promise<void> =>
@@ -126,15 +136,32 @@ export function createPlayer(
     const last = taken.at(-1)
     if (last?.to !== store.get().cursorTick || last.scenario !== wanted.scenario) taken = []
   }
+  const roundAt = (tick: number): number => Math.floor(tick / cursor.recording.trace.ticksPerRound)
+  const report = (outcome: SearchReport['outcome'], rounds: number): void =>
+    store.set({ report: { scenario: wanted.scenario, tick: store.get().cursorTick, outcome, rounds } })
+  /** A followed update, a chosen call and a probe that is under way come before any other step. */
+  const findStop = async (direction: number, isWanted: () => boolean): Promise<number | null> => {
+    const source = shown()
+    const { topic, update } = source
+    const stepSearch = { cursor, source, topic, isWanted }
+    const delivery = update && (await nextDelivery(cursor, update, direction, isWanted))
+    if (!isWanted()) return null
+    if (direction < 0) return delivery ?? previousStep(stepSearch)
+    const chosen = topic && (await nextChosenStep(cursor, source))
+    if (!isWanted()) return null
+    const stops = [delivery, chosen, await nextInProbe(stepSearch)].filter((stop) => stop !== null)
+    return stops.length > 0 ? Math.min(...stops) : nextStep(stepSearch)
+  }
   const stepTo = async (position: number, isWanted: () => boolean): Promise<void> => {
-    const { cursorTick: from, lastMove } = store.get()
+    const { cursorTick: from, lastMove, report: earlier } = store.get()
     dropStaleSteps()
     await cursor.moveTo(position, isWanted, 'message')
     const to = store.get().cursorTick
     if (to <= from) return
+    report('found', roundAt(to) - roundAt(from))
     taken = [
       ...taken.slice(1 - MAX_TAKEN),
-      { scenario: wanted.scenario, from, to, wasStep: lastMove === 'message' },
+      { scenario: wanted.scenario, from, to, wasStep: lastMove === 'message', report: earlier },
     ]
   }
   const player: Player = {
@@ -172,19 +199,12 @@ export function createPlayer(
           const undone = steps < 0 ? taken.pop() : undefined
           if (undone) {
             await cursor.moveTo(undone.from, isWanted, undone.wasStep ? 'message' : 'other')
+            store.set({ report: undone.report })
             continue
           }
-          const source = shown()
-          const delivery =
-            source.update && (await nextDelivery(cursor, source.update, Math.sign(steps), isWanted))
+          const next = await findStop(Math.sign(steps), isWanted)
           if (!isWanted()) return
-          const chosen = steps > 0 && source.member !== null ? await nextChosenStep(cursor, source) : null
-          if (!isWanted()) return
-          const stops = [delivery, chosen].filter((stop) => stop !== null)
-          const next =
-            stops.length > 0
-              ? Math.min(...stops)
-              : await nextStep(cursor, source, Math.sign(steps), source.member, isWanted)
+          if (next === null) return report('no-step', MAX_STEP_SEARCH_ROUNDS)
           await stepTo(next, isWanted)
         }
       })
@@ -197,9 +217,9 @@ export function createPlayer(
     },
     setCaller: (caller) => store.set({ caller }),
     setOnlyMyCalls: (onlyMyCalls) => store.set({ onlyMyCalls }),
-    setFollowsFocus: (followsFocus) => store.set({ followsFocus }),
+    setFollowsFocus: (followsFocus) => store.set({ followsFocus, report: null }),
     seek: (tick) => move(() => tick),
-    setEventFilter: (eventFilter) => store.set({ eventFilter }),
+    setEventFilter: (eventFilter) => store.set({ eventFilter, report: null }),
     async showStep(moment) {
       if (cursor.recording.kind === 'trace') await search((isWanted) => goTo(moment, isWanted))
       else await player.seek(moment.tick + 1)
@@ -225,8 +245,14 @@ export function createPlayer(
     runToEvent: () =>
       search(async (isWanted) => {
         const isActive = (): boolean => isWanted() && !store.get().playing
-        const event = await findNextEvent(cursor, isActive, onError)
+        const fromRound = roundAt(store.get().cursorTick)
+        const event = await findNextEvent(cursor, isActive)
         if (event) await goTo(event, isActive)
+        if (!isActive()) return event
+        const { storm, trace } = cursor.recording
+        if (event) report('found', roundAt(store.get().cursorTick) - fromRound)
+        else if (storm) onError(storm)
+        else report('no-event', trace.rounds - fromRound - 1)
         return event
       }),
     backToEvent: () =>

@@ -1,7 +1,7 @@
 /** Lists what a viewer can step to in a round: the messages that arrive, and the timers that have an effect. */
 
 import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
-import { LIVE, REMOVED } from '../../sim/core/members/belief.ts'
+import { isSuspectedOrFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
 import { roundPhaseOf } from '../../sim/core/time/round-phase.ts'
 import { createFrameReader } from '../../sim/trace/derived.ts'
@@ -45,12 +45,26 @@ export interface RoundHappenings {
 }
 
 /** Lifeguard stretches a probe over up to nine rounds. */
-const PROBE_ROUNDS = 10
+export const PROBE_ROUNDS = 10
 
 const NO_RETRIES: readonly Retry[] = []
 
 /** The frame at the start of a round. The next call reuses it. */
 export const frameAtStart = createFrameReader()
+
+export function isMessage({ from }: Happening): boolean {
+  return from >= 0
+}
+
+/** Whether the node takes back a member that it had suspected or given up. */
+export function revives({ changes }: Happening): boolean {
+  return changes.some(({ from, to }) => isSuspectedOrFailed(from) && to === LIVE)
+}
+
+/** Returns the probe of which a message or a timeout is a part. */
+export function probeOf({ part, retries, failedProbe }: Happening): Probe | undefined {
+  return part?.probe ?? failedProbe ?? retries[0]?.part?.probe
+}
 
 export function happeningsOf(source: StepSource, round: number): RoundHappenings {
   const { trace, schedule, protocol } = source

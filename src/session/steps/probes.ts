@@ -15,6 +15,8 @@ export interface Probe {
   readonly startTick: number
   /** The position at which the prober got an ack; infinite if it has none. */
   ackedAt: number
+  /** Its messages, in the order in which they were sent. */
+  readonly flights: InFlightMessage[]
   /** Its messages that have been delivered or lost, in that order. */
   readonly arrivals: Act[]
 }
@@ -73,7 +75,14 @@ export function traceProbes(acts: readonly Act[], { flightOf, kinds, isAllTcp }:
       )
     if (kind !== kinds?.ping) return undefined
     if (isStream && !isAllTcp) return partIn(running.get(from), 'tcp-ping')
-    const probe = { prober: from, target: to, startTick: sentTick, ackedAt: Infinity, arrivals: [] }
+    const probe = {
+      prober: from,
+      target: to,
+      startTick: sentTick,
+      ackedAt: Infinity,
+      flights: [],
+      arrivals: [],
+    }
     all.push(probe)
     running.set(from, probe)
     return { probe, role: 'ping' }
@@ -107,6 +116,7 @@ export function traceProbes(acts: readonly Act[], { flightOf, kinds, isAllTcp }:
       if (!flight || flight.seq !== seq) continue
       const part = act.kind === 'wake' ? partAfterTimer(flight) : cause && partAfterMessage(flight, cause)
       if (part) parts.set(flight, part)
+      part?.probe.flights.push(flight)
     }
   }
   return {

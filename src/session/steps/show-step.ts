@@ -4,7 +4,7 @@ import type { ClusterEvent } from '../../sim/trace/queries/cluster-event.ts'
 import type { Cursor } from '../player/cursor.ts'
 import type { ViewStateStore } from '../view-state.ts'
 import type { StepSource } from './happenings.ts'
-import { type BeliefMoment, type Step, stepAt, stepOfChange, stepsOf } from './steps.ts'
+import { type BeliefMoment, type Step, stepAt, stepOfChange, stepsOf, topicAbout } from './steps.ts'
 
 /** A change of belief, or an event from the log. */
 export interface Moment extends BeliefMoment {
@@ -27,7 +27,7 @@ function stepOf(source: StepSource, moment: Moment): Step | null {
   const { tick, node, kind, position } = moment
   if (position !== undefined) {
     const exact = node === undefined ? stepAt(source, position, null) : null
-    const steps = stepsOf(source, Math.floor(tick / source.trace.ticksPerRound), node ?? null)
+    const steps = stepsOf(source, Math.floor(tick / source.trace.ticksPerRound), topicAbout(node))
     return exact ?? steps.find(({ after }) => after >= position) ?? null
   }
   return kind === undefined || BELIEF_EVENTS.has(kind) ? stepOfChange(source, moment) : null

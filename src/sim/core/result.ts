@@ -53,7 +53,6 @@ export type InputErrorCode =
   | 'help-too-late'
   | 'intervals-too-long'
   | 'too-many-branches'
-  | 'no-news'
   | 'no-cluster'
   | 'needs-trace'
   | 'incident-open'

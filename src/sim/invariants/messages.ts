@@ -2,8 +2,8 @@
 
 import type { ActiveFault } from '../core/actions/active-fault.ts'
 import { affectsTransport } from '../core/actions/fault.ts'
-import { latencyBounds } from '../core/network/latency.ts'
-import { faultRng, HANDSHAKE, streamRetransmissions } from '../core/network/network.ts'
+import { HANDSHAKE, latencyBounds } from '../core/network/latency.ts'
+import { faultRng, streamRetransmissions } from '../core/network/network.ts'
 import { isSolicited } from '../core/protocol.ts'
 import { faultReasonCode, GONE, LINK_COPY, MANUAL_COPY, reasonName } from '../core/records/event.ts'
 import { assertAt, endTickOf, faultScheduleOf, type Invariant, visitEvents } from './invariant.ts'

@@ -73,7 +73,7 @@ test('stays, or goes to the start, if there is no message', async () => {
   const { run } = openSmallRun(scenarioOf({ nodes: 1 }))
   await run.player.seek(33)
   await run.player.stepMessage(1)
-  expect([run.player.store.get().cursorTick, run.trace.rounds]).toEqual([33, 3 + 64])
+  expect([run.player.store.get().cursorTick, run.trace.rounds]).toEqual([33, 4 + 64])
   await run.player.stepMessage(-1)
   expect(run.player.store.get().cursorTick).toBe(0)
 })

@@ -42,17 +42,18 @@ describe('running to the next event', () => {
     expect((await run.player.runToEvent())?.kind).not.toBe('down')
   })
 
-  test('stays and reports an error if there is none in 2000 rounds', async () => {
+  test('stays and says so if none is near, and looks further the next time', async () => {
     const run = openLocalRun(scenarioOf({ nodes: 1, params: { ticksPerRound: 2, roundMs: 1000 } }))
     run.player.setEventFilter('first-noticed')
     await run.player.seek(7)
     expect(await run.player.runToEvent()).toBe(null)
-    expect(stateOf(run)).toMatchObject({
-      cursorTick: 7,
-      error: { code: 'no-news', values: { rounds: 2000 } },
-    })
-    expect(run.trace.rounds).toBeGreaterThanOrEqual(2000)
-    expect(run.trace.rounds).toBeLessThan(2040)
+    expect(stateOf(run)).toMatchObject({ cursorTick: 7, error: null, report: { outcome: 'no-event' } })
+    const { rounds } = stateOf(run).report
+    expect(rounds).toBeGreaterThanOrEqual(160)
+    expect(run.trace.rounds).toBeGreaterThan(3 + rounds)
+    expect(run.trace.rounds).toBeLessThan(200)
+    await run.player.runToEvent()
+    expect(stateOf(run).report.rounds).toBeGreaterThanOrEqual(rounds + 160)
   })
 
   test('is cancelled by another command', async () => {

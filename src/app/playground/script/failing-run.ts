@@ -4,7 +4,7 @@ import type { ScriptCheckResult } from '../../../experiments/page/script-check.t
 import { failureViewAt } from '../../../formats/failure-view.ts'
 import { stepAtCursor } from '../../../model/simulated/current-step.ts'
 import { peek } from '../../../session/session.ts'
-import { isMessage } from '../../../session/steps/steps.ts'
+import { isMessage } from '../../../session/steps/happenings.ts'
 import { saveDraft } from '../../../session/storage/drafts.ts'
 import { settingValuesOf } from '../../../views/code/editor/custom-script.ts'
 import { draftCode } from '../../../views/code/editor/run-draft.ts'

@@ -1,24 +1,22 @@
-/** The checkbox that keeps Next step to the followed update, or else to the member that is in trouble. */
+/** The checkbox that keeps Next step to the topic. */
 
+import type { Messages } from '../../../locales/index.ts'
 import { isSteppingMessages } from '../../../model/lists/merge.ts'
-import { memberInTrouble } from '../../../model/traced/step.ts'
+import { reportAtCursor } from '../../../model/simulated/current-step.ts'
 import { useLiveValue, usePlayer } from '../../../model/use-run.ts'
-import type { RunProps } from '../../../session/session.ts'
+import type { Run, RunProps } from '../../../session/session.ts'
+import { callsUnderWay } from '../../../session/steps/chosen-exchanges.ts'
 import { spreadingUpdate } from '../../../session/steps/deliveries.ts'
+import { subjectAt } from '../../../session/steps/filter.ts'
+import { topicOf } from '../../../session/topic/topic.ts'
 import { useMessages } from '../../../ui/messages.ts'
 
 export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: boolean }) {
-  const { steps, picture } = useMessages()
+  const t = useMessages()
   const followsFocus = usePlayer(run, (state) => state.followsFocus)
-  const topic = useLiveValue(run, (live) => {
-    if (!isSteppingMessages(live)) return null
-    return spreadingUpdate(live) ? 'update' : memberInTrouble(live)
-  })
-  if (topic === null) return null
-  const [brief, full] =
-    topic === 'update'
-      ? [picture.following.only, picture.following.onlyTitle]
-      : [steps.follows(topic), steps.followsTitle(topic)]
+  const subject = useLiveValue(run, subjectOf)
+  if (subject === null) return null
+  const [brief, full] = labelsOf(subject, t)
   return (
     <label className="follow-switch" title={isBrief ? full : undefined}>
       <input
@@ -29,4 +27,25 @@ export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: b
       {isBrief ? brief : full}
     </label>
   )
+}
+
+/** A number is a member. */
+type Subject = 'update' | 'network' | 'call' | number
+
+/** Returns what the steps could keep to, whether or not the box is checked. Null unless the user is stepping. */
+function subjectOf(run: Run): Subject | null {
+  if (run.kind !== 'trace' || !(isSteppingMessages(run) || reportAtCursor(run)?.outcome === 'no-step'))
+    return null
+  if (spreadingUpdate(run)) return 'update'
+  const topic = topicOf(run)
+  const subject = subjectAt(run, topic, run.frame)
+  if (subject === 'member') return topic.member
+  return subject ?? (callsUnderWay(run, run.frame.tick).length > 0 ? 'call' : null)
+}
+
+function labelsOf(subject: Subject, { steps, picture }: Messages): [brief: string, full: string] {
+  if (subject === 'update') return [picture.following.only, picture.following.onlyTitle]
+  if (subject === 'network') return [steps.followsFault, steps.followsFaultTitle]
+  if (subject === 'call') return [steps.followsCall, steps.followsCallTitle]
+  return [steps.follows(subject), steps.followsTitle(subject)]
 }

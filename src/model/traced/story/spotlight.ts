@@ -1,7 +1,8 @@
 /** Finds what the diagram points out at the cursor: the step, and the timeout behind the latest verdict. */
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
-import { isMessage, type Step } from '../../../session/steps/steps.ts'
+import { isMessage } from '../../../session/steps/happenings.ts'
+import type { Step } from '../../../session/steps/steps.ts'
 import { LIVE, REMOVED, SUSPECT } from '../../../sim/core/members/belief.ts'
 import { type EntryChange, entryChangesOf } from '../../../sim/trace/queries/entry-changes.ts'
 import type { DrawnStep, Note, Spotlight } from '../../history.ts'

@@ -58,3 +58,6 @@ export function checkTimeoutAssumption(
   const neededMs = params.roundMs + maxLatencyMs(params)
   return params.tFailMs > neededMs ? null : err('silence-too-short', { name: 'tFailMs', neededMs }).error
 }
+
+/** Opening a stream costs one extra one-way latency. */
+export const HANDSHAKE = 1

@@ -9,7 +9,7 @@ import { createRng, type Rng } from '../math/rng.ts'
 import type { Transport } from '../protocol.ts'
 import { faultReasonCode, LINK_COPY } from '../records/event.ts'
 import type { Scenario } from '../scenario.ts'
-import { latencyTicks } from './latency.ts'
+import { HANDSHAKE, latencyTicks } from './latency.ts'
 
 /** What happens to a message in transit. */
 interface Transit {
@@ -45,8 +45,6 @@ interface ActiveIn<Category extends LinkCategory> {
   readonly fault: FaultIn<Category>
 }
 
-/** Opening a stream costs one extra one-way latency. */
-export const HANDSHAKE = 1
 /** A stream retransmits lost data, and gives up after this many attempts. */
 const MAX_TRIES = 6
 

@@ -4,8 +4,7 @@
  */
 
 import { ln, log10 } from '../../core/math/math.ts'
-import { maxLatencyMs } from '../../core/network/latency.ts'
-import { HANDSHAKE } from '../../core/network/network.ts'
+import { HANDSHAKE, maxLatencyMs } from '../../core/network/latency.ts'
 import { err, type InputError } from '../../core/result.ts'
 import { type SwimSettings, usesTcpPackets } from './settings.ts'
 

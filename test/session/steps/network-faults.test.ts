@@ -1,0 +1,153 @@
+/** Next step under a fault of the network. */
+import { expect, test } from 'vitest'
+import { initialScenarioOf } from '../../../src/app/playground/controls/changes.ts'
+import { lossEdits } from '../../../src/app/playground/controls/loss.ts'
+import { en } from '../../../src/locales/en.ts'
+import { readCluster } from '../../../src/model/read.ts'
+import { stepAtCursor } from '../../../src/model/simulated/current-step.ts'
+import { stepsOf } from '../../../src/session/steps/steps.ts'
+import { isSuspectedOrFailed } from '../../../src/sim/core/members/belief.ts'
+import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { pressStep, stepUntil } from '../../support/steps.ts'
+
+const CUT = { kind: 'cut', from: 0, to: 1 }
+const SPLIT = { kind: 'partition', members: '0,1' }
+const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]
+
+/** The playground's cluster of that protocol, just after the faults. */
+async function runWith(protocol, faults, settings = {}) {
+  const run = openLocalRun({ ...initialScenarioOf(protocol, WORKER_REGISTRY), nodes: 5, ...settings })
+  await drawAt(run, 12 * run.trace.ticksPerRound)
+  for (const fault of faults) await run.inject(fault)
+  run.player.draw(0, false)
+  return run
+}
+
+const captionOf = (run) => readCluster(run, en).caption().text
+const roundOf = (run) => Math.floor(run.frame.tick / run.trace.ticksPerRound)
+
+const INDIRECT_PROBE = [
+  /n[01] pings n[01], but the message is lost/,
+  /has had no ack .* asks 3 others/,
+  /asks .* to ping n[01]/,
+  /ping n[01] for n[01]/,
+  /answers the pings/,
+  /ack on to n[01]\. n[01] could not reach n[01], but n\d+ could\. Nobody is suspected\.$/,
+].map((pattern) => expect.stringMatching(pattern))
+
+test.each([5, 12].flatMap((nodes) => SEEDS.map((seed) => ({ nodes, seed }))))(
+  'SWIM, $nodes nodes, seed $seed: six steps show an indirect probe, and Back retraces them',
+  async (settings) => {
+    const run = await runWith('swim', [CUT], settings)
+    const seen = [[captionOf(run), run.frame.tick]]
+    while (seen.length <= 6) seen.push([await pressStep(run), run.frame.tick])
+    expect(seen.slice(1).map(([caption]) => caption)).toEqual(INDIRECT_PROBE)
+    for (const step of seen.toReversed().slice(1))
+      expect([await pressStep(run, -1), run.frame.tick]).toEqual(step)
+  },
+)
+
+test.each(SEEDS)(
+  'timestamps, seed %i: the first step after a cut, a split or loss is a lost message',
+  async (seed) => {
+    for (const faults of [[CUT], [SPLIT], []]) {
+      const run = await runWith('timestamps', faults, { seed })
+      // The Loss slider is a gesture, which leaves the topic alone.
+      if (faults.length === 0) await run.reviseBy((_, tick) => lossEdits(run.schedule, tick, 20), {})
+      const caption = await pressStep(run)
+      expect(new Set(stepAtCursor(run).happenings.map(({ kind }) => kind))).toEqual(new Set(['drop']))
+      const rounds = roundOf(run) - 12
+      expect(/^(\d+) rounds pass/.exec(caption)?.[1]).toBe(rounds > 1 ? String(rounds) : undefined)
+    }
+  },
+)
+
+test.each([
+  [{ kind: 'spikes', ticks: 20 }, /A fault made it take 0\.50? s/],
+  [{ kind: 'duplicates' }, /This is a duplicate/],
+  [{ kind: 'garble', percent: 5 }, /A fault flipped a bit/],
+  [{ kind: 'firewall', node: 2 }, /with n2, but the messages? (is|are) lost/],
+])('the first step under %j is a message that it affects', async (fault, caption) => {
+  expect(await pressStep(await runWith('timestamps', [fault]))).toMatch(caption)
+})
+
+test('clearing the checkbox gives every step', async () => {
+  const run = await runWith('swim', [CUT])
+  run.player.setFollowsFocus(false)
+  const steps = stepsOf(run, 12, null)
+  expect(steps.length).toBeGreaterThanOrEqual(10)
+  for (const { after } of steps) {
+    await pressStep(run)
+    expect(run.frame.tick).toBe(after)
+  }
+})
+
+test.each([0, 7])('under heavy loss, one probe of n%i is followed to its end', async (member) => {
+  const run = await runWith('swim', [{ kind: 'loss', percent: 40 }], { nodes: 12 })
+  run.viewState.dispatch({ type: 'select', node: member })
+  let caption = await pressStep(run)
+  const { prober, target, startTick } = stepAtCursor(run).probe
+  expect([prober, target]).toContain(member)
+  while (!/without any ack|but n\d+ (could|had one)/.test(caption)) {
+    caption = await pressStep(run)
+    expect(stepAtCursor(run).probe).toMatchObject({ prober, startTick })
+  }
+})
+
+test('a chosen call over a cut link is followed to its end', async () => {
+  const run = await runWith('swim', [CUT], { nodes: 12 })
+  await run.act({ kind: 'call', node: 0, to: 1 })
+  expect(await stepUntil(run, /could not reach/)).toEqual(INDIRECT_PROBE)
+  expect(roundOf(run)).toBeLessThanOrEqual(14)
+})
+
+test('if the fault affects nothing, the cursor stays and the caption says so', async () => {
+  const run = await runWith('timestamps', [{ ...CUT, transport: 'streams' }])
+  const { tick } = run.frame
+  expect(await pressStep(run)).toMatch(/^There is no step about this in the next 64 rounds/)
+  await run.player.runToEvent()
+  expect(captionOf(run)).toMatch(/^There is no event/)
+  expect(run.player.store.get()).toMatchObject({ cursorTick: tick, followsFocus: true })
+  await drawAt(run, tick + 10)
+  expect(captionOf(run)).not.toContain('There is no')
+})
+
+test('“Nobody is suspected” is said only while that is so', async () => {
+  const run = await runWith('swim', [{ kind: 'loss', percent: 15 }])
+  const cases = new Set()
+  for (let press = 0; press < 200; press++) {
+    const caption = await pressStep(run)
+    if (!caption.includes('could not reach')) continue
+    const isAnyAccused = run.frame.beliefs.some(isSuspectedOrFailed)
+    expect(caption.includes('Nobody is suspected')).toBe(!isAnyAccused)
+    cases.add(isAnyAccused)
+  }
+  expect(cases.size).toBe(2)
+})
+
+test('with gossip, the caption names the node through which a cut is bypassed', async () => {
+  const run = await runWith('timestamps', [CUT])
+  run.player.setFollowsFocus(false)
+  await drawAt(run, 140)
+  const stamp = run.frame.stamps[1]
+  while (run.frame.stamps[1] === stamp) await pressStep(run)
+  const [{ from }] = stepAtCursor(run).happenings
+  await drawAt(run, Math.ceil(run.frame.tick))
+  expect(captionOf(run)).toBe(
+    `The link n0–n1 is cut. n0 still hears of n1 through others, last from n${from}.`,
+  )
+})
+
+test.each([
+  ['all-to-all', [CUT]],
+  ['timestamps', [CUT, { kind: 'partition', members: '1' }]],
+  ['timestamps', [{ kind: 'kill', node: 1 }, CUT]],
+  ['swim', [CUT, { kind: 'partition', members: '1' }]],
+])('%s under %j is never said to get round the cut', async (protocol, faults) => {
+  const run = await runWith(protocol, faults)
+  for (let round = 13; round < 25; round++) {
+    await drawAt(run, round * run.trace.ticksPerRound)
+    expect(captionOf(run) + (await pressStep(run))).not.toMatch(/still hears|could\.|Nobody is suspected/)
+  }
+})
