@@ -125,7 +125,7 @@ describe('SWIM', () => {
     ).toBe('0>1 0>2 0>4 0x3 1x3 2x3 4x3')
     expect(timeouts).toEqual([{ observer: 0, member: 3, label: 'n3: suspect' }])
     expect((await stepUntil(run, /dead/)).at(-1)).toBe(
-      'n0 and n2 have heard no refutation from n3 in 6 s, so they mark it dead.',
+      '2 rounds pass. n0 and n2 have heard no refutation from n3 in 6 s, so they mark it dead.',
     )
   })
 

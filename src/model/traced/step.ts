@@ -95,11 +95,7 @@ export function showStep(
     return receivers.map((to) => ({ from: happening.node, to, progress: 1, isLost: false }))
   })
   const timeouts = happenings.flatMap((happening) => timeoutsOf(happening, after, t))
-  const earlier = (probeOf(happenings[0])?.arrivals ?? [])
-    .filter(
-      (arrival) => arrival.after <= step.after && !happenings.some((own) => own.after === arrival.after),
-    )
-    .map(callOf)
+  const earlier = earlierInProbe(step).map(callOf)
   const nodes = new Set([
     ...happenings.map(({ node }) => node),
     ...[...calls, ...earlier, ...retries].flatMap(({ from, to }) => [from, to]),
@@ -123,6 +119,21 @@ export function showStep(
     copy: merge,
     changes: merge?.changes ?? changes,
   }
+}
+
+/** Returns the messages of the step's probe that led up to it. A reply replaces its request, or the arrow would have two heads. */
+function earlierInProbe({ happenings }: Step): Arrival[] {
+  const [first] = happenings
+  // One helper may be a hop ahead of another, but that is for the next step to tell.
+  const earlier = (probeOf(first)?.arrivals ?? []).filter(
+    ({ node, after }) =>
+      after < first.after || happenings.some((own) => own.from === node && after < own.after),
+  )
+  const isAnswered = ({ kind, from, node, after }: Arrival & { after: number }): boolean =>
+    kind !== 'drop' &&
+    (happenings.some((own) => own.from === node && own.node === from) ||
+      earlier.some((other) => other.from === node && other.node === from && other.after > after))
+  return earlier.filter((arrival) => !isAnswered(arrival))
 }
 
 /** Returns whom a node sends to when it wakes and changes no belief; null for any other happening. */

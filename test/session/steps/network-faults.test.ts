@@ -151,3 +151,19 @@ test.each([
     expect(captionOf(run) + (await pressStep(run))).not.toMatch(/still hears|could\.|Nobody is suspected/)
   }
 })
+
+test.each(SEEDS)(
+  'seed %i: a probe’s steps draw one arrow between two nodes, and none ahead of its caption',
+  async (seed) => {
+    const run = await runWith('swim', [CUT], { seed })
+    const told = new Set()
+    for (const _ of INDIRECT_PROBE) {
+      await pressStep(run)
+      const { calls, earlier } = readCluster(run, en).step
+      expect(earlier.filter(({ from, to }) => !told.has(`${from} ${to}`))).toEqual([])
+      const links = [...calls, ...earlier].map(({ from, to }) => [from, to].sort().join())
+      expect(new Set(links).size).toBe(links.length)
+      for (const { from, to } of calls) told.add(`${from} ${to}`)
+    }
+  },
+)
