@@ -95,7 +95,7 @@ test('a series of key presses is one undo step, and the figures compare it with 
   const figures = page.locator('.trade-off > dl')
   await expect(figures).toHaveText([
     /^n3 detected by all after\d\.\d\ss$/,
-    'False positives so far0all nodes',
+    'False positives so far0in the cluster',
   ])
   const detection = await figures.first().locator('.value').innerText()
   // A click on the thumb leaves the value as it is, and gives the slider the arrow keys.
@@ -106,11 +106,11 @@ test('a series of key presses is one undo step, and the figures compare it with 
     await expect.poll(async () => (await scenarioOf(page)).params.tFailMs).toBe(tFailMs)
   }
   await expect(figures.first()).toContainText(`before: ${detection}`)
-  await expect(figures.last()).toHaveText(/so far[1-9]\d*Show oneall nodesbefore: 0$/)
+  await expect(figures.last()).toHaveText(/so far[1-9]\d*Show onein the clusterbefore: 0$/)
   await expect(page.locator('.figure-notes')).toHaveText('The past was run again. Before: Timeout 2 s.')
   await call(page, 'undo')
   await expect(timeoutOf(page)).toHaveValue('2000')
-  await expect(figures.last()).toHaveText('False positives so far0all nodes')
+  await expect(figures.last()).toHaveText('False positives so far0in the cluster')
 })
 
 test('a presenter changes the protocol and the loss without a dialog', async ({ page }) => {

@@ -14,7 +14,7 @@ import { plain, textsOf } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
 
 const OPENING = { params: { exchange: 'push-pull', tFailMs: 2000 } }
-const NONE = 'False positives so far | 0 | all nodes'
+const NONE = 'False positives so far | 0 | in the cluster'
 const act = (kind, at, node = 3) => ({ at, kind, node })
 
 function open(raw, ...actions) {
@@ -76,7 +76,7 @@ test('the detection of a paused node counts from its crash, unless it was alread
     `n3 detected by all after | 0.8 s | ${NONE} | Detection of n3: counted from the crash, not the pause.`,
   )
   expect(await killedAt(200)).toBe(
-    'Have detected n3 | 4 of 4 | False positives so far | 4 | Show one | all nodes | Detection of n3: already presumed dead when it went down.',
+    'Have detected n3 | 4 of 4 | False positives so far | 4 | Show one | in the cluster | Detection of n3: already presumed dead when it went down.',
   )
 })
 

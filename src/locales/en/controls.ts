@@ -57,7 +57,7 @@ export const enControls = {
     standing: 'False positives now',
     standingAbout: (node: number): string => `Wrong about ${nodeName(node)} now`,
     falsePositives: 'False positives so far',
-    allNodes: 'all nodes',
+    inCluster: 'in the cluster',
     falsePositivesTitle: 'How often a node presumed another dead that had not crashed',
     suspicions: (count: string): string => `wrongly suspected: ${count}`,
     notYet: 'not yet',

@@ -52,7 +52,7 @@ export const zhControls: typeof enControls = {
     standing: '当前误报',
     standingAbout: (node) => `当前对 ${nodeName(node)} 的误报`,
     falsePositives: '至今的误报',
-    allNodes: '所有节点',
+    inCluster: '整个集群',
     falsePositivesTitle: '节点放弃了并未宕机的成员的次数',
     suspicions: (count) => `错误的怀疑：${count}`,
     notYet: '未全部检测到',

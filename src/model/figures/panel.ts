@@ -22,7 +22,7 @@ export function panelFigures(run: Run, { now, before, healthy, namesScope }: Res
   const first = showsStanding
     ? standingFigure(run, t)
     : detection && { ...detectionFigure(run, detection, t), notes: compact([earlier?.detection]) }
-  const totalNotes = compact([namesScope && t.controls.figures.allNodes, earlier?.total])
+  const totalNotes = compact([namesScope && t.controls.figures.inCluster, earlier?.total])
   if (!healthy || !falsePositives) return compact([first, totalFigure(run, now, t, totalNotes)])
   const { notes = [], ...total } = totalFigure(run, { ...now, falsePositives: healthy }, t)
   const { falsePositives: label, ofAll } = t.lessons.healthy

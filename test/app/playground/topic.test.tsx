@@ -300,7 +300,7 @@ test('after a kill, another selection and Undo, the buttons and the topic each h
   await run.undo()
   const { headings, figures, panel } = await pageOf(run)
   expect(headings).toEqual(['n1', RULE, 'About n2', 'Age of n2’s timestamp'])
-  expect(figures).toBe('Wrong about n2 now 0 False positives so far 0 all nodes')
+  expect(figures).toBe('Wrong about n2 now 0 False positives so far 0 in the cluster')
   expect(panel).not.toContain('n3')
 })
 

@@ -82,7 +82,7 @@ export const FIGURES: TextCheck = {
       'False positives so far',
       t.format.number(mistakes),
       ...(mistakes > 0 ? ['Show one'] : []),
-      'all nodes',
+      'in the cluster',
       ...(suspicions > 0 ? [`wrongly suspected: ${suspicions}`] : []),
       ...(note ? [`Detection of ${label.match(/n\d+/)}: ${note}.`] : []),
     ].map(plain)
