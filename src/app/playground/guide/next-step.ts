@@ -60,9 +60,11 @@ export function guideStepOf(
   }
   if (!sameScenario(settings, opening)) return null
   if (!isEnlarged) return detectionStepOf(run)
-  return params.tFailMs === tFailMs && tooShortMs === null && !hasShortened
-    ? accuracyStepOf(run)
-    : tradeOffStepOf(run, tooShortMs)
+  // The larger cluster begins with the timeout that the user left in the smaller one.
+  const enlarged = branches[branches.findLastIndex((branch) => branch.scenario.nodes < nodes) + 1]
+  const hasFirstTimeout = params.tFailMs === (enlarged?.scenario ?? opening).params.tFailMs
+  const spreading = hasFirstTimeout && tooShortMs === null && !hasShortened ? accuracyStepOf(run) : null
+  return spreading && spreading.step !== 'shorten' ? spreading : tradeOffStepOf(run, tooShortMs)
 }
 
 /**

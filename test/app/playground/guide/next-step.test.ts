@@ -168,3 +168,15 @@ test.each([1, 4, 16])(
     expect(guideStepOf(run).step).toBe('choose')
   },
 )
+
+test.each([4, 10])(
+  'a timeout of %i rounds in the first cluster does not skip the spread in the second',
+  async (rounds) => {
+    const run = openLocalRun(defaultScenario(WORKER_REGISTRY, 5))
+    await drawAt(run, 60)
+    await run.rerun((base) => withTimeoutRounds(base, rounds))
+    await run.resize(12)
+    await drawAt(run, 60)
+    expect(guideStepOf(run).step).toBe('pick')
+  },
+)
