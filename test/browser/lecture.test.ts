@@ -1,4 +1,5 @@
 /** A ten-minute lecture, given by mouse and keyboard without leaving the presentation. */
+import { readFileSync } from 'node:fs'
 import { expectOpening } from './controls.ts'
 import { expect, openPage, test } from './fixture.ts'
 import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
@@ -124,4 +125,40 @@ test('after each action of a lecture, the caption and the figures concern that a
   for (let i = 0; i < 2; i++) await page.keyboard.press('ControlOrMeta+z')
   await expect(timeout).toBeVisible()
   await expect(page.locator('.toast')).toHaveCount(0)
+})
+
+test('the manual’s lecture takes the presses that it states', async ({ page }) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true })
+  const caption = page.locator('.stage-caption')
+  const manual = readFileSync('docs/lessons.md', 'utf8').split('\n')
+  const stepThrough = async (idea: string, from: RegExp, to: RegExp) => {
+    await expect(caption).toContainText(from)
+    const presses = Number(manual.find((line) => line.startsWith(`| ${idea} |`)).split('|')[3])
+    for (let press = 0; press < presses; press++) await button(/^Next step/).click()
+    await expect(caption).toContainText(to)
+  }
+  await openPage(page, '/')
+  await expectOpening(page)
+  await page.keyboard.press('p')
+  await button('Follow').click()
+  await stepThrough('A timestamp spreads', /Following n0/, /5 of 5 have it/)
+  await page.locator('.graph-node[data-node="3"]').click()
+  await button('Kill n3').click()
+  await stepThrough('A crash', /^n3 is down/, /so they mark it stale/)
+  await page.getByRole('slider', { name: 'Timeout', exact: true }).fill('750')
+  await button('Show one').click()
+  await stepThrough('A false positive', /n1 marks it stale/, /n1 marks it alive/)
+  await page.getByRole('combobox', { name: 'Protocol' }).selectOption({ label: 'SWIM' })
+  await expect(caption).toContainText('alive by 4 of 4')
+  await button(/^Break something/).click()
+  await page.getByRole('radio', { name: 'Link' }).check()
+  await button(/^Cut n0 – n1/).click()
+  await stepThrough('An indirect probe', /is cut/, /could\. Nobody is suspected/)
+  await expect(page.getByRole('checkbox', { name: 'only the fault' })).toBeChecked()
+  await page.keyboard.press('ControlOrMeta+z')
+  await page.locator('.graph-node[data-node="3"]').click()
+  await page.locator('.actions .freeze').click()
+  await stepThrough('A suspicion', /n3 is paused/, /marks it suspect/)
+  await page.locator('.actions .thaw').click()
+  await stepThrough('Its refutation', /^n3 is running/, /n3 refutes the suspicion/)
 })
