@@ -89,7 +89,7 @@ test('once nothing more concerns the member, the cursor stays until the checkbox
     viewState: { focus: 3 },
   })
   await drawAt(run, 80)
-  expect(await pressStep(run)).toMatch(/^There is no step about this/)
+  expect(await pressStep(run)).toMatch(/^Nothing concerns n3/)
   expect(run.frame.tick).toBe(80)
   run.player.setFollowsFocus(false)
   expect(await pressStep(run)).toMatch(/sends a heartbeat to n0, but n0 is down/)

@@ -27,6 +27,7 @@ export function LiveRegion({ run: handle }: RunProps) {
   const narrate = useMemo(() => createNarrator(run), [run])
   const prompt = useStore(usePage().prompt)
   const motion = usePlayer(run, motionOf)
+  const report = usePlayer(run, (state) => state.report)
   const isPlaying = typeof motion !== 'number'
   // The feed and the prompt belong to this tick and scenario, which the run may have left.
   const { tick } = run.frame
@@ -58,7 +59,7 @@ export function LiveRegion({ run: handle }: RunProps) {
     changedAtMs.current = performance.now()
     const timer = setInterval(() => announce() && clearInterval(timer), POLL_MS)
     return () => clearInterval(timer)
-  }, [motion, eventsAtRest, prompt])
+  }, [motion, eventsAtRest, prompt, report])
 
   return (
     <p className="unseen" aria-live="polite" aria-atomic="true">

@@ -2,7 +2,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { readCluster } from '../../model/read.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
-import { stepAtCursor } from '../../model/simulated/current-step.ts'
+import { describeFailedSearch, stepAtCursor } from '../../model/simulated/current-step.ts'
 import type { EventFeed } from '../../model/simulated/event-feed.ts'
 import type { PlayerState } from '../../session/player/player-state.ts'
 import type { Run } from '../../session/session.ts'
@@ -29,6 +29,7 @@ interface Shown {
 /** Creates a function that returns what is new since its last call, which may be nothing. */
 export function createNarrator(run: Run): (shown: Shown) => string {
   let last = { motion: motionOf(run.player.store.get()), tick: 0, prompt: NO_PROMPT }
+  let lastReport = run.player.store.get().report
   return ({ feed, tick, prompt, t }) => {
     const motion = motionOf(run.player.store.get())
     const hasStepped = motion !== last.motion && typeof motion === 'number'
@@ -43,6 +44,9 @@ export function createNarrator(run: Run): (shown: Shown) => string {
       sentences.push(describeEvents(feed, events, t))
       if (hasStepped) sentences.push(readCluster(run, t)?.caption().text ?? '')
     }
+    const { report } = run.player.store.get()
+    if (!hasStepped && report !== lastReport) sentences.push(describeFailedSearch(run, t) ?? '')
+    lastReport = report
     if (isNewPrompt) sentences.push(prompt.text)
     if (isNewPrompt || prompt.action !== last.prompt.action) sentences.push(prompt.action)
     last = { motion, tick, prompt }

@@ -1,7 +1,8 @@
 /** The notices above the views: errors, worker crashes and custom scripts. */
 
 import { useState } from 'react'
-import { useRun, useViewState } from '../../model/use-run.ts'
+import { describeFailedSearch } from '../../model/simulated/current-step.ts'
+import { useLiveValue, useRun, useViewState } from '../../model/use-run.ts'
 import { runsOriginalRule } from '../../session/script/original-rule.ts'
 import { peek, type RunHandle, type RunProps, type SessionProps } from '../../session/session.ts'
 import type { MemoryQuestion } from '../../session/state.ts'
@@ -29,6 +30,7 @@ export function Notices({ run }: SessionProps) {
       )}
       <div className="notices-stack">
         {run.simulation && <ScriptNotice run={run.simulation} isHidden={isStorm} />}
+        {run.simulation && <SearchNotice run={run.simulation} />}
         {question && <MemoryNotice question={question} />}
         {failure && run.simulation && <FailureNotice run={run.simulation} failure={failure} />}
         {status === 'failed' && !failure && (
@@ -74,6 +76,19 @@ function ScriptNotice({ run, isHidden }: RunProps & { readonly isHidden: boolean
       cause={text}
       onDismiss={markSeen}
     />
+  )
+}
+
+/** Says that a search has found nothing. The style sheet hides it wherever a caption does that. */
+function SearchNotice({ run }: RunProps) {
+  const t = useMessages()
+  const text = useLiveValue(run, (live) => describeFailedSearch(live, t))
+  return (
+    text && (
+      <div className="search-notice">
+        <Notice text={text} cause={text} />
+      </div>
+    )
   )
 }
 

@@ -126,16 +126,25 @@ export const enSteps = ({ number, plural, list }: Format) => {
       `The network loses ${number(routes.length)} messages${routes.length > MAX_NAMED ? '' : `: ${list(routes)}`}.`,
     garbled: 'A fault flipped a bit in it.',
     retimed: (time: string): string => `A fault made it take ${time}.`,
+    lateAck: 'A fault has delayed the ping or its ack.',
+    stillSuspects: (prober: number, target: number): string =>
+      `No ack reaches ${nodeName(prober)}, which already suspects ${nodeName(target)}.`,
     later: (rounds: number): string => `${number(rounds)} rounds pass.`,
-    noStep: (rounds: number, isFiltered: boolean): string =>
-      isFiltered
-        ? `There is no step about this in the next ${number(rounds)} rounds. To see all steps, clear the checkbox under ⋯.`
-        : `There is no step in the next ${number(rounds)} rounds.`,
+    noStep: {
+      any: (rounds: number): string => `There is no step in the next ${number(rounds)} rounds.`,
+      member: (rounds: number, member: number): string =>
+        `Nothing concerns ${nodeName(member)} in the next ${number(rounds)} rounds.`,
+      network: (rounds: number): string =>
+        `The fault brings nothing new in the next ${number(rounds)} rounds.`,
+      hint: 'To see all steps, clear the checkbox under ⋯.',
+    },
     noEvent: (rounds: number): string =>
       `There is no event to stop at in the next ${number(rounds)} rounds. Press again to look further.`,
     /** How the cluster got round a fault. */
     harmless: {
       cut: (a: number, b: number): string => `The link ${nodeName(a)}–${nodeName(b)} is cut.`,
+      oneWay: (from: number, to: number): string =>
+        `The link is cut from ${nodeName(from)} to ${nodeName(to)}.`,
       reached: (prober: number, target: number, helper: number): string =>
         `${nodeName(prober)} could not reach ${nodeName(target)}, but ${nodeName(helper)} could.`,
       heard: (prober: number, target: number, helper: number): string =>

@@ -106,14 +106,20 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       `网络丢失了 ${number(routes.length)} 条消息${routes.length > MAX_NAMED ? '' : `：${routes.join('、')}`}。`,
     garbled: '故障翻转了其中的一个比特。',
     retimed: (time) => `受故障影响，它用了 ${time}才送达。`,
+    lateAck: '故障延误了 ping 或它的 ack。',
+    stillSuspects: (prober, target) =>
+      `${nodeName(prober)} 没收到任何 ack，而它本来就在怀疑 ${nodeName(target)}。`,
     later: (rounds) => `过了 ${number(rounds)} 轮。`,
-    noStep: (rounds, isFiltered) =>
-      isFiltered
-        ? `接下来的 ${number(rounds)} 轮里没有与此有关的步骤。要看所有步骤，请取消 ⋯ 中的勾选。`
-        : `接下来的 ${number(rounds)} 轮里没有任何步骤。`,
+    noStep: {
+      any: (rounds) => `接下来的 ${number(rounds)} 轮里没有任何步骤。`,
+      member: (rounds, member) => `接下来的 ${number(rounds)} 轮里没有与 ${nodeName(member)} 有关的步骤。`,
+      network: (rounds) => `接下来的 ${number(rounds)} 轮里，故障没有带来新的变化。`,
+      hint: '要看所有步骤，请取消 ⋯ 中的勾选。',
+    },
     noEvent: (rounds) => `接下来的 ${number(rounds)} 轮里没有要找的事件。再按一次可继续向后查找。`,
     harmless: {
       cut: (a, b) => `链路 ${nodeName(a)}–${nodeName(b)} 已切断。`,
+      oneWay: (from, to) => `从 ${nodeName(from)} 到 ${nodeName(to)} 的方向已切断。`,
       reached: (prober, target, helper) =>
         `${nodeName(prober)} 联系不上 ${nodeName(target)}，但 ${nodeName(helper)} 联系上了。`,
       heard: (prober, target, helper) =>

@@ -6,6 +6,7 @@ import { networkFaultsAt } from '../../session/steps/network-faults.ts'
 import type { Probe } from '../../session/steps/probes.ts'
 import type { Step } from '../../session/steps/steps.ts'
 import { topicOf } from '../../session/topic/topic.ts'
+import { affectsTransport } from '../../sim/core/actions/fault.ts'
 import { isSuspectedOrFailed, LIVE } from '../../sim/core/members/belief.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
@@ -17,17 +18,19 @@ interface Cut {
   readonly from: number
   readonly to: number
   readonly sinceTick: number
+  readonly isOneWay: boolean
 }
 
 /** Returns the cuts between running nodes that another path still joins, latest first. */
 function cutsAt(run: Run, frame: Frame): Cut[] {
   const sides = actualSides(run)
   return networkFaultsAt(run.schedule, Math.ceil(frame.tick) - 1, topicOf(run).kind)
+    .filter(({ action }) => affectsTransport(action, 'datagram'))
     .toReversed()
     .flatMap(({ action: { kind, from, to }, from: sinceTick }): Cut[] => {
       if (typeof from !== 'number' || typeof to !== 'number') return []
-      const cut = { from, to, sinceTick }
-      return kind === 'cut' ? [{ ...cut, from: to, to: from }, cut] : [cut]
+      const cut = { from, to, sinceTick, isOneWay: kind === 'one-way' }
+      return cut.isOneWay ? [cut] : [{ ...cut, from: to, to: from }, cut]
     })
     .filter(({ from, to }) => isRunning(frame, from) && isRunning(frame, to) && sides[from] === sides[to])
 }
@@ -48,7 +51,7 @@ export function describeCut(run: Run, t: Messages): { name: string; outcome: str
   const [cut] = cutsAt(run, frame)
   if (!cut) return null
   const ends = [Math.min(cut.from, cut.to), Math.max(cut.from, cut.to)] as const
-  const name = t.steps.harmless.cut(...ends)
+  const name = cut.isOneWay ? t.steps.harmless.oneWay(cut.from, cut.to) : t.steps.harmless.cut(...ends)
   const round = Math.ceil(frame.tick / trace.ticksPerRound) - 1
   if (protocol.probeKinds?.request === undefined || !trace.holds(round))
     return { name, outcome: describeDetour(run, t, cut, frame) }

@@ -10,13 +10,13 @@
 import type { Messages } from '../../locales/index.ts'
 import { showsOpening } from '../../session/opening.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
-import { subjectAt } from '../../session/steps/filter.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { LEFT, NOT_YET } from '../../sim/core/records/event.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { countAware } from '../../sim/trace/queries/detection.ts'
 import type { Caption } from '../cluster.ts'
 import { presenterFor } from '../presenters/registry.ts'
+import { describeFailedSearch } from '../simulated/current-step.ts'
 import { describeDelivery, describeSpread } from '../simulated/describe-spread.ts'
 import { describeStorm } from '../storm.ts'
 import { describeOutcomes, missesThisRound, possiblePartners } from '../traced/chosen-calls.ts'
@@ -51,12 +51,7 @@ const RULES = [
   }),
 
   // What Next step or the search for an event has passed over
-  rule('nothing-found', 'trace', ({ run, report, topic }, t) => {
-    if (report?.outcome === 'no-event') return t.steps.noEvent(report.rounds)
-    if (report?.outcome !== 'no-step') return null
-    const isFiltered = run.player.store.get().followsFocus && subjectAt(run, topic, run.frame) !== null
-    return t.steps.noStep(report.rounds, isFiltered)
-  }),
+  rule('nothing-found', 'trace', ({ run }, t) => describeFailedSearch(run, t)),
   rule('rounds-later', 'trace', ({ report }, t, rest) => {
     return report && report.rounds > 1 && join(t, t.steps.later(report.rounds), rest())
   }),

@@ -1,8 +1,10 @@
-/** Finds the step that is in the spotlight. */
+/** Finds the step that is in the spotlight, and tells how the search for it went. */
 
+import type { Messages } from '../../locales/index.ts'
 import type { SearchReport } from '../../session/player/player-state.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt } from '../../session/steps/deliveries.ts'
+import { subjectAt } from '../../session/steps/filter.ts'
 import type { Happening } from '../../session/steps/happenings.ts'
 import { type Step, stepAt } from '../../session/steps/steps.ts'
 import { topicOf } from '../../session/topic/topic.ts'
@@ -28,4 +30,15 @@ export function observerInStep(run: Run, member: number): number | undefined {
 export function reportAtCursor({ player, store }: Run): SearchReport | null {
   const { report, cursorTick, playing } = player.store.get()
   return !playing && report?.tick === cursorTick && report.scenario === store.get().scenario ? report : null
+}
+
+/** Says that Next step or the search for an event has found nothing; null unless one just has. */
+export function describeFailedSearch(run: Run, { steps }: Messages): string | null {
+  const report = reportAtCursor(run)
+  if (report === null || report.outcome === 'found') return null
+  if (report.outcome === 'no-event') return steps.noEvent(report.rounds)
+  const topic = topicOf(run)
+  const subject = run.player.store.get().followsFocus && subjectAt(run, topic, run.frame)
+  if (!subject) return steps.noStep.any(report.rounds)
+  return [steps.noStep[subject](report.rounds, topic.member), steps.noStep.hint].join(steps.space)
 }

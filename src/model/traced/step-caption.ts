@@ -54,11 +54,12 @@ export function stepCaption(run: Run, t: Messages, reading: StepReading): string
         describeChanges,
         explainAck,
         describeHarmless,
+        explainSilentEnd,
         explainRelay,
         announceReply,
         describeReunion,
       ].flatMap((describe) => describe(context))
-    : [...describeRetries(context, first), ...describeChanges(context)]
+    : [...describeRetries(context, first), ...explainLateAck(context), ...describeChanges(context)]
   return sentences.join(t.steps.space)
 }
 
@@ -124,6 +125,28 @@ function describeFault({ run, t, step }: Context): string[] {
   if (effect === 'garbled') return [t.steps.garbled]
   if (effect !== 'retimed' || flight.moves.length > 0) return []
   return [t.steps.retimed(t.format.seconds(clockAt(flight.dueTick - flight.sentTick, run.schedule.timeBase)))]
+}
+
+/** A timeout comes before the late message that causes it. */
+function explainLateAck({ run, t, step: { probe, happenings } }: Context): string[] {
+  const [{ tick, retries }] = happenings
+  const effects = probe?.flights
+    .filter(({ sentTick }) => sentTick < tick)
+    .map((flight) => faultEffectOn(run, flight))
+  return retries.length > 0 && effects?.includes('retimed') && !effects.includes('lost')
+    ? [t.steps.lateAck]
+    : []
+}
+
+/** A failed probe of a suspect changes no belief, so its last message has to end its story. */
+function explainSilentEnd({ t, step, after: { frame } }: Context): string[] {
+  const { probe, after } = step
+  if (!probe || Number.isFinite(probe.ackedAt)) return []
+  const { prober, target, flights, arrivals } = probe
+  const hasAsked = flights.some(({ from, to }) => from === prober && to !== target)
+  const isLast = arrivals.length === flights.length && arrivals.at(-1)?.after === after
+  const isSuspected = frame.beliefs[prober * frame.nodes + target] === SUSPECT
+  return hasAsked && isLast && isSuspected ? [t.steps.stillSuspects(prober, target)] : []
 }
 
 function describeHarmless({ run, t, step, after }: Context): string[] {

@@ -11,8 +11,10 @@ import type { EventFilter } from './player-state.ts'
 const MAX_EVENT_SEARCH_ROUNDS = 160
 
 export const MAX_STEP_SEARCH_ROUNDS = 64
-/** Another node's probe is passed over if one of the focus member's goes wrong within this many rounds. */
+/** Another node's probe is passed over if one of the focus member's goes wrong within this many rounds, before any belief changes. */
 const PREFERENCE_ROUNDS = 3
+/** Rounds that are already computed are read without a wait, so the search lets the page draw this often. */
+const SLICE_MS = 50
 const BATCH_ROUNDS = 16
 
 /** Returns the last matching event before the one at the cursor. */
@@ -67,12 +69,17 @@ async function findStep(
   rounds: number,
   matches: (step: Step) => boolean,
 ): Promise<Step | null> {
+  let sliceStartMs = performance.now()
   const near = Math.floor(position / source.trace.ticksPerRound)
   for (
     let round = near;
     round >= 0 && Math.abs(round - near) <= Math.abs(rounds);
     round += Math.sign(rounds)
   ) {
+    if (performance.now() - sliceStartMs > SLICE_MS) {
+      await new Promise((resolve) => setTimeout(resolve))
+      sliceStartMs = performance.now()
+    }
     await recording.settle(round + 1)
     await recording.ensureInMemory(round, isWanted)
     if (!isWanted() || (recording.storm && rounds > 0 && round >= source.trace.rounds)) return null
@@ -86,36 +93,47 @@ async function findStep(
   return null
 }
 
+/** Each round is decoded on its own, so a probe is known by its prober and its start. */
+function isSameProbe({ probe: a }: Step, { probe: b }: Step): boolean {
+  return a?.prober === b?.prober && a?.startTick === b?.startTick
+}
+
 /** Returns the position after the next step of the probe that is being followed; null if there is none, or it has ended. */
 export async function nextInProbe(search: StepSearch): Promise<number | null> {
   const { cursorTick } = search.cursor.store.get()
   const step = stepAt(search.source, cursorTick, search.topic)
   if (!step?.probe) return null
-  const { prober, startTick, ackedAt } = step.probe
+  const { ackedAt } = step.probe
   if (step.happenings.some(({ after, failedProbe }) => after === ackedAt || failedProbe)) return null
-  // Each round is decoded on its own, so a probe is known by its prober and its start.
-  const isSequel = ({ probe }: Step): boolean => probe?.prober === prober && probe.startTick === startTick
-  return (await findStep(search, cursorTick, PROBE_ROUNDS, isSequel))?.after ?? null
+  return (await findStep(search, cursorTick, PROBE_ROUNDS, (next) => isSameProbe(step, next)))?.after ?? null
 }
 
-/** Returns the position after the next step, which is never in the middle of a followed probe. Null if none is near. */
+/** Returns the position after the next step; null if none is near. Only a first step may join a probe in its middle. */
 export async function nextStep(search: StepSearch): Promise<number | null> {
   const { cursor, source, topic } = search
-  const { cursorTick } = cursor.store.get()
-  const next = await findStep(search, cursorTick, MAX_STEP_SEARCH_ROUNDS, ({ isSequel }) => !isSequel)
+  const { cursorTick, lastMove } = cursor.store.get()
+  const canFollow = ({ isSequel, probe }: Step): boolean =>
+    !isSequel || (lastMove !== 'message' && probe !== undefined && probe.startTick < cursorTick)
+  const next = await findStep(search, cursorTick, MAX_STEP_SEARCH_ROUNDS, canFollow)
   // Moving past the end stops there and says why.
   if (!next) return cursor.recording.storm ? (source.trace.rounds + 1) * source.trace.ticksPerRound : null
   const concernsFocus = ({ probe, isSequel }: Step): boolean =>
     !isSequel && probe !== undefined && [probe.prober, probe.target].some((node) => node === topic?.member)
-  const changesBelief = next.happenings.some(({ changes }) => changes.length > 0)
-  if (!next.probe || changesBelief || concernsFocus(next)) return next.after
-  return ((await findStep(search, next.after, PREFERENCE_ROUNDS, concernsFocus)) ?? next).after
+  const mustBeShown = (step: Step): boolean =>
+    concernsFocus(step) || step.happenings.some(({ changes }) => changes.length > 0)
+  if (!next.probe || next.isSequel || mustBeShown(next)) return next.after
+  const later = await findStep(search, next.after, PREFERENCE_ROUNDS, mustBeShown)
+  // The end of a probe would make no sense without its beginning.
+  return (later && concernsFocus(later) && !later.happenings[0].failedProbe ? later : next).after
 }
 
 /** Returns the position after the previous step or, if none is near, the position up to which it looked. */
 export async function previousStep(search: StepSearch): Promise<number> {
   const { cursorTick } = search.cursor.store.get()
-  const previous = await findStep(search, cursorTick, -MAX_STEP_SEARCH_ROUNDS, () => true)
+  const step = stepAt(search.source, cursorTick, search.topic)
+  const inProbe =
+    step?.probe && (await findStep(search, cursorTick, -PROBE_ROUNDS, (other) => isSameProbe(step, other)))
+  const previous = inProbe ?? (await findStep(search, cursorTick, -MAX_STEP_SEARCH_ROUNDS, () => true))
   const searchedTicks = MAX_STEP_SEARCH_ROUNDS * search.source.trace.ticksPerRound
   return previous?.after ?? Math.max(0, Math.floor(cursorTick) - searchedTicks)
 }

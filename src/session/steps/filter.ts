@@ -29,7 +29,9 @@ export function createFilter(
   if (topic === null) return groupingOfAll
   const watch = watchMember(start, topic.member)
   const contacts = firstContacts(start, topic.member, happenings)
+  const beliefs = start.beliefs.slice()
   return (happening) => {
+    for (const { member, to } of happening.changes) beliefs[happening.node * start.nodes + member] = to
     const wasInTrouble = watch.isInTrouble()
     watch.apply(happening)
     const probe = probeOf(happening)
@@ -42,7 +44,7 @@ export function createFilter(
       wasInTrouble || watch.isInTrouble(),
       watch.isRunning(),
     )
-    if (subject === 'network') return groupingUnderFault(source, happening)
+    if (subject === 'network') return groupingUnderFault(source, happening, beliefs)
     if (subject === null || contacts.has(happening)) return groupingOfAll(happening)
     return groupingAbout(watch, happening, probes, source.trace.ticksPerRound)
   }
@@ -200,14 +202,21 @@ function groupingAbout(
 }
 
 /** Returns null unless a fault affects the message, or the happening is a change of belief or follows in its probe. */
-function groupingUnderFault(source: StepSource, happening: Happening): Grouping | null {
-  const { flight, changes, tick } = happening
+function groupingUnderFault(
+  source: StepSource,
+  happening: Happening,
+  beliefs: Frame['beliefs'],
+): Grouping | null {
+  const { flight, changes, tick, after } = happening
   const probe = probeOf(happening)
   const first = probe?.flights.find((each) => faultEffectOn(source, each) !== null)
   if (probe && first && (flight ? flight.sentTick >= first.sentTick : tick > first.sentTick)) {
     // The timeout may come before a late message does.
-    const isOpening = flight ? flight === first : first.loss === null
-    return groupingInProbe(happening, probe, isOpening)
+    const isFirstSign = flight ? flight === first : first.loss === null
+    // A probe of a member that is already suspected decides nothing.
+    const isUndecided =
+      after <= probe.ackedAt && beliefs[probe.prober * source.trace.nodes + probe.target] === LIVE
+    return groupingInProbe(happening, probe, isFirstSign && isUndecided)
   }
   // Learning of a member is no consequence of a fault.
   if (changes.some(({ from }) => from !== UNKNOWN)) return probe ? ALONE : withSameChanges(happening)

@@ -66,7 +66,19 @@ export function probeOf({ part, retries, failedProbe }: Happening): Probe | unde
   return part?.probe ?? failedProbe ?? retries[0]?.part?.probe
 }
 
+/** A round that is computed again has new words. The caption asks for the same round many times. */
+const latestRounds = new WeakMap<Trace, RoundHappenings & { readonly words: Uint32Array }>()
+
 export function happeningsOf(source: StepSource, round: number): RoundHappenings {
+  const words = source.trace.wordsOf(round)
+  const known = latestRounds.get(source.trace)
+  if (known?.words === words) return known
+  const read = { ...readHappenings(source, round), words }
+  latestRounds.set(source.trace, read)
+  return read
+}
+
+function readHappenings(source: StepSource, round: number): RoundHappenings {
   const { trace, schedule, protocol } = source
   const { scenario } = schedule
   // A script may use the same kinds of messages for something else.

@@ -120,6 +120,9 @@ function readSteps(source: StepSource, round: number, topic: Topic | null): Step
     if (!isMessage(happening) && !detectsFailures(source.protocol)) continue
     const grouping = groupingOf(happening)
     if (grouping === null) continue
+    // A group is shown at its end, which must not come after a step that answers it.
+    if (grouping.probe && grouping.key === null)
+      for (const [key, open] of byKey) if (open.grouping.probe === grouping.probe) byKey.delete(key)
     let group = grouping.key === null ? undefined : byKey.get(grouping.key)
     if (group && (!grouping.adjacent || group === latest)) group.happenings.push(happening)
     else {

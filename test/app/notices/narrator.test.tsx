@@ -91,3 +91,12 @@ test('a node’s name has no count of zero', async () => {
   await drawAt(run, 122)
   expect(name()).toBe('n0, up since the start')
 })
+
+test('a search that finds nothing is announced once, although the cursor stays', async () => {
+  const { run, hear } = await beforeDetection()
+  await drawAt(run, 400)
+  hear()
+  run.player.setEventFilter('first-noticed')
+  await run.player.runToEvent()
+  expect([hear(), hear()]).toEqual([expect.stringMatching(/^There is no event/), ''])
+})

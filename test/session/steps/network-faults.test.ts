@@ -83,17 +83,23 @@ test('clearing the checkbox gives every step', async () => {
   }
 })
 
-test.each([0, 7])('under heavy loss, one probe of n%i is followed to its end', async (member) => {
-  const run = await runWith('swim', [{ kind: 'loss', percent: 40 }], { nodes: 12 })
-  run.viewState.dispatch({ type: 'select', node: member })
-  let caption = await pressStep(run)
-  const { prober, target, startTick } = stepAtCursor(run).probe
-  expect([prober, target]).toContain(member)
-  while (!/without any ack|but n\d+ (could|had one)/.test(caption)) {
-    caption = await pressStep(run)
-    expect(stepAtCursor(run).probe).toMatchObject({ prober, startTick })
-  }
-})
+test.each([1, 2, 3])(
+  'under heavy loss, the focus member’s probe is followed to its end (seed %i)',
+  async (seed) => {
+    const run = await runWith('swim', [{ kind: 'loss', percent: 40 }], { nodes: 12, seed })
+    const [first, ...others] = stepsOf(run, 12, { kind: 'network', member: 0 }).map(({ probe }) => probe)
+    // Its probe goes wrong in the same round as the first, but later.
+    const member = others.find(({ prober }) => prober !== first.prober && prober !== first.target).prober
+    run.viewState.dispatch({ type: 'select', node: member })
+    let caption = await pressStep(run)
+    const { prober, target, startTick } = stepAtCursor(run).probe
+    expect([prober, target]).toContain(member)
+    while (!/without any ack|but n\d+ (could|had one)/.test(caption)) {
+      caption = await pressStep(run)
+      expect(stepAtCursor(run).probe).toMatchObject({ prober, startTick })
+    }
+  },
+)
 
 test('a chosen call over a cut link is followed to its end', async () => {
   const run = await runWith('swim', [CUT], { nodes: 12 })
@@ -105,12 +111,12 @@ test('a chosen call over a cut link is followed to its end', async () => {
 test('if the fault affects nothing, the cursor stays and the caption says so', async () => {
   const run = await runWith('timestamps', [{ ...CUT, transport: 'streams' }])
   const { tick } = run.frame
-  expect(await pressStep(run)).toMatch(/^There is no step about this in the next 64 rounds/)
+  expect(await pressStep(run)).toMatch(/^The fault brings nothing new in the next 64 rounds/)
   await run.player.runToEvent()
   expect(captionOf(run)).toMatch(/^There is no event/)
   expect(run.player.store.get()).toMatchObject({ cursorTick: tick, followsFocus: true })
   await drawAt(run, tick + 10)
-  expect(captionOf(run)).not.toContain('There is no')
+  expect(captionOf(run)).not.toMatch(/There is no|is cut/)
 })
 
 test('“Nobody is suspected” is said only while that is so', async () => {
@@ -167,3 +173,34 @@ test.each(SEEDS)(
     }
   },
 )
+
+test('in a split, every probe that is followed gets an ending', async () => {
+  const run = await runWith('swim', [SPLIT])
+  let last = { caption: '', probe: undefined }
+  while (!last.caption.includes('dead')) {
+    const caption = await pressStep(run)
+    const { probe } = stepAtCursor(run)
+    if (last.probe && (last.probe.prober !== probe?.prober || last.probe.startTick !== probe.startTick))
+      expect(last.caption).toMatch(/without any ack|already suspects/)
+    last = { caption, probe }
+  }
+})
+
+test.each(SEEDS)('seed %i: looking for the focus member’s probe skips no change of belief', async (seed) => {
+  const run = await runWith('swim', [{ kind: 'loss', percent: 30 }], { nodes: 12, seed })
+  expect(await pressStep(run)).toContain('lost')
+  expect(run.frame.beliefs.some(isSuspectedOrFailed)).toBe(false)
+})
+
+test('after a pause in the middle of a probe, the steps go on with it', async () => {
+  const run = await runWith('swim', [CUT])
+  await pressStep(run)
+  await drawAt(run, Math.ceil(run.frame.tick) + 3)
+  expect(await stepUntil(run, /could not reach/)).toEqual(INDIRECT_PROBE.slice(1))
+})
+
+test('a cut of one direction is named as such', async () => {
+  expect(captionOf(await runWith('swim', [{ kind: 'one-way', from: 1, to: 0 }]))).toMatch(
+    /^The link is cut from n1 to n0\./,
+  )
+})

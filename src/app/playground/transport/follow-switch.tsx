@@ -14,7 +14,7 @@ import { useMessages } from '../../../ui/messages.ts'
 export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: boolean }) {
   const t = useMessages()
   const followsFocus = usePlayer(run, (state) => state.followsFocus)
-  const subject = useLiveValue(run, subjectOf)
+  const subject = useLiveValue(run, followedOf)
   if (subject === null) return null
   const [brief, full] = labelsOf(subject, t)
   return (
@@ -30,10 +30,10 @@ export function FollowSwitch({ run, isBrief }: RunProps & { readonly isBrief?: b
 }
 
 /** A number is a member. */
-type Subject = 'update' | 'network' | 'call' | number
+type Followed = 'update' | 'network' | 'call' | number
 
 /** Returns what the steps could keep to, whether or not the box is checked. Null unless the user is stepping. */
-function subjectOf(run: Run): Subject | null {
+function followedOf(run: Run): Followed | null {
   if (run.kind !== 'trace' || !(isSteppingMessages(run) || reportAtCursor(run)?.outcome === 'no-step'))
     return null
   if (spreadingUpdate(run)) return 'update'
@@ -43,7 +43,7 @@ function subjectOf(run: Run): Subject | null {
   return subject ?? (callsUnderWay(run, run.frame.tick).length > 0 ? 'call' : null)
 }
 
-function labelsOf(subject: Subject, { steps, picture }: Messages): [brief: string, full: string] {
+function labelsOf(subject: Followed, { steps, picture }: Messages): [brief: string, full: string] {
   if (subject === 'update') return [picture.following.only, picture.following.onlyTitle]
   if (subject === 'network') return [steps.followsFault, steps.followsFaultTitle]
   if (subject === 'call') return [steps.followsCall, steps.followsCallTitle]
