@@ -4,7 +4,7 @@ import { capabilitiesOf } from '../../model/capabilities.ts'
 import { peek, type Run, type Session } from '../../session/session.ts'
 import { err } from '../../sim/core/result.ts'
 import { ZOOM_STEP } from '../../views/graph/use-zoom.ts'
-import { addMoment } from '../lessons/custom/playlist.ts'
+import { addMoment } from '../lessons/custom/add-moment.ts'
 import type { Page } from '../page.ts'
 import {
   changeSpeed,

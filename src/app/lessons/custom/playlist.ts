@@ -1,13 +1,13 @@
-/** The user's own playlist, and the commands that the editor, the menu and the keyboard share. */
+/** The user's own playlist, and its commands. */
 
 import type { LessonJson } from '../../../formats/lesson.ts'
-import { capabilitiesOf } from '../../../model/capabilities.ts'
 import { peek } from '../../../session/session.ts'
 import { reportUnsaved, sharedStorage, storageChanges } from '../../../session/storage/storage.ts'
 import type { Page } from '../../page.ts'
 import { PLAYLIST } from '../../route.ts'
 import { CUSTOM_LESSON, customLessonFragment } from './custom-lesson.ts'
 import { createPlaylistStore, PLAYLIST_KEY, type PlaylistStore, playlistToLesson } from './playlist-store.ts'
+import { takeSnapshot } from './snapshot.ts'
 import { captureMoment, type Moment } from './stops.ts'
 
 /** Returns the playlist that this browser keeps. All its tabs edit the same one. */
@@ -27,28 +27,14 @@ function openPlaylist({ run }: Page): PlaylistStore {
 }
 
 /** Pauses the run and records its moment. Returns null, and says why, if a lesson cannot hold this run. */
-export function takeMoment(page: Page, previous: Moment | undefined): Moment | null {
-  const { run } = page
-  const { hasTrace, hasScenario } = capabilitiesOf(run)
-  if (!hasTrace) {
-    ownPlaylist(page).report({ code: hasScenario ? 'needs-trace' : 'incident-open', values: {} })
-    return null
-  }
-  // A round that is being stepped has its cursor at the end already, and pausing would pull it back.
-  if (run.player.store.get().playing) run.player.pause()
-  return captureMoment(peek(run), previous)
-}
-
-/** Opens the editor and adds the moment at the cursor as the last stop. */
-export function addMoment(page: Page): void {
-  const { run, route } = page
-  // The editor needs the panel, which a lesson takes and a link can hide.
-  if (route.get().lesson !== null || run.viewState.get().hide.includes('panel')) return
-  run.viewState.set({ present: false })
-  route.update({ at: PLAYLIST })
-  const playlist = ownPlaylist(page)
-  const moment = takeMoment(page, playlist.get().playlist.stops.at(-1))
-  if (moment) playlist.add(moment)
+export function takeMoment(
+  page: Page,
+  previous: Moment | undefined,
+  snapshot = takeSnapshot(page),
+): Moment | null {
+  if (snapshot.ok) return captureMoment(peek(page.run), previous, snapshot.value)
+  ownPlaylist(page).report(snapshot.error)
+  return null
 }
 
 /** Presents a lesson, and returns to the editor when the lesson is closed. */

@@ -5,12 +5,12 @@ import { pageSettings } from '../../../session/page-parts.ts'
 import { writeSpeed } from '../../../session/player/player-state.ts'
 import { divergence } from '../../../session/recording/divergence.ts'
 import type { Run, RunHandle } from '../../../session/session.ts'
-import { topicOf } from '../../../session/topic/topic.ts'
 import { explicitMember } from '../../../session/topic/topic-reducer.ts'
 import { COMPARE, compactViewState } from '../../../session/view-state.ts'
 import { sameScenario } from '../../../sim/core/same-scenario.ts'
 import { withoutDefaults } from '../../../sim/core/scenario.ts'
 import { parseScenario } from '../lesson-state.ts'
+import { snapshotOf } from './snapshot.ts'
 
 /** A stop in the editor. Its texts and answers may be empty. */
 export interface Stop extends QuestionJson {
@@ -29,14 +29,13 @@ export function endOf({ asked, answered }: Moment): number {
 }
 
 /** Records the run at its cursor. If it continues the `previous` stop's run, the new stop plays on from there. */
-export function captureMoment(run: Run, previous: Moment | undefined): Moment {
-  const { scenario } = run.store.get()
-  const { cursorTick, roundsPerSecond } = run.player.store.get()
-  const viewState = run.viewState.get()
+export function captureMoment(run: Run, previous: Moment | undefined, snapshot = snapshotOf(run)): Moment {
+  const { scenario, viewState, topic } = snapshot
+  const { cursorTick, roundsPerSecond } = snapshot.player
   // A comparison that is kept but not shown would start a second cluster for nothing.
   const twin = viewState.view === COMPARE ? viewState.twin : null
   // The stop's text may name the accused member, so the page must not pick another.
-  const isAboutAccused = explicitMember(viewState) === null && topicOf(run).member === viewState.accused
+  const isAboutAccused = explicitMember(viewState) === null && topic.member === viewState.accused
   const shown = compactViewState({ ...viewState, twin, ...(isAboutAccused && { focus: viewState.accused }) })
   const start = previous ? Math.ceil(endOf(previous)) : cursorTick
   const fork = previous ? divergence(parseScenario(previous, run), scenario, run.registry.faults) : null

@@ -1,0 +1,20 @@
+/** Adds a stop to the playlist. The moment is noted at once, because the playlist's code may still have to load. */
+import { loadWithRetry } from '../../../session/downloads.ts'
+import type { Page } from '../../page.ts'
+import { PLAYLIST } from '../../route.ts'
+import { takeSnapshot } from './snapshot.ts'
+
+/** Opens the editor and adds the moment at the cursor as the last stop. */
+export function addMoment(page: Page): void {
+  const { run, route } = page
+  // The editor needs the panel, which a lesson takes and a link can hide.
+  if (route.get().lesson !== null || run.viewState.get().hide.includes('panel')) return
+  run.viewState.set({ present: false })
+  route.update({ at: PLAYLIST })
+  const snapshot = takeSnapshot(page)
+  void loadWithRetry(() => import('./playlist.ts')).then(({ ownPlaylist, takeMoment }) => {
+    const playlist = ownPlaylist(page)
+    const moment = takeMoment(page, playlist.get().playlist.stops.at(-1), snapshot)
+    if (moment) playlist.add(moment)
+  })
+}
