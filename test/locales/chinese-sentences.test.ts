@@ -22,6 +22,14 @@ test('the label of a firewall has a verb', () => {
   expect(actionLabel(zh.faultMessages, action, TIME_BASE)).toBe('将 n0 置于防火墙后')
 })
 
+test('the label of a corrupted message has neither its number nor the bit', () => {
+  const action = { at: 0, kind: 'flip', from: 0, seq: 11, subject: 2, bit: 16 }
+  expect([en, zh].map((t) => actionLabel(t.faultMessages, action, TIME_BASE))).toEqual([
+    'Corrupt the entry for n2 in n0’s message',
+    '损坏 n0 发出的消息中 n2 的条目',
+  ])
+})
+
 test('a wrong verdict is a false positive, but a wrong suspicion is not', () => {
   const { stale, dead, suspect } = zh.beliefs
   const labels = [stale, dead, suspect, zh.lists.pfail].map(zh.verdicts.label)
@@ -39,7 +47,7 @@ test('names and numbers are set off from Chinese characters', () => {
     following.tells(0, 1, following.update(2, zh.stamps.heartbeat.of(3))),
     zh.steps.newerStamp([0], [1], 2, zh.stamps.incarnation.name),
   ]
-  expect(labels).toContain('丢弃 n0 的第 3 号消息')
+  expect(labels).toContain('丢弃 n0 发出的消息')
   expect([...labels, ...sentences].filter((text) => UNSPACED.test(text))).toEqual([])
 })
 

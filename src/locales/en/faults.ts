@@ -22,8 +22,8 @@ function transportLabel(transport: unknown): string {
   return transport === 'datagrams' ? ' (UDP only)' : transport === 'streams' ? ' (TCP only)' : ''
 }
 
-function messageLabel({ from, seq }: Action): string {
-  return `message ${Number(seq)} of ${nodeLabel(from)}`
+function messageLabel({ from }: Action): string {
+  return `${nodeLabel(from)}’s message`
 }
 
 /** The suffix of the default label, for faults without an `of`. */
@@ -256,11 +256,10 @@ const FAULTS: ByName<FaultEntry> = {
     of: (action) => `Duplicate ${messageLabel(action)}`,
   },
   flip: {
-    name: 'Flip a bit',
+    name: 'Corrupt an entry',
     does: 'One bit of one member’s entry in this message is flipped.',
     expect: 'Flipping a high bit creates a timestamp in the future, which hides a failure.',
-    of: (action, { number }) =>
-      `Flip bit ${number(Number(action.bit))} of ${nodeLabel(action.subject)} in ${messageLabel(action)}`,
+    of: (action) => `Corrupt the entry for ${nodeLabel(action.subject)} in ${messageLabel(action)}`,
   },
 }
 

@@ -19,8 +19,8 @@ function transportLabel(transport: unknown): string {
   return transport === 'datagrams' ? '（仅 UDP）' : transport === 'streams' ? '（仅 TCP）' : ''
 }
 
-function messageLabel({ from, seq }: Action): string {
-  return `${nodeLabel(from)} 的第 ${Number(seq)} 号消息`
+function messageLabel({ from }: Action): string {
+  return `${nodeLabel(from)} 发出的消息`
 }
 
 function targetLabel(action: Action): string {
@@ -241,11 +241,10 @@ const FAULTS: ByName<FaultEntry> = {
     of: (action) => `复制 ${messageLabel(action)}`,
   },
   flip: {
-    name: '比特翻转',
+    name: '损坏条目',
     does: '这条消息中，某个成员的条目有一个比特翻转。',
     expect: '翻转高位会产生未来的时间戳，从而掩盖宕机。',
-    of: (action, { number }) =>
-      `翻转 ${messageLabel(action)}中 ${nodeLabel(action.subject)} 条目的第 ${number(Number(action.bit))} 位`,
+    of: (action) => `损坏 ${messageLabel(action)}中 ${nodeLabel(action.subject)} 的条目`,
   },
 }
 
