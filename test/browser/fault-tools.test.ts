@@ -21,7 +21,7 @@ test('a presenter splits, heals and ends any fault, with no menu left open', asy
   await page.setViewportSize({ width: 1920, height: 1080 })
   await openPage(page)
   await call(page, 'step', 8)
-  await button(page, 'More controls').click()
+  await page.locator('.page-menu-button').click()
   await page.getByRole('button', { name: 'Presentation mode' }).click()
   await expect(page.locator(':popover-open')).toHaveCount(0)
   await splitAndHeal(page)

@@ -144,6 +144,24 @@ test('a presenter shows an open dialog in large and small type', async ({ page }
   await expect.poll(size).toBe(large)
 })
 
+test('the offer to repeat faults covers nothing, and stays dismissed after the presentation', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  const scenario = { nodes: 5, actions: [{ at: 10, kind: 'kill', node: 3 }] }
+  await openPage(page, linkTo({ scenario, tick: 20, present: true }))
+  await page.locator('.control-bar').getByText('12', { exact: true }).click()
+  const offer = page.locator('.toast')
+  await expect(offer).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('.age-chart')).toBeInViewport({ ratio: 1 })
+  const panelEnd = await page.locator('.panel').evaluate((panel) => panel.getBoundingClientRect().bottom)
+  expect((await offer.boundingBox())?.y).toBeGreaterThanOrEqual(panelEnd)
+  await offer.getByRole('button').last().click()
+  await page.getByRole('button', { name: 'End the presentation' }).click()
+  await expect(page.locator('.share')).toBeVisible()
+  await expect(offer).toHaveCount(0)
+})
+
 test('presentation mode stays on when a lesson is opened', async ({ page }) => {
   await openPage(page)
   await page.getByText('How fast gossip spreads').click()

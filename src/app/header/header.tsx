@@ -15,12 +15,14 @@ import { useMessages } from '../../ui/messages.ts'
 import { closeMenu, Menu } from '../../ui/overlays/menu.tsx'
 import { lazy } from '../../views/lazy.tsx'
 import { usePage } from '../page.ts'
+import { togglePresenting } from '../playground/commands.ts'
 import { ControlBar } from '../playground/controls/control-bar.tsx'
 import { RepeatOffer } from '../playground/controls/repeat-offer.tsx'
 import { startOver } from '../playground/start-over.ts'
 import { THEMES } from '../preferences.ts'
 import { PAGES, waitForLessonToClose } from '../route.ts'
 import { RouteLink } from '../route-link.tsx'
+import '../../ui/controls/kbd.css'
 import './header.css'
 
 const ReplayHeader = lazy(async () => (await import('../playground/replay/replay-bars.tsx')).ReplayHeader)
@@ -62,11 +64,16 @@ export function Header({ run }: SessionProps) {
       </button>
       <PageMenu>
         <StartOver />
+        {isPlayground && (
+          <button type="button" className="bare present-button" onClick={() => togglePresenting(run)}>
+            {t.header.present}
+            <kbd translate="no">P</kbd>
+          </button>
+        )}
         {!hasLinks && <Navigation />}
       </PageMenu>
-      {/* On a phone, a toast would cover the panel. */}
       <div className="offer-place" role="status">
-        {isPlayground && simulation && isCompact && <RepeatOffer run={simulation} />}
+        {isPlayground && simulation && <RepeatOffer run={simulation} place="header" />}
       </div>
     </header>
   )

@@ -2,9 +2,7 @@
 import { useRun, useShown, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { visitOf } from '../../session/visits.ts'
-import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
-import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Notice } from '../../ui/overlays/notice.tsx'
 import { newVersion } from '../browser/offline.ts'
@@ -16,11 +14,10 @@ import './notices.css'
 export function Toasts({ run }: SessionProps) {
   const isPresenting = useViewState(run, (viewState) => viewState.present)
   const { page, lesson } = useStore(usePage().route)
-  const isPhone = useMedia(PHONE)
   const { simulation } = useShown(run)
   return (
     <div className="toast-place" role="status">
-      <div hidden={page !== 'playground'}>{simulation && !isPhone && <RepeatOffer run={simulation} />}</div>
+      <div hidden={page !== 'playground'}>{simulation && <RepeatOffer run={simulation} place="toast" />}</div>
       <div hidden={isPresenting || lesson !== null}>
         <ClosedIncident run={run} />
         <NewVersion />

@@ -6,6 +6,7 @@ import type { SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { lazy } from '../../views/lazy.tsx'
+import { RepeatOffer } from './controls/repeat-offer.tsx'
 import { TradeOffFigures } from './controls/trade-off-figures.tsx'
 import { RunPanel } from './run-panel.tsx'
 
@@ -44,6 +45,9 @@ export function SidePanel({ run, lesson }: Props) {
         {hasFindings && <ReplayPanel run={run} replay={replay} />}
         {lesson === null && simulation && <RunPanel run={simulation} />}
       </section>
+      <div className="offer-place" role="status">
+        {simulation && <RepeatOffer run={simulation} place="panel" />}
+      </div>
     </aside>
   )
 }

@@ -103,7 +103,6 @@ export const enSharing = (format: Format) => ({
       agreed: 'the cluster has converged',
     },
     go: 'Go',
-    present: 'Presentation mode',
     clicker: 'Clicker moves by',
     clickerSteps: { message: 'step', round: 'round', event: 'event' },
     clearPlan: 'Clear all faults',

@@ -38,6 +38,7 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       language: 'Language',
       theme: 'Theme',
       themes: { system: 'System', light: 'Light', dark: 'Dark', projector: 'Projector' },
+      present: 'Presentation mode',
       logs: 'Replay a cluster’s logs …',
       help: 'Help and keys',
       menu: 'Language, theme and help',

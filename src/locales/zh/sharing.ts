@@ -98,7 +98,6 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
       agreed: '集群已收敛',
     },
     go: '开始',
-    present: '演示模式',
     clicker: '翻页笔每次前进',
     clickerSteps: { message: '一步', round: '一轮', event: '一个事件' },
     clearPlan: '清除所有故障',

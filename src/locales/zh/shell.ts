@@ -37,6 +37,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     language: '语言',
     theme: '主题',
     themes: { system: '跟随系统', light: '浅色', dark: '深色', projector: '投影' },
+    present: '演示模式',
     logs: '回放集群日志…',
     help: '帮助与快捷键',
     menu: '语言、主题与帮助',

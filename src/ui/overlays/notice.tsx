@@ -30,7 +30,7 @@ export function Notice({ text, isToast, cause, onDismiss, label, act, children }
   return (
     <div className={isToast ? 'toast' : 'notice'} role={isToast ? undefined : 'alert'}>
       {!isToast && <Icon name="warning" />}
-      <p>{text}</p>
+      {text && <p>{text}</p>}
       {act && (
         <button type="button" onClick={act}>
           {label}

@@ -1,5 +1,6 @@
 /** The offer to repeat the faults that another protocol or size has left behind. */
 import { describeActions } from '../../../model/describe-actions.ts'
+import { useViewState } from '../../../model/use-run.ts'
 import type { UndoStep } from '../../../session/branches.ts'
 import { actionTarget } from '../../../session/commands/action-target.ts'
 import { FIRST_WRITES } from '../../../session/commands/new-cluster.ts'
@@ -8,22 +9,49 @@ import type { RunHandle, RunProps } from '../../../session/session.ts'
 import { type CarriedActions, carryOverActions } from '../../../sim/core/actions/carry-over.ts'
 import { isCall } from '../../../sim/core/actions/chosen-calls.ts'
 import type { Action, Scenario } from '../../../sim/core/scenario.ts'
+import { useMedia } from '../../../ui/hooks/use-media.ts'
 import { useStore } from '../../../ui/hooks/use-store.ts'
+import { PHONE } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { Notice } from '../../../ui/overlays/notice.tsx'
+import { useComparing } from '../../../views/compare/compare-button.tsx'
 import { usePage } from '../../page.ts'
+import './repeat-offer.css'
+
+interface Props extends RunProps {
+  /** It shows in one of these at a time. On a phone or a projector, a toast would cover what the panel shows. */
+  readonly place: 'toast' | 'header' | 'panel'
+}
+
+/** A dismissed offer does not return in another place. */
+const dismissed = new WeakSet<UndoStep>()
 
 /** Offers the faults from before another protocol or size, except to someone whom the guide is leading on. */
-export function RepeatOffer({ run }: RunProps) {
+export function RepeatOffer({ run, place }: Props) {
   const page = usePage()
   const t = useMessages()
   const { notice, except, repeat } = t.controls.earlierFaults
   const isGuided = useStore(page.guide, ({ isFollowed }) => isFollowed)
   const faults = earlierFaults(run, useStore(run.store))
-  if (!faults || isGuided) return null
+  // A presented comparison has no panel.
+  const isComparing = useComparing(run)
+  const widePlace = useViewState(run, ({ present }) => present) && !isComparing ? 'panel' : 'toast'
+  const isHere = place === (useMedia(PHONE) ? 'header' : widePlace)
+  if (!faults || isGuided || !isHere || dismissed.has(faults.step)) return null
   const { step, dropped } = faults
-  const text = dropped.length > 0 ? except(describeActions(dropped, step.scenario.params, t)) : notice
-  return <Notice isToast cause={step} text={text} label={repeat} act={() => void repeatFaults(run)} />
+  // Below a presented chart there is room for one row.
+  const plain = place === 'panel' ? '' : notice
+  const text = dropped.length > 0 ? except(describeActions(dropped, step.scenario.params, t)) : plain
+  return (
+    <Notice
+      isToast
+      cause={step}
+      onDismiss={() => dismissed.add(step)}
+      text={text}
+      label={repeat}
+      act={() => void repeatFaults(run)}
+    />
+  )
 }
 
 interface EarlierFaults extends CarriedActions {

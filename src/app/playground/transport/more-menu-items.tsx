@@ -16,7 +16,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { closeMenu } from '../../../ui/overlays/menu.tsx'
 import { addMoment } from '../../lessons/custom/add-moment.ts'
 import { usePage } from '../../page.ts'
-import { clearSchedule, skipForward, togglePresenting } from '../commands.ts'
+import { clearSchedule, skipForward } from '../commands.ts'
 import { VideoButton } from '../share/video-button.tsx'
 import { undoLabel } from '../stage/run-tools.tsx'
 import { FollowSwitch } from './follow-switch.tsx'
@@ -35,7 +35,7 @@ function closing(command: () => unknown): () => void {
   }
 }
 
-/** The menu's entries: play backward, step back, run until an event, present, and record a video. */
+/** The menu's entries: play backward, step back, run until an event, and record a video. */
 export function MoreMenuItems({ run, onRecording }: Props) {
   const page = usePage()
   const t = useMessages()
@@ -106,10 +106,6 @@ export function MoreMenuItems({ run, onRecording }: Props) {
           change={(step) => run.viewState.set({ clicker: step })}
         />
       </fieldset>
-      <button type="button" className="bare" onClick={() => togglePresenting(run)}>
-        {more.present}
-        <kbd translate="no">P</kbd>
-      </button>
       {!isInLesson && (
         <button type="button" className="bare" onClick={closing(() => addMoment(page))}>
           {playlist.addToPlaylist}
