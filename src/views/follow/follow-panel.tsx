@@ -1,8 +1,10 @@
 /** The side panel's section about the followed update: how many nodes had it after each round. */
 import './follow.css'
+import { describeTotal } from '../../model/figures/false-positives.ts'
 import { type FollowedUpdate, readFollowedUpdate } from '../../model/followed-update.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { roundsToReach } from '../../model/simulated/spread-curve.ts'
+import { tradeOffOf } from '../../model/trade-off.ts'
 import { useLive } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import type { ViewState } from '../../session/view-state.ts'
@@ -28,6 +30,19 @@ function Counts({ counts, nodes }: { readonly counts: readonly number[]; readonl
   const untilAll = counts.slice(0, (roundsToReach({ counts }, nodes) ?? counts.length) + 1)
   const latest = untilAll.slice(-MAX_COUNTS).map(format.number)
   return <p className="counts">{(untilAll.length > MAX_COUNTS ? ['…', ...latest] : latest).join(' → ')}</p>
+}
+
+/** The picture of an update shows no verdicts, so a timeout that is too short would go unseen. */
+function FalsePositives({ run: handle }: RunProps) {
+  const run = useLive(handle)
+  const t = useMessages()
+  const now = tradeOffOf(run)
+  if (!now?.falsePositives?.givenUp) return null
+  return (
+    <p className="false-positives">
+      {t.controls.figures.falsePositives} <b>{describeTotal(now.falsePositives.givenUp, now, t)}</b>
+    </p>
+  )
 }
 
 interface ProgressProps extends RunProps {
@@ -56,6 +71,7 @@ function Progress({ run, update, viewState: { selected, present } }: ProgressPro
           isCompact
         />
       )}
+      <FalsePositives run={run} />
       {path && <p className="note">{path}</p>}
     </section>
   )
