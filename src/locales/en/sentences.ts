@@ -64,6 +64,7 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
 
     /** The second line, while the member is listed. */
     holds: (kind: string, value: string) => wording(`has ${kind} ${value}`),
+    holdsUntil: (stamp: string, leftMs: number) => wording(`has ${stamp}; ${countdown(leftMs)} left`, stamp),
     givesUp: (leftMs: number) => wording(`gives up in ${countdown(leftMs)}`, `${countdown(leftMs)} left`),
     firstTimeout: (leftMs: number) =>
       wording(`first timeout in ${countdown(leftMs)}`, `${countdown(leftMs)} left`),

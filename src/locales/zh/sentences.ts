@@ -29,6 +29,7 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
     suspectedBy: (count) => [`${nodes(count)}怀疑它`, '却被怀疑'],
 
     holds: (kind, value) => [withSpaces`记录的${kind}为 ${value}`, `${kind} ${value}`],
+    holdsUntil: (stamp, leftMs) => [`${stamp}，剩 ${countdown(leftMs)}`, stamp],
     givesUp: (leftMs) => [`${countdown(leftMs)}后放弃它`, `剩 ${countdown(leftMs)}`],
     firstTimeout: (leftMs) => [`最早 ${countdown(leftMs)}后超时`, `剩 ${countdown(leftMs)}`],
     suspectsIn: (leftMs) => [`${countdown(leftMs)}后怀疑它`, `剩 ${countdown(leftMs)}`],

@@ -18,7 +18,6 @@ export interface Sentence extends Lines, Pick<Stance, 'belief' | 'left' | 'isWro
   readonly isOwn: boolean
 }
 
-/** `lists` may differ from the cluster's, because a step shows them as they were when its message was sent. */
 export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: number, t: Messages): Sentence {
   const { isFocusInTrouble, topicSides, network } = cluster
   const words = t.sentences
@@ -30,7 +29,7 @@ export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: numbe
   const isWaiting = isFocusInTrouble && !(isOnItsSide && cluster.observes(member))
   // A partition is reason enough for a suspicion, so its cause is not looked up.
   const needsReason = isWaiting && (!topicSides || lists.drains)
-  const { evidence, misledBy = 'running', phi } = lists.summary(observer, row, needsReason)
+  const { evidence, misledBy = 'running', phi, citesStamp } = lists.summary(observer, row, needsReason)
   const truth = lists.checkVerdict(observer, member, belief)
   const claim = words.claims[beliefName(belief)](who)
   // A bar that drains under a number that rises would contradict it.
@@ -54,7 +53,8 @@ export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: numbe
   if (kind === 'unknown') return { ...plain, evidence: [] }
   if (phi?.isDue) return { ...plain, claim: words.aboutToGiveUp(subjectOf(cluster, [member], t)) }
   if (kind === 'alive' && isDown(cluster, member)) return { ...plain, claim: words.undetected(who) }
-  if (truth === null) return plain
+  if (truth === null)
+    return kind === 'failed' && citesStamp ? { ...plain, claim: words.presumesDead(who) } : plain
   const reason = words.wrong[truth === 'running' ? misledBy : truth]
   // The reason takes the line that would explain "stale", which newcomers read as "late".
   if (kind === 'failed') return { ...plain, claim: words.presumesDead(who), evidence: reason }

@@ -32,6 +32,8 @@ export interface EntrySummary {
   readonly number: string
   /** What the observer waits for, as in "gives up in 1.2 s", or else what its belief rests on. May be empty. */
   readonly evidence: Wording
+  /** Whether the evidence has the stamp even during a failure, and so has no room to explain a verdict. */
+  readonly citesStamp?: boolean
   /** What makes this protocol give up on a member that is running and reachable, if that is known. */
   readonly misledBy?: 'lateUpdate' | 'failedPing' | 'clocks' | undefined
   /** Who passed a suspicion on, or null if the observer's own probe failed. Undefined if that is not known. */

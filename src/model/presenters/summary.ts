@@ -1,5 +1,5 @@
 /** Words an entry for where it stands alone. A protocol's `Columns.summary` overrides these defaults. */
-import { isFailed } from '../../sim/core/members/belief.ts'
+import { isFailed, REMOVED } from '../../sim/core/members/belief.ts'
 import { type EntrySummary, type MemberListRow, NOT_LISTED } from '../lists/member-lists.ts'
 import type { Columns, Source } from './presenter.ts'
 import { isTimestamp } from './stamps.ts'
@@ -23,17 +23,23 @@ export function summaryOf(
   const hasStamp = value !== NOT_LISTED
   const held = hasStamp ? [...t.sentences.holds(columns.headings.value, value), mark(value)] : []
   const time = leftMs === null ? null : t.format.countdown(leftMs)
+  const { oneRow, present } = run.viewState.get()
+  const timesOut = hasStamp && columns.drains === true
   // A lesson about one entry follows its stamp, and leaves the time to the bar.
-  const isAsked = hasStamp && columns.drains && run.viewState.get().oneRow
+  const isAsked = timesOut && oneRow
+  // A presentation has no table beside the cards in which to see that the stamp has stopped.
+  const citesStamp = timesOut && present && !oneRow && belief !== REMOVED
 
   let evidence: EntrySummary['evidence'] = held
   if (isAsked && observer !== member) evidence = held
-  else if (isFailed(belief)) evidence = t.sentences.presumedDead
+  else if (isFailed(belief)) evidence = citesStamp ? held : t.sentences.presumedDead
   else if (isInTrouble && observer === member) evidence = []
-  else if ((isInTrouble || !hasStamp) && leftMs !== null) evidence = t.sentences.givesUp(leftMs)
+  else if ((isInTrouble || !hasStamp) && leftMs !== null)
+    evidence = citesStamp ? t.sentences.holdsUntil(mark(value), leftMs) : t.sentences.givesUp(leftMs)
   const plain: EntrySummary = {
-    number: hasStamp && columns.drains ? mark(value) : '',
+    number: timesOut ? mark(value) : '',
     evidence,
+    citesStamp,
     timer: time === null ? [] : [t.lists.left(time), time],
     misledBy: 'lateUpdate',
   }

@@ -47,9 +47,9 @@ async function presentCrash(protocol, t = en) {
 
 describe('a presented failure', () => {
   test.each([
-    ['timestamps', /thinks n3 is alive \| gives up in \d\.\d\ss/],
-    ['heartbeats', /alive \| gives up in \d\.\d\ss/],
-    ['all-to-all', /alive \| gives up in \d\.\d\ss/],
+    ['timestamps', /thinks n3 is alive \| has t=\d+\.\d\d; \d\.\d\ss left/],
+    ['heartbeats', /alive \| has #\d+; \d\.\d\ss left/],
+    ['all-to-all', /alive \| has #\d+; \d\.\d\ss left/],
     ['phi', /alive \| suspicion φ \d\.\d of 8/],
     ['swim', /suspects n3 \| probe failed; \d\.\d\ss left/],
     ['redis', /suspects n3 \| PFAIL: \d of 3 reports/],
