@@ -44,6 +44,10 @@ function bystanders(input: SceneInput, involved: readonly number[]): Box[] {
   return order.filter((node) => !involved.includes(node)).map((node) => bodyBox(input, node, 1))
 }
 
+export function hidesNode(input: SceneInput, card: Box): boolean {
+  return bystanders(input, []).some((body) => overlaps(card, body))
+}
+
 /** Moves a card from the `wanted` box to the nearest place in the room that covers as little as possible. */
 export function clearPlace(input: SceneInput, wanted: Box, { involved, texts, arrow = [] }: Obstacles): Box {
   const { room, tools = [] } = input.viewport

@@ -108,9 +108,12 @@ export function listFormats(
   const lines = fittingLines(lists, (0.9 * viewport.room.height) / viewport.textScale)
   const hasCompact = !lists.table && lists.members.length <= MAX_COMPACT_ROWS
   const full = tableLevel(tableFormat(lists, lines))
-  // Where text is enlarged, a large compact table is better than a shrunk full one, if it has the same columns.
-  const prefersCompact = hasCompact && viewport.textScale > 1 && lists.headings.detail === null
+  // Where text is enlarged, a large compact table is better than a shrunk full one.
+  const prefersCompact = hasCompact && viewport.textScale > 1
   const levels = [prefersCompact ? { ...full, minScale: 1 } : full]
+  // A time left is computed from the detail column. Any other detail is a timer, which is mostly empty.
+  if (prefersCompact && lists.drains && lists.headings.detail !== null)
+    levels.push(tableLevel(tableFormat(lists, lines, true, true)))
   if (hasCompact) levels.push(tableLevel(tableFormat(lists, lines, true)))
   return { ...options, lists: [...levels, ...entries], omits: options.omits || keepsMoving }
 }

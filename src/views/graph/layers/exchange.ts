@@ -21,7 +21,7 @@ import { createPen, type Pen } from '../../../ui/draw/pen.ts'
 import { firstClear } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
-import { clearPlace, flightBetween } from '../card-placement.ts'
+import { clearPlace, flightBetween, hidesNode } from '../card-placement.ts'
 import { squareAt } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
 import { positionOf, type SceneInput } from '../scene-input.ts'
@@ -45,6 +45,12 @@ const MERGE = [0.55, 1] as const
 const LIFTED = 0.02
 /** How far from the sender's ring a copy starts if it grows out of the node, in pixels. */
 const START_GAP = 8
+/** The ever smaller forms that a merge tries if it would hide a node. */
+const COMPACT_FORMS = [
+  { compactScale: 1 },
+  { compactScale: 1, omitsNames: true },
+  { compactScale: 0.85, omitsNames: true },
+]
 
 /**
  * Returns the scene for the current progress of the step. The message card avoids covering the boxes in
@@ -73,8 +79,15 @@ export function exchangeScene(
   let placed = place(whole)
   if (placed.card.y !== placed.block.y) {
     // Row beside row, the card needs no names, and without them it may fit there.
-    const narrow = place(landingOf(input, tables, merge, true))
+    const narrow = place(landingOf(input, tables, merge, { omitsNames: true }))
     if (distance(narrow.card, narrow.block) === 0) placed = narrow
+  }
+  const mayShrink = whole.list !== null && level !== 'table' && !tables.lists.table
+  for (const form of mayShrink ? COMPACT_FORMS : []) {
+    const isTooSmall = form.compactScale < 1 && form.compactScale * whole.scale < 1
+    if (isTooSmall || !hidesNode(input, placed.block)) break
+    const compact = place(landingOf(input, tables, merge, form))
+    if (!hidesNode(input, compact.block)) placed = compact
   }
   const { landing, block, card } = placed
   const { scale, copy, list, anchor } = landing
@@ -100,13 +113,18 @@ export function exchangeScene(
     return shapes
   }
   // Show the sender's list as it was when the message was sent. It may have changed since, and would not
-  // match the card. If a belief has changed since, say so, because the other views show the new one.
+  // match the card. If a belief or a suspicion's timer has changed since, say so, because the other views
+  // show the new one.
   const isOutdated = sent?.members.some(
-    (member) => sent.belief(from, member) !== tables.lists.belief(from, member),
+    (member) =>
+      sent.belief(from, member) !== tables.lists.belief(from, member) ||
+      (!sent.drains && sent.left(from, member) !== tables.lists.left(from, member)),
   )
-  const asSent = sent
-    ? { ...tables, lists: sent, changes: sentChanges, note: isOutdated ? t.merge.asSent : '' }
-    : tables
+  // A sentence is read against the other nodes', so it shows the same instant as they do.
+  const asSent =
+    sent && !input.sizes?.card
+      ? { ...tables, lists: sent, changes: sentChanges, note: isOutdated ? t.merge.asSent : '' }
+      : tables
   add('sender', t.merge.sender(from), listShapes(input, asSent, from))
   const covers = [copyBox]
   if (!isMovedList) add('own', cluster.lists?.title(to) ?? null, listShapes(input, tables, to))

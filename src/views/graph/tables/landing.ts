@@ -93,7 +93,19 @@ export function showsWholeMerge(input: SceneInput): boolean {
   return concerned.length <= lines
 }
 
-export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, omitsNames = false): Landing {
+/** The ways in which a landing can take less room. */
+interface Savings {
+  readonly omitsNames?: boolean
+  /** Set for a compact table at this share of the usual scale. */
+  readonly compactScale?: number
+}
+
+export function landingOf(
+  input: SceneInput,
+  tables: TableInput,
+  merge: Merge,
+  { omitsNames = false, compactScale }: Savings = {},
+): Landing {
   const { sizes, t } = input
   const { merged: after, changes, flight, isLost, isScripted } = merge
   const rows = merge.rows ?? []
@@ -104,7 +116,12 @@ export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, o
     return changes(flight.to, member) ? 2 : Number(isConcerned(member))
   })
   const hasMore = members.length < after.members.length
-  const format = tableFormat(after, members.length + Number(hasMore), isCompact)
+  const format = tableFormat(
+    after,
+    members.length + Number(hasMore),
+    isCompact || compactScale !== undefined,
+    sizes?.table?.hasDetail,
+  )
 
   const unshown = rows.filter(({ member }) => !members.includes(member)).length
   let note = unshown > 0 ? t.lists.more(unshown) : ''
@@ -116,7 +133,7 @@ export function landingOf(input: SceneInput, tables: TableInput, merge: Merge, o
   const own = sizes?.table ?? format
   return {
     size: list ? { width: list.x + list.width, height: Math.max(list.height, card.size.height) } : card.size,
-    scale,
+    scale: scale * (compactScale ?? 1),
     copy: { x: 0, y: 0, ...card.size },
     list,
     anchor: { x: card.valueRight - (own.valueRight - own.size.width / 2), y: own.size.height / 2 },

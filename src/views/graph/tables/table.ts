@@ -25,9 +25,10 @@ export interface Metrics {
 
 export interface TableFormat extends Metrics {
   readonly size: Size
-  /** A compact table uses small text, and omits the detail column and the old values of changed rows. */
+  /** A compact table uses small text, and omits the old values of changed rows. */
   readonly isCompact: boolean
-  /** Set if a compact table shows an old value after all, in the room of that row's state. */
+  readonly hasDetail: boolean
+  /** Set if a compact table shows an old value after all. Without a detail column, it takes the state's room. */
   readonly isMerging?: true
   /** How many lines there are below the headings. */
   readonly lines: number
@@ -57,6 +58,10 @@ const LABEL_GAP = 4
  */
 const MAX_ROWS = 24
 
+function detailWidthOf(isCompact: boolean): number {
+  return isCompact ? COMPACT_VALUE_WIDTH : DETAIL_WIDTH
+}
+
 function valueWidthOf({ headings, capacity }: MemberLists): number {
   if (capacity !== null) return 52
   return headings.detail === null ? 88 : 70
@@ -72,13 +77,18 @@ export function fittingLines({ capacity, members }: MemberLists, maxHeight: numb
 }
 
 /** Computes the size and the column positions of a table with this many lines. */
-export function tableFormat(lists: MemberLists, lines: number, isCompact = false): TableFormat {
+export function tableFormat(
+  lists: MemberLists,
+  lines: number,
+  isCompact = false,
+  hasDetail = !isCompact,
+): TableFormat {
   const { headings, frame, table } = lists
   const { gap, stateWidth: wanted, ...metrics } = isCompact ? COMPACT : FULL
   const [nameWidth, valueWidth, detailWidth] = table?.widths ?? [
     0.72 * metrics.textSize * nodeName(frame.nodes - 1).length + 5,
-    isCompact ? COMPACT_VALUE_WIDTH : valueWidthOf(lists),
-    headings.detail === null || isCompact ? 0 : gap + DETAIL_WIDTH,
+    isCompact ? COMPACT_VALUE_WIDTH + (hasDetail ? ARROW_WIDTH : 0) : valueWidthOf(lists),
+    headings.detail === null || !hasDetail ? 0 : gap + detailWidthOf(isCompact),
   ]
   const valueLeft = metrics.padding + nameWidth
   const valueRight = valueLeft + valueWidth
@@ -89,7 +99,18 @@ export function tableFormat(lists: MemberLists, lines: number, isCompact = false
     width: stateLeft + stateWidth + metrics.padding,
     height: metrics.headHeight + lines * metrics.rowHeight + FOOT_HEIGHT,
   }
-  return { ...metrics, size, isCompact, lines, valueLeft, valueRight, detailRight, stateLeft, stateWidth }
+  return {
+    ...metrics,
+    size,
+    isCompact,
+    hasDetail,
+    lines,
+    valueLeft,
+    valueRight,
+    detailRight,
+    stateLeft,
+    stateWidth,
+  }
 }
 
 /**
@@ -178,12 +199,18 @@ export function drawTable(
     const room = format.size.width - 2 * padding
     const maxWidth = room - (input.note ? NOTE_WIDTH : 0)
     const used = pen.text(value, padding, y, { ...heading, size: MIN_TEXT_PX, anchor: 'start', maxWidth })
+    if (format.hasDetail)
+      pen.text(detail ?? '', format.detailRight, y, { ...heading, size: MIN_TEXT_PX, maxWidth: DETAIL_WIDTH })
     // A bar needs its heading. A word in that column explains itself.
     const fits = used + LABEL_GAP + pen.measure(state, MIN_TEXT_PX) <= room + padding / 2
     if (lists.drains && fits && !input.note)
       pen.text(state, format.size.width - padding / 2, y, { ...heading, size: MIN_TEXT_PX })
   } else {
-    pen.text(value, valueRight, y, { ...heading, maxWidth: valueRight - format.valueLeft })
+    const maxWidth = valueRight - format.valueLeft
+    // A long heading makes way for the note.
+    const noteRight = input.note ? padding + pen.measure(input.note, SMALL_TEXT) + LABEL_GAP : 0
+    const right = Math.max(valueRight, noteRight + Math.min(maxWidth, pen.measure(value, SMALL_TEXT)))
+    pen.text(value, lists.table ? valueRight : right, y, { ...heading, maxWidth })
     pen.text(detail ?? '', format.detailRight, y, { ...heading, maxWidth: DETAIL_WIDTH + 3 })
     pen.text(state, format.stateLeft, y, { ...heading, anchor: 'start', maxWidth: format.stateWidth + 4 })
   }
@@ -288,19 +315,24 @@ function drawCells(
   row: MemberListRow,
   old: MemberListRow | null,
 ): boolean {
-  const { textSize, valueLeft, valueRight, stateLeft, stateWidth, isCompact } = format
+  const { textSize, valueLeft, valueRight, stateLeft, stateWidth, isCompact, hasDetail, isMerging } = format
   drawName(pen, input, format, y, row)
   const cell = { right: valueRight, width: valueRight - valueLeft, y }
   const hasNewValue = old !== null && old.value !== row.value
-  if (hasNewValue && isCompact && format.isMerging && (input.lists.drains || old.state === row.state)) {
+  if (hasNewValue && !hasDetail && isMerging && (input.lists.drains || old.state === row.state)) {
     const right = stateLeft + stateWidth
     drawChange(pen, old.value, row.value, { right, width: right - valueLeft, y }, textSize)
     return true
   }
-  if (hasNewValue && !isCompact) drawChange(pen, old.value, row.value, cell, textSize)
+  if (hasNewValue && (!isCompact || (hasDetail && isMerging)))
+    drawChange(pen, old.value, row.value, cell, textSize)
   else pen.text(row.value, valueRight, y, { size: textSize, anchor: 'end', maxWidth: cell.width })
-  if (!isCompact)
-    pen.text(row.detail, format.detailRight, y, { size: textSize - 1, anchor: 'end', maxWidth: DETAIL_WIDTH })
+  if (hasDetail)
+    pen.text(row.detail, format.detailRight, y, {
+      size: textSize - 1,
+      anchor: 'end',
+      maxWidth: detailWidthOf(isCompact),
+    })
   return false
 }
 
