@@ -71,7 +71,7 @@ test('what is done before the rest of the page arrives is kept, and nothing move
   await page.locator('[data-guide="kill"] .actions .kill').click()
   await expect(page.locator('.guide')).toContainText('n4 writes no more timestamps')
   await page.locator('[data-setting="tFailMs"] input').fill('3000')
-  await expect(page.getByRole('button', { name: 'Back to the guide' })).toBeVisible()
+  await expect(page.locator('.guide')).toContainText(/is 3\ss old/)
   await expect(page.getByRole('progressbar')).toHaveCount(0)
   await page.getByRole('tab', { name: 'Matrix' }).click()
   network.allow((chunk) => chunk.startsWith('inter-'))

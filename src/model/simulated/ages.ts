@@ -1,6 +1,5 @@
 /** The data of the age chart: how old each observer's entry for one member has been, and the verdicts that followed. */
 
-import { greatest, max } from 'd3'
 import { topicOf } from '../../session/topic/topic.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
@@ -183,21 +182,23 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
   const peakOf = (observer: number): number => {
     const spans = silences[observer]?.slice(0, isDown ? -1 : undefined) ?? []
     const values = spans.map((span) => measure.valueAt(observer, span, span.untilTick) ?? 0)
-    return max(values.filter((value) => value <= ceiling)) ?? 0
+    return Math.max(0, ...values.filter((value) => value <= ceiling))
   }
-  const peak = max(observers, peakOf) ?? 0
+  const peaks = observers
+    .map((observer) => ({ observer, value: peakOf(observer) }))
+    .sort((a, b) => b.value - a.value)
+  const peak = peaks[0]?.value ?? 0
   const top = kept?.top ?? unit * topFor(peak / unit, limit / unit)
 
   // The line of a node that is down has ended, and says nothing about the present.
   const isUp = (observer: number): boolean => frame.up[observer] === 1
   const verdictsOfLiving = verdicts.filter(({ observer }) => isUp(observer))
-  const running = observers.filter((observer) => isRunning(frame, observer))
   const emphasised =
     kept?.emphasised ??
     observers.find((observer) => observer === spotlit) ??
     mostTelling(verdictsOfLiving, frame.tick)?.observer ??
     // A shorter timeout meets the highest peak first.
-    greatest(running, peakOf) ??
+    peaks.find(({ observer }) => isRunning(frame, observer))?.observer ??
     observers.find(isUp) ??
     observers[0]
   if (emphasised === undefined) return null

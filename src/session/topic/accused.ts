@@ -42,7 +42,7 @@ export function watchAccusations(run: WatchedRun, isFollower: boolean): void {
 }
 
 /** Returns `preferred` if it is accused, and otherwise the running member with the most accusers; null if none has any. */
-export function accusedMember(frame: Frame, preferred: number): number | null {
+function accusedMember(frame: Frame, preferred: number): number | null {
   const { nodes, beliefs } = frame
   let [worst, mostWeight]: [number | null, number] = [null, 0]
   for (let member = 0; member < nodes; member++) {
