@@ -131,8 +131,10 @@ for (const [width, height] of [
             for (const part of ['.trade-off', '.age-chart h3', '.stage-caption'])
               await expect(page.locator(part)).toContainText('n4')
             await expect(page.locator('.first-lesson'), 'there is one way on').toHaveCount(0)
-            await expect(page.locator('.guide')).toContainText('took 2.9 s')
-            await expect(page.locator('.trade-off')).toContainText(/n4 detected by all after2\.9\ss/)
+            // A phone has no chart before the change, so it shows another false positive, and kills at another instant.
+            const time = width > 390 ? '2.9 s' : '2.8 s'
+            await expect(page.locator('.guide')).toContainText(`took ${time}`)
+            await expect(page.locator('.trade-off')).toContainText(`n4 detected by all after${time}`)
           }
           const position = await page.locator('.position b').innerText()
           await (value ? control.fill(value) : control.click())
