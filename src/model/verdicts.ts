@@ -49,8 +49,8 @@ export function createVerdictCheck(run: Run, frame: Frame): VerdictCheck {
     if (classifyBelief(truth, belief) !== 'false-alarm') return null
     isOutOfDate ??= createOutOfDateCheck(run, frame)
     if (isOutOfDate(observer, member)) return 'back'
+    if (truth === 'frozen') return 'paused'
     sides ??= actualSides({ schedule, frame })
-    if (sides[observer] !== sides[member]) return 'cutOff'
-    return truth === 'frozen' ? 'paused' : 'running'
+    return sides[observer] === sides[member] ? 'running' : 'cutOff'
   }
 }

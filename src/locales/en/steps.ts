@@ -161,6 +161,8 @@ export const enSteps = ({ number, plural, list }: Format) => {
     refutes: (node: number, isSuspicion: boolean, incarnation: string): string =>
       `${nodeName(node)} refutes ${isSuspicion ? 'the suspicion' : 'what is said of it'} with incarnation ${incarnation}, a version number that only it may raise.`,
     ackIsNotEnough: 'That alone does not end the suspicion: it takes a higher incarnation (version number).',
+    ackLacksRefutation: (member: number): string =>
+      `That alone does not end the suspicion: ${nodeName(member)}’s new incarnation is not in it.`,
     relay: {
       purpose: (from: Nodes, to: Nodes, sources: Nodes): string =>
         `${names(from)} learned something from ${names(sources)}, so ${by(from, 'it relays its', 'they relay their')} list to ${names(to)}`,

@@ -135,6 +135,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     refutes: (node, isSuspicion, incarnation) =>
       `${nodeName(node)} 用 incarnation 编号 ${incarnation} 反驳${isSuspicion ? '怀疑' : '关于自己的说法'}，这是只有它自己能提高的版本号。`,
     ackIsNotEnough: '仅凭 ack 不能消除怀疑，还需要更高的 incarnation 编号（版本号）。',
+    ackLacksRefutation: (member) => `这还不能消除怀疑：其中没有 ${nodeName(member)} 的新 incarnation 编号。`,
     relay: {
       purpose: (from, to, sources) =>
         `${names(from)} 从 ${names(sources)} 得知了新内容，于是把列表转发给 ${names(to)}`,

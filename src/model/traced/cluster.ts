@@ -42,7 +42,11 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const capabilities = tracedCapabilities(protocol)
   const followed = followedIn(run)
   const spread = followed && tracedSpread(run, followed)
-  const focus = topicOf(run).member
+  const reading = readStep(run, t)
+  const topic = topicOf(run)
+  // While the network is the topic, the cards speak of the member that a step probes. The dial keeps its centre.
+  const showsProbed = topic.kind === 'network' && run.viewState.get().arrange !== 'age'
+  const focus = (showsProbed ? reading?.step.probe?.target : undefined) ?? topic.member
 
   const stamp = (node: number): number => stamps[node * nodes + focus] as number
   let newest = ABSENT
@@ -62,7 +66,6 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
   const isUntouched = showsOpening(run)
   // A shade is about one member, which means nothing to a newcomer until they have selected one.
   const ownMetric = isFocusInTrouble || isOpeningRun(run) ? unshaded(metric) : metric
-  const reading = readStep(run, t)
   const step = reading && {
     ...showStep(run, t, reading),
     ...(spreadingUpdate(run) && { followed: null }),

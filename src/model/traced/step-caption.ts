@@ -187,7 +187,12 @@ function explainAck({ t, step, after: { frame } }: Context): string[] {
     (part?.role === 'ack' || part?.role === 'indirect-ack') &&
     frame.beliefs[node * frame.nodes + part.probe.target] === SUSPECT
   const isUneventful = step.happenings.every(({ changes, learned }) => changes.length + learned.length === 0)
-  return isUneventful && step.happenings.some(leavesSuspicion) ? [t.steps.ackIsNotEnough] : []
+  const ack = step.happenings.find(leavesSuspicion)
+  if (!isUneventful || !ack?.part) return []
+  const { target } = ack.part.probe
+  const incarnationAt = (node: number): number => frame.stamps[node * frame.nodes + target] as number
+  const hasRefuted = incarnationAt(target) > incarnationAt(ack.node)
+  return [hasRefuted ? t.steps.ackLacksRefutation(target) : t.steps.ackIsNotEnough]
 }
 
 function announceReply({ run, t, step }: Context): string[] {

@@ -204,3 +204,16 @@ test('a cut of one direction is named as such', async () => {
     /^The link is cut from n1 to n0\./,
   )
 })
+
+test('the cards speak of the member that a step probes', async () => {
+  const run = await runWith('swim', [{ kind: 'cut', from: 5, to: 7 }], { nodes: 12 })
+  const [, target] = /pings n(\d+)/.exec(await pressStep(run))
+  expect(readCluster(run, en).focus).toBe(Number(target))
+})
+
+test('a paused member beyond a split is not called only cut off', async () => {
+  const run = await runWith('timestamps', [{ kind: 'freeze', node: 0 }, SPLIT])
+  await drawAt(run, 230)
+  const { checkVerdict, belief } = readCluster(run, en)
+  expect([0, 1].map((member) => checkVerdict(4, member, belief(4, member)))).toEqual(['paused', 'cutOff'])
+})
