@@ -18,13 +18,13 @@ async function detectionOf(run) {
 }
 
 test.each([
-  [1000, '25 ms | its entries were nearly stale before the crash'],
-  [2000, '1.0 s'],
+  [1000, /after \| 25 ms \| .* Detection of n3: its entries were nearly stale before the crash\.$/],
+  [2000, /after \| 1\.0 s \| False positives .* in the cluster$/],
 ])('chosen calls age an entry before a crash, with a timeout of %i ms', async (tFailMs, figure) => {
   const params = { exchange: 'push-pull', tFailMs, latencyMinTicks: 4, latencyMaxTicks: 4 }
   const run = open({ params }, call(50, 0, 2), call(60, 2, 4), call(70, 4, 1), kill(80))
   await drawAt(run, 150)
-  expect(FIGURES.says(run, t).join(' | ')).toContain(`after | ${figure} | False positives`)
+  expect(FIGURES.says(run, t).join(' | ')).toMatch(figure)
 })
 
 test.each([

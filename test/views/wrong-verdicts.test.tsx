@@ -134,7 +134,7 @@ describe('a paused node that is taken for dead', () => {
     expect(
       textsOf(flattenScene(scene))
         .join()
-        .match(/presumes n4 dead,wrong: only paused/g),
+        .match(/presumes n4 dead,wrong: it is paused/g),
     ).toHaveLength(11)
   })
 

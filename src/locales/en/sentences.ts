@@ -105,7 +105,7 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
     wrong: {
       running: wording('wrong: it is running', 'wrong'),
       allRunning: wording('wrong: still running', 'wrong'),
-      paused: wording('wrong: only paused', 'wrong'),
+      paused: wording('wrong: it is paused', 'wrong'),
       cutOff: wording('wrong: only cut off', 'wrong'),
       back: wording('wrong: it is back', 'wrong'),
       lateUpdate: wording('wrong: no update in time', 'wrong: update is late', 'wrong'),

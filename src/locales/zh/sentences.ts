@@ -65,7 +65,7 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
     wrong: {
       running: ['误报：它仍在运行', '误报'],
       allRunning: ['误报：对方仍在运行', '误报'],
-      paused: ['误报：它只是暂停', '误报'],
+      paused: ['误报：它已暂停', '误报'],
       cutOff: ['误报：只是被隔离', '误报'],
       back: ['有误：它已恢复', '有误'],
       lateUpdate: ['误报：更新未及时到达', '误报'],

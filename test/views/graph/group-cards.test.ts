@@ -125,7 +125,7 @@ const SCENES = [
     'a pause is too long',
     210,
     { actions: [{ ...KILL, kind: 'freeze' }] },
-    [/^n3 paused/, /^31 .* wrong: only paused/],
+    [/^n3 paused/, /^31 .* wrong: it is paused/],
   ],
   [
     'the timeout is too short',

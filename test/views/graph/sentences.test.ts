@@ -50,7 +50,7 @@ describe('a card', () => {
     ['it has run out', 140, [KILL], 'thinks n3 is stale / presumed dead'],
     ['the entry is gone', 400, [KILL], 'has removed n3 / presumed dead'],
     ['the member has left', 140, [{ ...KILL, kind: 'leave' }], 'thinks n3 is stale / presumed dead'],
-    ['the member is paused', 140, [{ ...KILL, kind: 'freeze' }], 'presumes n3 dead / wrong: only paused'],
+    ['the member is paused', 140, [{ ...KILL, kind: 'freeze' }], 'presumes n3 dead / wrong: it is paused'],
     [
       'it is back',
       141,
