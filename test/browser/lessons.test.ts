@@ -238,7 +238,9 @@ test('a step by message in a lesson shows the whole merge in the panel', async (
   await expect(page.locator('.your-turn')).toBeVisible()
   await expect(page.locator('.page')).not.toHaveAttribute('data-preparing')
   await showView(page, 'graph')
-  // The first steps are messages to the killed node, which merges nothing.
+  // The steps keep to the killed node, which merges nothing.
+  await page.getByRole('button', { name: 'Next step' }).click()
+  await page.getByRole('checkbox', { name: 'only n3' }).click()
   const caption = page.locator('.caption-words').first()
   await expect(async () => {
     await page.getByRole('button', { name: 'Next step' }).click()
