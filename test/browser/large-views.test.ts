@@ -25,7 +25,7 @@ test('one click starts thousands of nodes, and all of them detect a failure', as
   await expect(caption(page)).toHaveText('n2389 is listed as alive by 4,095 of 4,095 other nodes.', SLOW)
   await expect(status(page)).toBeEmpty()
   await selectByNumber(page, 17)
-  await expect(page.locator('.node-panel')).toContainText('4,096 alive', SLOW)
+  await expect(page.locator('.node-data')).toContainText('4,096 alive', SLOW)
   await page.getByRole('button', { name: 'Kill n17' }).click()
   await expect(status(page)).toContainText('after 24 rounds of silence', SLOW)
   await call(page, 'step', 26)

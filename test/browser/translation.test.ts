@@ -45,7 +45,9 @@ test('a translated page goes on to say what an untranslated one says', async ({ 
   await translate(page)
   await expect(page.locator('.guide')).toContainText('EACH NODE MARKED n4 STALE')
   await expect(page.locator('.member-list tbody th').first()).toHaveText('n0')
-  const named = page.locator('.node-panel, .node-list, .event-log, footer, [aria-live]')
+  const named = page.locator(
+    '.node-panel, .topic-heading, .age-chart, .member-entries, .node-data, .node-list, .event-log, footer, [aria-live]',
+  )
   expect((await named.allTextContents()).join(' ').match(/.{0,20}N\d+/g)).toBeNull()
   await expect(page.locator('.graph-text')).toHaveAttribute('translate', 'no')
 })
