@@ -27,7 +27,11 @@ type Sides =
   | { readonly stage: 'reunited'; readonly ms: number; readonly seedCall: InFlightMessage | null }
 
 export function countAcross(run: Run) {
-  const entries = entriesAcross(run.frame, actualSides(run))
+  const { frozen, nodes } = run.frame
+  const all = entriesAcross(run.frame, actualSides(run))
+  // A verdict on a paused member is no sign that the split has been detected.
+  const running = all.filter((pair) => frozen[pair % nodes] !== 1)
+  const entries = running.length > 0 ? running : all
   const count = (belief: number): number =>
     entries.filter((pair) => run.frame.beliefs[pair] === belief).length
   return { alive: count(LIVE), suspected: count(SUSPECT), entries: entries.length }
