@@ -13,10 +13,13 @@ import { isSteppingMessages } from '../lists/merge.ts'
 /** Returns the step that ends at the cursor; null unless the cursor got there by single-stepping. */
 export function stepAtCursor(run: Run): Step | null {
   if (!isSteppingMessages(run)) return null
-  const { cursorTick, followsFocus } = run.player.store.get()
+  const { cursorTick, followsFocus, lastMove } = run.player.store.get()
   // A delivery of the followed update is shown by itself, even if the focus member's steps would group it.
   const keepsToFocus = followsFocus && deliveryAt(run, cursorTick) === null
-  return stepAt(run, cursorTick, keepsToFocus ? topicOf(run) : null)
+  // A link stores only a position. It must go on showing its own message, and not a fault's group that ends there.
+  // Under a followed update, too, steps are grouped only by the member.
+  const topic = lastMove === 'message' ? topicOf(run) : { ...topicOf(run), kind: 'update' as const }
+  return stepAt(run, cursorTick, keepsToFocus ? topic : null)
 }
 
 /** Returns the last node that changes its belief about a member in the step at the cursor. */

@@ -35,7 +35,7 @@ export function createFilter(
     const wasInTrouble = watch.isInTrouble()
     watch.apply(happening)
     const probe = probeOf(happening)
-    if (probe && isChosen(source, probe))
+    if (probe && topic.kind !== 'update' && isChosen(source, probe))
       return groupingInProbe(happening, probe, happening.part?.role === 'ping')
     const subject = subjectOf(
       source,

@@ -217,3 +217,21 @@ test('a paused member beyond a split is not called only cut off', async () => {
   const { checkVerdict, belief } = readCluster(run, en)
   expect([0, 1].map((member) => checkVerdict(4, member, belief(4, member)))).toEqual(['paused', 'cutOff'])
 })
+
+test('a position that is opened, as from a link, shows its own message and not the fault’s group', async () => {
+  const run = await runWith('swim', [CUT])
+  await stepUntil(run, /ping n[01] for/)
+  const { after, happenings } = stepAtCursor(run)
+  expect(happenings).toHaveLength(3)
+  await drawAt(run, 0)
+  await drawAt(run, after)
+  expect(stepAtCursor(run).happenings).toMatchObject([{ after }])
+})
+
+test('verdicts on a paused member are not put down to a later split', async () => {
+  const run = await runWith('timestamps', [{ kind: 'freeze', node: 1 }])
+  await drawAt(run, 220)
+  await run.inject(SPLIT)
+  await drawAt(run, 230)
+  expect(captionOf(run)).toContain('No node has detected that yet')
+})
