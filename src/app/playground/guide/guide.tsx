@@ -166,7 +166,10 @@ export function Guide({ run: handle }: RunProps) {
   return (
     <div className={isLast ? 'guide last' : 'guide'} ref={box}>
       <GuidePrompt text={explanation} action={actionOf()} isNarration={NARRATED.includes(step)} />
-      <RoundButton icon="close" label={dismiss} onClick={() => closeGuide(page.guide)} />
+      {/* The untouched first screen has as few controls as possible. */}
+      {(step !== 'start' || run.store.get().isUsed) && (
+        <RoundButton icon="close" label={dismiss} onClick={() => closeGuide(page.guide)} />
+      )}
     </div>
   )
 }
