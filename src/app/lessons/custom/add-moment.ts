@@ -4,6 +4,9 @@ import type { Page } from '../../page.ts'
 import { PLAYLIST } from '../../route.ts'
 import { takeSnapshot } from './snapshot.ts'
 
+/** Two imports of one module may resolve in either order. Sharing one keeps the stops in the order of the presses. */
+let loading: Promise<typeof import('./playlist.ts')> | undefined
+
 /** Opens the editor and adds the moment at the cursor as the last stop. */
 export function addMoment(page: Page): void {
   const { run, route } = page
@@ -12,7 +15,8 @@ export function addMoment(page: Page): void {
   run.viewState.set({ present: false })
   route.update({ at: PLAYLIST })
   const snapshot = takeSnapshot(page)
-  void loadWithRetry(() => import('./playlist.ts')).then(({ ownPlaylist, takeMoment }) => {
+  loading ??= loadWithRetry(() => import('./playlist.ts'))
+  void loading.then(({ ownPlaylist, takeMoment }) => {
     const playlist = ownPlaylist(page)
     const moment = takeMoment(page, playlist.get().playlist.stops.at(-1), snapshot)
     if (moment) playlist.add(moment)
