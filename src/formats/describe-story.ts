@@ -12,7 +12,7 @@ export interface StoryText {
   readonly member: number
   /** The other node that the story leads to, and the member that it failed to list, send or call. */
   readonly cause: Pick<Cause, 'kind' | 'node' | 'member'> | null
-  /** The line that decided. Null if the fault is something that did not happen. */
+  /** The line that decided. Null where there is no evidence against a line. */
   readonly line: number | null
   readonly summary: string
   readonly moments: readonly {
@@ -62,8 +62,8 @@ function verdictOf(story: Story, t: Messages): string[] {
   const { line, member, moments } = story
   if (line) return [t.story.line(line.line, line.reason)]
   const deciding = moments[story.deciding]
-  if (story.kind === 'kept' && story.timeout && deciding?.kind === 'last-round')
-    return [t.story.timeout[story.timeout](nodeName(member))]
+  if (story.kind === 'kept' && story.timeout === 'stuck' && deciding?.kind === 'last-round')
+    return [t.story.stuck(nodeName(member))]
   const dropped = moments.find(({ kind }) => kind === 'dropped')?.before ?? null
   if (deciding?.kind !== 'put-back' || deciding.after === null || dropped === null) return []
   return deciding.after <= dropped ? [t.story.notRefused(nodeName(story.node), dropped)] : []

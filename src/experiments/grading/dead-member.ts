@@ -30,8 +30,8 @@ export type DeadPlot =
       readonly kind: 'kept'
       readonly changes: number
       readonly repeats: number
-      /** Set if the last round checked no timeout for the member, or one whose age stands still. */
-      readonly timeout?: 'unchecked' | 'stuck'
+      /** Set if the comparison that could drop the member stands still. */
+      readonly timeout?: 'stuck'
     }
   | { readonly kind: 'taken-back'; readonly times: number }
 
@@ -75,7 +75,7 @@ function kept(wrong: Case, later: readonly LoggedCall[]): Told {
   const lastRepeat = repeats.at(-1)
   const changed = momentOf('changed', change)
   const repeated = lastRepeat && momentOf('repeated', lastRepeat)
-  const decidedBy = (deciding: Moment, line: Course['line'], timeout?: 'unchecked' | 'stuck'): Told => ({
+  const decidedBy = (deciding: Moment, line: Course['line'], timeout?: 'stuck'): Told => ({
     plot: timeout ? { ...plot, timeout } : plot,
     course: { deciding, line, others: [changed, repeated].filter((other) => other !== deciding) },
   })
@@ -94,14 +94,18 @@ function kept(wrong: Case, later: readonly LoggedCall[]): Told {
   const stamp = wrong.replay(round, findTimeStamp)
   if (stamp) return decidedBy(last, stamp)
   const margin = wrong.replay(round, timeoutMargin)
-  if (margin === null) return decidedBy(last, null, 'unchecked')
+  if (margin === null) return decidedBy(last, null)
   // A timeout is not to blame for an age that stands still.
   const earlier = wrong.calls.findLast(
     ({ from, tick }) => from === null && tick <= round.tick - SETTLED_TICKS,
   )
   const earlierMargin = earlier ? wrong.replay(earlier, timeoutMargin) : null
   if (Object.is(margin, earlierMargin)) return decidedBy(last, null, 'stuck')
-  return decidedBy(last, earlierMargin === null ? null : wrong.replay(round, findTimeout))
+  // Nor is one that has run out since the last change.
+  const first = wrong.calls.find(({ from, position }) => from === null && position > change.position)
+  const firstMargin = (first && wrong.replay(first, timeoutMargin)) ?? margin
+  const hasRunOut = firstMargin * margin < 0
+  return decidedBy(last, earlierMargin === null || hasRunOut ? null : wrong.replay(round, findTimeout))
 }
 
 /** Finds the first message that raised the entry to a value which the member never had, and the line that made it. */

@@ -5,6 +5,7 @@ import { ABSENT } from '../../sim/core/members/belief.ts'
 import {
   findBan,
   findChange,
+  findDrop,
   findRefusal,
   findTimeout,
   readsValue,
@@ -139,7 +140,11 @@ function ignored(
   const fresh = news.filter(({ offered, tick }) => !isStale(wrong, offered, tick))
   const withValue = fresh.find(({ offered, carried }) => offered !== ABSENT && carried.length > 0)
   const call = (withValue ?? fresh[0] ?? news[0]) as LoggedCall
-  const line = fresh.length === 0 ? null : wrong.replay(call, withValue ? findRefusal : findBan)
+  const values = call.offered === null ? call.carried : [call.offered]
+  const findLine: typeof findBan = withValue
+    ? (target, member) => findRefusal(target, member, values)
+    : findBan
+  const line = fresh.length === 0 ? null : wrong.replay(call, findLine)
   const isUnanswered = news.every(
     ({ offered, named, sentTo }) => offered === null && named.length === 0 && sentTo.length === 0,
   )
@@ -185,7 +190,7 @@ function recentlyDropped(wrong: Case, drop: LoggedCall): ToldMissing {
   if (newer.length > 0) return { ...ignored(wrong, newer, [changed, dropped]), start }
   const lastFromMember = silence.findLast(({ from }) => from === wrong.entry.member)
   // After a long silence, the timeout was right, and the news is what is missing.
-  const timeout = isStale(wrong, held, drop.tick, change.tick) ? null : wrong.replay(drop, findChange)
+  const timeout = isStale(wrong, held, drop.tick, change.tick) ? null : wrong.replay(drop, findDrop)
   // It was also right if the last update set no timer, and the drop did not look at the updated value.
   const update = listed.find(
     ({ carried, before }) => carried.includes(held) && isListed(before) && before.value < held,

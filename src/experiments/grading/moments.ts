@@ -57,7 +57,7 @@ export interface Case extends EntryLog {
 /** How a story goes: the moment that decided it, that moment's line, and the other moments. */
 export interface Course {
   readonly deciding: Moment
-  /** Null if the fault is something that did not happen. */
+  /** Null where there is no evidence against a line. */
   readonly line: DecidingLine | null
   readonly others: readonly (Moment | undefined)[]
 }

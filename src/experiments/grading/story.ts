@@ -18,7 +18,7 @@ export type Story = Plot & {
   readonly moments: readonly Moment[]
   /** The index of the moment that decided it. */
   readonly deciding: number
-  /** That moment's line. Null if the fault is something that did not happen. */
+  /** That moment's line. Null where there is no evidence against a line. */
   readonly line: DecidingLine | null
 }
 

@@ -79,10 +79,7 @@ export const enStory = ({ number, plural, list }: Format) => {
     /** Follows the deciding moment. */
     line: (line: number, reason: { readonly text: string; readonly result: string } | null): string =>
       reason ? `Line ${line}: ${reason.text} is ${reason.result}.` : `See line ${line}.`,
-    timeout: {
-      unchecked: (member: string): string => `That round checks no timeout that could drop ${member}.`,
-      stuck: (member: string): string => `It checks a timeout, but the age of ${member} does not grow.`,
-    },
+    stuck: (member: string): string => `It checks a timeout, but the age of ${member} does not grow.`,
     notRefused: (node: string, dropped: number): string =>
       `That is no newer than the ${dropped} that ${node} dropped, but no record of the drop keeps it out.`,
     moments: {

@@ -54,10 +54,7 @@ export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> =>
     `${teller} 已经移除了 ${member}，却仍在发送它的条目。于是旧值 ${value} 又回到了 ${receiver}。`,
   line: (line, reason) =>
     reason ? `第 ${line} 行：${reason.text} 为 ${reason.result}。` : `见第 ${line} 行。`,
-  timeout: {
-    unchecked: (member) => `这一轮没有执行任何能移除 ${member} 的超时检查。`,
-    stuck: (member) => `这一轮检查了超时，但为 ${member} 计的时长没有增长。`,
-  },
+  stuck: (member) => `这一轮检查了超时，但为 ${member} 计的时长没有增长。`,
   notRefused: (node, dropped) => `这个值并不比 ${node} 移除时的 ${dropped} 新，却没有任何移除记录把它挡住。`,
   moments: {
     killed: ({ member }) => `${member} 被终止。`,

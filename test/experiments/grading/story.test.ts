@@ -238,7 +238,7 @@ slowTest.each([
 })
 
 slowTest.each([
-  ['no timeout', 'now - m.heard <= 4000', 'true', 'crash', /checks no timeout that could drop n5/],
+  ['no timeout', 'now - m.heard <= 4000', 'true', 'crash', /has not dropped n5 .* before the check\.$/],
   ['no growing age', 'now - m.heard <= 4000', '(m.missed ?? 0) <= 6', 'crash', /the age of n5 does not grow/],
   [
     'no reply',
@@ -280,6 +280,45 @@ slowTest.each([
     expectTrueToTrace(failure)
   },
 )
+
+/** Drops members after 5 ms. */
+const HANDSHAKE = submission('stories/handshake')
+/** Never renews a record's timer. */
+const RECORD_TABLE = submission('stories/record-table')
+const RECORD_LIST = submission('stories/record-list')
+const PATIENT_HANDSHAKE = HANDSHAKE.replace('= 5;', '= 5000;')
+const NUMERIC_STATUS = RECORD_TABLE.replaceAll("'up'", '0').replaceAll("'down'", '2')
+
+slowTest.each([
+  ['a test of the kind', HANDSHAKE, 'join'],
+  ['a test for another kind', HANDSHAKE.replace('} else {', '} if (kind == BEAT) {'), 'join'],
+  ['a copy after a timeout', RECORD_TABLE, 'join'],
+  ['a copy that compares numbers', NUMERIC_STATUS, 'join'],
+  ['a copy after a message', RECORD_TABLE.replace('FAIL_AFTER = 16', 'FAIL_AFTER = 1'), 'join'],
+  ['a test of another member’s record', RECORD_LIST.replace('e.updated = ticks', ''), 'join'],
+  ['a timeout that has run out', submission('stories/never-deletes'), 'crash'],
+])('%s is not blamed', (_, text, labTest) => {
+  expect(failureOf(text, labTest).story.line).toBeNull()
+})
+
+slowTest.each([
+  ['a reversed test of age', PATIENT_HANDSHAKE.replace('time < DROP', 'time > DROP'), 'join', 40],
+  ['a long timeout', HANDSHAKE.replace('= 5;', '= 500000;'), 'crash', 51],
+  ['a reversed merge', RECORD_TABLE.replace('beat > table', 'beat < table'), 'join', 38],
+  ['a reversed test of status', RECORD_TABLE.replace("== 'down'", "!= 'down'"), 'join', 36],
+  ['a refusal by rank', submission('no-refutation'), 'join', 26],
+])('in a script with its own records, %s keeps its line', (_, text, labTest, line) => {
+  expect(failureOf(text, labTest).story.line?.line).toBe(line)
+})
+
+slowTest.each([
+  ['deletes the wrong key', PATIENT_HANDSHAKE.replace('memberList[entries[i].id]', 'memberList[i]')],
+  ['compares only a status', NUMERIC_STATUS.replace('  check_failures()\n', '')],
+])('nothing is said of the timeout of a script that %s', (_, text) => {
+  const story = told(failureOf(text, 'crash'))
+  expect(story).toMatch(/has not dropped n5/)
+  expect(story).not.toMatch(/timeout|line/i)
+})
 
 /** Answers each push, and remembers the last value of each member that it has dropped. */
 const PUSH_PULL = `const memberList = {}, heard = {}, dropped = {}

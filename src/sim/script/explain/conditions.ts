@@ -71,10 +71,35 @@ export function comparesIdentity(node: AnyNode, values: Values, nodes: number): 
   })
 }
 
+/** Whether a condition such as `row.id === id` compares the member with another one, as a search for a record does. */
+export function seeksOther(node: AnyNode, values: Values, member: number): boolean {
+  if (node.type !== 'BinaryExpression' || !/^===?$/.test(node.operator) || values.get(node)) return false
+  const operands = [node.left, node.right]
+  const ids = operands.map((operand) => toIndex(values.get(operand)))
+  const readsField = operands.some((operand) => operand.type === 'MemberExpression' && !operand.computed)
+  return readsField && ids.includes(member) && ids.every(Number.isInteger)
+}
+
+/** Whether a condition compares one of a message's `kinds` with something, and if so, whether the two are the same. */
+export function kindTestOf(node: AnyNode, values: Values, kinds: readonly string[]): KindTest {
+  if (node.type === 'LogicalExpression') {
+    const [left, right] = [node.left, node.right].map((operand) => kindTestOf(operand, values, kinds))
+    return left && right ? right : null
+  }
+  if (node.type !== 'BinaryExpression' || !/^[=!]==?$/.test(node.operator)) return null
+  const operands = [values.get(node.left), values.get(node.right)].filter(isPrimitive).map(String)
+  if (!operands.some((operand) => kinds.includes(operand))) return null
+  return operands[0] === operands[1] ? 'same' : 'other'
+}
+
+export type KindTest = 'same' | 'other' | null
+
 export interface Comparison {
   /** NaN for a side that is no number. */
   readonly left: number
   readonly right: number
+  /** Whether it uses `<`, `<=`, `>` or `>=`. */
+  readonly isOrder: boolean
   /** Whether it asks for the order of two equal numbers. */
   readonly isTie: boolean
 }
@@ -85,10 +110,12 @@ export function comparisonOf(node: AnyNode, values: Values): Comparison | null {
   if (node.type !== 'BinaryExpression' || !/^([<>]=?|[=!]==?)$/.test(node.operator)) return null
   const [left, right] = [values.get(node.left), values.get(node.right)]
   if (typeof left !== 'number' && typeof right !== 'number') return null
+  const isOrder = /^[<>]/.test(node.operator)
   return {
     left: typeof left === 'number' ? left : Number.NaN,
     right: typeof right === 'number' ? right : Number.NaN,
-    isTie: left === right && /^[<>]/.test(node.operator),
+    isOrder,
+    isTie: left === right && isOrder,
   }
 }
 

@@ -1,10 +1,11 @@
 /**
  * Finds the line of a call that is to blame for a wrong entry. Each function tests its answer by running the call again
- * with one thing changed, and returns null if no line passes: the fault is then something missing.
+ * with one thing changed, and returns null if no line passes. Marking no line is better than marking a correct one.
  */
 import { LIVE, SUSPECT } from '../../core/members/belief.ts'
 import { replayCall } from '../replay-call.ts'
-import { explainEntry, isAboutValues, isListed } from './explain-entry.ts'
+import { hasRecord, isCopy, isUnknownKind } from './bystanders.ts'
+import { type EntryExplanation, explainEntry, isAboutValues, isListed } from './explain-entry.ts'
 import { numbersFor, tablesIn, tablesOf } from './member-tables.ts'
 import { type CallToExplain, type Condition, copyCall, prepareTrials, type Trial } from './trials.ts'
 import { prepareValueTrials, type ValueTrial } from './value-trials.ts'
@@ -25,15 +26,32 @@ const MAX_CANDIDATES = 500
 
 /** The line that changed the entry, or the condition that let it. */
 export const findChange: LineFinder = (target, member) => {
-  const { deciding = [], writeStep = null } = explainEntry(target, member) ?? {}
-  if (deciding[0]) return lineOfCondition(target, deciding[0])
-  return writeStep === null ? null : lineOfStep(target, writeStep)
+  const explanation = explainEntry(target, member)
+  const actual = prepareTrials(target, member)?.([])
+  if (!explanation || !actual) return null
+  const { deciding, writeStep } = explanation
+  const [cause] = causesOf(target, explanation)
+  if (cause) return lineOfCondition(target, cause)
+  if (writeStep === null || deciding.some(({ kindTest }) => kindTest === null)) return null
+  return hasRecord(actual, member, target.env.nodes) ? null : lineOfStep(target, writeStep)
 }
 
-/** The condition that refused a message's value for the member. */
-export const findRefusal: LineFinder = (target, member) => {
+/** The line that dropped a member. In a round, anything but a timeout may only carry out an earlier decision. */
+export const findDrop: LineFinder = (target, member) =>
+  target.call.does === 'message' ? findChange(target, member) : findTimeout(target, member)
+
+/** The condition that refused a message's `values` for the member. */
+export function findRefusal(
+  target: CallToExplain,
+  member: number,
+  values: readonly number[],
+): DecidingLine | null {
   const [condition] = refusalsOf(target, member)
-  return condition ? lineOfCondition(target, condition) : null
+  if (!condition) return null
+  // If the node holds them all, it can only have refused something else that it ranks, such as a status.
+  const held = numbersFor(prepareValueTrials(target, member)?.().after ?? [], member)
+  const holdsAll = values.every((value) => held.includes(value))
+  return holdsAll && !condition.comparison?.isOrder ? null : lineOfCondition(target, condition)
 }
 
 /** The condition that refused a message's sender. Asking for a kind of message that did not come is no refusal. */
@@ -46,7 +64,20 @@ function refusalsOf(target: CallToExplain, member: number): readonly Condition[]
   const explanation = explainEntry(target, member)
   if (!explanation?.outcome.startsWith('not-')) return []
   // It is right to refuse a value that the node already has.
-  return explanation.deciding.some(({ comparison }) => comparison?.isTie) ? [] : explanation.deciding
+  return explanation.deciding.some(({ comparison }) => comparison?.isTie) ? [] : causesOf(target, explanation)
+}
+
+/** Returns the conditions that decided an entry, unless they only test the message's kind or copy a record. */
+function causesOf(
+  target: CallToExplain,
+  { member, deciding, conditions }: EntryExplanation,
+): readonly Condition[] {
+  const [first] = deciding
+  const runTrial = prepareTrials(target, member)
+  if (!first || !runTrial) return []
+  if (first.kindTest !== null) return isUnknownKind(target, conditions) ? deciding : []
+  const reversed = runTrial([conditions.indexOf(first)])
+  return isCopy(runTrial([]), reversed, member, target.env.nodes) ? [] : deciding
 }
 
 export const findTimeout: LineFinder = (target, member) => {
@@ -64,15 +95,18 @@ export function timeoutMargin(target: CallToExplain, member: number): number | n
 function timeoutOf(target: CallToExplain, member: number): Condition | undefined {
   const runTrial = prepareTrials(target, member)
   if (runTrial === null) return undefined
-  const { conditions, after: actual } = runTrial([])
-  return conditions
+  const actual = runTrial([])
+  return actual.conditions
     .slice(0, MAX_CANDIDATES)
     .findLast(({ comparison, comparesIdentity, role, result }, index) => {
       const continuesLoop = role === 'loop' && result === 'true'
       if (comparison === null || comparesIdentity || continuesLoop) return false
-      const { after, globals } = runTrial([index])
-      const isSuspected = (actual.belief ?? LIVE) === LIVE && after.belief === SUSPECT
-      return globals !== null && (isListed(after) !== isListed(actual) || isSuspected)
+      const reversed = runTrial([index])
+      const { after, globals } = reversed
+      const isSuspected = (actual.after.belief ?? LIVE) === LIVE && after.belief === SUSPECT
+      if (globals === null || (isListed(after) === isListed(actual.after) && !isSuspected)) return false
+      // A copy may compare an age, but `record.status === ALIVE` is no timeout.
+      return comparison.isOrder || !isCopy(actual, reversed, member, target.env.nodes)
     })
 }
 

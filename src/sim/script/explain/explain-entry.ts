@@ -3,11 +3,9 @@
  * again, changes what happens to the entry. That holds however the script is written.
  */
 import { LIVE, SUSPECT } from '../../core/members/belief.ts'
-import { entryFor } from '../../core/records/round-details.ts'
 import type { CallId } from '../../core/user-code/call-id.ts'
-import { snapshotValue } from '../line-recorder.ts'
 import type { ReplayedCall } from '../replay-call.ts'
-import { isRecordValue, type Value } from '../value.ts'
+import { numbersFor, tablesOf } from './member-tables.ts'
 import {
   type CallToExplain,
   type Condition,
@@ -97,8 +95,9 @@ export function explainEntry(target: CallToExplain, member: number): EntryExplan
   const untouched: EntryExplanation = { ...facts, outcome: 'untouched', writeStep: null, deciding: [] }
   if (!isMessage) return untouched
   // A script may keep a table of its own, and fill `memberList` from it once a round.
-  const initial = target.copyState()?.globals
-  const changesTable: Effect = ({ globals }) => haveOtherCells(initial, globals, member)
+  const initial = numbersOf(target.copyState()?.globals, target.env.nodes)
+  const changesTable: Effect = ({ globals }) =>
+    globals !== null && changesRecord(initial, numbersOf(globals, target.env.nodes), member)
   return (
     refusal('not-dropped', find(changesStatus)) ??
     refusal('not-changed', changesTable(actual) ? [] : find(changesTable)) ??
@@ -118,7 +117,10 @@ export function isAboutValues({ role, comparesIdentity }: Condition): boolean {
 /** Reverses each condition. Where that leads to further conditions, it reverses each of those too. */
 function runTrials(actual: Trial, runTrial: (reversed: readonly number[]) => Trial, depth: number): Trial[] {
   const trials: Trial[] = []
-  const queue = actual.conditions.map((_, index) => ({ parent: actual, index }))
+  // Reversing a search for another member's record would only mix the two members up.
+  const queue = actual.conditions.flatMap(({ seeksOther }, index) =>
+    seeksOther ? [] : { parent: actual, index },
+  )
   let steps = 0
   for (const { parent, index } of queue) {
     if (trials.length >= MAX_TRIALS || steps >= MAX_TOTAL_STEPS) break
@@ -147,16 +149,16 @@ function closest(conditions: readonly Condition[]): Condition[] {
   return source && isAboutValues(source) ? [source, last] : [last]
 }
 
-type Globals = readonly Value[] | null | undefined
+/** Returns the numbers that a script's variables hold for each member. */
+function numbersOf(globals: Trial['globals'] | undefined, nodes: number): number[][] {
+  const tables = tablesOf(globals, nodes)
+  return Array.from({ length: nodes }, (_, id) => numbersFor(tables, id))
+}
 
-/** Whether any variable, or any field of one, holds something else for the member. */
-function haveOtherCells(one: Globals, other: Globals, member: number): boolean {
-  if (!one || !other) return false
-  const cellsOf = (globals: readonly Value[]): Value[] =>
-    globals
-      .flatMap((value) => (isRecordValue(value) ? [value, ...Object.values(value)] : [value]))
-      .map((value) => entryFor(value, member) as Value)
-      .filter((cell) => cell !== undefined)
-  const snapshot = snapshotValue(undefined, cellsOf(one))
-  return snapshotValue(snapshot, cellsOf(other)) !== snapshot
+function changesRecord(before: number[][], after: number[][], member: number): boolean {
+  // A reversal that adds a second record for someone makes the whole table read differently.
+  const isIntact = before.every(
+    ({ length }, id) => id === member || length === 0 || length === after[id]?.length,
+  )
+  return isIntact && String(before[member]) !== String(after[member])
 }

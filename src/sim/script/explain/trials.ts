@@ -10,16 +10,19 @@ import { type Invocation, tryCall } from '../replay-call.ts'
 import { SPECIAL_GLOBALS } from '../script-api.ts'
 import { lineAndColumn } from '../script-error.ts'
 import { type BaseProtocol, type ScriptState, scriptProtocol } from '../script-protocol.ts'
-import { copyValue, isPrimitive, type Value } from '../value.ts'
+import { copyValue, isPrimitive, isRecordValue, type Value } from '../value.ts'
 import {
   type Comparison,
   comparesIdentity,
   comparisonOf,
   decidingPart,
   findTests,
+  type KindTest,
+  kindTestOf,
   opposite,
   type Role,
   roleOfValue,
+  seeksOther,
   withValues,
   writePrimitive,
 } from './conditions.ts'
@@ -44,6 +47,8 @@ export interface Condition {
   /** Whether it only passes on the truth value of a variable or a call. */
   readonly isIndirect: boolean
   readonly comparesIdentity: boolean
+  readonly seeksOther: boolean
+  readonly kindTest: KindTest
   readonly comparison: Comparison | null
 }
 
@@ -60,6 +65,8 @@ export interface Trial {
   readonly writtenAt: number | null
   /** The variables at the end; null if the call crashed. */
   readonly globals: readonly Value[] | null
+  /** Those variables without `memberList` and `beliefs`. */
+  readonly records: readonly Value[]
   /** Described only if nothing was reversed. */
   readonly conditions: readonly Condition[]
 }
@@ -72,6 +79,8 @@ export interface CallToExplain {
   /** Returns a new copy of the state before the call. */
   readonly copyState: () => ScriptState | null
 }
+
+const ENTRY_VARIABLES = new Set<string | undefined>([SPECIAL_GLOBALS.stamps, SPECIAL_GLOBALS.beliefs])
 
 const NO_ENTRY: Entry = { stamp: null, belief: null }
 
@@ -87,6 +96,18 @@ export function copyCall(call: Invocation): Invocation {
   if (call.does !== 'message') return call
   const body = copyValue(call.message.body as Value, { start: 0, end: 0 }, () => undefined)
   return { ...call, message: { ...call.message, body } }
+}
+
+/** A script may put a message's kind into a field of the body, as in `{ type: 'join' }`. */
+function kindsOf(call: Invocation, base: BaseProtocol): string[] {
+  if (call.does !== 'message') return []
+  const { kind, undeclaredKind } = call.message
+  const body = call.message.body as Value
+  const fields = isRecordValue(body) || Array.isArray(body) ? Object.entries(body) : []
+  const inBody = fields
+    .filter(([name, value]) => typeof value === 'string' || /(type|kind)$/i.test(name))
+    .map(([, value]) => value)
+  return [undeclaredKind ?? base.messageKinds[kind]?.name, ...inBody].filter(isPrimitive).map(String)
 }
 
 function startTrial(reversed: readonly number[]) {
@@ -108,6 +129,7 @@ export function prepareTrials(
   member: number,
 ): ((reversed: readonly number[]) => Trial) | null {
   const values = new Map<AnyNode, Value>()
+  const kinds = kindsOf(call, base)
   let tests: ReadonlyMap<AnyNode, Role> | undefined
   let trial = startTrial([])
   let machine: Machine | null = null
@@ -140,6 +162,8 @@ export function prepareTrials(
       role,
       isIndirect: isReference && typeof value === 'boolean',
       comparesIdentity: comparesIdentity(part, values, env.nodes),
+      seeksOther: seeksOther(part, values, member),
+      kindTest: kindTestOf(part, values, kinds),
       comparison: comparisonOf(part, values),
     }
   }
@@ -171,6 +195,8 @@ export function prepareTrials(
     trial = startTrial(reversed)
     const diagnostic = tryCall(protocol, copyCall(call), copyState(), env)
     observe()
-    return { ...trial, globals: diagnostic ? null : (machine?.globals ?? null) }
+    const globals = diagnostic ? null : (machine?.globals ?? null)
+    const records = (globals ?? []).filter((_, slot) => !ENTRY_VARIABLES.has(names[slot]))
+    return { ...trial, globals, records }
   }
 }
