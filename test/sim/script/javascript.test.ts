@@ -343,7 +343,7 @@ test('printing a large object counts towards the step limit', () => {
 })
 
 test('the manual lists every method and standard function', () => {
-  const manual = readFileSync('docs/code.md', 'utf8')
+  const manual = readFileSync('docs/language.md', 'utf8')
   for (const name of [...METHOD_NAMES, ...Object.keys(STANDARD_FUNCTIONS)])
     expect(manual).toMatch(new RegExp(`\`${name.split(/[. ]/).at(-1)}[\`(]`))
 })
