@@ -9,7 +9,7 @@ import { type Box, between, type Point, type Size } from '../../../ui/draw/geome
 import { type Pen, textWidth } from '../../../ui/draw/pen.ts'
 import { eased } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
-import { type Fate, messageCard } from './card.ts'
+import { type Fate, messageCard } from './message-card.ts'
 import { drawCard, drawTable, excerpt, fittingLines, lineY, type TableInput, tableFormat } from './table.ts'
 
 /** The message's card (`copy`) and the receiver's list, laid out together as one block. */
