@@ -1,13 +1,13 @@
 /** Joins a real memberlist cluster: fetches its member list, opens the sockets and starts a node. */
 import { lookup } from 'node:dns/promises'
 import { hostname } from 'node:os'
+import { crc32 } from 'node:zlib'
 import type { Params } from '../sim/core/parameters/parameter.ts'
 import { readScenario, type Scenario } from '../sim/core/scenario.ts'
 import { LOCAL_REGISTRY } from '../sim/engine/registry.ts'
 import { swimDeclaration } from '../sim/protocols/swim.ts'
 import { type Address, canonicalIp, formatHostPort } from './address.ts'
 import { epochMs } from './clock.ts'
-import { crc32 } from './codec/datagram.ts'
 import { type Envelope, NO_ENVELOPE } from './codec/envelope.ts'
 import type { Profile } from './codec/part.ts'
 import { type Member, writePushPull } from './codec/stream.ts'
@@ -102,7 +102,7 @@ export function realNodeScenario(profile: JoinOptions['profile'], name: string):
     {
       protocol: swimDeclaration.name,
       nodes: INDEXES,
-      seed: crc32(new TextEncoder().encode(`${name} ${epochMs()}`)),
+      seed: crc32(`${name} ${epochMs()}`),
       params: { ...preset, ...FINE_TIME_BASE },
     },
     LOCAL_REGISTRY,

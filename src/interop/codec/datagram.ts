@@ -1,4 +1,5 @@
 /** Encodes and decodes memberlist datagrams: single or compound, optionally compressed and checksummed. */
+import { crc32 } from 'node:zlib'
 import { decompress } from './lzw.ts'
 import { readFields, readUintAt } from './msgpack.ts'
 import { CHECKED, COMPOUND, COMPRESSED, concatBytes, type Part, readPart } from './part.ts'
@@ -106,26 +107,11 @@ function compound(parts: readonly Uint8Array[]): Uint8Array {
   return concatBytes([Uint8Array.of(COMPOUND, parts.length, ...lengths), ...parts])
 }
 
+/** Prefixes the CRC-32 (IEEE 802.3), as memberlist does from protocol version 5 on. */
 function withChecksum(bytes: Uint8Array): Uint8Array {
   const sum = crc32(bytes)
   return concatBytes([
     Uint8Array.of(CHECKED, sum >>> 24, (sum >>> 16) & 0xff, (sum >>> 8) & 0xff, sum & 0xff),
     bytes,
   ])
-}
-
-/** The CRC-32 polynomial, bit-reversed. */
-const POLYNOMIAL = 0xedb88320
-
-const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
-  let rest = byte
-  for (let bit = 0; bit < 8; bit++) rest = rest & 1 ? (rest >>> 1) ^ POLYNOMIAL : rest >>> 1
-  return rest
-})
-
-/** Returns the CRC-32 (IEEE 802.3) that memberlist prefixes to datagrams from protocol version 5 on. */
-export function crc32(bytes: Uint8Array): number {
-  let rest = 0xffffffff
-  for (const byte of bytes) rest = (rest >>> 8) ^ (TABLE[(rest ^ byte) & 0xff] as number)
-  return (rest ^ 0xffffffff) >>> 0
 }

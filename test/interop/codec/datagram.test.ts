@@ -1,7 +1,7 @@
 import { encode } from '@msgpack/msgpack'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { crc32, readDatagram, writeDatagrams } from '../../../src/interop/codec/datagram.ts'
+import { readDatagram, writeDatagrams } from '../../../src/interop/codec/datagram.ts'
 import { type Part, writePart } from '../../../src/interop/codec/part.ts'
 import { createRng } from '../../../src/sim/core/math/rng.ts'
 import { CASES, share, TIMEOUT_MS } from '../../support/cases.ts'
@@ -102,7 +102,8 @@ describe('encoded parts', () => {
   })
 
   test('use Ethernet’s CRC-32', () => {
-    expect(crc32(new TextEncoder().encode('123456789'))).toBe(0xcbf43926)
+    const [checked] = writeDatagrams([new TextEncoder().encode('123456789')], true)
+    expect(checked?.slice(1, 5)).toEqual(Uint8Array.of(0xcb, 0xf4, 0x39, 0x26))
     const [bytes = new Uint8Array()] = writeDatagrams([writePart({ kind: 'ack', seq: 7 })], true)
     for (let bit = 8; bit < 8 * bytes.length; bit++) {
       const turned = Uint8Array.from(bytes)
