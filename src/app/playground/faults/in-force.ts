@@ -75,8 +75,8 @@ function lastingFaults(run: Run, t: Messages): FaultInForce[] {
     if (!ofNetwork.includes(one)) return null
     const healAll = () => run.inject({ kind: 'heal' })
     if (ofNetwork.length === 1) return { remedy: words.heal, end: healAll }
-    // A swizzle spreads its cuts over its duration, so shortening it would change the past.
-    if (fault.kind === 'swizzle') return { remedy: words.healAll, end: healAll }
+    // A fault that unfolds may spread its effect over its duration, so shortening it could change the past.
+    if (fault.unfolds) return { remedy: words.healAll, end: healAll }
     return { remedy: words.heal, end: () => endNow(run, action) }
   }
   const hasLossSlider = hasSettings(run.viewState.get())

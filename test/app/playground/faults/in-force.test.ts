@@ -69,3 +69,16 @@ test.each(['header', 'settings'])(
     expect(faultsInForce(run, en)).toEqual([])
   },
 )
+
+test('a fault that unfolds is healed together with the others, which leaves the past as it was', async () => {
+  const swizzle = { at: 20, kind: 'swizzle', percent: 100, forTicks: 200 }
+  const run = openLocalRun(scenarioOf({ nodes: 6, actions: [swizzle, { at: 20, kind: 'loss' }] }))
+  await drawAt(run, 60)
+  const past = [3, 4, 5].map((round) => run.trace.wordsOf(round).slice())
+  const listed = faultsInForce(run, en)
+  expect(listed.map(({ remedy }) => remedy)).toEqual([en.acting.inForce.healAll, 'Heal'])
+  await listed[0]?.end()
+  await drawAt(run, 70)
+  expect(faultsInForce(run, en)).toEqual([])
+  expect([3, 4, 5].map((round) => run.trace.wordsOf(round))).toEqual(past)
+})
