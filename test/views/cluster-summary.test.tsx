@@ -11,4 +11,5 @@ test('with the central monitor killed, the status does not claim that anyone is 
   await drawAt(run, 400)
   const texts = textsOf(<ClusterSummary run={run} />, en, />([^<]+)</g)
   expect(texts).toContain('Undetected failure')
+  expect(texts.join(' ')).not.toMatch(/\bdetect(ing|ed)\b/i)
 })
