@@ -62,7 +62,7 @@ export const PROCESS_FAULTS: readonly Fault[] = [
     category: 'slowdown',
     node: ({ node }) => node,
     every: ({ every }) => every,
-    ends: ({ node }, earlier, of) => of.kind === 'slow' && earlier.node === node,
+    ends: ({ node }, earlier, of) => of.category === 'slowdown' && earlier.node === node,
   }),
   // Graceful leave: the process sends its protocol's leave messages, if any, and exits.
   fault({
