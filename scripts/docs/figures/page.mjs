@@ -40,9 +40,13 @@ const section = (table, answer) => {
 
 const head = `# Figures
 
-This page compares the simulator's results with published figures and real clusters. \`lab\` stands for \`npm run -s lab --\`, and
-each command gives the same figures on every machine. \`npm run figures\` measures them all again in a few minutes, and
-\`npm run figures -- --check\` verifies only the quick ones.`
+Use this page to judge how far you can trust the simulator. It compares simulated results with published figures and real clusters.
+
+To reproduce a figure, run its command in a clone of the repository. You get the same result on every machine. In the first table, \`lab\` is
+short for \`npm run -s lab --\`. To measure many figures at once:
+
+    npm run figures              # measures them all in a few minutes, and rewrites this page
+    npm run figures -- --check   # checks only the figures that are quick to measure`
 
 /**
  * @param {readonly Table[]} tables

@@ -60,8 +60,8 @@ const demers = (table, flags, k, published) => ({
 /** @type {Table} */
 const published = {
   title: 'Published figures and real clusters',
-  about:
-    'Each simulated figure is the mean of the trials in its command; the van Renesse row is computed. In the Demers rows, s is the residue and m the messages per node.',
+  about: `Each simulated figure is the mean of the trials that its command runs, except in the van Renesse row, which is computed. A period is one
+round of the protocol. In the Demers rows, s is the share of nodes that never hear the rumour, and m is the number of messages per node.`,
   columns: ['figure', 'published', 'simulated'],
   asksBeside: true,
   rows: [
@@ -128,10 +128,15 @@ const MEMBERLIST = 'dialect=memberlist'
 /** @type {Table} */
 const deaths = {
   title: 'Detection time and cost',
-  about: `Each cluster has 32 nodes, one of which is killed at a random moment. Times are the periods since that kill, as means of 100 trials.
-Messages and bytes are per node and period, in a cluster without failures. False suspicions and false deaths are per node and hour,
-when one message in twenty is lost. Each one counts once, however many nodes believe it. The first column has the name that the cluster
-has in these two plans:
+  about: `This table compares the protocols in a cluster of 32 nodes. It combines three measurements:
+
+- **Detection time.** One node is killed at a random moment. The columns from "first suspicion" to "all dead" count the periods since then,
+  as means of 100 trials.
+- **Traffic.** Messages and bytes are counted per node and period, in a cluster without failures.
+- **False positives.** One message in twenty is lost. False suspicions and false deaths are counted per node and hour. Each counts once,
+  however many nodes believe it.
+
+The first column gives each cluster's name in the two plans that measure it:
 
     npm run -s lab -- ${sweep('deaths')}
     npm run -s lab -- ${sweep('alarms')}`,
@@ -164,10 +169,16 @@ has in these two plans:
     noticed(250, 'ring'),
     noticed(250, 'central'),
   ],
-  after: `T_fail is 20 periods in the first two rows, and 4 in the last three. \`phi carrier=direct\` is Pekko's form. A dash means that
-the protocol never declares a member dead. \`redis\` uses TCP, which loses nothing. memberlist's TCP fallback ping and push-pull are off.
-A failure of the central monitor is never detected, and is excluded. Four rows switch off parts of Lifeguard, which helps more with
-slow members than with message loss: see \`test/sim/protocols/swim/cluster.test.ts\`.`,
+  after: `When you compare rows, keep in mind:
+
+- A dash means that the protocol never declares a member dead.
+- The timeout, T_fail, is 20 periods in the first two rows, and 4 in the last three.
+- \`phi carrier=direct\` is the detector that Pekko uses.
+- \`redis\` uses TCP, so it loses no messages.
+- \`central\` leaves out failures of the monitor itself, which are never detected.
+- In the memberlist rows, the TCP fallback ping and push-pull are off.
+- The four rows with \`=false\` switch off parts of Lifeguard. Lifeguard helps more with slow members than with message loss:
+  see \`test/sim/protocols/swim/cluster.test.ts\`.`,
 }
 
 const LOSSES = [0, 10, 20, 30]
@@ -183,8 +194,8 @@ const stale = (tFail) => ({
 /** @type {Table} */
 const staleness = {
   title: 'False positives under message loss',
-  about: `The share of (observer, member) pairs that are stale at the start of a round. An independent simulation in \`test/experiments/false-positives.test.ts\` agrees
-within 5 %.
+  about: `No node fails in this experiment, so every stale entry in a member list is a false positive. The table shows the share of entries that are
+stale at the start of a round. An independent simulation in \`test/experiments/false-positives.test.ts\` agrees within 5 %.
 
     npm run -s lab -- ${sweep('staleness')}`,
   columns: ['nodes, T_fail', ...LOSSES.map((loss) => `${loss} % lost`)],
@@ -204,8 +215,10 @@ const pinged = (says, tcpPing) => ({
 /** @type {Table} */
 const secondWay = {
   title: 'The TCP fallback ping',
-  about: `False suspicions per node and hour in a memberlist cluster of 8, by UDP loss rate. In a real cluster of 8 at 30 % loss,
-TCP saved 183 probes in 100 periods, and none failed. Without TCP, 111 failed.
+  about: `When a UDP ping gets no answer, memberlist tries again over TCP. In a real cluster of 8 at 30 % loss, TCP saved 183 probes in 100 periods,
+and no probe failed. Without TCP, 111 probes failed.
+
+The table shows false suspicions per node and hour in a simulated cluster of 8, at each rate of UDP loss.
 
     npm run -s lab -- ${sweep('pings')}`,
   columns: ['pings', ...DATAGRAMS_LOST.map((loss) => `${loss} % lost`)],
@@ -240,8 +253,10 @@ const grown = (nodes) => ({
 /** @type {Table} */
 const growth = {
   title: 'Dissemination and cluster size',
-  about: `The rounds, total messages and total bytes until all nodes know one new timestamp, when each node pushes its list to one peer per
-round. Expected values are computed. Simulated values are means of 16 trials, which differ by a round or two.
+  about: `Each node pushes its list to one peer per round. The table shows how many rounds it takes until all nodes know one new timestamp, and how
+many messages and bytes the whole cluster sends in that time.
+
+The expected values are computed by \`theory\`. The simulated values are means of 16 trials. Single trials differ by a round or two.
 
     npm run -s lab -- ${sweep('growth')}
     npm run -s lab -- theory --nodes N`,
@@ -283,9 +298,11 @@ const sampled = (cluster, policy, reference) => ({
 /** @type {Table} */
 const sampling = {
   title: 'Peer sampling',
-  about: `Each trial starts from a ring lattice, and measures the overlay after 100 rounds of push-pull. It then kills a random half of the nodes,
-and counts the survivors' links to dead nodes 10 rounds later. The figures are means of 10 trials. The reference values are not published
-results. They come from a separate simulation of the same rules, in which an exchange takes no time.
+  about: `In peer sampling, each node knows only a few others, and these links form a graph called the overlay. Each trial starts from a ring lattice,
+and measures the overlay after 100 rounds of push-pull. It then kills a random half of the nodes. After 10 more rounds, it counts the
+survivors' links to dead nodes. The figures are means of 10 trials.
+
+The reference values are not published results. They come from a separate simulation of the same rules, in which an exchange takes no time.
 
     npm run -s lab -- ${sweep('overlay')}`,
   columns: [
@@ -321,10 +338,13 @@ const halved = (nodes, real) => ({
 /** @type {Table} */
 const split = {
   title: 'A split memberlist cluster',
-  about: `The table gives how many members a node still lists, including itself, after the cluster has been split into halves for 12 periods.
-The nodes start at different points of a period, and the time of the split varies within a period too. Each figure is a mean ± one standard
-error, of 48 real runs or of 400 simulated ones. The simulated runs use the preset \`lan\` with \`stagger\`. They are split at least 30 s after
-the start, because a younger cluster keeps more members. \`npm run figures\` simulates them with \`scripts/docs/figures/split.ts\`.`,
+  about: `A cluster is split into halves for 12 periods. The table shows how many members a node still lists after that time, including itself.
+Each figure is a mean ± one standard error, from 48 real runs or 400 simulated runs.
+
+The nodes start at different points within a period, and the moment of the split varies too. The simulated runs use the preset \`lan\` with
+\`stagger\`. They run for at least 30 s before the split, because a younger cluster keeps more members.
+
+To repeat the simulation, run \`npm run figures\`. Its code is in \`scripts/docs/figures/split.ts\`.`,
   columns: ['nodes', 'memberlist 0.2.2', 'simulated'],
   rows: [halved(10, '5.97 ± 0.10'), halved(12, '6.98 ± 0.09')],
 }
