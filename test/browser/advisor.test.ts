@@ -76,6 +76,7 @@ test('a pasted Consul block leads to a copied recommendation and a comparison', 
   await expect(page.getByText('36 runs, done.')).toBeVisible({ timeout: 60_000 })
   const advice = page.getByRole('region', { name: 'Recommendation' })
   await expect(advice).toContainText('Set suspicion_mult = 10: flaps fall from about 5 a day to none')
+  await expect(advice).toContainText(/The runs varied probe_interval, probe_timeout,? and suspicion_mult\./)
   await advice.getByRole('button', { name: 'Copy' }).click()
   await expect(advice.getByRole('button', { name: 'Copied' })).toBeVisible()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(

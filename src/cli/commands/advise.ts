@@ -210,5 +210,6 @@ function reportOf(
     current: resultOf(advice.current),
     recommended: resultOf(advice.recommended),
     candidates: advice.results.slice(1).map(resultOf),
+    varied: advice.varied.map(({ key }) => key),
   }
 }

@@ -11,7 +11,7 @@ import {
   type TimeoutQuestion,
   timeoutQuestionOf,
 } from './plan.ts'
-import { changedSettings, defaultSettings, type Settings } from './systems.ts'
+import { changedSettings, defaultSettings, type Setting, type Settings } from './systems.ts'
 
 /** A mean and its 90 % confidence interval, which one run may not give. */
 export interface Estimate {
@@ -61,6 +61,8 @@ export interface Advice {
   readonly recommended: CandidateResult
   /** Every candidate that has a run. */
   readonly results: readonly CandidateResult[]
+  /** The settings that have had a run with another value than the current one. */
+  readonly varied: readonly Setting[]
   /** The runs per setting to offer next; null at the limit. */
   readonly moreTrials: number | null
 }
@@ -87,7 +89,21 @@ export function advise(plan: SweepPlan, found: readonly BlockResult[], registry:
   const alternative = best && (best === recommended || !doesTheSame(best, current)) ? best : null
   const more = Math.min(CONDITION_RANGES.trials.maximum, Math.max(2 * MIN_RUNS, 3 * plan.trials))
   const moreTrials = more > plan.trials ? more : null
-  return { question, verdict, current, alternative, recommended, results: [current, ...results], moreTrials }
+  const varied = current.system.settings.filter(({ param }) =>
+    results.some(
+      ({ system, settings }) => system === current.system && settings[param] !== current.settings[param],
+    ),
+  )
+  return {
+    question,
+    verdict,
+    current,
+    alternative,
+    recommended,
+    results: [current, ...results],
+    varied,
+    moreTrials,
+  }
 }
 
 const timeOf = ({ detectionMs }: CandidateResult): number => detectionMs?.mean ?? Number.MAX_VALUE
@@ -108,8 +124,10 @@ function decide(
   const usable = ranked
     .filter(({ missedRuns }) => missedRuns <= current.missedRuns)
     .filter(({ detectionMs }) => detectionMs !== null)
-  const best = usable[0] ?? ranked[0] ?? null
-  const better = usable.find((one) => hasFewerFalsePositives(one, current))
+  const bestOf = (some: readonly CandidateResult[]): CandidateResult | undefined =>
+    some.find((one) => !some.some((other) => resetsInVain(one, other, current.settings, defaults)))
+  const best = bestOf(usable) ?? ranked[0] ?? null
+  const better = bestOf(usable.filter((one) => hasFewerFalsePositives(one, current)))
   if (better) return { verdict: 'fewer', best: better }
   const hasFewRuns = [current, ...ranked].some(({ dailyByRun }) => dailyByRun.length < MIN_RUNS)
   const isPromising = best !== null && best.falsePositives.mean < current.falsePositives.mean
@@ -122,9 +140,22 @@ function decide(
       (name) => (settings[name] ?? 0) >= (defaults[name] ?? 0),
     )
   const quiet = usable.filter((one) => isQuietAndFaster(one, current))
-  const faster = quiet.find(isConservative)
+  const faster = bestOf(quiet.filter(isConservative))
   if (faster) return { verdict: 'faster', best: faster }
   return { verdict: 'no-false-positives', best: quiet[0] ?? best }
+}
+
+/** Whether a candidate differs from another only by resetting more of the user's settings, and gains nothing by it. */
+function resetsInVain(
+  one: CandidateResult,
+  other: CandidateResult,
+  current: Settings,
+  defaults: Settings,
+): boolean {
+  const differences = changedSettings(one.system, other.settings, one.settings)
+  const isReset = ({ param }: Setting): boolean =>
+    one.settings[param] === defaults[param] && other.settings[param] === current[param]
+  return differences.length > 0 && differences.every(isReset) && doesTheSame(one, other)
 }
 
 /** A smaller gain is not worth a change, however certain it is. */

@@ -11,6 +11,7 @@ import {
   changedSettings,
   defaultSettings,
   presetParams,
+  type Setting,
   type Settings,
   SYSTEMS,
   type System,
@@ -91,19 +92,26 @@ export function timeoutPlanOf(question: TimeoutQuestion, registry: Registry): ob
 /** Timeouts are recommended in steps of this size. */
 const STEP_MS = 500
 
+const stepOf = ({ unit }: Setting): number => (unit === 'ms' ? STEP_MS : 1)
+
+/** Rounds a timeout up to a whole step, within the setting's range. */
+function roundUp(value: number, timeout: Setting): number {
+  const step = stepOf(timeout)
+  return Math.min(timeout.maximum, Math.max(timeout.minimum, step, Math.ceil(value / step) * step))
+}
+
 function candidatesOf(question: TimeoutQuestion, current: Settings, defaults: Settings): readonly Settings[] {
   const { system, pauseMs, nodes } = question
   const timeout = system.settings.find(({ param }) => param === system.timeoutParam)
   const timeouts: Settings[] = []
   if (timeout) {
-    const { param, unit, minimum, maximum } = timeout
-    const step = unit === 'ms' ? STEP_MS : 1
+    const { param, maximum } = timeout
+    const step = stepOf(timeout)
     const now = current[param] ?? 0
     const needed = system.outlast?.(pauseMs, current, nodes) ?? 0
     const longer = needed > now ? [needed, (now + needed) / 2, 1.5 * needed] : [1.5 * now, 2 * now]
     const shorter = needed > now ? [] : [Math.floor((0.75 * now) / step) * step]
-    for (const value of [...longer, ...shorter])
-      timeouts.push({ [param]: Math.min(maximum, Math.max(minimum, step, Math.ceil(value / step) * step)) })
+    for (const value of [...longer, ...shorter]) timeouts.push({ [param]: roundUp(value, timeout) })
     // A suspicion is counted in probe intervals, so longer ones make up for what the multiplier cannot.
     if (param === 'suspicionMult' && needed > maximum) {
       const roundMs = Math.ceil((Number(current.roundMs) * needed) / maximum / STEP_MS) * STEP_MS
@@ -113,7 +121,14 @@ function candidatesOf(question: TimeoutQuestion, current: Settings, defaults: Se
   const base = probeFillsInterval(current)
     ? { ...current, probeTimeoutMs: Math.floor(Number(current.roundMs) / 2) }
     : current
-  return [{}, ...timeouts, ...(system.variants?.(base) ?? []), ...resetsOf(system, defaults)]
+  const partialResets = timeout ? partialResetsOf(question, timeout, base, defaults) : []
+  return [
+    {},
+    ...timeouts,
+    ...(system.variants?.(base) ?? []),
+    ...partialResets,
+    ...resetsOf(system, defaults),
+  ]
     .map((change) => ({ ...base, ...change }))
     .filter((settings) => isAllowed(system, settings))
 }
@@ -126,6 +141,29 @@ function resetsOf(system: System, defaults: Settings): readonly Settings[] {
   const detection = measured.filter(({ param }) => !DISSEMINATION_PARAMS.includes(param))
   const dissemination = measured.filter(({ param }) => DISSEMINATION_PARAMS.includes(param))
   return [detection, dissemination].map((settings) => settingsIn({ ...system, settings }, defaults))
+}
+
+/**
+ * Resets the detection settings other than the timeout, one at a time and all together. The timeout stays, or rises
+ * to outlast the pause: at its default it might flap, and so hide what the reset gains.
+ */
+function partialResetsOf(
+  { system, pauseMs, nodes }: TimeoutQuestion,
+  timeout: Setting,
+  current: Settings,
+  defaults: Settings,
+): readonly Settings[] {
+  const moved = changedSettings(system, defaults, current).filter(
+    (one) => one !== timeout && !one.isUnmeasured && !DISSEMINATION_PARAMS.includes(one.param),
+  )
+  const groups = moved.map((one) => [one])
+  if (moved.length > 1) groups.push(moved)
+  return groups.map((settings) => {
+    const reset = settingsIn({ ...system, settings }, defaults)
+    const needed = system.outlast?.(pauseMs, { ...current, ...reset }, nodes) ?? 0
+    if (needed <= Number(current[timeout.param])) return reset
+    return { ...reset, [timeout.param]: roundUp(needed, timeout) }
+  })
 }
 
 function isAllowed(system: System, settings: Settings): boolean {

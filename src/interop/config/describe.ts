@@ -196,6 +196,7 @@ export function describeAdvice(
   const notes = [
     ...(probeFillsInterval(current.settings) ? [timeout.notes.noIndirectProbes] : []),
     timeout.notes.conditions(productName(question.system, config), question),
+    ...describeVaried(advice, messages),
     ...(current.falsePositives.mean === 0 ? [timeout.notes.notReproduced] : []),
     ...(shown.some(({ missedRuns }) => missedRuns > 0) ? [timeout.notes.missed] : []),
     timeout.notes.intervals,
@@ -220,6 +221,14 @@ export function describeAdvice(
     configuration: blocks.map(({ text }) => text).join('\n\n'),
     placement: mayMissChart ? [...placement, timeout.inLokiChart] : placement,
   }
+}
+
+/** Says which settings the advice covers. There are none until an alternative has a run. */
+function describeVaried({ current, varied }: Advice, { timeout, format }: AdviceMessages): readonly string[] {
+  if (varied.length === 0) return []
+  const fixed = current.system.settings.filter((one) => !varied.includes(one))
+  const list = (settings: readonly Setting[]): string => format.list(settings.map(({ key }) => key))
+  return [timeout.notes.varied(list(varied), list(fixed))]
 }
 
 /** Names the lists and strings to edit, and the changes that are needed in several places. */

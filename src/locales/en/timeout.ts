@@ -178,6 +178,8 @@ export const enTimeout = ({ number, duration, plural }: Format) => ({
         { nodes, loss, latencyMs, regionMs, pauseMs, pausesPerDay }: Conditions,
       ): string =>
         `${system} with ${number(nodes)} nodes, ${number(loss)}% loss and ${duration(latencyMs)} latency${regionMs > 0 ? `, in two regions ${duration(regionMs)} apart` : ''}. ${pauseMs > 0 ? `Each node pauses for ${duration(pauseMs)}, ${pausesPerDay === 1 ? 'once' : `${number(pausesPerDay)} times`} a day.` : 'No node pauses.'}`,
+      varied: (varied: string, fixed: string): string =>
+        `The runs varied ${varied}.${fixed && ` They did not try other values of ${fixed}.`}`,
       missed: 'The detection time leaves out the runs that ended before every node had detected the failure.',
       intervals:
         'A flap is a healthy member being declared failed. It counts once for the whole cluster, while the playground counts a false positive for each node that does so. Parentheses give 90% confidence intervals, and the runs tell two settings apart only where these do not overlap. A rate too low to show in the simulated minutes can still be many a day; more runs lower that bound.',

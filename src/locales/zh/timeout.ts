@@ -131,6 +131,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     notes: {
       conditions: (system, { nodes, loss, latencyMs, regionMs, pauseMs, pausesPerDay }) =>
         `${system}，${number(nodes)} 个节点，丢包率 ${number(loss)}%，延迟 ${duration(latencyMs)}${regionMs > 0 ? `，两个区域相隔 ${duration(regionMs)}` : ''}。${pauseMs > 0 ? `每个节点每天暂停 ${number(pausesPerDay)} 次，每次 ${duration(pauseMs)}。` : '没有节点暂停。'}`,
+      varied: (varied, fixed) => `本次测量尝试了 ${varied} 的不同取值。${fixed && `未尝试调整 ${fixed}。`}`,
       missed: '检测时间不包括结束时仍有节点未检测到故障的运行。',
       intervals:
         '抖动指健康成员被判失效，整个集群只计一次；演练场则为每个这样判定的节点各计一次误报。括号内为 90% 置信区间，只有区间不重叠时才能区分两个设置。在模拟时段内未出现的误报，一天内仍可能多次出现；增加运行次数可以降低这一上界。',

@@ -18,6 +18,7 @@ import { runSweepBlock } from '../../../src/experiments/sweep/task.ts'
 import { describeAdvice } from '../../../src/interop/config/describe.ts'
 import { readConfig } from '../../../src/interop/config/read.ts'
 import { en } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { comparisonScenario, readComparison } from '../../../src/session/comparison/comparison.ts'
 import { readFragment } from '../../../src/session/share/link.ts'
 import type { Result } from '../../../src/sim/core/result.ts'
@@ -76,6 +77,66 @@ test.each([
   const all = candidatesIn(planOf({ system, settings: { ...unmeasured, [measured]: 20 } }), registry)
   for (const { settings } of all) expect(settings).toMatchObject(unmeasured)
   expect(all.at(-1).settings[measured]).toBe(defaultSettings(system, registry)[measured])
+})
+
+test.each([
+  ['akka', { pauseMs: 20_000, minSdMs: 8000 }, { pauseMs: 20_000 }],
+  ['akka', { minSdMs: 8000 }, { pauseMs: 11_000 }],
+  ['pekko', { pauseMs: 20_000, roundMs: 30_000 }, { pauseMs: 20_000 }],
+  ['pekko', { pauseMs: 20_000, threshold: 40, minSdMs: 2000 }, { pauseMs: 20_000, minSdMs: 2000 }],
+  ['pekko', { pauseMs: 20_000, threshold: 40, minSdMs: 2000 }, { pauseMs: 20_000 }],
+  ['consul', { suspicionMult: 12, roundMs: 5000 }, { suspicionMult: 12 }],
+  ['consul', { roundMs: 10_000, probeTimeoutMs: 5000 }, { suspicionMult: 10 }],
+  ['alertmanager', { roundMs: 5000, probeTimeoutMs: 1 }, { roundMs: 5000 }],
+])('%s with %j also tries the defaults with only %j', (id, settings, kept) => {
+  const system = SYSTEMS.find((one) => one.id === id)
+  const tried = candidatesIn(planOf({ system, settings }), registry).map((one) => one.settings)
+  expect(tried).toContainEqual({ ...defaultSettings(system, registry), ...kept })
+})
+
+test('the defaults have nothing to reset', () => {
+  expect(planOf({ system: SYSTEMS.find(({ id }) => id === 'akka') }).across.values.slice(1)).toEqual([
+    'Akka, pauseMs 11000',
+    'Akka, pauseMs 7000',
+    'Akka, pauseMs 16500',
+    'Akka, threshold 12',
+  ])
+})
+
+test.each([
+  [12.9, 12],
+  [11, 8],
+])('if the default threshold detects in %d s instead of 13 s, the advice has %i', (seconds, threshold) => {
+  const question = { system: SYSTEMS.find(({ id }) => id === 'akka'), settings: { threshold: 12 } }
+  const cells = candidatesIn(planOf(question), registry).map(({ settings }) =>
+    settings.pauseMs === 11_000 ? [settings.threshold === 8 ? seconds : 13, 0] : [5, 10],
+  )
+  expect(answerFor(question, 10, cells).recommended.settings).toMatchObject({ pauseMs: 11_000, threshold })
+})
+
+test('the answer names the settings that have been varied, and the others', () => {
+  const answer = answerFor({}, 10, Array(5).fill([11, 0]))
+  expect(answer.notes).toContain(
+    'The runs varied probe_interval, probe_timeout, and suspicion_mult. They did not try other values of retransmit_mult, gossip_interval, and gossip_nodes.',
+  )
+  expect(describeAdvice(answer, registry, zh).notes.join()).toMatch(
+    /尝试了 probe_interval.*未尝试调整 retransmit_mult/,
+  )
+  const redis = { system: SYSTEMS.find(({ id }) => id === 'redis') }
+  expect(answerFor(redis, 10, Array(2).fill([11, 0])).notes).toContain(
+    'The runs varied cluster-node-timeout.',
+  )
+  expect(answerFor(redis, 10, [[11, 0]]).notes.join()).not.toContain('varied')
+})
+
+slowTest('the command resets a wide deviation, and keeps the acceptable pause', async () => {
+  const stdin = 'akka.cluster.failure-detector {\nacceptable-heartbeat-pause = 20s\nmin-std-deviation = 8s\n}'
+  const { stdout } = await cli('advise - --nodes 3 --trials 10 --json', { stdin })
+  expect(JSON.parse(stdout)).toMatchObject({
+    verdict: 'faster',
+    recommended: { settings: { 'acceptable-heartbeat-pause': 20_000, 'min-std-deviation': 100 } },
+    varied: ['threshold', 'acceptable-heartbeat-pause', 'min-std-deviation'],
+  })
 })
 
 test('no candidate changes both how Consul detects and how it gossips', () => {
