@@ -1,6 +1,6 @@
 /** Expands the folders and patterns among a command's file arguments. Windows shells leave patterns to the program. */
 import { existsSync, statSync } from 'node:fs'
-import { isAbsolute, join, sep } from 'node:path'
+import { isAbsolute, join, resolve, sep } from 'node:path'
 import { globSync, isDynamicPattern } from 'tinyglobby'
 
 export interface InputPath {
@@ -29,6 +29,18 @@ export function expandPatterns(args: readonly string[]): string[] {
 
 export function isFolder(path: string): boolean {
   return path !== '-' && existsSync(path) && statSync(path).isDirectory()
+}
+
+/** Is the same for every spelling of a path. Links are not followed, since two students' files may link to one. */
+export function pathKey(path: string): string {
+  return process.platform === 'win32' ? resolve(path).toLowerCase() : resolve(path)
+}
+
+/** Keeps the first spelling of each path. */
+export function distinctPaths(paths: readonly string[]): string[] {
+  const byKey = new Map<string, string>()
+  for (const path of paths) if (!byKey.has(pathKey(path))) byKey.set(pathKey(path), path)
+  return [...byKey.values()]
 }
 
 function matchesOf(arg: string): string[] {

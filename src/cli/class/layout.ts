@@ -6,7 +6,7 @@
  *    unless it holds one student's work.
  * 3. What is named like a backup or a handout does not shape the class. Its contents decide whether it gets a row.
  */
-import { dirname, join, resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { hasScriptName } from '../../formats/script-file.ts'
 import { isOtherArchive, type Submission } from '../submission.ts'
 import {
@@ -311,7 +311,7 @@ export function countOwners(items: readonly Item[]): number {
 }
 
 export function ownerOf({ path }: Pick<TreeNode, 'path'>, identity: Identity | undefined): Owner | null {
-  return identity ? { ...identity, key: join(dirname(path), `${identity.name}_${identity.id}`) } : null
+  return identity ? { ...identity, key: resolve(dirname(path), `${identity.name}_${identity.id}`) } : null
 }
 
 /** `ada.js`, `ada.zip` and the folder `ada` are the same student's. */

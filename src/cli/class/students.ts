@@ -5,7 +5,7 @@ import { hasScriptName } from '../../formats/script-file.ts'
 import { showControls } from '../../sim/core/input/control-characters.ts'
 import type { Context } from '../context.ts'
 import { readBytes } from '../input.ts'
-import { expandPatterns } from '../paths.ts'
+import { distinctPaths, expandPatterns, pathKey } from '../paths.ts'
 import { holdsScript, type Submission, submissionOf } from '../submission.ts'
 import { withoutNeedlessExtras } from './extras.ts'
 import { filesIn, isContainer, isFolderNode, type TreeNode, treeAt } from './file-tree.ts'
@@ -63,14 +63,13 @@ export async function findStudents(
 ): Promise<Student[]> {
   const onNote: OnNote = (note) => context.stderr(`${showControls(note)}\n`)
   const onSkip: OnSkip = (path, reason) => onNote(`Skipped ${path}: ${reason}`)
-  const roots = expandPatterns(args).map(treeAt)
+  const roots = rootsOf(args, isGradebook)
   const found = withoutUnpackedCopies(itemsOfArguments(roots, onNote, isGradebook), onNote)
   const items = withoutNeedlessExtras(found, roots)
   const handIns = new Map<string, HandIn>()
   for (const [position, item] of items.entries()) {
-    const { node, author, extraOwner, unread, skipReason = '' } = item
-    const owner =
-      item.owner ?? extraOwner ?? (author && (isGradebook || cannotBeOpened(node)) ? author : null)
+    const { node, unread, skipReason = '' } = item
+    const owner = rowOwnerOf(item, isGradebook)
     if (!owner) {
       onSkip(node.path, skipReason)
       continue
@@ -92,6 +91,25 @@ export async function findStudents(
     students.push({ ...owner, isExtra, isFromDownload, submissions, unread, skippedCode })
   }
   return students
+}
+
+function rowOwnerOf({ node, owner, extraOwner, author }: Item, isGradebook: boolean): Owner | null {
+  return owner ?? extraOwner ?? (author && (isGradebook || cannotBeOpened(node)) ? author : null)
+}
+
+/** Returns the arguments' trees, without repeats and without those that are graded as part of another's folder. */
+function rootsOf(args: readonly string[], isGradebook: boolean): TreeNode[] {
+  const roots = distinctPaths(expandPatterns(args)).map(treeAt)
+  const prefixes = new Map(roots.map((root) => [root, prefixOf(root.path)]))
+  const covered = roots.filter(isFolderNode).flatMap((folder) => {
+    const prefix = prefixOf(folder.path)
+    const inside = roots.filter((root) => root !== folder && prefixes.get(root)?.startsWith(prefix))
+    if (inside.length === 0) return []
+    const items = itemsOf(folder, () => {}, true).filter((item) => rowOwnerOf(item, isGradebook))
+    const rows = items.flatMap(({ node }) => submissionsIn([node]).rows)
+    return inside.filter((root) => rows.some(({ path }) => isWithin(path, root.path)))
+  })
+  return roots.filter((root) => !covered.includes(root))
 }
 
 async function filesOf(
@@ -123,7 +141,11 @@ function fileOf(submission: FoundSubmission, { position, owner }: OrderedItem): 
 }
 
 function isWithin(path: string, place: string): boolean {
-  return join(resolve(path), sep).startsWith(join(resolve(place), sep))
+  return prefixOf(path).startsWith(prefixOf(place))
+}
+
+function prefixOf(path: string): string {
+  return join(pathKey(path), sep)
 }
 
 /** A file that the command line names always gets a row. It may be standard input or a pipe. */
@@ -180,7 +202,7 @@ function withoutUnpackedCopies(items: readonly Item[], onNote: OnNote): Item[] {
     const isCopy = ({ name, path }: TreeNode): boolean =>
       name === node.name &&
       zipAround(path) === zipAround(zip) &&
-      (dirname(path) === dirname(zip) || isWithin(path, place))
+      (pathKey(dirname(path)) === pathKey(dirname(zip)) || isWithin(path, place))
     if (!items.some((other) => isCopy(other.node))) return item
     // Unlike a download, a backup may have other scripts under the same names.
     if (owner && genericWordIn(basename(zip)) && !cannotBeOpened(node))
@@ -224,7 +246,7 @@ function doubtAbout(
 
 /** Files that differ first in a name such as `old.zip` or `draft` are versions of one person's work. */
 function mayBeSeveralPeoples(paths: readonly string[]): boolean {
-  const parts = [...new Set(paths)].map((path) => path.split(sep))
+  const parts = [...new Set(paths)].map((path) => resolve(path).split(sep))
   const fork = parts[0]?.findIndex((name, depth) => parts.some((other) => other[depth] !== name)) ?? 0
   return parts.filter((names) => !isWhollyGeneric(names[fork] ?? '')).length > 1
 }

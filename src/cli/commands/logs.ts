@@ -21,7 +21,7 @@ import { nameOf } from '../input.ts'
 import { quoteBlock, quoteReport, reportOf, textOf } from '../logs-report.ts'
 import { parseDecimal } from '../options.ts'
 import { examples } from '../output.ts'
-import { expandPaths } from '../paths.ts'
+import { distinctPaths, expandPaths } from '../paths.ts'
 import { withProgress } from '../progress-bar.ts'
 
 interface Options {
@@ -83,7 +83,7 @@ function parseOffset(text: string): number {
 }
 
 async function run(args: readonly string[], options: Options, context: Context): Promise<void> {
-  const paths = expandPaths(args).map(({ path }) => path)
+  const paths = distinctPaths(expandPaths(args).map(({ path }) => path))
   const read = await load(paths, options.dates, context)
   if (!read.ok) {
     const sentence = printable(describeRefusal(read.error, messages))

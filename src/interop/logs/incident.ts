@@ -269,7 +269,7 @@ function withLineAt(member: LoggedMember, timeMs: number): LoggedMember {
 
 /** Whether `end` is the path, its base name, or that with some of its folders. */
 export const isEndOfPath = (end: string, path: string): boolean =>
-  path === end || path.endsWith(`/${end}`) || path.endsWith(`\\${end}`)
+  `/${path}`.replaceAll('\\', '/').endsWith(`/${end}`.replaceAll('\\', '/'))
 
 /** A file's base name, with as many folders as tell it from the other names. */
 function shortPath(path: string, names: readonly string[]): string {

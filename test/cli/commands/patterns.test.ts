@@ -1,9 +1,11 @@
 /** Folders and patterns as arguments. Windows shells pass a pattern on unexpanded. */
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { join, normalize, relative } from 'node:path'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { cli } from '../../support/cli.ts'
+import { folderWith } from '../../support/folder.ts'
+import { gradeInPlace, scriptThat } from '../../support/grade.ts'
 
 let folder = ''
 const path = (name: string) => join(folder, name)
@@ -12,19 +14,91 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
-test('logs reads a folder or a pattern as it reads the files, whose order it keeps', async () => {
-  const files = ['alder', 'birch'].map((host) => {
+const fromHere = (file: string) => relative('.', file)
+
+/** Windows also ignores a path's case. */
+const spellingsOf = (file: string) => [
+  file,
+  fromHere(file),
+  ...(process.platform === 'win32' ? [file.toUpperCase()] : []),
+]
+
+function writeLogs() {
+  return ['alder', 'birch'].map((host) => {
     mkdirSync(path(host))
     const file = path(`${host}/node[1].log`)
     copyFileSync(new URL('./deployments/valkey.log', import.meta.url), file)
     return file
   })
-  const logs = (...args: string[]) => cli(['logs', ...args, '--json'])
+}
+
+/** On Windows, a pattern yields `C:/a.log` where a folder yields `C:\a.log`, so the report's paths are normalised. */
+async function logs(...args: string[]) {
+  const result = await cli(['logs', ...args, '--json'])
+  expect(result).toMatchObject({ code: 0 })
+  const report = JSON.parse(result.stdout, (_, value) =>
+    typeof value === 'string' && value.endsWith('.log') ? normalize(value) : value,
+  )
+  return { ...result, stdout: JSON.stringify(report) }
+}
+
+test('logs reads a folder or a pattern as it reads the files, whose order it keeps', async () => {
+  const files = writeLogs()
   const wanted = await logs(...files)
   expect(wanted.stdout).toMatch(/alder.*birch/)
   for (const arg of [folder, path('*'), path('*/*.log')]) expect(await logs(arg)).toEqual(wanted)
   const reversed = await cli(['logs', files[1], files[0]])
   expect(reversed.stdout).toMatch(/dead +birch.*alder/)
+})
+
+test('logs reads a file once, however often it is named', async () => {
+  const [file] = writeLogs()
+  const wanted = await logs(folder)
+  expect(wanted.stdout).toMatch(/alder.*birch/)
+  for (const again of [...spellingsOf(file), ...spellingsOf(folder), path('*'), path('*/*.log')])
+    expect(await logs(folder, again)).toEqual(wanted)
+})
+
+test('logs finds the file of an option with either separator', async () => {
+  const log =
+    '2025-03-01T10:00:00.000Z [INFO] agent.server.serf.lan: serf: EventMemberFailed: cedar 10.0.0.3\n'
+  const root = folderWith({ 'a/node.log': log, 'b/node.log': log })
+  for (const arg of [root, join(root, '*/*.log')])
+    for (const name of ['a/node.log', 'a\\node.log'])
+      expect((await logs(arg, '--writer', `${name}=alder`)).stdout).toContain('alder')
+})
+
+describe.each(['--csv', '--json'])('grade %s', (flag) => {
+  const script = scriptThat('passes 9')
+  const grade = (...args: string[]) => gradeInPlace([flag, ...args])
+
+  test.each([
+    ['ada.js', 'bob.js'],
+    ['ada/g.js', 'bob/g.js'],
+    ['Ada_1_assignsubmission_file/g.js', 'Bob_2_assignsubmission_file/g.js'],
+  ])('grades %s once, however often it is named', async (ada, bob) => {
+    const root = folderWith({ [ada]: script, [bob]: script })
+    const file = join(root, ada)
+    const wanted = await grade(root)
+    expect(wanted.stdout).toMatch(/ada.*bob/is)
+    for (const again of [...spellingsOf(file), ...spellingsOf(root), join(root, '*'), join(root, '**/*.js')])
+      expect(await grade(root, again)).toEqual(wanted)
+    expect(await grade(file, root)).toEqual(wanted)
+    expect(await grade(...spellingsOf(file))).toEqual(await grade(file))
+  })
+
+  test('still grades a named file that its folder leaves out', async () => {
+    const root = folderWith({ 'ada.js': script, 'bob.js': script, '.late/cy.js': script })
+    expect((await grade(root)).stdout).not.toContain('cy.js')
+    expect((await grade(root, join(root, '.late/cy.js'))).stdout).toContain('cy.js')
+  })
+})
+
+test('a student has one row, also if their folder is spelt in two ways', async () => {
+  const [draft, final] = ['a.js', 'b.js'].map((name) => `Ada_1_assignsubmission_file/${name}`)
+  const root = folderWith({ [draft]: scriptThat('passes 3'), [final]: scriptThat('passes 9') })
+  const { stdout } = await gradeInPlace(['--csv', join(root, draft), fromHere(join(root, final))])
+  expect(stdout.match(/^Ada,/gm)).toHaveLength(1)
 })
 
 test('merge takes the results from a folder, but not the plan or an older copy', async () => {
@@ -40,6 +114,11 @@ test('merge takes the results from a folder, but not the plan or an older copy',
   expect(wanted.code).toBe(0)
   for (const args of [[folder], [path('*.jsonl')], [older, shards[1]]])
     expect(await cli(['merge', ...args])).toEqual(wanted)
+  for (const again of [path('*.jsonl'), ...spellingsOf(shards[0])])
+    expect(await cli(['merge', folder, again])).toMatchObject({
+      code: 2,
+      stderr: expect.stringContaining('appear twice'),
+    })
 })
 
 test.each(['logs', 'merge'])('%s names a pattern or a folder that yields nothing', async (command) => {
