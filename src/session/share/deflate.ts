@@ -11,9 +11,9 @@ export function deflate(text: string): string {
 
 /**
  * Inflates as much of a binary string as is there, and ignores what follows its end. Stops soon after `maxBytes`.
- * Returns null if it is not in that format.
+ * Returns null if it is not in that format. The caller must check that the input has the returned `checksum`.
  */
-export function inflate(binary: string, maxBytes: number): { binary: string; isIntact: boolean } | null {
+export function inflate(binary: string, maxBytes: number): { binary: string; checksum: string } | null {
   let inflated = ''
   const stream = new Unzlib((bytes) => {
     inflated += strFromU8(bytes, true)
@@ -26,5 +26,5 @@ export function inflate(binary: string, maxBytes: number): { binary: string; isI
   }
   // fflate writes the checksum but never checks it, and a damaged stream can still inflate to valid JSON.
   const checksum = zlibSync(strToU8(inflated, true), { level: 0 }).subarray(-4)
-  return { binary: inflated, isIntact: binary.includes(strFromU8(checksum, true)) }
+  return { binary: inflated, checksum: strFromU8(checksum, true) }
 }

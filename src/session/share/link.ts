@@ -88,12 +88,21 @@ export function readLink(text: string, inflate?: Inflate): Result<Record<string,
     if (inflated.binary.length > maxBytes)
       return err('link-inflates-too-far', { maximum: MAXIMUM_CHARACTERS })
     const parsed = parseObject(inflated.binary)
-    return parsed.ok && !inflated.isIntact ? err('link-damaged') : parsed
+    return parsed.ok && !hasChecksum(base64, inflated.checksum) ? err('link-damaged') : parsed
   }
   // A plus is an encoded space, or a digit if the link was made by hand with ordinary base64.
   const read = decode(digits.replace(/[+/]/g, ''))
   const byHand = read.ok ? read : decode(digits)
   return byHand.ok ? byHand : read
+}
+
+/** Markdown and mail programs take a `-` or `_` at a link's end for punctuation, so the checksum may lack those. */
+function hasChecksum(digits: string, checksum: string): boolean {
+  if (fromBase64(digits).includes(checksum)) return true
+  // Only a full group of three bytes can end so. The last five digits then depend on the checksum alone.
+  const ending = toBase64Url(checksum.padStart(6)).slice(-5)
+  const at = digits.lastIndexOf(ending.replace(/[-_]+$/, ''))
+  return at >= 0 && fromBase64(digits.slice(0, at) + ending).endsWith(checksum)
 }
 
 function findLink(text: string): { kind: LinkKind; rest: string; isDeflated?: boolean } | null {

@@ -1,4 +1,4 @@
-import { deflate } from './deflate.ts'
+import { deflate, inflate } from './deflate.ts'
 import { linkKindOf, readLink, toBase64Url } from './link.ts'
 
 /** Some mail programs do not link a longer URL. */
@@ -9,6 +9,11 @@ export function shortenLink(url: string): string {
   if (url.length <= MAX_PLAIN_URL_CHARACTERS) return url
   const content = readLink(url)
   if (!content.ok) return url
-  const digits = toBase64Url(deflate(JSON.stringify(content.value)))
-  return new URL(`#${linkKindOf(url)}z=${digits}`, url).href
+  const json = JSON.stringify(content.value)
+  let digits = toBase64Url(deflate(json))
+  // Markdown and mail programs can drop such an ending. A space changes the checksum, and with it the last digit.
+  if (/[-_]$/.test(digits)) digits = toBase64Url(deflate(`${json} `))
+  const short = new URL(`#${linkKindOf(url)}z=${digits}`, url).href
+  // The longest link has no room for the space.
+  return readLink(short, inflate).ok ? short : url
 }

@@ -1,6 +1,6 @@
 import { deflateSync, inflateSync } from 'node:zlib'
 import fc from 'fast-check'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { answersName } from '../../../src/app/lessons/course/answered.ts'
 import {
   customLessonFragment,
@@ -8,8 +8,14 @@ import {
 } from '../../../src/app/lessons/custom/custom-lesson.ts'
 import { holdsScript, loadSubmission } from '../../../src/cli/submission.ts'
 import { simulate } from '../../../src/index.ts'
-import { inflate } from '../../../src/session/share/deflate.ts'
-import { readFragment, readLink, writeFragment, writeLink } from '../../../src/session/share/link.ts'
+import { deflate, inflate } from '../../../src/session/share/deflate.ts'
+import {
+  readFragment,
+  readLink,
+  toBase64Url,
+  writeFragment,
+  writeLink,
+} from '../../../src/session/share/link.ts'
 import { shortenLink } from '../../../src/session/share/short-link.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { protocolListingOf } from '../../../src/sim/script/listings/registry.ts'
@@ -101,4 +107,50 @@ test('a deflated link that was cut says so, and one that was changed never opens
     for (const typo of ['', link[at] === 'A' ? 'B' : 'A'])
       expect(errorOf(link.slice(0, at) + typo + link.slice(at + 1))).toMatch(/^link-(damaged|cut-short)$/)
   }
+})
+
+/** Finds content whose deflated digits have this ending. */
+function deflatedEndingIn(ending: string, base: object = {}) {
+  for (let n = 0; ; n++) {
+    const content = { ...base, title: `${n}${'a'.repeat(n % 997)}` }
+    const digits = toBase64Url(deflate(JSON.stringify(content)))
+    if (digits.endsWith(ending)) return { content, digits }
+  }
+}
+
+describe.each(['-', '_', '_-'])('a deflated link that ends in %s', (ending) => {
+  const { content, digits } = deflatedEndingIn(ending)
+  const rest = digits.slice(0, -ending.length)
+
+  test.each(['run', 'plan', 'ask'] as const)('is never made for #%s', (kind) => {
+    const link = shortenLink(LONG_PAGE + writeLink(kind, JSON.stringify(content)))
+    expect(link).toMatch(/[a-z\d]$/i)
+    const bytes = Buffer.from(link.split(`#${kind}z=`)[1], 'base64url')
+    expect(JSON.parse(inflateSync(bytes).toString())).toEqual(content)
+    expect(readLink(link, inflate).value).toEqual(content)
+  })
+
+  test('opens without that ending, whatever follows', () => {
+    for (const after of ['', ending, ending[0], ').', '\nThanks, Ada', '">My run</a>', '&utm_source=mail'])
+      expect(readLink(`#askz=${rest}${after}`, inflate).value).toEqual(content)
+  })
+
+  test('is refused if it has lost more, or if its checksum differs', () => {
+    expect(errorOf(`#runz=${rest.slice(0, -1)}`)).toBe('link-damaged')
+    for (let at = digits.length - 5; at < rest.length; at++) {
+      const changed = rest.slice(0, at) + (rest[at] === 'A' ? 'B' : 'A') + rest.slice(at + 1)
+      expect(errorOf(`#runz=${changed}`)).toBe('link-damaged')
+    }
+  })
+})
+
+test('a deflated link that has lost a last letter is refused', () => {
+  expect(errorOf(`#runz=${deflatedEndingIn('x').digits.slice(0, -1)}`)).toBe('link-damaged')
+})
+
+test('grade reads a link that has lost its last hyphen', () => {
+  const scenario = scenarioOf({ protocol: 'own', code: { text: submission('stories/zombie'), declares: {} } })
+  const { digits } = deflatedEndingIn('-', { scenario })
+  const text = `<a href="${PAGE}#runz=${digits.slice(0, -1)}">My run</a>-`
+  expect(loadSubmission({ path: 'ada.html', text }, false)).toEqual(scenario)
 })
