@@ -16,7 +16,7 @@ export interface VisitCommands {
   visit(request: VisitRequest): Promise<boolean>
   /**
    * Returns home, if such a visit is under way. A lesson's branches are discarded if all have one of its `scenarios`.
-   * Other visits stay, because Undo and the list of branches lead back to them.
+   * Other visits stay, because Undo and the list of branches lead back to them. Redo is kept if no run was changed.
    */
   leave(kind: Visit['kind'], scenarios?: readonly Scenario[]): Promise<void>
 }
@@ -31,11 +31,16 @@ interface VisitRequest extends Pick<Visit, 'kind' | 'name' | 'bench'> {
 interface Departure extends RunState {
   readonly view: Partial<ViewState>
   readonly roundsPerSecond: number
+  /** The runs that `visit` has opened since. */
+  readonly visited: Scenario[]
 }
+
+/** Visits of one kind can have different homes, and the list of branches leads back to any of them. */
+const departureKey = (kind: Visit['kind'], home: Visit['home']): string => `${kind} ${home}`
 
 export function createVisitCommands(parts: CommandContext): VisitCommands {
   const { loadRegistry, store, viewState, cursor, commands, wanted, reportError } = parts
-  const departures = new Map<Visit['kind'], Departure>()
+  const departures = new Map<string, Departure>()
 
   let last = store.get()
   store.watch(() => {
@@ -48,10 +53,12 @@ export function createVisitCommands(parts: CommandContext): VisitCommands {
     const state = store.get()
     const current = visitOf(state, kind)
     let home = current ? current.home : state.branch
-    if (!current || !departures.has(kind)) {
+    const key = departureKey(kind, home)
+    if (!current || !departures.has(key)) {
       // After a reload, the view may be the visit's own, with its comparison.
       const view = home === state.branch ? viewState.get() : {}
-      departures.set(kind, { ...state, view, roundsPerSecond: cursor.store.get().roundsPerSecond })
+      const { roundsPerSecond } = cursor.store.get()
+      departures.set(key, { ...state, branches: wanted.branches, view, roundsPerSecond, visited: [] })
     }
     if (scenario) {
       const read = reportError(readScenario(scenario, loadRegistry))
@@ -60,6 +67,7 @@ export function createVisitCommands(parts: CommandContext): VisitCommands {
       const opening = { tick, isUndoable: true }
       if (!isShown && !openBranches(parts, [rootBranch(0, read.value)], 0, opening).ok) return false
       if (!isShown && kind === 'failure') viewState.set({ twin: null })
+      departures.get(key)?.visited.push(read.value)
     } else if (kind !== 'lesson') home = null
     const now = store.get()
     const branches = kind === 'lesson' ? [] : [now.branch]
@@ -73,7 +81,8 @@ export function createVisitCommands(parts: CommandContext): VisitCommands {
     const { visits, branch, branches, replay } = store.get()
     const current = visitOf(store.get(), kind)
     if (!current) return
-    const departure = departures.get(kind)
+    const key = departureKey(kind, current.home)
+    const departure = departures.get(key)
     // A lesson's own logs are not worth reopening.
     if (kind === 'lesson' && replay !== departure?.replay) store.set({ replay: null })
     const home = current.home === null ? undefined : branches[current.home]
@@ -88,6 +97,11 @@ export function createVisitCommands(parts: CommandContext): VisitCommands {
       store.set({ visits: visits.filter((one) => one.kind !== kind) })
       if (departure) undoLesson(parts, departure, scenarios)
     }
+    if (departure) {
+      if (isUnchanged(parts, departure)) store.set({ undone: departure.undone })
+      // If the visit is entered and left again, these steps may have been redone already.
+      departures.set(key, { ...departure, undone: [] })
+    }
     await wanted.caughtUp()
   }
 
@@ -95,6 +109,16 @@ export function createVisitCommands(parts: CommandContext): VisitCommands {
     visit: (request) => commands.run(() => visit(request)),
     leave: (kind, scenarios) => commands.run(() => leave(kind, scenarios)),
   }
+}
+
+/** Whether the user is back on the branch that they left, and has changed neither their own runs nor a visited one. */
+function isUnchanged({ store, wanted }: CommandContext, before: Departure): boolean {
+  if (store.get().branch !== before.branch) return false
+  return wanted.branches.every(({ id, scenario }) => {
+    const own = before.branches[id]
+    const expected = own ? [own.scenario] : before.visited
+    return expected.some((one) => sameScenario(one, scenario))
+  })
 }
 
 /** Takes back what a lesson changes besides the run and its view. */

@@ -165,3 +165,73 @@ test('a visit says whether the user has moved on, and is stored once however oft
   for (let times = 0; times < 3; times++) expect(await visit(run, 'failure')).toBe(true)
   expect(run.store.get().visits).toHaveLength(2)
 })
+
+test('each finding leads back to the view of its own run', async () => {
+  const run = await playedRun()
+  const findings = []
+  for (const [nodes, view] of [
+    [5, 'matrix'],
+    [12, 'table'],
+  ] as const) {
+    await run.resize(nodes)
+    run.viewState.set({ view })
+    run.viewState.dispatch({ type: 'select', node: nodes - 1 })
+    await visit(run, 'finding')
+    findings.push({ branch: run.store.get().branch, nodes, view })
+    await run.leave('finding')
+  }
+  for (const { branch, nodes, view } of findings) {
+    await run.switchBranch(branch)
+    await run.leave('finding')
+    expect(run.store.get().scenario.nodes).toBe(nodes)
+    expect(run.viewState.get()).toMatchObject({ view, selected: nodes - 1 })
+  }
+})
+
+describe.each(KINDS)('Redo after a visit to a %s', (kind) => {
+  const leave = (run) => run.leave(kind, kind === 'lesson' ? [other(3), other(4)] : undefined)
+
+  test('is kept if the user only watched', async () => {
+    const run = await playedRun()
+    await run.rerun((base) => ({ ...base, seed: 99 }))
+    const before = placeOf(run)
+    await run.undo()
+    await run.undo()
+    for (let times = 0; times < 2; times++) {
+      await visit(run, kind)
+      await run.player.seek(60)
+      await visit(run, kind, other(4))
+      await leave(run)
+    }
+    await run.redo()
+    await run.redo()
+    expect(placeOf(run)).toEqual(before)
+  })
+
+  test.each(['the visited run', 'their own run'])('is gone if the user changed %s', async (changed) => {
+    const run = await playedRun()
+    await run.undo()
+    const home = run.store.get().branch
+    await visit(run, kind)
+    const visited = run.store.get().branch
+    if (changed === 'their own run') await run.switchBranch(home)
+    await run.act({ kind: 'kill', node: 0, at: 900 })
+    await run.switchBranch(visited)
+    await leave(run)
+    expect(run.store.get()).toMatchObject({ branch: home, undone: [] })
+  })
+})
+
+test('a step that was redone does not return when the same finding is left again', async () => {
+  const run = await playedRun()
+  await run.resize(7)
+  await run.undo()
+  await visit(run, 'finding')
+  const visited = run.store.get().branch
+  await run.leave('finding')
+  await run.redo()
+  expect(run.store.get().scenario.nodes).toBe(7)
+  await run.switchBranch(visited)
+  await run.leave('finding')
+  expect(run.store.get().undone).toEqual([])
+})
