@@ -21,6 +21,7 @@ async function openCode(page: Page): Promise<void> {
   await call(page, 'step', 8)
   await showView(page, 'code')
   await expect(listingOf(page)).toBeVisible()
+  await expect(markedIn(page), 'the last call').toBeInViewport()
 }
 
 /** Opens the first line of the next call, which is n0's round. */
@@ -64,7 +65,7 @@ test('a listing cannot be typed in, keeps no key from the page, and can be searc
   await page.keyboard.insertText('mine')
   for (const key of ['Backspace', 'Enter']) await page.keyboard.press(key)
   await page.keyboard.press(']')
-  await expect(markedIn(page), 'the key for Next step').toBeVisible()
+  await expect(markedIn(page), 'the key for Next step').toHaveText('memberList[id] = list[id]')
   await page.keyboard.press('ControlOrMeta+Home')
   await expect(firstLine).toHaveText(TIMESTAMPS.split('\n')[0])
   await page.keyboard.press('Tab')
@@ -103,6 +104,26 @@ test('a link opens at its line, and the editor marks the same one', async ({ pag
     page.getByRole('button', { name: new RegExp(`^Line ${lineOf('  onAlarm()')}:`) }),
     'the text cursor is on that line',
   ).toBeVisible()
+})
+
+test('a link between steps marks the first line of the last call, but not in the editor', async ({
+  page,
+}) => {
+  for (const [tick, sentence] of [
+    // A step ends here, so its deciding line is marked.
+    [61.5, 'n1 reads a message from n2. Line 207,'],
+    [60.25, 'n0 wakes. Line 18,'],
+    [60, 'n1 reads a message from n0. Line 84,'],
+  ] as const) {
+    const shared = { scenario: { protocol: 'swim', nodes: 4 }, tick, rules: 7, view: 'code' }
+    await page.goto('about:blank')
+    await openPage(page, `/#run=${btoa(JSON.stringify(shared))}`)
+    await expect(sentenceOf(page)).toContainText(sentence)
+    await expect(markedIn(page).first()).toBeInViewport()
+  }
+  await button(page, 'Edit the code').click()
+  await expect(page.locator('.edit-pane .run-inspector')).toHaveAttribute('aria-busy', 'false')
+  await expect(page.locator('.edit-pane .cm-marked')).toHaveCount(0)
 })
 
 test('a word in the code shows its explanation on hover and by keyboard', async ({ page }) => {

@@ -5,6 +5,7 @@ import { useRun } from '../../model/use-run.ts'
 import { useStored } from '../../model/use-stored.ts'
 import type { RunHandle } from '../../session/session.ts'
 import { draftKeyOf, readDraft } from '../../session/storage/drafts.ts'
+import { visitOf } from '../../session/visits.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useShell } from '../shell.ts'
 import { CodeEditor, type EditorCommands } from './editor/code-editor.tsx'
@@ -25,7 +26,9 @@ export function Listing({ run, text }: { readonly run: RunHandle; readonly text:
   const { protocol } = run
   const editor = useRef<EditorCommands>(null)
   const [line, setLine] = useState(1)
-  const debug = useDebugger(run, text)
+  // In a failing run, a marked line would be taken for the cause.
+  const isFailingRun = useRun(run, (state) => visitOf(state, 'failure') !== undefined)
+  const debug = useDebugger(run, text, { marksLastCall: !isFailingRun })
   const problems = useProblems(run, text, protocol)
   // A warning is for someone who can act on it.
   const crashes = useMemo(() => problems.filter(({ kind }) => kind === 'crash'), [problems])

@@ -23,11 +23,13 @@ export interface CallNavigation {
   readonly step: Step | null
   /**
    * That step's call, or else the selected node's last one. Null during playback, and if the node has been killed
-   * since.
+   * since, unless the call is a default one.
    */
   readonly call: Call | null
-  /** Whether the cursor is on that call, and not some time after it. */
+  /** Whether the cursor is on that call, and not some time after it. A default call counts as well. */
   readonly isAtCursor: boolean
+  /** Whether the call is shown only because it is the last one: no step ends here, and no line has been chosen. */
+  readonly isDefault: boolean
   /** Whether a line of that call has been chosen, by stepping or by a link. */
   readonly isChosen: boolean
   /** Moves the cursor to a step of the same node's next (1) or previous (−1) call. */
@@ -40,7 +42,7 @@ export interface CallNavigation {
 const MAX_SEARCH_ROUNDS = 50
 
 /** Returns the call at the cursor, and functions that move to another call and select its node. */
-export function useCall(handle: RunHandle): CallNavigation {
+export function useCall(handle: RunHandle, marksLastCall: boolean): CallNavigation {
   const run = useLiveOn(handle, ({ player, store }) => {
     const { playing, settledRounds, lastMove, followsFocus } = player.store.get()
     // The first two can change the next call. The others decide which step ends at the cursor.
@@ -57,7 +59,9 @@ export function useCall(handle: RunHandle): CallNavigation {
   const isAtCursor = ofStep !== null || isChosen || latest?.kind === 'down' || latest?.position === cursorTick
   const node = isAtCursor && latest ? latest.node : selected
   const isUp = useLiveValue(run, ({ frame }) => node !== null && frame.up[node] === 1)
-  const call = isAtCursor || isUp ? latest : null
+  const isDefault = marksLastCall && latest !== null && step === null && !isChosen
+  const ofNode = isAtCursor || isUp ? latest : null
+  const call = isDefault ? latest : ofNode
   // A node that is down has no next call, so any node's will do.
   const only = isUp ? node : null
 
@@ -77,11 +81,14 @@ export function useCall(handle: RunHandle): CallNavigation {
   return {
     step,
     call,
-    isAtCursor,
+    isAtCursor: isAtCursor || isDefault,
+    isDefault,
     isChosen,
     async go(direction, step) {
       if (cursorTick === null) run.player.pause()
-      const position = call?.position ?? run.player.store.get().cursorTick
+      // Other nodes may have run since a default call, so the search for the next one starts at the cursor.
+      const from = direction > 0 ? ofNode : call
+      const position = from?.position ?? run.player.store.get().cursorTick
       const found =
         direction > 0 ? await findNext(position) : callBefore(run.trace, { position }, call?.node ?? only)
       if (found) await seekTo(found, step)

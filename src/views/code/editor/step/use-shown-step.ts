@@ -40,15 +40,18 @@ export interface Debugger {
 
 const NO_MARKS: readonly LineMark[] = []
 
-/** Returns null unless `text` is the running script. */
-export function useDebugger(run: RunHandle, text: string): Debugger | null {
+/**
+ * Returns null unless `text` is the running script. With `marksLastCall`, a cursor between steps marks the first line
+ * of the last call.
+ */
+export function useDebugger(run: RunHandle, text: string, { marksLastCall = false } = {}): Debugger | null {
   const messages = useMessages()
   const isRunning = useRun(run, ({ scenario }) => scriptOf(scenario) === text)
   const selected = useViewState(run, (viewState) => viewState.selected)
   const chosen = useViewState(run, ({ step }) => step)
   const focus = useLiveValue(run, (live) => topicOf(live).member)
   const hasMemberList = useLiveValue(run, ({ protocol }) => !tableOf(protocol))
-  const calls = useCall(run)
+  const calls = useCall(run, marksLastCall)
   const replay = useCallReplay(run, isRunning ? text : null, calls.call, hasMemberList ? focus : undefined)
   // The previous call stays while the next is replayed, so that the panel keeps its height.
   const shown = calls.call && replay.shown
@@ -57,15 +60,16 @@ export function useDebugger(run: RunHandle, text: string): Debugger | null {
   const isAtCursor = calls.isAtCursor && !isLoading
 
   // Selecting a node also highlights it. Only another member makes the call a question about one entry.
-  const isAboutEntry = shown?.call.node === selected && focus !== selected
+  const isAboutEntry = !calls.isDefault && shown?.call.node === selected && focus !== selected
   const explanation = (isAboutEntry && followed?.explanation) || null
   const opening = useMemo(() => {
     if (!shown || !followed) return null
     const { diagnostic, steps } = followed
     // An error may be reported above the last line that ran, as an endless loop is.
     if (diagnostic) return steps.findLastIndex(({ line }) => line === diagnostic.line)
+    if (calls.isDefault) return 0
     return explanation ? decidingStep(explanation) : findDecidingLine(followed, shown.call, focus)
-  }, [shown, followed, explanation, focus])
+  }, [shown, followed, explanation, focus, calls.isDefault])
   const wanted = calls.isChosen && chosen ? chosen.step : opening
   // A step beyond the call's last line marks nothing.
   const at = isAtCursor && wanted !== null && followed?.steps[wanted] ? wanted : null

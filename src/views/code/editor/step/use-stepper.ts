@@ -75,7 +75,8 @@ export function useStepper(
     if (here.cursorTick === null) run.player.pause()
     const { cursorTick } = run.player.store.get()
     const from = { ...here, cursorTick }
-    const after = calls.isAtCursor ? calls.call : null
+    const isEarlier = calls.isDefault && calls.call?.position !== cursorTick
+    const after = calls.isAtCursor && !isEarlier ? calls.call : null
     const found = await find(after ?? { tick: Math.ceil(cursorTick) - 1 }, number)
     // The user may have moved on during a slow search.
     if (!isSame(from, now.current)) return
