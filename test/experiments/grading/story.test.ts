@@ -286,6 +286,7 @@ const HANDSHAKE = submission('stories/handshake')
 /** Never renews a record's timer. */
 const RECORD_TABLE = submission('stories/record-table')
 const RECORD_LIST = submission('stories/record-list')
+const PARALLEL_LISTS = submission('stories/parallel-lists')
 const PATIENT_HANDSHAKE = HANDSHAKE.replace('= 5;', '= 5000;')
 const NUMERIC_STATUS = RECORD_TABLE.replaceAll("'up'", '0').replaceAll("'down'", '2')
 
@@ -296,6 +297,12 @@ slowTest.each([
   ['a copy that compares numbers', NUMERIC_STATUS, 'join'],
   ['a copy after a message', RECORD_TABLE.replace('FAIL_AFTER = 16', 'FAIL_AFTER = 1'), 'join'],
   ['a test of another member’s record', RECORD_LIST.replace('e.updated = ticks', ''), 'join'],
+  ['a copy from parallel lists', PARALLEL_LISTS.replace('failed[i] = false', ''), 'partition'],
+  [
+    'a write to parallel lists',
+    PARALLEL_LISTS.replace('delete memberList[ids[i]]', 'delete memberList[i]'),
+    'crash',
+  ],
   ['a timeout that has run out', submission('stories/never-deletes'), 'crash'],
 ])('%s is not blamed', (_, text, labTest) => {
   expect(failureOf(text, labTest).story.line).toBeNull()
@@ -304,6 +311,12 @@ slowTest.each([
 slowTest.each([
   ['a reversed test of age', PATIENT_HANDSHAKE.replace('time < DROP', 'time > DROP'), 'join', 40],
   ['a long timeout', HANDSHAKE.replace('= 5;', '= 500000;'), 'crash', 51],
+  [
+    'a long timeout beside parallel lists',
+    PARALLEL_LISTS.replace('5.0', '5000').replace('const peers', 'refresh_view()\n  const peers'),
+    'crash',
+    59,
+  ],
   ['a reversed merge', RECORD_TABLE.replace('beat > table', 'beat < table'), 'join', 38],
   ['a reversed test of status', RECORD_TABLE.replace("== 'down'", "!= 'down'"), 'join', 36],
   ['a refusal by rank', submission('no-refutation'), 'join', 26],

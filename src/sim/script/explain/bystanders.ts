@@ -4,11 +4,12 @@
  */
 import { snapshotValue } from '../line-recorder.ts'
 import { replayCall } from '../replay-call.ts'
-import { numbersFor, tablesOf } from './member-tables.ts'
+import { hasParallelLists, numbersFor, tablesOf } from './member-tables.ts'
 import { type CallToExplain, type Condition, copyCall, isSameEntry, type Trial } from './trials.ts'
 
-/** Whether the script's own records hold the value that the member's entry has after a call. */
+/** Whether the script's own records may hold the value that the member's entry has after a call. */
 export function hasRecord({ records, after }: Trial, member: number, nodes: number): boolean {
+  if (hasParallelLists(records, nodes)) return true
   return after.stamp !== null && numbersFor(tablesOf(records, nodes), member).includes(after.stamp)
 }
 

@@ -197,7 +197,9 @@ export function findOrigin(
 
 /** Whether a call changed nothing that the node holds about the member, except to `value`. */
 export function storesOnly(target: CallToExplain, member: number, value: number): boolean {
-  const { before = [], after = [] } = prepareValueTrials(target, member)?.() ?? {}
+  const runTrial = prepareValueTrials(target, member)
+  if (runTrial === null) return false
+  const { before, after } = runTrial()
   const held = numbersFor(before, member)
   return numbersFor(after, member).every((number, index) => number === value || number === held[index])
 }

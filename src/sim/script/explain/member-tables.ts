@@ -24,6 +24,17 @@ export function numbersFor(tables: readonly MemberTable[], member: number): numb
   return tables.flatMap((table) => table.get(member) ?? [])
 }
 
+/** Whether a value has lists such as `ids` and `counts` side by side. An index of `counts` is then no member's id. */
+export function hasParallelLists(value: unknown, nodes: number, depth = MAX_DEPTH): boolean {
+  if (!isObject(value) || depth === 0) return false
+  const parts = Object.values(value)
+  const lists = parts.filter(Array.isArray).filter((list) => !list.some(isObject))
+  const isParallel = lists
+    .filter((ids) => isListOfIds(ids, nodes) && ids.some((id, index) => Number(id) !== index))
+    .some((ids) => lists.some((list) => list.length === ids.length && !isListOfIds(list, nodes)))
+  return isParallel || parts.some((part) => hasParallelLists(part, nodes, depth - 1))
+}
+
 function isListOfIds(list: readonly unknown[], nodes: number): boolean {
   const ids = new Set(list.map((item) => toMember(item, nodes)))
   return list.length > 0 && ids.size === list.length && !ids.has(null)

@@ -98,7 +98,7 @@ export function copyCall(call: Invocation): Invocation {
   return { ...call, message: { ...call.message, body } }
 }
 
-/** A script may put a message's kind into a field of the body, as in `{ type: 'join' }`. */
+/** A script may put a message's kind into the body, as in `{ type: 'join' }` or that object's JSON. */
 function kindsOf(call: Invocation, base: BaseProtocol): string[] {
   if (call.does !== 'message') return []
   const { kind, undeclaredKind } = call.message
@@ -107,7 +107,10 @@ function kindsOf(call: Invocation, base: BaseProtocol): string[] {
   const inBody = fields
     .filter(([name, value]) => typeof value === 'string' || /(type|kind)$/i.test(name))
     .map(([, value]) => value)
-  return [undeclaredKind ?? base.messageKinds[kind]?.name, ...inBody].filter(isPrimitive).map(String)
+  const words = typeof body === 'string' ? (body.match(/[a-z_-]+/gi) ?? []) : []
+  return [undeclaredKind ?? base.messageKinds[kind]?.name, ...inBody, ...words]
+    .filter(isPrimitive)
+    .map(String)
 }
 
 function startTrial(reversed: readonly number[]) {
