@@ -101,11 +101,12 @@ function kept(wrong: Case, later: readonly LoggedCall[]): Told {
   )
   const earlierMargin = earlier ? wrong.replay(earlier, timeoutMargin) : null
   if (Object.is(margin, earlierMargin)) return decidedBy(last, null, 'stuck')
+  const timeout = earlierMargin === null ? null : wrong.replay(round, findTimeout)
   // Nor is one that has run out since the last change.
   const first = wrong.calls.find(({ from, position }) => from === null && position > change.position)
-  const firstMargin = (first && wrong.replay(first, timeoutMargin)) ?? margin
-  const hasRunOut = firstMargin * margin < 0
-  return decidedBy(last, earlierMargin === null || hasRunOut ? null : wrong.replay(round, findTimeout))
+  const atFirst = first && wrong.replay(first, findTimeout)
+  const hasRunOut = atFirst?.line === timeout?.line && atFirst?.reason?.result !== timeout?.reason?.result
+  return decidedBy(last, hasRunOut ? null : timeout)
 }
 
 /** Finds the first message that raised the entry to a value which the member never had, and the line that made it. */

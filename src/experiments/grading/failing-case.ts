@@ -4,6 +4,7 @@ import type { Scenario } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { createCallReplay } from '../../sim/engine/traced/call-replay.ts'
+import { hasParallelLists } from '../../sim/script/explain/member-tables.ts'
 import { type LoggedCall, logEntries } from './entry-log.ts'
 import type { Case } from './moments.ts'
 import { type Story, tellStory } from './story.ts'
@@ -46,6 +47,8 @@ function createReplay(scenario: Scenario): Case['replay'] {
   return ({ id, member }, inspect) => {
     let result: ReturnType<typeof inspect> | null = null
     replay.visit(id, (call, state, env) => {
+      // It would be unclear which values are the member's.
+      if (state && hasParallelLists(state.globals, env.nodes)) return
       result = inspect({ ...script, call, env, copyState: () => structuredClone(state) }, member)
     })
     return result

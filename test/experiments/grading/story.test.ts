@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
+import { MERGE_LINE } from '../../../scripts/docs/pictures/list.mjs'
 import type { FailingCase } from '../../../src/experiments/grading/failing-case.ts'
 import { gradeScript } from '../../../src/experiments/grading/grade.ts'
 import type { LabTest } from '../../../src/experiments/grading/test-names.ts'
@@ -11,6 +12,7 @@ import { zh } from '../../../src/locales/zh.ts'
 import { LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
 import { MAX_STEPS } from '../../../src/sim/script/line-recorder.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
+import { SKELETON_SCRIPT } from '../../../src/sim/script/templates.ts'
 import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { actsOf } from '../../../src/sim/trace/queries/acts.ts'
 import { slowTest, someOf, TIMEOUT_MS } from '../../support/cases.ts'
@@ -303,6 +305,14 @@ slowTest.each([
     PARALLEL_LISTS.replace('delete memberList[ids[i]]', 'delete memberList[i]'),
     'crash',
   ],
+  [
+    'a timeout beside parallel lists',
+    PARALLEL_LISTS.replace('] > counts', '] >= counts').replace(
+      'const peers',
+      'refresh_view()\n  const peers',
+    ),
+    'crash',
+  ],
   ['a timeout that has run out', submission('stories/never-deletes'), 'crash'],
 ])('%s is not blamed', (_, text, labTest) => {
   expect(failureOf(text, labTest).story.line).toBeNull()
@@ -311,12 +321,6 @@ slowTest.each([
 slowTest.each([
   ['a reversed test of age', PATIENT_HANDSHAKE.replace('time < DROP', 'time > DROP'), 'join', 40],
   ['a long timeout', HANDSHAKE.replace('= 5;', '= 500000;'), 'crash', 51],
-  [
-    'a long timeout beside parallel lists',
-    PARALLEL_LISTS.replace('5.0', '5000').replace('const peers', 'refresh_view()\n  const peers'),
-    'crash',
-    59,
-  ],
   ['a reversed merge', RECORD_TABLE.replace('beat > table', 'beat < table'), 'join', 38],
   ['a reversed test of status', RECORD_TABLE.replace("== 'down'", "!= 'down'"), 'join', 36],
   ['a refusal by rank', submission('no-refutation'), 'join', 26],
@@ -331,6 +335,14 @@ slowTest.each([
   const story = told(failureOf(text, 'crash'))
   expect(story).toMatch(/has not dropped n5/)
   expect(story).not.toMatch(/timeout|line/i)
+})
+
+slowTest('a drop without a comparison keeps its line if nothing is copied', () => {
+  const text = SKELETON_SCRIPT.replace(/\/\/ TODO.*/, MERGE_LINE).replace(
+    '  Gossip()',
+    '  for (const id in memberList) if (Date.now() - memberList[id]) delete memberList[id]\n  Gossip()',
+  )
+  expect(failureOf(text, 'join').story.line?.line).toBe(8)
 })
 
 /** Answers each push, and remembers the last value of each member that it has dropped. */

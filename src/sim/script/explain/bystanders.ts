@@ -4,21 +4,29 @@
  */
 import { snapshotValue } from '../line-recorder.ts'
 import { replayCall } from '../replay-call.ts'
-import { hasParallelLists, numbersFor, tablesOf } from './member-tables.ts'
+import { numbersFor, tablesOf } from './member-tables.ts'
 import { type CallToExplain, type Condition, copyCall, isSameEntry, type Trial } from './trials.ts'
 
-/** Whether the script's own records may hold the value that the member's entry has after a call. */
-export function hasRecord({ records, after }: Trial, member: number, nodes: number): boolean {
-  if (hasParallelLists(records, nodes)) return true
-  return after.stamp !== null && numbersFor(tablesOf(records, nodes), member).includes(after.stamp)
+/** Whether the script's own records hold the entry's value after a call. Any row counts, since a row's index may be no id. */
+export function hasRecord({ records, after }: Trial, nodes: number): boolean {
+  const numbers = tablesOf(records, nodes).flatMap((table) => [...table.values()].flat())
+  return after.stamp !== null && numbers.includes(after.stamp)
+}
+
+/** Whether, before a call, another table repeats the member's entry, or has already lost the member. */
+export function mayBeCopied({ copyState, env }: CallToExplain, member: number): boolean {
+  const tables = tablesOf(copyState()?.globals, env.nodes)
+  const numbers = numbersFor(tables, member)
+  const isRepeated = new Set(numbers).size < numbers.length
+  return tables.length > 1 && (isRepeated || numbers.length === 1)
 }
 
 /** Whether a reversed condition only decided if the member's record is copied into its entry. */
-export function isCopy(actual: Trial, reversed: Trial, member: number, nodes: number): boolean {
+export function isCopy(actual: Trial, reversed: Trial, nodes: number): boolean {
   if (isSameEntry(actual.after, reversed.after)) return false
   const records = snapshotValue(undefined, [...actual.records])
   if (snapshotValue(records, [...reversed.records]) !== records) return false
-  return hasRecord(actual, member, nodes) || hasRecord(reversed, member, nodes)
+  return hasRecord(actual, nodes) || hasRecord(reversed, nodes)
 }
 
 /** Whether no test recognised the message's kind and the call did nothing, as happens when the kind is misspelt. */

@@ -4,7 +4,7 @@
  */
 import { LIVE, SUSPECT } from '../../core/members/belief.ts'
 import { replayCall } from '../replay-call.ts'
-import { hasRecord, isCopy, isUnknownKind } from './bystanders.ts'
+import { hasRecord, isCopy, isUnknownKind, mayBeCopied } from './bystanders.ts'
 import { type EntryExplanation, explainEntry, isAboutValues, isListed } from './explain-entry.ts'
 import { numbersFor, tablesIn, tablesOf } from './member-tables.ts'
 import { type CallToExplain, type Condition, copyCall, prepareTrials, type Trial } from './trials.ts'
@@ -33,12 +33,17 @@ export const findChange: LineFinder = (target, member) => {
   const [cause] = causesOf(target, explanation)
   if (cause) return lineOfCondition(target, cause)
   if (writeStep === null || deciding.some(({ kindTest }) => kindTest === null)) return null
-  return hasRecord(actual, member, target.env.nodes) ? null : lineOfStep(target, writeStep)
+  return hasRecord(actual, target.env.nodes) ? null : lineOfStep(target, writeStep)
 }
 
-/** The line that dropped a member. In a round, anything but a timeout may only carry out an earlier decision. */
-export const findDrop: LineFinder = (target, member) =>
-  target.call.does === 'message' ? findChange(target, member) : findTimeout(target, member)
+/** The line that dropped a member. Where `memberList` is a copy, only a timeout or a message's condition counts. */
+export const findDrop: LineFinder = (target, member) => {
+  const timeout = target.call.does === 'message' ? null : findTimeout(target, member)
+  if (timeout) return timeout
+  const line = findChange(target, member)
+  const isCondition = target.call.does === 'message' && line?.reason
+  return isCondition || !mayBeCopied(target, member) ? line : null
+}
 
 /** The condition that refused a message's `values` for the member. */
 export function findRefusal(
@@ -77,7 +82,7 @@ function causesOf(
   if (!first || !runTrial) return []
   if (first.kindTest !== null) return isUnknownKind(target, conditions) ? deciding : []
   const reversed = runTrial([conditions.indexOf(first)])
-  return isCopy(runTrial([]), reversed, member, target.env.nodes) ? [] : deciding
+  return isCopy(runTrial([]), reversed, target.env.nodes) ? [] : deciding
 }
 
 export const findTimeout: LineFinder = (target, member) => {
@@ -106,7 +111,7 @@ function timeoutOf(target: CallToExplain, member: number): Condition | undefined
       const isSuspected = (actual.after.belief ?? LIVE) === LIVE && after.belief === SUSPECT
       if (globals === null || (isListed(after) === isListed(actual.after) && !isSuspected)) return false
       // A copy may compare an age, but `record.status === ALIVE` is no timeout.
-      return comparison.isOrder || !isCopy(actual, reversed, member, target.env.nodes)
+      return comparison.isOrder || !isCopy(actual, reversed, target.env.nodes)
     })
 }
 
@@ -197,9 +202,7 @@ export function findOrigin(
 
 /** Whether a call changed nothing that the node holds about the member, except to `value`. */
 export function storesOnly(target: CallToExplain, member: number, value: number): boolean {
-  const runTrial = prepareValueTrials(target, member)
-  if (runTrial === null) return false
-  const { before, after } = runTrial()
+  const { before = [], after = [] } = prepareValueTrials(target, member)?.() ?? {}
   const held = numbersFor(before, member)
   return numbersFor(after, member).every((number, index) => number === value || number === held[index])
 }

@@ -5,7 +5,7 @@
 import { LIVE, SUSPECT } from '../../core/members/belief.ts'
 import type { CallId } from '../../core/user-code/call-id.ts'
 import type { ReplayedCall } from '../replay-call.ts'
-import { hasParallelLists, numbersFor, tablesOf } from './member-tables.ts'
+import { numbersFor, tablesOf } from './member-tables.ts'
 import {
   type CallToExplain,
   type Condition,
@@ -151,7 +151,7 @@ function closest(conditions: readonly Condition[]): Condition[] {
 
 /** Returns the numbers that a script's variables hold for each member. */
 function numbersOf(globals: Trial['globals'] | undefined, nodes: number): number[][] {
-  const tables = hasParallelLists(globals, nodes) ? [] : tablesOf(globals, nodes)
+  const tables = tablesOf(globals, nodes)
   return Array.from({ length: nodes }, (_, id) => numbersFor(tables, id))
 }
 

@@ -24,15 +24,22 @@ export function numbersFor(tables: readonly MemberTable[], member: number): numb
   return tables.flatMap((table) => table.get(member) ?? [])
 }
 
-/** Whether a value has lists such as `ids` and `counts` side by side. An index of `counts` is then no member's id. */
-export function hasParallelLists(value: unknown, nodes: number, depth = MAX_DEPTH): boolean {
-  if (!isObject(value) || depth === 0) return false
-  const parts = Object.values(value)
-  const lists = parts.filter(Array.isArray).filter((list) => !list.some(isObject))
-  const isParallel = lists
-    .filter((ids) => isListOfIds(ids, nodes) && ids.some((id, index) => Number(id) !== index))
-    .some((ids) => lists.some((list) => list.length === ids.length && !isListOfIds(list, nodes)))
-  return isParallel || parts.some((part) => hasParallelLists(part, nodes, depth - 1))
+/**
+ * Whether a script keeps its records in lists such as `ids` and `counts` side by side. `counts` then looks like a table
+ * of members, but agrees better with another table if its rows are named by `ids`.
+ */
+export function hasParallelLists(globals: readonly unknown[], nodes: number): boolean {
+  const lists = globals.filter(Array.isArray)
+  const tables = tablesOf(globals, nodes)
+  const isNamedBy = (ids: unknown[], list: number[]): boolean =>
+    tables.some((table) => {
+      const byIds = list.filter((value, index) => table.get(Number(ids[index]))?.includes(value))
+      const byIndex = list.filter((value, index) => table.get(index)?.includes(value))
+      return byIds.length > byIndex.length
+    })
+  return lists
+    .filter((ids) => isListOfIds(ids, nodes))
+    .some((ids) => lists.some((list) => list !== ids && list.length === ids.length && isNamedBy(ids, list)))
 }
 
 function isListOfIds(list: readonly unknown[], nodes: number): boolean {

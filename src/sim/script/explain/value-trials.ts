@@ -7,7 +7,7 @@ import { compile } from '../program.ts'
 import { tryCall } from '../replay-call.ts'
 import { SPECIAL_GLOBALS } from '../script-api.ts'
 import { scriptProtocol } from '../script-protocol.ts'
-import { hasParallelLists, type MemberTable, numbersFor, tablesIn, tablesOf } from './member-tables.ts'
+import { type MemberTable, numbersFor, tablesIn, tablesOf } from './member-tables.ts'
 import { type CallToExplain, copyCall } from './trials.ts'
 
 export interface ValueTrial {
@@ -23,16 +23,12 @@ export interface ValueTrial {
   changedAt: number | null
 }
 
-/**
- * Returns a function that runs the call with one of the sources raised. Returns null if the script does not compile, or
- * if it is unclear which of its values belong to the member.
- */
+/** Returns a function that runs the call with one of the sources raised, or null if the script does not compile. */
 export function prepareValueTrials(
   { text, base, call, env, copyState }: CallToExplain,
   member: number,
   watched?: number,
 ): ((raised?: number) => ValueTrial) | null {
-  if (hasParallelLists(copyState()?.globals, env.nodes)) return null
   let trial: ValueTrial
   let raised: number | undefined
   let step = -1
