@@ -106,7 +106,11 @@ function rootsOf(args: readonly string[], isGradebook: boolean): TreeNode[] {
     const inside = roots.filter((root) => root !== folder && prefixes.get(root)?.startsWith(prefix))
     if (inside.length === 0) return []
     const items = itemsOf(folder, () => {}, true).filter((item) => rowOwnerOf(item, isGradebook))
-    const rows = items.flatMap(({ node }) => submissionsIn([node]).rows)
+    const rows = items.flatMap(({ node, owner }) => {
+      const { rows } = submissionsIn([node])
+      // Several scripts in a folder such as `late` may be several students', so an argument that names them stays.
+      return rows.length === 1 || owner?.platform ? rows : []
+    })
     return inside.filter((root) => rows.some(({ path }) => isWithin(path, root.path)))
   })
   return roots.filter((root) => !covered.includes(root))
@@ -161,7 +165,7 @@ async function readNamedFile(path: string, context: Context): Promise<FoundSubmi
 function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradebook: boolean): Item[] {
   // A lone folder or zip file with a name like Canvas's may be the whole class.
   const identities = identitiesIn(roots.filter((root) => roots.length > 1 || !isContainer(root)))
-  return roots.flatMap((root): Item | Item[] => {
+  const itemsOfRoot = (root: TreeNode): Item | Item[] => {
     const owner = ownerInPath(root.path) ?? ownerOf(root, identities.get(root.name) ?? identityIn(root.name))
     const whole = { node: root, owner: owner ?? ownerNamed(root.path, root) }
     if (owner || !isContainer(root)) return whole
@@ -176,6 +180,19 @@ function itemsOfArguments(roots: readonly TreeNode[], onNote: OnNote, isGradeboo
         `Took ${root.path} for several students' work. If it is one student's, give only the folder around it.`,
       )
     return items
+  }
+  return roots.flatMap((root) => withoutNamedApart([itemsOfRoot(root)].flat(), root, roots))
+}
+
+/** Leaves out a folder's items whose scripts all get their rows through other arguments. */
+function withoutNamedApart(items: Item[], folder: TreeNode, roots: readonly TreeNode[]): Item[] {
+  if (!isFolderNode(folder)) return items
+  const inside = roots.filter((root) => root !== folder && isWithin(root.path, folder.path))
+  if (inside.length === 0) return items
+  const isNamed = ({ path }: FoundSubmission): boolean => inside.some((root) => isWithin(path, root.path))
+  return items.filter(({ node }) => {
+    const { rows } = submissionsIn([node])
+    return rows.length === 0 || !rows.every(isNamed)
   })
 }
 

@@ -1,7 +1,7 @@
 /** Folders and patterns as arguments. Windows shells pass a pattern on unexpanded. */
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join, normalize, relative } from 'node:path'
+import { basename, join, normalize, relative } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { cli } from '../../support/cli.ts'
 import { folderWith } from '../../support/folder.ts'
@@ -92,6 +92,24 @@ describe.each(['--csv', '--json'])('grade %s', (flag) => {
     expect((await grade(root)).stdout).not.toContain('cy.js')
     expect((await grade(root, join(root, '.late/cy.js'))).stdout).toContain('cy.js')
   })
+})
+
+test.each(['late', 'late/*.js'])('the students in %s keep their rows beside their class', async (late) => {
+  const good = scriptThat('passes 9')
+  const root = folderWith({
+    'ada/g.js': good,
+    'bob/g.js': good,
+    'late/cy.js': good,
+    'late/di.js': scriptThat('passes 3'),
+  })
+  const { code, stdout } = await gradeInPlace(['--csv', root, join(root, late)])
+  const students = stdout
+    .trim()
+    .split('\n')
+    .slice(1)
+    .map((row) => basename(row.split(',')[0], '.js'))
+  expect(students).toEqual(['ada', 'bob', 'cy', 'di'])
+  expect(code).toBe(1)
 })
 
 test('a student has one row, also if their folder is spelt in two ways', async () => {
