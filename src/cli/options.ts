@@ -52,7 +52,7 @@ export function tfailOption(defaultValue: number): Option {
 
 export function lossOption(maximum = 100): Option {
   const loss = number('loss', { unit: 'percent', default: 0, minimum: 0, maximum })
-  return optionFor(loss, 'message loss in percent')
+  return optionFor(loss, 'message loss in whole percent, or a fraction: 0.5 is 50%')
 }
 
 /**

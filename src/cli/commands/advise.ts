@@ -64,7 +64,7 @@ export function adviseCommand(context: Context): Command {
       ),
     )
     .addOption(condition('nodes', 'cluster size'))
-    .addOption(condition('loss', 'message loss in percent'))
+    .addOption(condition('loss', 'message loss in whole percent, or a fraction: 0.5 is 50%'))
     .addOption(condition('latencyMs', 'one-way latency'))
     .addOption(condition('regionMs', 'latency between two regions (0: one region)'))
     .addOption(condition('pauseMs', 'longest pause of a process'))
