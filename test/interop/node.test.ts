@@ -232,21 +232,21 @@ test.each([
   expect(believed(host.news, 'guest')).toBeUndefined()
 
   let interrupt = () => {}
+  let printed = ''
   const guest = cli(`${line} --label prod`, {
+    stdout(text) {
+      printed += text
+    },
     onInterrupt(handler) {
       interrupt = handler
     },
   })
   await vi.waitFor(() => expect(believed(host.news, 'guest')).toBe('live'), { timeout: 20_000 })
   // The host may know the guest before the guest has its reply, and Ctrl-C would then end it without a leave.
-  await vi.waitFor(
-    () => {
-      interrupt()
-      // Unlike the join, a leave travels in a datagram.
-      expect(believed(host.news, 'guest')).toBe('removed')
-    },
-    { timeout: 20_000 },
-  )
-  expect(await guest).toMatchObject({ code: 0, stdout: expect.stringMatching(/host at \S+ is live/) })
+  await vi.waitFor(() => expect(printed).toMatch(/host at \S+ is live/), { timeout: 20_000 })
+  interrupt()
+  // Unlike the join, a leave travels in a datagram.
+  await vi.waitFor(() => expect(believed(host.news, 'guest')).toBe('removed'), { timeout: 20_000 })
+  expect(await guest).toMatchObject({ code: 0 })
   await host.node.leave()
 })
