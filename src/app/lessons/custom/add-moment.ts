@@ -4,8 +4,10 @@ import type { Page } from '../../page.ts'
 import { PLAYLIST } from '../../route.ts'
 import { takeSnapshot } from './snapshot.ts'
 
+const loadPlaylist = () => loadWithRetry(() => import('./playlist.ts'))
+
 /** Two imports of one module may resolve in either order. Sharing one keeps the stops in the order of the presses. */
-let loading: Promise<typeof import('./playlist.ts')> | undefined
+let loading: ReturnType<typeof loadPlaylist> | undefined
 
 /** Opens the editor and adds the moment at the cursor as the last stop. */
 export function addMoment(page: Page): void {
@@ -15,7 +17,7 @@ export function addMoment(page: Page): void {
   run.viewState.set({ present: false })
   route.update({ at: PLAYLIST })
   const snapshot = takeSnapshot(page)
-  loading ??= loadWithRetry(() => import('./playlist.ts'))
+  loading ??= loadPlaylist()
   void loading.then(({ ownPlaylist, takeMoment }) => {
     const playlist = ownPlaylist(page)
     const moment = takeMoment(page, playlist.get().playlist.stops.at(-1), snapshot)
