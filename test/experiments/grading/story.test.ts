@@ -299,6 +299,11 @@ slowTest.each([
   ['a copy that compares numbers', NUMERIC_STATUS, 'join'],
   ['a copy after a message', RECORD_TABLE.replace('FAIL_AFTER = 16', 'FAIL_AFTER = 1'), 'join'],
   ['a test of another member’s record', RECORD_LIST.replace('e.updated = ticks', ''), 'join'],
+  [
+    'a copy that stamps the time',
+    RECORD_TABLE.replace('= 16', '= 1000').replace('] = table[name].beat', '] = Date.now()'),
+    'crash',
+  ],
   ['a copy from parallel lists', PARALLEL_LISTS.replace('failed[i] = false', ''), 'partition'],
   [
     'a write to parallel lists',

@@ -7,10 +7,13 @@ import { replayCall } from '../replay-call.ts'
 import { numbersFor, tablesOf } from './member-tables.ts'
 import { type CallToExplain, type Condition, copyCall, isSameEntry, type Trial } from './trials.ts'
 
-/** Whether the script's own records hold the entry's value after a call. Any row counts, since a row's index may be no id. */
+/**
+ * Whether the script has records with several fields, or holds the entry's value elsewhere after a call. Any row counts,
+ * since a row's index may be no id.
+ */
 export function hasRecord({ records, after }: Trial, nodes: number): boolean {
-  const numbers = tablesOf(records, nodes).flatMap((table) => [...table.values()].flat())
-  return after.stamp !== null && numbers.includes(after.stamp)
+  const rows = tablesOf(records, nodes).flatMap((table) => [...table.values()])
+  return rows.some((row) => row.length > 1 || row[0] === after.stamp)
 }
 
 /** Whether, before a call, another table repeats the member's entry, or has already lost the member. */

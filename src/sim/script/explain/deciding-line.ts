@@ -119,12 +119,15 @@ function timeoutOf(target: CallToExplain, member: number): Condition | undefined
 export const findRefresh: LineFinder = (target, member) => {
   const runTrial = prepareValueTrials(target, member)
   if (runTrial === null) return null
-  const { before, after, changedAt } = runTrial()
+  const { before, after, entry, changedAt } = runTrial()
   const held = numbersFor(before, member)
-  const value = numbersFor(after, member).find((number, index) => number !== held[index])
+  const [value, ...others] = numbersFor(after, member).filter((number, index) => number !== held[index])
   if (value === undefined || changedAt === null) return null
   const tie = findTie(target, member)
   if (tie) return tie
+  // If the member's record stays as it was, a new entry is only a stamped copy of it.
+  const hasFields = after.some((table) => numbersFor([table], member).length > 1)
+  if (hasFields && value === entry && others.length === 0) return null
   // Copying a value from a message or another variable makes nothing fresh.
   const body = target.call.does === 'message' ? target.call.message.body : null
   if ([...held, ...numbersFor(tablesIn(body, target.env.nodes), member)].includes(value)) return null
