@@ -71,6 +71,7 @@ export const enGraph = ({ number, plural }: Format) => {
         frozen: 'paused',
         slow: 'slow',
         clock: 'wrong clock',
+        down: 'down',
         left: 'left',
         absent: 'not joined yet',
         cut: 'link cut',

@@ -64,6 +64,7 @@ export const zhGraph = ({ number }: Format): ReturnType<typeof enGraph> => {
         frozen: '暂停',
         slow: '变慢',
         clock: '时钟偏差',
+        down: '已宕机',
         left: '已离开',
         absent: '尚未加入',
         cut: '链路被切断',

@@ -28,7 +28,7 @@ export function legendItems(
   const killed: LegendItem = {
     name: MUTED_DOWN,
     sign: LEGEND_SYMBOLS.killed,
-    text: t.ends.killed,
+    text: t.legend.states.down,
     hides: true,
   }
   const items = (all: LegendItems): LegendItem[] => all.filter((item) => item !== false && item !== undefined)

@@ -48,7 +48,7 @@ export function matrixLegendItems(run: Run, t: Messages, seen = new Set<Mark>())
       sign: labelSymbol(marks.has('wrong verdict') ? STALE : SUSPECT, true),
       text: t.verdicts.legend,
     },
-    marks.has('killed') && { name: MUTED_DOWN, sign: LEGEND_SYMBOLS.killed, text: t.ends.killed },
+    marks.has('killed') && { name: MUTED_DOWN, sign: LEGEND_SYMBOLS.killed, text: t.legend.states.down },
     ...STATES.filter(([state]) => marks.has(state)).map(([, key]) => ({
       name: `state ${key}`,
       sign: STATE_SYMBOLS[key],
