@@ -163,7 +163,15 @@ test('a line’s number, or Ctrl+F10, goes to its next execution in any call', a
   await expect(page.locator('.step-values')).toContainText('id = 1')
   await numberOf(page, line).click()
   await expect(page.locator('.step-values'), 'for the next member').toContainText('id = 2')
-  await page.locator('.cm-line', { hasText: 'const limit' }).click()
+  // The key acts on the text cursor's line, so the cursor must have arrived there.
+  const target = page.locator('.cm-line', { hasText: 'const limit' })
+  await expect(async () => {
+    await target.click({ position: { x: 8, y: 8 } })
+    await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(drawn)))
+    expect(
+      await target.evaluate((element) => element.contains(element.getRootNode().getSelection().anchorNode)),
+    ).toBe(true)
+  }).toPass()
   await page.keyboard.press('Control+F10')
   await expect(sentence).toContainText(`Line ${line + 2},`)
   await numberOf(page, lineOf('memberList[self] = now()')).click()
