@@ -100,15 +100,27 @@ export function withComparisonCommands(first: Run, second: Run): Run {
   const showStep = ({ tick }: { readonly tick: number }): Promise<void> => seek(tick + 1)
   const revisit: Run['player']['revisit'] = (target) =>
     first.player.revisit(Math.ceil((typeof target === 'number' ? target : target.tick + 1) * scaleNow()))
-  // A copy would freeze the player's getters.
-  const player = Object.assign(Object.create(second.player), {
-    showStep,
-    revisit,
-    runToEvent,
-    backToEvent,
-    seek,
+  const player = withOverrides(second.player, { showStep, revisit, runToEvent, backToEvent, seek })
+  const wrapped: Run = withOverrides(second, {
+    ...commands,
+    undo,
+    redo,
+    player,
+    // The original getter would lead past these commands.
+    get simulation() {
+      return wrapped
+    },
   })
-  const wrapped = Object.assign(Object.create(second), { ...commands, undo, redo, player })
-  // The inherited getter would lead past these commands.
-  return Object.defineProperty(wrapped, 'simulation', { value: wrapped })
+  return wrapped
+}
+
+/**
+ * Like `{ ...base, ...overrides }`, but getters stay live. Inheriting from `base` would do that too, but callers that
+ * spread the result would lose its members.
+ */
+function withOverrides<T extends object>(base: T, overrides: Partial<T>): T {
+  return Object.defineProperties({} as T, {
+    ...Object.getOwnPropertyDescriptors(base),
+    ...Object.getOwnPropertyDescriptors(overrides),
+  })
 }

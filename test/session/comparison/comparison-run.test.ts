@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { readStep } from '../../../src/model/traced/step.ts'
 import { withComparisonCommands } from '../../../src/session/comparison/commands.ts'
 import {
@@ -113,6 +114,16 @@ async function openCompared(both: boolean) {
   await catchUp(run, second)
   return { run, second, wrapped: withComparisonCommands(run, second.run) }
 }
+
+test('a comparison run’s view can read the cluster as it was before a step', async () => {
+  const { second, wrapped } = await openCompared(true)
+  await second.run.player.stepMessage(1)
+  second.run.player.draw(0, false)
+  const listsBefore = (run) => readTracedCluster(run, en).step.before().lists.frame
+  expect(listsBefore(wrapped)).toEqual(listsBefore(second.run))
+  expect(listsBefore(wrapped).stamps).not.toEqual(wrapped.frame.stamps)
+  second.end()
+})
 
 test('an action in either view applies to both runs', async () => {
   const { run, wrapped } = await openCompared(true)
