@@ -77,6 +77,17 @@ test('runs with different settings are compared, and an action can apply to only
   expect(nodes.map(({ truth }) => truth)).not.toContain('down')
 })
 
+test('Break both shows its new state at once, without waiting for a frame', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'twin', { seed: 8 })
+  const click = (box) => {
+    box.click()
+    return box.checked
+  }
+  expect(await page.getByLabel('Break both').evaluate(click)).toBe(false)
+  expect(await page.getByLabel('Break both').evaluate(click)).toBe(true)
+})
+
 test('a comparison over many seeds takes one click', async ({ page }) => {
   await openPage(page)
   await call(page, 'twin', { params: { fanout: 2 } })

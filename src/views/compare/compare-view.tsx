@@ -1,6 +1,7 @@
 /** Compare mode: the run next to a comparison run that differs in some way. */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useLive, useLiveOn, useRun, useViewState } from '../../model/use-run.ts'
+import { readComparison } from '../../session/comparison/comparison.ts'
 import type { Run, RunProps } from '../../session/session.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
@@ -64,16 +65,7 @@ export function CompareView({ run: handle }: RunProps) {
         <div className="compare-controls">
           {comparison && (
             <>
-              <label className="toggle" title={compare.bothTitle}>
-                <input
-                  type="checkbox"
-                  checked={comparison.both}
-                  onChange={({ target }) =>
-                    run.viewState.set({ twin: { ...comparison, both: target.checked } })
-                  }
-                />
-                {compare.both}
-              </label>
+              <BreakBothSwitch run={run} />
               <button type="button" aria-expanded={isChanging} onClick={() => setChanging(!isChanging)}>
                 {compare.change}
               </button>
@@ -98,6 +90,25 @@ export function CompareView({ run: handle }: RunProps) {
         </div>
       )}
     </div>
+  )
+}
+
+/** Reads the view state directly, because the manager's copy of the comparison is at least a frame behind. */
+function BreakBothSwitch({ run }: RunProps) {
+  const { compare } = useMessages()
+  const twin = useViewState(run, (state) => state.twin)
+  const scenario = useRun(run, (state) => state.scenario)
+  const comparison = readComparison(twin, scenario, run.registry)
+  if (comparison === null) return null
+  return (
+    <label className="toggle" title={compare.bothTitle}>
+      <input
+        type="checkbox"
+        checked={comparison.both}
+        onChange={({ target }) => run.viewState.set({ twin: { ...comparison, both: target.checked } })}
+      />
+      {compare.both}
+    </label>
   )
 }
 
