@@ -311,6 +311,16 @@ slowTest.each([
     'crash',
   ],
   [
+    'a write to parallel lists in an object',
+    PARALLEL_LISTS.replace('delete memberList[ids[i]]', 'delete memberList[i]')
+      .replace(/(?<![.\w])(ids|counts|last_heard|failed)(?=[.[])/g, 'state.$1')
+      .replace(
+        /let ids = .*\[false\]/s,
+        'let state = { ids: [self], counts: [0], last_heard: [0], failed: [false] }',
+      ),
+    'crash',
+  ],
+  [
     'a timeout beside parallel lists',
     PARALLEL_LISTS.replace('] > counts', '] >= counts').replace(
       'const peers',

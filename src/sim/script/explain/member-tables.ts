@@ -29,17 +29,24 @@ export function numbersFor(tables: readonly MemberTable[], member: number): numb
  * of members, but agrees better with another table if its rows are named by `ids`.
  */
 export function hasParallelLists(globals: readonly unknown[], nodes: number): boolean {
-  const lists = globals.filter(Array.isArray)
+  const lists = globals.flatMap((value) => listsIn(value, nodes))
   const tables = tablesOf(globals, nodes)
-  const isNamedBy = (ids: unknown[], list: number[]): boolean =>
+  const isNamedBy = (ids: unknown[], list: unknown[]): boolean =>
     tables.some((table) => {
-      const byIds = list.filter((value, index) => table.get(Number(ids[index]))?.includes(value))
-      const byIndex = list.filter((value, index) => table.get(index)?.includes(value))
+      const byIds = list.filter((value, index) => table.get(Number(ids[index]))?.includes(value as number))
+      const byIndex = list.filter((value, index) => table.get(index)?.includes(value as number))
       return byIds.length > byIndex.length
     })
   return lists
     .filter((ids) => isListOfIds(ids, nodes))
     .some((ids) => lists.some((list) => list !== ids && list.length === ids.length && isNamedBy(ids, list)))
+}
+
+/** Returns the lists in a value and its fields. The rows of a table of members do not count. */
+function listsIn(value: unknown, nodes: number, depth = MAX_DEPTH): unknown[][] {
+  if (Array.isArray(value)) return [value]
+  if (!isObject(value) || depth === 1 || readKeys(value, nodes)) return []
+  return Object.values(value).flatMap((field) => listsIn(field, nodes, depth - 1))
 }
 
 function isListOfIds(list: readonly unknown[], nodes: number): boolean {
