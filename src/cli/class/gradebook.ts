@@ -9,6 +9,7 @@ import {
   type StudentRow,
   untestedRow,
 } from '../grade-report.ts'
+import { pathKey } from '../paths.ts'
 import type { Student, StudentFile } from './students.ts'
 
 export interface GradedFile {
@@ -32,20 +33,22 @@ const PLAIN_NUMBER = /^[1-9]\d{0,10}$/
 
 /** Adds the student to each row, and the other students who handed in the same script. */
 function studentRows(files: readonly GradedFile[]): StudentRow[] {
-  const authors = new Map<string | undefined, Set<Student>>()
-  for (const { student, text } of files)
-    if (text !== undefined) authors.set(text, (authors.get(text) ?? new Set<Student>()).add(student))
-  return files.map(({ student, submission, row, limit, text }) => ({
-    ...row,
-    limit,
-    isLate: submission.isLate,
-    hasGenericName: student.hasGenericName ?? false,
-    isExtra: student.isExtra,
-    student: student.name,
-    studentId: student.id,
-    identicalTo: [...(authors.get(text) ?? [])]
-      .filter((other) => other !== student)
-      .map(({ name, id }) => labelOf(name, id)),
+  // A file that is named beside its folder may have two rows, but is no copy of itself.
+  const paths = new Map(files.map((file) => [file, pathKey(file.submission.path)]))
+  const otherAuthorsOf = (file: GradedFile): Student[] => {
+    if (file.text === undefined) return []
+    const copies = files.filter((other) => other.text === file.text && paths.get(other) !== paths.get(file))
+    return [...new Set(copies.map(({ student }) => student))].filter((other) => other !== file.student)
+  }
+  return files.map((file) => ({
+    ...file.row,
+    limit: file.limit,
+    isLate: file.submission.isLate,
+    hasGenericName: file.student.hasGenericName ?? false,
+    isExtra: file.student.isExtra,
+    student: file.student.name,
+    studentId: file.student.id,
+    identicalTo: otherAuthorsOf(file).map(({ name, id }) => labelOf(name, id)),
   }))
 }
 

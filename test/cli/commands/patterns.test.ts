@@ -112,6 +112,24 @@ test.each(['late', 'late/*.js'])('the students in %s keep their rows beside thei
   expect(code).toBe(1)
 })
 
+test('a script that has two rows is not called a copy of itself', async () => {
+  const root = folderWith({
+    'ada/g.js': scriptThat('passes 3'),
+    'bob/g.js': scriptThat('passes 3'),
+    'late/cy.js': scriptThat('passes 9'),
+    'late/di.js': scriptThat('passes 4'),
+  })
+  const { stdout } = await gradeInPlace(['--json', root, join(root, 'late/cy.js')])
+  const copies = JSON.parse(stdout).scripts.map((row) => [basename(row.file), row.identicalTo])
+  expect(copies).toEqual([
+    ['g.js', ['bob']],
+    ['g.js', ['ada']],
+    ['cy.js', []],
+    ['di.js', []],
+    ['cy.js', []],
+  ])
+})
+
 test('a student has one row, also if their folder is spelt in two ways', async () => {
   const [draft, final] = ['a.js', 'b.js'].map((name) => `Ada_1_assignsubmission_file/${name}`)
   const root = folderWith({ [draft]: scriptThat('passes 3'), [final]: scriptThat('passes 9') })
