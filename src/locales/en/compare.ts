@@ -7,7 +7,7 @@ export const enCompare = {
     try: 'Compare with …',
     /** What each suggested comparison shows. */
     questions: {
-      fault: 'What does this fault change?',
+      fault: 'What difference does it make?',
       faults: 'What would a healthy cluster do?',
       exchange: 'Does the direction change how fast updates spread?',
       relay: 'What does it cost to tell everyone at once?',
@@ -36,11 +36,13 @@ export const enCompare = {
     latency: (ends: readonly string[]): string => `Latency: ${ends.join(' to ')}`,
     with: (event: string): string => `With “${event}”`,
     without: (event: string): string => `Without “${event}”`,
+    at: (event: string, time: string): string => `${event} at ${time}`,
     cannotRepeat: (actions: string): string => `Cannot repeat ${actions}`,
     more: (count: number): string => `${count} more`,
     slider: 'Share of the view for each run',
     both: 'Break both',
-    bothTitle: 'A fault applies to both runs. If off, it applies only to the run in which you inject it.',
+    bothTitle:
+      'A fault applies to both runs. If off, the page’s buttons break only the left run, and the menu of a node or link breaks its own run.',
     alike: 'The two runs are identical so far.',
     atOnce: 'The two runs differ from the start.',
     otherPeriod: 'The two runs count time in different steps, so their events are not matched.',

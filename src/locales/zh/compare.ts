@@ -7,7 +7,7 @@ export const zhCompare: typeof enCompare = {
     lead: '对照运行与本次运行只差一个条件。两个集群并排运行，共用一条时间轴。',
     try: '选择对照运行',
     questions: {
-      fault: '这个故障带来了什么变化？',
+      fault: '它带来了什么变化？',
       faults: '没有故障的集群会怎样？',
       exchange: '交换方向会影响传播速度吗？',
       relay: '一有更新就告诉所有成员，开销有多大？',
@@ -35,11 +35,13 @@ export const zhCompare: typeof enCompare = {
     latency: (ends) => `延迟：${ends.join('至 ')}`,
     with: (what) => `有“${what}”`,
     without: (what) => `没有“${what}”`,
+    at: (what, time) => `${what}（${time}时）`,
     cannotRepeat: (actions) => `无法重现：${actions}`,
     more: (count) => `另有 ${count} 项`,
     slider: '两次运行各显示多少',
     both: '同时作用于两边',
-    bothTitle: '对一个集群所做的操作同时作用于两个集群。关闭后，只作用于你所操作的那一边。',
+    bothTitle:
+      '对一个集群所做的操作同时作用于两个集群。关闭后，页面上的按钮只作用于左边，节点或链路的菜单只作用于它所在的一边。',
     alike: '到目前为止，两次运行完全相同。',
     atOnce: '两次运行从一开始就不同。',
     otherPeriod: '两次运行的时间步长不同，因此不逐一对照事件。',

@@ -7,6 +7,7 @@ import { describeActions } from '../../model/describe-actions.ts'
 import {
   comparisonScenario,
   type Difference,
+  msPerTick,
   NO_DIFFERENCE,
   PRESET,
   unsharedActions,
@@ -63,7 +64,7 @@ export interface RunNames {
 
 /** Names the main run and the comparison run by what each has and the other does not. */
 export function nameRuns(difference: Difference, run: RunHandle, messages: Messages): RunNames {
-  const { compare, faultMessages, format } = messages
+  const { compare, format } = messages
   const { changes, also } = difference
   const { scenario } = run.store.get()
   // The rest are left to `withConditions`.
@@ -89,16 +90,24 @@ export function nameRuns(difference: Difference, run: RunHandle, messages: Messa
     there.push(describe(latency))
   }
 
-  const label = (action: Action): string => actionLabel(faultMessages, action, params)
+  const otherScenario = other.ok ? other.value : scenario
   const isWithoutAll = without.length > 1 && without.length === actions.length
-  const omitted = without.map(label)
-  const added = also.map(label)
+  const omitted = without.map((action) => labelBeside(action, scenario, otherScenario, messages))
+  const added = also.map((action) => labelBeside(action, otherScenario, scenario, messages))
   const faultsHere = isWithoutAll ? [compare.allFaults] : omitted.map(compare.with)
   const faultsThere = isWithoutAll ? [compare.noFaults] : omitted.map(compare.without)
   return {
     here: joinNames([...here, ...faultsHere, ...added.map(compare.without)], messages) || compare.here,
     there: joinNames([...there, ...faultsThere, ...added.map(compare.with)], messages) || compare.nothing,
   }
+}
+
+/** Labels an action that only the run `own` has. If `other` does the same at another time, the label says when. */
+function labelBeside(action: Action, own: Scenario, other: Scenario, messages: Messages): string {
+  const { compare, faultMessages, format } = messages
+  const label = actionLabel(faultMessages, action, own.params)
+  const isInBoth = other.actions.some((each) => actionLabel(faultMessages, each, other.params) === label)
+  return isInBoth ? compare.at(label, format.exactSeconds(action.at * msPerTick(own))) : label
 }
 
 /** Returns the name of the preset whose settings the run has. */

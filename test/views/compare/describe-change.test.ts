@@ -12,6 +12,12 @@ test.each([
   [{ changes: [{ name: 'fanout', value: 2 }] }, 'Fanout: 1', 'Fanout: 2'],
   [{ changes: [{ name: 'fanout', value: 1 }] }, 'This run', 'Fanout: 1'],
   [{ without: scenario.actions.slice(1) }, 'With “Kill n4”', 'Without “Kill n4”'],
+  [{ also: [{ at: 40, kind: 'kill', node: 2 }] }, 'Without “Kill n2”', 'With “Kill n2”'],
+  [
+    { without: scenario.actions.slice(1), also: [{ at: 40, kind: 'kill', node: 4 }] },
+    'With “Kill n4 at 0.25\u00a0s” · Without “Kill n4 at 1\u00a0s”',
+    'Without “Kill n4 at 0.25\u00a0s” · With “Kill n4 at 1\u00a0s”',
+  ],
   [{ without: scenario.actions }, 'With scheduled faults', 'Without scheduled faults'],
 ])('runs that differ by %j are named “%s” and “%s”', (difference, here, there) => {
   expect(nameRuns({ ...NO_DIFFERENCE, ...difference }, openLocalRun(scenario), en)).toEqual({
