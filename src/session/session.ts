@@ -18,6 +18,7 @@ import { createRunHistory, type History } from './commands/history.ts'
 import { createReconciler } from './commands/reconciler.ts'
 import { createScheduleCommands, type ScheduleCommands } from './commands/schedule-commands.ts'
 import { createVisitCommands, type VisitCommands } from './commands/visit-commands.ts'
+import { createRaceCommands, type RaceCommands } from './comparison/race-commands.ts'
 import { createIncidentCommands, type IncidentCommands, withIncidents } from './incident/commands.ts'
 import type { Replay } from './incident/replay.ts'
 import type { Controls } from './player/controls.ts'
@@ -78,6 +79,7 @@ interface Common
   extends BranchCommands,
     History,
     IncidentCommands,
+    RaceCommands,
     RerunCommands,
     ScheduleCommands,
     ShareCommands,
@@ -262,6 +264,7 @@ export function createRun({ registry, startEngine, scenario, ...options }: RunOp
   const run: Common & Simulation & Recorded & Record<keyof Shown, unknown> = {
     ...createBranchCommands(parts),
     ...createIncidentCommands(parts, announce),
+    ...createRaceCommands(parts),
     ...createRerunCommands(parts),
     ...createScheduleCommands(parts, positionAfter),
     ...createVisitCommands(parts),

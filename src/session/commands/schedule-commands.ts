@@ -12,6 +12,8 @@ import { actionTarget } from './action-target.ts'
 import { type ActionEdit, type Edited, repeatedAction, withEdits } from './edit-actions.ts'
 import type { Change, CommandContext } from './reconciler.ts'
 
+type EditsOf = (scenario: Scenario, nowTick: number) => readonly ActionEdit[]
+
 export interface ScheduleCommands {
   /** Schedules an action, at the current tick unless it has its own. */
   act(raw: unknown, by?: Actor): Promise<Result<Action>>
@@ -31,16 +33,18 @@ export interface ScheduleCommands {
    * Like `revise`, for edits that depend on the scenario and the tick after all earlier commands. Consecutive calls
    * with the same `gesture` are one undo step, as long as the cursor has not moved.
    */
-  reviseBy(
-    editsOf: (scenario: Scenario, nowTick: number) => readonly ActionEdit[],
-    gesture?: GestureKey,
-  ): Promise<Result<Scenario>>
+  reviseBy(editsOf: EditsOf, gesture?: GestureKey): Promise<Result<Scenario>>
+  /** Like `inject` and `revise`, but the other run of a comparison stays as it is. */
+  readonly alone: FaultCommands
   /** Sets the comparison run, or removes it with null. */
   compare(comparison: object | null): Promise<void>
 }
 
+export type FaultCommands = Pick<ScheduleCommands, 'inject' | 'revise'>
+
 interface EditOptions {
   readonly isInjected?: boolean
+  readonly isAlone?: boolean
   readonly gesture?: GestureKey | undefined
   readonly by?: Actor | undefined
 }
@@ -76,7 +80,7 @@ export function createScheduleCommands(
 
   const apply = (
     edits: readonly ActionEdit[],
-    { isInjected, gesture, by = 'person' }: EditOptions,
+    { isInjected, isAlone = false, gesture, by = 'person' }: EditOptions,
   ): Result<Edited> => {
     const { wantedScenario: before, branches, replay } = store.get()
     if (replay) return reportError(err('incident-open'))
@@ -97,7 +101,9 @@ export function createScheduleCommands(
     void commit(
       {
         ...toSchedule(parts, after, change),
-        ...(comparison && { twin: afterRevision(comparison, { before, after, edits, added }, registry) }),
+        ...(comparison && {
+          twin: afterRevision(comparison, { before, after, edits, added, isAlone }, registry),
+        }),
         ...(advances && { tick: action.at + 1, refine: () => positionAfter(action) }),
       },
       change,
@@ -119,8 +125,8 @@ export function createScheduleCommands(
     const done = await commands.run(() => perform([{ old: null, next: raw }], options))
     return done.ok ? ok(done.value.added[0] as Action) : done
   }
-  const reviseBy: ScheduleCommands['reviseBy'] = async (editsOf, gesture) => {
-    const done = await commands.run(() => perform(editsOf(wanted.scenario, wanted.nowTick), { gesture }))
+  const revise = async (editsOf: EditsOf, options: EditOptions): Promise<Result<Scenario>> => {
+    const done = await commands.run(() => perform(editsOf(wanted.scenario, wanted.nowTick), options))
     return done.ok ? ok(done.value.scenario) : done
   }
 
@@ -130,10 +136,14 @@ export function createScheduleCommands(
     edit(index, raw) {
       // The index counts the actions that the caller can see.
       const old = store.get().scenario.actions[index] ?? NO_ACTION
-      return reviseBy(() => [{ old, next: raw }])
+      return revise(() => [{ old, next: raw }], {})
     },
-    revise: (edits) => reviseBy(() => edits),
-    reviseBy,
+    revise: (edits) => revise(() => edits, {}),
+    reviseBy: (editsOf, gesture) => revise(editsOf, { gesture }),
+    alone: {
+      inject: (raw) => add(raw, { isInjected: true, isAlone: true }),
+      revise: (edits) => revise(() => edits, { isAlone: true }),
+    },
     compare: (twin) =>
       commands.run(async () => {
         if (store.get().replay) reportError(err('incident-open'))

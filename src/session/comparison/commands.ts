@@ -9,11 +9,11 @@ import type { Run } from '../session.ts'
 import {
   type Comparison,
   comparisonScenario,
-  diffActions,
   indexOfAction,
   msPerTick,
   readComparison,
   translateAction,
+  withOwnActions,
 } from './comparison.ts'
 
 /** Wraps the comparison run so that its edits are applied to the main run or stored in the comparison. */
@@ -40,56 +40,60 @@ export function withComparisonCommands(first: Run, second: Run): Run {
     if (old !== null && at < 0) return null
     return { old: actions[at] ?? null, next: next && (translateAction(next, there, here, registry) ?? next) }
   }
-  const revise = async (edits: readonly ActionEdit[]): Promise<Result<readonly Action[]>> => {
+  const revise = async (
+    edits: readonly ActionEdit[],
+    isAlone = false,
+  ): Promise<Result<readonly Action[]>> => {
     const comparison = comparisonNow()
     const { registry, store } = first
     const edited = first.reportError(withEdits(second.store.get().scenario, edits, nowTick(), registry))
     if (!edited.ok || comparison === null) return edited.ok ? ok(edited.value.added) : edited
     const { scenario, added } = edited.value
-    const others = comparison.both ? edits.map(toMainEdit) : []
+    const others = comparison.both && !isAlone ? edits.map(toMainEdit) : []
     const shared = others.filter((edit) => edit !== null)
     if (shared.length > 0 && shared.length === edits.length) {
       const done = await first.revise(shared)
       return done.ok ? ok(added) : done
     }
-    const apart = diffActions(store.get().scenario, scenario, scenario.actions, registry)
-    await first.compare({ ...comparison, ...apart })
+    await first.compare(withOwnActions(comparison, store.get().scenario, scenario, registry))
     return ok(added)
   }
-  const act = async (raw: unknown): Promise<Result<Action>> => {
-    const done = await revise([{ old: null, next: raw }])
+  const act = async (raw: unknown, isAlone = false): Promise<Result<Action>> => {
+    const done = await revise([{ old: null, next: raw }], isAlone)
     return done.ok ? ok(done.value[0] as Action) : done
   }
-  const revised = async (edits: readonly ActionEdit[]): Promise<Result<Scenario>> => {
-    const done = await revise(edits)
+  const revised = async (edits: readonly ActionEdit[], isAlone = false): Promise<Result<Scenario>> => {
+    const done = await revise(edits, isAlone)
     return done.ok ? ok(second.store.get().scenario) : done
   }
+  const inject = async (raw: unknown, isAlone = false): Promise<Result<Action>> => {
+    // The comparison run follows its settings only on the next frame, so ask what it is about to be.
+    const { registry, store } = first
+    const comparison = comparisonNow()
+    const next = comparison && comparisonScenario(store.get().wantedScenario, comparison, registry)
+    if (next?.ok) {
+      const read = readAction(raw, { faults: registry.faults, nodes: next.value.nodes, now: nowTick() })
+      const repeated = read.ok && repeatedAction(next.value, read.value)
+      if (repeated) return ok(repeated)
+    }
+    const result = await act(raw, isAlone)
+    if (result.ok)
+      second.viewState.dispatch({ type: 'act', target: actionTarget(second, result.value), by: 'person' })
+    const { playing, cursorTick } = first.player.store.get()
+    const atTick = result.ok ? Math.ceil(result.value.at * scaleNow()) : 0
+    if (result.ok && !playing && cursorTick <= atTick) await first.player.seek(atTick + 1)
+    return result
+  }
   const commands: ScheduleCommands = {
-    act,
-    async inject(raw) {
-      // The comparison run follows its settings only on the next frame, so ask what it is about to be.
-      const { registry, store } = first
-      const comparison = comparisonNow()
-      const next = comparison && comparisonScenario(store.get().wantedScenario, comparison, registry)
-      if (next?.ok) {
-        const read = readAction(raw, { faults: registry.faults, nodes: next.value.nodes, now: nowTick() })
-        const repeated = read.ok && repeatedAction(next.value, read.value)
-        if (repeated) return ok(repeated)
-      }
-      const result = await act(raw)
-      if (result.ok)
-        second.viewState.dispatch({ type: 'act', target: actionTarget(second, result.value), by: 'person' })
-      const { playing, cursorTick } = first.player.store.get()
-      const atTick = result.ok ? Math.ceil(result.value.at * scaleNow()) : 0
-      if (result.ok && !playing && cursorTick <= atTick) await first.player.seek(atTick + 1)
-      return result
-    },
+    act: (raw) => act(raw),
+    inject: (raw) => inject(raw),
     edit: (index, raw) => {
       const old = second.store.get().scenario.actions[index] ?? NO_ACTION
       return revised([{ old, next: raw }])
     },
-    revise: revised,
+    revise: (edits) => revised(edits),
     reviseBy: (editsOf) => revised(editsOf(second.store.get().scenario, nowTick())),
+    alone: { inject: (raw) => inject(raw, true), revise: (edits) => revised(edits, true) },
     compare: first.compare,
   }
   // The main run owns the only history and the only cursor.

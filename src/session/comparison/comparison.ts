@@ -3,7 +3,7 @@
  * run, including later edits, at the same simulated time even if the tick length differs.
  */
 
-import { isSteady } from '../../sim/core/actions/steady-loss.ts'
+import { isSteady, LOSS } from '../../sim/core/actions/steady-loss.ts'
 import { err, ok, type Result } from '../../sim/core/result.ts'
 import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
 import {
@@ -87,6 +87,8 @@ interface Revision {
   readonly edits: readonly ActionEdit[]
   /** The actions that the edits added, in order. */
   readonly added: readonly Action[]
+  /** Whether it is meant for the main run only, even if `both` is set. */
+  readonly isAlone?: boolean
 }
 
 /**
@@ -95,7 +97,7 @@ interface Revision {
  */
 export function afterRevision(
   comparison: Comparison,
-  { before, after, edits, added }: Revision,
+  { before, after, edits, added, isAlone }: Revision,
   registry: Registry,
 ): Comparison {
   const second = comparisonScenario(before, comparison, registry)
@@ -104,14 +106,31 @@ export function afterRevision(
     action && translateAction(action, before, second.value, registry)
   let done = second.value.actions
   const additions = [...added]
-  for (const { old, next } of comparison.both ? edits : []) {
+  for (const { old, next } of comparison.both && !isAlone ? edits : []) {
     const put = next === null ? null : there(additions.shift() ?? null)
     const at = old === null ? -1 : indexOfAction(done, there(old))
     // An action that the comparison run omits stays omitted when it is edited.
     if (old !== null && at < 0) continue
     done = [...done.filter((_, i) => i !== at), ...(put ? [put] : [])]
   }
-  return { ...comparison, ...diffActions(after, second.value, done, registry) }
+  return withOwnActions(comparison, after, { ...second.value, actions: done }, registry)
+}
+
+/** Returns the comparison that gives the comparison run the actions of `second`. */
+export function withOwnActions(
+  comparison: Comparison,
+  scenario: Scenario,
+  second: Scenario,
+  registry: Registry,
+): Comparison {
+  const { changes } = comparison
+  if (!changes.some(({ name }) => name === LOSS.name))
+    return { ...comparison, ...diffActions(scenario, second, second.actions, registry) }
+  // That change replaces the steady loss. Listing its action as well would apply the loss twice.
+  const bare = comparisonScenario({ ...scenario, actions: [] }, { ...NO_DIFFERENCE, changes }, registry)
+  const faults = { ...scenario, actions: scenario.actions.filter((action) => !isSteady(action)) }
+  const done = subtractActions(second.actions, bare.ok ? bare.value.actions : [])
+  return { ...comparison, ...diffActions(faults, second, done, registry) }
 }
 
 /** Returns the index of an equal action, or −1. */

@@ -61,7 +61,7 @@ export interface Player extends Controls {
   backToEvent(): Promise<ClusterEvent | null>
   /** Plays from the cursor, or from the target of a pending seek. Cancels a search. */
   play(backward?: boolean): void
-  /** Like `play`, but does not pause at a script's first crash. A program or a lesson waits for a later position. */
+  /** Like `play`, but does not pause at a script's first crash or in a race. A program or a lesson waits for a later position. */
   playThrough(backward?: boolean): void
   /** Plays once `work` succeeds, unless the player has received another command since. */
   playAfter(work: Promise<{ readonly ok: boolean }>): Promise<void>
@@ -69,6 +69,8 @@ export interface Player extends Controls {
   pause(): void
   /** Limits the cursor to a tick. Null, or opening another run, lifts the limit. */
   hold(lastTick: number | null): void
+  /** Sets the function that says where a race pauses `play`, or removes it with null. */
+  setRaceStop(raceStop: (() => number | null) | null): void
   /** Makes playback wait at a tick until the comparison run has caught up. */
   await(awaitedTick: number): void
 }
@@ -91,12 +93,19 @@ export function createPlayer(
   breakpoint: () => Breakpoint | null,
 ): Player {
   const { store } = cursor
-  let pausesAtCrash = true
+  let hasBreakpoints = true
+  let raceStop: (() => number | null) | null = null
+  const nextBreakpoint = (): Breakpoint | null => {
+    const own = breakpoint()
+    const position = raceStop?.() ?? null
+    if (position === null) return own
+    return own && cursor.shownTick < own.position && own.position <= position ? own : { position }
+  }
   const { play, draw } = createPlaybackLoop(
     cursor,
     wanted.read,
     () => wanted.isPending || commands.isHeld,
-    () => (pausesAtCrash ? breakpoint() : null),
+    () => (hasBreakpoints ? nextBreakpoint() : null),
   )
   const onError = (error: InputError): void => runStore.set({ error })
   /** The work that `playAfter` is waiting for. */
@@ -265,12 +274,12 @@ export function createPlayer(
       awaited = null
       commands.begin()
       runStore.set({ isUsed: true })
-      pausesAtCrash = true
+      hasBreakpoints = true
       play(backward)
     },
     playThrough(backward) {
       player.play(backward)
-      pausesAtCrash = false
+      hasBreakpoints = false
     },
     async playAfter(work) {
       awaited = work
@@ -297,6 +306,9 @@ export function createPlayer(
     },
     setSpeed: (roundsPerSecond) => store.set({ roundsPerSecond }),
     hold: (lastTick) => store.set({ lastTick: lastTick ?? NEVER }),
+    setRaceStop(stop) {
+      raceStop = stop
+    },
     await: (awaitedTick) => store.set({ awaitedTick }),
     draw,
   }

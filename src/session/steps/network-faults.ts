@@ -1,9 +1,9 @@
 /** Finds the faults of the network that steps follow, and what they did to a message. */
 import type { ActiveFault } from '../../sim/core/actions/active-fault.ts'
+import { NETWORK_CATEGORIES } from '../../sim/core/actions/fault.ts'
 import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
 import { HANDSHAKE, latencyTicks } from '../../sim/core/network/latency.ts'
 import { REASONS } from '../../sim/core/records/event.ts'
-import { NETWORK_CATEGORIES } from '../../sim/faults/network.ts'
 import { createRoundIndex, perTrace } from '../../sim/trace/derived.ts'
 import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { messageKey, originalSeq, readEvents } from '../../sim/trace/reader.ts'

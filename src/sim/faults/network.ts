@@ -1,16 +1,8 @@
 /** Cluster-wide network faults, and the heal that ends all network faults. */
 
-import { type Fault, FOR_TICKS, fault, transportField } from '../core/actions/fault.ts'
+import { type Fault, FOR_TICKS, fault, NETWORK_CATEGORIES, transportField } from '../core/actions/fault.ts'
 import { createRng } from '../core/math/rng.ts'
 import { crossesBoundary, percentField, SIDE_FIELD, ticksField, ticksWithin } from './links.ts'
-
-/** The fault types that `heal` ends. */
-export const NETWORK_CATEGORIES: ReadonlySet<Fault['category']> = new Set([
-  'omission',
-  'delay',
-  'duplication',
-  'corruption',
-])
 
 export const NETWORK_FAULTS: readonly Fault[] = [
   // Blocks all traffic between some members and the rest. Two partitions make up to four groups.

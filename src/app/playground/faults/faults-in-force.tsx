@@ -2,6 +2,7 @@
 import { isEmbedded } from '../../../session/page-parts.ts'
 import './faults-in-force.css'
 import { useId } from 'react'
+import { faultsInForce } from '../../../model/faults-in-force.ts'
 import { useLive, useViewState } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
 import { firstHalf } from '../../../sim/core/members/member-set.ts'
@@ -12,7 +13,6 @@ import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { closeMenu, Menu } from '../../../ui/overlays/menu.tsx'
-import { faultsInForce } from './in-force.ts'
 
 /** As wide as the padding and the gaps of a chip or a button, at any font size. */
 const PADDING = ' '.repeat(12)

@@ -243,3 +243,11 @@ export function suitsProtocol({ table, category }: Fault, protocol?: Pick<Declar
 export function hasDuration(fault: Fault): boolean {
   return fault.fields.some(({ name }) => name === FOR_TICKS.name)
 }
+
+/** The fault types that `heal` ends. */
+export const NETWORK_CATEGORIES: ReadonlySet<Fault['category']> = new Set([
+  'omission',
+  'delay',
+  'duplication',
+  'corruption',
+])

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { faultsInForce } from '../../../../src/app/playground/faults/in-force.ts'
-import { en } from '../../../../src/locales/en.ts'
-import { drawAt, openLocalRun } from '../../../support/open-run.ts'
-import { scenarioOf } from '../../../support/play.ts'
+import { en } from '../../src/locales/en.ts'
+import { faultsInForce } from '../../src/model/faults-in-force.ts'
+import { drawAt, openLocalRun } from '../support/open-run.ts'
+import { scenarioOf } from '../support/play.ts'
 
 const actions = [
   { kind: 'kill', node: 1 },
