@@ -1,5 +1,4 @@
 /** Creates the page's state, and carries out its commands to open and close things. */
-import { loadWithRetry } from '../session/downloads.ts'
 import { createStore, watchPart } from '../session/store.ts'
 import { showView } from '../session/view-state.ts'
 import { createOpening } from './opening.ts'
@@ -20,10 +19,6 @@ export function createPage(parts: PageParts): Page {
       // The graph takes the place of the Code view.
       showView(run.viewState, 'graph')
       run.viewState.set({ beside: null })
-    } else if (request.kind === 'experiment') {
-      void loadWithRetry(() => import('./experiments/comparison-plan.ts')).then((loaded) =>
-        loaded.openComparisonExperiment(page, request.change),
-      )
     } else if (request.kind === 'tasks') route.navigate({ page: 'lessons', at: 'tasks' })
     // The empty form has an address, so that the manual can link to it.
     else if (request.kind === 'logs' && !request.files) route.navigate({ at: LOGS })

@@ -36,6 +36,7 @@ import { enPicture } from './en/picture.ts'
 import { enPlaylist } from './en/playlist.ts'
 import { enChoices, enProtocolNames } from './en/protocol-names.ts'
 import { enIntro, enProtocols } from './en/protocols.ts'
+import { enRace } from './en/race.ts'
 import { enReplay } from './en/replay.ts'
 import { enSentences } from './en/sentences.ts'
 import { enParameters, enSettings } from './en/settings.ts'
@@ -84,6 +85,7 @@ export const en = {
   ...enHeartbeats(format),
   ...enEmbedding,
   ...enCompare,
+  race: enRace(format),
   /** By kind. */
   faultMessages,
   faultFields: enFaultFields,

@@ -39,6 +39,7 @@ import { zhPicture } from './zh/picture.ts'
 import { zhPlaylist } from './zh/playlist.ts'
 import { zhChoices, zhProtocolNames } from './zh/protocol-names.ts'
 import { zhIntro, zhProtocols } from './zh/protocols.ts'
+import { zhRace } from './zh/race.ts'
 import { zhReplay } from './zh/replay.ts'
 import { zhSentences } from './zh/sentences.ts'
 import { zhParameters, zhSettings } from './zh/settings.ts'
@@ -84,6 +85,7 @@ export const zh: Messages = {
   ...zhHeartbeats(format),
   ...zhEmbedding,
   ...zhCompare,
+  race: zhRace(format),
   faultMessages,
   faultFields: zhFaultFields,
   faults: faultNames(faultMessages),

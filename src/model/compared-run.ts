@@ -6,8 +6,6 @@ import type { Sent } from '../sim/trace/queries/shared-messages.ts'
 /** The other run of a comparison. */
 export interface ComparedRun {
   readonly run: RunHandle
-  /** Whether one picture shows a part of each run. Words about a whole run would then seem to be about the other. */
-  readonly sharesPicture?: boolean
   /** Whether the other run did not send this message. */
   lacks(message: Sent): boolean
 }

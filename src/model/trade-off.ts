@@ -23,6 +23,8 @@ export interface Detection {
   readonly node: number
   /** The detection time in ms; null until every node has detected the crash, and 0 if all had given it up before. */
   readonly ms: number | null
+  /** The time until the first of the detections that still hold; null if there is none, and in a large cluster. */
+  readonly firstMs: number | null
   /** The last of the detections; null while `ms` is. A large cluster does not record the observer. */
   readonly last: { readonly tick: number; readonly observer?: number } | null
   /** Null if no sample shows the outage. */
@@ -83,14 +85,15 @@ export function overallTradeOffOf(run: Run): TradeOff | null {
 }
 
 /** Returns the detection of a member's latest crash, or of anyone's. Null if there is none, or no full trace. */
-export function latestDetection(run: Run, member?: number): Detection | null {
+export function latestDetection(run: Run, member?: number, position = run.frame.tick): Detection | null {
   if (run.samples || !detectsFailures(run.protocol)) return null
-  const crash = latestCrashAt(run.trace, run.frame.tick, member)
+  const crash = latestCrashAt(run.trace, position, member)
   if (crash === null) return null
   const { node, tick, endTick, detectedTick, givenUp, notice } = crash
   return {
     node,
     ms: msBetween(run, tick, detectedTick),
+    firstMs: msBetween(run, tick, [...givenUp.values()][0] ?? null),
     last:
       detectedTick === null ? null : { tick: detectedTick, observer: [...givenUp.keys()].at(-1) as number },
     counts: notice,
@@ -112,6 +115,7 @@ function sampledTradeOff(run: Run, samples: RoundSamples): Figures {
   const detection = {
     node: now.member,
     ms: msBetween(run, tick, detectedTick),
+    firstMs: null,
     last: detectedTick === null ? null : { tick: detectedTick - 1 },
     counts,
     isSampled: true,

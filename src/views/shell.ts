@@ -4,7 +4,6 @@ import type { TimelineMark } from '../model/timeline-marks.ts'
 import type { GestureKey } from '../session/rerun/commands.ts'
 import type { Store } from '../session/store.ts'
 import type { MainParameter } from '../sim/core/parameters/main-parameter.ts'
-import type { Variation } from '../sim/core/scenario-variation.ts'
 import type { Code } from '../sim/core/user-code/custom-protocol.ts'
 import type { StagePictures } from './canvas/stage-pictures.tsx'
 import type { MenuRequest } from './menu-request.ts'
@@ -16,8 +15,6 @@ export type ViewRequest =
   | ViewDialog
   /** The line is 1-based. A text replaces the one in the editor. */
   | { readonly kind: 'editor'; readonly line?: number; readonly text?: string }
-  /** Repeats the run with many seeds, half of them with the change. */
-  | { readonly kind: 'experiment'; readonly change: Variation | null }
   | { readonly kind: 'tasks' }
 
 export interface EditorState {

@@ -1,6 +1,10 @@
 import { violations } from './axe.ts'
 import { showView, startComparing } from './controls.ts'
-import { call, expect, openPage, test } from './fixture.ts'
+import { call, expect, openPage, type Page, test } from './fixture.ts'
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+const cells = (page: Page, label: string) => page.getByRole('row', { name: label }).getByRole('cell')
+const answer = (page: Page) => page.locator('.comparison-answer')
 
 test('a run is shown beside a comparison run that differs in one thing, and both share a cursor', async ({
   page,
@@ -9,11 +13,9 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await openPage(page)
   await call(page, 'step', 4)
   const digest = await call(page, 'digest')
-  await startComparing(page)
-  await page.getByText('Change something else').click()
-  await page.getByLabel('What if this were different').selectOption('tFailMs')
-  await page.getByLabel('Value').fill('1')
-  await page.getByLabel('Value').press('Enter')
+  await page.getByTitle('Change settings').click()
+  await page.getByLabel('Timeout (T_fail)').first().fill('1')
+  await button(page, 'Compare with this changed').click()
   const otherSide = page.getByRole('region', { name: 'Timeout (T_fail): 1 s' })
   await expect(otherSide.locator('.graph-node')).toHaveCount(12)
   await expect(page.locator('.compare-divergence')).toHaveText('The two runs are identical so far.')
@@ -27,15 +29,10 @@ test('a run is shown beside a comparison run that differs in one thing, and both
   await expect(page.locator('.compare-divergence')).toContainText(
     /The runs diverge in round 4\.1 \(1\.025\ss\)\. Only on the right, /,
   )
-  const ownSide = page.getByRole('region', { name: 'Timeout (T_fail): 5 s' })
-  await expect(ownSide.locator('.run-figures dd')).toHaveText(['0 of 11', '0', /^44 \([\d,]+ B\/s\)$/])
-  await expect(page.getByRole('columnheader').first()).toHaveText('Failures detected by all')
-  for (const [heading, noticed] of Object.entries({
-    '5 s': '0',
-    '1 s': '1',
-    Difference: '+1',
-  }))
-    await expect(page.getByRole('row', { name: heading }).getByRole('cell').first()).toHaveText(noticed)
+  await expect(page.getByRole('columnheader')).toHaveText([/^Timeout 5\ss$/, /^Timeout 1\ss$/])
+  await expect(cells(page, 'Detected n4')).toHaveText(['0 of 11', /^all, in 0\.8\ss$/])
+  await expect(cells(page, 'False positives')).toHaveText(['0', /^[1-9]\d+$/])
+  await expect(cells(page, 'Messages a second')).toHaveText(['44', '44'])
   expect(await violations(page)).toEqual([])
   // Selecting a node in one selects it in both.
   await killed.last().press('Enter')
@@ -63,7 +60,7 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await showView(page, 'matrix')
   const toggle = page.getByRole('button', { name: 'Compare', exact: true })
   await startComparing(page)
-  const suggestion = page.getByRole('button', { name: /^Protocol: SWIM/ })
+  const suggestion = page.getByRole('button', { name: /Timestamps vs SWIM/ })
   await expect(suggestion).toBeVisible()
   expect(await violations(page)).toEqual([])
   await suggestion.click()
@@ -71,16 +68,18 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await expect(page.locator('.compare-picture').getByRole('grid')).toHaveCount(2)
 
   // The round keeps its length. Timestamps send one push in it, and SWIM a ping and an ack.
-  await expect(page.getByRole('columnheader', { name: 'Messages per node and round' })).toBeVisible()
-  const messages = (row: string) => page.getByRole('row', { name: row }).getByRole('cell').nth(2)
-  await expect(messages('Protocol: timestamps')).toHaveText('1')
-  await expect(messages('Protocol: SWIM')).toHaveText(/^2(\.\d+)?$/)
+  await expect(answer(page)).toContainText('finished first')
+  await expect(button(page, 'Play')).toBeVisible()
+  await button(page, 'Restart').click()
+  await call(page, 'step', 20)
+  await page.getByText('Other figures').click()
+  await expect(cells(page, 'Messages a second')).toHaveText(['48', /^(9[6-9]|10\d)$/])
 
-  // With SWIM's own round of one second, the rates are per second.
+  // With SWIM's own round of one second, it sends a quarter of that.
+  await call(page, 'load', {})
+  await call(page, 'step', 40)
   await call(page, 'twin', { protocol: 'swim' })
-  await expect(page.getByRole('columnheader', { name: 'Messages per node and second' })).toBeVisible()
-  await expect(messages('Protocol: timestamps')).toHaveText('4')
-  await expect(messages('Protocol: SWIM')).toHaveText(/^2(\.\d+)?$/)
+  await expect(cells(page, 'Messages a second')).toHaveText(['48', /^2[4-9]$/])
   await showView(page, 'spread')
   const sides = page.locator('.compare-picture')
   await expect(sides.first()).toContainText('a node sent 4 messages and 384 bytes per second')
@@ -106,7 +105,6 @@ test('clusters of up to 256 nodes can be compared, and larger ones say why not',
   await call(page, 'load', { nodes: 257 })
   await expect(page.locator('.compare')).toHaveCount(0)
   const toggle = page.getByRole('button', { name: 'Compare', exact: true })
-  await page.locator('.more-views').click()
   await expect(toggle).toBeDisabled()
   await toggle.press('Enter')
   await expect(page.getByText(/^Compare needs every message.* up to 256 nodes\.$/)).toBeVisible()
@@ -116,67 +114,77 @@ for (const [mode, viewport] of [
   ['on a small laptop', { width: 1366, height: 650 }],
   ['on a laptop', { width: 1536, height: 730 }],
   ['on a phone', { width: 390, height: 664 }],
-  ['when presented', { width: 1280, height: 720 }],
 ] as const)
-  test(`both runs' figures are in view, and the pictures stay in place as they change ${mode}`, async ({
-    page,
-  }) => {
+  test(`a question starts a race, whose panel is in view and holds still ${mode}`, async ({ page }) => {
     await page.setViewportSize(viewport)
-    await openPage(page)
-    if (mode === 'when presented') await page.keyboard.press('p')
-    await call(page, 'twin', { params: { tFailMs: 1000 } })
-    const summary = page.locator('.compare-divergence')
-    const picture = page.locator('.compare-picture').last()
-    await expect(summary).toHaveText('The two runs are identical so far.')
-    await call(page, 'act', { kind: 'kill', node: 4, at: 80 })
-    await expect(summary).toHaveText('The two runs are identical so far.')
-    const before = await picture.boundingBox()
-    await call(page, 'step', 32)
-    await expect(summary).toContainText('The runs diverge')
-    const figures = page.locator('.run-figures dd')
-    await expect(figures).toHaveText([
-      /^4\.8\ss$/,
-      '0',
-      /^44 \([\d,]+ B\/s\)$/,
-      /^0\.8\ss$/,
-      /^[1-9]\d+$/,
-      /^44 \([\d,]+ B\/s\)$/,
-    ])
-    await expect(page.locator('.trade-off .value')).toHaveText([/^4\.8\ss$/, '0'])
-    for (const figure of await figures.all()) await expect(figure).toBeInViewport({ ratio: 1 })
-    expect(await picture.boundingBox()).toEqual(before)
+    await openPage(page, '/')
+    await button(page, 'Next step').waitFor()
+    const digest = await call(page, 'digest')
+    await startComparing(page)
+    await button(page, /Timestamps vs SWIM/).click()
+    await button(page, 'Another question').click()
+    await button(page, /shorter timeout/).click()
+    await expect(answer(page)).toHaveText(/^n2 has crashed/)
+    const isPhone = viewport.width < 500
+    const parts = [
+      page.locator('.comparison-answer, .comparison-main table'),
+      button(page, /^(Run until both finish|Watch it again)$/),
+      page.locator('.compare-picture:not([inert])'),
+      ...(isPhone ? [] : [page.locator('.crash-chart'), button(page, 'Measure over many runs')]),
+    ].reduce((all, part) => all.or(part))
+    const boxes = async () => Promise.all((await parts.all()).map((part) => part.boundingBox()))
+    const before = await boxes()
+
+    await expect(answer(page)).toHaveText(/^Timeout 1\ss finished first, after 0\.8\ss\./)
+    await expect(button(page, 'Play')).toBeVisible()
+    await expect(cells(page, 'Detected n2')).toHaveText(['0 of 4', /^all, in 0\.8\ss$/])
+    expect(await boxes()).toEqual(before)
+    await button(page, 'Run until both finish').click()
+    await expect(answer(page)).toHaveText(/^Timeout 1\ss finished first: 0\.8\ss against 1\.8\ss\./)
+    await expect(button(page, 'Play')).toBeVisible()
+    expect(await boxes()).toEqual(before)
+    for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 })
+    expect(await page.locator('.panel').evaluate((panel) => panel.scrollWidth - panel.clientWidth)).toBe(0)
+    expect(await violations(page)).toEqual([])
+
+    for (let i = 0; i < 2; i++) await page.keyboard.press('Control+z')
+    await expect(page.locator('.compare')).toHaveCount(0)
+    await expect.poll(() => call(page, 'digest')).toBe(digest)
   })
 
-test('a phone shows a caption only while the slider shows one whole run', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 664 })
+test("a presentation has both runs' figures above the pictures, which stay in place", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
   await openPage(page)
+  await page.keyboard.press('p')
   await call(page, 'twin', { params: { tFailMs: 1000 } })
-  const captions = page.locator('.compare-pair .caption-words')
-  await expect(captions.first()).toHaveCSS('opacity', '0')
-  await expect(captions.last()).toHaveCSS('opacity', '0')
-  const slider = page.getByLabel('Share of the view for each run')
-  await slider.press('End')
-  await expect(captions.first()).toHaveCSS('opacity', '1')
-  await slider.press('Home')
-  await expect(captions.last()).toHaveCSS('opacity', '1')
+  const picture = page.locator('.compare-picture').last()
+  await call(page, 'act', { kind: 'kill', node: 4, at: 80 })
+  const before = await picture.boundingBox()
+  await call(page, 'step', 32)
+  const figures = page.locator('.run-figures dd')
+  await expect(figures).toHaveText([
+    /^4\.8\ss$/,
+    '0',
+    /^44 \([\d,]+ B\/s\)$/,
+    /^0\.8\ss$/,
+    /^[1-9]\d+$/,
+    /^44 \([\d,]+ B\/s\)$/,
+  ])
+  for (const figure of await figures.all()) await expect(figure).toBeInViewport({ ratio: 1 })
+  expect(await picture.boundingBox()).toEqual(before)
 })
 
 for (const width of [1366, 390])
-  test(`the relay suggestion shows what gossip saves, without scrolling, at ${width} px`, async ({
-    page,
-  }) => {
+  test(`the relay question shows what gossip saves, without scrolling, at ${width} px`, async ({ page }) => {
     await openPage(page)
     await call(page, 'step', 40)
     await startComparing(page)
     await page.setViewportSize({ width, height: 650 })
     await page.getByText('Change something else').scrollIntoViewIfNeeded()
-    await page.getByRole('button', { name: /^Spread by: relay/ }).click()
-    for (const [spread, rate] of Object.entries({ gossip: /^48 \(/, relay: /^5,097 \(/ })) {
-      const figure = page
-        .getByRole('region', { name: `Spread by: ${spread}` })
-        .locator('.run-figures dd')
-        .last()
-      await expect(figure).toHaveText(rate)
+    await button(page, /Gossip vs Relay/).click()
+    await expect(answer(page)).toHaveText(
+      /^Relay finished first.* sent 5,\d{3} messages a second, against 48\./,
+    )
+    for (const figure of [answer(page), ...(await cells(page, 'Messages a second').all())])
       await expect(figure).toBeInViewport({ ratio: 1 })
-    }
   })

@@ -69,17 +69,27 @@ test('runs with different settings are compared, and an action can apply to only
   await expect(page.getByRole('button', { name: /^n5, killed/ })).toHaveCount(2)
   await page.keyboard.press('Control+z')
   await expect(page.getByRole('button', { name: /^n5, killed/ })).toHaveCount(0)
+  await page.getByRole('button', { name: 'Another question' }).click()
   await page.getByLabel('Break both').uncheck()
+  await page.getByRole('button', { name: 'Back to the comparison' }).click()
   await killInOther()
   await expect(page.getByRole('button', { name: /^n5, killed/ })).toHaveCount(1)
   await expect(other.getByRole('button', { name: /^n5, killed/ })).toHaveCount(1)
   const { nodes } = await call(page, 'state')
   expect(nodes.map(({ truth }) => truth)).not.toContain('down')
+
+  await page.getByRole('button', { name: 'Another question' }).click()
+  await page
+    .locator('.compared-faults p', { hasText: 'n5 killed' })
+    .getByRole('button', { name: 'Restart' })
+    .click()
+  await expect(other.getByRole('button', { name: /^n5, (?!killed)/ })).toBeVisible()
 })
 
 test('Break both shows its new state at once, without waiting for a frame', async ({ page }) => {
   await openPage(page)
   await call(page, 'twin', { seed: 8 })
+  await page.getByRole('button', { name: 'Another question' }).click()
   const click = (box) => {
     box.click()
     return box.checked
@@ -105,32 +115,22 @@ test('the experiment for a comparison of protocols names both', async ({ page })
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 } })
-  test('a slider sets how much of each run is visible', async ({ page }) => {
+  test('a switch shows one run at a time', async ({ page }) => {
     await openPage(page)
     await call(page, 'twin', { seed: 8 })
-    const slider = page.getByLabel('Share of the view for each run')
-    const other = page.locator('.compare-pair > section').last().locator('.compare-picture')
-    await expect(other).toHaveCSS('clip-path', 'inset(0px 0px 0px 50%)')
-    await slider.focus()
-    await slider.press('Home')
-    await expect(other).toHaveCSS('clip-path', /inset\(0px( 0px 0px 0%)?\)/)
+    const pictures = page.locator('.compare-picture .graph')
+    await expect(pictures.first()).toBeVisible()
+    await expect(pictures.last()).toBeHidden()
+    await page.getByRole('button', { name: 'Seed 8' }).press('Enter')
+    await expect(pictures.first()).toBeHidden()
+    await expect(pictures.last()).toBeVisible()
   })
 })
 
-test('on a small laptop the pictures get most of the height, and the options fit in one row', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1366, height: 820 })
+test('on a small laptop the pictures get most of the height', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 })
   await openPage(page)
   await call(page, 'twin', { nodes: 12, seed: 7 })
-  const controls = page.locator('.compare-controls')
   const picture = page.locator('.compare-picture').first()
-  await expect.poll(async () => (await picture.boundingBox())?.height).toBeGreaterThan(270)
-  const tops = await controls.locator('> *').evaluateAll((all) =>
-    all.map((one) => {
-      const { top, height } = one.getBoundingClientRect()
-      return Math.round((top + height / 2) / 8)
-    }),
-  )
-  expect(new Set(tops).size).toBe(1)
+  await expect.poll(async () => (await picture.boundingBox())?.height).toBeGreaterThan(380)
 })

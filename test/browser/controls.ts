@@ -16,8 +16,19 @@ export async function showView(page: Page | Frame, view: string, place: 'first' 
 }
 
 export async function startComparing(page: Page) {
-  await page.locator('.head-first .more-views').click()
+  await page.locator('.compare-button').waitFor({ state: 'attached' })
+  if (await page.locator('.views-menu .compare-button').count())
+    await page.locator('.head-first .more-views').click()
   await page.locator('.compare-button').click()
+}
+
+/** Compares the run with another timeout, from the chooser's form. That starts a race. */
+export async function compareTimeout(page: Page, seconds: number) {
+  await startComparing(page)
+  await page.getByText('Change something else').click()
+  await page.getByLabel('What if this were different').selectOption('tFailMs')
+  await page.getByLabel('Value').fill(String(seconds))
+  await page.getByLabel('Value').press('Enter')
 }
 
 export async function toggleSecondView(page: Page) {

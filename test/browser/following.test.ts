@@ -15,11 +15,14 @@ for (const [mode, address, viewport] of [
     await call(page, 'step', 14)
     await call(page, 'follow', 0)
     await call(page, 'step', 1)
-    const caption = page.locator('.stage-caption:visible').first()
-    await expect(caption).toContainText('of 12 have it after 1 round.')
+    // In a race, the heading takes the caption's place.
+    const caption = page.locator(mode === 'compared' ? '.standing' : '.stage-caption:visible').first()
+    await expect(caption).toContainText(
+      mode === 'compared' ? 'of 12 have the update' : 'of 12 have it after 1 round.',
+    )
     const node = page.locator('.graph-node[data-node="6"]:visible').first()
     const box = await node.boundingBox()
     await page.locator('.stop-following:visible').first().click()
-    await expect(caption).not.toContainText('have it')
+    await expect(caption).not.toContainText('of 12 have')
     await expect.poll(() => node.boundingBox()).toEqual(box)
   })

@@ -84,17 +84,19 @@ test('after each action of a lecture, the caption and the figures concern that a
   await expectFrame('healed', /^The network is no longer split/, /False positives now\s*0/)
 
   await button('Compare').click()
-  await expect(button(/^Protocol: SWIM/)).toBeInViewport({ ratio: 1 })
+  await expect(button(/Timestamps vs SWIM/)).toBeInViewport({ ratio: 1 })
   await saveFrame('suggestions')
-  await button(/^Protocol: SWIM/).click()
-  const pair = page.locator('.brief-pair[aria-busy="false"]')
+  await button(/Timestamps vs SWIM/).click()
+  const pair = page.locator('.compare-pair[aria-busy="false"]')
   await expect(pair.getByRole('heading')).toHaveText([
     /timestamps.*Timeout: 2\ss$/,
     /SWIM.*Suspicion: 1\.5\ss · Cannot repeat 2 chosen calls$/,
   ])
+  // The question replays the lecture's own crash, and pauses when the first run has detected it.
   const captions = pair.locator('.stage-caption')
-  await expect(captions).toContainText([/no longer split/, /no longer split/])
-  await expect(pair.locator('.run-figures')).toContainText(['False positives now', 'False positives now'])
+  await expect(pair.locator('.run-figures').filter({ hasText: 'Time to detect n3' })).not.toHaveCount(0)
+  await expect(button('Play')).toBeVisible()
+  await expect(captions).toContainText([/^n3 is down/, /^n3 is down/])
   await expect(page.locator('aside')).toBeHidden()
   await saveFrame('comparison')
   for (const graph of await pair.locator('.graph').all()) {
@@ -109,8 +111,8 @@ test('after each action of a lecture, the caption and the figures concern that a
   await expect(pair.locator('.run-figures')).toContainText(['Time to detect n1', 'Time to detect n1'])
   await expect(pair.getByRole('heading').last()).toContainText('Cannot repeat 2 chosen calls')
   await saveFrame('kill-in-both')
-  await button('Change').click()
-  await button(/^Timeout/).click()
+  await button('Another question').click()
+  await button(/shorter timeout/).click()
   await expect(pair.getByRole('heading')).toHaveText([/: 2\ss$/, /: 1\ss$/])
   await saveFrame('other-comparison')
   await button('Stop comparing').click()

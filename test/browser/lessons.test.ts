@@ -471,7 +471,7 @@ test('a second run ends beside the first, on one scale, and a phone switches bet
   page,
 }) => {
   await page.goto('/?lesson=patience&at=2-reveal')
-  const charts = page.locator('.brief-pair .spread-part:first-child')
+  const charts = page.locator('.compare-pair .spread-part:first-child')
   await expect(charts).toContainText(['wrongly stale: 10%', 'wrongly stale: 53%'], { timeout: 60_000 })
   const ticksOf = (side: number) => charts.nth(side).locator('.tick').allTextContents()
   await expect(async () => expect(await ticksOf(0)).toEqual(await ticksOf(1))).toPass()

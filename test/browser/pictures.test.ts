@@ -51,7 +51,10 @@ async function expectPictureOf(page: Page, view: string, runs: number): Promise<
   }
   if (view === 'graph')
     expect(/wrongly|accuses/.test(words), 'only the second run has this mark').toBe(runs === 2)
-  const labels = await page.locator('.stage-caption, .compare-side > h2').allTextContents()
+  const names = await page
+    .locator('.compare-pair > section')
+    .evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel))
+  const labels = [...(await page.locator('.stage-caption').allTextContents()), ...names]
   expect(labels).toHaveLength(runs === 1 ? 1 : 4)
   for (const label of ['round 16', ...labels]) expect(words).toContain(squeezed(label))
 }

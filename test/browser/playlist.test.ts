@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { writeLink } from '../../src/session/share/link.ts'
 import { violations } from './axe.ts'
-import { startComparing } from './controls.ts'
+import { compareTimeout } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
@@ -176,11 +176,8 @@ test('a stop shows a comparison, and the next one ends it', async ({ page }) => 
   await openPage(page)
   await call(page, 'load', { nodes: 3 })
   await addStops(page, 'alone')
-  await startComparing(page)
-  await page.getByText('Change something else').click()
-  await page.getByLabel('What if this were different').selectOption('tFailMs')
-  await page.getByLabel('Value').fill('1')
-  await page.getByLabel('Value').press('Enter')
+  await compareTimeout(page, 1)
+  await expect(page.locator('.comparison-answer')).toContainText('finished first')
   const nodes = page.getByRole('region', { name: 'Timeout (T_fail): 1 s' }).locator('.graph-node')
   await expect(nodes).toHaveCount(3)
   await button(page, 'Add this moment').click()

@@ -4,10 +4,10 @@ import { expect, test } from 'vitest'
 import { prepareTrial } from '../../src/experiments/sweep/block.ts'
 import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS } from '../../src/experiments/sweep/measure.ts'
 import { runSweepTrial } from '../../src/experiments/sweep/task.ts'
+import { readRace } from '../../src/model/race/race.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { DECLARATIONS } from '../../src/sim/protocols/registry.ts'
-import { summarizeRun } from '../../src/sim/trace/queries/summary.ts'
 import { slowShare, someOf, TIMEOUT_MS } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
@@ -40,7 +40,7 @@ async function figuresAt(scenario, rounds) {
   const { stdout } = await cli(`run - --rounds ${rounds}`, { stdin: JSON.stringify(scenario) })
   return {
     page: tradeOffOf(run),
-    compare: summarizeRun(run.trace, run.frame.tick),
+    compare: readRace(run, run).results[0],
     command: JSON.parse(stdout),
   }
 }
@@ -48,7 +48,7 @@ async function figuresAt(scenario, rounds) {
 async function checkFalsePositives({ scenario }, { falsePositives }) {
   const { page, compare, command } = await figuresAt(scenario, HEALTHY_ROUNDS)
   expect(page.falsePositives.givenUp).toBe(falsePositives)
-  expect(compare.falsePositives).toBe(falsePositives)
+  expect(compare.falsePositives.givenUp).toBe(falsePositives)
   expect(command.falsePositives).toBe(falsePositives)
 }
 
@@ -56,13 +56,13 @@ async function checkDetection({ scenario, tick, node }, { allDetected, firstDete
   const { roundMs, ticksPerRound } = scenario.params
   const rounds = allDetected === null ? MAX_TRIAL_ROUNDS : Math.ceil(allDetected / ticksPerRound) + 30
   const { page, compare, command } = await figuresAt(scenario, Math.floor(tick / ticksPerRound) + rounds)
-  const ms = allDetected === null ? null : (allDetected * roundMs) / ticksPerRound
+  const msOf = (ticks) => (ticks === null ? null : (ticks * roundMs) / ticksPerRound)
+  const ms = msOf(allDetected)
   expect(page.detection).toMatchObject({ node, ms })
   expect(command.killed.findLast((death) => death.node === node).detectionMs).toBe(ms)
-  // Of several crashes, Compare shows the mean.
-  if (compare.failures > 1) return
-  expect(compare.detectionTicks).toBe(allDetected)
-  if (allDetected !== null && firstDetected !== undefined) expect(compare.firstTicks).toBe(firstDetected)
+  expect(compare.progress.ms).toBe(ms)
+  if (allDetected !== null && firstDetected !== undefined)
+    expect(compare.detection.firstMs).toBe(msOf(firstDetected))
 }
 
 const cases = DECLARATIONS.filter(detectsFailures).flatMap((detector) =>

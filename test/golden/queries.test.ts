@@ -32,7 +32,6 @@ import { createRunEventReader } from '../../src/sim/trace/queries/run-events.ts'
 import { messagesSentBetween } from '../../src/sim/trace/queries/sent-messages.ts'
 import { believedSidesOf, sideSizes } from '../../src/sim/trace/queries/sides.ts'
 import { silencesOf } from '../../src/sim/trace/queries/silences.ts'
-import { summarizeRun } from '../../src/sim/trace/queries/summary.ts'
 import { outOfDateAt } from '../../src/sim/trace/queries/verdicts.ts'
 import type { Trace } from '../../src/sim/trace/trace.ts'
 import { RECORDED_CATEGORIES } from '../support/declared.ts'
@@ -138,7 +137,6 @@ const QUERIES: Readonly<Record<string, (input: QueryInput) => unknown>> = {
       ]
     }),
   steps: ({ trace, round }) => nodes.map((node) => nodeStepsOf(trace, round, node)),
-  summary: ({ trace, at }) => summarizeRun(trace, at),
 }
 
 const opened = Object.entries(RUNS).map(([name, scenario]) => {

@@ -58,12 +58,12 @@ test('a large cluster’s counts are lower bounds, and are never rounded up', as
 })
 
 test('a comparison has short labels, and adds the traffic', async () => {
-  expect(comparedFigures(await runAt(90), t).map(lineOf)).toEqual([
+  expect(comparedFigures(await runAt(90), null, 0, t).map(lineOf)).toEqual([
     'Detection time | –',
     'False positives | 0',
     `Messages/second | ${5 * 4 * 4}`,
   ])
-  expect(comparedFigures(await runAt(160), t).map(lineOf)).toContain('Time to detect n3 | 1.0 s')
+  expect(comparedFigures(await runAt(160), null, 0, t).map(lineOf)).toContain('Time to detect n3 | 1.0 s')
 })
 
 test.each([
@@ -73,7 +73,7 @@ test.each([
   const run = await runAt(160, kind)
   const actionsOf = (figures) => figures.flatMap(({ link, button }) => (link ?? button)?.label ?? [])
   expect(actionsOf(panelOf(run))).toEqual([label])
-  expect(actionsOf(comparedFigures(run, t))).toEqual([])
+  expect(actionsOf(comparedFigures(run, null, 0, t))).toEqual([])
 })
 
 test('only an embedded page’s summary counts failures, and it leaves out a count of zero', async () => {

@@ -92,7 +92,11 @@ test('a comparison states the present rate, and the bytes', async () => {
   for (const protocol of ['timestamps', 'swim']) {
     const run = await open(protocol, kill(4))
     await after(run, run.player.step(30))
-    rates.push(/Messages\/second (\d+) \(([\d,]+) B\/s/.exec(textOf(<RunFigures run={run} />)).slice(1))
+    rates.push(
+      /Messages\/second (\d+) \(([\d,]+) B\/s/
+        .exec(textOf(<RunFigures run={run} race={null} side={0} />))
+        .slice(1),
+    )
   }
   // Four nodes make a call and answer one, four times a second. A list has four entries of eight bytes.
   expect(rates).toEqual([

@@ -1,57 +1,94 @@
-/** Turns a comparison of two runs into an experiment over many seeds. */
-import { planText, readPlan } from '../../experiments/sweep/plan.ts'
+/** Turns a comparison of two runs into an experiment that asks the same question of many. */
+import { readPlan } from '../../experiments/sweep/plan.ts'
+import type { Subject } from '../../model/race/progress.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
-import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
-import { peek } from '../../session/session.ts'
+import { spreadsRumour } from '../../session/topic/followed.ts'
 import { LOSS, steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
-import type { ParameterValue } from '../../sim/core/parameters/parameter.ts'
-import { type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
-import type { Variation } from '../../sim/core/scenario-variation.ts'
-import type { Page } from '../page.ts'
-import { lossAtCursor, withSteadyLoss } from '../playground/controls/loss.ts'
-import { formRoute, planRoute } from './links.ts'
-import { applicableMeasures } from './plan-draft.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
+import { recordKey } from '../../sim/core/same-scenario.ts'
+import { type Action, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { PROTOCOL, settingsOf } from '../../views/compare/describe-change.ts'
+import type { Pairing } from '../../views/compare/use-comparison.ts'
 
 const TRIALS = 100
 
-/** Opens the experiment. If the comparison cannot be expressed as a plan, the user fills in the form. */
-export function openComparisonExperiment({ run, route, forms }: Page, change: Variation | null): void {
-  if (!run.simulation) return
-  const { registry } = run
-  const scenario = withSteadyLoss(run.store.get().scenario, lossAtCursor(peek(run)))
-  const raw = comparisonPlan(scenario, change, registry)
-  if (readPlan(raw, registry).ok) {
-    // The form is filled in from the new plan.
-    forms.set({ draft: null })
-    route.navigate(planRoute(planText(raw)))
-  } else route.navigate(formRoute('custom'))
+export interface ComparisonExperiment {
+  /** Valid, and in the form in which it is written. */
+  readonly plan: object
+  /** The outcome that is the comparison's first figure. */
+  readonly outcome: string
 }
 
-/** Returns the plan, not validated, that measures a scenario with and without a change. */
-export function comparisonPlan(scenario: Scenario, change: Variation | null, registry: Registry): object {
-  const { seed, nodes, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
-  const first = { ...rest, actions: withLoss([], steadyLoss(scenario)) }
-  const plan = {
-    version: 1,
-    measure: applicableMeasures({ scenario, registry })[0]?.name,
-    across: { name: 'nodes', values: change?.name === 'nodes' ? [nodes, change.value] : [nodes] },
-    trials: TRIALS,
-    seed,
+/**
+ * Returns the experiment with both runs' settings, and without their faults. Null if the runs differ in a fault, or
+ * no measure has the comparison's figure. `loss` is that of the main run's slider, in percent.
+ */
+export function comparisonPlan(
+  { question, scenarios }: Pick<Pairing, 'question' | 'scenarios'>,
+  goal: Subject['goal'] | null,
+  loss: number,
+  registry: Registry,
+): ComparisonExperiment | null {
+  const figure = figureFor(goal, scenarios, registry)
+  if (figure === null || question.hasOwnFaults) return null
+  // A loss that the slider began later lasts for the whole of a trial, unless the loss is what is compared.
+  const comparesLoss = steadyLoss(scenarios[0]) !== steadyLoss(scenarios[1])
+  if (comparesLoss && loss !== steadyLoss(scenarios[0])) return null
+  const [here, there] = scenarios.map((one) => ({
+    ...withoutActions(one, registry),
+    seed: scenarios[0].seed,
+    actions: withLoss([], comparesLoss ? steadyLoss(one) : loss) as readonly Action[],
+  })) as [Scenario, Scenario]
+
+  const clusterOf = (scenario: Scenario): object => {
+    const { seed, nodes, ...rest } = withoutDefaults(scenario, registry) as Scenario
+    return here.nodes === there.nodes ? rest : { ...rest, nodes }
   }
-  if (change?.name === 'protocol') {
-    // A protocol axis would give the other protocol its default timeouts, and not those of the comparison.
-    const protocol = String(change.value)
-    const second = { ...first, protocol, params: paramsForProtocol(scenario, protocol, registry) }
-    const clusters = { [scenario.protocol]: first, [protocol]: second }
-    return { ...plan, clusters, lines: { name: 'cluster', values: [scenario.protocol, protocol] } }
-  }
-  const now = change && valueNow(change.name, scenario)
-  const lines = change && now !== null && { name: change.name, values: [now, change.value] }
-  return { ...plan, scenario: first, ...(lines && { lines }) }
+  const common = { version: 1, measure: figure.measure, trials: TRIALS, seed: here.seed }
+  const sizes = { name: 'nodes', values: [...new Set([here.nodes, there.nodes])] }
+  const single = { ...common, scenario: clusterOf({ ...here, nodes: there.nodes }), across: sizes }
+  const setting = comparesLoss ? LOSS.name : question.change?.name
+  const [first, second] = here.protocol === there.protocol ? ['A', 'B'] : [here.protocol, there.protocol]
+  const clusters = { [first]: clusterOf(here), [second]: clusterOf(there) }
+  const clusterAxis = { name: 'cluster', values: [first, second] }
+  // The simplest plan comes first. A protocol axis would give the other protocol its default timeouts.
+  const candidates = [
+    single,
+    setting &&
+      setting !== PROTOCOL && {
+        ...single,
+        lines: { name: setting, values: [here, there].map((one) => settingsOf(one)[setting]) },
+      },
+    { ...common, clusters, across: sizes, lines: clusterAxis },
+    { ...common, clusters, across: clusterAxis },
+  ]
+  const wanted = [...new Set([here, there].map(settingsKey))].join()
+  const plan = candidates.find((candidate) => {
+    const read = readPlan(candidate, registry)
+    return read.ok && read.value.cells.map(({ scenario }) => settingsKey(scenario)).join() === wanted
+  })
+  return plan ? { plan, outcome: figure.outcome } : null
 }
 
-/** Returns the scenario's value of a compared setting; null if it is not a single value. */
-function valueNow(name: string, scenario: Scenario): ParameterValue | null {
-  if (name === LOSS.name) return steadyLoss(scenario)
-  return scenario.params[name] ?? null
+/** The measure and the outcome that count what the comparison's table shows first. */
+function figureFor(
+  goal: Subject['goal'] | null,
+  scenarios: readonly Scenario[],
+  registry: Registry,
+): { readonly measure: string; readonly outcome: string } | null {
+  const protocols = scenarios.map((one) => scenarioDeclaration(one, registry))
+  if (goal === 'detect') return { measure: 'weighing', outcome: 'allDetected' }
+  if (goal === 'spread')
+    return protocols.some(spreadsRumour)
+      ? { measure: 'telling', outcome: 'lastHeard' }
+      : { measure: 'spreading', outcome: 'allKnow' }
+  return goal === null && protocols.every(detectsFailures)
+    ? { measure: 'calm', outcome: 'falsePositives' }
+    : null
+}
+
+/** Each trial has a seed of its own. */
+function settingsKey(scenario: Scenario): string {
+  return recordKey({ ...settingsOf(scenario), seed: 0, code: JSON.stringify(scenario.code) })
 }

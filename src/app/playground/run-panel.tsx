@@ -14,6 +14,7 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { useComparing } from '../../views/compare/compare-button.tsx'
 import { EventLog } from '../../views/events/event-log.tsx'
 import { marksOf } from '../../views/graph/marks.ts'
 import { lazy } from '../../views/lazy.tsx'
@@ -33,6 +34,7 @@ import { HistoryTools } from './stage/run-tools.tsx'
 import { FocusEntries, followsChosenUpdate, TopicSection } from './topic-section.tsx'
 
 const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
+const ComparisonPanel = lazy(async () => (await import('./comparison/comparison-panel.tsx')).ComparisonPanel)
 const PlaylistEditor = lazy(
   async () => (await import('../lessons/custom/playlist-editor.tsx')).PlaylistEditor,
 )
@@ -42,12 +44,23 @@ export function RunPanel({ run }: RunProps) {
   const isPresenting = useViewState(run, ({ present }) => present)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const { hasAllPairs } = useCapabilities(run)
+  const isComparing = useComparing(run)
+  const isPaired = useViewState(run, ({ twin }) => twin !== null && !('brief' in twin)) && isComparing
   if (isPresenting)
     return (
       <>
         <PresenterActions run={run} />
         <TopicSection run={run} />
         <Merge run={run} />
+      </>
+    )
+  if (isPaired)
+    return (
+      <>
+        <Prompt run={run} />
+        <ComparisonPanel run={run} />
+        {selected !== null && <NodeControls key={selected} run={run} node={selected} />}
+        {isNarrow && <HistoryTools run={run} />}
       </>
     )
   return (
@@ -77,8 +90,9 @@ function Prompt({ run }: RunProps) {
   const isEditing = useStore(page.route, ({ at }) => at === PLAYLIST)
   const hasScript = useRun(run, ({ scenario }) => scenario.code !== undefined)
   const isLab = useRun(run, ({ scenario }) => scenario.protocol === CUSTOM_PROTOCOL)
-  // The prompts name the playback controls.
-  const canGuide = useViewState(run, ({ hide }) => !hide.includes('playback')) && !isEditing
+  const isComparing = useComparing(run)
+  // The prompts name the playback controls, and speak of a single run.
+  const canGuide = useViewState(run, ({ hide }) => !hide.includes('playback')) && !isEditing && !isComparing
   return (
     <>
       {isLab && <ScriptPanel run={run} />}

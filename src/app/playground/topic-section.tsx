@@ -1,6 +1,8 @@
 /** The panel's parts about the topic: its heading, figures and chart, and the table of the focus member's entries. */
-import { useEffect, useRef } from 'react'
-import { ageMeasureOf } from '../../model/simulated/ages.ts'
+import { type ReactNode, useEffect, useRef } from 'react'
+import type { Messages } from '../../locales/index.ts'
+import { readCrashChart } from '../../model/crash-chart.ts'
+import { ageMeasureOf, lacksAgeChart } from '../../model/simulated/ages.ts'
 import { useLive } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
@@ -16,6 +18,7 @@ import { Names } from '../../ui/names.tsx'
 import { FollowPanel } from '../../views/follow/follow-panel.tsx'
 import { marksOf } from '../../views/graph/marks.ts'
 import { AgeChart } from '../../views/panel/age-chart.tsx'
+import { CrashChart } from '../../views/panel/crash-chart.tsx'
 import { MemberEntries } from '../../views/panel/member-entries.tsx'
 import { legendOf, supportedViews } from '../../views/registry.ts'
 import { usePage } from '../page.ts'
@@ -23,7 +26,8 @@ import { TradeOffFigures } from './controls/trade-off-figures.tsx'
 
 export function TopicSection({ run: handle }: RunProps) {
   const run = useLive(handle)
-  const { about } = useMessages().controls.figures
+  const t = useMessages()
+  const { about } = t.controls.figures
   const { kind, member } = topicOf(run)
   const { hasFigures, hasChart, isIdle } = useTopicParts(run)
   const box = useScrollToResult(followsChosenUpdate(run))
@@ -34,12 +38,23 @@ export function TopicSection({ run: handle }: RunProps) {
           <h2 className="topic-heading">
             <Names>{kind === 'network' ? about.network : about.member(member)}</Names>
           </h2>
-          <TradeOffFigures run={run} chart={hasChart && <AgeChart run={run} node={member} />} />
+          <TradeOffFigures
+            run={run}
+            chart={hasChart ? <AgeChart run={run} node={member} /> : crashChartOf(run, member, t)}
+          />
         </>
       )}
       {kind === 'update' && <FollowPanel run={run} />}
     </div>
   )
+}
+
+/** Where there are no ages to plot, a crash has the chart of beliefs. A presentation gives that room to the picture. */
+function crashChartOf(run: Run, member: number, t: Messages): ReactNode {
+  if (run.samples || run.viewState.get().present || topicOf(run).kind === 'network' || !lacksAgeChart(run, t))
+    return null
+  const data = readCrashChart([run], 'detect', member)
+  return data && <CrashChart node={member} data={data} />
 }
 
 /** What the other nodes hold for the focus member. */

@@ -3,21 +3,8 @@ import { nodeName } from '../node-name.ts'
 
 export const enCompare = {
   compare: {
-    lead: 'A comparison run repeats this run with one thing changed, on the same timeline.',
-    try: 'Compare with …',
-    /** What each suggested comparison shows. */
-    questions: {
-      fault: 'What difference does it make?',
-      faults: 'What would a healthy cluster do?',
-      exchange: 'Does the direction change how fast updates spread?',
-      relay: 'What does it cost to tell everyone at once?',
-      policy: 'Which forgets the dead sooner, and at what cost?',
-      protocol: 'Which detects a failure sooner, and at what cost?',
-      timeout: 'Half as high: faster detection, or false positives?',
-      loss: 'Does the cluster cope when messages are lost?',
-      fanout: 'Twice the messages: how much faster?',
-      seed: 'How much of what you see is random?',
-    },
+    lead: 'Two runs will race. If that takes a crash, a node is killed; Undo brings it back.',
+    try: 'Choose a question',
     custom: 'Change something else',
     what: 'What if this were different:',
     value: 'Value',
@@ -26,23 +13,20 @@ export const enCompare = {
     noFaults: 'Without scheduled faults',
     start: 'Compare',
     end: 'Stop comparing',
-    change: 'Change',
     here: 'This run',
-    difference: 'Difference',
-    same: '=',
     nothing: 'The same run',
     is: (name: string, value: string): string => `${name}: ${value}`,
     /** One value, or the two ends of a range. */
+    range: (ends: readonly string[]): string => ends.join(' to '),
     latency: (ends: readonly string[]): string => `Latency: ${ends.join(' to ')}`,
     with: (event: string): string => `With “${event}”`,
     without: (event: string): string => `Without “${event}”`,
     at: (event: string, time: string): string => `${event} at ${time}`,
     cannotRepeat: (actions: string): string => `Cannot repeat ${actions}`,
     more: (count: number): string => `${count} more`,
-    slider: 'Share of the view for each run',
     both: 'Break both',
-    bothTitle:
-      'A fault applies to both runs. If off, the page’s buttons break only the left run, and the menu of a node or link breaks its own run.',
+    bothHint:
+      'If this is off, the page’s buttons break only the first run, and a node’s or link’s menu only its own.',
     alike: 'The two runs are identical so far.',
     atOnce: 'The two runs differ from the start.',
     otherPeriod: 'The two runs count time in different steps, so their events are not matched.',
@@ -78,25 +62,7 @@ export const enCompare = {
     trafficTitle: (rounds: number): string =>
       `What all nodes together have sent per second, in the last ${rounds} rounds`,
     bytesPerSecond: (bytes: string): string => `(${bytes} B/s)`,
-    rows: {
-      noticed: 'Failures detected by all',
-      firstDetection: 'Time to first detection',
-      detection: 'Time until all detected it',
-      falsePositives: 'False positives',
-      deadLinks: 'Links to dead nodes',
-      inDegreeDeviation: 'In-degree, std. dev.',
-      clustering: 'Clustering',
-      messages: 'Messages per node and round',
-      bytes: 'Bytes per node and round',
-      spread: 'Rounds until all had the followed timestamp',
-    },
-    /** These replace the rows above when the runs' periods differ. */
-    rowsPerSecond: {
-      messages: 'Messages per node and second',
-      bytes: 'Bytes per node and second',
-      spread: 'Time until all had the followed timestamp',
-    },
-    oneSeed: 'This is the result of one random seed.',
+    oneSeed: 'This is one run.',
     measure: 'Measure over many runs',
     withoutThis: 'Compare without this',
     withThis: 'Compare with this changed',

@@ -34,11 +34,16 @@ export function noteOnDetection(detection: Detection, { controls, largeCluster }
   return countAware(counts) === 0 ? notes.unknown : null
 }
 
-export function describeDetection(detection: Detection, { clusterStatus, format }: Messages): string {
+export function describeDetectionTime(ms: number, { format }: Messages): string {
+  return ms < MIN_ROUNDED_MS ? format.duration(ms) : format.roughly(ms)
+}
+
+export function describeDetection(detection: Detection, t: Messages): string {
+  const { clusterStatus, format } = t
   const { ms, counts, isSampled } = detection
   // An upper bound must not be rounded down.
   if (ms && isSampled) return format.roughly(Math.ceil(ms / 100) * 100)
-  if (ms) return ms < MIN_ROUNDED_MS ? format.duration(ms) : format.roughly(ms)
+  if (ms) return describeDetectionTime(ms, t)
   return counts === null || countAware(counts) === 0
     ? NO_VALUE
     : clusterStatus.upOf(countGivenUp(counts), countAware(counts))

@@ -74,8 +74,8 @@ export interface Presenter {
   roleOf?(node: number, t: Messages): string | null
   /** Whether the Code view has notes on the original Go program on which the protocol is based. */
   readonly hasGoOriginal?: true
-  /** Returns extra, protocol-specific metrics for the table that compares two runs. */
-  compared?(frame: Source['frame']): Readonly<Record<string, number>>
+  /** Returns the protocol's own figures for the table that compares two runs. */
+  compared?(source: Source): readonly (readonly [label: string, figure: string])[]
   /** Set if a node that leaves tells nobody, so that the others detect it as they would a crash. */
   readonly leavesSilently?: true
   /** Set if a node's note about a member counts failure reports, which are news even if they change no belief. */

@@ -17,8 +17,7 @@ const PHASE_BELIEFS = [UNKNOWN, LIVE, REMOVED]
 const SHADES: Readonly<Record<number, number>> = { [LIVE]: 1, [REMOVED]: 0.3 }
 
 /** Before the first tick, only the origin has the rumour. */
-export function isSpreadingRumour(run: Run, node: number): boolean {
-  const { frame } = run
+export function isSpreadingRumour(run: Run, node: number, frame = run.frame): boolean {
   if (frame.tick === 0) return node === ORIGIN
   return PHASE_BELIEFS[noteOf({ run, frame }, 'phase', node, node) ?? 0] === LIVE
 }

@@ -6,6 +6,7 @@ import type { FaultSchedule } from '../../sim/core/actions/schedule.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
 import type { Spread } from '../cluster.ts'
+import { isRumourOver } from '../simulated/rumour-end.ts'
 import {
   gossipModeMismatch,
   gossipModeOf,
@@ -125,21 +126,11 @@ export function countUpIn(sample: RoundSample): number {
   return sampleCounts(sample).observers + (sample.up[sample.member] as number)
 }
 
-/**
- * Whether a rumour has died out: no node has been spreading it for as long as a message can be in flight.
- * Waiting for the messages to stop would not work, because in pull mode the requests never do.
- */
+/** Whether the rumour has died out at a sample. */
 export function hasDiedOut(
   samples: Pick<RoundSamples, 'at'>,
   { round }: RoundSample,
-  { activeFaults, flightRounds, timeBase }: FaultSchedule,
+  schedule: FaultSchedule,
 ): boolean {
-  const first = round - flightRounds
-  for (let each = first; each <= round; each++) if (samples.at(each)?.spreaders !== 0) return false
-  // A paused or slow node may have the rumour in its inbox, and a node that starts may bring it back.
-  const quietTick = first * timeBase.ticksPerRound
-  return activeFaults.every(({ fault, from, until }) => {
-    if (fault.kind === 'freeze' || fault.category === 'slowdown') return until < quietTick
-    return fault.category !== 'process' || from < quietTick
-  })
+  return isRumourOver((each) => samples.at(each)?.spreaders !== 0, round, schedule)
 }

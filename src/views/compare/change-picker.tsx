@@ -1,8 +1,9 @@
-/** Lets the user choose how the comparison run differs: one-click suggestions, or a form for any setting. */
+/** The chooser of a comparison: one-click questions, or a form for any setting. */
 
 import { useId, useMemo, useState } from 'react'
+import type { Both } from '../../model/race/race.ts'
 import { useRun } from '../../model/use-run.ts'
-import type { RunHandle } from '../../session/session.ts'
+import { peek, type RunHandle, type RunProps } from '../../session/session.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import {
   type NumberParameter,
@@ -11,53 +12,98 @@ import {
   type ParameterValue,
   valueIn,
 } from '../../sim/core/parameters/parameter.ts'
+import type { Scenario } from '../../sim/core/scenario.ts'
 import { Select } from '../../ui/controls/select.tsx'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { NumberField } from '../fields/number-field.tsx'
 import { isTickDuration, nearestTick, roundsSpec } from '../fields/rounds-input.ts'
 import { inShownUnit } from '../fields/shown-units.ts'
-import { compareWith } from './commands.ts'
-import { formatSettingValue, nameRuns, PRESET, PROTOCOL, settingLabel, unitOf } from './describe-change.ts'
-import { changesFor } from './protocol-change.ts'
-import { activeParameters, suggestionsFor } from './suggestions.ts'
+import { stopComparing } from './compare-button.tsx'
+import { ComparedFaults } from './compared-faults.tsx'
+import { comparisonManagerOf } from './comparison-manager.ts'
+import {
+  describeLatency,
+  formatSettingValue,
+  nameRuns,
+  PRESET,
+  PROTOCOL,
+  settingLabel,
+  unitOf,
+} from './describe-change.ts'
+import { describeQuestion } from './question.ts'
+import { startRace } from './start-race.ts'
+import { activeParameters, type Proposal, proposalFor, suggestionsFor } from './suggestions.ts'
+import { describePairing } from './use-comparison.ts'
 
-interface Props {
-  readonly run: RunHandle
-  /** Called after a difference has been selected. */
-  close(): void
+interface Props extends RunProps {
+  /** The comparison run and the names of both runs, if the chooser was opened from a comparison. */
+  readonly otherRun: RunHandle | null
+  readonly names: Both<string> | undefined
 }
 
-/** Offers the comparisons that apply to the run as buttons, and a form for any other. */
-export function ChangePicker({ run, close }: Props) {
-  const messages = useMessages()
-  const { compare } = messages
+/** Offers the questions that apply to the run as buttons, and a form for any other. */
+export function ChangePicker({ run, otherRun, names }: Props) {
+  const t = useMessages()
+  const { compare } = t
   const scenario = useRun(run, (state) => state.scenario)
   const suggestions = useMemo(() => suggestionsFor(scenario, run.registry), [scenario, run])
+  const close = (): void => comparisonManagerOf(peek(run)).showComparison()
   return (
     <section className="compare-start" aria-label={compare.try}>
-      <h2>{compare.try}</h2>
+      <div className="compare-start-head">
+        <h2>{compare.try}</h2>
+        <p className="note">{compare.lead}</p>
+        <button type="button" onClick={otherRun ? close : () => void stopComparing(run)}>
+          {otherRun ? t.race.back : compare.end}
+        </button>
+      </div>
       <ul>
-        {suggestions.map(({ kind, difference }) => (
-          <li key={kind}>
-            <button type="button" onClick={() => void compareWith(run, difference).then(close)}>
-              <strong>{nameRuns(difference, run, messages).there}</strong>{' '}
-              <span className="note">{compare.questions[kind]}</span>
-            </button>
+        {suggestions.map((suggestion) => (
+          <li key={suggestion.kind}>
+            <QuestionButton run={run} scenario={scenario} proposal={suggestion} />
           </li>
         ))}
       </ul>
       <details>
         <summary>{compare.custom}</summary>
-        <ChangeForm run={run} close={close} />
+        <ChangeForm run={run} />
       </details>
+      {otherRun && names && <ComparedFaults run={run} otherRun={otherRun} names={names} close={close} />}
     </section>
+  )
+}
+
+interface QuestionProps extends RunProps {
+  readonly scenario: Scenario
+  readonly proposal: Proposal
+}
+
+function QuestionButton({ run, scenario, proposal }: QuestionProps) {
+  const t = useMessages()
+  const { difference, rerun } = proposal
+  const pairing = describePairing(run, difference, t, rerun ?? scenario)
+  if (pairing === null) return null
+  const { question, names } = pairing
+  return (
+    <button type="button" onClick={() => void startRace(peek(run), proposal)}>
+      <strong>{describeQuestion(question, null, t)}</strong>{' '}
+      <span>
+        <Names>
+          {question.change && !pairing.isLettered
+            ? t.race.versus(...names)
+            : nameRuns(difference, run, t).there}
+        </Names>
+      </span>{' '}
+      {rerun && <span className="note">{t.race.notes.network(names[1], describeLatency(rerun, t))}</span>}
+    </button>
   )
 }
 
 const SEED = number('seed', { unit: 'count', default: 0, minimum: 0, maximum: 4294967295 })
 
 /** The form that selects the one setting to change in the comparison run. */
-function ChangeForm({ run, close }: Props) {
+function ChangeForm({ run }: RunProps) {
   const messages = useMessages()
   const { compare } = messages
   const scenario = useRun(run, (state) => state.scenario)
@@ -79,8 +125,7 @@ function ChangeForm({ run, close }: Props) {
       className="compare-form"
       onSubmit={(event) => {
         event.preventDefault()
-        const changes = changesFor({ name, value: ticks ?? value }, scenario, run.registry)
-        void compareWith(run, { changes }).then(close)
+        void startRace(peek(run), proposalFor({ name, value: ticks ?? value }, scenario, run.registry))
       }}
     >
       <label htmlFor={`${id}-name`}>{compare.what}</label>

@@ -13,7 +13,7 @@ import { setComparing } from '../../session/view-state.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
 
 /** Returns the current comparison, or null. */
-function currentComparison(run: RunHandle): Comparison | null {
+export function currentComparison(run: RunHandle): Comparison | null {
   return readComparison(run.viewState.get().twin, run.store.get().scenario, run.registry)
 }
 

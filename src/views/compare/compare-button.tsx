@@ -22,11 +22,13 @@ export async function stopComparing(run: SessionHandle): Promise<void> {
 
 interface Props {
   readonly run: SessionHandle
+  /** Whether it floats over the stage, and is not in a menu. */
+  readonly isInRow: boolean
   /** Says why the button is disabled, as it is in a large cluster. */
   explain(): void
 }
 
-export function CompareButton({ run, explain }: Props) {
+export function CompareButton({ run, isInRow, explain }: Props) {
   const { views } = useMessages()
   const isOn = useComparing(run)
   const reason = whyUnsupported(COMPARE, useCapabilities(run), views)
@@ -35,6 +37,7 @@ export function CompareButton({ run, explain }: Props) {
     <button
       type="button"
       className="quiet compare-button"
+      data-over-stage={isInRow || undefined}
       aria-pressed={isOn}
       aria-disabled={reason !== undefined}
       title={reason ?? views.compareTitle}

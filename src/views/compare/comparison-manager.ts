@@ -1,13 +1,17 @@
 /**
  * Manages the comparison run while it is in use: keeps it in step with the comparison's settings and
- * the main run's cursor.
+ * the main run's cursor, and pauses playback when a run finishes its race.
  */
 
+import { lastValue } from '../../model/last-value.ts'
+import { subjectOf } from '../../model/race/progress.ts'
+import { raceStopOf, roundsAhead } from '../../model/race/stop.ts'
 import { withComparisonCommands } from '../../session/comparison/commands.ts'
 import { type Comparison, comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
 import { type ComparisonRun, openComparisonRun } from '../../session/comparison/comparison-run.ts'
 import type { Run } from '../../session/session.ts'
 import { createStore, type Watched } from '../../session/store.ts'
+import { visitOf } from '../../session/visits.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import type { InputError } from '../../sim/core/result.ts'
 import { recordKey, sameScenario } from '../../sim/core/same-scenario.ts'
@@ -20,6 +24,8 @@ interface ComparisonState {
   /** Null if there is no comparison or the comparison run cannot be created. */
   readonly otherRun: Run | null
   readonly error: InputError | null
+  /** Whether the questions are shown in place of a comparison that exists. */
+  readonly isChoosing: boolean
 }
 
 export interface ComparisonManager {
@@ -31,9 +37,14 @@ export interface ComparisonManager {
    * last release.
    */
   retain(): () => void
+  showChooser(): void
+  /** Closes the chooser. A comparison that has just been set takes effect now, before playback can move past it. */
+  showComparison(): void
+  /** Plays on without pausing when the first run finishes. */
+  playUntilBothFinish(): void
 }
 
-const NOTHING: ComparisonState = { comparison: null, otherRun: null, error: null }
+const NOTHING: ComparisonState = { comparison: null, otherRun: null, error: null, isChoosing: false }
 
 /** Returns the manager of a run's comparison, creating it on first use. */
 export const comparisonManagerOf = perObject(createManager)
@@ -44,6 +55,7 @@ function createManager(run: Run): ComparisonManager {
   let target: Scenario | null = null
   let seen: readonly unknown[] = []
   let isUpdating = false
+  let untilBoth = false
   let refCount = 0
   let removePainter = (): unknown => undefined
 
@@ -92,7 +104,21 @@ function createManager(run: Run): ComparisonManager {
       change()
     }
     opened?.follow()
+    // The old trace says nothing about where the race ends.
+    if (isUpdating) run.player.await(run.shownTick)
     if (opened?.run.player.isMoving) requestPaint()
+    untilBoth &&= run.player.store.get().playing
+  }
+  const lastStop = lastValue<number | null>()
+  const raceStop = (): number | null => {
+    const other = opened?.run
+    // A lesson decides for itself where its run pauses.
+    const isLesson = store.get().comparison?.brief || visitOf(run.store.get(), 'lesson')
+    const subject = other && !isUpdating && !isLesson && subjectOf(run, other)
+    if (!other || !subject) return null
+    const update = subject.goal === 'spread' && subject.update
+    const key = [run.schedule, other.schedule, subject.node, update, untilBoth, ...roundsAhead(run, other)]
+    return lastStop(key, () => raceStopOf(run, other, subject, untilBoth))
   }
 
   return {
@@ -103,15 +129,29 @@ function createManager(run: Run): ComparisonManager {
     retain() {
       if (refCount++ === 0) {
         removePainter = addPainter(poll)
+        run.player.setRaceStop(raceStop)
         poll()
       }
       return () => {
         if (--refCount > 0) return
         removePainter()
+        run.player.setRaceStop(null)
         seen = []
         close()
         store.set(NOTHING)
       }
+    },
+    showChooser() {
+      run.player.pause()
+      store.set({ isChoosing: true })
+    },
+    showComparison() {
+      if (refCount > 0) poll()
+      store.set({ isChoosing: false })
+    },
+    playUntilBothFinish() {
+      run.player.play()
+      untilBoth = true
     },
   }
 }

@@ -57,6 +57,16 @@ export function describeSetting(
   return messages.compare.is(settingLabel(name, messages), `${formatted}\u00a0${unit}`.trim())
 }
 
+/** Everything that a comparison can change, by name. */
+export function settingsOf(scenario: Scenario): Params {
+  const { protocol, nodes, seed, params } = scenario
+  return { ...params, protocol, nodes, seed, [LOSS.name]: steadyLoss(scenario) }
+}
+
+export function describeLatency(scenario: Scenario, { compare, format }: Messages): string {
+  return compare.range([...new Set(latencyMs(scenario))].map(format.duration))
+}
+
 export interface RunNames {
   readonly here: string
   readonly there: string
@@ -69,11 +79,11 @@ export function nameRuns(difference: Difference, run: RunHandle, messages: Messa
   const { scenario } = run.store.get()
   // The rest are left to `withConditions`.
   const without = subtractActions(difference.without, unsharedActions(scenario, difference, run.registry))
-  const { protocol, nodes, seed, actions, params } = scenario
+  const { actions } = scenario
   const here: string[] = []
   const there: string[] = []
 
-  const settings: Params = { ...params, protocol, nodes, seed, [LOSS.name]: steadyLoss(scenario) }
+  const settings = settingsOf(scenario)
   for (const change of visibleChanges(changes, scenario)) {
     const value = settings[change.name]
     if (value !== undefined && value !== change.value)
@@ -140,7 +150,7 @@ export function nameRunsBriefly(run: Run, otherRun: Run, messages: Messages): Ru
 export function withConditions(
   names: RunNames,
   difference: Difference,
-  run: Run,
+  run: RunHandle,
   messages: Messages,
 ): RunNames {
   const { compare } = messages

@@ -32,6 +32,13 @@ export function currentDivergence(run: Run, otherRun: Run): TraceDivergence | nu
     : null
 }
 
+/** Says where the runs diverge, or why there is no such point. */
+export function summarizeDivergence(run: Run, otherRun: Run, messages: Messages): string {
+  const divergence = currentDivergence(run, otherRun)
+  if (divergence) return describeDivergence(run, otherRun, divergence, messages)
+  return haveSameTimeBase(run, otherRun) ? messages.compare.alike : messages.compare.otherPeriod
+}
+
 /** Describes when the runs diverge and by which event. */
 export function describeDivergence(
   run: Run,

@@ -1,6 +1,8 @@
 /** A comparison with another protocol keeps the round and the network, so that the protocol is all that differs. */
 
+import { comparisonScenario, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
 import { LATENCY, NETWORK, paramsForProtocol } from '../../session/rerun/other-protocol.ts'
+import { LATENCY_MAX_TICKS, LATENCY_MIN_TICKS } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 
@@ -11,18 +13,24 @@ export function changesFor(change: Variation, scenario: Scenario, registry: Regi
   return [change, ...Object.entries(params).map(([name, value]) => ({ name, value }))]
 }
 
-/** Returns the one setting that the changes alter, apart from what follows from it; null if they alter more. */
-export function soleChange(
-  changes: readonly Variation[],
-  scenario: Scenario,
-  registry: Registry,
-): Variation | null {
-  const [first] = changes
-  if (first === undefined) return null
-  const implied = changesFor(first, scenario, registry)
-  const isImplied = ({ name, value }: Variation): boolean =>
-    implied.some((one) => one.name === name && one.value === value)
-  return changes.every(isImplied) ? first : null
+/**
+ * Returns the scenario with a network that `protocol` works with too; null if its own will do. It is a fixed latency
+ * of one tick where that is enough, so that the run keeps its ticks.
+ */
+export function withNetworkFor(protocol: string, scenario: Scenario, registry: Registry): Scenario | null {
+  const latencyFor = (base: Scenario): readonly Variation[] =>
+    changesFor({ name: 'protocol', value: protocol }, base, registry).filter(({ name }) =>
+      LATENCY.includes(name),
+    )
+  const suits = (base: Scenario): boolean =>
+    latencyFor(base).every(({ name, value }) => base.params[name] === value)
+  if (suits(scenario)) return null
+  const oneTick = [LATENCY_MIN_TICKS, LATENCY_MAX_TICKS].map(({ name }) => ({ name, value: 1 }))
+  for (const changes of [oneTick, latencyFor(scenario)]) {
+    const changed = comparisonScenario(scenario, { ...NO_DIFFERENCE, changes }, registry)
+    if (changed.ok && suits(changed.value)) return changed.value
+  }
+  return null
 }
 
 /** Omits the changes that only keep a setting. Another protocol's latency is left to `ownLatencyOf`. */

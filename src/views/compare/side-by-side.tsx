@@ -1,14 +1,17 @@
 /** Lays out the two runs of a comparison and links their views. */
 
-import { type CSSProperties, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { type ComparedRun, ComparedRunContext } from '../../model/compared-run.ts'
-import { useLive } from '../../model/use-run.ts'
+import { type Standing, standingsOf } from '../../model/race/answer.ts'
+import { type Both, readRace } from '../../model/race/race.ts'
+import { useLive, usePlayer } from '../../model/use-run.ts'
 import { peek, type Run, type RunHandle } from '../../session/session.ts'
 import { hasSent } from '../../sim/trace/queries/shared-messages.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MIN_WIDTH_XL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
 import { OnStage } from '../canvas/stage-pictures.tsx'
 import { Captioned } from '../caption/captioned.tsx'
 import { type View, whyUnsupported } from '../registry.ts'
@@ -16,63 +19,55 @@ import type { RunNames } from './describe-change.ts'
 import { areInSync, haveSameTimeBase } from './divergence.ts'
 import { createLinkedViews, type LinkedView, LinkedViewContext } from './linked-views.ts'
 import { RunFigures } from './run-figures.tsx'
+import { useBothRuns } from './use-comparison.ts'
 
 interface Props {
+  /**
+   * In a `race`, the panel has the figures, and a heading says how its run stands. Without that panel, the `figures`
+   * stand above the pictures. In a `lesson`, the text has them, and the comparison run is the earlier one and comes first.
+   */
+  readonly form: 'race' | 'figures' | 'lesson'
   readonly run: RunHandle
   readonly otherRun: RunHandle
   readonly view: View
-  readonly names: RunNames
+  readonly fullNames: RunNames
+  /** What the panel calls the runs. */
+  readonly names?: Both<string>
 }
 
-/** Shows both runs side by side or, on narrow screens, stacked with a slider. */
-export function SideBySide({ run, otherRun, view, names }: Props) {
-  const { compare } = useMessages()
-  const wide = useMedia(MIN_WIDTH_XL)
-  const [share, setShare] = useState(50)
-  const [here, there] = useMemo(createLinkedViews, [])
-  const cut = wide ? undefined : ({ '--cut': `inset(0 0 0 ${share}%)` } as CSSProperties)
-  const showsBoth = share > 0 && share < 100
-  const common = { view, sharesPicture: showsBoth && !wide }
-  return (
-    <div className={wide ? 'compare-pair' : 'compare-pair layered'} data-shows-both={showsBoth}>
-      <Side heading={names.here} {...common} run={run} other={otherRun} linked={here} />
-      <Side heading={names.there} {...common} run={otherRun} other={run} linked={there} style={cut} />
-      {!wide && (
-        <input
-          type="range"
-          min={0}
-          max={100}
-          value={share}
-          aria-label={compare.slider}
-          onChange={(event) => setShare(Number(event.target.value))}
-        />
-      )}
-    </div>
-  )
-}
-
-interface BriefProps extends Props {
-  /** In a lesson, the comparison run is the earlier one and comes first, and the text has the figures. */
-  readonly isLesson?: boolean
-}
-
-/** Shows the two pictures without marks of difference. A narrow screen has room for one, and a switch. */
-export function BriefPair({ run: handle, otherRun: otherHandle, view, names, isLesson }: BriefProps) {
+/** Shows the two pictures. A narrow screen has room for one, and a switch. */
+export function SideBySide({ form, run: handle, otherRun: otherHandle, view, fullNames, names }: Props) {
   const run = useLive(handle)
   const otherRun = useLive(otherHandle)
+  const t = useMessages()
   const wide = useMedia(MIN_WIDTH_XL)
   const [here, there] = useMemo(createLinkedViews, [])
-  const { computing } = useMessages().transport
-  const isStarting = otherRun.frame.tick === 0 && run.frame.tick > 0
   const [shown, setShown] = useState<LinkedView['side']>('here')
+  const race = useBothRuns(run, form === 'lesson' ? null : otherRun, readRace)
+  const standings = form === 'race' && race ? standingsOf(race, t) : null
+  const isStarting = otherRun.frame.tick === 0 && run.frame.tick > 0
+  // A caption would only repeat its heading, unless it tells a step or a round.
+  const isNarrated = usePlayer(run, ({ lastMove }) => lastMove !== 'other')
   return (
-    <div className="brief-pair" aria-busy={!areInSync(run, otherRun)}>
-      {(isLesson ? [there, here] : [here, there]).map((linked) => {
+    <div
+      className="compare-pair"
+      data-form={form}
+      data-racing={Boolean(standings && race?.subject) || undefined}
+      data-narrated={isNarrated || undefined}
+      aria-busy={!areInSync(run, otherRun)}
+    >
+      {(form === 'lesson' ? [there, here] : [here, there]).map((linked) => {
         const { side } = linked
-        const heading = names[side]
-        const own = side === 'here' ? run : otherRun
+        const index = side === 'here' ? 0 : 1
+        const [own, other] = side === 'here' ? [run, otherRun] : [otherRun, run]
+        const heading =
+          form === 'race' && names ? (
+            <RaceHeading name={names[index]} standing={standings?.[index]} />
+          ) : (
+            fullNames[side]
+          )
         return (
-          <section key={side} aria-label={heading}>
+          <section key={side} aria-label={fullNames[side]}>
             {wide ? (
               <h2>{heading}</h2>
             ) : (
@@ -85,20 +80,23 @@ export function BriefPair({ run: handle, otherRun: otherHandle, view, names, isL
                 {heading}
               </button>
             )}
-            {!isLesson && (wide || side === shown) && <RunFigures run={own} />}
+            {form === 'figures' && (wide || side === shown) && (
+              <RunFigures run={own} race={race} side={index} />
+            )}
             <div
               className={view.scrolls ? 'compare-picture grows' : 'compare-picture'}
               inert={!wide && side !== shown}
             >
               {side === 'there' && isStarting ? (
-                <p className="note">{computing}</p>
+                <p className="note">{t.transport.computing}</p>
               ) : (
                 <Picture
-                  heading={heading}
+                  heading={fullNames[side]}
                   view={view}
                   run={own}
+                  other={form === 'race' ? other : null}
                   linked={linked}
-                  hasCaption={!view.showsHistory}
+                  hasCaption={form === 'race' || !view.showsHistory}
                 />
               )}
             </div>
@@ -109,57 +107,54 @@ export function BriefPair({ run: handle, otherRun: otherHandle, view, names, isL
   )
 }
 
-interface SideProps extends Pick<Props, 'run' | 'view'> {
-  readonly heading: string
-  /** Absent until a comparison has been chosen. */
-  readonly other?: RunHandle
-  readonly sharesPicture?: boolean
-  readonly linked?: LinkedView | undefined
-  readonly style?: CSSProperties | undefined
-}
-
-/** One half of the comparison, which marks the messages that the other run lacks. */
-export function Side({ heading, view, run, other, linked, style, sharesPicture }: SideProps) {
-  // The other run may reach the cursor later.
-  const live = useLive(other ?? run)
-  const compared = useMemo(
-    () => (other ? { ...createComparedRun(peek(run), live), sharesPicture } : null),
-    [run, other, live, sharesPicture],
-  )
+function RaceHeading({
+  name,
+  standing,
+}: {
+  readonly name: string
+  readonly standing: Standing | null | undefined
+}) {
   return (
-    <section className="compare-side" aria-label={heading}>
-      <h2>{heading}</h2>
-      <RunFigures run={run} />
-      <div className={view.scrolls ? 'compare-picture grows' : 'compare-picture'} style={style}>
-        <ComparedRunContext value={compared}>
-          <Picture heading={heading} view={view} run={run} linked={linked} hasCaption />
-        </ComparedRunContext>
-      </div>
-    </section>
+    <>
+      <b>
+        <Names>{name}</Names>
+      </b>{' '}
+      <span className="standing">
+        <Names>{standing?.text ?? ''}</Names>
+        {standing?.falsePositives && <span className="wrong"> {standing.falsePositives}</span>}
+      </span>
+    </>
   )
 }
 
-interface PictureProps extends Omit<SideProps, 'other' | 'style'> {
+interface PictureProps extends Pick<Props, 'run' | 'view'> {
+  readonly heading: string
+  /** The run whose differences are to be marked, if any. */
+  readonly other: RunHandle | null
+  readonly linked: LinkedView
   readonly hasCaption: boolean
 }
 
-function Picture({ heading, view, run, linked, hasCaption }: PictureProps) {
+function Picture({ heading, view, run, other, linked, hasCaption }: PictureProps) {
   const reason = whyUnsupported(view.name, useCapabilities(run), useMessages().views)
+  const compared = useMemo(() => other && createComparedRun(peek(run), peek(other)), [run, other])
   return (
-    <LinkedViewContext value={linked ?? null}>
-      <Captioned run={run} views={hasCaption ? [view.name] : []}>
-        <div className="compared-view">
-          <OnStage
-            run={run}
-            view={view.name}
-            place={linked?.side === 'there' ? 'second' : 'first'}
-            heading={heading}
-          >
-            {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
-          </OnStage>
-        </div>
-      </Captioned>
-    </LinkedViewContext>
+    <ComparedRunContext value={compared}>
+      <LinkedViewContext value={linked}>
+        <Captioned run={run} views={hasCaption ? [view.name] : []}>
+          <div className="compared-view">
+            <OnStage
+              run={run}
+              view={view.name}
+              place={linked.side === 'there' ? 'second' : 'first'}
+              heading={heading}
+            >
+              {reason ? <p className="note">{reason}</p> : <view.Component run={run} />}
+            </OnStage>
+          </div>
+        </Captioned>
+      </LinkedViewContext>
+    </ComparedRunContext>
   )
 }
 

@@ -8,24 +8,30 @@ import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import { type Parameter, type ParameterValue, valueIn } from '../../sim/core/parameters/parameter.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { sameScenario } from '../../sim/core/same-scenario.ts'
-import type { Registry, Scenario } from '../../sim/core/scenario.ts'
+import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
+import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { changesFor } from './protocol-change.ts'
+import { changesFor, withNetworkFor } from './protocol-change.ts'
 
-interface Suggestion {
-  /** Selects the question that the comparison answers. */
+/** A comparison that the user can choose. */
+export interface Proposal {
+  readonly difference: Difference
+  /** The main run with the network that the other protocol needs; null if it stays as it is. */
+  readonly rerun: Scenario | null
+}
+
+interface Suggestion extends Proposal {
   readonly kind:
-    | 'fault'
-    | 'faults'
+    | 'timeout'
+    | 'protocol'
     | 'exchange'
+    | 'fanout'
     | 'relay'
     | 'policy'
-    | 'protocol'
-    | 'timeout'
     | 'loss'
-    | 'fanout'
     | 'seed'
-  readonly difference: Difference
+    | 'fault'
+    | 'faults'
 }
 
 const LOSS_PERCENT = 20
@@ -37,6 +43,12 @@ export function activeParameters(scenario: Scenario, registry: Registry): readon
   )
 }
 
+/** Proposes a comparison in which the runs differ in one setting, and in nothing else. */
+export function proposalFor(change: Variation, scenario: Scenario, registry: Registry): Proposal {
+  const rerun = change.name === 'protocol' ? withNetworkFor(String(change.value), scenario, registry) : null
+  return { difference: { ...NO_DIFFERENCE, changes: changesFor(change, rerun ?? scenario, registry) }, rerun }
+}
+
 /** Returns the suggestions that give a valid run, different from this one. */
 export function suggestionsFor(scenario: Scenario, registry: Registry): readonly Suggestion[] {
   const { seed, params, actions } = scenario
@@ -46,33 +58,30 @@ export function suggestionsFor(scenario: Scenario, registry: Registry): readonly
   const [exchange, fanout, timeout] = [find('exchange'), find('fanout'), find(...TIMEOUTS)]
   const suggestions: Suggestion[] = []
   const change = (kind: Suggestion['kind'], name: string, value: ParameterValue | undefined): void => {
-    if (value !== undefined)
-      suggestions.push({
-        kind,
-        difference: { ...NO_DIFFERENCE, changes: changesFor({ name, value }, scenario, registry) },
-      })
+    if (value !== undefined) suggestions.push({ kind, ...proposalFor({ name, value }, scenario, registry) })
+  }
+  const omit = (kind: Suggestion['kind'], without: readonly Action[]): void => {
+    suggestions.push({ kind, difference: { ...NO_DIFFERENCE, without }, rerun: null })
   }
 
-  if (actions.length > 0)
-    suggestions.push({ kind: 'fault', difference: { ...NO_DIFFERENCE, without: actions.slice(-1) } })
-  if (actions.length > 1)
-    suggestions.push({ kind: 'faults', difference: { ...NO_DIFFERENCE, without: actions } })
+  if (timeout?.kind === 'number') change('timeout', timeout.name, Math.ceil(valueIn(params, timeout) / 2))
+  const declaration = scenarioDeclaration(scenario, registry)
+  if (detectsFailures(declaration)) change('protocol', 'protocol', presenterFor(declaration).rival)
   if (find('policy')?.kind === 'choice')
     change('policy', 'policy', params.policy === 'healer' ? 'swapper' : 'healer')
   if (exchange?.kind === 'choice') {
     const other = params.exchange === 'push' ? exchange.choices.at(-1) : 'push'
     change('exchange', exchange.name, other)
   }
+  if (fanout?.kind === 'number') change('fanout', fanout.name, 2 * valueIn(params, fanout))
   if (find('spread')?.kind === 'choice')
     change('relay', 'spread', params.spread === 'relay' ? 'gossip' : 'relay')
-  const declaration = scenarioDeclaration(scenario, registry)
-  if (detectsFailures(declaration)) change('protocol', 'protocol', presenterFor(declaration).rival)
-  if (timeout?.kind === 'number') change('timeout', timeout.name, Math.ceil(valueIn(params, timeout) / 2))
   change('loss', LOSS.name, LOSS_PERCENT)
-  if (fanout?.kind === 'number') change('fanout', fanout.name, 2 * valueIn(params, fanout))
   change('seed', 'seed', seed + 1)
-  return suggestions.filter(({ difference }) => {
-    const other = comparisonScenario(scenario, difference, registry)
+  if (actions.length > 0) omit('fault', actions.slice(-1))
+  if (actions.length > 1) omit('faults', actions)
+  return suggestions.filter(({ difference, rerun }) => {
+    const other = comparisonScenario(rerun ?? scenario, difference, registry)
     return other.ok && !sameScenario(other.value, scenario)
   })
 }

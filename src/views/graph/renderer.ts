@@ -168,7 +168,7 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       if (isStill) forgets = false
       const staging = stage.step(
         cluster,
-        { ...run.viewState.get(), isHeld: page.dial?.isHeld },
+        { ...run.viewState.get(), isHeld: page.dial?.isHeld, isRacing: page.compared !== null },
         viewport,
         elapsedMs,
       )

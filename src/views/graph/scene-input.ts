@@ -134,7 +134,8 @@ export function sceneInputOf(
     asked: hasMembers ? ifDrawn(pair?.subject) : null,
     messages: step ? [] : shown(cluster.messages().filter(isMessageShown)),
     calls: step || isCrowded ? [] : shown(cluster.calls().filter(isCallShown)),
-    probe: hasProbe ? shown(cluster.probe?.() ?? []) : [],
+    // In half a stage, a probe's arrows and labels would bury the beliefs that are being compared.
+    probe: hasProbe && !context.compared ? shown(cluster.probe?.() ?? []) : [],
     walls: wallsOf({ ...staging, cluster, sideA: context.sideA }),
     isRoundOver,
     isSlow: isNextRound || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),

@@ -32,6 +32,8 @@ type StageState = Pick<ViewState, 'arrange'> &
   Partial<Pick<ViewState, 'oneRow' | 'present' | 'view' | 'observer'>> & {
     /** Whether the dial's timeout is being dragged, during which the dial holds still. */
     readonly isHeld?: boolean
+    /** Whether the picture is one of two that race. */
+    readonly isRacing?: boolean
   }
 
 export interface Stage {
@@ -55,6 +57,18 @@ export const AT_ONCE = Number.POSITIVE_INFINITY
 const GLIDE_MS = 240
 /** The easing ends when every node is within this many pixels of its target. */
 const ARRIVED = 1
+
+/** Whether a node shows only the focus member's entry, even if its whole list would fit. */
+function showsOneRow(
+  cluster: Cluster,
+  { oneRow, present, view, isRacing }: StageState,
+  { zoom }: Viewport,
+): boolean {
+  // On a projector whole lists are small, and in half of its width they cannot be read.
+  if (present) return oneRow || view === COMPARE || (cluster.isAboutFailure?.() ?? false)
+  // A race is about one member. Zooming in brings the lists back.
+  return Boolean(isRacing && zoom.k === 1 && (cluster.spread || cluster.isAboutFailure?.()))
+}
 
 export function createStage(): Stage {
   let layout: Layout | null = null
@@ -90,7 +104,8 @@ export function createStage(): Stage {
       // Fitting is suspended during a drag, so force a new fit on release.
       if (at === null) target = null
     },
-    step(current, { arrange, oneRow = false, present = false, view, isHeld, observer }, whole, elapsedMs) {
+    step(current, state, whole, elapsedMs) {
+      const { arrange, isHeld, observer } = state
       const stepProgress = advanceStep(current, elapsedMs)
       const cluster = clusterDuring(current, stepProgress)
       const viewport = typeof observer === 'number' && cluster.lists ? whole : withGroupPlaces(whole, cluster)
@@ -101,8 +116,7 @@ export function createStage(): Stage {
       // timeout. The other layouts depend on the recording and are created again.
       const source = layoutName === 'links' && style !== 'overlay' ? cluster.order : [cluster.recording]
       const key = [layoutName, cluster.size, shape, cluster.detectsFailures, followed, ...source]
-      // On a projector whole lists are small, and in half of its width they cannot be read.
-      const isOneRow = present && (oneRow || view === COMPARE || (current.isAboutFailure?.() ?? false))
+      const isOneRow = showsOneRow(current, state, viewport)
       // Fit again when the recording changes, because its lists may have a different size.
       const isPlaying = cluster.motion === 'playing'
       let needsFit = !areSame([isOneRow, cluster.recording, isPlaying], fitKey)

@@ -1,5 +1,5 @@
 /** The event marks above the timeline, and the goal of a challenge. */
-import { memo, useMemo } from 'react'
+import { memo, useContext, useMemo } from 'react'
 import { lookOf } from '../../model/belief-look.ts'
 import type { Events, StrokeKind } from '../../model/events.ts'
 import { useEvents } from '../../model/read-events.ts'
@@ -7,7 +7,9 @@ import type { TimelineMark } from '../../model/timeline-marks.ts'
 import type { TrackProps } from '../../model/track.ts'
 import { useLiveValue, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
+import { COMPARE } from '../../session/view-state.ts'
 import { DEAD, LIVE, REMOVED, SUSPECT } from '../../sim/core/members/belief.ts'
+import type { LogEvent } from '../../sim/trace/queries/event-groups.ts'
 import { THEME_INKS } from '../../ui/draw/palette.ts'
 import { labelWidth } from '../../ui/draw/text-width.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
@@ -16,6 +18,7 @@ import { Icon } from '../../ui/icon.tsx'
 import { MAX_WIDTH_MD, PHONE_SMALL } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
+import { LinkedViewContext } from '../compare/linked-views.ts'
 import { useShell } from '../shell.ts'
 import { layoutMarks } from './mark-layout.ts'
 import './timeline-marks.css'
@@ -32,6 +35,9 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
   const { eventLog, lessons } = useMessages()
   const events = useEvents(run)
   const others = useStore(useShell().timeline, ({ marks }) => marks)
+  // The page's timeline belongs to both runs of a comparison, so it leaves out what only the first one concluded.
+  const isInPicture = useContext(LinkedViewContext) !== null
+  const isShared = useViewState(run, ({ view, twin }) => view === COMPARE && twin !== null) && !isInPicture
   const isPresented = useViewState(run, ({ present }) => present)
   // Where there are lanes, they show the scheduled actions.
   const withScheduled = useMedia(PHONE_SMALL) || isPresented
@@ -41,11 +47,12 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
   const marks = useMemo(() => {
     if (width === 0 || !events.marks) return []
     const room = { width, spanTicks: span, halfWidth, measure: labelWidth }
-    const all: TimelineMark[] = [...others, ...events.marks(withScheduled)]
+    const own = events.marks(withScheduled).filter(({ event }) => !isShared || !event || isFault(event))
+    const all: TimelineMark[] = [...others, ...own]
     if (goal !== null && goal <= span && ticksPerRound)
       all.push({ ...GOAL, tick: goal, text: lessons.goal(Math.floor(goal / ticksPerRound)) })
     return layoutMarks(all, room)
-  }, [events, others, withScheduled, span, width, halfWidth, goal, ticksPerRound, lessons])
+  }, [events, others, isShared, withScheduled, span, width, halfWidth, goal, ticksPerRound, lessons])
   return (
     <>
       <div className="marks">
@@ -79,6 +86,10 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
       {width > 0 && <Strokes events={events} width={width} />}
     </>
   )
+}
+
+function isFault(event: LogEvent): boolean {
+  return 'activeFault' in event || ['down', 'up', 'froze', 'resumed'].includes(event.kind)
 }
 
 const inkOf = (belief: number): string => THEME_INKS[lookOf(belief).fill]

@@ -1,7 +1,6 @@
 /** What the Experiments page says about a result. */
 
 import { beforeAll, expect, test, vi } from 'vitest'
-import { comparisonPlan } from '../../../src/app/experiments/comparison-plan.ts'
 import { formDiffersFromPlan, planDraftOf } from '../../../src/app/experiments/form-state.ts'
 import { FORMER_QUESTIONS } from '../../../src/app/experiments/questions.ts'
 import { SweepResults } from '../../../src/app/experiments/sweep-results.tsx'
@@ -28,6 +27,7 @@ import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
 import { slowTest } from '../../support/cases.ts'
 import { markupOf, plain } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
+import { experimentFor } from '../../support/race.ts'
 import { planOf, sweep } from '../../support/sweep.ts'
 import { stubWidth } from '../../support/width.ts'
 
@@ -97,7 +97,7 @@ slowTest(
   () => {
     const scenario = scenarioOf(OPENING)
     const results = sweep({
-      ...comparisonPlan(scenario, { name: 'protocol', value: 'swim' }, registry),
+      ...experimentFor(scenario, { name: 'protocol', value: 'swim' }).plan,
       trials: 10,
     })
     expect(textOf(results)).toMatch(/^Detected by all: .*Large mark: the median/)

@@ -7,10 +7,10 @@ import { rerunWithBaseline } from '../../../src/app/playground/controls/baseline
 import { withSetting } from '../../../src/app/playground/controls/changes.ts'
 import { repeatFaults } from '../../../src/app/playground/controls/repeat-offer.tsx'
 import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
-import { faultsInForce } from '../../../src/app/playground/faults/in-force.ts'
 import { targetOf, trySuggestion } from '../../../src/app/playground/guide/suggestions.ts'
 import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
 import { en as t } from '../../../src/locales/en.ts'
+import { faultsInForce } from '../../../src/model/faults-in-force.ts'
 import { showOne } from '../../../src/model/figures/false-positives.ts'
 import { readCluster } from '../../../src/model/read.ts'
 import { pendingCalls, possiblePartners } from '../../../src/model/traced/chosen-calls.ts'
@@ -363,7 +363,7 @@ test('every panel keeps the detection time when a link highlights a healthy memb
   await run.player.step(6)
   await pageOf(run)
   expect((await pageOf(run)).figures).toContain('n3 detected by all')
-  expect(plain(markupOf(<RunFigures run={run} />, t))).toContain('Time to detect n3')
+  expect(plain(markupOf(<RunFigures run={run} race={null} side={0} />, t))).toContain('Time to detect n3')
   expect(plain(markupOf(<TradeOffFigures run={run} isInLesson />, t))).toContain('n3 detected by all')
 })
 

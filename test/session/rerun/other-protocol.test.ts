@@ -1,14 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { comparisonPlan } from '../../../src/app/experiments/comparison-plan.ts'
-import { readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { comparisonScenario, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { paramsForProtocol } from '../../../src/session/rerun/other-protocol.ts'
 import { defaultScenario } from '../../../src/session/session.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../../src/sim/engine/browser-registry.ts'
 import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
-import { changesFor, soleChange } from '../../../src/views/compare/protocol-change.ts'
+import { latencyMs } from '../../../src/views/compare/protocol-change.ts'
+import { questionOf } from '../../../src/views/compare/question.ts'
+import { proposalFor } from '../../../src/views/compare/suggestions.ts'
 import { scenarioOf } from '../../support/play.ts'
+import { experimentFor, experimentOf } from '../../support/race.ts'
+import { planOf } from '../../support/sweep.ts'
 
 const opening = defaultScenario(WORKER_REGISTRY, 5)
 const paramsOf = (base, protocol) =>
@@ -23,20 +25,24 @@ describe.each([
     'a comparison and its experiment give $name the same settings',
     (declaration) => {
       const change = { name: 'protocol', value: declaration.name }
+      const { difference, rerun } = proposalFor(change, base, WORKER_REGISTRY)
+      const main = rerun ?? base
       const { params } = scenarioOf({
         protocol: declaration.name,
         nodes: base.nodes,
-        params: paramsForProtocol(base, declaration.name, WORKER_REGISTRY),
+        params: paramsForProtocol(main, declaration.name, WORKER_REGISTRY),
       })
-      const changes = changesFor(change, base, WORKER_REGISTRY)
-      expect(comparisonScenario(base, { ...NO_DIFFERENCE, changes }, WORKER_REGISTRY).value.params).toEqual(
-        params,
-      )
-      expect(soleChange(changes, base, WORKER_REGISTRY)).toEqual(change)
+      const other = comparisonScenario(main, difference, WORKER_REGISTRY).value
+      expect(other.params).toEqual(params)
+      expect(latencyMs(other)).toEqual(latencyMs(main))
+      expect(questionOf(main, other, difference, WORKER_REGISTRY).change).toEqual(change)
       // The other protocols have no measure in common with a failure detector.
-      if (!detectsFailures(declaration)) return
-      const plan = readPlan(comparisonPlan(base, change, WORKER_REGISTRY), WORKER_REGISTRY)
-      expect(plan.value.cells.map(({ scenario }) => scenario.params)).toEqual([base.params, params])
+      const experiment = experimentFor(base, change)
+      if (!detectsFailures(declaration)) return expect(experiment).toBeNull()
+      expect(planOf(experiment.plan).cells.map(({ scenario }) => scenario.params)).toEqual([
+        main.params,
+        params,
+      ])
     },
   )
 })
@@ -54,10 +60,11 @@ test('a timeout lasts as many rounds as it does by default', () => {
   expect(paramsOf(scenarioOf({ protocol: 'swim' }), 'heartbeats').tFailMs).toBe(20_000)
 })
 
-test('a timeout that the user has changed as well is a second change', () => {
+test('a timeout that the user has changed as well reaches the experiment', () => {
   const changes = [
     { name: 'protocol', value: 'heartbeats' },
     { name: 'tFailMs', value: 750 },
   ]
-  expect(soleChange(changes, opening, WORKER_REGISTRY)).toBeNull()
+  const { plan } = experimentOf(opening, { ...NO_DIFFERENCE, changes })
+  expect(planOf(plan).cells.map(({ scenario }) => scenario.params.tFailMs)).toEqual([2000, 750])
 })

@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest'
-import { comparisonScenario, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
+import { comparisonScenario, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
-import { changesFor, ownLatencyOf, visibleChanges } from '../../../src/views/compare/protocol-change.ts'
-import { suggestionsFor } from '../../../src/views/compare/suggestions.ts'
+import {
+  changesFor,
+  latencyMs,
+  ownLatencyOf,
+  visibleChanges,
+} from '../../../src/views/compare/protocol-change.ts'
+import { proposalFor, suggestionsFor } from '../../../src/views/compare/suggestions.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const suggested = (raw: object) =>
@@ -89,6 +94,18 @@ test('peer sampling keeps the latency, and names the views that it gets', () => 
   })
 })
 
-test('SWIM gets its own latency where its probes would always time out, and that is reported', () => {
+test('a latency that only the other protocol has, as in an older link, is reported', () => {
   expect(compareProtocols({}, 'swim')).toEqual({ named: ['protocol'], latency: [12.5, 25] })
+})
+
+test.each([
+  [{}, [25, 25]],
+  [{ params: { ticksPerRound: 4, latencyMinTicks: 2, latencyMaxTicks: 2 } }, [12.5, 25]],
+])('SWIM’s probes would time out in %j, so both runs get a latency of %j ms', (raw, latency) => {
+  const scenario = scenarioOf({ ...raw, actions: [{ at: 20, kind: 'kill', node: 3 }] })
+  const { difference, rerun } = proposalFor({ name: 'protocol', value: 'swim' }, scenario, LOCAL_REGISTRY)
+  const other = comparisonScenario(rerun, difference, LOCAL_REGISTRY).value
+  expect([rerun, other].map(latencyMs)).toEqual([latency, latency])
+  const killMs = (one) => one.actions[0].at * msPerTick(one)
+  expect([rerun, other].map(killMs)).toEqual([killMs(scenario), killMs(scenario)])
 })

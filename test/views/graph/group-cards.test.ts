@@ -246,9 +246,8 @@ test('pointing and zooming give a node’s own numbers', async () => {
   expect(textsOf(labelsAt(zoomed, 15)).join()).toContain(stamp)
 })
 
-test('there are no cards where the picture is one node’s view, or a part of each of two runs', async () => {
+test('there are no cards where the picture is one node’s view', async () => {
   const run = await openAt(130, { actions: [KILL] })
-  expect(groupsIn(await drawGraph(run, {}, en, { compared: { sharesPicture: true } }))).toEqual([])
   run.viewState.set({ observer: 5 })
   const picture = await drawGraph(run)
   expect(groupsIn(picture)).toEqual([])

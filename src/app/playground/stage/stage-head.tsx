@@ -56,7 +56,8 @@ export function StageHead({ run }: SessionProps) {
   const compact = useMedia(PHONE)
   const short = useMedia(MAX_HEIGHT_XL)
   const isEditing = useStore(page.editor, ({ line }) => line !== null)
-  const foldsTabs = (!useViewState(run, isEmbedded) && compact && short) || isEditing
+  const embedded = useViewState(run, isEmbedded)
+  const foldsTabs = (!embedded && compact && short) || isEditing
   const two = wide && beside !== null
   const has = useCapabilities(run)
   // During an incident the view state is that of the waiting run, which keeps its views.
@@ -79,9 +80,10 @@ export function StageHead({ run }: SessionProps) {
     setPressed(null)
     if (simulation) run.viewState.load(supportedViews(run))
   }
-  // The button leaves the menu while it is on, so that the mode is visible.
-  const isInRow = comparing && !narrow
-  const compareButton = <CompareButton run={run} explain={() => setPressed(COMPARE)} />
+  // The button is in the menu only where the row has no room. While it is on, it needs less, since the mode must be visible.
+  const hasRoom = wide && !two && !foldsTabs && !isLesson && !embedded && simulation !== null
+  const isInRow = !present && (comparing ? !narrow : hasRoom)
+  const compareButton = <CompareButton run={run} isInRow={isInRow} explain={() => setPressed(COMPARE)} />
   const runTools = simulation && !present && <RunTools run={simulation} />
   const hasCaption = simulation !== null && caption !== null
   const hasObserver = simulation !== null && observer !== null

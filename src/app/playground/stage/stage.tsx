@@ -4,9 +4,10 @@ import { useContext, useMemo, useState } from 'react'
 import { useCapabilities } from '../../../model/capabilities.ts'
 import { isStorm } from '../../../model/storm.ts'
 import { useLiveValue, useRun, useViewState } from '../../../model/use-run.ts'
-import type { SessionProps } from '../../../session/session.ts'
+import type { RunProps, SessionProps } from '../../../session/session.ts'
 import { COMPARE } from '../../../session/view-state.ts'
 import { useMedia } from '../../../ui/hooks/use-media.ts'
+import { useStore } from '../../../ui/hooks/use-store.ts'
 import { MIN_WIDTH_XL } from '../../../ui/layouts.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { VisibleContext } from '../../../ui/painters.ts'
@@ -25,14 +26,22 @@ import {
   viewByName,
   viewsFor,
 } from '../../../views/registry.ts'
+import { usePage } from '../../page.ts'
 
 const Compare = lazy(async () => (await import('../../../views/compare/compare-view.tsx')).CompareView)
 const StormChart = lazy(async () => (await import('../../../views/spread/storm-chart.tsx')).StormChart)
 
+/** A presentation and a lesson have panels of their own, and a link may hide the panel. */
+function CompareBesidePanel({ run }: RunProps) {
+  const isLesson = useStore(usePage().route, ({ lesson }) => lesson !== null)
+  const hasPanel = useViewState(run, ({ present, hide }) => !present && !hide.includes('panel'))
+  return <Compare run={run} hasPanel={hasPanel && !isLesson} />
+}
+
 /** Compare mode takes the place of the views. */
 const COMPARE_VIEW: View = {
   name: COMPARE,
-  Component: simulated(Compare),
+  Component: simulated(CompareBesidePanel),
   needs: COMPARE_NEEDS,
   scrolls: true,
 }

@@ -37,9 +37,13 @@ export const partialView: Partial<Presenter> = {
   frameOf: startedFrame,
   charts: (source) => [ageChart(source), inDegreeChart(source)],
 
-  compared(frame) {
+  compared({ frame, t: { race, format } }) {
     const { deadLinks, inDegreeDeviation, clustering } = measureOverlay(frame)
-    return { deadLinks, inDegreeDeviation, clustering }
+    return [
+      [race.rows.deadLinks, format.number(deadLinks)],
+      [race.rows.inDegreeDeviation, format.tenths(inDegreeDeviation)],
+      [race.rows.clustering, format.hundredths(clustering)],
+    ]
   },
 
   columns(source) {

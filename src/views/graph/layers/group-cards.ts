@@ -13,7 +13,7 @@ const MIN_DETAILED_ROW = 330
 
 export function groupCards(input: SceneInput): Group[] {
   const { cluster, viewport, muted, t } = input
-  if (!viewport.groupPlaces || !showsGroups(input) || input.compared?.sharesPicture) return []
+  if (!viewport.groupPlaces || !showsGroups(input)) return []
   const { boxes, scale, isCompact } = viewport.groupPlaces
   const style = isCompact ? ROW : CARD
   const { indent, lineHeight, padding } = style

@@ -15,7 +15,7 @@ export function awaitedNote(input: SceneInput): Group[] {
   const { room, groupPlaces, textScale } = viewport
   const label = cluster.focusEntries?.awaited?.(cluster.topicSides ? null : cluster.name(cluster.focus))
   const hasCards = groupPlaces ? level === 'dot' && !groupPlaces.isCompact : level === 'card'
-  if (!label || !hasCards || cluster.spread || observer !== null || input.compared?.sharesPicture) return []
+  if (!label || !hasCards || cluster.spread || observer !== null) return []
   const note = noteOf(label, 'soft', groupPlaces ? 255 : 330, groupPlaces?.scale ?? textScale, 0)
   const x = room.x + room.width - (groupPlaces ? 0 : note.width)
   const corner = { ...note, x, y: room.y + room.height - note.height }

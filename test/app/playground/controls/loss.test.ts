@@ -1,19 +1,14 @@
 import { expect, test } from 'vitest'
-import { comparisonPlan } from '../../../../src/app/experiments/comparison-plan.ts'
-import {
-  lossAt,
-  lossAtCursor,
-  lossEdits,
-  withSteadyLoss,
-} from '../../../../src/app/playground/controls/loss.ts'
+import { lossAt, lossAtCursor, lossEdits } from '../../../../src/app/playground/controls/loss.ts'
 import { draftToScenario, settingsDraftOf } from '../../../../src/app/playground/settings/settings-draft.ts'
-import { readPlan } from '../../../../src/experiments/sweep/plan.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
 import { isConverged } from '../../../../src/sim/trace/queries/detection.ts'
 import { falsePositivesAt } from '../../../../src/sim/trace/queries/verdicts.ts'
 import { openLocalRun } from '../../../support/open-run.ts'
 import { digestOf, play, scenarioOf } from '../../../support/play.ts'
+import { experimentFor } from '../../../support/race.ts'
+import { planOf } from '../../../support/sweep.ts'
 
 async function slide(run, tick, percents, gesture = {}) {
   await run.player.seek(tick)
@@ -89,9 +84,10 @@ test.each([
   await slide(run, 180, [40])
   await slide(run, 280, [0])
   await run.player.seek(tick)
-  const scenario = withSteadyLoss(run.store.get().scenario, lossAtCursor(run))
-  const plan = readPlan(comparisonPlan(scenario, null, WORKER_REGISTRY), WORKER_REGISTRY)
-  expect(plan.value.cells[0].scenario.actions).toMatchObject(
+  const plan = planOf(
+    experimentFor(run.store.get().scenario, { name: 'seed', value: 8 }, lossAtCursor(run)).plan,
+  )
+  expect(plan.cells[0].scenario.actions).toMatchObject(
     percent ? [{ at: 0, kind: 'loss', percent, forTicks: 0 }] : [],
   )
 })

@@ -1,0 +1,41 @@
+import { useMemo } from 'react'
+import { planText } from '../../../experiments/sweep/plan.ts'
+import type { Subject } from '../../../model/race/progress.ts'
+import { useLiveValue } from '../../../model/use-run.ts'
+import type { RunProps } from '../../../session/session.ts'
+import { useMessages } from '../../../ui/messages.ts'
+import type { Pairing } from '../../../views/compare/use-comparison.ts'
+import { comparisonPlan } from '../../experiments/comparison-plan.ts'
+import { planRoute } from '../../experiments/links.ts'
+import { usePage } from '../../page.ts'
+import { lossAtCursor } from '../controls/loss.ts'
+
+interface Props extends RunProps {
+  readonly pairing: Pairing
+  readonly goal: Subject['goal'] | null
+}
+
+/** Repeats a comparison with many seeds. It is absent if no plan can express the comparison. */
+export function MeasureButton({ run, pairing, goal }: Props) {
+  const { route, forms } = usePage()
+  const { compare } = useMessages()
+  const loss = useLiveValue(run, lossAtCursor)
+  const experiment = useMemo(
+    () => comparisonPlan(pairing, goal, loss, run.registry),
+    [pairing, goal, loss, run],
+  )
+  if (experiment === null) return null
+  const open = (): void => {
+    // The form is filled in from the new plan.
+    forms.set({ draft: null })
+    route.navigate(planRoute(planText(experiment.plan)))
+  }
+  return (
+    <p className="measure-offer">
+      <span>{compare.oneSeed}</span>
+      <button type="button" onClick={open}>
+        {compare.measure}
+      </button>
+    </p>
+  )
+}

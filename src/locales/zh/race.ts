@@ -1,0 +1,132 @@
+/** The questions and answers of a comparison, in Chinese. */
+import type { enRace } from '../en/race.ts'
+import { type Format, withSpaces } from '../format.ts'
+import { nodeName } from '../node-name.ts'
+
+const quoted = (name: string): string => (name.includes('“') ? name : `“${name}”`)
+
+export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
+  questions: {
+    timeout: '缩短超时会带来什么变化？',
+    threshold: '降低阈值会带来什么变化？',
+    fanout: '扇出更大，更新传播能快多少？',
+    relay: '一有更新就告诉所有成员，开销有多大？',
+    loss: '消息丢失会带来什么变化？',
+    seed: '结果有多少出于偶然？',
+    detect: '哪一边更早检测到宕机？代价是什么？',
+    forget: '哪一边更快忘掉宕机节点？',
+    spread: '哪一边传播更新更快？代价是什么？',
+    difference: '它带来了什么变化？',
+  },
+  versus: (here, there) => `${here} 对比 ${there}`,
+  name: (label, value) => `${label} ${value}`,
+  names: {
+    fanout: (value) => `扇出 ${value}`,
+    loss: (value) => `丢包 ${value}%`,
+    seed: (value) => `种子 ${value}`,
+    nodes: (value) => `${value} 个节点`,
+  },
+  letters: ['运行 A', '运行 B'],
+  rounds: (count) => `${number(count)} 轮`,
+  falsePositives: (text) => `${text} 次误报`,
+  answer: {
+    open: {
+      detect: (node) => `${nodeName(node)} 已宕机，两边都还没有全体检测到。`,
+      forget: (node) => `${nodeName(node)} 已宕机，两边都还没有忘掉它。`,
+      spread: () => '两边都还没有把更新传到所有节点。',
+    },
+    abandoned: {
+      detect: (node) => `没有胜负：两边都还没有全体检测到，${nodeName(node)} 就重启了。`,
+      forget: (node) => `没有胜负：两边都还没有忘掉 ${nodeName(node)}，它就重启了。`,
+      spread: () => '没有胜负：两边的谣言都在传遍全体之前就消失了。',
+    },
+    first: (name, time) => `${quoted(name)}先完成，用时 ${time}。`,
+    against: (name, time, other) => `${quoted(name)}先完成：用时 ${time}，另一边 ${other}。`,
+    tie: (time) => `平局：两边都用时 ${time}。`,
+    noWinner: '没有胜负。',
+    alreadyDead: (names, node) => withSpaces`在${names}下，${nodeName(node)} 宕机之前就已被全体判定失效。`,
+    notListed: (names, node) => withSpaces`在${names}下，${nodeName(node)} 宕机时不在任何视图中。`,
+    costs: {
+      falsePositives: (text, other) => `有 ${text} 次误报（把存活节点判为失效），另一边 ${other} 次`,
+      messagesPerSecond: (count, other) => `每秒发送 ${count} 条消息，另一边 ${other} 条`,
+      bytesPerSecond: (count, other) => `每秒发送 ${count} 字节，另一边 ${other} 字节`,
+      messages: (count, other) => `共发送 ${count} 条消息，另一边 ${other} 条`,
+    },
+    winnerPaid: (costs) => `但它${costs.join('；')}。`,
+    loserPaid: (name, costs) => `而且${quoted(name)}${costs.join('；')}。`,
+    paid: (name, costs) => `${quoted(name)}${costs.join('；')}。`,
+    level: {
+      noMistakes: '两边至今都没有误报，流量也相近。',
+      sameMistakes: '两边误报次数相同，流量也相近。',
+      traffic: '两边流量相近。',
+    },
+  },
+  standing: {
+    open: {
+      detect: (count, total, node) => `${total} 个中有 ${count} 个检测到 ${nodeName(node)}`,
+      forget: (count, total, node) => `${total} 个中有 ${count} 个不含 ${nodeName(node)}`,
+      spread: (count, total) => `${total} 个中有 ${count} 个得到更新`,
+    },
+    abandoned: {
+      detect: (_count, _total, node) => `${nodeName(node)} 先重启了`,
+      forget: (_count, _total, node) => `${nodeName(node)} 先重启了`,
+      spread: (count, total) => `${total} 个中传到 ${count} 个就消失了`,
+    },
+    suspecting: (count, total, node) => `${total} 个中有 ${count} 个只是怀疑 ${nodeName(node)}`,
+    already: '宕机之前就已放弃它',
+    finished: (time) => `用时 ${time}`,
+    tied: (time) => `并列，用时 ${time}`,
+    first: (time) => `第一，用时 ${time}`,
+    second: (time) => `第二，用时 ${time}`,
+  },
+  rows: {
+    detect: (node) => `检测到 ${nodeName(node)}`,
+    forget: (node) => `不含 ${nodeName(node)}`,
+    spread: () => '得到更新',
+    allIn: (time) => `全体，${time}`,
+    firstDetection: '首次检测到',
+    falsePositives: '误报',
+    suspicions: '错误的怀疑',
+    messagesPerSecond: '每秒消息数',
+    bytesPerSecond: '每秒字节数',
+    messages: '累计消息数',
+    deadLinks: '指向宕机节点的连线',
+    inDegreeDeviation: '入度的标准差',
+    clustering: '聚类系数',
+  },
+  chart: {
+    beliefs: (node) => `其他节点如何看待 ${nodeName(node)}`,
+    beliefNames: { alive: '存活', suspect: '怀疑', dead: '失效' },
+    all: (count) => `${count} 个`,
+    crash: '宕机',
+    until: (what, time) => `截至 ${time}：${what}`,
+    summary: (name, alive, suspect, dead) =>
+      `${name === null ? '' : `${name}：`}${alive} 个认为它存活，${suspect} 个怀疑它，${dead} 个判定它失效`,
+    holders: '得到更新的节点数',
+    round0: '第 0 轮',
+    point: (name, point) => `${name}：${point}`,
+  },
+  notes: {
+    timeout: (name, label, value) => `${name}：${label} ${value}。`,
+    network: (name, latency) => withSpaces`${name}需要更快的网络，因此两边的延迟都改为 ${latency}。`,
+    detection: (name, node, note) => `${quoted(name)}检测 ${nodeName(node)}：${note}。`,
+    lastTimestamp: (node) => `超时从 ${nodeName(node)} 的最后一个时间戳算起，它早于宕机。`,
+    fanout: '扇出是每个节点每轮联系的节点数。',
+    choices: {
+      'exchange push': 'push 只由发起方发送。',
+      'exchange pull': 'pull 只由被联系方发送。',
+      'exchange push-pull': 'push-pull 双方都发送。',
+      'spread relay': '转发时，节点立即把每条更新告诉所有其他节点。',
+    },
+  },
+  buttons: {
+    finish: '运行到两边都完成',
+    again: '再看一遍',
+    kill: '比比谁先检测到宕机',
+    follow: '比比谁先传完更新',
+  },
+  another: '换个问题',
+  back: '返回对比',
+  more: '其他指标',
+  onlyIn: (name, fault) => `${name}：${fault}（仅此一边）`,
+})

@@ -1,0 +1,88 @@
+/** The data of a crash's chart: what the others have believed since, and the false positives in that time. */
+import { range } from 'd3'
+import type { Run } from '../session/session.ts'
+import { clockAt } from '../sim/core/time/clock.ts'
+import { beliefHistoryOf } from '../sim/trace/queries/belief-history.ts'
+import { countGivenUp } from '../sim/trace/queries/detection.ts'
+import { latestCrashAt } from '../sim/trace/queries/outages.ts'
+import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
+import { type CrashGoal, isOver, progressOf } from './race/progress.ts'
+import { runTimeBase } from './simulated/actual-state.ts'
+
+/** Numbers of observers. They hold from `ms` after the crash until the next point. */
+export interface BeliefPoint {
+  readonly ms: number
+  readonly alive: number
+  readonly suspect: number
+  readonly dead: number
+}
+
+export interface CrashBand {
+  readonly beliefs: readonly BeliefPoint[]
+  /** The most observers at any time. */
+  readonly observers: number
+  /** The run's total so far, at the crash, at the start of each round and at the end. */
+  readonly falsePositives: readonly { readonly ms: number; readonly count: number }[]
+}
+
+export interface CrashChart {
+  /** One for each run. */
+  readonly bands: readonly CrashBand[]
+  /** The length of the time axis. */
+  readonly spanMs: number
+  /** Where the bands end: at the cursor, or else at the end of the axis. */
+  readonly endMs: number
+  readonly endsAtCursor: boolean
+}
+
+const MIN_ROUNDS = 12
+/** A run that never finishes would flatten the rest. */
+const MAX_ROUNDS = 192
+/** The share of the axis that the detection may take. The rest is room for the last belief's name. */
+const MAX_SHARE = 0.8
+
+/** Returns null unless every run has had a crash of the node, and still has the rounds since in memory. */
+export function readCrashChart(runs: readonly Run[], goal: CrashGoal, node: number): CrashChart | null {
+  const crashes = runs.flatMap((run) => {
+    const crash = latestCrashAt(run.trace, run.frame.tick, node)
+    if (crash === null) return []
+    const msAt = (tick: number): number =>
+      clockAt(tick, runTimeBase(run)) - clockAt(crash.tick, runTimeBase(run))
+    const progress = progressOf(run, { goal, node })
+    const neededMs = progress?.ms ?? msAt(isOver(progress) ? (crash.endTick as number) : run.frame.tick)
+    return { run, tick: crash.tick, msAt, neededMs }
+  })
+  const [first] = crashes
+  if (first === undefined || crashes.length < runs.length) return null
+
+  // The axis doubles, so that it rarely changes during playback.
+  const { roundMs } = runTimeBase(first.run)
+  let spanMs = MIN_ROUNDS * roundMs
+  while (spanMs < MAX_ROUNDS * roundMs && crashes.some(({ neededMs }) => neededMs > MAX_SHARE * spanMs))
+    spanMs *= 2
+  const nowMs = Math.min(...crashes.map(({ run, msAt }) => msAt(run.frame.tick)))
+
+  const bands = crashes.flatMap(({ run, tick, msAt }) => {
+    const { trace, frame } = run
+    const { ticksPerRound, roundMs: ownRoundMs } = runTimeBase(run)
+    const end = Math.min(frame.tick, tick + Math.ceil((spanMs * ticksPerRound) / ownRoundMs))
+    const history = beliefHistoryOf(trace, node, tick, end)
+    if (history === null) return []
+    const roundStarts = range((Math.floor(tick / ticksPerRound) + 1) * ticksPerRound, end, ticksPerRound)
+    return {
+      beliefs: history.map(({ tick: at, counts }) => ({
+        ms: msAt(at),
+        alive: counts.believers,
+        suspect: counts.suspicious,
+        dead: countGivenUp(counts),
+      })),
+      observers: history.reduce((most, { counts }) => Math.max(most, counts.observers), 0),
+      falsePositives: [tick, ...roundStarts, end].map((at) => ({
+        ms: msAt(at),
+        count: falsePositivesAt(trace, at)?.givenUp ?? 0,
+      })),
+    }
+  })
+  if (bands.length < runs.length) return null
+  return { bands, spanMs, endMs: Math.min(nowMs, spanMs), endsAtCursor: nowMs <= spanMs }
+}

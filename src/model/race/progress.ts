@@ -1,0 +1,124 @@
+/** What two runs race for, and how far one of them has got. */
+import type { Run } from '../../session/session.ts'
+import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
+import { topicOf } from '../../session/topic/topic.ts'
+import type { Followed } from '../../session/topic/topic-reducer.ts'
+import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
+import { clockAt } from '../../sim/core/time/clock.ts'
+import { frameAt } from '../../sim/trace/derived.ts'
+import { countUp } from '../../sim/trace/frame.ts'
+import { beliefHistoryOf } from '../../sim/trace/queries/belief-history.ts'
+import { countAware, countGivenUp } from '../../sim/trace/queries/detection.ts'
+import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
+import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
+import { isSpreadingRumour } from '../presenters/rumour.ts'
+import { runTimeBase } from '../simulated/actual-state.ts'
+import { isRumourOver } from '../simulated/rumour-end.ts'
+import { spreadCurve } from '../simulated/spread-curve.ts'
+import { latestDetection } from '../trade-off.ts'
+
+/** A failure detector detects a crash. Partial views have no verdicts, and only forget the node. */
+export type CrashGoal = 'detect' | 'forget'
+
+export type Subject =
+  | { readonly goal: CrashGoal; readonly node: number }
+  | { readonly goal: 'spread'; readonly node: number; readonly update: Followed }
+
+export interface Progress {
+  /** The nodes that have detected the crash, forgotten the node or got the update, of those that must. */
+  readonly count: number
+  readonly total: number
+  /** How long it took until all had; null until then. An update's time is a whole number of rounds. */
+  readonly ms: number | null
+  /** Whether it can no longer finish: the node has restarted, or the rumour has died out. */
+  readonly isAbandoned: boolean
+}
+
+/** Returns what two protocols both do about a crash; null if they have nothing in common. */
+export function crashGoalOf(protocols: readonly Declaration[]): CrashGoal | null {
+  if (protocols.every(detectsFailures)) return 'detect'
+  return protocols.every(({ holds }) => holds.kind === 'partial-view') ? 'forget' : null
+}
+
+/** The followed update, or else a crash that both runs have had. It is null while the topic is the network. */
+export function subjectOf(run: Run, other: Run): Subject | null {
+  const update = followedIn(run)
+  // A stamp means something else in another kind of protocol.
+  if (update && run.protocol.stamp === other.protocol.stamp && followedIn(other))
+    return { goal: 'spread', node: update.member, update }
+  const goal = crashGoalOf([run.protocol, other.protocol])
+  const node = crashedNodeOf(run)
+  if (goal === null || node === null || topicOf(run).kind === 'network') return null
+  return latestCrashAt(other.trace, other.frame.tick, node) && { goal, node }
+}
+
+/** The focus member if it has crashed, or else the node that crashed last. Selecting an observer does not end a race. */
+export function crashedNodeOf(run: Run): number | null {
+  const { trace, frame } = run
+  return (
+    (latestCrashAt(trace, frame.tick, topicOf(run).member) ?? latestCrashAt(trace, frame.tick))?.node ?? null
+  )
+}
+
+/** Returns null until the node has crashed or written its update. */
+export function progressOf(run: Run, subject: Subject, position = run.frame.tick): Progress | null {
+  if (subject.goal === 'spread') return spreadProgress(run, subject.update, position)
+  return (subject.goal === 'detect' ? detectionProgress : forgettingProgress)(run, subject.node, position)
+}
+
+export function isOver(progress: Progress | null): boolean {
+  return progress !== null && (progress.ms !== null || progress.isAbandoned)
+}
+
+function detectionProgress(run: Run, node: number, position: number): Progress | null {
+  const detection = latestDetection(run, node, position)
+  if (!detection?.counts) return null
+  const { counts, ms, hasRestarted } = detection
+  return {
+    count: countGivenUp(counts),
+    total: countAware(counts),
+    ms,
+    isAbandoned: hasRestarted && ms === null,
+  }
+}
+
+function forgettingProgress(run: Run, node: number, position: number): Progress | null {
+  const crash = latestCrashAt(run.trace, position, node)
+  const history = crash && beliefHistoryOf(run.trace, node, crash.tick, crash.endTick ?? position)
+  const last = history?.at(-1)
+  if (!crash || !history || !last) return null
+  const { unaware, observers } = last.counts
+  // A message that was in flight can bring the node back into a view, so count from the last time that one had it.
+  const forgotten = history[history.findLastIndex(({ counts }) => countAware(counts) > 0) + 1]
+  const timeBase = runTimeBase(run)
+  const ms = forgotten ? clockAt(forgotten.tick, timeBase) - clockAt(crash.tick, timeBase) : null
+  return { count: unaware, total: observers, ms, isAbandoned: crash.endTick !== null && ms === null }
+}
+
+function spreadProgress(run: Run, update: Followed, position: number): Progress | null {
+  const { trace } = run
+  const curve = spreadCurve(trace, update, position)
+  if (curve === null) return null
+  const { first, counts, now } = curve
+  const { ticksPerRound, roundMs } = runTimeBase(run)
+  const total = countUp(frameAt(trace, position))
+  // Each round has its own number of nodes, so that a later crash or restart does not change the result.
+  const ups = roundStatsBefore(trace, Math.floor(position / ticksPerRound))
+    .filter(({ round }) => round >= Math.floor(first.tick / ticksPerRound))
+    .map(({ up }) => up)
+  const completed = ups.findIndex((up, index) => up > 0 && (counts[index + 1] ?? 0) >= up) + 1
+  const rounds = completed || (total > 0 && now.count >= total ? Math.ceil(now.rounds) : null)
+  if (rounds !== null) return { count: now.count, total, ms: rounds * roundMs, isAbandoned: false }
+  return { count: now.count, total, ms: null, isAbandoned: hasDiedOut(run, position) }
+}
+
+function hasDiedOut(run: Run, position: number): boolean {
+  const { trace, protocol, schedule } = run
+  if (!spreadsRumour(protocol)) return false
+  const maySpreadAt = (round: number): boolean => {
+    if (round < 0 || trace.missing({ from: round, to: round })) return true
+    const frame = frameAt(trace, round * trace.ticksPerRound)
+    return frame.up.some((up, node) => up === 1 && isSpreadingRumour(run, node, frame))
+  }
+  return isRumourOver(maySpreadAt, Math.floor(position / trace.ticksPerRound), schedule)
+}

@@ -1,0 +1,108 @@
+/** The table of a comparison: a few rows that the answer rests on, and the other figures. */
+import type { Messages } from '../../locales/index.ts'
+import type { Run } from '../../session/session.ts'
+import { describeDetection, describeDetectionTime } from '../figures/detection.ts'
+import { standingFigure } from '../figures/false-positives.ts'
+import { compact, describeCount, NO_VALUE } from '../figures/figure.ts'
+import { presenterFor } from '../presenters/registry.ts'
+import { tradeOffOf } from '../trade-off.ts'
+import { TRAFFIC_ROUNDS, type Traffic } from '../traffic.ts'
+import { describeProgress } from './answer.ts'
+import { type Both, mapBoth, type Race, type RunResult } from './race.ts'
+
+export interface Row {
+  readonly label: string
+  readonly title?: string | undefined
+  readonly values: Both<string>
+  readonly areWrong?: Both<boolean>
+}
+
+export interface RaceTable {
+  readonly main: readonly Row[]
+  readonly more: readonly Row[]
+}
+
+export function tableOf(race: Race, runs: Both<Run>, t: Messages): RaceTable {
+  const { rows } = t.race
+  const { subject, results, price } = race
+  /** Null if neither run has a value. */
+  const rowOf = (label: string, read: (result: RunResult, side: 0 | 1) => string | null): Row | null => {
+    const values = mapBoth(results, read)
+    return values.every((value) => value === null)
+      ? null
+      : { label, values: mapBoth(values, (value) => value ?? NO_VALUE) }
+  }
+
+  const crashed = (results[0].detection ?? results[1].detection)?.node
+  const detected =
+    crashed !== undefined &&
+    subject?.goal !== 'detect' &&
+    rowOf(rows.detect(crashed), ({ detection }) => {
+      if (detection === null) return null
+      return detection.ms ? rows.allIn(describeDetection(detection, t)) : describeDetection(detection, t)
+    })
+  const firstDetected = rowOf(rows.firstDetection, ({ detection }) =>
+    typeof detection?.firstMs === 'number' ? describeDetectionTime(detection.firstMs, t) : null,
+  )
+  const mistakes = rowOf(rows.falsePositives, ({ falsePositives }) =>
+    falsePositives ? describeCount(falsePositives.givenUp, t) : null,
+  )
+  const suspicions =
+    results.some(({ falsePositives }) => falsePositives?.suspected) &&
+    rowOf(
+      rows.suspicions,
+      ({ falsePositives }) => falsePositives && describeCount(falsePositives.suspected, t),
+    )
+  const trafficRow = (measure: keyof Traffic): Row => ({
+    label: rows[measure],
+    title: measure === 'messages' ? undefined : t.compare.trafficTitle(TRAFFIC_ROUNDS),
+    values: mapBoth(results, ({ traffic }) => describeCount(traffic?.[measure] ?? null, t)),
+  })
+  const otherTraffic = (['messagesPerSecond', 'bytesPerSecond'] as const).filter((one) => one !== price)
+
+  // Without a race, these are what the runs have to show.
+  const background = compact([detected, !subject && standingRow(runs, t), ...protocolRows(runs, t)])
+  return {
+    main: compact([
+      subject && { label: rows[subject.goal](subject.node), values: describeProgress(race, t) },
+      ...(subject ? [] : background),
+      mistakes && {
+        ...mistakes,
+        title: t.controls.figures.falsePositivesTitle,
+        areWrong: mapBoth(results, ({ falsePositives }) => Boolean(falsePositives?.givenUp)),
+      },
+      trafficRow(price),
+    ]),
+    more: compact([
+      ...(subject ? background : []),
+      firstDetected,
+      suspicions,
+      ...otherTraffic.map(trafficRow),
+    ]),
+  }
+}
+
+/** The false positives that still stand, where a single run's panel would show them. */
+function standingRow(runs: Both<Run>, t: Messages): Row | null {
+  const tradeOffs = runs.map(tradeOffOf)
+  if (tradeOffs.includes(null) || !tradeOffs.some((one) => one?.showsStanding)) return null
+  const figures = mapBoth(runs, (run) => standingFigure(run, t))
+  return figures[0].label === figures[1].label
+    ? { label: figures[0].label, values: mapBoth(figures, ({ value }) => value) }
+    : null
+}
+
+/** The figures that only some protocols have, matched by their labels. */
+function protocolRows(runs: Both<Run>, t: Messages): Row[] {
+  const figures = mapBoth(runs, (run) => {
+    const source = { run, frame: run.frame, t }
+    const { compared, table } = presenterFor(run.protocol)
+    // No node has started before the first tick.
+    return new Map(run.frame.tick > 0 ? (compared?.(source) ?? table?.(source).figures()) : [])
+  })
+  const labels = new Set(figures.flatMap((own) => [...own.keys()]))
+  return [...labels].map((label) => ({
+    label,
+    values: mapBoth(figures, (own) => own.get(label) ?? NO_VALUE),
+  }))
+}

@@ -1,0 +1,74 @@
+/** The question that a comparison asks. It follows from how the runs differ, so a link needs to store nothing for it. */
+
+import type { Messages } from '../../locales/index.ts'
+import { crashGoalOf, type Subject } from '../../model/race/progress.ts'
+import { type Difference, unsharedActions } from '../../session/comparison/comparison.ts'
+import { subtractActions } from '../../session/equality.ts'
+import { spreadsRumour } from '../../session/topic/followed.ts'
+import { LOSS } from '../../sim/core/actions/steady-loss.ts'
+import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
+import type { Declaration } from '../../sim/core/protocol.ts'
+import type { Registry, Scenario } from '../../sim/core/scenario.ts'
+import type { Variation } from '../../sim/core/scenario-variation.ts'
+import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { PROTOCOL, settingsOf } from './describe-change.ts'
+
+type Goal = Subject['goal']
+
+export interface Question {
+  /** The setting that the runs differ in. Null if they differ in a fault, or in several settings. */
+  readonly change: Variation | null
+  /** What the runs must race for to answer it; null if it is answered by their figures alone. */
+  readonly goal: Goal | null
+  /** Whether a run has a fault that the other could have too, but lacks. */
+  readonly hasOwnFaults: boolean
+}
+
+/** These settings are about how updates spread. Any other is about a crash. */
+const SPREAD_SETTINGS = ['exchange', 'fanout', 'spread', 'seed']
+
+export function questionOf(
+  scenario: Scenario,
+  other: Scenario,
+  difference: Difference,
+  registry: Registry,
+): Question {
+  const { changes, without, also } = difference
+  const omitted = subtractActions(without, unsharedActions(scenario, difference, registry))
+  const hasOwnFaults = omitted.length + also.length > 0
+  const settings = settingsOf(scenario)
+  const changed = changes.filter(({ name, value }) => settings[name] !== value)
+  if (hasOwnFaults || changed.length === 0) return { change: null, goal: null, hasOwnFaults }
+  // Another protocol brings its own settings along.
+  const change =
+    changed.find(({ name }) => name === PROTOCOL) ?? (changed.length === 1 ? changed[0] : null) ?? null
+  const protocols = [scenario, other].map((one) => scenarioDeclaration(one, registry))
+  const crash = crashGoalOf(protocols)
+  const spread = scenario.protocol === other.protocol && protocols.every(spreadsUpdates) ? 'spread' : null
+  return {
+    change,
+    goal: change && SPREAD_SETTINGS.includes(change.name) ? (spread ?? crash) : (crash ?? spread),
+    hasOwnFaults,
+  }
+}
+
+/** Whether the nodes pass on each other's updates, and a healthy node writes one. SWIM's nodes do not. */
+function spreadsUpdates(protocol: Declaration): boolean {
+  const { holds, stamp, parameters } = protocol
+  const isGossiped = holds.kind === 'member-list' && parameters.some(({ name }) => name === 'fanout')
+  return spreadsRumour(protocol) || (isGossiped && (stamp === 'timestamp' || stamp === 'heartbeat'))
+}
+
+/** Words the question. If the runs race for another goal than its own, it asks about that goal. */
+export function describeQuestion({ change, goal: own }: Question, shown: Goal | null, t: Messages): string {
+  const { questions } = t.race
+  const goal = shown ?? own
+  const name = change?.name ?? ''
+  if (name === 'seed') return questions.seed
+  if (name === LOSS.name) return questions.loss
+  if (goal === 'detect' && name === 'threshold') return questions.threshold
+  if (goal === 'detect' && TIMEOUTS.includes(name)) return questions.timeout
+  if (goal === 'spread' && name === 'fanout') return questions.fanout
+  if (goal === 'spread' && name === 'spread') return questions.relay
+  return questions[goal ?? 'difference']
+}

@@ -1,0 +1,120 @@
+/** Starts the race that answers a comparison's question. */
+
+import type { Subject } from '../../model/race/progress.ts'
+import { nextUpdateOf } from '../../model/simulated/followed.ts'
+import { spreadCurve } from '../../model/simulated/spread-curve.ts'
+import { TRAFFIC_ROUNDS } from '../../model/traffic.ts'
+import { openingTickOf } from '../../session/commands/new-cluster.ts'
+import { comparisonOf, comparisonScenario, msPerTick } from '../../session/comparison/comparison.ts'
+import type { RaceSetup } from '../../session/comparison/race-commands.ts'
+import type { Run } from '../../session/session.ts'
+import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
+import { topicOf } from '../../session/topic/topic.ts'
+import type { Action, Scenario } from '../../sim/core/scenario.ts'
+import { isRunning } from '../../sim/trace/frame.ts'
+import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
+import { currentComparison } from './commands.ts'
+import { comparisonManagerOf } from './comparison-manager.ts'
+import { questionOf } from './question.ts'
+import type { Proposal } from './suggestions.ts'
+
+/** Where a race begins, and what it takes to give it a subject. */
+interface Start extends Pick<RaceSetup, 'tick' | 'fault'> {
+  /** The node whose crash becomes the topic, or whose next update is to be followed. */
+  readonly crashed?: number
+  readonly toFollow?: number
+}
+
+/**
+ * Compares the run as proposed, and plays both runs from where the question's subject begins. If the run lacks that
+ * subject, it kills or follows a node, within the same undo step. A question without a subject starts nothing.
+ * `shownGoal` replaces the question's, to repeat a race that the user has turned to.
+ */
+export async function startRace(
+  run: Run,
+  { difference, rerun }: Proposal,
+  shownGoal?: Subject['goal'],
+): Promise<void> {
+  const manager = comparisonManagerOf(run)
+  const now = currentComparison(run)
+  const { changes, without, also } = difference
+  const comparison = comparisonOf({ changes, without, also }, now)
+  const scenario = rerun ?? run.store.get().wantedScenario
+  const other = comparisonScenario(scenario, difference, run.registry)
+  const goal = other.ok && (shownGoal ?? questionOf(scenario, other.value, difference, run.registry).goal)
+  const start =
+    other.ok && goal && (goal === 'spread' ? startOfUpdate : startOfCrash)(run, scenario, other.value)
+  if (!start) return run.compare(comparison).then(manager.showComparison)
+
+  const { tick, fault, crashed, toFollow } = start
+  const isReplay =
+    !rerun && !fault && toFollow === undefined && JSON.stringify(now) === JSON.stringify(comparison)
+  const setUp = async (): Promise<{ readonly ok: boolean }> => {
+    const done = isReplay ? null : await run.setUpRace({ comparison, rerun, fault, tick })
+    // The user may have undone it meanwhile.
+    if (done && (!done.ok || run.viewState.get().twin !== comparison)) return { ok: false }
+    const { viewState } = run
+    viewState.dispatch({ type: 'select', node: null })
+    if (crashed !== undefined)
+      viewState.dispatch({ type: 'act', target: { kind: 'member', member: crashed }, by: 'person' })
+    if (toFollow !== undefined)
+      viewState.dispatch({ type: 'follow', update: nextUpdateOf(run, run.frameAtCursor(), toFollow) })
+    manager.showComparison()
+    return { ok: true }
+  }
+  if (isReplay) void run.player.seek(tick)
+  await run.player.playAfter(setUp())
+}
+
+function startOfUpdate(run: Run, scenario: Scenario, other: Scenario): Start | null {
+  if (spreadsRumour(run.protocol)) return { tick: 0, fault: null }
+  const followed = followedIn(run)
+  const curve = followed && followed.member < other.nodes && spreadCurve(run.trace, followed, run.frame.tick)
+  if (curve) return { tick: curve.first.tick - (curve.first.tick % run.trace.ticksPerRound), fault: null }
+  const [toFollow] = runningInBoth(run, other)
+  return toFollow === undefined ? null : { tick: freshStart(run, scenario, other), fault: null, toFollow }
+}
+
+function startOfCrash(run: Run, scenario: Scenario, other: Scenario): Start | null {
+  const earlier = crashToReplay(run, scenario, other)
+  if (earlier) return { tick: earlier.at + 1, fault: null, crashed: Number(earlier.node) }
+  const running = runningInBoth(run, other)
+  // The first node may be a seed or a monitor. A quarter of the way round, the picture has room for a label.
+  const node = running[Math.ceil(running.length / 4)]
+  if (node === undefined) return null
+  const at = freshStart(run, scenario, other)
+  return { tick: at + 1, fault: { at, kind: 'kill', node }, crashed: node }
+}
+
+/** A crash that both runs have: the focus member's, or else the latest, or else the next that is scheduled. */
+function crashToReplay(run: Run, scenario: Scenario, other: Scenario): Action | undefined {
+  const isCrash = ({ kind }: Action): boolean => kind === 'kill' || kind === 'crash'
+  const toDrawnTick = (tick: number): number =>
+    (tick * msPerTick(scenario)) / msPerTick(run.store.get().scenario)
+  // A node that restarts before it is detected leaves nothing to compare.
+  const lasts = ({ at, node }: Action): boolean => {
+    if (!scenario.actions.some((one) => one.kind === 'restart' && one.node === node && one.at >= at))
+      return true
+    const crash = latestCrashAt(run.trace, run.frame.tick, Number(node))
+    return crash?.tick === Math.round(toDrawnTick(at)) && crash.detectedTick !== null
+  }
+  const crashes = scenario.actions
+    .filter(
+      (action) => isCrash(action) && other.actions.some((one) => isCrash(one) && one.node === action.node),
+    )
+    .filter(lasts)
+  const past = crashes.filter(({ at }) => toDrawnTick(at) < run.frame.tick)
+  return past.findLast(({ node }) => node === topicOf(run).member) ?? past.at(-1) ?? crashes[0]
+}
+
+function runningInBoth({ frame }: Run, other: Scenario): number[] {
+  return [...frame.up.keys()].filter((node) => node < other.nodes && isRunning(frame, node))
+}
+
+/** The next start of a round at which both clusters have formed, so that neither run is still joining. */
+function freshStart(run: Run, scenario: Scenario, other: Scenario): number {
+  const { roundMs, ticksPerRound } = scenario.params
+  const formedMs = [scenario, other].map((one) => openingTickOf(one, run.registry) * msPerTick(one))
+  const nowMs = run.wantedTick * msPerTick(run.store.get().wantedScenario)
+  return Math.max(TRAFFIC_ROUNDS, Math.ceil(Math.max(nowMs, ...formedMs) / roundMs)) * ticksPerRound
+}

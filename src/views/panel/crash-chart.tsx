@@ -1,0 +1,176 @@
+/** The chart of a crash: for each run, what the other nodes have believed since, with its false positives below. */
+import './crash-chart.css'
+import { area, curveStepAfter, greatest, sum } from 'd3'
+import type { BeliefPoint, CrashBand, CrashChart as CrashData } from '../../model/crash-chart.ts'
+import { describeCount } from '../../model/figures/figure.ts'
+import { Chart } from '../../ui/chart/chart.tsx'
+import type { ChartLayout } from '../../ui/chart/layout.ts'
+import { fontScale, widthInEms } from '../../ui/draw/text-width.ts'
+import { useWidth } from '../../ui/hooks/use-width.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { Names } from '../../ui/names.tsx'
+
+/** From the bottom of a band to its top. The order tells them apart where there is no room for their names. */
+const BELIEFS = ['dead', 'suspect', 'alive'] as const
+type Belief = (typeof BELIEFS)[number]
+
+const NAME_PX = 15
+const BAND_PX = 24
+const STRIP_PX = 16
+/** The chart's top margin and its axis. */
+const MARGINS_PX = 36
+const FONT_PX = 12
+
+interface Props {
+  readonly node: number
+  /** Null while it is not known. The chart keeps its room. */
+  readonly data: CrashData | null
+  /** The names of the runs in a comparison. */
+  readonly names?: readonly string[]
+}
+
+export function CrashChart({ node, data, names }: Props) {
+  const t = useMessages()
+  const { chart } = t.race
+  const [ref, width] = useWidth<HTMLElement>()
+  const zoom = fontScale()
+  const rowPx = ((names ? NAME_PX : 0) + BAND_PX + STRIP_PX) * zoom
+  const heading = chart.beliefs(node)
+  const summaries = (data?.bands ?? []).flatMap(({ beliefs }, row) => {
+    const last = beliefs.at(-1)
+    return last ? chart.summary(names?.[row] ?? null, last.alive, last.suspect, last.dead) : []
+  })
+  return (
+    <section className="crash-chart" ref={ref}>
+      <h3>
+        <Names>{heading}</Names>
+      </h3>
+      <Chart
+        width={width}
+        height={(names?.length ?? 1) * rowPx + MARGINS_PX * zoom}
+        label={[heading, ...summaries].join('. ')}
+        x={{
+          domain: [0, data?.spanMs ?? 0],
+          format: (ms) => (ms === 0 ? chart.crash : t.format.exactSeconds(ms)),
+        }}
+        y={{ domain: [0, 1], ticks: [] }}
+        series={[]}
+      >
+        {(layout) =>
+          data?.bands.map((band, row) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a run is identified by its index.
+            <g key={row} transform={`translate(0 ${layout.top + row * rowPx})`}>
+              {names && (
+                <text className="run-name" x={layout.left} y={(NAME_PX - 4) * zoom}>
+                  {names[row]}
+                </text>
+              )}
+              <g transform={`translate(0 ${names ? NAME_PX * zoom : 0})`}>
+                <Beliefs band={band} data={data} layout={layout} />
+                <FalsePositives band={band} data={data} layout={layout} />
+              </g>
+            </g>
+          ))
+        }
+      </Chart>
+    </section>
+  )
+}
+
+interface BandProps {
+  readonly band: CrashBand
+  readonly data: CrashData
+  readonly layout: ChartLayout
+}
+
+function Beliefs({ band: { beliefs, observers }, data: { endMs }, layout: { x, left, right } }: BandProps) {
+  const { chart } = useMessages().race
+  const zoom = fontScale()
+  const height = BAND_PX * zoom
+  const last = beliefs.at(-1)
+  if (last === undefined) return null
+  const points = [...beliefs, { ...last, ms: Math.max(last.ms, endMs) }]
+  const y = (point: BeliefPoint, layers: number): number =>
+    height * (1 - sum(BELIEFS.slice(0, layers), (belief) => point[belief]) / Math.max(1, observers))
+  const layerOf = (index: number) =>
+    area<BeliefPoint>(
+      ({ ms }) => x(ms),
+      (point) => y(point, index),
+      (point) => y(point, index + 1),
+    ).curve(curveStepAfter)
+  const baseline = height / 2 + 4 * zoom
+  return (
+    <>
+      {BELIEFS.map((belief, index) => (
+        <path key={belief} className={`layer ${belief}`} d={layerOf(index)(points) ?? ''} />
+      ))}
+      <rect className="frame" x={left} width={Math.max(0, right - left)} height={height} />
+      <text className="tick y" x={left - 4} y={baseline}>
+        {chart.all(observers)}
+      </text>
+      {BELIEFS.map((belief) => {
+        const [from, to] = longestMajority(points, belief, observers)?.map(x) ?? []
+        if (from === undefined || to === undefined) return null
+        const name = chart.beliefNames[belief]
+        const room = widthInEms(name, true) * FONT_PX * zoom + 4
+        if (to - from >= room)
+          return (
+            <text key={belief} className={`belief ${belief}`} x={(from + to) / 2} y={baseline}>
+              {name}
+            </text>
+          )
+        // The latest belief is too new to hold its name, which stands beside it until then.
+        const isLatest = last[belief] > observers / 2 && to + room <= right
+        return (
+          isLatest && (
+            <text key={belief} className="belief" x={x(endMs) + room / 2 + 1} y={baseline}>
+              {name}
+            </text>
+          )
+        )
+      })}
+    </>
+  )
+}
+
+/** The longest stretch of time in which most observers held a belief. */
+function longestMajority(
+  points: readonly BeliefPoint[],
+  belief: Belief,
+  observers: number,
+): readonly [fromMs: number, toMs: number] | undefined {
+  const stretches: [number, number][] = []
+  points.slice(0, -1).forEach((point, index) => {
+    if (point[belief] <= observers / 2) return
+    const toMs = (points[index + 1] as BeliefPoint).ms
+    const previous = stretches.at(-1)
+    if (previous?.[1] === point.ms) previous[1] = toMs
+    else stretches.push([point.ms, toMs])
+  })
+  return greatest(stretches, ([fromMs, toMs]) => toMs - fromMs)
+}
+
+/** The running total, on one scale for all runs. Its label is that scale. */
+function FalsePositives({ band, data: { bands, endMs, endsAtCursor }, layout: { x, left } }: BandProps) {
+  const t = useMessages()
+  const totalOf = ({ falsePositives }: CrashBand): number => falsePositives.at(-1)?.count ?? 0
+  const total = totalOf(band)
+  if (total === 0) return null
+  const zoom = fontScale()
+  const [top, height] = [(BAND_PX + 1) * zoom, (STRIP_PX - 2) * zoom]
+  const most = Math.max(...bands.map(totalOf))
+  const wedge = area<CrashBand['falsePositives'][number]>(
+    ({ ms }) => x(ms),
+    top,
+    ({ count }) => top + (height * count) / most,
+  )
+  const label = t.race.falsePositives(describeCount(total, t), total)
+  return (
+    <>
+      <path className="layer mistakes" d={wedge(band.falsePositives) ?? ''} />
+      <text className="mistakes" x={left + 2} y={top + height - 3 * zoom}>
+        {endsAtCursor ? label : t.race.chart.until(label, t.format.exactSeconds(endMs))}
+      </text>
+    </>
+  )
+}

@@ -1,0 +1,375 @@
+/** A question starts a race, whose panel says what the two runs say alone. */
+import { describe, expect, test } from 'vitest'
+import { ComparisonPanel } from '../../../src/app/playground/comparison/comparison-panel.tsx'
+import { TopicSection } from '../../../src/app/playground/topic-section.tsx'
+import { simulate } from '../../../src/index.ts'
+import { en } from '../../../src/locales/en.ts'
+import { zh } from '../../../src/locales/zh.ts'
+import { faultsInForce } from '../../../src/model/faults-in-force.ts'
+import { describeCount } from '../../../src/model/figures/figure.ts'
+import { comparisonOf, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
+import { defaultScenario } from '../../../src/session/session.ts'
+import { followedIn } from '../../../src/session/topic/followed.ts'
+import { ABSENT, isFailed, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
+import { detectsFailures } from '../../../src/sim/core/protocol.ts'
+import { WORKER_REGISTRY as registry } from '../../../src/sim/engine/browser-registry.ts'
+import { DECLARATIONS } from '../../../src/sim/protocols/registry.ts'
+import { frameAt } from '../../../src/sim/trace/derived.ts'
+import { compareWithScenario } from '../../../src/views/compare/commands.ts'
+import { startRace } from '../../../src/views/compare/start-race.ts'
+import { proposalFor, suggestionsFor } from '../../../src/views/compare/suggestions.ts'
+import { someOf } from '../../support/cases.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { markupOf, plain, textsIn } from '../../support/page-text/render.tsx'
+import { hear, play, scenarioOf, traceOf } from '../../support/play.ts'
+import { showComparison } from '../../support/race.ts'
+import { stubWidth } from '../../support/width.ts'
+
+stubWidth(320)
+
+const OPENING = defaultScenario(registry, 12)
+const LAST_ROUND = 90
+const KILL = { at: 100, kind: 'kill', node: 5 }
+
+function panelOf(run, t = en) {
+  const markup = markupOf(<ComparisonPanel run={run} />, t)
+  const rows = [...markup.matchAll(/<tr><th scope="row".*?>(.*?)<\/th><td.*?>(.*?)<\/td><td.*?>(.*?)<\/td>/g)]
+  return {
+    text: plain(markup),
+    question: textsIn(markup, /<h2>(.*?)<\/h2>/g)[0],
+    answer: textsIn(markup, /<p class="comparison-answer">(.*?)<\/p>/g)[0],
+    names: textsIn(markup, /<th scope="col">(.*?)<\/th>/g).slice(0, 2),
+    rows: Object.fromEntries(rows.map(([, label, ...cells]) => [plain(label), cells.map(plain)])),
+    buttons: textsIn(markup, /<button type="button">(.*?)<\/button>/g),
+  }
+}
+
+async function ask(scenario, change, tick = 0) {
+  const run = openLocalRun(scenario)
+  await drawAt(run, tick)
+  const shown = showComparison(run)
+  await startRace(run, change.difference ? change : proposalFor(change, scenario, registry))
+  return { run, ...shown }
+}
+
+/** Runs a scenario alone, and reads its figures off the frames, tick by tick, without the page's queries. */
+function alone(scenario, rounds, update) {
+  const { ticksPerRound, roundMs } = scenario.params
+  const chunks = play(scenario, rounds)
+  const trace = traceOf(scenario, chunks)
+  const sent = { messages: 0, bytes: 0, total: 0 }
+  hear(chunks, {
+    send(tick, _from, _seq, _to, _due, _kind, bytes) {
+      sent.total++
+      if (tick < (rounds - 4) * ticksPerRound) return
+      sent.messages += 1000 / (4 * roundMs)
+      sent.bytes += (bytes * 1000) / (4 * roundMs)
+    },
+  })
+  const kill = scenario.actions.find(({ kind }) => kind === 'kill')
+  const member = update?.member ?? kill?.node
+  const isDetector = detectsFailures(DECLARATIONS.find(({ name }) => name === scenario.protocol))
+  let [begun, finished, count, total] = [update ? null : kill?.at, null, 0, 0]
+  for (let tick = update ? 0 : kill?.at; tick < rounds * ticksPerRound; tick++) {
+    const { nodes, up, beliefs, stamps } = frameAt(trace, tick + 1)
+    const beliefOf = (node) => beliefs[node * nodes + member]
+    const holds = (node) =>
+      stamps[node * nodes + member] !== ABSENT && stamps[node * nodes + member] >= update.stamp
+    const running = [...up.keys()].filter(
+      (node) => up[node] && (update || !isDetector || beliefOf(node) !== UNKNOWN),
+    )
+    const isDone = update
+      ? holds
+      : (node) => (isDetector ? isFailed(beliefOf(node)) : beliefOf(node) === UNKNOWN)
+    ;[count, total] = [running.filter(isDone).length, running.length]
+    if (count > 0) begun ??= tick
+    if (count === total) finished ??= tick
+    else if (!update && !isDetector) finished = null
+  }
+  const roundOf = (tick) => Math.floor(tick / ticksPerRound)
+  const took = update
+    ? roundOf(finished) - roundOf(begun) + 1
+    : Math.floor((finished - begun) * msPerTick(scenario))
+  const time = plain(update ? en.race.rounds(took) : en.format.roughly(took))
+  return {
+    ...sent,
+    falsePositives: isDetector ? simulate(scenario, { rounds }).falsePositives : null,
+    finishedRound: finished === null ? null : roundOf(finished) + 1,
+    took: finished === null ? Number.POSITIVE_INFINITY : took,
+    time: finished === null ? null : time,
+    cell: finished === null ? `${count} of ${total}` : `all, in ${time}`,
+  }
+}
+
+const numberIn = (cell) => Number(cell.replaceAll(',', ''))
+
+/** Checks the table and the answer at the cursor, and returns both runs' own figures. */
+function expectAgreement(run, otherRun) {
+  const round = run.frame.tick / run.trace.ticksPerRound
+  const scenarios = [run, otherRun].map(({ store }) => store.get().scenario)
+  const both = scenarios.map((scenario) => alone(scenario, round, followedIn(run)))
+  const { answer, names, rows } = panelOf(run)
+  expect(panelOf(run, zh).text).not.toMatch(/undefined|NaN|null/)
+
+  both.forEach(({ messages, bytes, total, falsePositives }, side) => {
+    expect(rows['Messages a second'][side]).toBe(describeCount(Math.round(messages), en))
+    expect(rows['Bytes a second'][side]).toBe(describeCount(Math.round(bytes), en))
+    if (rows['Messages so far']) expect(numberIn(rows['Messages so far'][side])).toBe(total)
+    if (falsePositives !== null) expect(numberIn(rows['False positives'][side])).toBe(falsePositives)
+  })
+  const [[label, cells]] = Object.entries(rows)
+  if (!/^(Detected n|Without n|Have the update)/.test(label)) return null
+  expect(cells).toEqual(both.map(({ cell }) => cell))
+
+  const [first, second] = both[0].took <= both[1].took ? [0, 1] : [1, 0]
+  if (both[first].time === null) expect(answer).toMatch(/Neither run has|^No winner/)
+  else if (both[0].time === both[1].time) expect(answer).toContain(`A tie: both runs took ${both[0].time}.`)
+  else if (both[second].time === null)
+    expect(answer).toContain(`${names[first]} finished first, after ${both[first].time}.`)
+  else
+    expect(answer).toContain(
+      `${names[first]} finished first: ${both[first].time} against ${both[second].time}.`,
+    )
+  if (both[first].time === null) return both
+
+  const [fewer, more] = both.map(({ falsePositives }) => falsePositives).sort((a, b) => a - b)
+  if (more > fewer)
+    expect(answer).toMatch(
+      new RegExp(`had ${more.toLocaleString('en')} false positives?.*?, against ${fewer}`),
+    )
+  else expect(answer).not.toMatch(/had [\d,]+ false/)
+  const price =
+    rows['Messages so far'] ??
+    rows[scenarios[0].protocol === scenarios[1].protocol ? 'Messages a second' : 'Bytes a second']
+  const [less, most] = price.toSorted((a, b) => numberIn(a) - numberIn(b))
+  if (numberIn(most) > 1.25 * numberIn(less))
+    expect(answer).toMatch(new RegExp(`sent ${most} .*?, against ${less}`))
+  else expect(answer).not.toContain('sent')
+  return both
+}
+
+const CASES = [OPENING, ...DECLARATIONS.map(({ name }) => scenarioOf({ protocol: name, nodes: 12 }))].flatMap(
+  (scenario) =>
+    suggestionsFor(scenario, registry).map((suggestion) => [
+      scenario.protocol,
+      suggestion.kind,
+      scenario,
+      suggestion,
+    ]),
+)
+
+test.each(someOf(CASES, 12))(
+  '%s, %s: the panel agrees with the two runs alone',
+  async (_protocol, _kind, scenario, suggestion) => {
+    const start = 5 * scenario.params.ticksPerRound
+    const { run, manager, playOut } = await ask(scenario, suggestion, start)
+    const otherRun = await playOut(LAST_ROUND)
+    const roundNow = () => run.frame.tick / run.trace.ticksPerRound
+    const atPause = expectAgreement(run, otherRun)
+    expect(atPause === null, 'only node tables have nothing to race for').toBe(
+      run.protocol.holds.kind === 'table',
+    )
+
+    if (atPause === null) expect([run.frame.tick, run.store.get().scenario]).toEqual([start, scenario])
+    else {
+      const finishedRounds = (both) => both.flatMap(({ finishedRound }) => finishedRound ?? [])
+      // A rumour may die out instead.
+      if (scenario.protocol !== 'rumour')
+        expect(roundNow()).toBe(Math.min(...finishedRounds(atPause), LAST_ROUND))
+      if (panelOf(run).buttons[0] === 'Run until both finish') manager.playUntilBothFinish()
+      await playOut(LAST_ROUND)
+      const rounds = finishedRounds(expectAgreement(run, otherRun))
+      if (rounds.length === 2) expect(roundNow()).toBe(Math.max(...rounds))
+    }
+
+    await run.undo()
+    await playOut()
+    expect(run.store.get()).toMatchObject({ scenario, history: [] })
+    expect(run.viewState.get()).toMatchObject({ twin: null, followed: null, view: 'graph' })
+    expect(run.frame.tick).toBe(start)
+  },
+)
+
+describe('the answer', () => {
+  test('gives the price beside the gain, and says why a timeout fires early', async () => {
+    const { run, playOut } = await ask(OPENING, { name: 'tFailMs', value: 1000 })
+    const otherRun = await playOut()
+    const [, { falsePositives }] = expectAgreement(run, otherRun)
+    const { question, answer, names, text } = panelOf(run)
+    expect([question, names]).toEqual(['What does a shorter timeout change?', ['Timeout 2 s', 'Timeout 1 s']])
+    expect(answer).toBe(
+      `Timeout 1 s finished first, after 0.8 s. But that run had ${falsePositives} false positives (a live node presumed dead), against 0.`,
+    )
+    expect(text).toContain('A timeout counts from n3’s last timestamp')
+    expect(text, 'the chart has the same total').toMatch(
+      new RegExp(`Timeout 1 sall 11[a-z]*${falsePositives} false positives`),
+    )
+  })
+
+  test('names a tie', async () => {
+    const { run, playOut } = await ask(OPENING, { name: 'tCleanupMs', value: 9000 })
+    expectAgreement(run, await playOut())
+    expect(panelOf(run).answer).toMatch(/^A tie: both runs took 1\.8 s\. Neither has had a false positive/)
+    expect(panelOf(run).buttons[0]).toBe('Watch it again')
+  })
+
+  test('gives no time for a run that never finishes', async () => {
+    const run = openLocalRun(scenarioOf({ nodes: 6 }))
+    await drawAt(run, 200)
+    run.viewState.dispatch({ type: 'follow', update: { member: 0, stamp: 5001, next: true } })
+    const { manager, playOut } = showComparison(run)
+    await run.compare(
+      comparisonOf({ ...NO_DIFFERENCE, also: [{ at: 200, kind: 'partition', members: '0-2' }] }),
+    )
+    run.player.play()
+    const otherRun = await playOut()
+    manager.playUntilBothFinish()
+    await playOut(38)
+    expect(run.frame.tick).toBe(380)
+    expectAgreement(run, otherRun)
+    expect(panelOf(run).rows['Have the update'][1]).toBe('3 of 6')
+    expect(panelOf(run).buttons).toEqual(['Run until both finish', 'Another question'])
+  })
+
+  test('has no winner once a rumour has died out in both runs, and playback stops', async () => {
+    const scenario = scenarioOf({ protocol: 'rumour', nodes: 64, params: { k: 1 } })
+    const { run, manager, playOut } = await ask(scenario, { name: 'loss', value: 20 })
+    manager.playUntilBothFinish()
+    const both = expectAgreement(run, await playOut())
+    expect(both.map(({ time }) => time)).toEqual([null, null])
+    expect(panelOf(run).answer).toMatch(/^No winner: in both runs, the rumour died out/)
+  })
+
+  test('has no winner if the node restarts first', async () => {
+    const { run, playOut } = await ask(OPENING, { name: 'tFailMs', value: 3000 })
+    run.player.pause()
+    await run.act({ kind: 'restart', node: 3, at: run.wantedTick + 20 })
+    run.player.play()
+    await playOut()
+    expect(panelOf(run).answer).toMatch(/^No winner: n3 restarted before either run had finished\./)
+  })
+
+  test('does not call a run fast that had given the node up before it crashed', async () => {
+    const actions = [
+      { at: 60, kind: 'freeze', node: 5 },
+      { ...KILL, at: 110 },
+    ]
+    const { run, playOut } = await ask(scenarioOf({ ...OPENING, actions }), { name: 'tFailMs', value: 1000 })
+    await playOut()
+    expect(panelOf(run).answer).toBe(
+      'No winner. With Timeout 1 s, all had presumed n5 dead before it crashed.',
+    )
+  })
+})
+
+describe('a question', () => {
+  test.each([50, 300])('asked at tick %i replays the run’s own crash', async (tick) => {
+    const scenario = scenarioOf({ ...OPENING, actions: [KILL] })
+    const { run } = await ask(scenario, { name: 'tFailMs', value: 1000 }, tick)
+    expect(run.store.get().scenario).toBe(scenario)
+    expect(run.player.store.get()).toMatchObject({ cursorTick: KILL.at + 1, playing: true })
+  })
+
+  test('replays the update that is followed', async () => {
+    const run = openLocalRun(OPENING)
+    const update = { member: 4, stamp: 2500 }
+    await drawAt(run, 300)
+    run.viewState.dispatch({ type: 'follow', update })
+    showComparison(run)
+    await startRace(run, proposalFor({ name: 'fanout', value: 2 }, OPENING, registry))
+    expect([run.wantedTick, followedIn(run)]).toEqual([100, update])
+  })
+
+  test('about a fault starts nothing, and cannot be measured', async () => {
+    const scenario = scenarioOf({ ...OPENING, actions: [KILL] })
+    const fault = suggestionsFor(scenario, registry).find(({ kind }) => kind === 'fault')
+    const { run, playOut } = await ask(scenario, fault, 200)
+    await playOut()
+    expect([run.frame.tick, run.store.get().scenario]).toEqual([200, scenario])
+    const { names, rows, buttons } = panelOf(run)
+    expect([names, rows['Detected n5']]).toEqual([
+      ['With “Kill n5”', 'Without “Kill n5”'],
+      ['all, in 1.8 s', '–'],
+    ])
+    expect(buttons).toEqual(['Another question'])
+  })
+
+  test('gives both runs the network that SWIM needs, and says so', async () => {
+    const { run, playOut } = await ask(OPENING, { name: 'protocol', value: 'swim' })
+    const latencies = [run, await playOut()].map(({ store }) => store.get().scenario.params.latencyMaxTicks)
+    expect(latencies).toEqual([1, 1])
+    expect(panelOf(run).text).toContain('SWIM needs a faster network, so both runs get a latency of 25 ms.')
+  })
+
+  test('is watched again without another undo step, and Redo repeats its setup', async () => {
+    const proposal = proposalFor({ name: 'fanout', value: 2 }, OPENING, registry)
+    const { run, playOut } = await ask(OPENING, proposal)
+    await playOut()
+    const [tick, { answer }] = [run.frame.tick, panelOf(run)]
+    await startRace(run, proposal)
+    await playOut()
+    expect([run.frame.tick, panelOf(run).answer, run.store.get().history.length]).toEqual([tick, answer, 1])
+    await run.undo()
+    await run.redo()
+    await playOut()
+    expect(panelOf(run).answer).toBe(answer)
+  })
+})
+
+test('a program’s comparison starts nothing, and its playback does not pause', async () => {
+  const run = openLocalRun(scenarioOf({ ...OPENING, actions: [KILL] }))
+  const { scenario } = run.store.get()
+  const { playOut } = showComparison(run)
+  await compareWithScenario(run, { ...scenario, params: { ...scenario.params, tFailMs: 1000 } })
+  await playOut()
+  expect([run.frame.tick, run.store.get().scenario]).toEqual([0, scenario])
+  run.player.playThrough()
+  await playOut(40)
+  expect(run.frame.tick).toBe(400)
+})
+
+test.each([0, 1])('a fault that only run %i has is ended there alone, even with Break both', async (side) => {
+  const cut = { at: 20, kind: 'partition', members: '0-2' }
+  const run = openLocalRun(scenarioOf({ nodes: 6, actions: side === 0 ? [KILL, cut] : [] }))
+  await drawAt(run, 120)
+  const { playOut } = showComparison(run)
+  const { actions } = run.store.get().scenario
+  await run.compare(comparisonOf({ changes: [], without: actions, also: side === 1 ? [cut, KILL] : [] }))
+  for (let left = 2; left > 0; left--) {
+    const runs = [run, await playOut()]
+    const faults = faultsInForce(runs[side], en, runs[side].alone)
+    expect(faults).toHaveLength(left)
+    await faults[0].end()
+  }
+  const runs = [run, await playOut()]
+  expect(faultsInForce(runs[side], en)).toEqual([])
+  expect(runs[1 - side].store.get().scenario.actions).toEqual([])
+  expect(run.viewState.get().twin.both).toBe(true)
+})
+
+test.each([0, 5])(
+  'a fault leaves the compared loss as it is, beside a loss of %i percent',
+  async (percent) => {
+    const scenario = scenarioOf({ nodes: 6, actions: percent ? [{ at: 0, kind: 'loss', percent }] : [] })
+    const { run, playOut } = await ask(scenario, { name: 'loss', value: 20 })
+    await run.inject({ kind: 'freeze', node: 1 })
+    const otherRun = await playOut(20)
+    expect(panelOf(run).question).toBe('What changes if messages are lost?')
+    await otherRun.alone.inject({ kind: 'thaw', node: 1 })
+    const { actions } = (await playOut()).store.get().scenario
+    expect(actions.map(({ kind, percent }) => percent ?? kind)).toEqual([20, 'kill', 'freeze', 'thaw'])
+  },
+)
+
+test.each([
+  ['swim', true],
+  ['timestamps', false],
+])('a single run of %s has the chart of beliefs: %s', async (protocol, hasChart) => {
+  const run = openLocalRun(scenarioOf({ protocol, nodes: 6, actions: [{ ...KILL, at: 200 }] }))
+  await drawAt(run, 500)
+  const markup = markupOf(<TopicSection run={run} />, en)
+  const summary =
+    'What the others believe about n5. 0 believe it is alive, 0 suspect it, and 5 presume it dead'
+  expect(markup.includes(summary)).toBe(hasChart)
+  expect(markup.includes('age-chart')).toBe(!hasChart)
+})
