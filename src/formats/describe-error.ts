@@ -57,6 +57,7 @@ const SENTENCES: Partial<Record<InputErrorCode, (values: Values) => string>> = {
     `There is no action called "${values.value}".${listed('actions', { choices: values.kinds ?? '', ...values })}`,
   'not-a-number': ({ name }) => `${name} must be a number.`,
   'not-whole': ({ name, value }) => `${name} must be a whole number, not ${value}.`,
+  'too-fine': ({ name, value, step }) => `${name} must be a multiple of ${step}, not ${value}.`,
   'not-a-choice': ({ name, choices }) => `${name} must be one of: ${choices}.`,
   'not-a-switch': ({ name }) => `${name} must be true or false.`,
   'not-members': ({ name, maximum }) => `${name} must list nodes from 0 to ${maximum}, as in "0-5,8".`,

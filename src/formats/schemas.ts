@@ -12,6 +12,7 @@ import { parameterHint } from '../locales/label.ts'
 import type { ParameterText } from '../locales/types.ts'
 import { FURTHEST_TICK } from '../session/share/link.ts'
 import type { Fault } from '../sim/core/actions/fault.ts'
+import { LOSS } from '../sim/core/actions/steady-loss.ts'
 import { parametersOf } from '../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter, Unit } from '../sim/core/parameters/parameter.ts'
 import { RULES_EDITION } from '../sim/core/records/digest.ts'
@@ -94,12 +95,16 @@ function when(key: string, value: string, schema: Schema, isDefault = false): Sc
   ])
 }
 
-/** An integer, or a string such as "5s" or "n3", whose range only the reader checks. */
 function integer(minimum: number, maximum: number, unit?: Unit): Schema {
+  return numeric('integer', minimum, maximum, unit)
+}
+
+/** A number, or a string such as "5s" or "n3", whose range only the reader checks. */
+function numeric(type: 'integer' | 'number', minimum: number, maximum: number, unit?: Unit): Schema {
   const pattern = unit === 'member' ? '^[nN]?\\d+$' : '^[+-]?[.,]?\\d'
   return {
     anyOf: [
-      { type: 'integer', minimum, maximum },
+      { type, minimum, maximum },
       { type: 'string', pattern },
     ],
   }
@@ -123,9 +128,9 @@ const SCENARIO_REFERENCE = { $ref: '#/definitions/scenario' }
 function schemaOfValue(parameter: Parameter): Schema {
   switch (parameter.kind) {
     case 'number':
-      return parameter.unit === 'member'
-        ? NODE
-        : integer(parameter.minimum, parameter.maximum, parameter.unit)
+      if (parameter.unit === 'member') return NODE
+      // The reader checks the decimals. Validators divide in binary, so `multipleOf: 0.01` would refuse 0.07.
+      return numeric(parameter.decimals ? 'number' : 'integer', parameter.minimum, parameter.maximum)
     case 'choice':
       return { enum: parameter.choices }
     case 'switch':
@@ -229,7 +234,7 @@ const AXIS = {
   ),
   allOf: [
     when('name', 'nodes', valuesAre(integer(1, MAXIMUM_MEMBERS))),
-    when('name', 'loss', valuesAre(integer(0, 100))),
+    when('name', 'loss', valuesAre(schemaOfValue(LOSS))),
     when('name', 'protocol', valuesAre({ enum: PROTOCOL_NAMES })),
     when('name', 'preset', valuesAre({ enum: [...PRESET_NAMES] })),
   ],

@@ -1,6 +1,6 @@
 /** Builds the sweep that compares a system's current settings with a few alternatives, and reads it back. */
 
-import { steadyLoss } from '../../sim/core/actions/steady-loss.ts'
+import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { type Declaration, findProtocol } from '../../sim/core/protocol.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
@@ -57,7 +57,7 @@ export const DEFAULT_QUESTION: TimeoutQuestion = {
 /** The ranges of the page's fields and the command's options. */
 export const CONDITION_RANGES = {
   nodes: { unit: 'count', minimum: 3, maximum: 1024 },
-  loss: { unit: 'percent', minimum: 0, maximum: 90 },
+  loss: { unit: 'percent', decimals: LOSS.decimals, minimum: 0, maximum: 90 },
   latencyMs: { unit: 'ms', minimum: 0, maximum: 10_000 },
   regionMs: { unit: 'ms', minimum: 0, maximum: 10_000 },
   pauseMs: { unit: 'ms', minimum: 0, maximum: 120_000 },

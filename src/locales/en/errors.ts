@@ -59,6 +59,8 @@ export const enErrors = (
     'not-a-number': ({ name }) => `${label(name)} must be a number. Use digits.`,
     'not-whole': ({ name, value }) =>
       `${label(name)} must be a whole number, not ${figure(value)}. Round it up or down.`,
+    'too-fine': ({ name, value, step }) =>
+      `${label(name)} must be a multiple of ${step}, not ${value}. Round it up or down.`,
     'not-a-choice': ({ name, choices }) => `${label(name)} must be one of: ${choices}.`,
     'not-a-switch': ({ name }) => `${label(name)} must be true or false.`,
     'not-members': ({ name, maximum }) =>

@@ -55,6 +55,7 @@ export const zhErrors = (
       `没有名为${quoted(values.value)}的操作。${listed('操作', { choices: values.kinds ?? '', ...values })}`,
     'not-a-number': ({ name }) => `${label(name)}必须是数字。`,
     'not-whole': ({ name, value }) => `${label(name)}必须是整数，不能是 ${figure(value)}。`,
+    'too-fine': ({ name, value, step }) => `${label(name)}必须是 ${step} 的整数倍，不能是 ${value}。`,
     'not-a-choice': ({ name, choices }) => `${label(name)}只能取以下值之一：${choices}。`,
     'not-a-switch': ({ name }) => `${label(name)}必须为 true 或 false。`,
     'not-members': ({ name, maximum }) =>

@@ -21,6 +21,7 @@ export type InputErrorCode =
   | 'unknown-action'
   | 'not-a-number'
   | 'not-whole'
+  | 'too-fine'
   | 'not-a-choice'
   | 'not-a-switch'
   | 'not-members'

@@ -12,6 +12,7 @@ import {
   type SentMessage,
   transportField,
 } from '../core/actions/fault.ts'
+import { LOSS } from '../core/actions/steady-loss.ts'
 import type { Rng } from '../core/math/rng.ts'
 import { inMemberSet } from '../core/members/member-set.ts'
 import {
@@ -61,14 +62,30 @@ export function ticksWithin(
   return maxTicks === minTicks ? minTicks : minTicks + rng.below(maxTicks - minTicks + 1)
 }
 
+/**
+ * Draws whether a message is lost. The hundredths take a second draw only where they decide, because a stream's
+ * retransmissions share the RNG, and another draw would change the published runs with a whole percentage.
+ */
+function isLost(percent: number, rng: Rng): boolean {
+  const whole = Math.floor(percent)
+  const drawn = rng.below(100)
+  if (drawn !== whole || percent === whole) return drawn < whole
+  return rng.below(100) < Math.round(100 * (percent - whole))
+}
+
 export const LINK_FAULTS: readonly Fault[] = [
   // Drops a percentage of messages. Streams retransmit, so they are only delayed.
   fault({
     kind: 'loss',
     targetKind: 'link',
-    fields: [...LINK_FIELDS, percentField(10), FOR_TICKS, transportField('datagrams')],
+    fields: [
+      ...LINK_FIELDS,
+      { ...percentField(10), decimals: LOSS.decimals },
+      FOR_TICKS,
+      transportField('datagrams'),
+    ],
     category: 'omission',
-    passes: ({ action }, flight, rng) => !usesLink(action, flight) || rng.below(100) >= action.percent,
+    passes: ({ action }, flight, rng) => !usesLink(action, flight) || !isLost(action.percent, rng),
   }),
   // Replaces the scenario's latency with a fixed value or a range.
   fault({

@@ -2,6 +2,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { parseNumberList } from '../../sim/core/input/number-list.ts'
 import { fitsSpec, type NumberSpec, parseNumber, type Reading } from '../../sim/core/input/number-text.ts'
+import { smallestStep } from '../../sim/core/math/decimals.ts'
 import { type InputAttributes, NumberInput, type Verdict } from '../../ui/controls/number-input.tsx'
 import { useMessages } from '../../ui/messages.ts'
 import { formatRounds, nearestTick } from './rounds-input.ts'
@@ -142,7 +143,9 @@ function misfit(shown: number, exact: number, spec: NumberSpec, t: Messages): st
   const text = (number: number): string => describe([number], spec, t)
   if (exact < minimum) return t.numbers.tooSmall(text(shown), text(minimum))
   if (exact > maximum) return t.numbers.tooLarge(text(shown), text(maximum))
-  return spec.bareUnit ? t.numbers.tooFine(text(shown), text(1)) : t.numbers.notWhole(text(shown))
+  return spec.bareUnit || spec.decimals
+    ? t.numbers.tooFine(text(shown), text(smallestStep(spec.decimals)))
+    : t.numbers.notWhole(text(shown))
 }
 
 /** A longer list is shown by its start and its end. */

@@ -1,13 +1,15 @@
 /** Link faults, as seen in the trace. */
 import { describe, expect, test } from 'vitest'
+import { activeFaultsOf } from '../../../src/sim/core/actions/active-fault.ts'
 import { faultReasonCode, LINK_COPY, reasonName } from '../../../src/sim/core/records/event.ts'
 import type { Scenario } from '../../../src/sim/core/scenario.ts'
+import { createFastEngine } from '../../../src/sim/engine/fast/fast-engine.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { createLocalRun } from '../../../src/sim/engine/traced/local-run.ts'
 import { messageProgress } from '../../../src/sim/trace/queries/in-flight-message.ts'
 import { messagesSentBetween } from '../../../src/sim/trace/queries/sent-messages.ts'
-import { IS_FULL } from '../../support/cases.ts'
-import { digestOf, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
+import { IS_FULL, slowTest } from '../../support/cases.ts'
+import { digestOf, endTick, hear, play, scenarioOf, traceOf } from '../../support/play.ts'
 import { expectOfEach, some } from '../../support/some.ts'
 
 const ROUNDS = IS_FULL ? 60 : 40
@@ -56,6 +58,61 @@ describe('loss', () => {
         (reason === 'loss') === (from <= 2 && to === 5 && tick >= 100 && tick < 300),
     )
   })
+
+  slowTest.each([0.05, 0.5, 2.5])('measures %s percent in both engines', (percent) => {
+    const scenario = scenarioOf({
+      nodes: 32,
+      params: { spread: 'broadcast', tFailMs: 60_000 },
+      actions: [{ at: 0, kind: 'loss', percent }],
+    })
+    const rounds = 150
+    const traced = { sent: 0, lost: 0 }
+    hear(play(scenario, rounds), { send: () => traced.sent++, drop: () => traced.lost++ })
+    const fast = { sent: 0, lost: 0 }
+    const onTransmit = (_message: unknown, isLost: boolean): void => {
+      fast.sent++
+      if (isLost) fast.lost++
+    }
+    createFastEngine({ scenario, registry: LOCAL_REGISTRY, onTransmit }).run(endTick(scenario, rounds))
+    for (const { sent, lost } of [traced, fast]) {
+      expect(sent).toBeGreaterThan(100_000)
+      // The count is nearly a Poisson variable, and may be three standard deviations off.
+      const expected = (sent * percent) / 100
+      expect(Math.abs(lost - expected)).toBeLessThan(3 * Math.sqrt(expected))
+    }
+  })
+
+  test.each([0, 0.01, 0.07, 0.29, 1, 2.5, 57.99, 99.99, 100])(
+    'of %s percent drops exactly that share of all pairs of draws',
+    (percent) => {
+      const [activeFault] = activeFaultsOf(
+        cluster({ at: 0, kind: 'loss', percent }).actions,
+        LOCAL_REGISTRY.faults,
+      )
+      if (activeFault?.fault.category !== 'omission') throw new Error('loss is not an omission')
+      const flight = {
+        from: 0,
+        to: 1,
+        seq: 0,
+        kind: 0,
+        sentTick: 0,
+        ticks: 1,
+        seed: 1,
+        transport: 'datagram',
+      } as const
+      let lost = 0
+      let secondDraws = 0
+      for (let pair = 0; pair < 10_000; pair++) {
+        const draws = [Math.floor(pair / 100), pair % 100]
+        const draw = (): number => draws.shift() as number
+        if (!activeFault.fault.passes(activeFault, flight, { next: draw, below: draw })) lost++
+        if (draws.length === 0) secondDraws++
+      }
+      expect(lost / 100).toBe(percent)
+      // A second draw for a whole percentage would change the digests of runs with streams.
+      expect(secondDraws).toBe(Number.isInteger(percent) ? 0 : 100)
+    },
+  )
 
   test('at a higher rate drops the same messages and more', () => {
     // The cluster has converged by then and T_fail is far off, so the same messages are sent.

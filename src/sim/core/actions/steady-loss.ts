@@ -1,7 +1,7 @@
 /** Message loss that lasts for the whole run. It is an ordinary fault, but forms offer it as a setting. */
 import { number } from '../parameters/parameter.ts'
 
-export const LOSS = number('loss', { unit: 'percent', default: 0, minimum: 0, maximum: 100 })
+export const LOSS = number('loss', { unit: 'percent', default: 0, minimum: 0, maximum: 100, decimals: 2 })
 
 type Written = Readonly<Record<string, unknown>>
 

@@ -1,4 +1,5 @@
 /** Parses a list of numbers, such as `8 16 32`, `5%, 10%`, `5,000 8,000` or `10 20 … 50`. */
+import { fitsDecimals, withoutBinaryError } from '../math/decimals.ts'
 import { fitsSpec, type NumberSpec, normalizeNumberText, parseNumber, type Reading } from './number-text.ts'
 
 type ListReading = Reading<readonly number[]>
@@ -30,7 +31,7 @@ export function parseNumberList(text: string, spec: NumberSpec = {}): ListReadin
   const lists = distinct([...fitting(whole), ...(isSettled ? [] : fitting(split))])
   if (lists.length > 0) return toReading(lists)
   // Nothing fits. The likelier split gives the better error.
-  const isWhole = readingsOf(whole).some((list) => list.every(Number.isInteger))
+  const isWhole = readingsOf(whole).some((list) => list.every((value) => fitsDecimals(value, spec.decimals)))
   return isWhole || split.kind === 'invalid' ? whole : split
 }
 
@@ -62,7 +63,10 @@ function readItems(items: readonly string[], spec: NumberSpec): ListReading {
       entries.push(reading === null ? ELLIPSIS : readingsOf(reading))
     }
     for (const end of [0, -1]) {
-      const list = expand(entries.map((entry) => (entry === ELLIPSIS ? entry : (entry.at(end) as number))))
+      const list = expand(
+        entries.map((entry) => (entry === ELLIPSIS ? entry : (entry.at(end) as number))),
+        spec,
+      )
       if (list !== null) lists.push(list)
     }
   }
@@ -70,7 +74,11 @@ function readItems(items: readonly string[], spec: NumberSpec): ListReading {
 }
 
 /** Fills in each ellipsis. Two numbers continue arithmetically, and three geometrically if they fit. */
-function expand(entries: readonly (number | typeof ELLIPSIS)[]): readonly number[] | null {
+function expand(
+  entries: readonly (number | typeof ELLIPSIS)[],
+  { decimals }: NumberSpec,
+): readonly number[] | null {
+  const exact = (value: number): number => (decimals ? withoutBinaryError(value) : value)
   const numbers: number[] = []
   for (const [at, entry] of entries.entries()) {
     if (entry !== ELLIPSIS) {
@@ -80,8 +88,9 @@ function expand(entries: readonly (number | typeof ELLIPSIS)[]): readonly number
     const [first, before, now, last] = [numbers.at(-3), numbers.at(-2), numbers.at(-1), entries[at + 1]]
     if (before === undefined || now === undefined || typeof last !== 'number') return null
     if (now <= before || last <= now) return null
-    const isGeometric = first !== undefined && first * now === before * before && before > 0
-    const next = (value: number): number => (isGeometric ? value * (now / before) : value + (now - before))
+    const isGeometric = first !== undefined && exact(first * now) === exact(before * before) && before > 0
+    const next = (value: number): number =>
+      exact(isGeometric ? value * (now / before) : value + (now - before))
     for (let value = next(now); value < last; value = next(value))
       if (numbers.push(value) > MAX_LENGTH) return null
   }

@@ -3,6 +3,7 @@
  * never rounds or clamps, and it reports text that has two meanings. `docs/input.md` states the rules.
  */
 
+import { fitsDecimals, withoutBinaryError } from '../math/decimals.ts'
 import type { Unit } from '../parameters/parameter.ts'
 import type { TimeBase } from '../time/clock.ts'
 
@@ -14,15 +15,17 @@ export interface NumberSpec {
   readonly bareUnit?: string | undefined
   /** Lets times be converted to and from rounds and ticks. */
   readonly timeBase?: TimeBase | undefined
-  /** Whether the number may have decimals. Like the bounds, this only rules out readings. */
+  /** Whether the number may have any number of decimals. Like the bounds, this only rules out readings. */
   readonly fractional?: boolean | undefined
+  /** How many decimals a number that is not `fractional` may have. Defaults to none. */
+  readonly decimals?: number | undefined
   readonly minimum?: number | undefined
   readonly maximum?: number | undefined
 }
 
 export type NumberUnit = Unit | 'rounds' | 'factor' | 'px'
 
-/** The meaning of a text. The value may still be out of range, or not whole. */
+/** The meaning of a text. The value may still be out of range, or have too many decimals. */
 export type Reading<T> =
   | { readonly kind: 'value'; readonly value: T }
   | { readonly kind: 'ambiguous'; readonly values: readonly T[] }
@@ -87,7 +90,7 @@ export function parseNumber(text: string, spec: NumberSpec = {}): Reading<number
   if (!Number.isFinite(usual + other)) return INVALID
   const isScaled = terms.length > 1 || lastSize !== 1
   // Removes the binary error of a conversion (1.1 × 1000), and turns −0 into 0.
-  const exact = (sum: number): number => sign * (isScaled ? Number(sum.toPrecision(14)) : sum) + 0
+  const exact = (sum: number): number => sign * (isScaled ? withoutBinaryError(sum) : sum) + 0
   // Nobody writes a whole number with a comma and three decimals.
   const isGrouped = !spec.fractional && !isScaled && unsigned.includes(',')
   return choose(exact(usual), exact(isGrouped ? usual : other), spec)
@@ -96,7 +99,7 @@ export function parseNumber(text: string, spec: NumberSpec = {}): Reading<number
 /** Whether a value is one that the spec allows. */
 export function fitsSpec(value: number, spec: NumberSpec): boolean {
   const { fractional, minimum = Number.NEGATIVE_INFINITY, maximum = Number.POSITIVE_INFINITY } = spec
-  return value >= minimum && value <= maximum && (fractional === true || Number.isInteger(value))
+  return value >= minimum && value <= maximum && (fractional === true || fitsDecimals(value, spec.decimals))
 }
 
 /** Converts digits, full-width and typographic characters to lower-case ASCII, and collapses spaces. */

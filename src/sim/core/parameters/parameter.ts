@@ -1,5 +1,6 @@
 /** Parameter declarations and their validation. */
 
+import { fitsDecimals, roundTo, smallestStep } from '../math/decimals.ts'
 import { formatRanges, parseRanges } from '../members/member-set.ts'
 import { RULES_EDITION } from '../records/digest.ts'
 import { err, ok, type Result } from '../result.ts'
@@ -28,12 +29,14 @@ interface Declared<Name extends string, Value extends ParameterValue> {
 
 type Computed<Value> = (earlier: Params) => Value
 
-/** An integer. */
+/** A number within inclusive bounds. */
 export interface NumberParameter<Name extends string = string> extends Declared<Name, number> {
   readonly kind: 'number'
   readonly unit: Unit
   readonly minimum: number
   readonly maximum: number
+  /** How many decimals it may have. Without this, it is an integer. */
+  readonly decimals?: number
 }
 
 export interface ChoiceParameter<Name extends string = string, Choice extends string = string>
@@ -68,7 +71,7 @@ export type ValueOf<P extends Parameter> = Exclude<P['default'], Computed<unknow
 
 type Rest<P extends Parameter> = Omit<P, 'kind' | 'name' | 'choices'>
 
-/** Declares an integer parameter, keeping its name as a literal type. */
+/** Declares a number parameter, keeping its name as a literal type. */
 export function number<Name extends string>(name: Name, rest: Rest<NumberParameter>): NumberParameter<Name> {
   return { kind: 'number', name, ...rest }
 }
@@ -139,7 +142,7 @@ export function readValue(parameter: Parameter, value: unknown): Result<Paramete
   const { name } = parameter
   switch (parameter.kind) {
     case 'number':
-      return readInteger(name, value, parameter.minimum, parameter.maximum)
+      return readNumber(parameter, value)
     case 'choice':
       return typeof value === 'string' && parameter.choices.includes(value)
         ? ok(value)
@@ -166,10 +169,19 @@ function readMembers({ name, nodes, proper }: MembersParameter, value: unknown):
 
 /** Validates an integer within inclusive bounds. */
 export function readInteger(name: string, value: unknown, minimum: number, maximum: number): Result<number> {
+  return readNumber({ name, minimum, maximum }, value)
+}
+
+function readNumber(
+  { name, minimum, maximum, decimals }: Pick<NumberParameter, 'name' | 'minimum' | 'maximum' | 'decimals'>,
+  value: unknown,
+): Result<number> {
   if (typeof value !== 'number' || Number.isNaN(value)) return err('not-a-number', { name })
   if (value < minimum || value > maximum) return err('out-of-range', { name, value, minimum, maximum })
-  if (!Number.isInteger(value)) return err('not-whole', { name, value })
-  return ok(value)
+  if (!decimals) return Number.isInteger(value) ? ok(value) : err('not-whole', { name, value })
+  if (!fitsDecimals(value, decimals)) return err('too-fine', { name, value, step: smallestStep(decimals) })
+  // This removes only a binary error, so that equal values give equal scenarios and links.
+  return ok(roundTo(value, decimals))
 }
 
 /** Returns a parameter's default, given the earlier parameters. */

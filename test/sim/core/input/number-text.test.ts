@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { LOSS } from '../../../../src/sim/core/actions/steady-loss.ts'
 import { parseNumberList } from '../../../../src/sim/core/input/number-list.ts'
 import { type NumberSpec, parseNumber } from '../../../../src/sim/core/input/number-text.ts'
 import { CASES } from '../../../support/cases.ts'
@@ -115,6 +116,11 @@ describe('a list', () => {
     // Neither rounded nor clamped.
     ['2.5 50,000', COUNT, [2.5, 50_000]],
     ['8,16,20000', COUNT, [8, 16, 20_000]],
+    ['0.5%, 1%, 2%', LOSS, [0.5, 1, 2]],
+    ['0,05 0,5 2,5', LOSS, [0.05, 0.5, 2.5]],
+    ['0,10,20', LOSS, [0, 10, 20]],
+    ['0.1 0.2 … 0.8', LOSS, [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8]],
+    ['0.01 0.03 0.09 … 0.81', LOSS, [0.01, 0.03, 0.09, 0.27, 0.81]],
   ])('%j is read', (text, spec, value) => {
     expect(parseNumberList(text, spec)).toEqual({ kind: 'value', value })
   })

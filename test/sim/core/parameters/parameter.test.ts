@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { LOSS } from '../../../../src/sim/core/actions/steady-loss.ts'
 import { formatMembers, inMemberSet, parseMembers } from '../../../../src/sim/core/members/member-set.ts'
 import {
   memberSet,
@@ -48,6 +49,17 @@ describe('reading parameters', () => {
     expect(errorOf({ fanout: -1 })).toEqual(['out-of-range', { ...bounds, value: -1 }])
     expect(errorOf({ fanout: 65 })).toEqual(['out-of-range', { ...bounds, value: 65 }])
     expect(errorOf({ fanout: Number.POSITIVE_INFINITY })?.[0]).toBe('out-of-range')
+  })
+
+  test('accepts every hundredth of a loss, even with a binary error, and nothing finer', () => {
+    const all = Array.from({ length: 10_001 }, (_, hundredths) => hundredths)
+    const computed = all.map((hundredths) => readValue(LOSS, (hundredths / 10_000) * 100))
+    expect(computed).toEqual(all.map((hundredths) => ({ ok: true, value: hundredths / 100 })))
+    for (const value of [0.005, 0.125, 99.999, 1e-20])
+      expect(readValue(LOSS, value)).toEqual({
+        ok: false,
+        error: { code: 'too-fine', values: { name: 'loss', value, step: 0.01 } },
+      })
   })
 
   test('reports a value of the wrong type', () => {
