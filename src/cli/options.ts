@@ -50,11 +50,6 @@ export function tfailOption(defaultValue: number): Option {
   return countOption('tfailRounds', 'T_fail in rounds', { default: defaultValue, maximum: 100_000 })
 }
 
-export function lossOption(maximum = 100): Option {
-  const loss = number('loss', { unit: 'percent', default: 0, minimum: 0, maximum })
-  return optionFor(loss, 'message loss in whole percent, or a fraction: 0.5 is 50%')
-}
-
 /**
  * Converts text to the parameter's type. Text that does not convert is returned as it is, and fails
  * validation.
@@ -62,8 +57,6 @@ export function lossOption(maximum = 100): Option {
 export function parseValue(parameter: Parameter, text: string): unknown {
   if (parameter.kind === 'choice' || parameter.kind === 'members') return text
   if (parameter.kind === 'switch') return text === 'true' ? true : text === 'false' ? false : text
-  // A percentage may also be written as a fraction: 10 or 0.1.
-  if (parameter.unit === 'percent' && /^0?\.\d+$/.test(text)) return Math.round(Number(text) * 100)
   // Scripts print numbers with a decimal point, so 6.000 is 6 here.
   if (/^-?\d+(\.\d+)?(e\d+)?$/i.test(text)) return Number(text)
   const reading = parseNumber(text, parameter)

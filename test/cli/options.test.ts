@@ -6,7 +6,6 @@ test.each<[Unit, string, unknown]>([
   ['count', '6.000', 6],
   ['count', '1e3', 1000],
   ['count', '10,000', 10_000],
-  ['percent', '0.1', 10],
   ['percent', '10%', 10],
   ['ms', '5s', 5000],
   // Returned as text, which fails validation.

@@ -36,6 +36,7 @@ import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError, unwrap } from '../errors.ts'
 import { nameOf, readBytes } from '../input.ts'
+import { lossOption } from '../loss-option.ts'
 import { countOption, optionFor, parseDecimal } from '../options.ts'
 import { alignColumns, examples, printReport } from '../output.ts'
 import { runBlocks } from '../pool.ts'
@@ -52,7 +53,7 @@ const messages = { ...enTimeout(format), controls: enControls, format }
 const { timeout } = messages
 
 export function adviseCommand(context: Context): Command {
-  const condition = (name: Exclude<keyof Conditions, 'pausesPerDay'>, description: string): Option =>
+  const condition = (name: Exclude<keyof Conditions, 'loss' | 'pausesPerDay'>, description: string): Option =>
     optionFor(number(name, { ...CONDITION_RANGES[name], default: DEFAULT_QUESTION[name] }), description)
   return new Command('advise')
     .summary('recommend a timeout for a real configuration')
@@ -64,7 +65,9 @@ export function adviseCommand(context: Context): Command {
       ),
     )
     .addOption(condition('nodes', 'cluster size'))
-    .addOption(condition('loss', 'message loss in whole percent, or a fraction: 0.5 is 50%'))
+    .addOption(
+      lossOption(context, { default: DEFAULT_QUESTION.loss, maximum: CONDITION_RANGES.loss.maximum }),
+    )
     .addOption(condition('latencyMs', 'one-way latency'))
     .addOption(condition('regionMs', 'latency between two regions (0: one region)'))
     .addOption(condition('pauseMs', 'longest pause of a process'))

@@ -10,15 +10,8 @@ import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import { timestamps } from '../../sim/protocols/timestamps.ts'
 import type { Context } from '../context.ts'
 import { CliError, unwrap } from '../errors.ts'
-import {
-  countOption,
-  lossOption,
-  nodesOption,
-  optionFor,
-  parseValue,
-  seedOption,
-  trialsOption,
-} from '../options.ts'
+import { lossOption } from '../loss-option.ts'
+import { countOption, nodesOption, optionFor, parseValue, seedOption, trialsOption } from '../options.ts'
 import { examples, printReport } from '../output.ts'
 import { withProgress } from '../progress-bar.ts'
 
@@ -53,7 +46,7 @@ export function detectCommand(context: Context): Command {
         { default: 200, maximum: 1_000_000 },
       ),
     )
-    .addOption(lossOption())
+    .addOption(lossOption(context))
     .option(
       '--param <name=value>',
       'a parameter of the protocol; repeatable',

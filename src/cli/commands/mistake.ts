@@ -4,7 +4,8 @@ import { reportFalsePositives } from '../../experiments/false-positives.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
-import { countOption, lossOption, nodesOption, tfailOption } from '../options.ts'
+import { lossOption } from '../loss-option.ts'
+import { countOption, nodesOption, tfailOption } from '../options.ts'
 import { examples, printReport } from '../output.ts'
 
 type Options = Record<'nodes' | 'failed' | 'loss' | 'tfailRounds', number>
@@ -20,7 +21,7 @@ export function mistakeCommand(context: Context): Command {
     .addOption(
       countOption('failed', 'nodes that have failed', { default: 0, minimum: 0, maximum: maximum - 2 }),
     )
-    .addOption(lossOption(99))
+    .addOption(lossOption(context, { maximum: 99 }))
     .addOption(tfailOption(20))
     .addHelpText('after', examples('mistake --nodes 50 --loss 5'))
     .action(({ nodes, failed, loss, tfailRounds }: Options) => {

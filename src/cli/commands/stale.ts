@@ -3,7 +3,8 @@ import { Command } from 'commander'
 import { measureStaleness } from '../../experiments/false-positives.ts'
 import type { Context } from '../context.ts'
 import { unwrap } from '../errors.ts'
-import { countOption, lossOption, nodesOption, seedOption, tfailOption } from '../options.ts'
+import { lossOption } from '../loss-option.ts'
+import { countOption, nodesOption, seedOption, tfailOption } from '../options.ts'
 import { examples, printReport } from '../output.ts'
 import { withProgress } from '../progress-bar.ts'
 
@@ -17,7 +18,7 @@ export function staleCommand(context: Context): Command {
     .addOption(tfailOption(5))
     .addOption(countOption('rounds', 'rounds to measure', { default: 2000, maximum: 1_000_000 }))
     .addOption(seedOption())
-    .addOption(lossOption())
+    .addOption(lossOption(context))
     .addHelpText('after', examples('stale --nodes 16 --tfail-rounds 5'))
     .action(async ({ nodes, tfailRounds, rounds, seed, loss }: Options) => {
       const result = await withProgress(context, (onProgress) =>
