@@ -22,6 +22,22 @@ describe('the mistake command', () => {
     expect(roundsNeeded['1e-6']).toBeCloseTo(32.4, 1)
   })
 
+  test('states a bound for a tiny probability, which is never 0', async () => {
+    const computed = await mistake('--nodes', '16', '--tfail-rounds', '40')
+    expect(JSON.parse(computed.stdout).mistake / 1e-13).toBeCloseTo(1.3, 1)
+    expect(computed.stderr).toBe('')
+    const bounded = await mistake('--nodes', '16', '--tfail-rounds', '45')
+    expect(JSON.parse(bounded.stdout).mistake).toBe(1e-15)
+    expect(bounded.stderr).toContain('below 1e-15')
+  })
+
+  test('computes with a loss below 1%', async () => {
+    const at = async (loss: string): Promise<number> =>
+      JSON.parse((await mistake('--loss', loss)).stdout).mistake
+    expect(await at('0.005')).toBeGreaterThan(await at('0'))
+    expect(await at('0.005')).toBeLessThan(await at('1'))
+  })
+
   test('rejects a cluster in which no false positive is possible', async () =>
     expect((await mistake('--nodes', '3', '--failed', '2')).stderr).toContain('failed'))
 })

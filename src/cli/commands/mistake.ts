@@ -1,6 +1,7 @@
 /** The `mistake` command: computes the T_fail that makes false positives rare. */
 import { Command } from 'commander'
 import { reportFalsePositives } from '../../experiments/false-positives.ts'
+import { MIN_FALSE_POSITIVE } from '../../sim/core/members/false-positive.ts'
 import { LOCAL_REGISTRY } from '../../sim/engine/registry.ts'
 import type { Context } from '../context.ts'
 import { CliError } from '../errors.ts'
@@ -26,6 +27,11 @@ export function mistakeCommand(context: Context): Command {
     .addHelpText('after', examples('mistake --nodes 50 --loss 5'))
     .action(({ nodes, failed, loss, tfailRounds }: Options) => {
       if (failed > nodes - 2) throw new CliError('--failed must leave at least two nodes running.')
-      printReport(context, reportFalsePositives(nodes, failed, loss, tfailRounds))
+      const report = reportFalsePositives(nodes, failed, loss, tfailRounds)
+      if (report.mistake === MIN_FALSE_POSITIVE)
+        context.stderr(
+          `note: The probability is below ${MIN_FALSE_POSITIVE}, the smallest bound that is computed.\n`,
+        )
+      printReport(context, report)
     })
 }

@@ -87,5 +87,5 @@ function falsePositiveHint(draft: SettingsDraft, values: Params, { mistake }: Me
   )
   // The bound sums over all members, so it can reach 1, where it says nothing.
   if (probability >= 1) return mistake.unbounded
-  return probability < MIN_FALSE_POSITIVE ? mistake.below(MIN_FALSE_POSITIVE) : mistake.atMost(probability)
+  return probability <= MIN_FALSE_POSITIVE ? mistake.below(MIN_FALSE_POSITIVE) : mistake.atMost(probability)
 }

@@ -19,12 +19,13 @@ const NEGLIGIBLE = 1e-40
 
 /**
  * Returns an upper bound on the probability that some healthy member lacks a heartbeat after `gossips`
- * messages (a round has one per member). Capped at 1, and 0 below MIN_FALSE_POSITIVE.
+ * messages (a round has one per member). It lies between MIN_FALSE_POSITIVE and 1, and is 0 only if there
+ * is no other healthy member.
  */
 export function falsePositiveBound(gossipers: GossipModel, gossips: number): number {
   const spread = startSpread(gossipers)
   for (let gossip = 0; gossip < gossips && spread.mistake >= MIN_FALSE_POSITIVE; gossip++) spread.gossip()
-  return spread.mistake < MIN_FALSE_POSITIVE ? 0 : Math.min(1, spread.mistake)
+  return spread.mistake === 0 ? 0 : Math.min(1, Math.max(MIN_FALSE_POSITIVE, spread.mistake))
 }
 
 /** The false positive probability after `rounds` rounds with the given fanout and no failed members. */

@@ -88,5 +88,6 @@ describe('the false positive probability', () => {
     expect(falsePositiveBound({ members: 12, failed: 11 }, 0)).toBe(0)
   })
 
-  test('terminates however long T_fail is', () => expect(falsePositiveBound({ members: 256 }, 1e12)).toBe(0))
+  test('terminates however long T_fail is, with a bound above 0', () =>
+    expect(falsePositiveBound({ members: 256 }, 1e12)).toBe(1e-15))
 })
