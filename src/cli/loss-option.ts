@@ -26,7 +26,7 @@ function readLoss(text: string, loss: NumberParameter, context: Context): number
   if (read.ok) return Number(read.value)
   // Up to release 1.8.0, a plain fraction was rounded to a whole percentage. Those command lines must still run.
   if (PLAIN_FRACTION.test(text) && Math.round(Number(text) * 100) <= loss.maximum) {
-    const used = Math.min(loss.maximum, roundTo(Number(percent), LOSS.decimals ?? 0))
+    const used = Math.min(loss.maximum, roundTo(Number(percent), LOSS.decimals))
     const limit = Number(percent) > loss.maximum ? `maximum is ${loss.maximum}%` : `smallest step is ${STEP}`
     context.stderr(`warning: --loss ${text} is ${percent}%, but the ${limit}. Using ${used}%.\n`)
     return used

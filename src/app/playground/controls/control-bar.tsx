@@ -229,7 +229,7 @@ function LossSlider({ run }: RunProps) {
     <SettingSlider
       range={LOSS_RANGE}
       value={value}
-      describe={(percent) => format.percent(percent / 100)}
+      describe={(percent) => `${format.number(percent)}%`}
       change={(percent, gesture) =>
         void run.reviseBy((scenario, tick) => lossEdits(scheduleOf(scenario, faults), tick, percent), gesture)
       }

@@ -2,6 +2,8 @@
 import type { ActionEdit } from '../../../session/commands/edit-actions.ts'
 import type { Run } from '../../../session/session.ts'
 import { type FaultSchedule, scheduleOf } from '../../../sim/core/actions/schedule.ts'
+import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
+import { roundTo } from '../../../sim/core/math/decimals.ts'
 import type { Action } from '../../../sim/core/scenario.ts'
 
 export function isClusterLoss({ kind, from, to, transport }: Action): boolean {
@@ -22,11 +24,11 @@ export function lossAt(schedule: FaultSchedule, tick: number): number {
   )
 }
 
-/** The loss that the slider shows. */
+/** The loss that the slider shows. Overlapping faults combine to more decimals than an experiment's loss may have. */
 export function lossAtCursor({ store, player, registry }: Run): number {
   const { cursorTick, destinationTick } = player.store.get()
   const schedule = scheduleOf(store.get().wantedScenario, registry.faults)
-  return lossAt(schedule, Math.ceil(destinationTick ?? cursorTick))
+  return roundTo(lossAt(schedule, Math.ceil(destinationTick ?? cursorTick)), LOSS.decimals)
 }
 
 /** Returns the edits that set the loss from a tick until its next scheduled change. They leave the past as it is. */

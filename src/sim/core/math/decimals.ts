@@ -6,7 +6,7 @@ export function withoutBinaryError(value: number): number {
 }
 
 /** Rounds to a number of decimals. */
-export function roundTo(value: number, decimals: number): number {
+export function roundTo(value: number, decimals = 0): number {
   return Number(value.toFixed(decimals))
 }
 

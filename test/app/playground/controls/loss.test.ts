@@ -59,6 +59,20 @@ test('overlapping losses combine, and the slider replaces them all', async () =>
   expect(lossesOf(run, [0, 10, 20])).toEqual([50, 75, 5])
 })
 
+test.each([
+  [[0.05], 0.05],
+  [[0.07], 0.07],
+  [[0.5, 0.25], 0.75],
+  [[10, 15], 23.5],
+])('the slider shows losses of %j as %d percent, which an experiment can have', (percents, shown) => {
+  const run = openLocalRun(
+    scenarioOf({ actions: percents.map((percent) => ({ at: 0, kind: 'loss', percent })) }),
+  )
+  expect(lossAtCursor(run)).toBe(shown)
+  const steady = scenarioOf(withSteadyLoss(run.store.get().scenario, lossAtCursor(run)))
+  expect(steady.actions).toMatchObject([{ percent: shown }])
+})
+
 test('a change in the past keeps the later recovery', async () => {
   const run = openLocalRun(scenarioOf({ nodes: 5 }))
   await slide(run, 180, [40])
