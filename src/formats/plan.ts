@@ -163,7 +163,10 @@ function readPlanIn(rules: number | undefined, field: Field, registry: Registry)
       ({ axis }) => axis?.name === name || (axis?.name === LOSS.name && name === 'percent'),
     )
     const item = blamed?.axis?.items[blamed.values?.indexOf(blamed.value ?? '') ?? 0]
-    return item ? reject(item, read.error.code, read.error.values) : read
+    if (!item) return read
+    // The scenario calls a loss `percent`, but the plan's author knows it by the axis's name.
+    const renamed = blamed?.axis?.name === LOSS.name && { name: LOSS.name }
+    return reject(item, read.error.code, { ...read.error.values, ...renamed })
   }
   return {
     plan: check(field, readPlan({ rules, ...clean }, registry, readCell)),

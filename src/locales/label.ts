@@ -78,6 +78,11 @@ export function lookUpLabel(t: Readonly<Record<string, string>>, name: string): 
   return (Object.hasOwn(t, name) ? t[name] : undefined) ?? name
 }
 
+/** Describes an error in a form field. A key such as `percent` has several labels, so the field gives its own. */
+export function fieldError(t: ErrorMessages, { code, values }: InputError, fieldLabel: string): string {
+  return t[code]({ ...values, fieldLabel })
+}
+
 /** Passes every error's sentence through `wrap`, which adds what all errors can have, such as a place. */
 export function wrapErrorMessages(
   sentences: ErrorMessages,

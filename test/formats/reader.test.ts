@@ -159,6 +159,8 @@ describe('spellings', () => {
       'In action 2: There is no parameter called “nod”. Did you mean “node”?',
     ],
     [withAction({ kind: 'heal', at: '110ms' }), 'In action 2, at: “110ms” lies between 4 and 5 ticks.'],
+    [withAction({ kind: 'loss', percent: 0.0004 }), 'must be a multiple of 0.01, not 0.0004.'],
+    [withAction({ kind: 'duplicates', percent: 0.5 }), 'must be a whole number, not 0.5.'],
     [withAction({ kind: 'loss', from: [] }), 'In action 2, from: '],
     [{ actions: [{ kind: 'heal' }] }, 'In action 1, at: “at” is missing'],
   ])('%j is rejected with its place and cause', (scenario, sentence) => {
@@ -242,7 +244,14 @@ describe('plans', () => {
       { lines: { name: 'fanout', values: [1, 99] } },
       'In lines, value 2: Fanout must be between 1 and 64, not 99.',
     ],
-    [{ lines: { name: 'loss', values: ['5%', '500%'] } }, 'In lines, value 2: '],
+    [
+      { lines: { name: 'loss', values: ['5%', '500%'] } },
+      'In lines, value 2: Loss must be between 0 and 100',
+    ],
+    [
+      { lines: { name: 'loss', values: ['0.5%', 0.005] } },
+      'In lines, value 2: Loss must be a multiple of 0.01, not 0.005.',
+    ],
     [{ scenario: { actions: [{ at: 0, kind: 'kill', node: 3 }] } }, 'In scenario, action 1, node: '],
     [{ lines: { name: 'cluster', values: ['a'] }, clusters: { a: { seed: -1 } } }, 'In clusters.a.seed: '],
     // A tick has another length in each cell.

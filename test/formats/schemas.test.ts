@@ -19,7 +19,7 @@ const errorsOf = (kind: keyof typeof SCHEMAS, value: unknown) =>
 test('the samples and the plans in the docs are valid, also with $schema', () => {
   const files = {
     scenario: [
-      ...['s-plain', 's-5s', 's-n3', 's-verstr'].map(sampleJson),
+      ...['s-plain', 's-5s', 's-n3', 's-verstr', 's-small-loss'].map(sampleJson),
       release.scenario,
       {},
       { preset: 'consul', params: { tcpPing: false } },
@@ -27,6 +27,7 @@ test('the samples and the plans in the docs are valid, also with $schema', () =>
     plan: [
       sampleJson('x-plan'),
       release.plan,
+      { ...release.plan, lines: { name: 'loss', values: [0.07, 0.29, '0.5%'] } },
       ...readdirSync(inProject('docs/plans')).map((name) => json(`docs/plans/${name}`)),
     ],
     lesson: [sampleJson('l-plain'), sampleJson('l-playlist'), release.lesson],
@@ -54,6 +55,7 @@ test.each([
   ['scenario', { protocol: 'swim', params: { dialect: 'go' } }],
   ['scenario', { actions: [{ at: 1, kind: 'kill' }] }],
   ['scenario', { actions: [{ at: 1, kind: 'kill', node: 1, percent: 5 }] }],
+  ['scenario', { actions: [{ at: 1, kind: 'garble', percent: 0.5 }] }],
   ['plan', { measure: 'noticing' }],
   ['plan', { ...release.plan, scenario: { seed: 'seven' } }],
   ['plan', { ...release.plan, lines: { name: 'protocol', values: ['raft'] } }],

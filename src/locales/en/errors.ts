@@ -36,7 +36,8 @@ export const enErrors = (
   parameters: Readonly<Record<string, ParameterText>>,
 ): ErrorMessages => {
   const named = { ...parameters, ...KEYS }
-  const label = (name: string | number | undefined): string => parameterLabel(named, String(name))
+  const label = (name: string | number | undefined, fieldLabel?: string | number): string =>
+    String(fieldLabel ?? parameterLabel(named, String(name)))
   const figure = (value: string | number | undefined): string =>
     typeof value === 'number' ? format.number(value) : String(value)
   const sentences: ErrorMessages = {
@@ -56,23 +57,24 @@ export const enErrors = (
         : `There is no parameter called ${quoted(values.name)}.${listed('parameters', values)}`,
     'unknown-action': (values) =>
       `There is no action called ${quoted(values.value)}.${listed('actions', { choices: values.kinds ?? '', ...values })}`,
-    'not-a-number': ({ name }) => `${label(name)} must be a number. Use digits.`,
-    'not-whole': ({ name, value }) =>
-      `${label(name)} must be a whole number, not ${figure(value)}. Round it up or down.`,
-    'too-fine': ({ name, value, step }) =>
-      `${label(name)} must be a multiple of ${step}, not ${value}. Round it up or down.`,
+    'not-a-number': ({ name, fieldLabel }) => `${label(name, fieldLabel)} must be a number. Use digits.`,
+    'not-whole': ({ name, fieldLabel, value }) =>
+      `${label(name, fieldLabel)} must be a whole number, not ${figure(value)}. Round it up or down.`,
+    'too-fine': ({ name, fieldLabel, value, step }) =>
+      `${label(name, fieldLabel)} must be a multiple of ${step}, not ${value}. Round it up or down.`,
     'not-a-choice': ({ name, choices }) => `${label(name)} must be one of: ${choices}.`,
     'not-a-switch': ({ name }) => `${label(name)} must be true or false.`,
-    'not-members': ({ name, maximum }) =>
-      `${label(name)} must be a list of nodes such as 0-5,8, none above ${figure(maximum)}.`,
-    'not-some': ({ name }) =>
-      `${label(name)} must be some of the nodes, but not all. Include at least one, and leave out at least one.`,
+    'not-members': ({ name, fieldLabel, maximum }) =>
+      `${label(name, fieldLabel)} must be a list of nodes such as 0-5,8, none above ${figure(maximum)}.`,
+    'not-some': ({ name, fieldLabel }) =>
+      `${label(name, fieldLabel)} must be some of the nodes, but not all. Include at least one, and leave out at least one.`,
     'already-there': ({ node }) =>
       `n${node} is in the cluster from the start and cannot join. Kill it first, or let the next node join.`,
     'not-there-yet': ({ node }) => `n${node} has not joined by then. Choose a later time or another node.`,
-    'to-itself': ({ name }) => `${label(name)} is the same node twice. Choose two different nodes.`,
-    'out-of-range': ({ name, value, minimum, maximum }) =>
-      `${label(name)} must be between ${figure(minimum)} and ${figure(maximum)}, not ${figure(value)}.`,
+    'to-itself': ({ name, fieldLabel }) =>
+      `${label(name, fieldLabel)} is the same node twice. Choose two different nodes.`,
+    'out-of-range': ({ name, fieldLabel, value, minimum, maximum }) =>
+      `${label(name, fieldLabel)} must be between ${figure(minimum)} and ${figure(maximum)}, not ${figure(value)}.`,
     'out-of-order': ({ low, high }) =>
       `${label(high)} must not be less than ${label(low)}. Raise the first or lower the second.`,
     missing: ({ name }) => `An action is incomplete. Add this field: ${label(name)}.`,

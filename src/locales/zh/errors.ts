@@ -35,7 +35,8 @@ export const zhErrors = (
   parameters: Readonly<Record<string, ParameterText>>,
 ): ErrorMessages => {
   const named = { ...parameters, ...KEYS }
-  const label = (name: string | number | undefined): string => `“${parameterLabel(named, String(name))}”`
+  const label = (name: string | number | undefined, fieldLabel?: string | number): string =>
+    `“${fieldLabel ?? parameterLabel(named, String(name))}”`
   const figure = (value: string | number | undefined): string =>
     typeof value === 'number' ? format.number(value) : String(value)
   const sentences: ErrorMessages = {
@@ -53,19 +54,23 @@ export const zhErrors = (
         : `没有名为${quoted(values.name)}的参数。${listed('参数', values)}`,
     'unknown-action': (values) =>
       `没有名为${quoted(values.value)}的操作。${listed('操作', { choices: values.kinds ?? '', ...values })}`,
-    'not-a-number': ({ name }) => `${label(name)}必须是数字。`,
-    'not-whole': ({ name, value }) => `${label(name)}必须是整数，不能是 ${figure(value)}。`,
-    'too-fine': ({ name, value, step }) => `${label(name)}必须是 ${step} 的整数倍，不能是 ${value}。`,
+    'not-a-number': ({ name, fieldLabel }) => `${label(name, fieldLabel)}必须是数字。`,
+    'not-whole': ({ name, fieldLabel, value }) =>
+      `${label(name, fieldLabel)}必须是整数，不能是 ${figure(value)}。`,
+    'too-fine': ({ name, fieldLabel, value, step }) =>
+      `${label(name, fieldLabel)}必须是 ${step} 的整数倍，不能是 ${value}。`,
     'not-a-choice': ({ name, choices }) => `${label(name)}只能取以下值之一：${choices}。`,
     'not-a-switch': ({ name }) => `${label(name)}必须为 true 或 false。`,
-    'not-members': ({ name, maximum }) =>
-      `${label(name)}必须是形如 0-5,8 的节点列表，且编号不超过 ${figure(maximum)}。`,
-    'not-some': ({ name }) => `${label(name)}必须是部分节点，不能为空，也不能包含全部节点。`,
+    'not-members': ({ name, fieldLabel, maximum }) =>
+      `${label(name, fieldLabel)}必须是形如 0-5,8 的节点列表，且编号不超过 ${figure(maximum)}。`,
+    'not-some': ({ name, fieldLabel }) =>
+      `${label(name, fieldLabel)}必须是部分节点，不能为空，也不能包含全部节点。`,
     'already-there': ({ node }) => `n${node} 一开始就在集群中，不能再加入。请先终止它，或让下一个节点加入。`,
     'not-there-yet': ({ node }) => `届时 n${node} 尚未加入。请选择更晚的时间或其他节点。`,
-    'to-itself': ({ name }) => `${label(name)}重复选择了同一个节点。请选择两个不同的节点。`,
-    'out-of-range': ({ name, value, minimum, maximum }) =>
-      `${label(name)}必须在 ${figure(minimum)} 到 ${figure(maximum)} 之间，不能是 ${figure(value)}。`,
+    'to-itself': ({ name, fieldLabel }) =>
+      `${label(name, fieldLabel)}重复选择了同一个节点。请选择两个不同的节点。`,
+    'out-of-range': ({ name, fieldLabel, value, minimum, maximum }) =>
+      `${label(name, fieldLabel)}必须在 ${figure(minimum)} 到 ${figure(maximum)} 之间，不能是 ${figure(value)}。`,
     'out-of-order': ({ low, high }) => `${label(high)}不能小于${label(low)}。请调大前者或调小后者。`,
     missing: ({ name }) => `操作缺少字段：${label(name)}。请补充。`,
     'no-such-action': () => '该计划已不存在。',

@@ -1,6 +1,6 @@
 /** The inputs for a fault's fields: numbers, durations, one member or a set of members. */
 import { useId } from 'react'
-import { parameterLabel } from '../../../locales/label.ts'
+import { fieldError, parameterLabel } from '../../../locales/label.ts'
 import { nodeName } from '../../../locales/node-name.ts'
 import { formatMembers, parseMembers } from '../../../sim/core/members/member-set.ts'
 import type { Parameter } from '../../../sim/core/parameters/parameter.ts'
@@ -32,7 +32,7 @@ export function FaultField({ field, value, nodes, newcomer, timeBase, error, cha
   const label = parameterLabel(t.faultFields, field.name)
   const hint = t.faultFields[field.name]?.hint ?? ''
   const described = { 'aria-describedby': `${id}-hint` }
-  const errorText = error && t.errors[error.code](error.values)
+  const errorText = error && fieldError(t.errors, error, label)
   if (field.kind === 'members')
     return (
       <MembersField

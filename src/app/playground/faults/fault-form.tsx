@@ -3,7 +3,7 @@ import '../../../ui/controls/form.css'
 import './expected-effect.css'
 import './fault-form.css'
 import { type FormEvent, type ReactNode, useId, useState } from 'react'
-import { actionLabel } from '../../../locales/label.ts'
+import { actionLabel, fieldError } from '../../../locales/label.ts'
 import type { Fault } from '../../../sim/core/actions/fault.ts'
 import type { Parameter } from '../../../sim/core/parameters/parameter.ts'
 import type { InputError, Result } from '../../../sim/core/result.ts'
@@ -107,7 +107,7 @@ export function FaultForm(props: Props) {
           </span>
           <p className={isBadRound ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
             {isBadRound && error
-              ? t.errors[error.code]({ ...errorInRounds(error, ticksPerRound).values, name: form.when })
+              ? fieldError(t.errors, errorInRounds(error, ticksPerRound), form.when)
               : form.whenHint}
           </p>
         </div>

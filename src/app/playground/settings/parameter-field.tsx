@@ -1,7 +1,13 @@
 /** The inputs for a parameter, generated from its declaration. Durations in ticks are typed in rounds. */
 
 import { type ComponentProps, useId } from 'react'
-import { choiceLabel, lookUpLabel, parameterHint, parameterLabel } from '../../../locales/label.ts'
+import {
+  choiceLabel,
+  fieldError,
+  lookUpLabel,
+  parameterHint,
+  parameterLabel,
+} from '../../../locales/label.ts'
 import type { ParameterText } from '../../../locales/types.ts'
 import type { NumberSpec } from '../../../sim/core/input/number-text.ts'
 import type { NumberParameter, Parameter } from '../../../sim/core/parameters/parameter.ts'
@@ -39,9 +45,10 @@ export function ParameterField(props: Props) {
   const t = useMessages()
   const names = named ?? t.parameters
   const id = useId()
+  const labelText = parameterLabel(names, parameter.name)
   const label = (
     <>
-      {parameterLabel(names, parameter.name)} {real && <code translate="no">{real}</code>}
+      {labelText} {real && <code translate="no">{real}</code>}
     </>
   )
   const hint = parameterHint(names, parameter, t.steps.space)
@@ -93,7 +100,7 @@ export function ParameterField(props: Props) {
         </label>
       )}
       <p className={error ? 'hint wrong' : 'hint'} id={`${id}-hint`}>
-        {error ? t.errors[error.code](error.values) : hint && <Explained>{hint}</Explained>}{' '}
+        {error ? fieldError(t.errors, error, labelText) : hint && <Explained>{hint}</Explained>}{' '}
       </p>
     </div>
   )

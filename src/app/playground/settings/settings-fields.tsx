@@ -1,7 +1,8 @@
 /** The settings form's fields: cluster, protocol and network. */
 
 import type { ReactNode } from 'react'
-import { lookUpLabel, protocolName } from '../../../locales/label.ts'
+import type { Messages } from '../../../locales/index.ts'
+import { fieldError, lookUpLabel, parameterLabel, protocolName } from '../../../locales/label.ts'
 import type { ProtocolText } from '../../../locales/types.ts'
 import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
 import {
@@ -10,6 +11,7 @@ import {
   LATENCY_MIN_TICKS,
 } from '../../../sim/core/parameters/cluster-parameters.ts'
 import { type Parameter, type Params, valueIn } from '../../../sim/core/parameters/parameter.ts'
+import type { InputError } from '../../../sim/core/result.ts'
 import { CUSTOM_PROTOCOL } from '../../../sim/core/user-code/custom-protocol.ts'
 import { DECLARATIONS, declarationNamed } from '../../../sim/protocols/registry.ts'
 import { Select } from '../../../ui/controls/select.tsx'
@@ -138,6 +140,18 @@ export function SettingsFields({ draft, maximumNodes, change, valuesOf, children
         <fieldset aria-label={t.settings.network}>{declared.filter(isAdvanced).map(fieldOf)}</fieldset>
       </details>
     </div>
+  )
+}
+
+/** Describes why the draft's scenario was refused, naming the field as the form does. */
+export function describeRefusal(error: InputError, draft: SettingsDraft, t: Messages): string {
+  const name = String(error.values.name)
+  // The scenario holds the loss as the `percent` of an action.
+  const isLoss = name === 'percent' && validateDraftValue(LOSS, draft.loss) !== null
+  return fieldError(
+    t.errors,
+    error,
+    isLoss ? t.settings.steadyLoss.label : parameterLabel(t.parameters, name),
   )
 }
 

@@ -25,7 +25,7 @@ import {
   type SettingsDraft,
   settingsDraftOf,
 } from './settings-draft.ts'
-import { SettingsFields } from './settings-fields.tsx'
+import { describeRefusal, SettingsFields } from './settings-fields.tsx'
 import './settings-form.css'
 
 /** The settings form: its fields, the actions that would be dropped, and its buttons. */
@@ -102,7 +102,7 @@ export function SettingsForm({ run }: RunProps) {
       )}
       {refused && (
         <p className="refused" role="alert">
-          <Icon name="warning" /> {t.errors[refused.code](refused.values)}
+          <Icon name="warning" /> {describeRefusal(refused, draft, t)}
         </p>
       )}
       <div className="dialog-foot">

@@ -1,5 +1,6 @@
 /** The form that declares a custom protocol's settings, and what its member list holds. */
 import { useId, useState } from 'react'
+import { fieldError, lookUpLabel } from '../../../locales/label.ts'
 import type { RunHandle } from '../../../session/session.ts'
 import type { Declaration } from '../../../sim/core/protocol.ts'
 import {
@@ -96,7 +97,8 @@ interface DeclarationEditor {
 
 /** Derives a custom protocol's declaration from the form. Its message kinds stay, because the digest depends on them. */
 export function useDeclarationEditor(run: RunHandle): DeclarationEditor {
-  const { errors } = useMessages()
+  const { errors, codeView } = useMessages()
+  const { default: initial, minimum, maximum } = codeView.declaring
   const { scenario } = run.store.get()
   const [declares, setDeclares] = useState(() => savedCode(scenario)?.declares)
   const [settings, change] = useState(declares?.settings ?? [])
@@ -114,6 +116,12 @@ export function useDeclarationEditor(run: RunHandle): DeclarationEditor {
       change,
       changeStamp: (stamp) => setDeclares({ ...declares, stamp }),
     },
-    error: read.ok ? null : errors[read.error.code](read.error.values),
+    error: read.ok
+      ? null
+      : fieldError(
+          errors,
+          read.error,
+          lookUpLabel({ default: initial, minimum, maximum }, String(read.error.values.name)),
+        ),
   }
 }
