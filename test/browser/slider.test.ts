@@ -132,6 +132,15 @@ test('a presenter changes the protocol and the loss without a dialog', async ({ 
   ])
 })
 
+test('the slider shows a loss below its first step, and can turn it off', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'load', { nodes: 3, actions: [{ at: 0, kind: 'loss', percent: 0.05 }] })
+  const loss = page.getByRole('slider', { name: 'Loss' })
+  await expect(loss).toHaveAttribute('aria-valuetext', '0.05%')
+  await loss.press('Home')
+  await expect.poll(async () => (await scenarioOf(page)).actions).toEqual([])
+})
+
 test('a large cluster is rerun on release', async ({ page }) => {
   await openPage(page)
   await call(page, 'load', { ...SCENARIO, nodes: 300, params: { exchange: 'push-pull' } })

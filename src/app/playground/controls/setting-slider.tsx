@@ -65,10 +65,13 @@ export function SettingSlider({ range, value, describe, canFollow, change, hasHa
     return () => page.timeout.set({ slider: null })
   })
   // React's onChange fires on every move. The native event fires on release.
-  const onRelease = useEffectEvent(() => dragged !== null && apply(dragged, gesture.current))
+  const release = (): void => {
+    if (dragged !== null) apply(dragged, gesture.current)
+  }
+  const onRelease = useEffectEvent(release)
   useEffect(() => {
     const element = input.current
-    const listener = (): void => void onRelease()
+    const listener = (): void => onRelease()
     element?.addEventListener('change', listener)
     return () => element?.removeEventListener('change', listener)
   }, [])
@@ -94,13 +97,16 @@ export function SettingSlider({ range, value, describe, canFollow, change, hasHa
         min={minimum}
         max={maximum}
         step={step}
-        value={shown}
+        // The browser snaps the thumb to a step. At the minimum, a loss of 0.1% could not be turned off.
+        value={shown > minimum ? Math.max(shown, minimum + step) : shown}
         aria-valuetext={describe(shown)}
         aria-describedby={scopeId}
         onChange={({ target }) => drag(target.valueAsNumber, gesture.current)}
         onPointerDown={() => {
           gesture.current = { isDrag: true }
         }}
+        // A drag from a value between steps can end on the thumb's own step, which fires no native event.
+        onPointerUp={release}
         onKeyDown={() => {
           if (gesture.current.isDrag) gesture.current = { isDrag: false }
         }}
