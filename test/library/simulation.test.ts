@@ -12,6 +12,15 @@ test('the library exports three functions', () => {
 })
 
 describe('simulate', () => {
+  test('takes a loss in hundredths of a percent, as the run command does', async () => {
+    const lossy = (percent: number) => ({ nodes: 8, actions: [{ at: 0, kind: 'loss', percent }] })
+    const report = simulate(lossy(2.5))
+    expect(report.dropped).toBeGreaterThan(simulate(lossy(2)).dropped)
+    expect(report.dropped).toBeLessThan(simulate(lossy(3)).dropped)
+    expect((await cli('run -', { stdin: JSON.stringify(lossy(2.5)) })).stdout).toBe(JSON.stringify(report))
+    expect(() => simulate(lossy(2.555))).toThrow('multiple of 0.01')
+  })
+
   test('returns what the run command prints, with the same default length', async () => {
     const stdin = JSON.stringify(scenario)
     expect(JSON.stringify(simulate(scenario, { rounds: 30 }))).toBe(

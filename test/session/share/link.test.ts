@@ -24,6 +24,14 @@ const encode = (text: string) => `#run=${Buffer.from(text).toString('base64url')
 const scenario = scenarioOf({})
 
 describe('a link', () => {
+  test('keeps a loss below 1%', () => {
+    const lossy = scenarioOf({ actions: [{ at: 0, kind: 'loss', percent: 0.07 }] })
+    const shared = { scenario: lossy, tick: 0, viewState: {}, digest: null, rules: RULES_EDITION }
+    expect(read(writeFragment(shared, WORKER_REGISTRY))).toMatchObject({
+      value: { scenario: { actions: [{ percent: 0.07 }] } },
+    })
+  })
+
   test('round-trips', () => {
     const digest = fc.option(fc.stringMatching(/^[0-9a-f]{16}$/))
     const hidden = fc.subarray(['live', 'stale', 'down', 'message list', 'message ping-req'])
