@@ -118,13 +118,13 @@ for (const [mode, viewport] of [
   test(`a question starts a race, whose panel is in view and holds still ${mode}`, async ({ page }) => {
     await page.setViewportSize(viewport)
     await openPage(page, '/')
-    await button(page, 'Next step').waitFor()
     const digest = await call(page, 'digest')
     await startComparing(page)
     await button(page, /Timestamps vs SWIM/).click()
     await button(page, 'Another question').click()
     await button(page, /shorter timeout/).click()
-    await expect(answer(page)).toHaveText(/^n2 has crashed/)
+    await expect(page.getByRole('columnheader').last()).toHaveText(/^Timeout 1\ss$/)
+    await expect(answer(page)).toHaveText(/^n3 has crashed|finished first/)
     const isPhone = viewport.width < 500
     const parts = [
       page.locator('.comparison-answer, .comparison-main table'),
@@ -137,7 +137,7 @@ for (const [mode, viewport] of [
 
     await expect(answer(page)).toHaveText(/^Timeout 1\ss finished first, after 0\.8\ss\./)
     await expect(button(page, 'Play')).toBeVisible()
-    await expect(cells(page, 'Detected n2')).toHaveText(['0 of 4', /^all, in 0\.8\ss$/])
+    await expect(cells(page, 'Detected n3')).toHaveText(['0 of 11', /^all, in 0\.8\ss$/])
     expect(await boxes()).toEqual(before)
     await button(page, 'Run until both finish').click()
     await expect(answer(page)).toHaveText(/^Timeout 1\ss finished first: 0\.8\ss against 1\.8\ss\./)

@@ -2,9 +2,9 @@
 import type { ActionEdit } from '../../../session/commands/edit-actions.ts'
 import type { Run } from '../../../session/session.ts'
 import { type FaultSchedule, scheduleOf } from '../../../sim/core/actions/schedule.ts'
-import { LOSS } from '../../../sim/core/actions/steady-loss.ts'
+import { LOSS, withLoss } from '../../../sim/core/actions/steady-loss.ts'
 import { roundTo } from '../../../sim/core/math/decimals.ts'
-import type { Action } from '../../../sim/core/scenario.ts'
+import type { Action, Scenario } from '../../../sim/core/scenario.ts'
 
 export function isClusterLoss({ kind, from, to, transport }: Action): boolean {
   return kind === 'loss' && from === '' && to === '' && transport !== 'streams'
@@ -29,6 +29,12 @@ export function lossAtCursor({ store, player, registry }: Run): number {
   const { cursorTick, destinationTick } = player.store.get()
   const schedule = scheduleOf(store.get().wantedScenario, registry.faults)
   return roundTo(lossAt(schedule, Math.ceil(destinationTick ?? cursorTick)), LOSS.decimals)
+}
+
+/** Replaces the slider's losses with one that lasts for the whole run, as an experiment needs. */
+export function withSteadyLoss(scenario: Scenario, percent: number): Scenario {
+  const others = scenario.actions.filter((action) => !isClusterLoss(action))
+  return { ...scenario, actions: withLoss(others, percent) as readonly Action[] }
 }
 
 /** Returns the edits that set the loss from a tick until its next scheduled change. They leave the past as it is. */

@@ -69,8 +69,8 @@ test.each([
     scenarioOf({ actions: percents.map((percent) => ({ at: 0, kind: 'loss', percent })) }),
   )
   expect(lossAtCursor(run)).toBe(shown)
-  const steady = scenarioOf(withSteadyLoss(run.store.get().scenario, lossAtCursor(run)))
-  expect(steady.actions).toMatchObject([{ percent: shown }])
+  const { plan } = experimentFor(run.store.get().scenario, { name: 'seed', value: 8 }, lossAtCursor(run))
+  expect(planOf(plan).cells[0].scenario.actions).toMatchObject([{ percent: shown }])
 })
 
 test('a change in the past keeps the later recovery', async () => {
