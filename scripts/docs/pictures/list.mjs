@@ -60,17 +60,15 @@ export const PICTURES = {
     run: { scenario: KILLED, tick: 90, observer: 0 },
   },
   compare: {
-    shows: 'The runs diverge',
+    shows: 'finished first',
     run: {
-      scenario: KILLED,
-      tick: 150,
+      scenario: { ...KILLED, nodes: 12, params: { ...KILLED.params, tFailMs: 2000 } },
+      tick: 110,
       view: 'compare',
-      hide: ALL_BUT_VIEW,
-      twin: { changes: [{ name: 'tFailMs', value: 3000 }] },
+      twin: { changes: [{ name: 'tFailMs', value: 1000 }] },
     },
-    size: [1000, 680],
-    crop: '.compare-side',
-    margin: 6,
+    size: [1200, 650],
+    crop: 'main, aside',
   },
   'large-cluster': {
     shows: 'by 1,023 of 1,023',
