@@ -14,7 +14,7 @@ import { type Infection, spreadOf } from '../sim/trace/queries/infection.ts'
 import { sampledSpread, spreadInSamples, theoryForSamples } from './sampled/spread.ts'
 import { describeInfectionPath, describeSpread, nameUpdate } from './simulated/describe-spread.ts'
 import { type MissedCalls, missedCalls } from './simulated/missed-calls.ts'
-import { roundsToReach, type SpreadCurve, spreadCurve } from './simulated/spread-curve.ts'
+import { roundsToReachAll, type SpreadCurve, spreadCurve } from './simulated/spread-curve.ts'
 import { type TheoryApplicability, theoryForSpread } from './simulated/spread-theory.ts'
 import { tracedSpread } from './traced/spread.ts'
 
@@ -61,13 +61,14 @@ function tracedCurve(
   if (curve === null) return null
   const { scenario, activeFaults } = schedule
   const up = countUp(frame)
-  const full = roundsToReach(curve, up)
+  const full = roundsToReachAll(trace, curve, up)
+  const reached = full === null ? undefined : curve.counts[full]
   const madeTick = curve.first.tick
   const tick = full === null ? frame.tick : Math.min(frame.tick, madeTick + full * trace.ticksPerRound)
   const applicability = theoryForSpread({ scenario, activeFaults, trace, events, madeTick, tick })
   return {
     ...curve,
-    nodes: applicability.theory?.nodes ?? Math.max(up, max(curve.counts) ?? 0),
+    nodes: applicability.theory?.nodes ?? reached ?? Math.max(up, max(curve.counts) ?? 0),
     applicability,
     ...(spreadsRumour(protocol) && { missedCalls: () => missedCalls(trace, protocol.messageKinds, curve) }),
   }

@@ -7,8 +7,10 @@ import { runTimeBase } from './simulated/actual-state.ts'
 /** A mean over the whole run would go on showing the join. */
 export const TRAFFIC_ROUNDS = 4
 
+export const RATES = ['messagesPerSecond', 'bytesPerSecond'] as const
+
 /** All nodes together, in complete rounds. */
-export interface Traffic {
+export interface ClusterTraffic {
   /** In the latest rounds. */
   readonly messagesPerSecond: number
   readonly bytesPerSecond: number
@@ -17,7 +19,7 @@ export interface Traffic {
 }
 
 /** Returns the traffic at the drawn position; null before the first round is complete. */
-export function trafficOf(run: Run): Traffic | null {
+export function clusterTrafficOf(run: Run): ClusterTraffic | null {
   const { ticksPerRound, roundMs } = runTimeBase(run)
   const all = roundStatsBefore(run.trace, Math.floor(run.frame.tick / ticksPerRound))
   const latest = all.slice(-TRAFFIC_ROUNDS)

@@ -23,8 +23,8 @@ test.each(comparisons.flatMap((stored) => Object.keys(OPENERS).map((kind) => [st
     const run = openLocalRun(defaultScenario(registry))
     const { playOut } = showComparison(run)
     await OPENERS[kind](run, stored)
-    expect(run.player.store.get().playing).toBe(false)
     const otherRun = await playOut()
+    expect(run.frame.tick).toBe(stored.file.tick)
     expect([run.digest(), otherRun.digest()]).toEqual(stored.digests)
     expect(run.viewState.get().twin.both).toBe(stored.both)
   },

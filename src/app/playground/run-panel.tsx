@@ -3,11 +3,13 @@
  * varies in length comes after the topic's chart, so that the chart stays under the pointer.
  */
 
+import { useMemo } from 'react'
 import { useCapabilities } from '../../model/capabilities.ts'
 import { lacksAgeChart } from '../../model/simulated/ages.ts'
 import { useLive, useRun, useViewState } from '../../model/use-run.ts'
+import { comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
-import type { RunProps } from '../../session/session.ts'
+import type { RunHandle, RunProps } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { CUSTOM_PROTOCOL } from '../../sim/core/user-code/custom-protocol.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
@@ -44,8 +46,8 @@ export function RunPanel({ run }: RunProps) {
   const isPresenting = useViewState(run, ({ present }) => present)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const { hasAllPairs } = useCapabilities(run)
-  const isComparing = useComparing(run)
-  const isPaired = useViewState(run, ({ twin }) => twin !== null && !('brief' in twin)) && isComparing
+  const isPaired = useIsPaired(run)
+  const embedded = useViewState(run, isEmbedded)
   if (isPresenting)
     return (
       <>
@@ -60,6 +62,9 @@ export function RunPanel({ run }: RunProps) {
         <Prompt run={run} />
         <ComparisonPanel run={run} />
         {selected !== null && <NodeControls key={selected} run={run} node={selected} />}
+        {/* The host's text may refer to these. */}
+        {embedded && <DefaultList run={run} />}
+        {embedded && <Background run={run} />}
         {isNarrow && <HistoryTools run={run} />}
       </>
     )
@@ -80,6 +85,19 @@ export function RunPanel({ run }: RunProps) {
       </div>
     </>
   )
+}
+
+/** Whether the stage shows a valid comparison, other than a lesson's, whose text has the figures. */
+function useIsPaired(run: RunHandle): boolean {
+  const twin = useViewState(run, (viewState) => viewState.twin)
+  const scenario = useRun(run, (state) => state.scenario)
+  const isValid = useMemo(() => {
+    const comparison = readComparison(twin, scenario, run.registry)
+    return (
+      comparison !== null && !comparison.brief && comparisonScenario(scenario, comparison, run.registry).ok
+    )
+  }, [twin, scenario, run])
+  return useComparing(run) && isValid
 }
 
 /** What the user is working through: the lab, the guide or a suggestion, a playlist, or an edited listing. */

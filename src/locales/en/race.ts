@@ -38,6 +38,7 @@ export const enRace = ({ number, plural }: Format) => {
     versus: (here: string, there: string): string => `${here} vs ${there}`,
     name: (label: string, value: string): string => `${label} ${value}`,
     names,
+    baseLoss: (percent: number): string => `Base loss ${percent}%`,
     letters: ['Run A', 'Run B'] as readonly [string, string],
     rounds: (count: number): string => `${number(count)} ${plural(count, 'round', 'rounds')}`,
     falsePositives,
@@ -98,7 +99,7 @@ export const enRace = ({ number, plural }: Format) => {
         spread: (count: number, total: number, _node: number): string => `died out at ${count} of ${total}`,
       },
       suspecting: (count: number, total: number, node: number): string =>
-`${count} of ${total} only ${plural(count, 'suspects', 'suspect')} ${nodeName(node)} so far`,
+        `${count} of ${total} only ${plural(count, 'suspects', 'suspect')} ${nodeName(node)} so far`,
       already: 'gave it up before the crash',
       finished: (time: string): string => `done after ${time}`,
       tied: (time: string): string => `tied, after ${time}`,
@@ -141,6 +142,8 @@ export const enRace = ({ number, plural }: Format) => {
         `${name}, about ${nodeName(node)}: ${note}.`,
       lastTimestamp: (node: number): string =>
         `A timeout counts from ${nodeName(node)}’s last timestamp, which is older than the crash.`,
+      furtherLoss: 'The loss that you added during the run comes on top, in both runs.',
+      paused: 'A paused node cannot get the update until it resumes.',
       fanout: 'The fanout is the number of nodes that each node calls in a round.',
       choices,
     },

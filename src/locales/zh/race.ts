@@ -26,6 +26,7 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     seed: (value) => `种子 ${value}`,
     nodes: (value) => `${value} 个节点`,
   },
+  baseLoss: (percent) => `基础丢包 ${percent}%`,
   letters: ['运行 A', '运行 B'],
   rounds: (count) => `${number(count)} 轮`,
   falsePositives: (text) => `${text} 次误报`,
@@ -111,6 +112,8 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     network: (name, latency) => withSpaces`${name}需要更快的网络，因此两边的延迟都改为 ${latency}。`,
     detection: (name, node, note) => `${quoted(name)}检测 ${nodeName(node)}：${note}。`,
     lastTimestamp: (node) => `超时从 ${nodeName(node)} 的最后一个时间戳算起，它早于宕机。`,
+    furtherLoss: '运行中加入的丢包在两边都另外叠加。',
+    paused: '暂停的节点恢复之后才能得到更新。',
     fanout: '扇出是每个节点每轮联系的节点数。',
     choices: {
       'exchange push': 'push 只由发起方发送。',

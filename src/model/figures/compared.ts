@@ -4,7 +4,7 @@ import type { Run } from '../../session/session.ts'
 import { describeProgress } from '../race/answer.ts'
 import type { Race } from '../race/race.ts'
 import { overallTradeOffOf, type TradeOff } from '../trade-off.ts'
-import { TRAFFIC_ROUNDS, trafficOf } from '../traffic.ts'
+import { clusterTrafficOf, TRAFFIC_ROUNDS } from '../traffic.ts'
 import { detectionFigure } from './detection.ts'
 import { standingFigure, totalFigure } from './false-positives.ts'
 import { compact, describeCount, type Figure, NO_VALUE } from './figure.ts'
@@ -34,7 +34,7 @@ function topicFigure(run: Run, { detection, showsStanding }: TradeOff, t: Messag
 }
 
 function trafficFigure(run: Run, t: Messages): Figure {
-  const traffic = trafficOf(run)
+  const traffic = clusterTrafficOf(run)
   return {
     label: t.compare.traffic,
     title: t.compare.trafficTitle(TRAFFIC_ROUNDS),

@@ -2,6 +2,7 @@
 import type { Messages } from '../../locales/index.ts'
 import { describeDetectionTime } from '../figures/detection.ts'
 import { compact, describeCount, NO_VALUE } from '../figures/figure.ts'
+import { RATES } from '../traffic.ts'
 import { isOver } from './progress.ts'
 import { type Both, mapBoth, type Race } from './race.ts'
 
@@ -67,6 +68,8 @@ export function answerOf(race: Race, names: Both<string>, t: Messages): Answer {
   if (outcome === 'tie')
     return { lead: answer.tie(times[0] as string), details: describeCosts(race, names, null, t) }
   if (outcome === 'open') {
+    // The update has not been written yet, or its rounds are no longer in memory.
+    if (results.every(({ progress }) => progress === null)) return { lead: null, details: [] }
     if (!results.every(({ progress }) => isOver(progress)))
       return { lead: answer.open[goal](node), details: [] }
     return { lead: answer.abandoned[goal](node), details: describeCosts(race, names, null, t) }
@@ -127,17 +130,18 @@ function extraCostsOf({ results, price }: Race, side: Side, t: Messages): string
   const { costs } = t.race.answer
   const pair: Both<(typeof results)[Side]> = [results[side], results[otherSide(side)]]
   const [mistakes, otherMistakes] = mapBoth(pair, ({ falsePositives }) => falsePositives?.givenUp ?? null)
-  const [sent, otherSent] = mapBoth(pair, ({ traffic }) => traffic?.[price] ?? null)
-  const count = (value: number): string => describeCount(value, t)
+  // As many messages may still be far more bytes, and the other way round.
+  const measures = price === 'messages' ? [price] : [price, ...RATES]
+  const [extraTraffic] = measures.flatMap((measure) => {
+    const [sent, otherSent] = mapBoth(pair, ({ traffic }) => traffic?.[measure] ?? null)
+    const isMore = sent !== null && otherSent !== null && sent > MIN_TRAFFIC_RATIO * otherSent
+    return isMore ? costs[measure](describeCount(sent, t), describeCount(otherSent, t)) : []
+  })
+  const hasMoreMistakes = mistakes !== null && otherMistakes !== null && mistakes > otherMistakes
   return compact([
-    mistakes !== null &&
-      otherMistakes !== null &&
-      mistakes > otherMistakes &&
-      costs.falsePositives(count(mistakes), count(otherMistakes), mistakes),
-    sent !== null &&
-      otherSent !== null &&
-      sent > MIN_TRAFFIC_RATIO * otherSent &&
-      costs[price](count(sent), count(otherSent)),
+    hasMoreMistakes &&
+      costs.falsePositives(describeCount(mistakes, t), describeCount(otherMistakes, t), mistakes),
+    extraTraffic,
   ])
 }
 

@@ -2,7 +2,7 @@
 import type { Run } from '../../session/session.ts'
 import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
 import { topicOf } from '../../session/topic/topic.ts'
-import type { Followed } from '../../session/topic/topic-reducer.ts'
+import { explicitMember, type Followed } from '../../session/topic/topic-reducer.ts'
 import { type Declaration, detectsFailures } from '../../sim/core/protocol.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import { frameAt } from '../../sim/trace/derived.ts'
@@ -10,11 +10,10 @@ import { countUp } from '../../sim/trace/frame.ts'
 import { beliefHistoryOf } from '../../sim/trace/queries/belief-history.ts'
 import { countAware, countGivenUp } from '../../sim/trace/queries/detection.ts'
 import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
-import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import { isSpreadingRumour } from '../presenters/rumour.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
 import { isRumourOver } from '../simulated/rumour-end.ts'
-import { spreadCurve } from '../simulated/spread-curve.ts'
+import { roundsToReachAll, spreadCurve } from '../simulated/spread-curve.ts'
 import { latestDetection } from '../trade-off.ts'
 
 /** A failure detector detects a crash. Partial views have no verdicts, and only forget the node. */
@@ -41,23 +40,26 @@ export function crashGoalOf(protocols: readonly Declaration[]): CrashGoal | null
 }
 
 /** The followed update, or else a crash that both runs have had. It is null while the topic is the network. */
-export function subjectOf(run: Run, other: Run): Subject | null {
+export function subjectOf(
+  run: Run,
+  other: Run,
+  [here, there]: readonly [number, number] = [run.frame.tick, other.frame.tick],
+): Subject | null {
   const update = followedIn(run)
   // A stamp means something else in another kind of protocol.
   if (update && run.protocol.stamp === other.protocol.stamp && followedIn(other))
     return { goal: 'spread', node: update.member, update }
   const goal = crashGoalOf([run.protocol, other.protocol])
-  const node = crashedNodeOf(run)
+  const node = crashedNodeOf(run, here)
   if (goal === null || node === null || topicOf(run).kind === 'network') return null
-  return latestCrashAt(other.trace, other.frame.tick, node) && { goal, node }
+  return latestCrashAt(other.trace, there, node) && { goal, node }
 }
 
-/** The focus member if it has crashed, or else the node that crashed last. Selecting an observer does not end a race. */
-export function crashedNodeOf(run: Run): number | null {
-  const { trace, frame } = run
-  return (
-    (latestCrashAt(trace, frame.tick, topicOf(run).member) ?? latestCrashAt(trace, frame.tick))?.node ?? null
-  )
+/** The member that was singled out if it has crashed, or else the node that crashed last. Selecting an observer does not end a race. */
+export function crashedNodeOf(run: Run, position = run.frame.tick): number | null {
+  const chosen = explicitMember(run.viewState.get())
+  const crash = chosen === null ? null : latestCrashAt(run.trace, position, chosen)
+  return (crash ?? latestCrashAt(run.trace, position))?.node ?? null
 }
 
 /** Returns null until the node has crashed or written its update. */
@@ -99,17 +101,10 @@ function spreadProgress(run: Run, update: Followed, position: number): Progress 
   const { trace } = run
   const curve = spreadCurve(trace, update, position)
   if (curve === null) return null
-  const { first, counts, now } = curve
-  const { ticksPerRound, roundMs } = runTimeBase(run)
   const total = countUp(frameAt(trace, position))
-  // Each round has its own number of nodes, so that a later crash or restart does not change the result.
-  const ups = roundStatsBefore(trace, Math.floor(position / ticksPerRound))
-    .filter(({ round }) => round >= Math.floor(first.tick / ticksPerRound))
-    .map(({ up }) => up)
-  const completed = ups.findIndex((up, index) => up > 0 && (counts[index + 1] ?? 0) >= up) + 1
-  const rounds = completed || (total > 0 && now.count >= total ? Math.ceil(now.rounds) : null)
-  if (rounds !== null) return { count: now.count, total, ms: rounds * roundMs, isAbandoned: false }
-  return { count: now.count, total, ms: null, isAbandoned: hasDiedOut(run, position) }
+  const rounds = roundsToReachAll(trace, curve, total)
+  const ms = rounds === null ? null : rounds * runTimeBase(run).roundMs
+  return { count: curve.now.count, total, ms, isAbandoned: ms === null && hasDiedOut(run, position) }
 }
 
 function hasDiedOut(run: Run, position: number): boolean {

@@ -7,7 +7,7 @@ import { spreadsRumour } from '../../session/topic/followed.ts'
 import type { FalsePositives } from '../../sim/trace/queries/failure-record.ts'
 import { runTimeBase } from '../simulated/actual-state.ts'
 import { type Detection, latestDetection, tradeOffOf } from '../trade-off.ts'
-import { type Traffic, trafficOf } from '../traffic.ts'
+import { type ClusterTraffic, clusterTrafficOf } from '../traffic.ts'
 import { crashedNodeOf, type Progress, progressOf, type Subject, subjectOf } from './progress.ts'
 
 /** The main run's value, and the comparison run's. */
@@ -20,14 +20,14 @@ export interface RunResult {
   readonly detection: Detection | null
   /** Null for a protocol that detects no failures. */
   readonly falsePositives: FalsePositives | null
-  readonly traffic: Traffic | null
+  readonly traffic: ClusterTraffic | null
 }
 
 export interface Race {
   readonly subject: Subject | null
   readonly results: Both<RunResult>
   /** The measure of traffic in which the price is given. */
-  readonly price: keyof Traffic
+  readonly price: keyof ClusterTraffic
   /** The length of a round; null if it differs between the runs. */
   readonly roundMs: number | null
 }
@@ -47,7 +47,7 @@ export function readRace(run: Run, other: Run): Race {
     progress: subject && progressOf(one, subject),
     detection: crashed === null ? null : latestDetection(one, crashed),
     falsePositives: tradeOffOf(one)?.falsePositives ?? null,
-    traffic: trafficOf(one),
+    traffic: clusterTrafficOf(one),
   }))
   const { roundMs } = runTimeBase(run)
   return {
@@ -58,7 +58,7 @@ export function readRace(run: Run, other: Run): Race {
   }
 }
 
-function priceOf({ protocol }: Run, other: Run): keyof Traffic {
+function priceOf({ protocol }: Run, other: Run): keyof ClusterTraffic {
   // Two protocols' messages differ in size.
   if (protocol.name !== other.protocol.name) return 'bytesPerSecond'
   // A rumour's traffic ends with it, so the faster run would soon look free.

@@ -1,39 +1,41 @@
-/** Finds where a race pauses playback. Both traces run ahead of the cursor, so it cannot overshoot at any speed. */
+/** Finds where a race pauses playback. Both traces run ahead of the cursor, so it does not overshoot at any speed. */
 import { msPerTick } from '../../session/comparison/comparison.ts'
+import type { Breakpoint } from '../../session/player/playback-loop.ts'
 import type { Run } from '../../session/session.ts'
-import { isOver, progressOf, type Subject } from './progress.ts'
+import { isOver, progressOf, subjectOf } from './progress.ts'
 
-/** The main run's rounds that can be searched: from the drawn one, up to the last that both runs have computed. */
+/** Each search costs a few frames of the trace. With two rounds, only the top speed ever has to wait for the next. */
+const LOOKAHEAD_ROUNDS = 2
+
+/** The main run's rounds to search: from the drawn one, as far as both runs have computed them. */
 export function roundsAhead(run: Run, other: Run): readonly [from: number, to: number] {
   const heldTick = ({ trace, shownTick }: Run): number =>
     trace.heldTo(Math.floor(shownTick / trace.ticksPerRound)) * trace.ticksPerRound
-  const lastTick = Math.min(heldTick(run), heldTick(other) / scaleOf(run, other))
   const { ticksPerRound } = run.trace
-  return [Math.floor(run.shownTick / ticksPerRound), Math.floor(lastTick / ticksPerRound)]
+  const from = Math.floor(run.shownTick / ticksPerRound)
+  const lastTick = Math.min(heldTick(run), heldTick(other) / scaleOf(run, other))
+  return [from, Math.min(from + LOOKAHEAD_ROUNDS, Math.floor(lastTick / ticksPerRound))]
 }
 
 /**
- * Returns the end of the round in which the next run finishes or, with `untilBoth`, the last one. Null if that is
- * behind the cursor, or has not been computed yet.
+ * Returns the end of the round in which the next run finishes or, with `untilBoth`, the last one. If that is not within
+ * the rounds ahead, playback is only to wait at their end.
  */
-export function raceStopOf(run: Run, other: Run, subject: Subject, untilBoth: boolean): number | null {
+export function raceStopOf(run: Run, other: Run, untilBoth: boolean): Breakpoint {
   const { ticksPerRound } = run.trace
   const [from, to] = roundsAhead(run, other)
-  const countOver = (round: number): number => {
-    const tick = round * ticksPerRound
-    const both = [
-      progressOf(run, subject, tick),
-      progressOf(other, subject, Math.floor(tick * scaleOf(run, other))),
-    ]
-    return both.filter(isOver).length
+  const ticksAt = (round: number) =>
+    [round * ticksPerRound, Math.floor(round * ticksPerRound * scaleOf(run, other))] as const
+  for (let round = from + 1; round <= to; round++) {
+    const subject = subjectOf(run, other, ticksAt(round))
+    if (subject === null) continue
+    const countOver = ([here, there]: readonly [number, number]): number =>
+      [progressOf(run, subject, here), progressOf(other, subject, there)].filter(isOver).length
+    const before = countOver(ticksAt(round - 1))
+    if (before < 2 && countOver(ticksAt(round)) >= (untilBoth ? 2 : before + 1))
+      return { position: round * ticksPerRound }
   }
-  if (to <= from) return null
-  const already = countOver(from)
-  const wanted = untilBoth ? 2 : already + 1
-  if (already === 2 || countOver(to) < wanted) return null
-  let round = from + 1
-  while (countOver(round) < wanted) round++
-  return round * ticksPerRound
+  return { position: to * ticksPerRound, onlyWaits: true }
 }
 
 /** The other run's ticks per tick of the main run. */

@@ -6,7 +6,7 @@ import { standingFigure } from '../figures/false-positives.ts'
 import { compact, describeCount, NO_VALUE } from '../figures/figure.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { tradeOffOf } from '../trade-off.ts'
-import { TRAFFIC_ROUNDS, type Traffic } from '../traffic.ts'
+import { type ClusterTraffic, RATES, TRAFFIC_ROUNDS } from '../traffic.ts'
 import { describeProgress } from './answer.ts'
 import { type Both, mapBoth, type Race, type RunResult } from './race.ts'
 
@@ -53,12 +53,12 @@ export function tableOf(race: Race, runs: Both<Run>, t: Messages): RaceTable {
       rows.suspicions,
       ({ falsePositives }) => falsePositives && describeCount(falsePositives.suspected, t),
     )
-  const trafficRow = (measure: keyof Traffic): Row => ({
+  const trafficRow = (measure: keyof ClusterTraffic): Row => ({
     label: rows[measure],
     title: measure === 'messages' ? undefined : t.compare.trafficTitle(TRAFFIC_ROUNDS),
     values: mapBoth(results, ({ traffic }) => describeCount(traffic?.[measure] ?? null, t)),
   })
-  const otherTraffic = (['messagesPerSecond', 'bytesPerSecond'] as const).filter((one) => one !== price)
+  const otherTraffic = RATES.filter((one) => one !== price)
 
   // Without a race, these are what the runs have to show.
   const background = compact([detected, !subject && standingRow(runs, t), ...protocolRows(runs, t)])

@@ -9,6 +9,7 @@ import {
   infectionIntervalsOf,
   spreadOf,
 } from '../../sim/trace/queries/infection.ts'
+import { roundStatsBefore } from '../../sim/trace/queries/round-stats.ts'
 import type { Trace } from '../../sim/trace/trace.ts'
 import { oneDecimal } from '../../ui/round-off.ts'
 import type { TheoryApplicability } from './spread-theory.ts'
@@ -56,6 +57,24 @@ function countAt(intervals: readonly InfectionInterval[], tick: number): number 
 export function roundsToReach({ counts }: Pick<SpreadCurve, 'counts'>, nodes: number): number | null {
   const round = counts.findIndex((count) => count >= nodes)
   return round < 0 ? null : round
+}
+
+/**
+ * Returns the rounds that it took until all nodes that were up had the stamp, or null. `up` is their number now. Each
+ * round is judged by its own number, so that a later crash or restart does not change the result.
+ */
+export function roundsToReachAll(
+  trace: Trace,
+  { first, counts, now }: SpreadCurve,
+  up: number,
+): number | null {
+  const firstRound = Math.floor(first.tick / trace.ticksPerRound)
+  const complete = roundStatsBefore(trace, firstRound + counts.length - 1).find(
+    ({ round, up: then }) =>
+      round >= firstRound && then > 0 && (counts[round - firstRound + 1] as number) >= then,
+  )
+  if (complete) return complete.round - firstRound + 1
+  return up > 0 && now.count >= up ? Math.ceil(now.rounds) : null
 }
 
 export function describeAgainstTheory(

@@ -1,8 +1,9 @@
 /** The command that sets up a race: a comparison, together with what it needs of the main run. */
 
 import { ok, type Result } from '../../sim/core/result.ts'
-import { type Action, type Scenario, withAction } from '../../sim/core/scenario.ts'
+import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { checkBranchLimit, rootBranch } from '../branches.ts'
+import { withEdits } from '../commands/edit-actions.ts'
 import type { CommandContext } from '../commands/reconciler.ts'
 import { toSchedule } from '../commands/schedule-commands.ts'
 import type { Comparison } from './comparison.ts'
@@ -11,7 +12,7 @@ export interface RaceSetup {
   readonly comparison: Comparison
   /** The main run with a network that suits both protocols; null if it keeps its own. Validated. */
   readonly rerun: Scenario | null
-  /** A validated fault for both runs; null if the race needs none. */
+  /** A fault for both runs; null if the race needs none. */
   readonly fault: Action | null
   /** Where the race begins. */
   readonly tick: number
@@ -23,14 +24,16 @@ export interface RaceCommands {
 }
 
 export function createRaceCommands(parts: CommandContext): RaceCommands {
-  const { cursor, commands, wanted, reportError } = parts
+  const { registry, cursor, commands, wanted, reportError } = parts
 
   const setUp = async ({ comparison, rerun, fault, tick }: RaceSetup): Promise<Result<null>> => {
     const { branches } = wanted
     const capacity = reportError(checkBranchLimit(branches))
     if (!capacity.ok) return capacity
     const base = rerun ?? wanted.scenario
-    const scenario = fault ? withAction(base, fault) : base
+    const edited = fault && reportError(withEdits(base, [{ old: null, next: fault }], tick, registry))
+    if (edited && !edited.ok) return edited
+    const scenario = edited?.value.scenario ?? base
     const start = { twin: comparison, tick }
     cursor.store.set({ playing: false, returnPlace: null })
     if (rerun) {

@@ -23,6 +23,8 @@ export interface Breakpoint {
   readonly position: number
   /** Whether the rounds after it are too costly to compute in advance. */
   readonly stopsPrefetch?: boolean
+  /** Whether playback only waits there, until a later frame gives it another breakpoint. */
+  readonly onlyWaits?: boolean
   onHit?(): void
 }
 
@@ -97,7 +99,7 @@ export function createPlaybackLoop(
         store.get()
       const { shownTick } = cursor
       const stop = playing && !backward ? breakpoint() : null
-      const stopTick = stop && shownTick < stop.position ? stop.position : NEVER
+      const stopTick = stop && (stop.onlyWaits || shownTick < stop.position) ? stop.position : NEVER
       const options = {
         ticksPerRound,
         roundsPerSecond: backward ? Math.min(roundsPerSecond, TOP_BACKWARD_SPEED) : roundsPerSecond,
@@ -116,7 +118,7 @@ export function createPlaybackLoop(
       if (playing && !backward)
         meter.note(elapsedMs, (moved.shownTick - shownTick) / ticksPerRound, roundsPerSecond)
       else meter.reset()
-      const isHit = moved.shownTick >= stopTick
+      const isHit = moved.shownTick >= stopTick && !stop?.onlyWaits
       cursor.put(isHit ? { ...moved, playing: false } : moved)
       if (isHit) stop?.onHit?.()
       else if (moved.playing) prefetch()

@@ -70,7 +70,7 @@ export interface Player extends Controls {
   /** Limits the cursor to a tick. Null, or opening another run, lifts the limit. */
   hold(lastTick: number | null): void
   /** Sets the function that says where a race pauses `play`, or removes it with null. */
-  setRaceStop(raceStop: (() => number | null) | null): void
+  setRaceStop(raceStop: (() => Breakpoint | null) | null): void
   /** Makes playback wait at a tick until the comparison run has caught up. */
   await(awaitedTick: number): void
 }
@@ -94,12 +94,13 @@ export function createPlayer(
 ): Player {
   const { store } = cursor
   let hasBreakpoints = true
-  let raceStop: (() => number | null) | null = null
+  let raceStop: (() => Breakpoint | null) | null = null
   const nextBreakpoint = (): Breakpoint | null => {
     const own = breakpoint()
-    const position = raceStop?.() ?? null
-    if (position === null) return own
-    return own && cursor.shownTick < own.position && own.position <= position ? own : { position }
+    const race = raceStop?.()
+    if (!race) return own
+    const isFirst = own && cursor.shownTick < own.position && own.position <= race.position
+    return isFirst ? own : race
   }
   const { play, draw } = createPlaybackLoop(
     cursor,

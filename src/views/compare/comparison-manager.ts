@@ -4,11 +4,11 @@
  */
 
 import { lastValue } from '../../model/last-value.ts'
-import { subjectOf } from '../../model/race/progress.ts'
 import { raceStopOf, roundsAhead } from '../../model/race/stop.ts'
 import { withComparisonCommands } from '../../session/comparison/commands.ts'
 import { type Comparison, comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
 import { type ComparisonRun, openComparisonRun } from '../../session/comparison/comparison-run.ts'
+import type { Breakpoint } from '../../session/player/playback-loop.ts'
 import type { Run } from '../../session/session.ts'
 import { createStore, type Watched } from '../../session/store.ts'
 import { visitOf } from '../../session/visits.ts'
@@ -81,6 +81,9 @@ function createManager(run: Run): ComparisonManager {
   const change = (): void => {
     const { scenario } = run.store.get()
     const comparison = readComparison(run.viewState.get().twin, scenario, run.registry)
+    // Another comparison may come from anywhere, such as Undo, and the chooser must not hide it.
+    const keyOf = (one: Comparison | null): string => JSON.stringify({ ...one, both: null })
+    if (keyOf(comparison) !== keyOf(store.get().comparison)) store.set({ isChoosing: false })
     const next = comparison && comparisonScenario(scenario, comparison, run.registry)
     if (!next?.ok) {
       close()
@@ -109,16 +112,15 @@ function createManager(run: Run): ComparisonManager {
     if (opened?.run.player.isMoving) requestPaint()
     untilBoth &&= run.player.store.get().playing
   }
-  const lastStop = lastValue<number | null>()
-  const raceStop = (): number | null => {
+  const lastStop = lastValue<Breakpoint>()
+  const raceStop = (): Breakpoint | null => {
     const other = opened?.run
     // A lesson decides for itself where its run pauses.
     const isLesson = store.get().comparison?.brief || visitOf(run.store.get(), 'lesson')
-    const subject = other && !isUpdating && !isLesson && subjectOf(run, other)
-    if (!other || !subject) return null
-    const update = subject.goal === 'spread' && subject.update
-    const key = [run.schedule, other.schedule, subject.node, update, untilBoth, ...roundsAhead(run, other)]
-    return lastStop(key, () => raceStopOf(run, other, subject, untilBoth))
+    if (!other || isUpdating || isLesson || other.store.get().status === 'failed' || other.player.storm)
+      return null
+    const key = [run.schedule, other.schedule, run.viewState.get(), untilBoth, ...roundsAhead(run, other)]
+    return lastStop(key, () => raceStopOf(run, other, untilBoth))
   }
 
   return {

@@ -4,11 +4,14 @@ import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import { noteOnDetection } from '../../model/figures/detection.ts'
 import { compact } from '../../model/figures/figure.ts'
+import { isOver } from '../../model/race/progress.ts'
 import type { Race } from '../../model/race/race.ts'
 import { type Difference, unsharedActions } from '../../session/comparison/comparison.ts'
 import type { Run } from '../../session/session.ts'
+import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import { describeLatency, PROTOCOL } from './describe-change.ts'
 import { ownLatencyOf, visibleChanges } from './protocol-change.ts'
+import { hasFurtherLoss } from './short-names.ts'
 import type { Pairing } from './use-comparison.ts'
 
 export function raceNotes(
@@ -18,9 +21,13 @@ export function raceNotes(
   difference: Difference,
   t: Messages,
 ): string[] {
+  const { question, scenarios } = pairing
+  const isWaiting = race.subject?.goal === 'spread' && !isOver(race.results[0].progress)
   return compact([
     ...notesOnSettings(run, pairing, difference, t),
     noteOnNetwork(run, pairing, t),
+    question.change?.name === LOSS.name && hasFurtherLoss(scenarios[0]) && t.race.notes.furtherLoss,
+    isWaiting && run.frame.frozen.includes(1) && t.race.notes.paused,
     ...notesOnDetection(race, pairing, t),
     race.subject?.goal === 'spread' && reasonForSpread(run, pairing, t),
   ])
@@ -53,7 +60,11 @@ function noteOnNetwork(run: Run, { question, scenarios, names }: Pairing, t: Mes
   return isShared ? t.race.notes.network(names[1], here as string) : null
 }
 
-function notesOnDetection({ subject, results }: Race, { question, scenarios, names }: Pairing, t: Messages): string[] {
+function notesOnDetection(
+  { subject, results }: Race,
+  { question, scenarios, names }: Pairing,
+  t: Messages,
+): string[] {
   if (subject?.goal !== 'detect') return []
   const own = results.flatMap(({ detection }, side) => {
     // The answer already says if a node was presumed dead before it crashed.

@@ -3,6 +3,7 @@
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { Both } from '../../model/race/race.ts'
+import { isSteady, LOSS } from '../../sim/core/actions/steady-loss.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { widthInEms } from '../../ui/draw/text-width.ts'
 import { describeSetting, formatSettingValue, type RunNames, settingsOf } from './describe-change.ts'
@@ -24,9 +25,15 @@ export function shortNames(
   return both[0] !== both[1] && both.every((name) => widthInEms(name) <= MAX_NAME_EMS) ? both : null
 }
 
+/** Whether a loss comes on top of the steady one, as the slider's does once it has been moved. */
+export function hasFurtherLoss({ actions }: Scenario): boolean {
+  return actions.some((action) => action.kind === LOSS.name && !isSteady(action))
+}
+
 function nameBySetting(name: string, scenario: Scenario, registry: Registry, t: Messages): string | null {
   const value = settingsOf(scenario)[name]
   if (value === undefined) return null
+  if (name === LOSS.name && hasFurtherLoss(scenario)) return t.race.baseLoss(Number(value))
   const timeout = describeTimeout(scenario, registry, t)
   if (timeout?.name === name) return t.race.name(timeout.label, timeout.value)
   if (typeof value !== 'string')

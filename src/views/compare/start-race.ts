@@ -1,17 +1,19 @@
 /** Starts the race that answers a comparison's question. */
 
-import type { Subject } from '../../model/race/progress.ts'
+import { crashedNodeOf, type Subject } from '../../model/race/progress.ts'
+import type { Both } from '../../model/race/race.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
-import { spreadCurve } from '../../model/simulated/spread-curve.ts'
 import { TRAFFIC_ROUNDS } from '../../model/traffic.ts'
 import { openingTickOf } from '../../session/commands/new-cluster.ts'
 import { comparisonOf, comparisonScenario, msPerTick } from '../../session/comparison/comparison.ts'
 import type { RaceSetup } from '../../session/comparison/race-commands.ts'
 import type { Run } from '../../session/session.ts'
 import { followedIn, spreadsRumour } from '../../session/topic/followed.ts'
-import { topicOf } from '../../session/topic/topic.ts'
+import type { ViewState } from '../../session/view-state.ts'
 import type { Action, Scenario } from '../../sim/core/scenario.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { countAware } from '../../sim/trace/queries/detection.ts'
+import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import { latestCrashAt } from '../../sim/trace/queries/outages.ts'
 import { currentComparison } from './commands.ts'
 import { comparisonManagerOf } from './comparison-manager.ts'
@@ -42,9 +44,9 @@ export async function startRace(
   const scenario = rerun ?? run.store.get().wantedScenario
   const other = comparisonScenario(scenario, difference, run.registry)
   const goal = other.ok && (shownGoal ?? questionOf(scenario, other.value, difference, run.registry).goal)
-  const start =
-    other.ok && goal && (goal === 'spread' ? startOfUpdate : startOfCrash)(run, scenario, other.value)
-  if (!start) return run.compare(comparison).then(manager.showComparison)
+  const start = other.ok && goal && startOf(run, goal, [scenario, other.value], shownGoal !== undefined)
+  if (!start || !mayStart(run.viewState.get(), start.fault !== null))
+    return run.compare(comparison).then(manager.showComparison)
 
   const { tick, fault, crashed, toFollow } = start
   const isReplay =
@@ -66,17 +68,19 @@ export async function startRace(
   await run.player.playAfter(setUp())
 }
 
-function startOfUpdate(run: Run, scenario: Scenario, other: Scenario): Start | null {
-  if (spreadsRumour(run.protocol)) return { tick: 0, fault: null }
-  const followed = followedIn(run)
-  const curve = followed && followed.member < other.nodes && spreadCurve(run.trace, followed, run.frame.tick)
-  if (curve) return { tick: curve.first.tick - (curve.first.tick % run.trace.ticksPerRound), fault: null }
-  const [toFollow] = runningInBoth(run, other)
-  return toFollow === undefined ? null : { tick: freshStart(run, scenario, other), fault: null, toFollow }
+/** A link may hide the controls that would pause a race, or take back its fault. */
+export function mayStart({ hide }: ViewState, addsFault: boolean): boolean {
+  return !hide.includes('playback') && !(addsFault && hide.includes('break'))
 }
 
-function startOfCrash(run: Run, scenario: Scenario, other: Scenario): Start | null {
-  const earlier = crashToReplay(run, scenario, other)
+function startOf(
+  run: Run,
+  goal: Subject['goal'],
+  [scenario, other]: Both<Scenario>,
+  isShown: boolean,
+): Start | null {
+  if (goal === 'spread') return startOfUpdate(run, scenario, other)
+  const earlier = crashToReplay(run, scenario, other, isShown)
   if (earlier) return { tick: earlier.at + 1, fault: null, crashed: Number(earlier.node) }
   const running = runningInBoth(run, other)
   // The first node may be a seed or a monitor. A quarter of the way round, the picture has room for a label.
@@ -86,25 +90,47 @@ function startOfCrash(run: Run, scenario: Scenario, other: Scenario): Start | nu
   return { tick: at + 1, fault: { at, kind: 'kill', node }, crashed: node }
 }
 
-/** A crash that both runs have: the focus member's, or else the latest, or else the next that is scheduled. */
-function crashToReplay(run: Run, scenario: Scenario, other: Scenario): Action | undefined {
+function startOfUpdate(run: Run, scenario: Scenario, other: Scenario): Start | null {
+  if (spreadsRumour(run.protocol)) return { tick: 0, fault: null }
+  const { trace, frame } = run
+  const followed = followedIn(run)
+  // After a rewind, the update begins ahead of the cursor.
+  const lastTick = trace.heldTo(Math.floor(frame.tick / trace.ticksPerRound)) * trace.ticksPerRound
+  const first =
+    followed &&
+    followed.member < other.nodes &&
+    spreadOf(trace, followed.member, followed.stamp, lastTick).first
+  if (first) return { tick: first.tick - (first.tick % trace.ticksPerRound), fault: null }
+  const running = runningInBoth(run, other)
+  const toFollow = running.find((node) => node === followed?.member) ?? running[0]
+  return toFollow === undefined ? null : { tick: freshStart(run, scenario, other), fault: null, toFollow }
+}
+
+/**
+ * A crash that both runs have: the one that the page is about, or else the latest, or else the next that is scheduled.
+ * Unless it `isShown` already, one that is known to leave nothing to detect is passed over.
+ */
+function crashToReplay(run: Run, scenario: Scenario, other: Scenario, isShown: boolean): Action | undefined {
+  const { trace, frame } = run
   const isCrash = ({ kind }: Action): boolean => kind === 'kill' || kind === 'crash'
   const toDrawnTick = (tick: number): number =>
-    (tick * msPerTick(scenario)) / msPerTick(run.store.get().scenario)
-  // A node that restarts before it is detected leaves nothing to compare.
-  const lasts = ({ at, node }: Action): boolean => {
-    if (!scenario.actions.some((one) => one.kind === 'restart' && one.node === node && one.at >= at))
-      return true
-    const crash = latestCrashAt(run.trace, run.frame.tick, Number(node))
-    return crash?.tick === Math.round(toDrawnTick(at)) && crash.detectedTick !== null
+    Math.round((tick * msPerTick(scenario)) / msPerTick(run.store.get().scenario))
+  const isWorthRacing = ({ at, node }: Action): boolean => {
+    const restart = scenario.actions.find((one) => one.kind === 'restart' && one.node === node && one.at > at)
+    const position = toDrawnTick(restart?.at ?? at + 1)
+    const round = Math.floor(position / trace.ticksPerRound)
+    const isKnown = round < trace.rounds && !trace.missing({ from: round, to: round + 1 })
+    const crash = isKnown && latestCrashAt(trace, position, Number(node))
+    if (!crash) return true
+    return restart ? crash.detectedTick !== null : countAware(crash.notice) > 0
   }
   const crashes = scenario.actions
     .filter(
       (action) => isCrash(action) && other.actions.some((one) => isCrash(one) && one.node === action.node),
     )
-    .filter(lasts)
-  const past = crashes.filter(({ at }) => toDrawnTick(at) < run.frame.tick)
-  return past.findLast(({ node }) => node === topicOf(run).member) ?? past.at(-1) ?? crashes[0]
+    .filter((action) => isShown || isWorthRacing(action))
+  const past = crashes.filter(({ at }) => toDrawnTick(at) < frame.tick)
+  return past.findLast(({ node }) => node === crashedNodeOf(run)) ?? past.at(-1) ?? crashes[0]
 }
 
 function runningInBoth({ frame }: Run, other: Scenario): number[] {

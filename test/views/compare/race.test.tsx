@@ -1,6 +1,7 @@
 /** A question starts a race, whose panel says what the two runs say alone. */
 import { describe, expect, test } from 'vitest'
 import { ComparisonPanel } from '../../../src/app/playground/comparison/comparison-panel.tsx'
+import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
 import { TopicSection } from '../../../src/app/playground/topic-section.tsx'
 import { simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
@@ -101,7 +102,7 @@ function alone(scenario, rounds, update) {
   }
 }
 
-const numberIn = (cell) => Number(cell.replaceAll(',', ''))
+const numberIn = (cell) => Number(cell.replaceAll(',', '').replace('K', 'e3'))
 
 /** Checks the table and the answer at the cursor, and returns both runs' own figures. */
 function expectAgreement(run, otherRun) {
@@ -138,13 +139,20 @@ function expectAgreement(run, otherRun) {
       new RegExp(`had ${more.toLocaleString('en')} false positives?.*?, against ${fewer}`),
     )
   else expect(answer).not.toMatch(/had [\d,]+ false/)
-  const price =
-    rows['Messages so far'] ??
-    rows[scenarios[0].protocol === scenarios[1].protocol ? 'Messages a second' : 'Bytes a second']
-  const [less, most] = price.toSorted((a, b) => numberIn(a) - numberIn(b))
-  if (numberIn(most) > 1.25 * numberIn(less))
-    expect(answer).toMatch(new RegExp(`sent ${most} .*?, against ${less}`))
-  else expect(answer).not.toContain('sent')
+  const measures = rows['Messages so far'] ? ['total'] : ['messages', 'bytes']
+  const differs = measures.some(
+    (key) => Math.max(both[0][key], both[1][key]) > 1.3 * Math.min(both[0][key], both[1][key]),
+  )
+  if (differs) expect(answer).toContain(' sent ')
+  for (const [, most, unit, less] of answer.matchAll(
+    /sent (\S+) (messages a second|bytes a second|messages), against ([\d,.K]*[\dK])/g,
+  )) {
+    const row = Object.keys(rows).find(
+      (label) => label.toLowerCase() === (unit === 'messages' ? 'messages so far' : unit),
+    )
+    expect(rows[row].toSorted()).toEqual([most, less].toSorted())
+    expect(numberIn(most)).toBeGreaterThan(1.25 * numberIn(less))
+  }
   return both
 }
 
@@ -270,11 +278,12 @@ describe('a question', () => {
     expect(run.player.store.get()).toMatchObject({ cursorTick: KILL.at + 1, playing: true })
   })
 
-  test('replays the update that is followed', async () => {
+  test.each([300, 20])('asked at tick %i replays the update that is followed', async (tick) => {
     const run = openLocalRun(OPENING)
     const update = { member: 4, stamp: 2500 }
     await drawAt(run, 300)
     run.viewState.dispatch({ type: 'follow', update })
+    await drawAt(run, tick)
     showComparison(run)
     await startRace(run, proposalFor({ name: 'fanout', value: 2 }, OPENING, registry))
     expect([run.wantedTick, followedIn(run)]).toEqual([100, update])
@@ -314,6 +323,91 @@ describe('a question', () => {
     await playOut()
     expect(panelOf(run).answer).toBe(answer)
   })
+})
+
+test('as many messages, but far more bytes, are a price', async () => {
+  const pull = scenarioOf({ ...OPENING, params: { ...OPENING.params, exchange: 'pull' } })
+  const { run, playOut } = await ask(pull, { name: 'exchange', value: 'push-pull' })
+  expectAgreement(run, await playOut())
+  expect(panelOf(run).answer).toMatch(/But that run sent 9,216 bytes a second, against 4,\d{3}\./)
+})
+
+test('runs are not named after a loss that the slider has added to', async () => {
+  const scenario = scenarioOf({ ...OPENING, actions: [{ at: 30, kind: 'loss', percent: 50 }] })
+  const { run, playOut } = await ask(scenario, { name: 'loss', value: 20 }, 60)
+  await playOut()
+  expect(panelOf(run).names).toEqual(['Base loss 0%', 'Base loss 20%'])
+  expect(panelOf(run).text).toContain('comes on top, in both runs')
+})
+
+test('a race that waits for a paused node says so', async () => {
+  const scenario = scenarioOf({ ...OPENING, actions: [{ at: 50, kind: 'freeze', node: 5 }] })
+  const { run, playOut } = await ask(scenario, { name: 'fanout', value: 2 }, 60)
+  await playOut(20)
+  expect(panelOf(run).rows['Have the update']).toEqual(['11 of 12', '11 of 12'])
+  expect(panelOf(run).text).toContain('A paused node cannot get the update')
+})
+
+test('a later restart changes an update’s time neither in the race nor in a single run’s panel', async () => {
+  const actions = [KILL, { at: 300, kind: 'restart', node: 5 }]
+  const { run, playOut } = await ask(scenarioOf({ ...OPENING, actions }), { name: 'seed', value: 8 }, 120)
+  await playOut()
+  await run.player.seek(400)
+  await playOut()
+  const [counts] = textsIn(markupOf(<TopicSection run={run} />, en), /<p class="counts">(.*?)<\/p>/g)
+  expect(counts).toMatch(/→ 11$/)
+  expect(panelOf(run).rows['Have the update'][0]).toBe(`all, in ${counts.split('→').length - 1} rounds`)
+})
+
+test('after a rewind, playback pauses for each crash again, even at the top speed', async () => {
+  const actions = [KILL, { at: 300, kind: 'restart', node: 5 }, { ...KILL, at: 500 }]
+  const { run, playOut } = await ask(scenarioOf({ ...OPENING, actions }), { name: 'tFailMs', value: 1000 })
+  for (const tick of [700, 0]) {
+    await run.player.seek(tick)
+    await playOut()
+  }
+  const pauses = []
+  while (pauses.length < 4) {
+    run.player.play()
+    await playOut(100)
+    pauses.push(run.frame.tick)
+  }
+  expect(pauses).toEqual([140, 180, 540, 580])
+})
+
+test.each([
+  ['restarts after it is detected', [KILL, { at: 400, kind: 'restart', node: 5 }], [5]],
+  ['restarts at once', [KILL, { at: 105, kind: 'restart', node: 5 }], [5, 3]],
+  ['nobody knew', [{ ...KILL, at: 0 }], [5, 3]],
+])('beside a node that %s, the nodes killed are %j', async (_, actions, killed) => {
+  const { run } = await ask(scenarioOf({ ...OPENING, actions }), { name: 'tFailMs', value: 1000 }, 120)
+  const kills = run.store.get().scenario.actions.filter(({ kind }) => kind === 'kill')
+  expect(kills.map(({ node }) => node)).toEqual(killed)
+})
+
+test('Watch it again adds no fault, even if the race had no winner', async () => {
+  const proposal = proposalFor({ name: 'tFailMs', value: 3000 }, OPENING, registry)
+  const { run, playOut } = await ask(OPENING, proposal)
+  await run.act({ kind: 'restart', node: 3, at: run.wantedTick + 20 })
+  await playOut()
+  const { scenario } = run.store.get()
+  await startRace(run, proposal, 'detect')
+  expect([run.store.get().scenario, run.wantedTick]).toEqual([scenario, scenario.actions[0].at + 1])
+})
+
+test.each(['break', 'playback'])('a page that hides %s gets no fault from a question', async (part) => {
+  const run = openLocalRun(OPENING, { viewState: { view: 'graph', hide: [part] } })
+  const { playOut } = showComparison(run)
+  await startRace(run, proposalFor({ name: 'tFailMs', value: 1000 }, OPENING, registry))
+  await playOut()
+  expect([run.store.get().scenario, run.frame.tick]).toEqual([OPENING, 0])
+  expect(panelOf(run).buttons).not.toContain('Race to detect a crash')
+})
+
+test('an invalid comparison leaves the single run’s panel', async () => {
+  const { run } = await ask(OPENING, { name: 'latencyMinTicks', value: 9 })
+  expect(run.viewState.get().twin).not.toBeNull()
+  expect(plain(markupOf(<RunPanel run={run} />, en))).toContain(en.clusterStatus.heading)
 })
 
 test('a program’s comparison starts nothing, and its playback does not pause', async () => {

@@ -7,7 +7,7 @@ import { answerOf } from '../../../model/race/answer.ts'
 import { isOver } from '../../../model/race/progress.ts'
 import { type Both, type Race, readRace } from '../../../model/race/race.ts'
 import { type Row, tableOf } from '../../../model/race/table.ts'
-import { useLiveOn } from '../../../model/use-run.ts'
+import { useLiveOn, useViewState } from '../../../model/use-run.ts'
 import type { Comparison } from '../../../session/comparison/comparison.ts'
 import { peek, type Run, type RunProps } from '../../../session/session.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
@@ -20,7 +20,7 @@ import { comparisonManagerOf } from '../../../views/compare/comparison-manager.t
 import { summarizeDivergence } from '../../../views/compare/divergence.ts'
 import { describeQuestion } from '../../../views/compare/question.ts'
 import { raceNotes } from '../../../views/compare/race-notes.ts'
-import { startRace } from '../../../views/compare/start-race.ts'
+import { mayStart, startRace } from '../../../views/compare/start-race.ts'
 import { readUpdateCurves, UpdateChart } from '../../../views/compare/update-chart.tsx'
 import { describePairing, type Pairing, useBothRuns } from '../../../views/compare/use-comparison.ts'
 import { CrashChart } from '../../../views/panel/crash-chart.tsx'
@@ -158,7 +158,9 @@ function RaceButton({ run, comparison, pairing: { question }, race }: RaceButton
   const { buttons } = useMessages().race
   const isUnderWay =
     race === null || (race.subject && !race.results.every(({ progress }) => isOver(progress)))
-  if (question.goal === null && !race?.subject) return null
+  const addsFault = race !== null && !race.subject && question.goal !== 'spread'
+  const isAllowed = useViewState(run, (viewState) => mayStart(viewState, addsFault))
+  if (!isAllowed || (question.goal === null && !race?.subject)) return null
   const start = question.goal === 'spread' ? buttons.follow : buttons.kill
   const play = (): void => {
     if (isUnderWay) comparisonManagerOf(peek(run)).playUntilBothFinish()
