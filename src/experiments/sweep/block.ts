@@ -20,6 +20,8 @@ export interface TrialBlock {
 export interface BlockResult extends TrialBlock {
   readonly plan: string
   readonly rules: number
+  /** The seed of its trials, if that is not the plan's. */
+  readonly seed?: number
   /** For each outcome, the value of each trial in order. Null means it never happened. */
   readonly values: Readonly<Record<string, readonly (number | null)[]>>
 }
@@ -37,7 +39,14 @@ export function toBlockResult(
     (name) => !isFigure(name) || trials.every((one) => name in one),
   )
   const values = Object.fromEntries(names.map((name) => [name, trials.map((one) => one[name] ?? null)]))
-  return { plan: plan.key, rules: RULES_EDITION, cell, block, values }
+  const seed = seedOf(plan, cell)
+  return { plan: plan.key, rules: RULES_EDITION, ...(seed !== plan.seed && { seed }), cell, block, values }
+}
+
+/** Returns the seed from which a cell's trials are drawn. A `seed` axis replaces the plan's. */
+export function seedOf({ across, lines, cells, seed }: SweepPlan, cell: number): number {
+  const isVaried = across.name === 'seed' || lines?.name === 'seed'
+  return isVaried ? (cells[cell]?.scenario.seed ?? seed) : seed
 }
 
 /** Returns the outcomes that an earlier version did not measure for some of the results. */
@@ -78,12 +87,12 @@ export function blocksOf(
 }
 
 /**
- * Prepares a trial of a cell, counted from 0. All cells use the same seeds (common random numbers), which
- * reduces the variance of their differences.
+ * Prepares a trial of a cell, counted from 0. Unless the seed is an axis, all cells use the same seeds (common
+ * random numbers), which reduces the variance of their differences.
  */
 export function prepareTrial(plan: SweepPlan, cell: number, number: number): SweepTrial {
   const target = plan.cells[cell]
   if (target === undefined) throw new Error(`the plan has no cell ${cell}`)
-  const rng = createRng(plan.seed, number, 0, 'trial')
+  const rng = createRng(seedOf(plan, cell), number, 0, 'trial')
   return plan.measure.prepare({ ...target.scenario, seed: rng.next() }, rng)
 }
