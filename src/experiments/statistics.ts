@@ -76,8 +76,13 @@ function poissonBound(events: number, z: number): number {
   return events * Math.max(0, root) * Math.max(0, root) * Math.max(0, root)
 }
 
+/** The 95 % quantile of Student's t for 1 to 4 degrees of freedom, where the series below is too small. */
+const FIRST_QUANTILES = [6.313752, 2.919986, 2.353363, 2.131847]
+
 /** The 95 % quantile of Student's t: Abramowitz and Stegun (1964), 26.7.5. */
 function studentQuantile(freedom: number): number {
+  const tabulated = FIRST_QUANTILES[freedom - 1]
+  if (tabulated !== undefined) return tabulated
   const z2 = Z * Z
   const first = (Z * (z2 + 1)) / 4
   const second = (Z * ((5 * z2 + 16) * z2 + 3)) / 96

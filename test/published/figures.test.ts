@@ -14,6 +14,7 @@ import { readFragment } from '../../src/session/share/link.ts'
 import { LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { slowTest } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
+import { correctCsv, correctRow } from '../support/corrected-intervals.ts'
 import { contentOf } from '../support/files.ts'
 
 const read = (name) => readFileSync(join(import.meta.dirname, name), 'utf8')
@@ -57,14 +58,16 @@ describe.each(releases)('release %s', (_, { rules, scenario, link, savedRun, rep
 
   for (const { plan, results, table, csv } of sweeps)
     describe(`its sweep of ${plan.measure}`, () => {
+      const rows = table.rows.map(correctRow)
+
       test('has the same figures in the command and on the page', async () => {
         const merged = await cli('merge -', { stdin: results })
-        expect(JSON.parse(merged.stdout)).toMatchObject({ rules, plan: { rules }, rows: table.rows })
+        expect(JSON.parse(merged.stdout)).toMatchObject({ rules, plan: { rules }, rows })
         const lines = (text) => text.trimEnd().split('\n').slice(0, -1)
-        expect(lines((await cli('merge - --csv', { stdin: results })).stdout)).toEqual(lines(csv))
+        expect(lines((await cli('merge - --csv', { stdin: results })).stdout)).toEqual(lines(correctCsv(csv)))
         vi.stubGlobal('sessionStorage', { getItem: () => results })
         for (const opened of [contentOf(results), readStoredResults(LOCAL_REGISTRY)])
-          expect(sweepRows(opened.plan, opened.found)).toMatchObject(table.rows)
+          expect(sweepRows(opened.plan, opened.found)).toMatchObject(rows)
       })
 
       slowTest('is measured again with the same figures from a plan that names its edition', async () => {
@@ -72,7 +75,7 @@ describe.each(releases)('release %s', (_, { rules, scenario, link, savedRun, rep
         const { stdout } = await cli(['sweep', '-', '--out', out], {
           stdin: JSON.stringify({ rules, ...plan }),
         })
-        expect(JSON.parse(stdout).rows).toMatchObject(table.rows)
+        expect(JSON.parse(stdout).rows).toMatchObject(rows)
       })
 
       if (table.rules)

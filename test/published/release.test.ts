@@ -25,6 +25,7 @@ import { RULES_EDITION } from '../../src/sim/core/records/digest.ts'
 import { LARGE_CLUSTER_REGISTRY, LOCAL_REGISTRY } from '../../src/sim/engine/registry.ts'
 import { slowTest } from '../support/cases.ts'
 import { cli } from '../support/cli.ts'
+import { correctCsv, correctRow } from '../support/corrected-intervals.ts'
 import { openPage } from '../support/page.ts'
 import { release } from '../support/release.ts'
 
@@ -161,7 +162,8 @@ describe('commands', () => {
       const rules = line.startsWith('merge') ? 4 : RULES_EDITION
       // The fuzzer draws from all faults and parameters, so its runs change whenever one is added.
       const expected = line.startsWith('storm') ? shapeOf(report) : report
-      expect(JSON.parse(result.stdout)).toMatchObject({ ...expected, rules })
+      const table = /^(sweep|merge) /.test(line) && { rows: report.rows.map(correctRow) }
+      expect(JSON.parse(result.stdout)).toMatchObject({ ...expected, ...table, rules })
     },
   )
 
@@ -173,7 +175,7 @@ describe('commands', () => {
   test('merge --csv', async () => {
     writeFileSync(join(folder, 'results.jsonl'), release.results)
     expect((await run('merge results.jsonl --csv')).stdout).toBe(
-      release.csv.trimEnd().replace('# {', '# {"rules":4,'),
+      correctCsv(release.csv).trimEnd().replace('# {', '# {"rules":4,'),
     )
   })
 

@@ -57,6 +57,8 @@ export interface Measure {
   readonly outcomes: Readonly<Record<string, OutcomeUnit>>
   /** By outcome: another outcome that holds the value to compare it with, and is drawn beside it. */
   readonly baselines?: Readonly<Record<string, string>>
+  /** By outcome: its lowest and highest possible value, if its unit alone allows more. */
+  readonly ranges?: Readonly<Record<string, readonly [number, number]>>
   /** Whether a plan may apply it to a protocol. */
   accepts(protocol: Declaration): boolean
   /** Whether the page's form offers it for a protocol that it accepts. By default it does. */

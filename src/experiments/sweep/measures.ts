@@ -5,7 +5,7 @@ import type { Rng } from '../../sim/core/math/rng.ts'
 import { hasStamps } from '../../sim/core/members/holding.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { type Scenario, withAction } from '../../sim/core/scenario.ts'
-import { HEALTHY_ROUNDS, type Measure, SETTLED_ROUNDS } from './measure.ts'
+import { HEALTHY_ROUNDS, MAX_TRIAL_ROUNDS, type Measure, SETTLED_ROUNDS } from './measure.ts'
 import { overlay } from './overlay.ts'
 
 /** The round in which the scenario's pause, if any, begins. */
@@ -28,6 +28,7 @@ const weighing: Measure = {
     falsePositives: 'verdicts',
     pausedFlaps: 'pauses',
   },
+  ranges: { pausedDeaths: [0, 1] },
   accepts: hasStamps,
   // Timeouts are compared for whole systems, which have their own form.
   isOffered: () => false,
@@ -66,6 +67,7 @@ const telling: Measure = {
 const spreading: Measure = {
   name: 'spreading',
   outcomes: { allKnow: 'rounds', halfKnow: 'rounds' },
+  ranges: { allKnow: [1, MAX_TRIAL_ROUNDS], halfKnow: [1, MAX_TRIAL_ROUNDS] },
   accepts: hasStamps,
   // Needs an update that a node produces every round without any event.
   isOffered: ({ stamp }) => stamp === 'timestamp' || stamp === 'heartbeat' || stamp === 'number',
@@ -101,6 +103,7 @@ const detection: Measure = {
 const growing: Measure = {
   name: 'growing',
   outcomes: { allKnow: 'rounds', messages: 'told', bytes: 'weight' },
+  ranges: { allKnow: [1, MAX_TRIAL_ROUNDS] },
   accepts: hasStamps,
   isOffered: () => false,
   prepare: (scenario, rng) => ({

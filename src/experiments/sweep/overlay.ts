@@ -10,6 +10,8 @@ const MIXING_ROUNDS = 100
 /** From the failures to the count of the links to dead nodes. */
 const HEALING_ROUNDS = 10
 
+const AT_LEAST_ONE = [1, Number.POSITIVE_INFINITY] as const
+
 export const overlay: Measure = {
   name: 'overlay',
   outcomes: {
@@ -33,6 +35,14 @@ export const overlay: Measure = {
     pathLength: 'randomPathLength',
     parts: 'randomParts',
     survivorParts: 'randomSurvivorParts',
+  },
+  ranges: {
+    clustering: [0, 1],
+    randomClustering: [0, 1],
+    pathLength: AT_LEAST_ONE,
+    randomPathLength: AT_LEAST_ONE,
+    parts: AT_LEAST_ONE,
+    survivorParts: AT_LEAST_ONE,
   },
   accepts: ({ holds }) => holds.kind === 'partial-view',
   prepare(scenario, rng) {

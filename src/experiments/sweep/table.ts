@@ -84,8 +84,13 @@ function rowOf(
   const isRare = RARE.includes(plan.measure.outcomes[outcome] ?? 'ticks')
   const interval = isRare ? intervalOfCounts(happened) : intervalOfMean(mean, sd, happened.length)
   const scale = isRare ? factor : 1
-  const low = interval && rounded(interval.low * scale)
-  const high = interval && rounded(interval.high * scale)
+  const [least, most] = plan.measure.ranges?.[outcome] ?? [
+    0,
+    unit === 'percent' ? 100 : Number.POSITIVE_INFINITY,
+  ]
+  // With few trials, the formulas reach past what the quantity can be.
+  const low = interval && Math.max(Math.min(least, mean), rounded(interval.low * scale))
+  const high = interval && Math.min(Math.max(most, mean), rounded(interval.high * scale))
   return { ...labels, ...counts, mean, low, high, sd, ...quantiles }
 }
 
