@@ -24,7 +24,7 @@ export interface Route {
   readonly page: (typeof ALL_PAGES)[number]
   /** The lesson, challenge or task that is open in the playground. */
   readonly lesson: string | null
-  /** A position in the lesson or the page. */
+  /** A position in the lesson or the page. With a plan, it is the outcome that the results show. */
   readonly at: string | null
   /** A fragment that holds the content to open: a plan, a custom lesson, or another run. */
   readonly fragment: string
@@ -45,8 +45,8 @@ const PLAYGROUND: Route = { page: 'playground', lesson: null, at: null, fragment
 /** Parses an address. An unknown page is the playground. */
 export function readRoute({ search, hash }: Pick<URL, 'search' | 'hash'>): Route {
   const kind = linkKindOf(hash)
-  if (kind === 'plan') return { ...PLAYGROUND, page: 'experiments', fragment: hash }
   const query = new URLSearchParams(search)
+  if (kind === 'plan') return { ...PLAYGROUND, page: 'experiments', at: query.get('at'), fragment: hash }
   // A custom lesson's link may have lost its query on the way.
   const [lesson, at] = [kind === 'ask' ? 'own' : query.get('lesson'), query.get('at')]
   if (lesson !== null) return { ...PLAYGROUND, lesson, at, fragment: isRunFragment(hash) ? '' : hash }

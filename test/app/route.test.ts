@@ -10,6 +10,7 @@ test.each<[string, Partial<Route>]>([
   ['?page=lessons&at=tasks', { page: 'lessons', at: 'tasks' }],
   ['?lesson=rumour&at=2-ask#run=e30', { lesson: 'rumour', at: '2-ask' }],
   ['?lesson=own#ask=e30', { lesson: 'own', fragment: '#ask=e30' }],
+  ['?at=bytes#plan=e30', { page: 'experiments', at: 'bytes', fragment: '#plan=e30' }],
   ['?embed=1#plan=e30', { page: 'experiments', fragment: '#plan=e30' }],
 ])('the address "%s" is read, and written again in any folder or file', (address, expected) => {
   const route = readRoute(new URL(address, 'https://page.test/'))

@@ -11,9 +11,9 @@ import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts
 import { pageUrl, type Route } from '../route.ts'
 import type { FormName } from './form-state.ts'
 
-/** Returns the route that runs a plan, given as JSON. */
-export function planRoute(text: string): Partial<Route> {
-  return { page: 'experiments', at: null, fragment: writeLink('plan', text) }
+/** Returns the route that runs a plan, given as JSON. Its results open on `outcome`, or else on their first. */
+export function planRoute(text: string, outcome: string | null = null): Partial<Route> {
+  return { page: 'experiments', at: outcome, fragment: writeLink('plan', text) }
 }
 
 /** Returns the route of a form without results. */
