@@ -1,7 +1,7 @@
 /** Labels for a sweep's axes and values. */
 
 import { groups } from 'd3'
-import type { Cell, SweepPlan } from '../../experiments/sweep/plan.ts'
+import { type Cell, CLUSTER, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Row } from '../../experiments/sweep/table.ts'
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
@@ -28,7 +28,7 @@ function isDuration(name: string): boolean {
 
 /** Returns a parameter's label with the unit in which its values are typed. */
 export function axisLabel(name: string, messages: Messages): string {
-  if (name === 'cluster') return messages.settings.cluster
+  if (name === CLUSTER) return messages.settings.cluster
   const unit = unitOf(parameterOf(name), messages)
   return settingLabel(name, messages) + (unit && ` (${unit})`)
 }
@@ -46,6 +46,12 @@ export function plottedValue(
 ): { readonly value: number; readonly unit: 'ms' | null } {
   const factor = isTickDuration(parameterOf(name)) ? params.roundMs / params.ticksPerRound : 1
   return { value: value * factor, unit: isDuration(name) ? 'ms' : null }
+}
+
+/** Returns an outcome's name, with its unit if one is given. */
+export function outcomeTitle(outcome: string, unit: Row['unit'] | undefined, { measure }: Messages): string {
+  const [name, label] = [measure.outcomes[outcome] ?? outcome, unit && measure.units[unit]]
+  return label ? measure.valueAt(name, label) : name
 }
 
 /** Formats a measured value. */
@@ -82,7 +88,7 @@ export function describeConditions(plan: SweepPlan, registry: Registry, messages
   const latencies = new Set(
     cells.map(({ scenario }) => [...new Set(latencyMs(scenario))].map(messages.format.duration).join('–')),
   )
-  if (latencies.size > 1 && [across.name, lines?.name].includes('cluster'))
+  if (latencies.size > 1 && [across.name, lines?.name].includes(CLUSTER))
     facts.push(messages.compare.latency([[...latencies].join(' / ')]))
   return [
     describeSweepCluster(plan, messages),
@@ -124,7 +130,7 @@ function describeChanges(plan: SweepPlan, registry: Registry, messages: Messages
 }
 
 /** Names some of a plan's cells, by one axis if that is enough. All of them need no name. */
-function cellsLabel(plan: SweepPlan, cells: readonly Cell[], messages: Messages): string {
+export function cellsLabel(plan: SweepPlan, cells: readonly Cell[], messages: Messages): string {
   if (cells.length === plan.cells.length) return ''
   for (const key of ['line', 'across'] as const) {
     const axis = key === 'line' ? plan.lines : plan.across
@@ -187,14 +193,16 @@ function describeTimeouts(plan: SweepPlan, messages: Messages): string[] {
 }
 
 /** Names some values of an axis. Numbers need the axis's title. */
-function valuesLabel(
+export function valuesLabel(
   plan: SweepPlan,
   name: string,
   values: readonly ParameterValue[],
   messages: Messages,
 ): string {
   const text = values.map((value) => axisValueLabel(name, value, plan, messages)).join(' / ')
-  return typeof values[0] === 'string' ? text : `${axisTitle(name, messages)} ${text}`
+  if (typeof values[0] === 'string') return text
+  const unit = isDuration(name) ? '' : unitOf(parameterOf(name), messages)
+  return `${settingLabel(name, messages)} ${text}${unit && `\u00a0${unit}`}`
 }
 
 /** Names a cell by its values on the axes that have several. */
@@ -220,7 +228,7 @@ export function axisValueLabel(
       .join(' – ')
   }
   // A comparison of protocols names its clusters after them.
-  const isProtocol = name === 'cluster' && cells.some(({ scenario }) => scenario.protocol === value)
+  const isProtocol = name === CLUSTER && cells.some(({ scenario }) => scenario.protocol === value)
   return formatSettingValue(
     isProtocol ? 'protocol' : name,
     value,

@@ -7,6 +7,7 @@ import { usePage } from '../page.ts'
 import { formOf } from './form-state.ts'
 import { formRoute } from './links.ts'
 import { canResume, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
+import { planDraftOf } from './plan-draft.ts'
 import { questionOf } from './questions.ts'
 
 interface Props {
@@ -27,7 +28,13 @@ export function ExperimentProgress({ progress }: Props) {
   const isRunning = state === 'running'
   const count = state === 'cancelled' ? measure.cancelled(done, all) : measure.done(done, all)
   const clear = (): void => {
-    page.route.update(formRoute(formOf(plan)))
+    const form = formOf(plan, page.run.registry)
+    const typed = page.forms.get().draft
+    if (form === 'custom')
+      page.forms.set({
+        draft: { origin: null, plan: typed?.origin === text ? typed.plan : planDraftOf(text) },
+      })
+    page.route.update(formRoute(form))
     measurement.clear()
   }
   return (
@@ -45,7 +52,7 @@ export function ExperimentProgress({ progress }: Props) {
       >
         {isRunning || state === 'done' ? measure.pause : measure.goOn}
       </button>
-      {/* A ready-made question takes seconds and has no form to return to. */}
+      {/* A ready-made question takes seconds. */}
       {!questionOf(text) && (
         <>
           <button type="button" disabled={!isRunning} onClick={measurement.cancel}>

@@ -1,8 +1,6 @@
 /** The Experiments page: a list of questions, and for each the experiment that answers it. */
 import { useEffect, useMemo, useRef } from 'react'
-import { blocksInCell, measuredOutcomes } from '../../experiments/sweep/block.ts'
 import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
-import { sweepRows } from '../../experiments/sweep/table.ts'
 import { attempt, rootField } from '../../formats/field.ts'
 import { readWrittenPlan } from '../../formats/plan.ts'
 import { useLiveValue, useRun } from '../../model/use-run.ts'
@@ -18,11 +16,18 @@ import { ContentPage, LinkCard } from '../content-page.tsx'
 import { usePage } from '../page.ts'
 import { lossAtCursor, withSteadyLoss } from '../playground/controls/loss.ts'
 import { thumbnailsFrom } from '../thumbnail.tsx'
-import { type FormName, fillFormsFromPlan, formDiffersFromPlan, formOf } from './form-state.ts'
+import {
+  type FormName,
+  fillAdvisorForm,
+  formOf,
+  isAdvisorPlan,
+  questionDiffersFromPlan,
+} from './form-state.ts'
 import { formRoute, planRoute } from './links.ts'
-import { MAX_PAGE_BLOCKS, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
-import { answerOf, QUESTIONS, type Question, questionOf } from './questions.ts'
-import { SweepForm } from './sweep-form.tsx'
+import { fitsPage, type MeasurementProgress, measurementOf, runsOf } from './measurement.ts'
+import { ChangeExperiment, NewExperiment } from './plan-editor.tsx'
+import { QUESTIONS, type Question, questionOf } from './questions.ts'
+import type { PlanFormProps } from './sweep-form.tsx'
 import { SweepResults } from './sweep-results.tsx'
 import { isClusterTimeoutPlan } from './timeout/cluster-timeout.ts'
 import { ClusterTimeoutForm, ClusterTimeoutResults } from './timeout/cluster-timeout-view.tsx'
@@ -54,15 +59,14 @@ export function ExperimentsPage({ run }: RunProps) {
     if (linked.text !== restored?.text) {
       // An earlier version left a link that names no edition, and its results do.
       if (restored && planText(linked.raw, restored.plan.rules) === restored.text)
-        return page.route.update(planRoute(restored.text))
+        return page.route.update(planRoute(restored.text, page.route.get().at))
       measurement.start(linked.text, linked.plan)
     }
-    if (!question) fillFormsFromPlan(page.forms, linked.plan, registry)
-  }, [page, measurement, registry, linked, question])
-  if (question) return <AnsweredQuestion run={run} question={question} progress={progress} />
-  const form = linked ? formOf(linked.plan) : at
+    fillAdvisorForm(page.forms, linked.plan, registry)
+  }, [page, measurement, registry, linked])
+  const form = useMemo(() => (linked ? formOf(linked.plan, registry) : at), [linked, registry, at])
   if (form === 'custom' || form === 'timeout')
-    return <Experiment run={run} form={form} progress={progress} warning={linked?.warning} />
+    return <Experiment run={run} form={form} linked={linked} question={question} progress={progress} />
   return <QuestionList latest={latest} error={error} />
 }
 
@@ -113,96 +117,98 @@ function QuestionList({ latest, error }: QuestionListProps) {
   )
 }
 
-interface ResultsProps extends RunProps {
+interface ExperimentProps extends RunProps {
+  readonly form: FormName
+  readonly linked: LinkedPlan['linked']
+  readonly question: Question | undefined
   /** Null until the experiment has started. */
   readonly progress: MeasurementProgress | null
 }
 
-/** A ready-made question, with its answer above the chart. */
-function AnsweredQuestion({ run, question, progress }: ResultsProps & { readonly question: Question }) {
-  const t = useMessages()
-  const { title, about } = t.experiments.questions[question.name]
-  const isAnswered =
-    progress?.state === 'done' && measuredOutcomes(progress.plan, progress.found).includes(question.outcome)
-  const answer = isAnswered
-    ? answerOf(question, sweepRows(progress.plan, progress.found, [question.outcome]), t)
-    : undefined
-  return (
-    <ContentPage heading={title} parent="experiments">
-      <div className="measure">
-        <p className="hint">{about}</p>
-        {progress && (
-          <SweepResults
-            progress={progress}
-            registry={run.registry}
-            first={question.outcome}
-            answer={answer}
-          />
-        )}
-      </div>
-    </ContentPage>
-  )
-}
-
-interface ExperimentProps extends ResultsProps {
-  readonly form: FormName
-  readonly warning: InputError | undefined
-}
-
-/** One of the two forms, with its results above it. */
-function Experiment({ run, form, progress, warning }: ExperimentProps) {
+/** An experiment's results, with the form that changes it. Without a plan, only the form. */
+function Experiment({ run, form, linked, question, progress }: ExperimentProps) {
   const page = usePage()
   const measurement = measurementOf(page)
-  const { errors, experiments, measure, timeout } = useMessages()
+  const t = useMessages()
+  const { errors, experiments, measure, timeout } = t
+  const { registry } = run
   const scenario = useRun(run, (state) => state.scenario)
   const loss = useLiveValue(run, lossAtCursor)
   const cluster = useMemo(() => {
-    const { registry } = run
     // The playground can hold more nodes than an experiment.
     const nodes = Math.min(scenario.nodes, registry.maximumNodes)
     return { scenario: withSteadyLoss({ ...scenario, nodes }, loss), registry }
-  }, [scenario, loss, run])
-  const typed = useStore(page.forms, (state) => state)
-  const measured = progress?.plan ?? null
-  // Memoised, because this parses a plan and progress arrives several times a second.
-  const isOutdated = useMemo(
-    () => measured !== null && formDiffersFromPlan(typed, form, measured, cluster),
-    [typed, form, measured, cluster],
-  )
-  const Advice = measured && isClusterTimeoutPlan(measured) ? ClusterTimeoutResults : TimeoutResults
-  const [Form, Results] = form === 'timeout' ? [TimeoutForm, Advice] : [SweepForm, SweepResults]
+  }, [scenario, loss, registry])
+  const at = useStore(page.route, (state) => state.at)
+  const outcome = linked && (at ?? question?.outcome)
+  const isChangeable = useMemo(() => linked && !isAdvisorPlan(linked.plan, registry), [linked, registry])
   const top = useRef<HTMLDivElement>(null)
-  const start = (text: string, plan: SweepPlan): void => {
-    measurement.start(text, plan)
-    page.route.update(planRoute(text))
-    // The results appear above the form.
+  const showResults = (): void => {
     top.current?.focus({ preventScroll: true })
     top.current?.parentElement?.scrollIntoView()
   }
+  const start = (text: string, plan: SweepPlan): void => {
+    measurement.start(text, plan)
+    page.route.update(planRoute(text))
+    showResults()
+  }
+  /** Back returns to the results from before the change. */
+  const startChanged = (text: string, plan: SweepPlan): void => {
+    measurement.start(text, plan)
+    if (text !== linked?.text)
+      page.route.navigate(planRoute(text, plan.measure === linked?.plan.measure ? outcome : null))
+    showResults()
+  }
+  const asked = question && experiments.questions[question.name]
+  const own = (linked && measure.names[linked.plan.measure.name]) ?? experiments.custom
   return (
-    <ContentPage heading={form === 'timeout' ? timeout.heading : experiments.custom} parent="experiments">
+    <ContentPage heading={asked?.title ?? (form === 'timeout' ? timeout.heading : own)} parent="experiments">
       <div className="measure" ref={top} tabIndex={-1}>
-        {warning && (
+        {linked?.warning && (
           <p className="refused" role="alert">
-            {errors[warning.code](warning.values)}
+            {errors[linked.warning.code](linked.warning.values)}
           </p>
         )}
-        {progress && <Results progress={progress} registry={run.registry} />}
-        {form === 'timeout' && (
-          <>
-            <ClusterTimeoutForm cluster={cluster} start={start} />
-            <h3>{timeout.realSystem}</h3>
-          </>
+        {linked && isChangeable && (
+          <ChangeExperiment key={linked.text} text={linked.text} registry={registry} start={startChanged}>
+            {asked?.about ?? measure.about[linked.plan.measure.name]}
+          </ChangeExperiment>
         )}
-        <p className="hint">{form === 'timeout' ? timeout.realSystemAbout : experiments.customAbout}</p>
-        <Form cluster={cluster} start={start} />
-        {isOutdated && (
-          <p className="measure-old" role="status">
-            {measure.old}
-          </p>
+        {form === 'timeout' && <TimeoutAdvice progress={progress} cluster={cluster} start={start} />}
+        {form === 'custom' && !linked && <NewExperiment cluster={cluster} start={start} />}
+        {form === 'custom' && progress && (
+          <SweepResults progress={progress} registry={registry} wanted={outcome} question={question} />
         )}
       </div>
     </ContentPage>
+  )
+}
+
+/** The advice on timeouts, above the two forms that ask for it. */
+function TimeoutAdvice({ progress, cluster, start }: PlanFormProps & Pick<ExperimentProps, 'progress'>) {
+  const { measure, timeout } = useMessages()
+  const { registry } = cluster
+  const question = useStore(usePage().forms, (state) => state.question)
+  const measured = progress?.plan ?? null
+  // Memoised, because this parses a plan and progress arrives several times a second.
+  const isOutdated = useMemo(
+    () => measured !== null && questionDiffersFromPlan(question, measured, registry),
+    [question, measured, registry],
+  )
+  const Results = measured && isClusterTimeoutPlan(measured) ? ClusterTimeoutResults : TimeoutResults
+  return (
+    <>
+      {progress && <Results progress={progress} registry={registry} />}
+      <ClusterTimeoutForm cluster={cluster} start={start} />
+      <h3>{timeout.realSystem}</h3>
+      <p className="hint">{timeout.realSystemAbout}</p>
+      <TimeoutForm cluster={cluster} start={start} />
+      {isOutdated && (
+        <p className="measure-old" role="status">
+          {measure.old}
+        </p>
+      )}
+    </>
   )
 }
 
@@ -223,7 +229,7 @@ function readLinkedPlan(fragment: string, registry: Registry): LinkedPlan {
   if (!link.ok) return { error: link.error }
   const plan = readPlan(link.value, registry)
   if (!plan.ok) return { error: plan.error }
-  if (plan.value.cells.length * blocksInCell(plan.value) > MAX_PAGE_BLOCKS) return { error: 'too-large' }
+  if (!fitsPage(plan.value)) return { error: 'too-large' }
   const raw = link.value
   return { linked: { raw, text: planText(raw), plan: plan.value, warning: editionWarning(raw, registry) } }
 }

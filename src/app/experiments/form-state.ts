@@ -1,22 +1,26 @@
-/**
- * The forms' contents. They outlive the page, and are filled in from the plan when results come from a link
- * or a reload.
- */
+/** The forms' contents, which outlive the Experiments page, and which form belongs to a plan. */
 
 import { type TimeoutQuestion, timeoutPlanOf, timeoutQuestionOf } from '../../experiments/advisor/plan.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import type { Config } from '../../interop/config/read.ts'
 import type { Store } from '../../session/store.ts'
 import type { Registry } from '../../sim/core/scenario.ts'
-import { type PageCluster, type PlanDraft, planOfDraft } from './plan-draft.ts'
+import type { PlanDraft } from './plan-draft.ts'
 import { isClusterTimeoutPlan } from './timeout/cluster-timeout.ts'
 
 export interface FormState {
+  /** The changes to a plan that have not been measured yet. */
+  readonly draft: ChangedPlan | null
   /** Null until the user types or something is measured. */
-  readonly draft: PlanDraft | null
   readonly question: TimeoutQuestion | null
   /** The advisor's configuration text. It may hold secrets, so it must stay in memory. */
   readonly pasted: PastedConfig | null
+}
+
+interface ChangedPlan {
+  /** The JSON of the plan that was changed, so that no other gets these changes. Null once its results are cleared. */
+  readonly origin: string | null
+  readonly plan: PlanDraft
 }
 
 interface PastedConfig {
@@ -30,52 +34,35 @@ interface PastedConfig {
 
 export type FormName = 'custom' | 'timeout'
 
-/** Returns the form that builds plans like this one. */
-export function formOf({ measure }: SweepPlan): FormName {
-  return measure.name === 'weighing' ? 'timeout' : 'custom'
+/** Returns the page that shows a plan's results: the advice on timeouts, or the chart of any other experiment. */
+export function formOf(plan: SweepPlan, registry: Registry): FormName {
+  const isAdvice = plan.measure.name === 'weighing' && timeoutQuestionOf(plan, registry) !== null
+  return isAdvice || isClusterTimeoutPlan(plan) ? 'timeout' : 'custom'
 }
 
-/** Fills in the forms from a plan, unless the user has already typed in them. */
-export function fillFormsFromPlan(forms: Store<FormState>, plan: SweepPlan, registry: Registry): void {
-  const { draft, question } = forms.get()
-  if (formOf(plan) === 'timeout') forms.set({ question: question ?? timeoutQuestionOf(plan, registry) })
-  else forms.set({ draft: draft ?? planDraftOf(plan) })
+/** Fills in the advisor's form from its plan, unless the user has already typed in it. */
+export function fillAdvisorForm(forms: Store<FormState>, plan: SweepPlan, registry: Registry): void {
+  if (formOf(plan, registry) === 'timeout')
+    forms.set({ question: forms.get().question ?? timeoutQuestionOf(plan, registry) })
 }
 
-/** Returns a key that is equal for plans that differ only in their number of trials. */
-function planKey(plan: SweepPlan, registry: Registry): string {
-  const filledIn = formOf(plan) === 'timeout' ? timeoutQuestionOf(plan, registry) : planDraftOf(plan)
-  return JSON.stringify({ ...filledIn, trials: null })
+/** Whether the advisor's form builds exactly this plan, and so is the place to change it. */
+export function isAdvisorPlan(plan: SweepPlan, registry: Registry): boolean {
+  const question = formOf(plan, registry) === 'timeout' ? timeoutQuestionOf(plan, registry) : null
+  const rebuilt = question && readPlan(timeoutPlanOf(question, registry), registry)
+  return rebuilt?.ok === true && rebuilt.value.key === plan.key
 }
 
-/** Whether the visible form no longer matches the measured plan. */
-export function formDiffersFromPlan(
-  { draft, question }: Pick<FormState, 'draft' | 'question'>,
-  form: FormName,
+/** Whether the advisor's form no longer matches the measured plan, other than in its number of trials. */
+export function questionDiffersFromPlan(
+  question: TimeoutQuestion | null,
   plan: SweepPlan,
-  cluster: PageCluster,
+  registry: Registry,
 ): boolean {
-  const { registry } = cluster
-  if (form !== formOf(plan)) return true
-  if (isClusterTimeoutPlan(plan)) return false
-  // The form cannot rebuild every plan that it was filled in from.
-  if (form === 'custom' && JSON.stringify(draft) === JSON.stringify(planDraftOf(plan))) return false
-  const raw =
-    form === 'timeout' ? question && timeoutPlanOf(question, registry) : draft && planOfDraft(draft, cluster)
   // An untouched form has not changed.
-  if ((form === 'timeout' ? question : draft) === null) return false
-  const asked = readPlan(raw, registry)
-  return !asked.ok || planKey(asked.value, registry) !== planKey(plan, registry)
-}
-
-/** Converts a plan to a form draft. */
-export function planDraftOf({ measure, across, lines, trials }: SweepPlan): PlanDraft {
-  return {
-    measure: measure.name,
-    across: across.name,
-    acrossValues: across.values.join(' '),
-    trials,
-    lines: lines?.name ?? '',
-    lineValues: lines?.values.join(' ') ?? '',
-  }
+  if (question === null || isClusterTimeoutPlan(plan)) return false
+  const keyOf = (one: SweepPlan): string =>
+    JSON.stringify({ ...timeoutQuestionOf(one, registry), trials: null })
+  const asked = readPlan(timeoutPlanOf(question, registry), registry)
+  return !asked.ok || keyOf(asked.value) !== keyOf(plan)
 }

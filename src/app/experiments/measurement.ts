@@ -10,7 +10,7 @@ import {
   type TrialCollector,
   type TrialResult,
 } from '../../experiments/sweep/batches.ts'
-import { areCurrent, type BlockResult } from '../../experiments/sweep/block.ts'
+import { areCurrent, type BlockResult, blocksInCell } from '../../experiments/sweep/block.ts'
 import { readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
 import {
   formatBlockLine,
@@ -72,6 +72,10 @@ const SAVE_INTERVAL_MS = 10_000
 
 /** An untrusted plan may be too large for the page. The command can still run it. */
 export const MAX_PAGE_BLOCKS = 20_000
+
+export function fitsPage(plan: SweepPlan): boolean {
+  return plan.cells.length * blocksInCell(plan) <= MAX_PAGE_BLOCKS
+}
 
 /** Returns the total number of runs in a plan. */
 export function runsOf({ trials, cells }: Pick<SweepPlan, 'trials' | 'cells'>): number {

@@ -1,61 +1,45 @@
-/** The sweep form's state, its defaults, and its conversion to a plan. */
+/**
+ * The plan in the experiment form. It is the plan's own JSON, which each edit changes in one place, so that whatever
+ * the form does not show stays as it was. A draft may be invalid.
+ */
 
 import type { Measure } from '../../experiments/sweep/measure.ts'
 import { MEASURES } from '../../experiments/sweep/measures.ts'
-import { readPlan } from '../../experiments/sweep/plan.ts'
+import { type Axis, CLUSTER } from '../../experiments/sweep/plan.ts'
 import { withoutActions } from '../../session/commands/edit-actions.ts'
-import { timeoutRoundsOf, withTimeoutRounds } from '../../session/samples/scale-up.ts'
-import { LOSS, steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
-import { parseNumberList } from '../../sim/core/input/number-list.ts'
-import { CLUSTER_PARAMETERS, parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
-import { safeTimeoutRounds } from '../../sim/core/parameters/main-parameter.ts'
+import { paramsForProtocol } from '../../session/rerun/other-protocol.ts'
+import { steadyLoss, withLoss } from '../../sim/core/actions/steady-loss.ts'
 import {
-  number,
-  type Parameter,
-  type ParameterValue,
-  readValue,
-  valueIn,
-} from '../../sim/core/parameters/parameter.ts'
-import { detectsFailures } from '../../sim/core/protocol.ts'
-import { checkSupported, type Registry, type Scenario, withoutDefaults } from '../../sim/core/scenario.ts'
+  checkSupported,
+  type Registry,
+  readScenario,
+  type Scenario,
+  withoutDefaults,
+} from '../../sim/core/scenario.ts'
+import { type RawScenario, withPreset, withValue } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { DECLARATIONS } from '../../sim/protocols/registry.ts'
 import { PRESET, PROTOCOL } from '../../views/compare/describe-change.ts'
 
 export interface PlanDraft {
+  readonly rules?: number
   readonly measure: string
-  readonly across: string
-  /** As typed, for a numeric axis. */
-  readonly acrossValues: string
-  /** The parameter that varies between lines; empty for a single line. */
-  readonly lines: string
-  readonly lineValues: string
-  readonly trials: number
+  readonly scenario?: RawScenario | undefined
+  readonly clusters?: Readonly<Record<string, RawScenario>> | undefined
+  readonly across: Axis
+  readonly lines?: Axis | null | undefined
+  readonly trials?: number
+  readonly seed?: number
 }
 
-/** More lines than this cannot be told apart. */
-const MAX_LINES = 7
-const MAX_VALUES = 12
+export type AxisKey = 'across' | 'lines'
+
+/** One of a plan's `clusters`, or null for its `scenario`. */
+export type ClusterName = string | null
 
 /** The page's scenario and its registry. */
 export interface PageCluster {
   readonly scenario: Scenario
   readonly registry: Registry
-}
-
-const NODES = 'nodes'
-
-/** Returns the parameters that a sweep can vary: node count, loss, and the protocol's own. */
-export function sweepAxesOf({ scenario, registry }: PageCluster): readonly Parameter[] {
-  const { protocol, params } = scenario
-  const nodes = number(NODES, { unit: 'count', default: 12, minimum: 2, maximum: registry.maximumNodes })
-  const declared = DECLARATIONS.find(({ name }) => name === protocol)
-  const all = declared ? parametersOf(declared) : CLUSTER_PARAMETERS
-  return [
-    nodes,
-    LOSS,
-    ...all.filter(({ kind, applies }) => kind !== 'members' && (applies?.(params) ?? true)),
-  ]
 }
 
 /** Returns the measures that apply to a cluster. */
@@ -64,125 +48,115 @@ export function applicableMeasures({ scenario, registry }: PageCluster): readonl
   return MEASURES.filter((measure) => measure.accepts(protocol) && (measure.isOffered?.(protocol) ?? true))
 }
 
-/** Suggests an axis's values: around the current one, or powers of two. */
-export function suggestAxisValues(parameter: Parameter, cluster: PageCluster): string {
-  if (parameter.name === NODES) return nodesAround(cluster)
-  if (parameter.name === LOSS.name) return '0 10 30'
-  if (parameter.kind !== 'number') return ''
-  const { minimum, maximum } = parameter
-  const set = valueIn(cluster.scenario.params, parameter)
-  const tried = [set / 2, set, set * 2].map((value) =>
-    Math.min(Math.max(Math.round(value), minimum), maximum),
-  )
-  return [...new Set(tried)].join(' ')
+/** Returns the plan with which a new experiment starts. Scheduled actions are dropped, except constant loss. */
+export function defaultPlanDraft({ scenario, registry }: PageCluster): PlanDraft {
+  const { seed, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
+  return {
+    measure: applicableMeasures({ scenario, registry })[0]?.name ?? '',
+    scenario: { ...rest, actions: withLoss([], steadyLoss(scenario)) },
+    across: { name: 'nodes', values: sizesAround({ scenario, registry }) },
+    trials: 20,
+    seed,
+  }
 }
 
-/** Returns some powers of two at which the cluster can run, and the current node count. */
-function nodesAround({ scenario, registry }: PageCluster): string {
+/** Returns some powers of two at which the cluster can run, and its own size. */
+export function sizesAround({ scenario, registry }: PageCluster): readonly number[] {
   const sizes = [8, 16, 32, 64].filter(
     (nodes) => checkSupported({ ...scenario, nodes, actions: [] }, registry).ok,
   )
-  return [...new Set([...sizes, scenario.nodes])].sort((a, b) => a - b).join(' ')
+  return [...new Set([...sizes, scenario.nodes])].sort((a, b) => a - b)
 }
 
-/** Parses an axis's values; null if the input is invalid. */
-function parseAxisValues(parameter: Parameter, typed: string): readonly ParameterValue[] | null {
-  if (parameter.kind === 'choice') return parameter.choices
-  if (parameter.kind === 'switch') return [false, true]
-  const reading = parameter.kind === 'number' ? parseNumberList(typed, parameter) : null
-  const values = reading?.kind === 'value' ? reading.value : []
-  const isValid = values.every((value) => readValue(parameter, value).ok)
-  const isFew = values.length > 0 && values.length <= MAX_VALUES
-  return isValid && isFew && new Set(values).size === values.length ? [...values].sort((a, b) => a - b) : null
+/** Converts the JSON of a valid plan to a draft. */
+export function planDraftOf(text: string): PlanDraft {
+  return planOfDraft(JSON.parse(text) as PlanDraft)
 }
 
-/** Returns the default draft for a cluster. */
-export function defaultPlanDraft(cluster: PageCluster): PlanDraft {
-  const measure = applicableMeasures(cluster)[0]?.name ?? ''
-  const acrossValues = nodesAround(cluster)
-  return { measure, across: NODES, acrossValues, lines: '', lineValues: '', trials: 20 }
+/** Returns the plan to measure. A draft also keeps the clusters that are switched off, so that they can come back. */
+export function planOfDraft(draft: PlanDraft): PlanDraft {
+  const used = axesOf(draft).flatMap(({ name, values }) => (name === CLUSTER ? values.map(String) : []))
+  if (used.length === 0) return { ...draft, clusters: undefined }
+  const clusters = Object.entries(draft.clusters ?? {}).filter(([name]) => used.includes(name))
+  return { ...draft, scenario: undefined, clusters: Object.fromEntries(clusters) }
 }
 
-/** Whether a draft is valid for a cluster. Some parameters belong to one protocol. */
-export function draftFitsCluster({ measure, across, lines }: PlanDraft, cluster: PageCluster): boolean {
-  const names = ['', ...nonParameterAxes(cluster), ...sweepAxesOf(cluster).map(({ name }) => name)]
-  const isApplicable = applicableMeasures(cluster).some(({ name }) => name === measure)
-  return isApplicable && names.includes(across) && names.includes(lines)
+/** Whether two drafts give the same plan. */
+export function isSamePlan(one: PlanDraft, other: PlanDraft): boolean {
+  return JSON.stringify(planOfDraft(one)) === JSON.stringify(planOfDraft(other))
 }
 
-/** Axes that vary the timeouts, directly or through each cluster's own defaults. */
-const TIMEOUT_AXES = ['tFailMs', 'tCleanupMs', PRESET, PROTOCOL]
-
-/**
- * Returns the scenario to measure. A false positive would stop gossip to a healthy node and distort the
- * spread time, so the timeout is raised to what the slowest cluster needs, unless the sweep varies it.
- */
-export function measuredScenario(draft: PlanDraft, { scenario, registry }: PageCluster): Scenario {
-  const rounds = timeoutRoundsOf(scenario)
-  const variesTimeouts = TIMEOUT_AXES.some((name) => [draft.across, draft.lines].includes(name))
-  if (draft.measure !== 'spreading' || rounds === null || variesTimeouts) return scenario
-  const plan = readPlan(planIn(draft, { scenario, registry }), registry)
-  const clusters = [scenario, ...(plan.ok ? plan.value.cells.map((cell) => cell.scenario) : [])]
-  const longestMs = Math.max(...clusters.map((one) => safeTimeoutRounds(one) * one.params.roundMs))
-  const safeRounds = Math.ceil(longestMs / scenario.params.roundMs)
-  return safeRounds > rounds ? withTimeoutRounds(scenario, safeRounds) : scenario
+/** Returns the axes in the order in which a plan applies them. */
+export function axesOf({ across, lines }: PlanDraft): readonly Axis[] {
+  return lines ? [lines, across] : [across]
 }
 
-/**
- * Builds the plan's JSON; null if a value is invalid. Scheduled actions are dropped, except constant loss.
- */
-export function planOfDraft(draft: PlanDraft, cluster: PageCluster): object | null {
-  return planIn(draft, { ...cluster, scenario: measuredScenario(draft, cluster) })
+export function varies(draft: PlanDraft, name: string): boolean {
+  return axesOf(draft).some((axis) => axis.name === name)
 }
 
-function planIn(draft: PlanDraft, cluster: PageCluster): object | null {
-  const { scenario, registry } = cluster
-  const across = axisOf(draft.across, draft.acrossValues, cluster)
-  const lines = draft.lines === '' ? null : axisOf(draft.lines, draft.lineValues, cluster)
-  if (across === null || (draft.lines !== '' && lines === null)) return null
-  const { seed, ...rest } = withoutDefaults(withoutActions(scenario, registry), registry) as Scenario
-  const base = { ...rest, actions: withLoss([], steadyLoss(scenario)) }
-  const { measure, trials } = draft
-  const sizes = [across, lines].find((axis) => axis?.name === NODES)?.values ?? [scenario.nodes]
-  const largest = { ...scenario, nodes: Number(sizes.at(-1)), actions: [] }
-  const axes = {
-    across: withSupportedChoices(across, largest, registry),
-    ...(lines && { lines: withSupportedChoices(lines, largest, registry) }),
-  }
-  return { version: 1, measure, scenario: base, ...axes, trials, seed }
+/** Returns the clusters that a draft measures. */
+export function clusterNamesOf(draft: PlanDraft): readonly ClusterName[] {
+  const axis = axesOf(draft).find(({ name }) => name === CLUSTER)
+  return axis ? axis.values.map(String) : [null]
 }
 
-interface Axis {
-  readonly name: string
-  readonly values: readonly ParameterValue[]
+export function clusterOf({ scenario, clusters }: PlanDraft, name: ClusterName): RawScenario {
+  return (name === null ? scenario : clusters?.[name]) ?? {}
 }
 
-/** The form cannot deselect a choice, so one that is limited to small clusters must not block the others. */
-function withSupportedChoices({ name, values }: Axis, scenario: Scenario, registry: Registry): Axis {
-  const supported = values.filter(
-    (value) => checkSupported({ ...scenario, params: { ...scenario.params, [name]: value } }, registry).ok,
-  )
-  return { name, values: supported.length > 0 ? supported : values }
+export function withCluster(draft: PlanDraft, name: ClusterName, scenario: RawScenario): PlanDraft {
+  return name === null
+    ? { ...draft, scenario }
+    : { ...draft, clusters: { ...draft.clusters, [name]: scenario } }
 }
 
-/** The protocols that get a line each. */
-const DETECTORS = DECLARATIONS.filter(detectsFailures).slice(0, MAX_LINES)
-
-/** Returns the line axes that are not parameters. */
-export function nonParameterAxes(cluster: PageCluster): readonly string[] {
-  const isComparable = applicableMeasures(cluster).some(({ accepts }) => DETECTORS.every(accepts))
-  return [...(isComparable ? [PROTOCOL] : []), ...(presetsOf(cluster.scenario).length > 1 ? [PRESET] : [])]
+/** Gives a cluster another protocol, with the same round and network where possible, as a comparison does. */
+export function withProtocol(
+  draft: PlanDraft,
+  name: ClusterName,
+  protocol: string,
+  registry: Registry,
+): PlanDraft {
+  const old = clusterOf(draft, name)
+  const read = readScenario(old, registry, draft.rules)
+  const cluster = read.ok
+    ? { ...old, protocol, params: paramsForProtocol(read.value, protocol, registry) }
+    : withValue(old, PROTOCOL, protocol)
+  // A cluster that is named after its protocol would otherwise label its line wrongly.
+  if (name !== (old.protocol ?? registry.protocols[0]?.name)) return withCluster(draft, name, cluster)
+  const renamed = (axis: Axis): Axis =>
+    axis.name === CLUSTER
+      ? { ...axis, values: axis.values.map((one) => (one === name ? protocol : one)) }
+      : axis
+  const axes = { across: renamed(draft.across), lines: draft.lines && renamed(draft.lines) }
+  const clusters = Object.entries(draft.clusters ?? {})
+    .filter(([one]) => one !== protocol)
+    .map(([one, scenario]) => (one === name ? [protocol, cluster] : [one, scenario]))
+  return { ...draft, ...axes, clusters: Object.fromEntries(clusters) }
 }
 
-function presetsOf({ protocol }: Scenario): readonly string[] {
-  const presets = DECLARATIONS.find(({ name }) => name === protocol)?.presets ?? []
-  return presets.map(({ name }) => name).slice(0, MAX_LINES)
+/** Replaces an axis with one of another setting, or removes the lines. */
+export function withAxis(
+  draft: PlanDraft,
+  key: AxisKey,
+  axis: Axis | undefined,
+  registry: Registry,
+): PlanDraft {
+  const old = draft[key]
+  return { ...(old ? withoutVarying(draft, old, registry) : draft), [key]: axis }
 }
 
-function axisOf(name: string, typed: string, cluster: PageCluster): Axis | null {
-  if (name === PROTOCOL) return { name, values: DETECTORS.map((protocol) => protocol.name) }
-  if (name === PRESET) return { name, values: presetsOf(cluster.scenario) }
-  const parameter = sweepAxesOf(cluster).find((one) => one.name === name)
-  const values = parameter ? parseAxisValues(parameter, typed) : null
-  return values && { name, values }
+/** Keeps what only the axis says: its single value, or the first of its clusters. */
+function withoutVarying(draft: PlanDraft, { name, values }: Axis, registry: Registry): PlanDraft {
+  const [value] = values
+  if (value === undefined) return draft
+  if (name === CLUSTER) return withCluster(draft, null, clusterOf(draft, String(value)))
+  if (values.length > 1) return draft
+  if (name === 'seed') return { ...draft, seed: Number(value) }
+  return clusterNamesOf(draft).reduce((changed, one) => {
+    const cluster = clusterOf(draft, one)
+    const fixed = name === PRESET ? withPreset(cluster, value, registry) : withValue(cluster, name, value)
+    return withCluster(changed, one, fixed ?? cluster)
+  }, draft)
 }

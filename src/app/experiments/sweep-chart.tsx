@@ -6,7 +6,7 @@ import { Chart } from '../../ui/chart/chart.tsx'
 import { type Axis, logAxisFromZero } from '../../ui/chart/layout.ts'
 import { type Point, type Series, seriesStyle } from '../../ui/chart/series.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { axisTitle, axisValueLabel, formatOutcome, plottedValue } from './axis-labels.ts'
+import { axisTitle, axisValueLabel, cellLabel, formatOutcome, plottedValue } from './axis-labels.ts'
 import { type TrialDot, worstOf } from './trial-dots.ts'
 
 interface Props {
@@ -85,7 +85,10 @@ function outcomeAxis(values: readonly number[], isTime: boolean, { format, measu
   return { domain: [0, Math.max(0, ...positive) || empty], nice: true, unit: isTime ? 'ms' : undefined }
 }
 
-/** Plots each series' central value and the band that holds 90 % of the runs. Every point opens a run. */
+/**
+ * Plots each series' central value and the band that holds 90 % of the runs. With a single value across, it plots the
+ * mean and its confidence interval instead. Every point opens a run.
+ */
 export function SweepChart({ plan, rows, dots, shownDots, expected, centre, width, label, open }: Props) {
   const messages = useMessages()
   const { measure } = messages
@@ -96,14 +99,7 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
   const isDistribution = showsDistributions(plan)
   const nameOf = (row: Row): string | undefined =>
     lines && row.line !== null ? axisValueLabel(lines.name, row.line, plan, messages) : undefined
-  const places = rows.map((row) =>
-    [
-      nameOf(row),
-      `${axisTitle(across.name, messages)} ${axisValueLabel(across.name, row.across, plan, messages)}`,
-    ]
-      .filter(Boolean)
-      .join(' · '),
-  )
+  const places = rows.map((row) => cellLabel(plan, row, messages))
   /** Opens the cell's run whose value is nearest. */
   const openNearest = (cell: number, value: number): void => {
     const distance = (dot: TrialDot): number => Math.abs(dot.value - value)
@@ -126,8 +122,8 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
         {
           x: xs[cell] ?? 0,
           y,
-          low: row.p05 ?? y,
-          high: row.p95 ?? y,
+          low: (isDistribution ? row.low : row.p05) ?? y,
+          high: (isDistribution ? row.high : row.p95) ?? y,
           size: isDistribution ? 1.6 : 1,
           label,
           onSelect,
@@ -168,7 +164,9 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
     } satisfies Record<string, Series>
   })
   const values = [
-    ...rows.flatMap((row) => [row.p05, row.p95, row[centre]].filter((value) => value !== null)),
+    ...rows.flatMap((row) =>
+      [row.p05, row.p95, row[centre], isDistribution ? row.high : null].filter((value) => value !== null),
+    ),
     ...drawn.map(({ value }) => value),
     // A theoretical bound may leave the chart, but a baseline is what the values are read against.
     ...(plan.measure.baselines ? expected.values.filter((value) => value !== null) : []),

@@ -1,26 +1,45 @@
-/** The form that defines a sweep. */
+/** The form in which a plan is changed. */
 
-import { type ReactNode, useId, useState } from 'react'
-import { planText, readPlan, type SweepPlan } from '../../experiments/sweep/plan.ts'
-import type { NumberSpec } from '../../sim/core/input/number-text.ts'
-import type { InputError } from '../../sim/core/result.ts'
-import { useStore } from '../../ui/hooks/use-store.ts'
+import { useMemo, useState } from 'react'
+import {
+  type Axis,
+  CLUSTER,
+  DEFAULT_PLAN_SEED,
+  DEFAULT_TRIALS,
+  planText,
+  readPlan,
+  type SweepPlan,
+} from '../../experiments/sweep/plan.ts'
+import { protocolName } from '../../locales/label.ts'
+import type { ParameterValue } from '../../sim/core/parameters/parameter.ts'
+import type { Registry } from '../../sim/core/scenario.ts'
 import { useMessages } from '../../ui/messages.ts'
+import { formatSettingValue } from '../../views/compare/describe-change.ts'
 import { NumberListField } from '../../views/fields/number-field.tsx'
 import { inShownUnit } from '../../views/fields/shown-units.ts'
-import { usePage } from '../page.ts'
+import { SEED, timeBaseIn } from '../playground/settings/settings-draft.ts'
 import { axisLabel } from './axis-labels.ts'
+import { ClusterFields } from './cluster-fields.tsx'
+import { Labelled, LabelledNumber, LabelledSelect } from './form-fields.tsx'
+import { fitsPage } from './measurement.ts'
 import {
-  applicableMeasures,
-  defaultPlanDraft,
-  draftFitsCluster,
-  measuredScenario,
-  nonParameterAxes,
+  choicesOf,
+  type DraftContext,
+  draftContextOf,
+  offeredAxes,
+  offeredMeasures,
+  parameterNamed,
+  suggestAxis,
+} from './plan-choices.ts'
+import {
+  type AxisKey,
+  axesOf,
+  clusterNamesOf,
   type PageCluster,
   type PlanDraft,
   planOfDraft,
-  suggestAxisValues,
-  sweepAxesOf,
+  varies,
+  withAxis,
 } from './plan-draft.ts'
 
 export interface PlanFormProps {
@@ -28,152 +47,164 @@ export interface PlanFormProps {
   start(text: string, plan: SweepPlan): void
 }
 
+interface Props extends Pick<PlanFormProps, 'start'>, Pick<DraftContext, 'draft' | 'original'> {
+  readonly registry: Registry
+  change(draft: PlanDraft): void
+}
+
 const TRIALS = [20, 100, 400, 1000]
 
-/** The form for a sweep: the measure, the axes and the number of trials. */
-export function SweepForm({ cluster, start }: PlanFormProps) {
-  const page = usePage()
+/** The form for a plan: its clusters, its measure, its axes and the number of trials. */
+export function SweepForm({ draft, original, registry, change, start }: Props) {
   const t = useMessages()
   const { measure } = t
-  const axes = sweepAxesOf(cluster)
-  const measures = applicableMeasures(cluster)
-  const typed = useStore(page.forms, ({ draft }) => draft)
-  const draft = typed !== null && draftFitsCluster(typed, cluster) ? typed : defaultPlanDraft(cluster)
-  const [error, setError] = useState<InputError | 'wrong-values' | null>(null)
-  const change = (part: Partial<PlanDraft>): void => {
-    setError(null)
-    page.forms.set({ draft: { ...draft, ...part } })
+  const context = useMemo(() => draftContextOf(draft, original, registry), [draft, original, registry])
+  const [refused, setRefused] = useState<PlanDraft | null>(null)
+  /** Returns the plan, or why it cannot be measured. */
+  const check = (): SweepPlan | string => {
+    if (axesOf(draft).some(({ values }) => values.length === 0 || new Set(values).size < values.length))
+      return measure.wrongValues
+    const plan = readPlan(planOfDraft(draft), registry)
+    if (!plan.ok) return t.errors[plan.error.code](plan.error.values)
+    return fitsPage(plan.value) ? plan.value : measure.planTooLarge
   }
-  const firstOf = (name: string): string => {
-    const parameter = axes.find((one) => one.name === name)
-    return parameter ? suggestAxisValues(parameter, cluster) : ''
-  }
-  const isNumeric = (name: string): boolean => axes.find((one) => one.name === name)?.kind === 'number'
-  const specOf = (name: string): NumberSpec => {
-    const parameter = axes.find((one) => one.name === name)
-    return parameter?.kind === 'number' ? { ...parameter, timeBase: cluster.scenario.params } : {}
-  }
-  const nameOf = (name: string): string => axisLabel(name, t)
-  const [set, raised] = [cluster.scenario, measuredScenario(draft, cluster)].map(
-    ({ params }) => params.tFailMs,
-  )
+  const error = refused === draft && check()
+  const trials = draft.trials ?? DEFAULT_TRIALS
   return (
     <form
-      className="measure-form"
+      className="measure-plan"
+      // The browser could not point to an invalid field among the collapsed settings.
+      noValidate
       onSubmit={(event) => {
         event.preventDefault()
-        const raw = planOfDraft(draft, cluster)
-        const plan = raw && readPlan(raw, cluster.registry)
-        if (raw && plan?.ok) start(planText(raw), plan.value)
-        else setError(plan?.ok === false ? plan.error : 'wrong-values')
+        const plan = check()
+        if (typeof plan === 'string') setRefused(draft)
+        else start(planText(planOfDraft(draft)), plan)
       }}
     >
-      <LabelledSelect label={measure.what} value={draft.measure} change={(name) => change({ measure: name })}>
-        {measures.map(({ name }) => (
-          <option key={name} value={name}>
-            {measure.names[name]}
-          </option>
-        ))}
-      </LabelledSelect>
-      <LabelledSelect
-        label={measure.across}
-        value={draft.across}
-        change={(across) => change({ across, acrossValues: firstOf(across) })}
-      >
-        {axes
-          .filter(({ kind }) => kind === 'number')
-          .map(({ name }) => (
-            <option key={name} value={name}>
-              {nameOf(name)}
-            </option>
-          ))}
-      </LabelledSelect>
-      <Values
-        spec={specOf(draft.across)}
-        typed={draft.acrossValues}
-        change={(acrossValues) => change({ acrossValues })}
-      />
-      <LabelledSelect
-        label={measure.lines}
-        value={draft.lines}
-        change={(lines) => change({ lines, lineValues: firstOf(lines) })}
-      >
-        <option value="">{measure.oneLine}</option>
-        {[...nonParameterAxes(cluster), ...axes.map(({ name }) => name)]
-          .filter((name) => name !== draft.across)
-          .map((name) => (
-            <option key={name} value={name}>
-              {nameOf(name)}
-            </option>
-          ))}
-      </LabelledSelect>
-      {isNumeric(draft.lines) && (
-        <Values
-          spec={specOf(draft.lines)}
-          typed={draft.lineValues}
-          change={(lineValues) => change({ lineValues })}
+      {clusterNamesOf(draft).map((name, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a new protocol renames a cluster, whose select must keep the focus.
+        <ClusterFields key={index} draft={draft} name={name} registry={registry} change={change} />
+      ))}
+      <div className="measure-form">
+        <LabelledSelect
+          label={measure.what}
+          options={offeredMeasures(context)}
+          value={draft.measure}
+          labelOf={(name) => measure.names[name] ?? name}
+          change={(name) => change({ ...draft, measure: name })}
         />
-      )}
-      <LabelledSelect
-        label={measure.trials}
-        value={String(draft.trials)}
-        change={(trials) => change({ trials: Number(trials) })}
-      >
-        {[...new Set([...TRIALS, draft.trials])].map((count) => (
-          <option key={count} value={count}>
-            {t.format.number(count)}
-          </option>
-        ))}
-      </LabelledSelect>
-      <button type="submit" className="prime">
-        {measure.start}
-      </button>
-      {error && (
-        <p className="refused" role="alert">
-          {error === 'wrong-values' ? measure.wrongValues : t.errors[error.code](error.values)}
-        </p>
-      )}
-      <p className="hint">
-        {measure.about[draft.measure]} {measure.rows} {cluster.scenario.actions.length > 0 && measure.leftOut}{' '}
-        {raised !== set && measure.patient(Number(raised), Number(set))}
-      </p>
+        <p className="hint measure-about">{measure.about[draft.measure]}</p>
+        <AxisFields context={context} axisKey="across" change={change} />
+        <AxisFields context={context} axisKey="lines" change={change} />
+        <LabelledSelect
+          label={measure.trials}
+          options={[...new Set([...TRIALS, trials, original.trials ?? trials])].sort((a, b) => a - b)}
+          value={trials}
+          labelOf={t.format.number}
+          change={(count) => change({ ...draft, trials: count })}
+        />
+        {!varies(draft, SEED.name) && (
+          <LabelledNumber
+            label={axisLabel(SEED.name, t)}
+            spec={SEED}
+            value={draft.seed ?? DEFAULT_PLAN_SEED}
+            change={(seed) => change({ ...draft, seed })}
+          />
+        )}
+        <button type="submit" className="prime">
+          {measure.start}
+        </button>
+        {typeof error === 'string' && (
+          <p className="refused" role="alert">
+            {error}
+          </p>
+        )}
+      </div>
     </form>
   )
 }
 
-interface ChoiceProps {
-  readonly label: string
-  readonly value: string
-  readonly children: ReactNode
-  change(value: string): void
+interface AxisProps {
+  readonly context: DraftContext
+  readonly axisKey: AxisKey
+  change(draft: PlanDraft): void
 }
 
-/** A labelled select. */
-export function LabelledSelect({ label, value, children, change }: ChoiceProps) {
-  const id = useId()
+/** The setting that an axis varies, and its values. */
+function AxisFields({ context, axisKey, change }: AxisProps) {
+  const t = useMessages()
+  const { draft, registry } = context
+  const axis = draft[axisKey]
+  const choose = (name: string): void =>
+    change(withAxis(draft, axisKey, name === '' ? undefined : suggestAxis(context, name), registry))
   return (
-    <div>
-      <label htmlFor={id}>{label}</label>
-      <select id={id} value={value} onChange={(event) => change(event.target.value)}>
-        {children}
-      </select>
+    <div className="measure-axis">
+      <LabelledSelect
+        label={t.measure[axisKey]}
+        options={[...(axisKey === 'lines' ? [''] : []), ...offeredAxes(context, axisKey)]}
+        value={axis?.name ?? ''}
+        labelOf={(name) => (name === '' ? t.measure.oneLine : axisLabel(name, t))}
+        change={choose}
+      />
+      {axis && (
+        <Values
+          key={axis.name}
+          context={context}
+          axis={axis}
+          change={(values) => change({ ...draft, [axisKey]: { ...axis, values } })}
+        />
+      )}
     </div>
   )
 }
 
 interface ValuesProps {
-  readonly spec: NumberSpec
-  readonly typed: string
-  change(typed: string): void
+  readonly context: DraftContext
+  readonly axis: Axis
+  change(values: readonly ParameterValue[]): void
 }
 
-function Values({ spec, typed, change }: ValuesProps) {
-  const { measure } = useMessages()
-  const id = useId()
+/** A list of numbers to type, or a box to tick for each choice. */
+function Values({ context, axis, change }: ValuesProps) {
+  const t = useMessages()
+  const { name, values } = axis
+  const [cell] = context.cells
+  const choices = choicesOf(context, axis)
+  if (choices === null) {
+    const parameter = parameterNamed(context, name)
+    const spec =
+      parameter?.kind === 'number' ? { ...parameter, timeBase: timeBaseIn(cell?.params ?? {}) } : {}
+    return (
+      <Labelled label={t.measure.values}>
+        {(id) => (
+          <NumberListField
+            id={id}
+            title={t.measure.rows}
+            spec={inShownUnit(spec)}
+            value={values.join(' ')}
+            change={(typed) => change(typed.split(' ').filter(Boolean).map(Number))}
+          />
+        )}
+      </Labelled>
+    )
+  }
   return (
-    <div>
-      <label htmlFor={id}>{measure.values}</label>
-      <NumberListField id={id} spec={inShownUnit(spec)} value={typed} change={change} />
-    </div>
+    <fieldset className="measure-values" aria-label={t.measure.values}>
+      {choices.map((choice) => (
+        <label key={String(choice)} className="toggle">
+          <input
+            type="checkbox"
+            checked={values.includes(choice)}
+            onChange={({ target }) =>
+              change(target.checked ? [...values, choice] : values.filter((one) => one !== choice))
+            }
+          />
+          {name === CLUSTER
+            ? protocolName(t.protocolNames, String(choice))
+            : formatSettingValue(name, choice, cell?.protocol.name ?? '', t)}
+        </label>
+      ))}
+    </fieldset>
   )
 }

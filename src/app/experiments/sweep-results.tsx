@@ -1,51 +1,48 @@
 /** A sweep's results: the outcome selector, the chart, and the table with links to single runs. */
 import { useMemo, useState } from 'react'
-import { measuredOutcomes } from '../../experiments/sweep/block.ts'
-import { isFigure, MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
+import { pairsOf } from '../../experiments/sweep/difference.ts'
+import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
-import { comparableRow, type Row, sweepRows } from '../../experiments/sweep/table.ts'
-import type { Messages } from '../../locales/index.ts'
+import type { Row } from '../../experiments/sweep/table.ts'
 import { DataTable } from '../../ui/data-table.tsx'
 import { useWidth } from '../../ui/hooks/use-width.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { usePage } from '../page.ts'
 import { RouteLink } from '../route-link.tsx'
-import { axisTitle, axisValueLabel, cellLabel, describeConditions, formatOutcome } from './axis-labels.ts'
+import { axisTitle, axisValueLabel, describeConditions, formatOutcome, outcomeTitle } from './axis-labels.ts'
 import { Answer, ExperimentProgress, OlderResultsNotice, type ResultsProps } from './experiment-progress.tsx'
+import { LabelledSelect } from './form-fields.tsx'
 import { runRoute, trialUrl } from './links.ts'
-import { FORMER_QUESTIONS, questionOf } from './questions.ts'
+import { answerOf, FORMER_QUESTIONS, type Question, questionOf } from './questions.ts'
+import { cellsThatStayAccused, isSameCell, rowsOf, summarizeResults } from './result-summary.ts'
+import { shownOutcomes } from './shown-outcomes.ts'
 import { SweepChart, showsDistributions } from './sweep-chart.tsx'
-import { LabelledSelect } from './sweep-form.tsx'
 import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
 import { type TrialDot, trialDotsOf, worstOf } from './trial-dots.ts'
 
 interface Props extends ResultsProps {
-  /** The outcome to show first. */
-  readonly first?: string
-  /** The answer to a ready-made question. By default, the chart is summarised. */
-  readonly answer?: string | undefined
+  /** The outcome to show, if the results have it. */
+  readonly wanted?: string | undefined
+  /** The ready-made question that has this plan. */
+  readonly question?: Question | undefined
 }
 
 /** More dots than this overlap and are slow to draw. */
 const MAX_DOTS = 3000
 
 /** Shows the results so far. */
-export function SweepResults({ progress, registry, first = '', answer }: Props) {
+export function SweepResults({ progress, registry, wanted, question }: Props) {
   const page = usePage()
   const t = useMessages()
   const { measure } = t
-  const { plan, found } = progress
-  const baselines = Object.values(plan.measure.baselines ?? {})
-  const outcomes = measuredOutcomes(plan, found)
-    .filter((name) => !baselines.includes(name))
-    .sort((a, b) => Number(isFigure(b)) - Number(isFigure(a)))
-  const [selected, setSelected] = useState(first)
+  const { plan, found, state } = progress
+  const outcomes = shownOutcomes(plan, found)
   const [wantsDots, setShowsDots] = useState<boolean | null>(null)
   const showsDots = wantsDots ?? showsDistributions(plan)
   const [ref, width] = useWidth<HTMLDivElement>()
-  const wanted = selected || questionOf(progress.text, FORMER_QUESTIONS)?.outcome
-  const outcome = outcomes.find((name) => name === wanted) ?? defaultOutcome(outcomes)
-  const rows = useMemo(() => sweepRows(plan, found, [outcome]).map(comparableRow), [plan, found, outcome])
+  const first = wanted ?? questionOf(progress.text, FORMER_QUESTIONS)?.outcome
+  const outcome = outcomes.find((name) => name === first) ?? defaultOutcome(outcomes)
+  const rows = useMemo(() => rowsOf({ plan, found }, outcome), [plan, found, outcome])
   const dots = useMemo(() => trialDotsOf(plan, found, rows), [plan, found, rows])
   const expected = useMemo(() => expectedValuesOf(plan, outcome, found), [plan, outcome, found])
   const growth = expected.theory ? [] : logFitsOf(plan, rows)
@@ -53,21 +50,27 @@ export function SweepResults({ progress, registry, first = '', answer }: Props) 
   const addressOf = ({ cell, trial }: TrialDot): string => trialUrl(plan, cell, trial, registry)
   const conditions = useMemo(() => describeConditions(plan, registry, t), [plan, registry, t])
   const worst = useMemo(() => worstOf(dots), [dots])
-  // The theories give means. Counts are often 0 or a few integers, so their median would hide the trend.
-  const centre = rows[0]?.unit === 'ms' && !expected.theory ? 'p50' : 'mean'
+  // Theories and confidence intervals are about means. Counts are often 0 or a few integers, so their median would
+  // hide the trend.
+  const needsMean = expected.theory || showsDistributions(plan) || pairsOf(plan, rows).length > 0
+  const centre = rows[0]?.unit === 'ms' && !needsMean ? 'p50' : 'mean'
+  const summary = useMemo(() => {
+    if (state !== 'done') return []
+    const answer = question?.outcome === outcome ? answerOf(question, rows, t) : undefined
+    return summarizeResults({ plan, found, outcome, centre }, t, answer)
+  }, [state, question, plan, found, outcome, rows, centre, t])
+  const accused = useMemo(() => cellsThatStayAccused({ plan, found, outcome }), [plan, found, outcome])
   const unfinished = dots.filter(({ value }) => !Number.isFinite(value)).length
   const growsWithSize =
     expected.theory === 'spread' && plan.across.name === 'nodes' && !showsDistributions(plan)
-  const unit = rows[0] ? measure.units[rows[0].unit] : ''
-  const heading = [measure.outcomes[outcome], unit && `(${unit})`].filter(Boolean).join(' ')
+  const heading = outcomeTitle(outcome, rows[0]?.unit, t)
   return (
     <section className="measure-results" ref={ref} aria-label={heading}>
       <OlderResultsNotice progress={progress} />
       <Answer progress={progress}>
-        {(outcome === first && answer) || summaryOf(plan, rows, centre, t)}
-        {unfinished > 0 &&
-          unfinished < dots.length &&
-          ` ${measure.unfinished(unfinished, dots.length, MAX_TRIAL_ROUNDS)}`}
+        {summary.map((paragraph) => (
+          <span key={paragraph} className="measure-finding">{`${paragraph} `}</span>
+        ))}
       </Answer>
       <h3>{heading}</h3>
       <p className="note">{conditions}</p>
@@ -95,19 +98,21 @@ export function SweepResults({ progress, registry, first = '', answer }: Props) 
         />
       )}
       <p className="note">
-        {measure.legend(measure.centres[centre], showsDistributions(plan), unfinished > 0)}{' '}
-        {expected.theory && measure.theories[expected.theory]}
+        {showsDistributions(plan)
+          ? measure.intervalLegend
+          : measure.legend(measure.centres[centre], unfinished > 0)}{' '}
+        {measure.counts[outcome]} {expected.theory && measure.theories[expected.theory]}
         {expected.mismatch && t.spread.mismatches[expected.mismatch]}{' '}
         {showsDots && dots.length > MAX_DOTS && measure.someDots(MAX_DOTS)}
       </p>
       <div className="measure-choices">
-        <LabelledSelect label={measure.outcome} value={outcome} change={setSelected}>
-          {outcomes.map((name) => (
-            <option key={name} value={name}>
-              {measure.outcomes[name]}
-            </option>
-          ))}
-        </LabelledSelect>
+        <LabelledSelect
+          label={measure.outcome}
+          options={outcomes}
+          value={outcome}
+          labelOf={(name) => outcomeTitle(name, undefined, t)}
+          change={(at) => page.route.update({ at })}
+        />
         <label className="toggle">
           <input
             type="checkbox"
@@ -123,7 +128,7 @@ export function SweepResults({ progress, registry, first = '', answer }: Props) 
       <ExperimentProgress progress={progress} />
       <details>
         <summary>{measure.table.heading}</summary>
-        <SweepTable plan={plan} rows={rows} dots={dots} addressOf={addressOf} />
+        <SweepTable plan={plan} rows={rows} dots={dots} accused={accused} addressOf={addressOf} />
       </details>
     </section>
   )
@@ -134,33 +139,17 @@ function defaultOutcome([first = '']: readonly string[]): string {
   return first === 'firstSuspicion' ? 'allSuspicion' : first
 }
 
-/** States the lowest and the highest value of a chart, each with its cell. */
-function summaryOf(plan: SweepPlan, rows: readonly Row[], centre: 'mean' | 'p50', t: Messages): string {
-  const { measure } = t
-  const sorted = rows
-    .filter(({ happened }) => happened > 0)
-    .sort((a, b) => Number(a[centre]) - Number(b[centre]))
-  const [lowest, highest] = [sorted[0], sorted.at(-1)]
-  if (!lowest || !highest) return measure.never
-  const figureOf = (row: Row): string => formatOutcome(row.unit, Number(row[centre]), t)
-  const ends = [lowest, highest].map((row) => measure.valueAt(figureOf(row), cellLabel(plan, row, t)))
-  // A value without a name would also speak for the cells that never finished.
-  const finished = t.format.list(sorted.map((row) => cellLabel(plan, row, t)))
-  const shared = sorted.length < rows.length ? measure.valueAt(figureOf(lowest), finished) : figureOf(lowest)
-  const [low = '', high] = figureOf(lowest) === figureOf(highest) ? [shared] : ends
-  const unit = lowest.unit === 'ms' ? '' : measure.units[lowest.unit]
-  return measure.summary(measure.outcomes[lowest.outcome] ?? '', measure.centres[centre], unit, low, high)
-}
-
 interface SweepTableProps {
   readonly plan: SweepPlan
   readonly rows: readonly Row[]
   readonly dots: readonly TrialDot[]
+  /** The cells in which members stay accused. */
+  readonly accused: readonly Row[]
   addressOf(dot: TrialDot): string
 }
 
 /** The chart as a table, with links to each cell's median and highest run. */
-function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
+function SweepTable({ plan, rows, dots, accused, addressOf }: SweepTableProps) {
   const t = useMessages()
   const { measure } = t
   const figureOf = (row: Row, value: number | null): string =>
@@ -168,6 +157,8 @@ function SweepTable({ plan, rows, dots, addressOf }: SweepTableProps) {
   /** An outcome that never occurred is shown as an upper bound, and a constant one needs no interval. */
   const meanOf = (row: Row): string => {
     const { mean, low, high } = row
+    if (accused.some((one) => isSameCell(one, row)))
+      return measure.valueAt(figureOf(row, mean), measure.table.accused)
     if (low === null || high === null || low === high) return figureOf(row, mean)
     if (mean === 0) return measure.table.below(figureOf(row, high))
     return `${figureOf(row, mean)} (${figureOf(row, low)} – ${figureOf(row, high)})`

@@ -14,8 +14,8 @@ import type { Measure } from './measure.ts'
 import { MEASURES } from './measures.ts'
 
 /**
- * What varies between cells: `nodes`, `protocol`, `preset`, `loss` (in percent), a parameter, or `cluster`,
- * whose values name complete scenarios in the plan's `clusters`.
+ * What varies between cells: `nodes`, `protocol`, `preset`, `loss` (in percent), `seed`, a parameter, or
+ * `cluster`, whose values name complete scenarios in the plan's `clusters`.
  */
 export interface Axis {
   readonly name: string
@@ -56,6 +56,10 @@ export const PLAN_KEYS = [
   'trials',
   'seed',
 ] as const
+/** The axis whose values name the plan's `clusters`. */
+export const CLUSTER = 'cluster'
+export const DEFAULT_TRIALS = 100
+export const DEFAULT_PLAN_SEED = 1
 export const MAX_CELLS = 10_000
 /** Per cell. */
 export const MAX_TRIALS = 1_000_000
@@ -102,9 +106,9 @@ export function readPlan(
       name: 'measure',
       choices: MEASURES.map(({ name }) => name).join(', '),
     })
-  const trials = readInteger('trials', raw.trials ?? 100, 1, MAX_TRIALS)
+  const trials = readInteger('trials', raw.trials ?? DEFAULT_TRIALS, 1, MAX_TRIALS)
   if (!trials.ok) return trials
-  const seed = readInteger('seed', raw.seed ?? 1, 0, MAX_SEED)
+  const seed = readInteger('seed', raw.seed ?? DEFAULT_PLAN_SEED, 0, MAX_SEED)
   if (!seed.ok) return seed
   const across = readAxis('across', raw.across)
   if (!across.ok) return across
@@ -200,12 +204,12 @@ function sizeOf({ actions, code }: RawScenario): number {
 /**
  * Applies one value of each axis: `cluster` first, then `preset`, which sets all parameters, then the rest.
  */
-function applyAxes(
+export function applyAxes(
   { rules, scenario, clusters }: Base,
   given: readonly { readonly name: string; readonly value: ParameterValue }[],
   registry: Registry,
 ): Result<RawScenario> {
-  const whole = given.find(({ name }) => name === 'cluster')
+  const whole = given.find(({ name }) => name === CLUSTER)
   let written = scenario
   if (whole) {
     const found = Object.hasOwn(clusters, String(whole.value)) ? clusters[String(whole.value)] : null
@@ -225,7 +229,7 @@ function applyAxes(
     }
     written = set
   }
-  for (const { name, value } of given.filter((one) => !['cluster', 'preset'].includes(one.name)))
+  for (const { name, value } of given.filter((one) => ![CLUSTER, 'preset'].includes(one.name)))
     written = withValue(written, name, value)
   return ok(written)
 }

@@ -25,7 +25,7 @@ export const enExperiments = ({ number, tenths, roughly }: Format) => ({
   timeoutAbout:
     'Weigh detection time against false positives, for the playground’s cluster or for Consul, Cassandra, Redis and others.',
   custom: 'Design your own experiment',
-  customAbout: 'Runs the playground’s cluster many times, and varies the settings that you choose.',
+  customAbout: 'Start from the playground’s cluster, choose the settings to vary, and run it many times.',
   latest: 'Your latest experiment',
   questions: {
     spread: question({

@@ -4,14 +4,21 @@ import type { Format } from '../format.ts'
 export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
   measure: {
     leftOut: 'Scheduled faults are left out. The playground’s current loss applies from the start.',
-    patient: (ms: number, setMs: number): string =>
-      `The timeout is ${duration(ms)} here, not ${duration(setMs)} as in your run. With a shorter timeout, false positives in a large cluster would slow down the updates.`,
+    change: 'Change this experiment',
+    settings: 'Protocol and network settings',
+    keepsFaults: (count: number): string =>
+      `The plan also schedules ${number(count)} ${plural(count, 'fault', 'faults')} in this cluster. To change that, edit the plan’s file.`,
+    shortTimeout: (ms: number): string =>
+      `With a timeout of ${duration(ms)}, false positives may slow down the update.`,
+    setTimeoutTo: (ms: number): string => `Use ${duration(ms)}`,
     what: 'Measure',
     names: {
       noticing: 'Failure detection time',
       spreading: 'How fast an update spreads',
       telling: 'How many nodes a rumour misses',
       calm: 'False positives and cost',
+      weighing: 'Detection time, false positives and cost',
+      growing: 'What it costs to spread an update',
       overlay: 'Shape and repair of the overlay',
     } as Readonly<Record<string, string>>,
     about: {
@@ -19,6 +26,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       spreading: 'A random node issues an update, and the others gossip it.',
       telling: 'The rumour spreads until every node has stopped sending it.',
       calm: 'No node is killed.',
+      weighing: 'False positives are counted for 180 rounds. Then a random node is killed.',
+      growing: 'A random node issues an update, and all messages are counted until every node has it.',
       overlay:
         'The overlay is measured after 100 rounds. Then a random half of the nodes is killed, and the survivors run for 10 more.',
     } as Readonly<Record<string, string>>,
@@ -34,8 +43,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       halfKnow: 'Half of the nodes know',
       allKnow: 'All nodes know',
       falsePositives: 'False positives',
-      falseAlarms: 'Healthy members suspected or presumed dead',
-      falseDeaths: 'Healthy members declared dead or removed',
+      falseAlarms: 'Healthy members newly suspected or presumed dead',
+      falseDeaths: 'Healthy members newly declared dead or removed',
       pausedFlaps: 'Flaps after a pause',
       falsePairs: 'Entries that do not say alive',
       residue: 'Never heard it',
@@ -50,6 +59,27 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       parts: 'Separate parts (1 is connected)',
       survivorParts: 'Separate parts after the failures',
     } as Readonly<Record<string, string>>,
+    /** What an outcome counts, where its name is not enough. */
+    counts: {
+      falsePositives:
+        'Each node that presumes a healthy member dead counts once. A suspicion does not count.',
+      falseAlarms: 'A member counts when it gets its first accuser, and again only after all have withdrawn.',
+      falseDeaths:
+        'A member counts when the first node gives it up, and again only after all have taken it back.',
+    } as Readonly<Record<string, string>>,
+    stayAccused: (places: string, percent: number): string =>
+      `Members stay accused${places && ` (${places})`}: on average, ${number(percent)} % or more of the entries do not say alive. A lasting accusation counts only once, so a low count is not a good result here.`,
+    /** Whether two lines or cells differ by more than chance. Overlapping intervals do not show that they are equal. */
+    difference: {
+      clear: 'The difference is larger than chance.',
+      everywhere: 'The difference between the two lines is larger than chance at every point.',
+      somewhere: (places: string): string =>
+        `The difference between the two lines is larger than chance at ${places}, but elsewhere these runs cannot tell them apart.`,
+      finished: (counts: string): string => `The difference is larger than chance: it happened in ${counts}.`,
+      unclear: 'These runs cannot tell the two apart.',
+      tooFew: (runs: number): string =>
+        `It takes at least ${number(runs)} runs for each point to tell a difference from chance.`,
+    },
     logarithmic: 'logarithmic scale',
     units: {
       ms: 'seconds',
@@ -69,7 +99,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     lines: 'One line for each',
     oneLine: 'no lines',
     rows: 'An ellipsis continues a series: 10 20 … 100, or 8 16 32 … 256.',
-    wrongValues: 'Give up to 12 different numbers that this setting can have, separated by spaces.',
+    wrongValues:
+      'Tick at least one value, or give different numbers that this setting can have, separated by spaces.',
     trials: 'Runs for each point',
     start: 'Measure',
     pause: 'Pause',
@@ -87,7 +118,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     goOn: 'Continue',
     cancel: 'Cancel',
     clear: 'Clear results',
-    old: 'The fields above have changed since these results. Measure again to update them.',
+    old: 'The fields have changed since these results. Measure again to update them.',
     cancelled: (done: number, all: number): string =>
       `Cancelled after ${number(done)} of ${number(all)} runs. The results so far are kept`,
     done: (done: number, all: number): string => `${number(done)} of ${number(all)} runs`,
@@ -116,11 +147,13 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
         ? `growth with log n, fitted: ${tenths(line.intercept)} + ${tenths(line.slope)} · log₂ n`
         : 'growth with log n, fitted to each line',
     centres: { mean: 'mean', p50: 'median' },
-    legend: (centre: string, isDistribution: boolean, hasUnfinished: boolean): string =>
-      `${isDistribution ? `Large mark: the ${centre}. Bar` : `Line: the ${centre}. Band`}: 90 % of ${hasUnfinished ? 'the runs that finished' : 'runs'}.`,
+    legend: (centre: string, hasUnfinished: boolean): string =>
+      `Line: the ${centre}. Band: 90 % of ${hasUnfinished ? 'the runs that finished' : 'runs'}.`,
+    intervalLegend: 'Large mark: the mean. Bar: its 90 % confidence interval.',
     valueAt: (value: string, place: string): string => `${value} (${place})`,
-    summary: (outcome: string, centre: string, unit: string, low: string, high?: string): string =>
-      `${outcome}${unit && ` (${unit})`}: the ${centre} ${high ? `ranges from ${low} to ${high}` : `is ${low}`}.`,
+    valueIs: (centre: string, values: string): string => `The ${centre} is ${values}.`,
+    valueRanges: (centre: string, low: string, high: string): string =>
+      `The ${centre} ranges from ${low} to ${high}.`,
     unfinished: (count: number, all: number, rounds: number): string =>
       `That leaves out ${number(count)} of ${number(all)} runs, which did not get there within ${number(rounds)} rounds.`,
     unfinishedMark: 'unfinished runs (off the scale)',
@@ -146,6 +179,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       ninth: '90 % of runs',
       mean: 'Mean (90 % confidence)',
       below: (most: string): string => `below ${most}`,
+      accused: 'members stay accused',
       never: (rounds: number): string => `Not within ${number(rounds)} rounds`,
       look: 'Open a run',
       typical: 'typical',
@@ -160,7 +194,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     picture: 'Save as SVG',
     json: 'Save the plan',
     share: 'Save or share …',
-    planTooLarge: 'The plan in this link is too large for the page. It can run in a terminal.',
+    planTooLarge: 'This plan is too large for the page. It can run in a terminal.',
     planHint:
       'The plan is in each of these files and in the link. It gives the same results everywhere, including a terminal: npm run -s lab -- sweep PLAN.json',
   },

@@ -10,7 +10,7 @@ export const zhExperiments = ({ number, tenths, roughly }: Format): ReturnType<t
   own: '针对你自己的集群',
   timeoutAbout: '为演练场中的集群，或 Consul、Cassandra、Redis 等系统，权衡检测时间与误报。',
   custom: '自己设计实验',
-  customAbout: '多次运行演练场中的集群，并改变你选择的设置。',
+  customAbout: '从演练场中的集群出发，选择要改变的设置，并多次运行。',
   latest: '你最近的实验',
   questions: {
     spread: {

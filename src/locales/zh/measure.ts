@@ -6,14 +6,19 @@ import type { Format } from '../format.ts'
 export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<typeof enMeasure> => ({
   measure: {
     leftOut: '计划的故障不计入。当前的丢包率从一开始就生效。',
-    patient: (ms, setMs) =>
-      `这里的超时为 ${duration(ms)}，而不是当前运行的 ${duration(setMs)}：测量中没有节点宕机，但超时太短时，大规模集群会出现误报，使更新传播变慢。`,
+    change: '修改这个实验',
+    settings: '协议与网络设置',
+    keepsFaults: (count) => `计划还为这个集群安排了 ${number(count)} 个故障。如需修改，请编辑计划文件。`,
+    shortTimeout: (ms) => `超时为 ${duration(ms)}时，误报可能使更新传播变慢。`,
+    setTimeoutTo: (ms) => `改用 ${duration(ms)}`,
     what: '测量内容',
     names: {
       noticing: '故障检测时间',
       spreading: '更新的传播速度',
       telling: '谣言的残留率',
       calm: '误报与开销',
+      weighing: '检测时间、误报与开销',
+      growing: '传播一条更新的开销',
       overlay: '覆盖网的形状与修复',
     },
     about: {
@@ -21,6 +26,8 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       spreading: '一个随机节点产生一条更新，由其余节点继续传播。',
       telling: '谣言持续传播，直到所有节点都停止发送。',
       calm: '没有节点宕机。',
+      weighing: '先统计 180 轮内的误报，再终止一个随机节点。',
+      growing: '一个随机节点产生一条更新，统计全体节点得知之前的所有消息。',
       overlay: '运行 100 轮后测量覆盖网。然后随机终止一半节点，其余节点再运行 10 轮。',
     },
     outcome: '显示',
@@ -36,8 +43,8 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       halfKnow: '半数节点得知',
       allKnow: '全体节点得知',
       falsePositives: '误报',
-      falseAlarms: '健康成员被怀疑或判定失效',
-      falseDeaths: '健康成员被判失效或移除',
+      falseAlarms: '健康成员开始被怀疑或判定失效',
+      falseDeaths: '健康成员开始被判失效或移除',
       falsePairs: '未标为存活的条目',
       residue: '从未收到',
       traffic: '发送次数',
@@ -50,6 +57,22 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       pathLength: '平均路径长度（跳）',
       parts: '连通分量数（1 表示连通）',
       survivorParts: '故障后的连通分量数',
+    },
+    counts: {
+      falsePositives: '每有一个节点把健康成员判定为失效，就计一次；怀疑不计入。',
+      falseAlarms: '成员出现第一个指控者时计一次；所有指控都撤回后，才会再次计数。',
+      falseDeaths: '成员首次被某个节点判定失效或移除时计一次；所有节点都重新接纳它之后，才会再次计数。',
+    },
+    stayAccused: (places, percent) =>
+      `成员持续受到指控${places && `（${places}）`}：平均至少有 ${number(percent)}% 的条目未标为存活。持续的指控只计一次，因此这里次数少并不代表结果好。`,
+    difference: {
+      clear: '差异超出了随机波动。',
+      everywhere: '两条线在每个点上的差异都超出了随机波动。',
+      somewhere: (places) =>
+        `两条线的差异在部分点上（${places}）超出了随机波动；在其余点上，这些运行无法区分两者。`,
+      finished: (counts) => `差异超出了随机波动，发生的次数分别为：${counts}。`,
+      unclear: '这些运行无法区分两者。',
+      tooFew: (runs) => `每个点至少需要 ${number(runs)} 次运行，才能判断差异是否出于偶然。`,
     },
     logarithmic: '对数刻度',
     units: {
@@ -70,7 +93,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     lines: '每条线对应',
     oneLine: '只画一条线',
     rows: '取值可用省略号续写：10 20 … 100，或 8 16 32 … 256。',
-    wrongValues: '请输入最多 12 个不同的数，用空格分隔，且在该设置允许的范围内。',
+    wrongValues: '请至少勾选一个取值，或输入互不相同的数，用空格分隔，且在该设置允许的范围内。',
     trials: '每个点的运行次数',
     start: '开始测量',
     pause: '暂停',
@@ -111,11 +134,11 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
         ? `按 log n 增长（拟合）：${tenths(line.intercept)} + ${tenths(line.slope)} · log₂ n`
         : '按 log n 增长（对每条线拟合）',
     centres: { mean: '平均值', p50: '中位数' },
-    legend: (centre, isDistribution, hasUnfinished) =>
-      `${isDistribution ? `大标记：${centre}。竖线` : `线：${centre}。色带`}：90% 的${hasUnfinished ? '已完成' : ''}运行。`,
+    legend: (centre, hasUnfinished) => `线：${centre}。色带：90% 的${hasUnfinished ? '已完成' : ''}运行。`,
+    intervalLegend: '大标记：平均值。竖线：平均值的 90% 置信区间。',
     valueAt: (value, place) => `${value}（${place}）`,
-    summary: (outcome, centre, unit, low, high) =>
-      `${outcome}${unit && `（${unit}）`}：${centre}${high ? `从 ${low}到 ${high}` : `为 ${low}`}。`,
+    valueIs: (centre, values) => `${centre}为 ${values}。`,
+    valueRanges: (centre, low, high) => `${centre}从 ${low}到 ${high}。`,
     unfinished: (count, all, rounds) =>
       `${number(all)} 次运行中有 ${number(count)} 次在 ${number(rounds)} 轮内未完成，未计入其中。`,
     unfinishedMark: '未完成的运行（超出刻度）',
@@ -137,6 +160,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       ninth: '90% 的运行',
       mean: '平均值（90% 置信）',
       below: (most) => `低于 ${most}`,
+      accused: '成员持续受到指控',
       never: (rounds) => `${number(rounds)} 轮内未发生`,
       look: '打开一次运行',
       typical: '典型',
@@ -150,7 +174,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     picture: '保存为 SVG',
     json: '保存测量计划',
     share: '保存或分享…',
-    planTooLarge: '链接中的计划太大，无法在页面中运行。可在终端运行。',
+    planTooLarge: '这个计划太大，无法在页面中运行。可在终端运行。',
     planHint:
       '每个文件和链接都带有测量计划。任何人用它都会得到相同的数值，在终端也一样：npm run -s lab -- sweep PLAN.json',
   },

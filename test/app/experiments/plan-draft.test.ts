@@ -1,84 +1,246 @@
+/** Plans on their way through the experiment form. */
+import { readdirSync, readFileSync } from 'node:fs'
+import fc from 'fast-check'
+import { createElement } from 'react'
 import { expect, test } from 'vitest'
+import { inProject } from '../../../scripts/project.mjs'
 import {
+  draftCellsOf,
+  fixedParameters,
+  saferTimeoutMs,
+  withTimeout,
+} from '../../../src/app/experiments/draft-cluster.ts'
+import {
+  choicesOf,
+  draftContextOf,
+  offeredAxes,
+  offeredMeasures,
+  suggestAxis,
+} from '../../../src/app/experiments/plan-choices.ts'
+import {
+  clusterNamesOf,
+  clusterOf,
   defaultPlanDraft,
-  measuredScenario,
-  type PageCluster,
   type PlanDraft,
+  planDraftOf,
   planOfDraft,
+  varies,
+  withAxis,
+  withCluster,
+  withProtocol,
 } from '../../../src/app/experiments/plan-draft.ts'
-import { readPlan } from '../../../src/experiments/sweep/plan.ts'
-import { readScenario } from '../../../src/sim/core/scenario.ts'
-import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { FORMER_QUESTIONS, QUESTIONS, questionOf } from '../../../src/app/experiments/questions.ts'
+import { SweepForm } from '../../../src/app/experiments/sweep-form.tsx'
+import { MEASURES } from '../../../src/experiments/sweep/measures.ts'
+import { planText, readPlan } from '../../../src/experiments/sweep/plan.ts'
+import { en as t } from '../../../src/locales/en.ts'
+import { steadyLoss } from '../../../src/sim/core/actions/steady-loss.ts'
+import { parametersOf } from '../../../src/sim/core/parameters/cluster-parameters.ts'
+import { RULES_EDITION } from '../../../src/sim/core/records/digest.ts'
+import { withoutDefaults } from '../../../src/sim/core/scenario.ts'
+import { withValue } from '../../../src/sim/core/scenario-variation.ts'
+import { LARGE_CLUSTER_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
+import { declarationNamed } from '../../../src/sim/protocols/registry.ts'
+import EDIT_PLAN from '../../experiments/sweep/plans/edit-plan.json'
+import { TIMEOUT_MS } from '../../support/cases.ts'
+import { markupOf } from '../../support/page-text/render.tsx'
 import { scenarioOf } from '../../support/play.ts'
+import { share } from '../../support/sample.ts'
+import { cases } from '../../support/scenarios.ts'
 
-const NEWS: PlanDraft = {
-  measure: 'spreading',
-  across: 'nodes',
-  acrossValues: '8 256',
-  lines: '',
-  lineValues: '',
-  trials: 20,
+function measured(draft: object) {
+  const plan = readPlan(JSON.parse(planText(planOfDraft(draft as PlanDraft))), registry)
+  if (!plan.ok) throw new Error(JSON.stringify(plan.error))
+  return plan.value
 }
 
-/** A page on which T_fail is two seconds. */
-function pageWith(exchange: string): PageCluster {
-  const scenario = readScenario({ params: { exchange, tFailMs: 2000, tCleanupMs: 4000 } }, LOCAL_REGISTRY)
-  if (!scenario.ok) throw new Error(scenario.error.code)
-  return { scenario: scenario.value, registry: LOCAL_REGISTRY }
+const contextOf = (draft: PlanDraft) => draftContextOf(draft, draft, registry)
+const formOf = (draft: PlanDraft) =>
+  markupOf(createElement(SweepForm, { draft, original: draft, registry }), t)
+
+/** Opens a plan in the form, checks that each field shows the plan's value, and enters that value again. */
+function expectRoundTrip(text: string): void {
+  const plan = readPlan(JSON.parse(text), registry).value
+  const opened = planDraftOf(text)
+  const context = contextOf(opened)
+  expect(measured(opened)).toEqual(plan)
+  expect(offeredMeasures(context)).toContain(plan.measure.name)
+  const markup = formOf(opened)
+  for (const value of [plan.measure.name, plan.across.name, plan.lines?.name ?? '', plan.trials])
+    expect(markup).toContain(`<option value="${value}" selected="">`)
+  for (const axis of [plan.across, plan.lines].filter(Boolean))
+    expect(choicesOf(context, axis) ?? axis.values).toEqual(expect.arrayContaining(axis.values))
+
+  let draft = opened
+  for (const name of clusterNamesOf(opened)) {
+    const cells = draftCellsOf(opened, name, registry)
+    const own = plan.cells.filter(
+      ({ line, across }) => name === null || String(plan.across.name === 'cluster' ? across : line) === name,
+    )
+    const [{ protocol, nodes, loss, params }] = cells
+    if (!varies(opened, 'protocol')) expect(markup).toContain(`<option value="${protocol.name}" selected="">`)
+    const fields = [
+      ...Object.entries({ nodes, loss }).filter(([setting]) => !varies(opened, setting)),
+      ...fixedParameters(opened, cells).map(({ name: setting }) => [setting, params[setting]]),
+    ]
+    for (const [setting, value] of fields) {
+      for (const { scenario } of own)
+        expect({ ...scenario.params, nodes: scenario.nodes, loss: steadyLoss(scenario) }[setting]).toBe(value)
+      if (setting !== 'loss')
+        draft = withCluster(draft, name, withValue(clusterOf(draft, name), setting, value))
+    }
+  }
+  expect(measured(draft)).toEqual(plan)
 }
 
-/** The timeouts of all clusters that are measured, in seconds. */
-function timeoutsFor(draft: Partial<PlanDraft>, exchange = 'push'): readonly (readonly number[])[] {
-  const plan = readPlan(planOfDraft({ ...NEWS, ...draft }, pageWith(exchange)), LOCAL_REGISTRY)
-  if (!plan.ok) throw new Error(plan.error.code)
-  return plan.value.cells.map(({ scenario: { params } }) =>
-    [params.tFailMs, params.tCleanupMs].map((ms) => Number(ms) / 1000),
+test.each([...QUESTIONS, ...FORMER_QUESTIONS])('the $name question comes back unchanged', ({ text }) => {
+  expectRoundTrip(text)
+  expect(planText(planOfDraft(planDraftOf(text)))).toBe(text)
+})
+
+test.each(readdirSync(inProject('docs/plans')))('the manual’s %s comes back unchanged', (name) => {
+  expectRoundTrip(planText(JSON.parse(readFileSync(inProject(`docs/plans/${name}`), 'utf8'))))
+})
+
+const some = <T>(values: readonly T[]) => fc.shuffledSubarray([...values], { minLength: 1 })
+
+/** Every kind of axis for a scenario, or for the clusters `swim` and `7`. */
+function axesFor({ protocol, nodes, params }) {
+  const declaration = declarationNamed(protocol)
+  const valuesOf = (parameter) =>
+    ({
+      choice: parameter.choices,
+      switch: [false, true],
+      number: [params[parameter.name], params[parameter.name] + 1],
+    })[parameter.kind] ?? [params[parameter.name]]
+  const axisOf = ([name, values]) => fc.record({ name: fc.constant(name), values: some(values) })
+  const whole = {
+    nodes: [nodes, nodes + 1, nodes + 9],
+    loss: [0, 1, 30],
+    seed: [0, 3, 4],
+    protocol: ['swim', 'timestamps', 'phi'],
+    preset: declaration.presets?.map(({ name }) => name) ?? ['none'],
+  }
+  return fc.oneof(
+    axisOf(['cluster', ['swim', 7]]),
+    fc.constantFrom(...Object.entries(whole)).chain(axisOf),
+    fc.constantFrom(...parametersOf(declaration)).chain((one) => axisOf([one.name, valuesOf(one)])),
   )
 }
 
-test('measuring spread among hundreds of nodes raises the timeout to avoid false positives', () => {
-  expect(timeoutsFor({})).toEqual([
-    [6, 12],
-    [6, 12],
-  ])
-  expect(timeoutsFor({}, 'push-pull')[0], 'lists that travel both ways are there sooner').toEqual([4, 8])
-  expect(timeoutsFor({ acrossValues: '4' })[0]).toEqual([3, 6])
-})
+const plans = cases()
+  .chain(({ scenario }) =>
+    fc.record(
+      {
+        measure: fc.constantFrom(...MEASURES.map(({ name }) => name)),
+        scenario: fc.constantFrom(scenario, withoutDefaults(scenario, registry), {
+          protocol: scenario.protocol,
+        }),
+        clusters: fc.constant({ swim: { protocol: 'swim' }, 7: withoutDefaults(scenario, registry) }),
+        across: axesFor(scenario),
+        lines: fc.option(axesFor(scenario)),
+        rules: fc.integer({ min: 1, max: RULES_EDITION }),
+        trials: fc.integer({ min: 1, max: 5000 }),
+        seed: fc.nat(),
+      },
+      { requiredKeys: ['measure', 'scenario', 'clusters', 'across'] },
+    ),
+  )
+  .filter((plan) => plan.across.name !== plan.lines?.name && readPlan(plan, registry).ok)
 
-test('the raised timeout suits the slowest cluster of the sweep, whichever parameter varies', () => {
-  const fanout = { across: 'fanout', acrossValues: '1 2' }
-  const failures = (draft: Partial<PlanDraft>, exchange?: string) =>
-    timeoutsFor(draft, exchange).map(([failMs]) => failMs)
-  expect(failures({ ...fanout, lines: 'nodes', lineValues: '8 256' })).toEqual([6, 6, 6, 6])
-  expect(failures({ across: 'roundMs', acrossValues: '250 1000' }), 'slow rounds').toEqual([12, 12])
-  expect(failures({ ...fanout, lines: 'exchange' }, 'push-pull'), 'lists that travel one way').toEqual(
-    Array(6).fill(3),
+test('any valid plan comes back unchanged', { timeout: TIMEOUT_MS }, () => {
+  fc.assert(
+    fc.property(plans, (plan) => expectRoundTrip(planText(plan))),
+    { numRuns: share(1000) },
   )
 })
 
-test('the timeout is unchanged if it is the swept parameter', () => {
-  expect(timeoutsFor({ measure: 'calm' })[0]).toEqual([2, 4])
-  expect(timeoutsFor({ lines: 'tFailMs', lineValues: '1000 3000' })).toContainEqual([1, 2])
-  expect(timeoutsFor({ across: 'tFailMs', acrossValues: '1000' })).toEqual([[1, 2]])
-  const page = pageWith('push')
-  expect(measuredScenario({ ...NEWS, lines: 'protocol' }, page), 'each protocol has its own').toBe(
-    page.scenario,
+const COMPARISON: PlanDraft = {
+  measure: 'noticing',
+  across: { name: 'nodes', values: [5] },
+  lines: { name: 'cluster', values: ['timestamps', 'swim'] },
+  clusters: {
+    timestamps: { params: { tFailMs: 2000 } },
+    swim: { protocol: 'swim', params: { roundMs: 250 } },
+  },
+}
+
+test('a plan’s form shows its own protocol', () => {
+  const draft = planDraftOf(planText(EDIT_PLAN))
+  expect(formOf(draft)).toContain('<option value="swim" selected="">')
+  expect(measured(draft).key).toBe(measured(EDIT_PLAN).key)
+})
+
+test('each measure on offer keeps both protocols’ lines', () => {
+  const measures = offeredMeasures(contextOf(COMPARISON))
+  expect(measures).toContain('calm')
+  for (const measure of measures)
+    expect(measured({ ...COMPARISON, measure }).cells).toEqual(measured(COMPARISON).cells)
+})
+
+test('another axis keeps the size and the cluster that only the old one held', () => {
+  const byLoss = withAxis(COMPARISON, 'across', { name: 'loss', values: [0] }, registry)
+  const scenariosOf = (draft: PlanDraft) => measured(draft).cells.map(({ scenario }) => scenario)
+  expect(scenariosOf(byLoss)).toEqual(scenariosOf(COMPARISON))
+  const oneLine = withAxis(COMPARISON, 'lines', undefined, registry)
+  expect(scenariosOf(oneLine)).toEqual(scenariosOf(COMPARISON).slice(0, 1))
+  const context = draftContextOf(oneLine, COMPARISON, registry)
+  expect(offeredAxes(context, 'lines')).toContain('cluster')
+  expect(measured(withAxis(oneLine, 'lines', suggestAxis(context, 'cluster'), registry))).toEqual(
+    measured(COMPARISON),
   )
 })
 
-test.each([
-  ['8 24', ['gossip', 'broadcast', 'relay']],
-  ['64 8', ['gossip', 'broadcast']],
-])('with %s nodes, the ways to spread are %j', (acrossValues, values) => {
-  expect(planOfDraft({ ...NEWS, acrossValues, lines: 'spread' }, pageWith('push'))).toMatchObject({
-    lines: { values },
+test('a cluster with another protocol is renamed, and the other cluster stays', () => {
+  const [first, second] = measured(withProtocol(COMPARISON, 'swim', 'phi', registry)).cells
+  expect(first).toEqual(measured(COMPARISON).cells[0])
+  expect(second).toMatchObject({
+    line: 'phi',
+    scenario: { protocol: 'phi', nodes: 5, params: { roundMs: 250 } },
   })
 })
 
+test.each(QUESTIONS)('the $name question loses its answer with its plan', ({ text }) => {
+  expect(questionOf(planText(planOfDraft({ ...planDraftOf(text), trials: 100 })))).toBeUndefined()
+})
+
+const SPREAD: PlanDraft = {
+  measure: 'spreading',
+  scenario: { params: { exchange: 'push', tFailMs: 2000, tCleanupMs: 4000 } },
+  across: { name: 'nodes', values: [8, 256] },
+}
+const FANOUT = { name: 'fanout', values: [1, 2] }
+const PUSH_PULL = { params: { exchange: 'push-pull', tFailMs: 2000 } }
+
+test.each([
+  ['hundreds of nodes', {}, 6000],
+  ['push-pull', { scenario: PUSH_PULL }, 4000],
+  ['the largest line', { across: FANOUT, lines: SPREAD.across }, 6000],
+  ['slow rounds', { across: { name: 'roundMs', values: [250, 1000] } }, 12_000],
+  [
+    'the slower exchange',
+    { scenario: PUSH_PULL, across: FANOUT, lines: { name: 'exchange', values: ['push-pull', 'push'] } },
+    3000,
+  ],
+  ['a small cluster', { across: { name: 'nodes', values: [4] } }, null],
+  ['another measure', { measure: 'calm' }, null],
+  ['timeouts that vary', { lines: { name: 'tFailMs', values: [1000, 3000] } }, null],
+  ['protocols with their own', { lines: { name: 'protocol', values: ['timestamps', 'heartbeats'] } }, null],
+])('the timeout that is offered for measuring spread: %s', (_, change, ms) => {
+  const draft = { ...SPREAD, ...change }
+  expect(saferTimeoutMs(draft, draftCellsOf(draft, null, registry))).toBe(ms)
+})
+
+test('the timeout is raised only on request, together with T_cleanup', () => {
+  expect(measured(SPREAD).cells[1].scenario.params).toMatchObject({ tFailMs: 2000, tCleanupMs: 4000 })
+  const [cell] = draftCellsOf(SPREAD, null, registry)
+  expect(withTimeout(SPREAD.scenario, cell, 6000).params).toMatchObject({ tFailMs: 6000, tCleanupMs: 12_000 })
+})
+
 test('relay is offered sizes that it can run, and refuses larger ones', () => {
-  const cluster = { scenario: scenarioOf({ params: { spread: 'relay' } }), registry: LOCAL_REGISTRY }
-  expect(defaultPlanDraft(cluster).acrossValues).toBe('8 12 16')
-  expect(readPlan(planOfDraft(NEWS, cluster), LOCAL_REGISTRY)).toMatchObject({
+  const draft = defaultPlanDraft({ scenario: scenarioOf({ params: { spread: 'relay' } }), registry })
+  expect(draft.across.values).toEqual([8, 12, 16])
+  expect(readPlan({ ...draft, across: SPREAD.across }, registry)).toMatchObject({
     error: { code: 'too-large-for-relay' },
   })
 })

@@ -1,7 +1,6 @@
 /** What the Experiments page says about a result. */
 
 import { beforeAll, expect, test, vi } from 'vitest'
-import { formDiffersFromPlan, planDraftOf } from '../../../src/app/experiments/form-state.ts'
 import { FORMER_QUESTIONS } from '../../../src/app/experiments/questions.ts'
 import { SweepResults } from '../../../src/app/experiments/sweep-results.tsx'
 import {
@@ -39,9 +38,9 @@ beforeAll(() => {
 
 const OPENING = { nodes: 5, params: { exchange: 'push-pull', tFailMs: 2000 } }
 
-function textOf(results, { first = '', View = SweepResults } = {}) {
+function textOf(results, { first = undefined, View = SweepResults } = {}) {
   const progress = { text: '{}', ...results, state: 'done', done: 0, leftMs: null }
-  return plain(markupOf(<View progress={progress} registry={registry} first={first} />, t))
+  return plain(markupOf(<View progress={progress} registry={registry} wanted={first} />, t))
 }
 
 function sweepOver(measure, scenario, name, values, trials = 20) {
@@ -51,7 +50,7 @@ function sweepOver(measure, scenario, name, values, trials = 20) {
 slowTest('false suspicions keep their value, and are not called false positives', () => {
   const results = sweepOver('calm', { protocol: 'swim', nodes: 8 }, 'loss', [20])
   expect(textOf(results, { first: 'falseAlarms' })).toMatch(
-    /^Healthy members suspected or presumed dead .*Median.*232\.5/,
+    /^Healthy members newly suspected or presumed dead .*Median.*232\.5/,
   )
   expect(textOf(results)).toMatch(/^False positives \(in 180 rounds\)/)
   expect(sweepRows(results.plan, results.found, ['falsePositives'])[0].p50).toBe(0)
@@ -60,7 +59,7 @@ slowTest('false suspicions keep their value, and are not called false positives'
 test('a chart accounts for failures that are never detected, and one of them is the worst run', () => {
   const { plan, found } = sweepOver('noticing', { protocol: 'central' }, 'nodes', [3])
   const text = textOf({ plan, found })
-  for (const part of ['leaves out 4 of 20 runs', '4/20', '90 % of the runs that finished'])
+  for (const part of ['leaves out 4 of 20 runs', '4/20', '90 % of finished runs'])
     expect(text).toContain(part)
   const { trial } = worstOf(trialDotsOf(plan, found, sweepRows(plan, found, ['allDetected'])))
   expect(found.flatMap(({ values }) => values.allDetected)[trial]).toBe(null)
@@ -88,25 +87,20 @@ test('an older result says what it lacks, and does not count it as unfinished', 
   const text = textOf({ plan, found: older })
   expect(text).toContain('Its “Detected by all” is now called “Suspected or presumed dead by all”.')
   expect(text).toContain('the new way of counting “Detected by all” and “First detected”')
-  expect(text).toContain('Suspected or presumed dead by all: the median')
+  expect(text).toContain('Suspected or presumed dead by all: The mean')
   expect(text).not.toContain('unfinished')
 })
 
-slowTest(
-  'a comparison of protocols opens on two distributions of the page’s figure, with an unchanged form',
-  () => {
-    const scenario = scenarioOf(OPENING)
-    const results = sweep({
-      ...experimentFor(scenario, { name: 'protocol', value: 'swim' }).plan,
-      trials: 10,
-    })
-    expect(textOf(results)).toMatch(/^Detected by all: .*Large mark: the median/)
-    for (const { p50 } of sweepRows(results.plan, results.found, ['allDetected']))
-      expect(Math.abs(p50 - 2000)).toBeLessThan(300)
-    const typed = { draft: planDraftOf(results.plan), question: null }
-    expect(formDiffersFromPlan(typed, 'custom', results.plan, { scenario, registry })).toBe(false)
-  },
-)
+slowTest('a comparison of protocols opens on two distributions of the page’s figure', () => {
+  const scenario = scenarioOf(OPENING)
+  const results = sweep({
+    ...experimentFor(scenario, { name: 'protocol', value: 'swim' }).plan,
+    trials: 10,
+  })
+  expect(textOf(results)).toMatch(/^Detected by all: .*Large mark: the mean/)
+  for (const { p50 } of sweepRows(results.plan, results.found, ['allDetected']))
+    expect(Math.abs(p50 - 2000)).toBeLessThan(300)
+})
 
 test.each(DECLARATIONS)('$name can be asked for its timeout if it detects failures', (protocol) => {
   const raw = clusterTimeoutPlan({ scenario: scenarioOf({ protocol: protocol.name }), registry })
@@ -198,10 +192,11 @@ slowTest('unfinished runs are counted by line', () => {
   )
   expect(text).toContain('4/20')
   expect(text).not.toContain('/40')
+  expect(text).toContain('90 % of the runs that finished')
 })
 
 test('the only cell that finished is named', () => {
-  const results = sweepOver('noticing', OPENING, 'nodes', [3, 4], 1)
-  results.found[1].values.allDetected = [null]
-  expect(textOf(results)).toMatch(/^Detected by all: the median[^(]*\(Nodes 3\)/)
+  const results = sweepOver('noticing', OPENING, 'nodes', [3, 4, 5], 1)
+  for (const { values } of results.found.slice(1)) values.allDetected = [null]
+  expect(textOf(results)).toMatch(/^Detected by all: The median[^(]*\(Nodes 3\)/)
 })

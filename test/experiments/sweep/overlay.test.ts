@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { applicableMeasures, nonParameterAxes } from '../../../src/app/experiments/plan-draft.ts'
+import { draftContextOf, offeredAxes, offeredMeasures } from '../../../src/app/experiments/plan-choices.ts'
+import { defaultPlanDraft } from '../../../src/app/experiments/plan-draft.ts'
 import { expectedValuesOf } from '../../../src/app/experiments/theory.ts'
 import { blocksOf, prepareTrial } from '../../../src/experiments/sweep/block.ts'
 import { readPlan } from '../../../src/experiments/sweep/plan.ts'
@@ -106,8 +107,10 @@ describe('peer sampling has no other measure', () => {
 
   test('so the form offers neither', () => {
     const cluster = { scenario: scenarioOf({ protocol }), registry: LOCAL_REGISTRY }
-    expect(applicableMeasures(cluster).map(({ name }) => name)).toEqual(['overlay'])
-    expect(nonParameterAxes(cluster)).toEqual([])
+    const draft = defaultPlanDraft(cluster)
+    const context = draftContextOf(draft, draft, LOCAL_REGISTRY)
+    expect(offeredMeasures(context)).toEqual(['overlay'])
+    expect(offeredAxes(context, 'lines')).not.toContain('protocol')
   })
 
   test('and a run’s report takes a dropped member for neither a false positive nor a detection', () => {

@@ -1,0 +1,82 @@
+/** The experiment form on the page: which plan it holds, and the button that opens it. */
+import { type ReactNode, useMemo, useState } from 'react'
+import type { Registry } from '../../sim/core/scenario.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { usePage } from '../page.ts'
+import { defaultPlanDraft, isSamePlan, type PlanDraft, planDraftOf } from './plan-draft.ts'
+import { type PlanFormProps, SweepForm } from './sweep-form.tsx'
+
+interface Props extends Pick<PlanFormProps, 'start'> {
+  /** The JSON of the plan whose results are shown. */
+  readonly text: string
+  readonly registry: Registry
+  /** What the experiment does. */
+  readonly children: ReactNode
+}
+
+/** Opens the form on a plan. It is open at first if it has changes that were not measured. */
+export function ChangeExperiment({ text, registry, start, children }: Props) {
+  const { forms } = usePage()
+  const { measure } = useMessages()
+  const original = useMemo(() => planDraftOf(text), [text])
+  const typed = useStore(forms, (state) => state.draft)
+  const draft = typed?.origin === text ? typed.plan : original
+  const isChanged = useMemo(() => !isSamePlan(draft, original), [draft, original])
+  const [isOpen, setOpen] = useState(isChanged)
+  return (
+    <div className="measure-change">
+      <p className="hint">{children}</p>
+      <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {measure.change}
+      </button>
+      {isOpen && (
+        <SweepForm
+          draft={draft}
+          original={original}
+          registry={registry}
+          change={(plan) => forms.set({ draft: { origin: text, plan } })}
+          start={(changed, plan) => {
+            setOpen(false)
+            forms.set({ draft: null })
+            start(isChanged ? changed : text, plan)
+          }}
+        />
+      )}
+      {isChanged && (
+        <p className="measure-old" role="status">
+          {measure.old}
+        </p>
+      )}
+    </div>
+  )
+}
+
+/** The form without results. It starts from the playground's cluster, or from a plan whose results were cleared. */
+export function NewExperiment({ cluster, start }: PlanFormProps) {
+  const { forms } = usePage()
+  const { experiments, measure } = useMessages()
+  const original = useMemo(() => defaultPlanDraft(cluster), [cluster])
+  const typed = useStore(forms, (state) => state.draft)
+  const origin = typed?.origin === null ? null : JSON.stringify(original)
+  const change = (plan: PlanDraft): void => forms.set({ draft: { origin, plan } })
+  return (
+    <>
+      {origin !== null && (
+        <p className="hint">
+          {experiments.customAbout} {cluster.scenario.actions.length > 0 && measure.leftOut}
+        </p>
+      )}
+      <SweepForm
+        draft={typed?.origin === origin ? typed.plan : original}
+        original={original}
+        registry={cluster.registry}
+        change={change}
+        start={(text, plan) => {
+          forms.set({ draft: null })
+          start(text, plan)
+        }}
+      />
+    </>
+  )
+}

@@ -1,0 +1,152 @@
+/** The sentences that sum up a sweep's results. */
+import { type BlockResult, measuredOutcomes } from '../../experiments/sweep/block.ts'
+import { differenceOf, MIN_RUNS, pairsOf } from '../../experiments/sweep/difference.ts'
+import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
+import type { SweepPlan } from '../../experiments/sweep/plan.ts'
+import { comparableRow, type Row, sweepRows } from '../../experiments/sweep/table.ts'
+import type { Messages } from '../../locales/index.ts'
+import { SUSPECT } from '../../sim/core/members/belief.ts'
+import { declarationNamed } from '../../sim/protocols/registry.ts'
+import { cellLabel, cellsLabel, formatOutcome, outcomeTitle, valuesLabel } from './axis-labels.ts'
+
+export type Centre = 'mean' | 'p50'
+
+/** What the page shows of a sweep. */
+export interface ShownResults {
+  readonly plan: SweepPlan
+  readonly found: readonly BlockResult[]
+  readonly outcome: string
+  readonly centre: Centre
+}
+
+/** Up to this many cells are each named with their value. More are given as a range. */
+const MAX_LISTED = 3
+
+export function rowsOf(
+  { plan, found }: Pick<ShownResults, 'plan' | 'found'>,
+  outcome: string,
+): readonly Row[] {
+  return sweepRows(plan, found, [outcome]).map(comparableRow)
+}
+
+/**
+ * Returns a paragraph for the outcome that is shown, then one for each outcome without which it would mislead. A
+ * ready-made question has its own `answer` for the first.
+ */
+export function summarizeResults(shown: ShownResults, t: Messages, answer?: string): readonly string[] {
+  const { plan, outcome, centre } = shown
+  const paragraphOf = (name: string): string => {
+    const rows = rowsOf(shown, name)
+    const verdict = describeDifference(plan, rows, t)
+    const { happened, trials } = totalsOf(rows)
+    const isOwn = name === outcome
+    const title = outcomeTitle(name, rows[0]?.unit === 'ms' ? undefined : rows[0]?.unit, t)
+    const values = (isOwn && answer) || describeValues(plan, rows, isOwn ? centre : 'mean', t)
+    const leftOut =
+      happened > 0 && happened < trials && t.measure.unfinished(trials - happened, trials, MAX_TRIAL_ROUNDS)
+    const text = [verdict, values, leftOut].filter(Boolean).join(t.steps.space)
+    return isOwn && answer && !verdict ? text : t.compare.is(title, text)
+  }
+  const accused = cellsThatStayAccused(shown)
+  const share = Math.min(...accused.map(({ mean }) => Number(mean)))
+  const cells = plan.cells.filter((cell) => accused.some((row) => isSameCell(row, cell)))
+  return [
+    ...[outcome, ...companionsOf(shown)].map(paragraphOf),
+    ...(cells.length > 0 ? [t.measure.stayAccused(cellsLabel(plan, cells, t), Math.floor(share))] : []),
+  ]
+}
+
+export function isSameCell(one: Pick<Row, 'line' | 'across'>, other: Pick<Row, 'line' | 'across'>): boolean {
+  return one.line === other.line && one.across === other.across
+}
+
+function totalsOf(rows: readonly Row[]): Pick<Row, 'happened' | 'trials'> {
+  const total = (key: 'happened' | 'trials'): number => rows.reduce((sum, row) => sum + row[key], 0)
+  return { happened: total('happened'), trials: total('trials') }
+}
+
+/** A timeout trades detection time against false positives, and a protocol may suspect often without any false positive. */
+function companionsOf(shown: ShownResults): readonly string[] {
+  const { plan, found, outcome } = shown
+  const measured = measuredOutcomes(plan, found)
+  if (plan.measure.name === 'weighing') {
+    const costs = pairsOf(plan, rowsOf(shown, 'bytes')).some((pair) => differenceOf(pair) === 'means')
+    return ['allDetected', 'falsePositives', ...(costs ? ['bytes'] : [])].filter(
+      (name) => name !== outcome && measured.includes(name),
+    )
+  }
+  if (plan.measure.name !== 'calm' || outcome !== 'falsePositives') return []
+  const suspects = rowsOf(shown, 'falseAlarms').some(
+    ({ mean }, cell) =>
+      mean && declarationNamed(plan.cells[cell]?.scenario.protocol ?? '')?.beliefs.includes(SUSPECT),
+  )
+  return suspects ? ['falseAlarms'] : []
+}
+
+/** Says whether two lines or two cells differ by more than chance. Empty for any other plan. */
+function describeDifference(plan: SweepPlan, rows: readonly Row[], t: Messages): string {
+  const { difference } = t.measure
+  const pairs = pairsOf(plan, rows)
+  const kinds = pairs.map(differenceOf)
+  const apart = pairs.filter((_, at) => kinds[at] === 'means' || kinds[at] === 'finished')
+  if (pairs.length === 0) return ''
+  if (kinds.includes('too-few-runs')) return difference.tooFew(MIN_RUNS)
+  if (apart.length === 0) return difference.unclear
+  if (pairs.length === 1 && kinds[0] === 'finished') {
+    const counts = rows.map((row) =>
+      t.measure.valueAt(t.measure.neverIn(row.happened, row.trials), cellLabel(plan, row, t)),
+    )
+    return difference.finished(t.format.list(counts))
+  }
+  if (apart.length === pairs.length) return pairs.length === 1 ? difference.clear : difference.everywhere
+  const places = apart.map(([{ across }]) => across)
+  return difference.somewhere(valuesLabel(plan, plan.across.name, places, t))
+}
+
+/** States a few cells' values, or the lowest and the highest of many, each with its cell. */
+function describeValues(plan: SweepPlan, rows: readonly Row[], centre: Centre, t: Messages): string {
+  const { measure, format } = t
+  const finished = rows.filter(({ happened }) => happened > 0)
+  const sorted = [...finished].sort((a, b) => Number(a[centre]) - Number(b[centre]))
+  const [lowest, highest] = [sorted[0], sorted.at(-1)]
+  if (!lowest || !highest) return measure.never
+  const figureOf = (row: Row): string => formatOutcome(row.unit, Number(row[centre]), t)
+  const named = (row: Row): string => measure.valueAt(figureOf(row), cellLabel(plan, row, t))
+  const statistic = measure.centres[centre]
+  if (figureOf(lowest) !== figureOf(highest))
+    return finished.length <= MAX_LISTED
+      ? measure.valueIs(statistic, format.list(finished.map(named)))
+      : measure.valueRanges(statistic, named(lowest), named(highest))
+  // A value without a name would also speak for the cells that never finished.
+  const places = format.list(finished.map((row) => cellLabel(plan, row, t)))
+  return measure.valueIs(
+    statistic,
+    finished.length < rows.length ? measure.valueAt(figureOf(lowest), places) : figureOf(lowest),
+  )
+}
+
+/** The outcomes that count the start of an accusation, however long it lasts. */
+const ACCUSATIONS = ['falsePositives', 'falseAlarms', 'falseDeaths']
+/** With this percentage of wrong entries, most members have an accuser most of the time. */
+const MOSTLY_ACCUSED = 25
+
+/**
+ * Returns the `falsePairs` of the cells whose count of accusations is low only because members stay accused: many
+ * entries are wrong, or clearly more than in a cell of the same line that has clearly more accusations.
+ */
+export function cellsThatStayAccused(shown: Omit<ShownResults, 'centre'>): readonly Row[] {
+  if (shown.plan.measure.name !== 'calm' || !ACCUSATIONS.includes(shown.outcome)) return []
+  const [wrong, alarms] = [rowsOf(shown, 'falsePairs'), rowsOf(shown, 'falseAlarms')]
+  const isBelow = (one?: Row, other?: Row): boolean => Number(one?.high ?? Number.NaN) < Number(other?.low)
+  const { cells, across } = shown.plan
+  return wrong.filter((row, cell) => {
+    // A protocol without beliefs has no live entry at all.
+    if (declarationNamed(cells[cell]?.scenario.protocol ?? '')?.beliefs.length === 0) return false
+    const first = cell - (cell % across.values.length)
+    const isInverted = (): boolean =>
+      across.values.some(
+        (_, at) => isBelow(wrong[first + at], row) && isBelow(alarms[cell], alarms[first + at]),
+      )
+    return Number(row.mean) >= MOSTLY_ACCUSED || (Number(row.mean) >= 1 && isInverted())
+  })
+}

@@ -1,0 +1,179 @@
+/** The sentences above an experiment's chart. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { formatOutcome } from '../../../src/app/experiments/axis-labels.ts'
+import { draftCellsOf, fixedParameters } from '../../../src/app/experiments/draft-cluster.ts'
+import {
+  clusterOf,
+  defaultPlanDraft,
+  planOfDraft,
+  withAxis,
+  withCluster,
+  withProtocol,
+} from '../../../src/app/experiments/plan-draft.ts'
+import {
+  cellsThatStayAccused,
+  rowsOf,
+  summarizeResults,
+} from '../../../src/app/experiments/result-summary.ts'
+import { shownOutcomes } from '../../../src/app/experiments/shown-outcomes.ts'
+import { toBlockResult } from '../../../src/experiments/sweep/block.ts'
+import { planText } from '../../../src/experiments/sweep/plan.ts'
+import { en as t } from '../../../src/locales/en.ts'
+import { defaultScenario } from '../../../src/session/session.ts'
+import { withValue } from '../../../src/sim/core/scenario-variation.ts'
+import { LOCAL_REGISTRY as registry } from '../../../src/sim/engine/registry.ts'
+import ALARMS_BY_LOSS from '../../experiments/sweep/plans/alarms-by-loss.json'
+import { slowTest } from '../../support/cases.ts'
+import { cli } from '../../support/cli.ts'
+import { planOf, sweep } from '../../support/sweep.ts'
+
+function summaryOf(results, outcome = shownOutcomes(results.plan, results.found)[0]): string[] {
+  return summarizeResults({ ...results, outcome, centre: 'mean' }, t).map((text) => text.replace(/\s/g, ' '))
+}
+
+const FIVE_NODES = { name: 'nodes', values: [5] }
+const FANOUTS = { name: 'fanout', values: [1, 2] }
+
+/** Results in which each cell's runs took the given numbers of rounds. */
+function spreadIn(axes: object, ...cells: (number | null)[][]) {
+  const plan = planOf({ measure: 'spreading', ...axes })
+  const found = cells.map((rounds, cell) =>
+    toBlockResult(
+      plan,
+      { cell, block: 0 },
+      rounds.map((allKnow) => ({ allKnow })),
+    ),
+  )
+  return { plan, found }
+}
+
+const [SLOW, ALMOST_SLOW, FAST] = [
+  [5, 6, 7, 6, 6],
+  [4, 6, 7, 6, 5],
+  [3, 4, 3, 3, 2],
+]
+
+test.each([
+  [SLOW, FAST, 'The difference is larger than chance. The mean is 6 (Fanout 1) and 3 (Fanout 2).'],
+  [SLOW, ALMOST_SLOW, 'These runs cannot tell the two apart. The mean is 6 (Fanout 1) and 5.6 (Fanout 2).'],
+  [Array(5).fill(4), Array(5).fill(4), 'These runs cannot tell the two apart. The mean is 4.'],
+  [[4, 4], [3, 3], 'It takes at least 5 runs for each point to tell a difference from chance.'],
+  [SLOW, [1, 1, null, null, null], 'These runs cannot tell the two apart.'],
+  [
+    [...SLOW, ...SLOW],
+    Array(10).fill(null),
+    'The difference is larger than chance: it happened in 10 of 10 runs (Fanout 1) and 0 of 10 runs (Fanout 2).',
+  ],
+])('two lines or two cells of %j and %j rounds', (one, other, sentence) => {
+  for (const axes of [{ across: FIVE_NODES, lines: FANOUTS }, { across: FANOUTS }])
+    expect(summaryOf(spreadIn(axes, one, other))[0]).toContain(`All nodes know (rounds): ${sentence}`)
+})
+
+test('two lines are compared at each value across, and three are not compared', () => {
+  const axes = { across: { name: 'loss', values: [0, 10] }, lines: FANOUTS }
+  expect(summaryOf(spreadIn(axes, SLOW, SLOW, FAST, FAST))[0]).toContain('larger than chance at every point')
+  expect(summaryOf(spreadIn(axes, SLOW, SLOW, ALMOST_SLOW, FAST))[0]).toContain(
+    'chance at Loss 10 %, but elsewhere',
+  )
+  const three = { across: FIVE_NODES, lines: { name: 'fanout', values: [1, 2, 3] } }
+  expect(summaryOf(spreadIn(three, SLOW, FAST, FAST))[0]).not.toMatch(/chance|apart/)
+})
+
+test.each([
+  ['spreading', 'timestamps', 'allKnow'],
+  ['telling', 'rumour', 'residue'],
+  ['noticing', 'swim', 'allDetected'],
+  ['weighing', 'swim', 'allDetected'],
+  ['calm', 'swim', 'falsePositives'],
+  ['overlay', 'peer-sampling', 'deadLinks'],
+])('%s of %s opens on %s, and names all its outcomes', (measure, protocol, first) => {
+  const outcomes = shownOutcomes(planOf({ measure, scenario: { protocol }, across: FIVE_NODES }), [])
+  expect(outcomes[0]).toBe(first)
+  expect(Object.keys(t.measure.outcomes)).toEqual(expect.arrayContaining(outcomes))
+})
+
+const WEIGHING = { measure: 'weighing', across: FIVE_NODES, trials: 10 }
+
+test('a shorter timeout is weighed by detection time and false positives', () => {
+  const results = sweep({ ...WEIGHING, lines: { name: 'tFailMs', values: [3000, 1000] } })
+  expect(shownOutcomes(results.plan, results.found)).toEqual(['allDetected', 'falsePositives', 'bytes'])
+  expect(summaryOf(results).slice(0, 2)).toEqual([
+    expect.stringMatching(
+      /^Detected by all: The difference is larger .*\(Timeout.* 3 s\).*\(Timeout.* 1 s\)/,
+    ),
+    expect.stringMatching(/^False positives \(in 180 rounds\): The difference is larger/),
+  ])
+})
+
+slowTest('bytes are in the answer only if they differ', () => {
+  const linesOf = (name, values) => summaryOf(sweep({ ...WEIGHING, lines: { name, values } }))
+  expect(linesOf('protocol', ['timestamps', 'swim'])[2]).toMatch(/^Bytes .*larger than chance.*\(SWIM\)/)
+  expect(linesOf('tFailMs', [4000, 5000])).toHaveLength(2)
+})
+
+slowTest('a count that falls because members stay accused is not presented as good', () => {
+  const results = sweep({ ...ALARMS_BY_LOSS, trials: 5 })
+  const accused = cellsThatStayAccused({ ...results, outcome: 'falseAlarms' })
+  expect(accused.map(({ across }) => across)).toEqual([20, 40, 60])
+  expect(summaryOf(results, 'falseAlarms')[1]).toMatch(
+    /^Members stay accused \(Loss 20 \/ 40 \/ 60 %\).*not a good/,
+  )
+  expect(summaryOf(results, 'bytes')).toHaveLength(1)
+})
+
+test('nor is none at all, with a timeout that is far too short', () => {
+  const results = sweep({ measure: 'calm', across: { name: 'tFailMs', values: [500] }, trials: 2 })
+  expect(summaryOf(results, 'falseAlarms')).toEqual([
+    expect.stringContaining('The mean is 0.'),
+    expect.stringMatching(/^Members stay accused: /),
+  ])
+})
+
+test('nor is a count below that of a cell with fewer wrong entries', () => {
+  const plan = planOf({
+    measure: 'calm',
+    scenario: { nodes: 48 },
+    across: { name: 'tFailMs', values: [2000, 2500] },
+  })
+  const found = [
+    { falseAlarms: 190, falsePairs: 20_000 },
+    { falseAlarms: 2000, falsePairs: 2700 },
+  ].map((trial, cell) => toBlockResult(plan, { cell, block: 0 }, Array(5).fill(trial)))
+  expect(cellsThatStayAccused({ plan, found, outcome: 'falseAlarms' })).toMatchObject([{ across: 2000 }])
+})
+
+slowTest('the form finds how often SWIM without indirect probes suspects, as the command does', async () => {
+  const swim = withProtocol(
+    defaultPlanDraft({ scenario: defaultScenario(registry), registry }),
+    null,
+    'swim',
+    registry,
+  )
+  const fields = fixedParameters(swim, draftCellsOf(swim, null, registry))
+  expect(fields.map(({ name }) => name)).toContain('indirectChecks')
+  const direct = withCluster(swim, null, withValue(clusterOf(swim, null), 'indirectChecks', 0))
+  const draft = withAxis(
+    { ...direct, measure: 'calm' },
+    'across',
+    { name: 'loss', values: [0.5, 1, 2] },
+    registry,
+  )
+  const text = planText(planOfDraft(draft))
+  const results = sweep(JSON.parse(text))
+  const means = rowsOf(results, 'falseAlarms').map(({ mean }) => mean)
+  expect(0 < means[0] && means[0] < means[1] && means[1] < means[2]).toBe(true)
+
+  const [low, middle, high] = means.map((mean) => formatOutcome('alarms/node/hour', mean, t))
+  expect(summaryOf(results)).toEqual([
+    'False positives (in 180 rounds): The mean is 0.',
+    `Healthy members newly suspected or presumed dead (per node and hour): The mean is ${low} (Loss 0.5 %), ${middle} (Loss 1 %), and ${high} (Loss 2 %).`,
+  ])
+  const folder = mkdtempSync(join(tmpdir(), 'suspicions-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const { stdout } = await cli(['sweep', '-', '--out', join(folder, 'results.jsonl')], { stdin: text })
+  const rows = JSON.parse(stdout).rows.filter(({ outcome }) => outcome === 'falseAlarms')
+  expect(rows.map(({ mean }) => mean)).toEqual(means)
+})
