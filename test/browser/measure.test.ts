@@ -41,7 +41,9 @@ test("many runs are measured alongside the page's run, and the command line give
   await page.getByText('In numbers').click()
   expect(await violations(page)).toEqual([])
   await page.locator('.measure-chart .chart').press('ArrowRight')
-  await expect(page.locator('.chart-tip')).toHaveText(/^0 · Nodes 5: \d+\.\d\d\ss\. Opens a typical run\.$/)
+  await expect(page.locator('.chart-tip')).toHaveText(
+    /^Loss 0\s% · Nodes 5: \d+\.\d\d\ss\. Opens a typical run\.$/,
+  )
 
   const text = await saved(page, 'Save the plan')
   const plan = readPlan(JSON.parse(text), LOCAL_REGISTRY)

@@ -202,7 +202,9 @@ export function valuesLabel(
   const text = values.map((value) => axisValueLabel(name, value, plan, messages)).join(' / ')
   if (typeof values[0] === 'string') return text
   const unit = isDuration(name) ? '' : unitOf(parameterOf(name), messages)
-  return `${settingLabel(name, messages)} ${text}${unit && `\u00a0${unit}`}`
+  // A cell's name stands in brackets itself, so it leaves out a symbol such as "(T_fail)".
+  const label = settingLabel(name, messages).replace(/\s*[(（].*[)）]$/, '')
+  return `${label} ${text}${unit && `\u00a0${unit}`}`
 }
 
 /** Names a cell by its values on the axes that have several. */

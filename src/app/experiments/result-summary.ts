@@ -1,6 +1,6 @@
 /** The sentences that sum up a sweep's results. */
 import { type BlockResult, measuredOutcomes } from '../../experiments/sweep/block.ts'
-import { differenceOf, MIN_RUNS, pairsOf } from '../../experiments/sweep/difference.ts'
+import { differenceOf, MIN_RUNS, type Pair, pairsOf } from '../../experiments/sweep/difference.ts'
 import { MAX_TRIAL_ROUNDS } from '../../experiments/sweep/measure.ts'
 import type { SweepPlan } from '../../experiments/sweep/plan.ts'
 import { comparableRow, type Row, sweepRows } from '../../experiments/sweep/table.ts'
@@ -45,13 +45,13 @@ export function summarizeResults(shown: ShownResults, t: Messages, answer?: stri
     const leftOut =
       happened > 0 && happened < trials && t.measure.unfinished(trials - happened, trials, MAX_TRIAL_ROUNDS)
     const text = [verdict, values, leftOut].filter(Boolean).join(t.steps.space)
-    return isOwn && answer && !verdict ? text : t.compare.is(title, text)
+    return isOwn && answer ? text : t.compare.is(title, text)
   }
   const accused = cellsThatStayAccused(shown)
   const share = Math.min(...accused.map(({ mean }) => Number(mean)))
   const cells = plan.cells.filter((cell) => accused.some((row) => isSameCell(row, cell)))
   return [
-    ...[outcome, ...companionsOf(shown)].map(paragraphOf),
+    ...[outcome, ...companionsOf(shown, t)].map(paragraphOf),
     ...(cells.length > 0 ? [t.measure.stayAccused(cellsLabel(plan, cells, t), Math.floor(share))] : []),
   ]
 }
@@ -66,11 +66,13 @@ function totalsOf(rows: readonly Row[]): Pick<Row, 'happened' | 'trials'> {
 }
 
 /** A timeout trades detection time against false positives, and a protocol may suspect often without any false positive. */
-function companionsOf(shown: ShownResults): readonly string[] {
+function companionsOf(shown: ShownResults, t: Messages): readonly string[] {
   const { plan, found, outcome } = shown
   const measured = measuredOutcomes(plan, found)
   if (plan.measure.name === 'weighing') {
-    const costs = pairsOf(plan, rowsOf(shown, 'bytes')).some((pair) => differenceOf(pair) === 'means')
+    const costs = pairsOf(plan, rowsOf(shown, 'bytes')).some(
+      (pair) => differenceOf(pair) === 'means' && !lookAlike(pair, t),
+    )
     return ['allDetected', 'falsePositives', ...(costs ? ['bytes'] : [])].filter(
       (name) => name !== outcome && measured.includes(name),
     )
@@ -81,6 +83,11 @@ function companionsOf(shown: ShownResults): readonly string[] {
       mean && declarationNamed(plan.cells[cell]?.scenario.protocol ?? '')?.beliefs.includes(SUSPECT),
   )
   return suspects ? ['falseAlarms'] : []
+}
+
+/** Whether two means are the same once they are rounded for display. */
+function lookAlike(pair: Pair, t: Messages): boolean {
+  return new Set(pair.map(({ unit, mean }) => formatOutcome(unit, Number(mean), t))).size === 1
 }
 
 /** Says whether two lines or two cells differ by more than chance. Empty for any other plan. */
@@ -98,7 +105,8 @@ function describeDifference(plan: SweepPlan, rows: readonly Row[], t: Messages):
     )
     return difference.finished(t.format.list(counts))
   }
-  if (apart.length === pairs.length) return pairs.length === 1 ? difference.clear : difference.everywhere
+  if (pairs.length === 1) return apart.some((pair) => lookAlike(pair, t)) ? difference.tiny : difference.clear
+  if (apart.length === pairs.length) return difference.everywhere
   const places = apart.map(([{ across }]) => across)
   return difference.somewhere(valuesLabel(plan, plan.across.name, places, t))
 }
@@ -117,12 +125,23 @@ function describeValues(plan: SweepPlan, rows: readonly Row[], centre: Centre, t
     return finished.length <= MAX_LISTED
       ? measure.valueIs(statistic, format.list(finished.map(named)))
       : measure.valueRanges(statistic, named(lowest), named(highest))
+  if (finished.length === 2 && rows.length === 2) return measure.bothAre(statistic, figureOf(lowest))
   // A value without a name would also speak for the cells that never finished.
   const places = format.list(finished.map((row) => cellLabel(plan, row, t)))
   return measure.valueIs(
     statistic,
     finished.length < rows.length ? measure.valueAt(figureOf(lowest), places) : figureOf(lowest),
   )
+}
+
+/** Spells out a few cells' confidence intervals, which are often too narrow to see in the chart. */
+export function describeIntervals(plan: SweepPlan, rows: readonly Row[], t: Messages): string {
+  const intervals = rows.flatMap((row) => {
+    if (row.low === null || row.high === null) return []
+    const ends = new Set([row.low, row.high].map((end) => formatOutcome(row.unit, end, t)))
+    return t.measure.valueAt([...ends].join(' – '), cellLabel(plan, row, t))
+  })
+  return rows.length <= MAX_LISTED ? t.format.list(intervals) : ''
 }
 
 /** The outcomes that count the start of an accusation, however long it lasts. */

@@ -38,9 +38,13 @@ export function showsDistributions({ across }: SweepPlan): boolean {
   return across.values.length === 1
 }
 
-/** Spreads a distribution's runs sideways, by multiples of the golden ratio, so that equal values stay apart. */
+/**
+ * Spreads a distribution's runs sideways, by multiples of the golden ratio, so that equal values stay apart. They
+ * keep clear of the mean and its interval.
+ */
 function jitterOf(trial: number): number {
-  return (((trial * 0.618) % 1) - 0.5) * 0.4
+  const offset = ((trial * 0.618) % 1) - 0.5
+  return Math.sign(offset) * 0.08 + offset * 0.35
 }
 
 function ratioOf(values: readonly number[]): number {
@@ -124,7 +128,7 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
           y,
           low: (isDistribution ? row.low : row.p05) ?? y,
           high: (isDistribution ? row.high : row.p95) ?? y,
-          size: isDistribution ? 1.6 : 1,
+          size: isDistribution ? 1.3 : 1,
           label,
           onSelect,
         },

@@ -180,7 +180,6 @@ function Values({ context, axis, change }: ValuesProps) {
         {(id) => (
           <NumberListField
             id={id}
-            title={t.measure.rows}
             spec={inShownUnit(spec)}
             value={values.join(' ')}
             change={(typed) => change(typed.split(' ').filter(Boolean).map(Number))}

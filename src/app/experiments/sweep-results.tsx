@@ -14,7 +14,13 @@ import { Answer, ExperimentProgress, OlderResultsNotice, type ResultsProps } fro
 import { LabelledSelect } from './form-fields.tsx'
 import { runRoute, trialUrl } from './links.ts'
 import { answerOf, FORMER_QUESTIONS, type Question, questionOf } from './questions.ts'
-import { cellsThatStayAccused, isSameCell, rowsOf, summarizeResults } from './result-summary.ts'
+import {
+  cellsThatStayAccused,
+  describeIntervals,
+  isSameCell,
+  rowsOf,
+  summarizeResults,
+} from './result-summary.ts'
 import { shownOutcomes } from './shown-outcomes.ts'
 import { SweepChart, showsDistributions } from './sweep-chart.tsx'
 import { expectedValuesOf, fittedValues, logFitsOf } from './theory.ts'
@@ -99,7 +105,7 @@ export function SweepResults({ progress, registry, wanted, question }: Props) {
       )}
       <p className="note">
         {showsDistributions(plan)
-          ? measure.intervalLegend
+          ? measure.intervalLegend(describeIntervals(plan, rows, t))
           : measure.legend(measure.centres[centre], unfinished > 0)}{' '}
         {measure.counts[outcome]} {expected.theory && measure.theories[expected.theory]}
         {expected.mismatch && t.spread.mismatches[expected.mismatch]}{' '}

@@ -72,6 +72,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     /** Whether two lines or cells differ by more than chance. Overlapping intervals do not show that they are equal. */
     difference: {
       clear: 'The difference is larger than chance.',
+      tiny: 'The difference is larger than chance, but too small to show in these figures.',
       everywhere: 'The difference between the two lines is larger than chance at every point.',
       somewhere: (places: string): string =>
         `The difference between the two lines is larger than chance at ${places}, but elsewhere these runs cannot tell them apart.`,
@@ -98,7 +99,6 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     values: 'Values',
     lines: 'One line for each',
     oneLine: 'no lines',
-    rows: 'An ellipsis continues a series: 10 20 … 100, or 8 16 32 … 256.',
     wrongValues:
       'Tick at least one value, or give different numbers that this setting can have, separated by spaces.',
     trials: 'Runs for each point',
@@ -149,9 +149,11 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     centres: { mean: 'mean', p50: 'median' },
     legend: (centre: string, hasUnfinished: boolean): string =>
       `Line: the ${centre}. Band: 90 % of ${hasUnfinished ? 'the runs that finished' : 'runs'}.`,
-    intervalLegend: 'Large mark: the mean. Bar: its 90 % confidence interval.',
+    intervalLegend: (intervals: string): string =>
+      `Large mark: the mean. Bar: its 90 % confidence interval${intervals && `, ${intervals}`}.`,
     valueAt: (value: string, place: string): string => `${value} (${place})`,
     valueIs: (centre: string, values: string): string => `The ${centre} is ${values}.`,
+    bothAre: (centre: string, value: string): string => `The ${centre} is ${value} for both.`,
     valueRanges: (centre: string, low: string, high: string): string =>
       `The ${centre} ranges from ${low} to ${high}.`,
     unfinished: (count: number, all: number, rounds: number): string =>

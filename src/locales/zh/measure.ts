@@ -67,6 +67,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       `成员持续受到指控${places && `（${places}）`}：平均至少有 ${number(percent)}% 的条目未标为存活。持续的指控只计一次，因此这里次数少并不代表结果好。`,
     difference: {
       clear: '差异超出了随机波动。',
+      tiny: '差异超出了随机波动，但小到无法在这些数字中显示。',
       everywhere: '两条线在每个点上的差异都超出了随机波动。',
       somewhere: (places) =>
         `两条线的差异在部分点上（${places}）超出了随机波动；在其余点上，这些运行无法区分两者。`,
@@ -92,7 +93,6 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     values: '取值',
     lines: '每条线对应',
     oneLine: '只画一条线',
-    rows: '取值可用省略号续写：10 20 … 100，或 8 16 32 … 256。',
     wrongValues: '请至少勾选一个取值，或输入互不相同的数，用空格分隔，且在该设置允许的范围内。',
     trials: '每个点的运行次数',
     start: '开始测量',
@@ -135,9 +135,11 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
         : '按 log n 增长（对每条线拟合）',
     centres: { mean: '平均值', p50: '中位数' },
     legend: (centre, hasUnfinished) => `线：${centre}。色带：90% 的${hasUnfinished ? '已完成' : ''}运行。`,
-    intervalLegend: '大标记：平均值。竖线：平均值的 90% 置信区间。',
+    intervalLegend: (intervals) =>
+      `大标记：平均值。竖线：平均值的 90% 置信区间${intervals && `，即 ${intervals}`}。`,
     valueAt: (value, place) => `${value}（${place}）`,
     valueIs: (centre, values) => `${centre}为 ${values}。`,
+    bothAre: (centre, value) => `两者的${centre}都是 ${value}。`,
     valueRanges: (centre, low, high) => `${centre}从 ${low}到 ${high}。`,
     unfinished: (count, all, rounds) =>
       `${number(all)} 次运行中有 ${number(count)} 次在 ${number(rounds)} 轮内未完成，未计入其中。`,

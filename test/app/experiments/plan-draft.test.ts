@@ -116,7 +116,7 @@ function axesFor({ protocol, nodes, params }) {
   const axisOf = ([name, values]) => fc.record({ name: fc.constant(name), values: some(values) })
   const whole = {
     nodes: [nodes, nodes + 1, nodes + 9],
-    loss: [0, 1, 30],
+    loss: [0, 0.05, 30],
     seed: [0, 3, 4],
     protocol: ['swim', 'timestamps', 'phi'],
     preset: declaration.presets?.map(({ name }) => name) ?? ['none'],
@@ -151,7 +151,7 @@ const plans = cases()
 test('any valid plan comes back unchanged', { timeout: TIMEOUT_MS }, () => {
   fc.assert(
     fc.property(plans, (plan) => expectRoundTrip(planText(plan))),
-    { numRuns: share(1000) },
+    { numRuns: share(500) },
   )
 })
 

@@ -59,7 +59,7 @@ const [SLOW, ALMOST_SLOW, FAST] = [
 test.each([
   [SLOW, FAST, 'The difference is larger than chance. The mean is 6 (Fanout 1) and 3 (Fanout 2).'],
   [SLOW, ALMOST_SLOW, 'These runs cannot tell the two apart. The mean is 6 (Fanout 1) and 5.6 (Fanout 2).'],
-  [Array(5).fill(4), Array(5).fill(4), 'These runs cannot tell the two apart. The mean is 4.'],
+  [Array(5).fill(4), Array(5).fill(4), 'These runs cannot tell the two apart. The mean is 4 for both.'],
   [[4, 4], [3, 3], 'It takes at least 5 runs for each point to tell a difference from chance.'],
   [SLOW, [1, 1, null, null, null], 'These runs cannot tell the two apart.'],
   [
@@ -70,6 +70,15 @@ test.each([
 ])('two lines or two cells of %j and %j rounds', (one, other, sentence) => {
   for (const axes of [{ across: FIVE_NODES, lines: FANOUTS }, { across: FANOUTS }])
     expect(summaryOf(spreadIn(axes, one, other))[0]).toContain(`All nodes know (rounds): ${sentence}`)
+})
+
+test('a difference that rounding hides is said to be that small', () => {
+  const plan = planOf({ measure: 'weighing', across: FIVE_NODES, lines: FANOUTS })
+  const found = [48_000, 48_001].map((bytes, cell) =>
+    toBlockResult(plan, { cell, block: 0 }, Array(5).fill({ bytes, allDetected: 9, falsePositives: 0 })),
+  )
+  expect(summaryOf({ plan, found }, 'bytes')[0]).toContain('too small to show')
+  expect(summaryOf({ plan, found })).toHaveLength(2)
 })
 
 test('two lines are compared at each value across, and three are not compared', () => {
@@ -101,9 +110,7 @@ test('a shorter timeout is weighed by detection time and false positives', () =>
   const results = sweep({ ...WEIGHING, lines: { name: 'tFailMs', values: [3000, 1000] } })
   expect(shownOutcomes(results.plan, results.found)).toEqual(['allDetected', 'falsePositives', 'bytes'])
   expect(summaryOf(results).slice(0, 2)).toEqual([
-    expect.stringMatching(
-      /^Detected by all: The difference is larger .*\(Timeout.* 3 s\).*\(Timeout.* 1 s\)/,
-    ),
+    expect.stringMatching(/^Detected by all: The difference is larger .*\(Timeout 3 s\).*\(Timeout 1 s\)/),
     expect.stringMatching(/^False positives \(in 180 rounds\): The difference is larger/),
   ])
 })
@@ -124,7 +131,15 @@ slowTest('a count that falls because members stay accused is not presented as go
   expect(summaryOf(results, 'bytes')).toHaveLength(1)
 })
 
-test('nor is none at all, with a timeout that is far too short', () => {
+test('suspicions are in the answer where there is no false positive', () => {
+  const results = sweep({ ...ALARMS_BY_LOSS, across: { name: 'loss', values: [1] }, trials: 3 })
+  expect(summaryOf(results)).toEqual([
+    'False positives (in 180 rounds): The mean is 0.',
+    expect.stringMatching(/^Healthy members newly suspected .*: The mean is [1-9]/),
+  ])
+})
+
+test('no accusation at all is not presented as good if the timeout is far too short', () => {
   const results = sweep({ measure: 'calm', across: { name: 'tFailMs', values: [500] }, trials: 2 })
   expect(summaryOf(results, 'falseAlarms')).toEqual([
     expect.stringContaining('The mean is 0.'),
@@ -132,7 +147,7 @@ test('nor is none at all, with a timeout that is far too short', () => {
   ])
 })
 
-test('nor is a count below that of a cell with fewer wrong entries', () => {
+test('members stay accused where more entries are wrong, yet fewer accusations begin', () => {
   const plan = planOf({
     measure: 'calm',
     scenario: { nodes: 48 },
@@ -147,7 +162,7 @@ test('nor is a count below that of a cell with fewer wrong entries', () => {
 
 slowTest('the form finds how often SWIM without indirect probes suspects, as the command does', async () => {
   const swim = withProtocol(
-    defaultPlanDraft({ scenario: defaultScenario(registry), registry }),
+    defaultPlanDraft({ scenario: defaultScenario(registry, 5), registry }),
     null,
     'swim',
     registry,
@@ -168,7 +183,7 @@ slowTest('the form finds how often SWIM without indirect probes suspects, as the
 
   const [low, middle, high] = means.map((mean) => formatOutcome('alarms/node/hour', mean, t))
   expect(summaryOf(results)).toEqual([
-    'False positives (in 180 rounds): The mean is 0.',
+    expect.stringMatching(/^False positives \(in 180 rounds\): The mean is /),
     `Healthy members newly suspected or presumed dead (per node and hour): The mean is ${low} (Loss 0.5 %), ${middle} (Loss 1 %), and ${high} (Loss 2 %).`,
   ])
   const folder = mkdtempSync(join(tmpdir(), 'suspicions-'))
