@@ -140,7 +140,8 @@ function Experiment({ run, form, linked, question, progress }: ExperimentProps) 
     return { scenario: withSteadyLoss({ ...scenario, nodes }, loss), registry }
   }, [scenario, loss, registry])
   const at = useStore(page.route, (state) => state.at)
-  const outcome = linked && (at ?? question?.outcome)
+  // A plan's fragment may have been pasted behind the address of a form.
+  const outcome = at !== null && linked?.plan.measure.outcomes[at] ? at : question?.outcome
   const isChangeable = useMemo(() => linked && !isAdvisorPlan(linked.plan, registry), [linked, registry])
   const top = useRef<HTMLDivElement>(null)
   const showResults = (): void => {
