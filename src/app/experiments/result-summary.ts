@@ -9,7 +9,7 @@ import { SUSPECT } from '../../sim/core/members/belief.ts'
 import { declarationNamed } from '../../sim/protocols/registry.ts'
 import { cellLabel, cellsLabel, formatOutcome, outcomeTitle, valuesLabel } from './axis-labels.ts'
 
-export type Centre = 'mean' | 'p50'
+type Centre = 'mean' | 'p50'
 
 /** What the page shows of a sweep. */
 export interface ShownResults {
