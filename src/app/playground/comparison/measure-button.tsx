@@ -17,7 +17,7 @@ interface Props extends RunProps {
 
 /** Repeats a comparison with many seeds. It is absent if no plan can express the comparison. */
 export function MeasureButton({ run, pairing, goal }: Props) {
-  const { route, forms } = usePage()
+  const { route } = usePage()
   const { compare } = useMessages()
   const loss = useLiveValue(run, lossAtCursor)
   const experiment = useMemo(
@@ -25,11 +25,7 @@ export function MeasureButton({ run, pairing, goal }: Props) {
     [pairing, goal, loss, run],
   )
   if (experiment === null) return null
-  const open = (): void => {
-    // The form is filled in from the new plan.
-    forms.set({ draft: null })
-    route.navigate(planRoute(planText(experiment.plan)))
-  }
+  const open = (): void => route.navigate(planRoute(planText(experiment.plan), experiment.outcome))
   return (
     <p className="measure-offer">
       <span>{compare.oneSeed}</span>
