@@ -68,7 +68,7 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await expect(page.locator('.compare-picture').getByRole('grid')).toHaveCount(2)
 
   // The round keeps its length. Timestamps send one push in it, and SWIM a ping and an ack.
-  await expect(answer(page)).toContainText('finished first')
+  await expect(answer(page)).toContainText('detected the crash first')
   await expect(button(page, 'Play')).toBeVisible()
   await button(page, 'Restart').click()
   await call(page, 'step', 20)
@@ -124,7 +124,7 @@ for (const [mode, viewport] of [
     await button(page, 'Another question').click()
     await button(page, /shorter timeout/).click()
     await expect(page.getByRole('columnheader').last()).toHaveText(/^Timeout 1\ss$/)
-    await expect(answer(page)).toHaveText(/^n3 has crashed|finished first/)
+    await expect(answer(page)).toHaveText(/^n3 has crashed|detected the crash first/)
     const isPhone = viewport.width < 500
     const parts = [
       page.locator('.comparison-answer, .comparison-main table'),
@@ -135,12 +135,12 @@ for (const [mode, viewport] of [
     const boxes = async () => Promise.all((await parts.all()).map((part) => part.boundingBox()))
     const before = await boxes()
 
-    await expect(answer(page)).toHaveText(/^Timeout 1\ss finished first, after 0\.8\ss\./)
+    await expect(answer(page)).toHaveText(/^Timeout 1\ss detected the crash first, after 0\.8\ss\./)
     await expect(button(page, 'Play')).toBeVisible()
     await expect(cells(page, 'Detected n3')).toHaveText(['0 of 11', /^all, in 0\.8\ss$/])
     expect(await boxes()).toEqual(before)
     await button(page, 'Run until both finish').click()
-    await expect(answer(page)).toHaveText(/^Timeout 1\ss finished first: 0\.8\ss against 1\.8\ss\./)
+    await expect(answer(page)).toHaveText(/^Timeout 1\ss detected the crash first: 0\.8\ss against 1\.8\ss\./)
     await expect(button(page, 'Play')).toBeVisible()
     expect(await boxes()).toEqual(before)
     for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 })
@@ -183,7 +183,7 @@ for (const width of [1366, 390])
     await page.getByText('Change something else').scrollIntoViewIfNeeded()
     await button(page, /Gossip vs Relay/).click()
     await expect(answer(page)).toHaveText(
-      /^Relay finished first.* sent 5,\d{3} messages a second, against 48\./,
+      /^Relay reached all nodes first.* sent 5,\d{3} messages a second, against 48\./,
     )
     for (const figure of [answer(page), ...(await cells(page, 'Messages a second').all())])
       await expect(figure).toBeInViewport({ ratio: 1 })

@@ -177,7 +177,7 @@ test('a stop shows a comparison, and the next one ends it', async ({ page }) => 
   await call(page, 'load', { nodes: 3 })
   await addStops(page, 'alone')
   await compareTimeout(page, 1)
-  await expect(page.locator('.comparison-answer')).toContainText('finished first')
+  await expect(page.locator('.comparison-answer')).toContainText('detected the crash first')
   const nodes = page.getByRole('region', { name: 'Timeout (T_fail): 1 s' }).locator('.graph-node')
   await expect(nodes).toHaveCount(3)
   await button(page, 'Add this moment').click()

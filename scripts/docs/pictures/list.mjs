@@ -60,7 +60,7 @@ export const PICTURES = {
     run: { scenario: KILLED, tick: 90, observer: 0 },
   },
   compare: {
-    shows: 'finished first',
+    shows: 'detected the crash first',
     run: {
       scenario: { ...KILLED, nodes: 12, params: { ...KILLED.params, tFailMs: 2000 } },
       tick: 110,

@@ -6,7 +6,11 @@ import type { Row } from '../../experiments/sweep/table.ts'
 import { describeTimeout } from '../../locales/describe-timeout.ts'
 import type { Messages } from '../../locales/index.ts'
 import { LOSS, steadyLoss } from '../../sim/core/actions/steady-loss.ts'
-import { parametersOf } from '../../sim/core/parameters/cluster-parameters.ts'
+import {
+  LATENCY_MAX_TICKS,
+  LATENCY_MIN_TICKS,
+  parametersOf,
+} from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Parameter, ParameterValue } from '../../sim/core/parameters/parameter.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
 import { DECLARATIONS, systemOf } from '../../sim/protocols/registry.ts'
@@ -88,22 +92,35 @@ export function describeConditions(plan: SweepPlan, registry: Registry, messages
   const latencies = new Set(
     cells.map(({ scenario }) => [...new Set(latencyMs(scenario))].map(messages.format.duration).join('–')),
   )
-  if (latencies.size > 1 && [across.name, lines?.name].includes(CLUSTER))
+  // Two protocols open with different latencies, so a shared one would be stated as a change of only one of them.
+  const sharesLatency =
+    latencies.size === 1 && new Set(cells.map(({ scenario }) => scenario.protocol)).size > 1
+  if (sharesLatency || (latencies.size > 1 && [across.name, lines?.name].includes(CLUSTER)))
     facts.push(messages.compare.latency([[...latencies].join(' / ')]))
   return [
     describeSweepCluster(plan, messages),
     ...facts,
     ...describeTimeouts(plan, messages),
-    ...describeChanges(plan, registry, messages),
+    ...describeChanges(
+      plan,
+      sharesLatency ? [LATENCY_MIN_TICKS.name, LATENCY_MAX_TICKS.name] : [],
+      registry,
+      messages,
+    ),
   ]
     .filter(Boolean)
     .join(' · ')
 }
 
 /** States the remaining settings that differ from the playground's. Those of only some cells follow these cells' name. */
-function describeChanges(plan: SweepPlan, registry: Registry, messages: Messages): string[] {
+function describeChanges(
+  plan: SweepPlan,
+  stated: readonly string[],
+  registry: Registry,
+  messages: Messages,
+): string[] {
   const { cells, across, lines } = plan
-  const shown = [across.name, lines?.name, 'roundMs']
+  const shown = [across.name, lines?.name, 'roundMs', ...stated]
   // A preset sets every parameter.
   if (shown.includes(PRESET)) return []
   const changes = groups(cells, ({ scenario }) => scenario.protocol).flatMap(([protocol, own]) => {

@@ -3,7 +3,7 @@ import { nodeName } from '../node-name.ts'
 
 export const enCompare = {
   compare: {
-    lead: 'Two runs will race. If that takes a crash, a node is killed; Undo brings it back.',
+    lead: 'If it is about a crash, a node is killed for you. Undo brings it back.',
     try: 'Choose a question',
     custom: 'Change something else',
     what: 'What if this were different:',

@@ -12,7 +12,7 @@ export const enRace = ({ number, plural }: Format) => {
     fanout: (value) => `Fanout ${value}`,
     loss: (value) => `Loss ${value}%`,
     seed: (value) => `Seed ${value}`,
-    nodes: (value) => `${value} nodes`,
+    nodes: (value) => `Size ${value}`,
   }
   /** What a setting does, by its name and value. */
   const choices: ByName<string> = {
@@ -56,10 +56,16 @@ export const enRace = ({ number, plural }: Format) => {
           `No winner: ${nodeName(node)} restarted before either run had forgotten it.`,
         spread: (_node: number): string => 'No winner: in both runs, the rumour died out before all had it.',
       },
-      first: (name: string, time: string): string => `${name} finished first, after ${time}.`,
-      against: (name: string, time: string, other: string): string =>
-        `${name} finished first: ${time} against ${other}.`,
+      won: {
+        detect: (name: string): string => `${name} detected the crash first`,
+        forget: (name: string): string => `${name} forgot the crashed node first`,
+        spread: (name: string): string => `${name} reached all nodes first`,
+      },
+      after: (won: string, time: string): string => `${won}, after ${time}.`,
+      against: (won: string, time: string, other: string): string => `${won}: ${time} against ${other}.`,
       tie: (time: string): string => `A tie: both runs took ${time}.`,
+      noRace: 'No race is under way. The table follows both runs as they play.',
+      tooRare: 'False positives can be too rare for one run to show.',
       noWinner: 'No winner.',
       alreadyDead: (names: string, node: number): string =>
         `With ${names}, all had presumed ${nodeName(node)} dead before it crashed.`,
@@ -69,17 +75,16 @@ export const enRace = ({ number, plural }: Format) => {
         falsePositives: (text: string, other: string, count: number): string =>
           `had ${falsePositives(text, count)} (a live node presumed dead), against ${other}`,
         messagesPerSecond: (count: string, other: string): string =>
-          `sent ${count} messages a second, against ${other}`,
+          `recently sent ${count} messages a second, against ${other}`,
         bytesPerSecond: (count: string, other: string): string =>
-          `sent ${count} bytes a second, against ${other}`,
+          `recently sent ${count} bytes a second, against ${other}`,
         messages: (count: string, other: string): string => `sent ${count} messages, against ${other}`,
       },
       winnerPaid: (costs: readonly string[]): string => `But that run ${costs.join(', and ')}.`,
-      loserPaid: (name: string, costs: readonly string[]): string => `${name} also ${costs.join(', and ')}.`,
       paid: (name: string, costs: readonly string[]): string => `${name} ${costs.join(', and ')}.`,
       level: {
-        noMistakes: 'Neither has had a false positive so far, and their traffic is similar.',
-        sameMistakes: 'They have had equally many false positives, and their traffic is similar.',
+        noMistakes: 'So far neither has presumed a live node dead, and their recent traffic is similar.',
+        sameMistakes: 'They have had equally many false positives, and their recent traffic is similar.',
         traffic: 'Their traffic is similar.',
       },
     },
@@ -89,17 +94,19 @@ export const enRace = ({ number, plural }: Format) => {
         detect: (count: number, total: number, node: number): string =>
           `${count} of ${total} ${plural(count, 'has', 'have')} detected ${nodeName(node)}`,
         forget: (count: number, total: number, node: number): string =>
-          `${count} of ${total} ${plural(count, 'does', 'do')} not list ${nodeName(node)}`,
+          `${total - count} of ${total} still ${plural(total - count, 'lists', 'list')} ${nodeName(node)}`,
         spread: (count: number, total: number, _node: number): string =>
           `${count} of ${total} ${plural(count, 'has', 'have')} the update`,
       },
       abandoned: {
-        detect: (_count: number, _total: number, node: number): string => `${nodeName(node)} restarted first`,
-        forget: (_count: number, _total: number, node: number): string => `${nodeName(node)} restarted first`,
+        detect: (_count: number, _total: number, node: number): string =>
+          `cut short: ${nodeName(node)} restarted`,
+        forget: (_count: number, _total: number, node: number): string =>
+          `cut short: ${nodeName(node)} restarted`,
         spread: (count: number, total: number, _node: number): string => `died out at ${count} of ${total}`,
       },
       suspecting: (count: number, total: number, node: number): string =>
-        `${count} of ${total} only ${plural(count, 'suspects', 'suspect')} ${nodeName(node)} so far`,
+        `${count} of ${total} only ${plural(count, 'suspects', 'suspect')} ${nodeName(node)}`,
       already: 'gave it up before the crash',
       finished: (time: string): string => `done after ${time}`,
       tied: (time: string): string => `tied, after ${time}`,
@@ -108,7 +115,7 @@ export const enRace = ({ number, plural }: Format) => {
     },
     rows: {
       detect: (node: number): string => `Detected ${nodeName(node)}`,
-      forget: (node: number): string => `Without ${nodeName(node)}`,
+      forget: (node: number): string => `Views without ${nodeName(node)}`,
       spread: (_node: number): string => 'Have the update',
       allIn: (time: string): string => `all, in ${time}`,
       firstDetection: 'First detection',
@@ -143,6 +150,7 @@ export const enRace = ({ number, plural }: Format) => {
       lastTimestamp: (node: number): string =>
         `A timeout counts from ${nodeName(node)}’s last timestamp, which is older than the crash.`,
       furtherLoss: 'The loss that you added during the run comes on top, in both runs.',
+      mayNeverForget: 'Nothing guarantees that every view drops a crashed node.',
       paused: 'A paused node cannot get the update until it resumes.',
       fanout: 'The fanout is the number of nodes that each node calls in a round.',
       choices,

@@ -4,7 +4,7 @@ import { nodeName } from '../node-name.ts'
 
 export const zhCompare: typeof enCompare = {
   compare: {
-    lead: '两次运行将同场比较。如果需要宕机，会终止一个节点，撤销即可复原。',
+    lead: '如果问题涉及宕机，会替你终止一个节点，撤销即可复原。',
     try: '选择一个问题',
     custom: '更改其他条件',
     what: '如果改变这一项：',

@@ -56,7 +56,8 @@ function outcomeOf(race: Race, t: Messages): Side | 'tie' | 'void' | 'open' {
 export function answerOf(race: Race, names: Both<string>, t: Messages): Answer {
   const { answer } = t.race
   const { subject, results } = race
-  if (subject === null) return { lead: null, details: describeCosts(race, names, null, t) }
+  if (subject === null)
+    return { lead: null, details: [answer.noRace, ...describeCosts(race, names, null, t)] }
   const { goal, node } = subject
   const outcome = outcomeOf(race, t)
   const times = describeTimes(race, t)
@@ -76,8 +77,8 @@ export function answerOf(race: Race, names: Both<string>, t: Messages): Answer {
   }
   const time = times[outcome] as string
   const otherTime = times[otherSide(outcome)]
-  const lead =
-    otherTime === null ? answer.first(names[outcome], time) : answer.against(names[outcome], time, otherTime)
+  const won = answer.won[goal](names[outcome])
+  const lead = otherTime === null ? answer.after(won, time) : answer.against(won, time, otherTime)
   return { lead, details: describeCosts(race, names, outcome, t) }
 }
 
@@ -116,8 +117,7 @@ function describeCosts(race: Race, names: Both<string>, winner: Side | null, t: 
   const differences = sides.flatMap((side) => {
     const costs = extraCostsOf(race, side, t)
     if (costs.length === 0) return []
-    if (winner === null) return answer.paid(names[side], costs)
-    return side === winner ? answer.winnerPaid(costs) : answer.loserPaid(names[side], costs)
+    return side === winner ? answer.winnerPaid(costs) : answer.paid(names[side], costs)
   })
   const isTrafficKnown = results.every(({ traffic }) => typeof traffic?.[price] === 'number')
   if (differences.length > 0 || !isTrafficKnown) return differences

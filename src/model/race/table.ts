@@ -58,7 +58,9 @@ export function tableOf(race: Race, runs: Both<Run>, t: Messages): RaceTable {
     title: measure === 'messages' ? undefined : t.compare.trafficTitle(TRAFFIC_ROUNDS),
     values: mapBoth(results, ({ traffic }) => describeCount(traffic?.[measure] ?? null, t)),
   })
-  const otherTraffic = RATES.filter((one) => one !== price)
+  // Either of two protocols may send fewer messages and yet more bytes.
+  const traffic: readonly (keyof ClusterTraffic)[] = price === 'bytesPerSecond' ? RATES : [price]
+  const otherTraffic = RATES.filter((one) => !traffic.includes(one))
 
   // Without a race, these are what the runs have to show.
   const background = compact([detected, !subject && standingRow(runs, t), ...protocolRows(runs, t)])
@@ -71,7 +73,7 @@ export function tableOf(race: Race, runs: Both<Run>, t: Messages): RaceTable {
         title: t.controls.figures.falsePositivesTitle,
         areWrong: mapBoth(results, ({ falsePositives }) => Boolean(falsePositives?.givenUp)),
       },
-      trafficRow(price),
+      ...traffic.map(trafficRow),
     ]),
     more: compact([
       ...(subject ? background : []),

@@ -27,6 +27,7 @@ export function raceNotes(
     ...notesOnSettings(run, pairing, difference, t),
     noteOnNetwork(run, pairing, t),
     question.change?.name === LOSS.name && hasFurtherLoss(scenarios[0]) && t.race.notes.furtherLoss,
+    race.subject?.goal === 'forget' && t.race.notes.mayNeverForget,
     isWaiting && run.frame.frozen.includes(1) && t.race.notes.paused,
     ...notesOnDetection(race, pairing, t),
     race.subject?.goal === 'spread' && reasonForSpread(run, pairing, t),

@@ -151,7 +151,7 @@ function longestMajority(
 }
 
 /** The running total, on one scale for all runs. Its label is that scale. */
-function FalsePositives({ band, data: { bands, endMs, endsAtCursor }, layout: { x, left } }: BandProps) {
+function FalsePositives({ band, data: { bands, endMs, endsAtCursor }, layout: { x, right } }: BandProps) {
   const t = useMessages()
   const totalOf = ({ falsePositives }: CrashBand): number => falsePositives.at(-1)?.count ?? 0
   const total = totalOf(band)
@@ -164,12 +164,15 @@ function FalsePositives({ band, data: { bands, endMs, endsAtCursor }, layout: { 
     top,
     ({ count }) => top + (height * count) / most,
   )
-  const label = t.race.falsePositives(describeCount(total, t), total)
+  const count = t.race.falsePositives(describeCount(total, t), total)
+  const label = endsAtCursor ? count : t.race.chart.until(count, t.format.exactSeconds(endMs))
+  // The label stands after the wedge, and slides over it when it reaches the chart's edge.
+  const labelX = Math.min(x(endMs) + 4, right - widthInEms(label, true) * FONT_PX * zoom)
   return (
     <>
       <path className="layer mistakes" d={wedge(band.falsePositives) ?? ''} />
-      <text className="mistakes" x={left + 2} y={top + height - 3 * zoom}>
-        {endsAtCursor ? label : t.race.chart.until(label, t.format.exactSeconds(endMs))}
+      <text className="mistakes" x={labelX} y={top + height - 2 * zoom}>
+        {label}
       </text>
     </>
   )

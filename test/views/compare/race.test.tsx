@@ -119,17 +119,18 @@ function expectAgreement(run, otherRun) {
     if (falsePositives !== null) expect(numberIn(rows['False positives'][side])).toBe(falsePositives)
   })
   const [[label, cells]] = Object.entries(rows)
-  if (!/^(Detected n|Without n|Have the update)/.test(label)) return null
+  if (!/^(Detected n|Views without n|Have the update)/.test(label)) return null
   expect(cells).toEqual(both.map(({ cell }) => cell))
 
+  const won = { D: 'detected the crash', V: 'forgot the crashed node', H: 'reached all nodes' }[label[0]]
   const [first, second] = both[0].took <= both[1].took ? [0, 1] : [1, 0]
   if (both[first].time === null) expect(answer).toMatch(/Neither run has|^No winner/)
   else if (both[0].time === both[1].time) expect(answer).toContain(`A tie: both runs took ${both[0].time}.`)
   else if (both[second].time === null)
-    expect(answer).toContain(`${names[first]} finished first, after ${both[first].time}.`)
+    expect(answer).toContain(`${names[first]} ${won} first, after ${both[first].time}.`)
   else
     expect(answer).toContain(
-      `${names[first]} finished first: ${both[first].time} against ${both[second].time}.`,
+      `${names[first]} ${won} first: ${both[first].time} against ${both[second].time}.`,
     )
   if (both[first].time === null) return both
 
@@ -206,7 +207,7 @@ describe('the answer', () => {
     const { question, answer, names, text } = panelOf(run)
     expect([question, names]).toEqual(['What does a shorter timeout change?', ['Timeout 2 s', 'Timeout 1 s']])
     expect(answer).toBe(
-      `Timeout 1 s finished first, after 0.8 s. But that run had ${falsePositives} false positives (a live node presumed dead), against 0.`,
+      `Timeout 1 s detected the crash first, after 0.8 s. But that run had ${falsePositives} false positives (a live node presumed dead), against 0.`,
     )
     expect(text).toContain('A timeout counts from n3’s last timestamp')
     expect(text, 'the chart has the same total').toMatch(
@@ -214,10 +215,20 @@ describe('the answer', () => {
     )
   })
 
+  test('does not let a small cluster’s short run make a shorter timeout look free', async () => {
+    const { run, playOut } = await ask(defaultScenario(registry, 5), { name: 'tFailMs', value: 1000 })
+    await playOut()
+    expect(panelOf(run).answer).toMatch(
+      /neither has presumed a live node dead.* too rare for one run to show\.$/,
+    )
+  })
+
   test('names a tie', async () => {
     const { run, playOut } = await ask(OPENING, { name: 'tCleanupMs', value: 9000 })
     expectAgreement(run, await playOut())
-    expect(panelOf(run).answer).toMatch(/^A tie: both runs took 1\.8 s\. Neither has had a false positive/)
+    expect(panelOf(run).answer).toMatch(
+      /^A tie: both runs took 1\.8 s\. So far neither has presumed a live node dead/,
+    )
     expect(panelOf(run).buttons[0]).toBe('Watch it again')
   })
 
@@ -329,7 +340,7 @@ test('as many messages, but far more bytes, are a price', async () => {
   const pull = scenarioOf({ ...OPENING, params: { ...OPENING.params, exchange: 'pull' } })
   const { run, playOut } = await ask(pull, { name: 'exchange', value: 'push-pull' })
   expectAgreement(run, await playOut())
-  expect(panelOf(run).answer).toMatch(/But that run sent 9,216 bytes a second, against 4,\d{3}\./)
+  expect(panelOf(run).answer).toMatch(/But that run recently sent 9,216 bytes a second, against 4,\d{3}\./)
 })
 
 test('runs are not named after a loss that the slider has added to', async () => {

@@ -10,6 +10,7 @@ import { type Row, tableOf } from '../../../model/race/table.ts'
 import { useLiveOn, useViewState } from '../../../model/use-run.ts'
 import type { Comparison } from '../../../session/comparison/comparison.ts'
 import { peek, type Run, type RunProps } from '../../../session/session.ts'
+import { TIMEOUTS } from '../../../sim/core/parameters/main-parameter.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -17,7 +18,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { stopComparing } from '../../../views/compare/compare-button.tsx'
 import { comparisonManagerOf } from '../../../views/compare/comparison-manager.ts'
-import { summarizeDivergence } from '../../../views/compare/divergence.ts'
+import { areInSync, summarizeDivergence } from '../../../views/compare/divergence.ts'
 import { describeQuestion } from '../../../views/compare/question.ts'
 import { raceNotes } from '../../../views/compare/race-notes.ts'
 import { mayStart, startRace } from '../../../views/compare/start-race.ts'
@@ -46,7 +47,7 @@ export function ComparisonPanel({ run: handle }: RunProps) {
   const { race = null, answer, table, chart, notes = [] } = shown ?? {}
   const subject = race?.subject ?? null
   return (
-    <section className="comparison-panel" aria-busy={!shown}>
+    <section className="comparison-panel" aria-busy={!otherRun || !areInSync(run, otherRun)}>
       <div className="comparison-main">
         <div className="comparison-question">
           <h2>{describeQuestion(question, subject?.goal ?? null, t)}</h2>
@@ -106,9 +107,13 @@ function read(runs: Both<Run>, pairing: Pairing, comparison: Comparison, t: Mess
         />
       )
     )
+  const { lead, details } = answerOf(race, names, t)
+  // A small cluster's short run would otherwise teach that a shorter timeout is free.
+  const seemsFree =
+    TIMEOUTS.includes(pairing.question.change?.name ?? '') && details.includes(t.race.answer.level.noMistakes)
   return {
     race,
-    answer: answerOf(race, names, t),
+    answer: { lead, details: seemsFree ? [...details, t.race.answer.tooRare] : details },
     table: tableOf(race, runs, t),
     chart,
     notes: raceNotes(run, race, pairing, comparison, t),
