@@ -65,6 +65,7 @@ export const PICTURES = {
       scenario: { ...KILLED, nodes: 12, params: { ...KILLED.params, tFailMs: 2000 } },
       tick: 110,
       view: 'compare',
+      hide: [],
       twin: { changes: [{ name: 'tFailMs', value: 1000 }] },
     },
     size: [1200, 650],

@@ -242,7 +242,7 @@ export function differenceOf(scenario: Scenario, second: Scenario, registry: Reg
 }
 
 /** Returns the actions that only one of the runs has, given the comparison run's actions `done`. */
-export function diffActions(
+function diffActions(
   scenario: Scenario,
   second: Scenario,
   done: readonly Action[],

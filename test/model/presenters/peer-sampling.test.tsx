@@ -2,12 +2,12 @@ import { mean } from 'd3'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
 import { OverlaySummary } from '../../../src/model/presenters/partial-view/summary.tsx'
+import { readRace } from '../../../src/model/race/race.ts'
+import { tableOf } from '../../../src/model/race/table.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
-import { NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { memberLists } from '../../../src/session/exports/member-lists.ts'
 import { inDegreesOf, viewOf } from '../../../src/sim/trace/queries/overlay.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
-import { MetricsTable } from '../../../src/views/compare/metrics-table.tsx'
 import { createStage } from '../../../src/views/graph/stage.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
 import { legendItems } from '../../../src/views/legend/items.ts'
@@ -79,20 +79,14 @@ test('a comparison has the overlay’s measures, and none of failure detection',
   const [run, otherRun] = await Promise.all(
     ['healer', 'blind'].map((policy) => open(16, 9 * ROUND, { policy }, killOdd(16, ROUND))),
   )
-  const table = (
-    <MetricsTable
-      run={run}
-      otherRun={otherRun}
-      comparison={NO_DIFFERENCE}
-      names={{ here: 'healer', there: 'blind' }}
-    />
-  )
-  expect(textsIn(table, en, /<th scope="col">(.+?)<\/th>/g)).toEqual([
+  const { main, more } = tableOf(readRace(run, otherRun), [run, otherRun], en)
+  expect([...main, ...more].map(({ label }) => label)).toEqual([
+    'Views without n15',
+    'Messages a second',
     'Links to dead nodes',
     'In-degree, std. dev.',
     'Clustering',
-    'Messages per node and round',
-    'Bytes per node and round',
+    'Bytes a second',
   ])
 })
 
