@@ -71,6 +71,48 @@ test("many runs are measured alongside the page's run, and the command line give
   expect(await call(page, 'digest')).toBe(digest)
 })
 
+test('a changed experiment keeps its own plan, and Back returns to the earlier results', async ({ page }) => {
+  const plan = {
+    measure: 'noticing',
+    scenario: { protocol: 'swim' },
+    across: { name: 'nodes', values: [3] },
+    trials: 5,
+  }
+  await openPage(page, `/#plan=${Buffer.from(JSON.stringify(plan)).toString('base64url')}`)
+  const finding = page.locator('.measure-finding').first()
+  const change = page.getByRole('button', { name: 'Change this experiment' })
+  const measure = page.locator('.measure-form .prime')
+  await expect(page.getByText('5 runs, done.')).toBeVisible()
+  const before = await finding.innerText()
+  await change.click()
+  await expect(page.getByLabel('Protocol', { exact: true })).toHaveValue('swim')
+  await measure.click()
+  await expect(finding).toHaveText(before)
+
+  await change.click()
+  await page.getByLabel('Loss (%)').fill('0.5')
+  await page.getByLabel('Values').fill('3 4')
+  await measure.click()
+  await expect(page.getByText('10 runs, done.')).toBeVisible()
+  expect(JSON.parse(await saved(page, 'Save the plan'))).toMatchObject({
+    ...plan,
+    scenario: { protocol: 'swim', actions: [{ kind: 'loss', percent: 0.5 }] },
+    across: { name: 'nodes', values: [3, 4] },
+  })
+  await page.goBack()
+  await expect(finding).toHaveText(before)
+})
+
+test('a new experiment keeps its changes when the playground changes', async ({ page }) => {
+  await openPage(page)
+  await openExperimentForm(page)
+  await page.getByLabel('Values').fill('3 7')
+  await showPage(page, 'playground')
+  await page.getByRole('slider', { name: 'Timeout', exact: true }).press('ArrowLeft')
+  await openExperimentForm(page)
+  await expect(page.getByLabel('Values')).toHaveValue('3 7')
+})
+
 test('results survive a reload, and an unfinished measurement resumes', async ({ page }) => {
   await openPage(page)
   await openExperimentForm(page)

@@ -30,12 +30,14 @@ import {
 
 interface Props {
   readonly draft: PlanDraft
+  /** The plan on which the form opened. */
+  readonly original: PlanDraft
   readonly name: ClusterName
   readonly registry: Registry
   change(draft: PlanDraft): void
 }
 
-export function ClusterFields({ draft, name, registry, change }: Props) {
+export function ClusterFields({ draft, original, name, registry, change }: Props) {
   const t = useMessages()
   const { measure } = t
   const cluster = clusterOf(draft, name)
@@ -75,7 +77,7 @@ export function ClusterFields({ draft, name, registry, change }: Props) {
           options={others.filter((one) => one === protocol || !taken.includes(one))}
           value={protocol}
           labelOf={(one) => protocolName(t.protocolNames, one)}
-          change={(next) => change(withProtocol(draft, name, next, registry))}
+          change={(next) => change(withProtocol(draft, name, next, registry, original))}
         />
       )}
       {[nodeCountParameter(registry.maximumNodes), LOSS]

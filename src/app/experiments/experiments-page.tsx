@@ -65,7 +65,7 @@ export function ExperimentsPage({ run }: RunProps) {
     fillAdvisorForm(page.forms, linked.plan, registry)
   }, [page, measurement, registry, linked])
   const form = useMemo(() => (linked ? formOf(linked.plan, registry) : at), [linked, registry, at])
-  if (form === 'custom' || form === 'timeout')
+  if (!error && (form === 'custom' || form === 'timeout'))
     return <Experiment run={run} form={form} linked={linked} question={question} progress={progress} />
   return <QuestionList latest={latest} error={error} />
 }

@@ -18,7 +18,7 @@ export interface FormState {
 }
 
 interface ChangedPlan {
-  /** The JSON of the plan that was changed, so that no other gets these changes. Null once its results are cleared. */
+  /** The JSON of the plan that was changed, so that no other gets these changes. Null for a plan without results. */
   readonly origin: string | null
   readonly plan: PlanDraft
 }

@@ -38,6 +38,13 @@ export function offeredMeasures({ draft, original, cells }: DraftContext): reado
   ).map(({ name }) => name)
 }
 
+/** Whether the measure is one that the form offers for some protocols, but for none of the draft's. */
+export function isMeasureUnsuited({ draft, cells, registry }: DraftContext): boolean {
+  const isOffered = MEASURES.find(({ name }) => name === draft.measure)?.isOffered
+  if (!isOffered || !registry.protocols.some(isOffered)) return false
+  return !cells.some(({ protocol }) => isOffered(protocol))
+}
+
 /** Returns the settings that an axis can vary. The horizontal one is for numbers. */
 export function offeredAxes(context: DraftContext, key: AxisKey): readonly string[] {
   const { draft, original, cells, registry } = context

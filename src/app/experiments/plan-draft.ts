@@ -111,18 +111,26 @@ export function withCluster(draft: PlanDraft, name: ClusterName, scenario: RawSc
     : { ...draft, clusters: { ...draft.clusters, [name]: scenario } }
 }
 
-/** Gives a cluster another protocol, with the same round and network where possible, as a comparison does. */
+/**
+ * Gives a cluster another protocol, with the same round and network where possible, as a comparison does. A protocol
+ * of the `original` plan gets its settings back.
+ */
 export function withProtocol(
   draft: PlanDraft,
   name: ClusterName,
   protocol: string,
   registry: Registry,
+  original = draft,
 ): PlanDraft {
   const old = clusterOf(draft, name)
   const read = readScenario(old, registry, draft.rules)
-  const cluster = read.ok
-    ? { ...old, protocol, params: paramsForProtocol(read.value, protocol, registry) }
-    : withValue(old, PROTOCOL, protocol)
+  const earlier = clusterNamesOf(original)
+    .map((one) => clusterOf(original, one))
+    .find((one) => (one.protocol ?? registry.protocols[0]?.name) === protocol)
+  const params = earlier
+    ? (earlier.params ?? {})
+    : read.ok && paramsForProtocol(read.value, protocol, registry)
+  const cluster = params ? { ...old, protocol, params } : withValue(old, PROTOCOL, protocol)
   // A cluster that is named after its protocol would otherwise label its line wrongly.
   if (name !== (old.protocol ?? registry.protocols[0]?.name)) return withCluster(draft, name, cluster)
   const renamed = (axis: Axis): Axis =>

@@ -52,23 +52,26 @@ export function ChangeExperiment({ text, registry, start, children }: Props) {
   )
 }
 
-/** The form without results. It starts from the playground's cluster, or from a plan whose results were cleared. */
+/**
+ * The form without results. It starts from the playground's cluster, or from a plan whose results were cleared. Once it
+ * has been changed, the playground no longer affects it.
+ */
 export function NewExperiment({ cluster, start }: PlanFormProps) {
   const { forms } = usePage()
   const { experiments, measure } = useMessages()
-  const original = useMemo(() => defaultPlanDraft(cluster), [cluster])
-  const typed = useStore(forms, (state) => state.draft)
-  const origin = typed?.origin === null ? null : JSON.stringify(original)
-  const change = (plan: PlanDraft): void => forms.set({ draft: { origin, plan } })
+  const typed = useStore(forms, ({ draft }) => (draft?.origin === null ? draft.plan : null))
+  const [kept] = useState(typed)
+  const original = useMemo(() => kept ?? defaultPlanDraft(cluster), [kept, cluster])
+  const change = (plan: PlanDraft): void => forms.set({ draft: { origin: null, plan } })
   return (
     <>
-      {origin !== null && (
+      {kept === null && (
         <p className="hint">
           {experiments.customAbout} {cluster.scenario.actions.length > 0 && measure.leftOut}
         </p>
       )}
       <SweepForm
-        draft={typed?.origin === origin ? typed.plan : original}
+        draft={typed ?? original}
         original={original}
         registry={cluster.registry}
         change={change}

@@ -47,12 +47,13 @@ export function summarizeResults(shown: ShownResults, t: Messages, answer?: stri
     const text = [verdict, values, leftOut].filter(Boolean).join(t.steps.space)
     return isOwn && answer ? text : t.compare.is(title, text)
   }
-  const accused = cellsThatStayAccused(shown)
+  const accused = wrongEntriesWhereAccused(shown)
   const share = Math.min(...accused.map(({ mean }) => Number(mean)))
   const cells = plan.cells.filter((cell) => accused.some((row) => isSameCell(row, cell)))
   return [
     ...[outcome, ...companionsOf(shown, t)].map(paragraphOf),
     ...(cells.length > 0 ? [t.measure.stayAccused(cellsLabel(plan, cells, t), Math.floor(share))] : []),
+    ...caveatsOf(shown, t),
   ]
 }
 
@@ -77,12 +78,34 @@ function companionsOf(shown: ShownResults, t: Messages): readonly string[] {
       (name) => name !== outcome && measured.includes(name),
     )
   }
+  // A rumour that dies out early is heard for the last time early, too.
+  if (plan.measure.name === 'telling' && outcome === 'lastHeard') return ['residue']
   if (plan.measure.name !== 'calm' || outcome !== 'falsePositives') return []
   const suspects = rowsOf(shown, 'falseAlarms').some(
     ({ mean }, cell) =>
       mean && declarationNamed(plan.cells[cell]?.scenario.protocol ?? '')?.beliefs.includes(SUSPECT),
   )
   return suspects ? ['falseAlarms'] : []
+}
+
+/** `weighing` counts neither suspicions nor wrong entries, so it says where only `calm` can tell. */
+function caveatsOf(shown: ShownResults, t: Messages): readonly string[] {
+  const { plan, found } = shown
+  if (plan.measure.name !== 'weighing' || !measuredOutcomes(plan, found).includes('falsePositives')) return []
+  const counts = rowsOf(shown, 'falsePositives').map(({ mean }) => Number(mean))
+  // With this many, members may be accused most of the time, which lowers the count.
+  const misleading = plan.cells.filter(({ scenario: { nodes } }, cell) => {
+    const count = counts[cell] as number
+    return (
+      count >= (nodes * (nodes - 1)) / 2 &&
+      plan.cells.some((other, at) => other.scenario.nodes === nodes && count < (counts[at] as number))
+    )
+  })
+  if (misleading.length > 0) return [t.measure.mayStayAccused(cellsLabel(plan, misleading, t))]
+  const suspect = plan.cells.every(({ scenario }) =>
+    declarationNamed(scenario.protocol)?.beliefs.includes(SUSPECT),
+  )
+  return suspect ? [t.measure.suspicionsNotCounted] : []
 }
 
 /** Whether two means are the same once they are rounded for display. */
@@ -101,7 +124,7 @@ function describeDifference(plan: SweepPlan, rows: readonly Row[], t: Messages):
   if (apart.length === 0) return difference.unclear
   if (pairs.length === 1 && kinds[0] === 'finished') {
     const counts = rows.map((row) =>
-      t.measure.valueAt(t.measure.neverIn(row.happened, row.trials), cellLabel(plan, row, t)),
+      t.measure.valueAt(t.measure.someRuns(row.happened, row.trials), cellLabel(plan, row, t)),
     )
     return difference.finished(t.format.list(counts))
   }
@@ -153,14 +176,15 @@ const MOSTLY_ACCUSED = 25
  * Returns the `falsePairs` of the cells whose count of accusations is low only because members stay accused: many
  * entries are wrong, or clearly more than in a cell of the same line that has clearly more accusations.
  */
-export function cellsThatStayAccused(shown: Omit<ShownResults, 'centre'>): readonly Row[] {
+export function wrongEntriesWhereAccused(shown: Omit<ShownResults, 'centre'>): readonly Row[] {
   if (shown.plan.measure.name !== 'calm' || !ACCUSATIONS.includes(shown.outcome)) return []
   const [wrong, alarms] = [rowsOf(shown, 'falsePairs'), rowsOf(shown, 'falseAlarms')]
   const isBelow = (one?: Row, other?: Row): boolean => Number(one?.high ?? Number.NaN) < Number(other?.low)
-  const { cells, across } = shown.plan
+  const verdicts = rowsOf(shown, 'falsePositives')
+  const { across } = shown.plan
   return wrong.filter((row, cell) => {
-    // A protocol without beliefs has no live entry at all.
-    if (declarationNamed(cells[cell]?.scenario.protocol ?? '')?.beliefs.length === 0) return false
+    // An entry may also not say alive because its member is down, or has not been heard of yet.
+    if (!alarms[cell]?.mean && !verdicts[cell]?.mean) return false
     const first = cell - (cell % across.values.length)
     const isInverted = (): boolean =>
       across.values.some(

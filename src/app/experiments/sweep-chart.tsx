@@ -185,7 +185,7 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
     )
     const text = counts.map(({ count, trials }) => `${count}/${trials}`).join(' · ')
     const named = counts.map(({ cell, count, trials }) =>
-      measure.valueAt(measure.neverIn(count, trials), places[cell] ?? ''),
+      measure.valueAt(measure.someRuns(count, trials), places[cell] ?? ''),
     )
     const label = `${measure.unfinishedMark}: ${messages.format.list(named)}`
     return [{ x, y: top, text, label, onSelect: () => open(worst) }]

@@ -26,6 +26,7 @@ import {
   choicesOf,
   type DraftContext,
   draftContextOf,
+  isMeasureUnsuited,
   offeredAxes,
   offeredMeasures,
   parameterNamed,
@@ -83,8 +84,15 @@ export function SweepForm({ draft, original, registry, change, start }: Props) {
       }}
     >
       {clusterNamesOf(draft).map((name, index) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a new protocol renames a cluster, whose select must keep the focus.
-        <ClusterFields key={index} draft={draft} name={name} registry={registry} change={change} />
+        <ClusterFields
+          // biome-ignore lint/suspicious/noArrayIndexKey: a new protocol renames a cluster, whose select must keep the focus.
+          key={index}
+          draft={draft}
+          original={original}
+          name={name}
+          registry={registry}
+          change={change}
+        />
       ))}
       <div className="measure-form">
         <LabelledSelect
@@ -94,7 +102,9 @@ export function SweepForm({ draft, original, registry, change, start }: Props) {
           labelOf={(name) => measure.names[name] ?? name}
           change={(name) => change({ ...draft, measure: name })}
         />
-        <p className="hint measure-about">{measure.about[draft.measure]}</p>
+        <p className="hint measure-about">
+          {measure.about[draft.measure]} {isMeasureUnsuited(context) && <b>{measure.doesNotApply}</b>}
+        </p>
         <AxisFields context={context} axisKey="across" change={change} />
         <AxisFields context={context} axisKey="lines" change={change} />
         <LabelledSelect

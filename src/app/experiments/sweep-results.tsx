@@ -15,11 +15,11 @@ import { LabelledSelect } from './form-fields.tsx'
 import { runRoute, trialUrl } from './links.ts'
 import { answerOf, FORMER_QUESTIONS, type Question, questionOf } from './questions.ts'
 import {
-  cellsThatStayAccused,
   describeIntervals,
   isSameCell,
   rowsOf,
   summarizeResults,
+  wrongEntriesWhereAccused,
 } from './result-summary.ts'
 import { shownOutcomes } from './shown-outcomes.ts'
 import { SweepChart, showsDistributions } from './sweep-chart.tsx'
@@ -65,7 +65,7 @@ export function SweepResults({ progress, registry, wanted, question }: Props) {
     const answer = question?.outcome === outcome ? answerOf(question, rows, t) : undefined
     return summarizeResults({ plan, found, outcome, centre }, t, answer)
   }, [state, question, plan, found, outcome, rows, centre, t])
-  const accused = useMemo(() => cellsThatStayAccused({ plan, found, outcome }), [plan, found, outcome])
+  const accused = useMemo(() => wrongEntriesWhereAccused({ plan, found, outcome }), [plan, found, outcome])
   const unfinished = dots.filter(({ value }) => !Number.isFinite(value)).length
   const growsWithSize =
     expected.theory === 'spread' && plan.across.name === 'nodes' && !showsDistributions(plan)
@@ -203,7 +203,7 @@ function SweepTable({ plan, rows, dots, accused, addressOf }: SweepTableProps) {
         [measure.table.mean, meanOf],
         hasUnfinished && [
           measure.table.never(MAX_TRIAL_ROUNDS),
-          ({ happened, trials }) => happened < trials && measure.neverIn(trials - happened, trials),
+          ({ happened, trials }) => happened < trials && measure.someRuns(trials - happened, trials),
         ],
         [measure.table.look, linksOf],
       ]}

@@ -69,6 +69,11 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     } as Readonly<Record<string, string>>,
     stayAccused: (places: string, percent: number): string =>
       `Members stay accused${places && ` (${places})`}: on average, ${number(percent)} % or more of the entries do not say alive. A lasting accusation counts only once, so a low count is not a good result here.`,
+    mayStayAccused: (places: string): string =>
+      `With so many false positives (${places}), a lower count need not be better: an accusation counts once, however long it lasts. The measure “False positives and cost” also counts the wrong entries.`,
+    suspicionsNotCounted:
+      'Suspicions are not counted here. The measure “False positives and cost” counts them.',
+    doesNotApply: 'It does not apply to this protocol, so choose another measure.',
     /** Whether two lines or cells differ by more than chance. Overlapping intervals do not show that they are equal. */
     difference: {
       clear: 'The difference is larger than chance.',
@@ -189,8 +194,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       ninthOfFinished: '90 % of finished runs',
       slowest: 'highest',
     },
-    neverIn: (never: number, trials: number): string =>
-      `${number(never)} of ${number(trials)} ${plural(trials, 'run', 'runs')}`,
+    someRuns: (count: number, trials: number): string =>
+      `${number(count)} of ${number(trials)} ${plural(trials, 'run', 'runs')}`,
     csv: 'Save as CSV',
     results: 'Save as JSON',
     picture: 'Save as SVG',

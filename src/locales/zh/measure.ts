@@ -65,6 +65,10 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
     },
     stayAccused: (places, percent) =>
       `成员持续受到指控${places && `（${places}）`}：平均至少有 ${number(percent)}% 的条目未标为存活。持续的指控只计一次，因此这里次数少并不代表结果好。`,
+    mayStayAccused: (places) =>
+      `误报如此之多时（${places}），次数较少未必更好：一次指控无论持续多久都只计一次。“误报与开销”还会统计错误的条目。`,
+    suspicionsNotCounted: '这里不统计怀疑。“误报与开销”会统计。',
+    doesNotApply: '它不适用于这个协议，请另选一项。',
     difference: {
       clear: '差异超出了随机波动。',
       tiny: '差异超出了随机波动，但小到无法在这些数字中显示。',
@@ -170,7 +174,7 @@ export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<type
       ninthOfFinished: '90% 的已完成运行',
       slowest: '最大',
     },
-    neverIn: (never, trials) => `${number(trials)} 次中有 ${number(never)} 次`,
+    someRuns: (count, trials) => `${number(trials)} 次中有 ${number(count)} 次`,
     csv: '保存为 CSV',
     results: '保存为 JSON',
     picture: '保存为 SVG',

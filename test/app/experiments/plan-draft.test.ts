@@ -13,6 +13,7 @@ import {
 import {
   choicesOf,
   draftContextOf,
+  isMeasureUnsuited,
   offeredAxes,
   offeredMeasures,
   suggestAxis,
@@ -34,7 +35,8 @@ import { SweepForm } from '../../../src/app/experiments/sweep-form.tsx'
 import { MEASURES } from '../../../src/experiments/sweep/measures.ts'
 import { planText, readPlan } from '../../../src/experiments/sweep/plan.ts'
 import { en as t } from '../../../src/locales/en.ts'
-import { steadyLoss } from '../../../src/sim/core/actions/steady-loss.ts'
+import { LOSS, steadyLoss } from '../../../src/sim/core/actions/steady-loss.ts'
+import { parseNumberList } from '../../../src/sim/core/input/number-list.ts'
 import { parametersOf } from '../../../src/sim/core/parameters/cluster-parameters.ts'
 import { RULES_EDITION } from '../../../src/sim/core/records/digest.ts'
 import { withoutDefaults } from '../../../src/sim/core/scenario.ts'
@@ -243,4 +245,28 @@ test('relay is offered sizes that it can run, and refuses larger ones', () => {
   expect(readPlan({ ...draft, across: SPREAD.across }, registry)).toMatchObject({
     error: { code: 'too-large-for-relay' },
   })
+})
+
+test('a protocol that is chosen again gets its settings back, and a measure that does not suit it says so', () => {
+  const original = {
+    measure: 'spreading',
+    scenario: { params: { tFailMs: 20_000 } },
+    across: { name: 'nodes', values: [8] },
+  }
+  const swim = withProtocol(original, null, 'swim', registry, original)
+  const back = withProtocol(swim, null, 'timestamps', registry, original)
+  expect(measured(back).cells).toEqual(measured(original).cells)
+  const isUnsuited = (draft) => isMeasureUnsuited(draftContextOf(draft, original, registry))
+  expect([swim, back, { ...swim, measure: 'weighing' }].map(isUnsuited)).toEqual([true, false, false])
+})
+
+test('a list of losses whose commas can be read in two ways is not guessed', () => {
+  expect(parseNumberList('10,20 30', LOSS)).toEqual({
+    kind: 'ambiguous',
+    values: [
+      [10.2, 30],
+      [10, 20, 30],
+    ],
+  })
+  expect(parseNumberList('0.5, 1, 2', LOSS)).toEqual({ kind: 'value', value: [0.5, 1, 2] })
 })

@@ -14,9 +14,9 @@ import {
   withProtocol,
 } from '../../../src/app/experiments/plan-draft.ts'
 import {
-  cellsThatStayAccused,
   rowsOf,
   summarizeResults,
+  wrongEntriesWhereAccused,
 } from '../../../src/app/experiments/result-summary.ts'
 import { shownOutcomes } from '../../../src/app/experiments/shown-outcomes.ts'
 import { toBlockResult } from '../../../src/experiments/sweep/block.ts'
@@ -123,7 +123,7 @@ slowTest('bytes are in the answer only if they differ', () => {
 
 slowTest('a count that falls because members stay accused is not presented as good', () => {
   const results = sweep({ ...ALARMS_BY_LOSS, trials: 5 })
-  const accused = cellsThatStayAccused({ ...results, outcome: 'falseAlarms' })
+  const accused = wrongEntriesWhereAccused({ ...results, outcome: 'falseAlarms' })
   expect(accused.map(({ across }) => across)).toEqual([20, 40, 60])
   expect(summaryOf(results, 'falseAlarms')[1]).toMatch(
     /^Members stay accused \(Loss 20 \/ 40 \/ 60 %\).*not a good/,
@@ -157,7 +157,7 @@ test('members stay accused where more entries are wrong, yet fewer accusations b
     { falseAlarms: 190, falsePairs: 20_000 },
     { falseAlarms: 2000, falsePairs: 2700 },
   ].map((trial, cell) => toBlockResult(plan, { cell, block: 0 }, Array(5).fill(trial)))
-  expect(cellsThatStayAccused({ plan, found, outcome: 'falseAlarms' })).toMatchObject([{ across: 2000 }])
+  expect(wrongEntriesWhereAccused({ plan, found, outcome: 'falseAlarms' })).toMatchObject([{ across: 2000 }])
 })
 
 slowTest('the form finds how often SWIM without indirect probes suspects, as the command does', async () => {
@@ -191,4 +191,45 @@ slowTest('the form finds how often SWIM without indirect probes suspects, as the
   const { stdout } = await cli(['sweep', '-', '--out', join(folder, 'results.jsonl')], { stdin: text })
   const rows = JSON.parse(stdout).rows.filter(({ outcome }) => outcome === 'falseAlarms')
   expect(rows.map(({ mean }) => mean)).toEqual(means)
+})
+
+slowTest(
+  'a timeout so short that members stay accused is not presented as having fewer false positives',
+  () => {
+    const summaryFor = (values) =>
+      summaryOf(
+        sweep({
+          measure: 'weighing',
+          across: { name: 'nodes', values: [16] },
+          lines: { name: 'tFailMs', values },
+          trials: 5,
+        }),
+      ).at(-1)
+    expect(summaryFor([250, 1000])).toMatch(
+      /^With so many false positives \(Timeout 0.25 s\), a lower count need not be better/,
+    )
+    expect(summaryFor([1000, 5000])).not.toContain('need not be better')
+  },
+)
+
+test('nobody stays accused where entries are wrong because a member is down', () => {
+  const scenario = { actions: [{ at: 100, kind: 'kill', node: 1 }] }
+  const results = sweep({ measure: 'calm', scenario, across: { name: 'nodes', values: [3] }, trials: 2 })
+  expect(rowsOf(results, 'falsePairs')[0].mean).toBeGreaterThanOrEqual(25)
+  expect(summaryOf(results).join()).not.toContain('stay accused')
+})
+
+test('a rumour’s time comes with the nodes that it missed', () => {
+  const axes = { across: { name: 'nodes', values: [32] }, lines: { name: 'k', values: [2, 1] } }
+  const [time, missed] = summaryOf(
+    sweep({ measure: 'telling', scenario: { protocol: 'rumour' }, ...axes }),
+    'lastHeard',
+  )
+  expect(time).toMatch(/^Heard for the last time/)
+  expect(missed).toMatch(/^Never heard it.*larger than chance/)
+})
+
+test('a comparison of SWIM’s settings says where its suspicions are counted', () => {
+  const plan = { measure: 'weighing', scenario: { protocol: 'swim' }, across: FIVE_NODES, trials: 2 }
+  expect(summaryOf(sweep(plan)).at(-1)).toBe(t.measure.suspicionsNotCounted)
 })

@@ -145,7 +145,7 @@ export function ClusterTimeoutResults({ progress, registry }: ResultsProps) {
             [t.timeout.figures.detection, timeOf],
             [
               measure.table.never(MAX_TRIAL_ROUNDS),
-              (one) => measure.neverIn(missedBy(one), one.detection.trials),
+              (one) => measure.someRuns(missedBy(one), one.detection.trials),
             ],
           ]}
         />

@@ -76,7 +76,15 @@ export function ComparisonPanel({ run: handle }: RunProps) {
           <button type="button" onClick={() => manager.showChooser()}>
             {t.race.another}
           </button>
-          <MeasureButton run={run} pairing={pairing} goal={subject?.goal ?? question.goal} />
+          <MeasureButton
+            run={run}
+            pairing={pairing}
+            goal={subject?.goal ?? question.goal}
+            hasDiedOut={
+              subject?.goal === 'spread' &&
+              Boolean(race?.results.some(({ progress }) => progress?.isAbandoned))
+            }
+          />
         </div>
       </div>
       <details className="fold">

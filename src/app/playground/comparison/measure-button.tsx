@@ -13,10 +13,12 @@ import { lossAtCursor } from '../controls/loss.ts'
 interface Props extends RunProps {
   readonly pairing: Pairing
   readonly goal: Subject['goal'] | null
+  /** Whether a rumour has died out, so that the comparison shows how many nodes it missed, and no time. */
+  readonly hasDiedOut: boolean
 }
 
 /** Repeats a comparison with many seeds. It is absent if no plan can express the comparison. */
-export function MeasureButton({ run, pairing, goal }: Props) {
+export function MeasureButton({ run, pairing, goal, hasDiedOut }: Props) {
   const { route } = usePage()
   const { compare } = useMessages()
   const loss = useLiveValue(run, lossAtCursor)
@@ -25,7 +27,8 @@ export function MeasureButton({ run, pairing, goal }: Props) {
     [pairing, goal, loss, run],
   )
   if (experiment === null) return null
-  const open = (): void => route.navigate(planRoute(planText(experiment.plan), experiment.outcome))
+  const outcome = hasDiedOut ? 'residue' : experiment.outcome
+  const open = (): void => route.navigate(planRoute(planText(experiment.plan), outcome))
   return (
     <p className="measure-offer">
       <span>{compare.oneSeed}</span>

@@ -27,7 +27,9 @@ export function parseNumberList(text: string, spec: NumberSpec = {}): ListReadin
   const fitting = (reading: ListReading): readonly (readonly number[])[] =>
     readingsOf(reading).filter((list) => list.every((value) => fitsSpec(value, spec)))
   // Where something else separates the numbers, a comma is part of a number if it can be.
-  const isSettled = items.length > 1 && fitting(whole).length > 0
+  // A loss is mostly whole, though, so "10,20 30" may well be three of them.
+  const mayBeWhole = Boolean(spec.decimals) && !items.every((item) => item.includes(','))
+  const isSettled = items.length > 1 && fitting(whole).length > 0 && !mayBeWhole
   const lists = distinct([...fitting(whole), ...(isSettled ? [] : fitting(split))])
   if (lists.length > 0) return toReading(lists)
   // Nothing fits. The likelier split gives the better error.
