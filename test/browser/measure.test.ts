@@ -90,6 +90,10 @@ test('a changed experiment keeps its own plan, and Back returns to the earlier r
   await expect(finding).toHaveText(before)
 
   await change.click()
+  await page.getByLabel('Loss (%)').fill('0.001')
+  await measure.click()
+  await expect(page.getByLabel('Loss (%)')).toBeFocused()
+  await expect(page.getByText(/The smallest step is 0\.01/)).toBeVisible()
   await page.getByLabel('Loss (%)').fill('0.5')
   await page.getByLabel('Values').fill('3 4')
   await measure.click()

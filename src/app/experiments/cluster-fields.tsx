@@ -5,7 +5,7 @@ import type { Parameter, ParameterValue } from '../../sim/core/parameters/parame
 import type { Registry } from '../../sim/core/scenario.ts'
 import { withValue } from '../../sim/core/scenario-variation.ts'
 import { useMessages } from '../../ui/messages.ts'
-import { PROTOCOL } from '../../views/compare/describe-change.ts'
+import { PROTOCOL, settingLabel } from '../../views/compare/describe-change.ts'
 import { isTickDuration } from '../../views/fields/rounds-input.ts'
 import { ParameterField, RoundsField } from '../playground/settings/parameter-field.tsx'
 import {
@@ -22,6 +22,7 @@ import {
   type ClusterName,
   clusterNamesOf,
   clusterOf,
+  ignoredSettings,
   type PlanDraft,
   varies,
   withCluster,
@@ -67,6 +68,7 @@ export function ClusterFields({ draft, original, name, registry, change }: Props
   const taken = name === protocol ? clusterNamesOf(draft) : []
   const others = cluster.code === undefined ? registry.protocols.map((one) => one.name) : [protocol]
   const faults = actionsOf(cluster).filter((action) => !isSteady(action)).length
+  const ignored = ignoredSettings(draft, name)
   const saferMs = saferTimeoutMs(draft, cells)
   return (
     <fieldset className="measure-fields">
@@ -91,6 +93,11 @@ export function ClusterFields({ draft, original, name, registry, change }: Props
             change={(value) => set(setting.name, value)}
           />
         ))}
+      {ignored.length > 0 && (
+        <p className="hint">
+          <b>{measure.ignoresSettings(t.format.list(ignored.map((one) => settingLabel(one, t))))}</b>
+        </p>
+      )}
       {faults > 0 && <p className="hint">{measure.keepsFaults(faults)}</p>}
       {saferMs !== null && (
         <p className="hint">

@@ -105,6 +105,14 @@ export function clusterOf({ scenario, clusters }: PlanDraft, name: ClusterName):
   return (name === null ? scenario : clusters?.[name]) ?? {}
 }
 
+/** Returns the settings of a cluster that have no effect, because a protocol axis gives each protocol its defaults. */
+export function ignoredSettings(draft: PlanDraft, name: ClusterName): readonly string[] {
+  if (!varies(draft, PROTOCOL)) return []
+  const cluster = clusterOf(draft, name)
+  const kept = withValue(cluster, PROTOCOL, '').params as object
+  return Object.keys(cluster.params ?? {}).filter((one) => !(one in kept))
+}
+
 export function withCluster(draft: PlanDraft, name: ClusterName, scenario: RawScenario): PlanDraft {
   return name === null
     ? { ...draft, scenario }

@@ -78,6 +78,13 @@ export function SweepForm({ draft, original, registry, change, start }: Props) {
       noValidate
       onSubmit={(event) => {
         event.preventDefault()
+        // A field knows better than the plan's reader what is wrong with its text.
+        const invalid = event.currentTarget.querySelector<HTMLInputElement>('input:invalid')
+        if (invalid) {
+          invalid.closest('details')?.toggleAttribute('open', true)
+          invalid.focus()
+          return
+        }
         const plan = check()
         if (typeof plan === 'string') setRefused(draft)
         else start(planText(planOfDraft(draft)), plan)

@@ -6,6 +6,8 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
     leftOut: 'Scheduled faults are left out. The playground’s current loss applies from the start.',
     change: 'Change this experiment',
     settings: 'Protocol and network settings',
+    ignoresSettings: (names: string): string =>
+      `With one line for each protocol, each runs with its own defaults. These settings are ignored: ${names}.`,
     keepsFaults: (count: number): string =>
       `The plan also schedules ${number(count)} ${plural(count, 'fault', 'faults')} in this cluster. To change that, edit the plan’s file.`,
     shortTimeout: (ms: number): string =>
@@ -26,7 +28,7 @@ export const enMeasure = ({ number, plural, duration, tenths }: Format) => ({
       spreading: 'A random node issues an update, and the others gossip it.',
       telling: 'The rumour spreads until every node has stopped sending it.',
       calm: 'No node is killed.',
-      weighing: 'False positives are counted for 180 rounds. Then a random node is killed.',
+      weighing: 'False positives and bytes are counted in a healthy cluster. Then a random node is killed.',
       growing: 'A random node issues an update, and all messages are counted until every node has it.',
       overlay:
         'The overlay is measured after 100 rounds. Then a random half of the nodes is killed, and the survivors run for 10 more.',

@@ -149,6 +149,7 @@ export const enRace = ({ number, plural }: Format) => {
         `${name}, about ${nodeName(node)}: ${note}.`,
       lastTimestamp: (node: number): string =>
         `A timeout counts from ${nodeName(node)}’s last timestamp, which is older than the crash.`,
+      crashTraffic: 'The traffic includes the reaction to the crash.',
       furtherLoss: 'The loss that you added during the run comes on top, in both runs.',
       mayNeverForget: 'Nothing guarantees that every view drops a crashed node.',
       paused: 'A paused node cannot get the update until it resumes.',

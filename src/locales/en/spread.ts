@@ -74,7 +74,7 @@ export const enSpread = ({ number, plural }: Format) => {
           'No theory curve: it assumes that all nodes start their rounds together. Switch off “Staggered rounds” under All settings to see it.',
         late: 'No theory curve: it assumes that messages and replies arrive within the round, and here they can take longer.',
         replies:
-          'No theory curve: it assumes that replies carry the state at the start of the round. Switch on “Snapshot replies” under All settings to see it.',
+          'No theory curve: it assumes that replies carry the state at the start of the round. Switch on the setting “Snapshot replies” to see it.',
         notConverged: 'No theory curve: the cluster had not converged when this was sent.',
         chosen: 'No theory curve: it assumes random partners, and some were chosen.',
         disturbed: 'No theory curve: there was a fault or a false positive while this spread.',

@@ -118,6 +118,7 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     network: (name, latency) => withSpaces`${name}需要更快的网络，因此两边的延迟都改为 ${latency}。`,
     detection: (name, node, note) => `${quoted(name)}检测 ${nodeName(node)}：${note}。`,
     lastTimestamp: (node) => `超时从 ${nodeName(node)} 的最后一个时间戳算起，它早于宕机。`,
+    crashTraffic: '流量包含对宕机的反应。',
     furtherLoss: '运行中加入的丢包在两边都另外叠加。',
     mayNeverForget: '并不保证每个视图最终都会删除宕机节点。',
     paused: '暂停的节点恢复之后才能得到更新。',

@@ -24,7 +24,7 @@ export function raceNotes(
   const { question, scenarios } = pairing
   const isWaiting = race.subject?.goal === 'spread' && !isOver(race.results[0].progress)
   return compact([
-    ...notesOnSettings(run, pairing, difference, t),
+    ...notesOnSettings(run, race, pairing, difference, t),
     noteOnNetwork(run, pairing, t),
     question.change?.name === LOSS.name && hasFurtherLoss(scenarios[0]) && t.race.notes.furtherLoss,
     race.subject?.goal === 'forget' && t.race.notes.mayNeverForget,
@@ -35,7 +35,13 @@ export function raceNotes(
 }
 
 /** What the short names leave out: any further difference, and the timeouts of two protocols. */
-function notesOnSettings({ registry }: Run, pairing: Pairing, difference: Difference, t: Messages): string[] {
+function notesOnSettings(
+  { registry }: Run,
+  race: Race,
+  pairing: Pairing,
+  difference: Difference,
+  t: Messages,
+): string[] {
   const { question, scenarios, names, fullNames, isLettered } = pairing
   const [scenario, other] = scenarios
   const differsInMore =
@@ -49,7 +55,12 @@ function notesOnSettings({ registry }: Run, pairing: Pairing, difference: Differ
     const timeout = describeTimeout(one, registry, t)
     return timeout ? t.race.notes.timeout(names[side] as string, timeout.label, timeout.value) : []
   })
-  return [timeouts.join(t.steps.space)]
+  // A healthy cluster's traffic, which an experiment measures, may favour the other protocol.
+  return [
+    [...timeouts, ...(race.subject?.goal === 'detect' ? [t.race.notes.crashTraffic] : [])].join(
+      t.steps.space,
+    ),
+  ]
 }
 
 /** Says so if the question has changed the main run's network. */

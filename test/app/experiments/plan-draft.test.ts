@@ -22,6 +22,7 @@ import {
   clusterNamesOf,
   clusterOf,
   defaultPlanDraft,
+  ignoredSettings,
   type PlanDraft,
   planDraftOf,
   planOfDraft,
@@ -269,4 +270,12 @@ test('a list of losses whose commas can be read in two ways is not guessed', () 
     ],
   })
   expect(parseNumberList('0.5, 1, 2', LOSS)).toEqual({ kind: 'value', value: [0.5, 1, 2] })
+})
+
+test('the form names the settings that a line for each protocol ignores', () => {
+  const scenario = { protocol: 'swim', params: { indirectChecks: 0, roundMs: 500 } }
+  const draft = { measure: 'calm', scenario, across: { name: 'loss', values: [1] } }
+  const lines = { ...draft, lines: { name: 'protocol', values: ['swim', 'timestamps'] } }
+  expect([draft, lines].map((one) => ignoredSettings(one, null))).toEqual([[], ['indirectChecks']])
+  expect(measured(lines).cells[0].scenario.params).toMatchObject({ indirectChecks: 3, roundMs: 500 })
 })
