@@ -30,7 +30,9 @@ export function ComparedFaults({ run, otherRun, names, close }: Props) {
       <BreakBothSwitch run={run} />
       {ownFaults?.map(({ key, text, remedy, end }) => (
         <p key={key}>
-<span><Names>{text}</Names></span>
+          <span>
+            <Names>{text}</Names>
+          </span>
           <button type="button" aria-description={text} onClick={() => void end().then(close)}>
             {remedy}
           </button>
