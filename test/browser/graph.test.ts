@@ -104,7 +104,7 @@ for (const [locale, colorScheme] of [
     })
   })
 
-test('the opening screen has one prompt, at most 27 controls, and a legend of at most five', async ({
+test('the opening screen has one prompt, Compare and at most 27 other controls, and a legend of at most five', async ({
   page,
 }) => {
   await openPage(page, '/')
@@ -112,9 +112,10 @@ test('the opening screen has one prompt, at most 27 controls, and a legend of at
   await expect(page.locator('.position b')).toHaveText('round 4')
   await page.waitForLoadState('networkidle')
   const controls = page
-    .locator('button:not(.graph-node), a[href], select, input, summary, dfn')
+    .locator('button:not(.graph-node, .compare-button), a[href], select, input, summary, dfn')
     .filter({ visible: true })
   expect(await controls.count()).toBeLessThanOrEqual(27)
+  await expect(button(page, 'Compare')).toBeVisible()
   await expect(page.locator('.first-lesson, .event-filter')).toHaveCount(0)
   const entries = page.locator('.stage-foot .legend li:visible')
   await expect(entries).toContainText([/link/, /bar/])
