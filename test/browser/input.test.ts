@@ -101,6 +101,7 @@ test('a forwarded plan runs, and its names stay text in the exports', async ({ p
     await saved(page, 'Save as SVG'),
   )
   expect(errors, 'the picture is valid XML').toBe(null)
+  await page.getByRole('button', { name: 'Change this experiment' }).click()
   const values = page.getByLabel('Values').first()
   await values.fill('８，１６')
   await expect(values).toHaveAccessibleDescription('= 8; 16')

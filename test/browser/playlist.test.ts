@@ -178,6 +178,8 @@ test('a stop shows a comparison, and the next one ends it', async ({ page }) => 
   await addStops(page, 'alone')
   await compareTimeout(page, 1)
   await expect(page.locator('.comparison-answer')).toContainText('detected the crash first')
+  // At the start, the stop has nothing to play before the next one.
+  await call(page, 'seek', 0)
   const nodes = page.getByRole('region', { name: 'Timeout (T_fail): 1 s' }).locator('.graph-node')
   await expect(nodes).toHaveCount(3)
   await button(page, 'Add this moment').click()
