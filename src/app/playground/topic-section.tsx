@@ -1,8 +1,8 @@
 /** The panel's parts about the topic: its heading, figures and chart, and the table of the focus member's entries. */
-import { type ReactNode, useEffect, useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import type { Messages } from '../../locales/index.ts'
-import { readCrashChart } from '../../model/crash-chart.ts'
 import { ageMeasureOf, lacksAgeChart } from '../../model/simulated/ages.ts'
+import { latestDetection } from '../../model/trade-off.ts'
 import { useLive } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
@@ -17,12 +17,14 @@ import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { FollowPanel } from '../../views/follow/follow-panel.tsx'
 import { marksOf } from '../../views/graph/marks.ts'
+import { lazy } from '../../views/lazy.tsx'
 import { AgeChart } from '../../views/panel/age-chart.tsx'
-import { CrashChart } from '../../views/panel/crash-chart.tsx'
 import { MemberEntries } from '../../views/panel/member-entries.tsx'
 import { legendOf, supportedViews } from '../../views/registry.ts'
 import { usePage } from '../page.ts'
 import { TradeOffFigures } from './controls/trade-off-figures.tsx'
+
+const RunCrashChart = lazy(async () => (await import('../../views/panel/crash-chart.tsx')).RunCrashChart)
 
 export function TopicSection({ run: handle }: RunProps) {
   const run = useLive(handle)
@@ -40,7 +42,13 @@ export function TopicSection({ run: handle }: RunProps) {
           </h2>
           <TradeOffFigures
             run={run}
-            chart={hasChart ? <AgeChart run={run} node={member} /> : crashChartOf(run, member, t)}
+            chart={
+              hasChart ? (
+                <AgeChart run={run} node={member} />
+              ) : (
+                hasCrashChart(run, t) && <RunCrashChart run={run} node={member} />
+              )
+            }
           />
         </>
       )}
@@ -50,11 +58,10 @@ export function TopicSection({ run: handle }: RunProps) {
 }
 
 /** Where there are no ages to plot, a crash has the chart of beliefs. A presentation gives that room to the picture. */
-function crashChartOf(run: Run, member: number, t: Messages): ReactNode {
-  if (run.samples || run.viewState.get().present || topicOf(run).kind === 'network' || !lacksAgeChart(run, t))
-    return null
-  const data = readCrashChart([run], 'detect', member)
-  return data && <CrashChart node={member} data={data} />
+export function hasCrashChart(run: Run, t: Messages): boolean {
+  const { kind, member } = topicOf(run)
+  if (run.viewState.get().present || kind === 'network' || !lacksAgeChart(run, t)) return false
+  return latestDetection(run, member) !== null
 }
 
 /** What the other nodes hold for the focus member. */

@@ -1,8 +1,14 @@
 /** The chart of a crash: for each run, what the other nodes have believed since, with its false positives below. */
 import './crash-chart.css'
 import { area, curveStepAfter, greatest, sum } from 'd3'
-import type { BeliefPoint, CrashBand, CrashChart as CrashData } from '../../model/crash-chart.ts'
+import {
+  type BeliefPoint,
+  type CrashBand,
+  type CrashChart as CrashData,
+  readCrashChart,
+} from '../../model/crash-chart.ts'
 import { describeCount } from '../../model/figures/figure.ts'
+import type { NodeProps } from '../../model/use-run.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import { fontScale, widthInEms } from '../../ui/draw/text-width.ts'
@@ -75,6 +81,12 @@ export function CrashChart({ node, data, names }: Props) {
       </Chart>
     </section>
   )
+}
+
+/** The chart for a single run. */
+export function RunCrashChart({ run, node }: NodeProps) {
+  const data = readCrashChart([run], 'detect', node)
+  return data && <CrashChart node={node} data={data} />
 }
 
 interface BandProps {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { ComparisonPanel } from '../../../src/app/playground/comparison/comparison-panel.tsx'
 import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
-import { TopicSection } from '../../../src/app/playground/topic-section.tsx'
+import { hasCrashChart, TopicSection } from '../../../src/app/playground/topic-section.tsx'
 import { simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
@@ -19,6 +19,7 @@ import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { compareWithScenario } from '../../../src/views/compare/commands.ts'
 import { startRace } from '../../../src/views/compare/start-race.ts'
 import { proposalFor, suggestionsFor } from '../../../src/views/compare/suggestions.ts'
+import { RunCrashChart } from '../../../src/views/panel/crash-chart.tsx'
 import { someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain, textsIn } from '../../support/page-text/render.tsx'
@@ -472,9 +473,9 @@ test.each([
 ])('a single run of %s has the chart of beliefs: %s', async (protocol, hasChart) => {
   const run = openLocalRun(scenarioOf({ protocol, nodes: 6, actions: [{ ...KILL, at: 200 }] }))
   await drawAt(run, 500)
-  const markup = markupOf(<TopicSection run={run} />, en)
   const summary =
     'What the others believe about n5. 0 believe it is alive, 0 suspect it, and 5 presume it dead'
-  expect(markup.includes(summary)).toBe(hasChart)
-  expect(markup.includes('age-chart')).toBe(!hasChart)
+  expect(hasCrashChart(run, en)).toBe(hasChart)
+  expect(markupOf(<TopicSection run={run} />, en).includes('age-chart')).toBe(!hasChart)
+  expect(markupOf(<RunCrashChart run={run} node={5} />, en)).toContain(summary)
 })
