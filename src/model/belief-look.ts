@@ -48,3 +48,18 @@ export function lookOf(belief: number, isWrong = false): BeliefLook {
   if (belief === SUSPECT) return BELIEF_LOOKS[isWrong ? 'wrong suspicion' : 'suspicion']
   return BELIEF_LOOKS.alive
 }
+
+/** A belief that is written right beside its node. A solid label there would be read as the node's own state. */
+export interface PaleLook {
+  readonly fill: Ink
+  readonly opacity: number
+  readonly outline: Ink
+  readonly text: Ink
+}
+
+export function paleLookOf(belief: number, isWrong: boolean): PaleLook {
+  const { tone, fill, isSolid } = lookOf(belief, isWrong)
+  if (tone === 'alive') return { fill, opacity: 0, outline: 'soft', text: 'ink' }
+  if (isSolid) return { fill, opacity: 0.09, outline: fill, text: fill }
+  return { fill, opacity: 0.3, outline: fill, text: 'ink' }
+}

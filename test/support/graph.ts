@@ -55,11 +55,14 @@ export const textsOf = (shapes) => labelsOf(shapes).map(({ text }) => text)
 export const labelsAt = ({ scene }, node) =>
   scene.groups.find(({ kind, label }) => kind === 'list' && label.startsWith(`n${node}’`))?.shapes ?? []
 
-/** Returns the text of each card of a crowd. */
-export const groupCardsIn = ({ scene }) =>
-  scene.groups
-    .filter(({ kind }) => kind === 'group-card')
+/** Returns the text of each group of shapes of these kinds, kind by kind. */
+export const textsIn = ({ scene }, ...kinds) =>
+  kinds
+    .flatMap((wanted) => scene.groups.filter(({ kind }) => kind === wanted))
     .map(({ shapes }) => textsOf(shapes).join(' ').replaceAll('\u00a0', ' '))
+
+/** Returns the text of each card of a crowd, and of the label and the shared bubbles that take a card's place. */
+export const groupCardsIn = (picture) => textsIn(picture, 'bubble-truth', 'group-card', 'shared-bubble')
 
 /** Returns a room in which the run's graph has each level of detail that it can have. */
 export function areasByLevel(run) {

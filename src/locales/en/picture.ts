@@ -21,6 +21,8 @@ export const enPicture = (format: Format) => ({
   /** The parts of a probe, by role. */
   probe: { ping: 'ping', 'ping-req': 'ping-req', 'indirect-ping': 'relayed ping' },
   wall: 'partition',
+  lost: 'lost',
+  notTold: 'not told yet',
   thinks: (member: string, state: string): string => `thinks ${member} is ${state}`,
   timeout: (duration: string): string => `timeout ${duration}`,
   threshold: (value: string): string => `threshold φ ${value}`,
@@ -55,7 +57,10 @@ export const enPicture = (format: Format) => ({
   },
   seedRetries: 'A dotted arrow retries a seed node, in case it is back.',
   seeds: 'At first a link is only the address of a seed node.',
-  links: 'A link holds until a node presumes the other dead. Then it snaps.',
+  links: {
+    overdue: 'A blue link is about to time out. Then it snaps.',
+    suspect: 'A dashed amber link is a suspicion. It snaps if the node gives up.',
+  },
   wrongLinks: 'A red dotted link is a wrong verdict.',
   beyond: 'Beyond the dashed circle: stale or unknown.',
   dots: 'Each dot is a node.',

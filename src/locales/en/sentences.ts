@@ -11,14 +11,31 @@ export interface Subject {
   readonly count: number
 }
 
+/** The nodes that a card counts. `isAll` means all those that share a bubble. */
+interface Crowd {
+  readonly count: number
+  readonly isAll: boolean
+}
+
+type AgeRange = readonly [lowMs: number, highMs: number]
+
 const wording = (...texts: string[]): Wording => texts
 
-export const enSentences = ({ number, countdown, plural, list }: Format) => {
+export const enSentences = ({ number, countdown, roughly, plural, list }: Format) => {
   const nodes = (count: number): string => `${number(count)} ${plural(count, 'node', 'nodes')}`
   /** As in "1 node suspects" and "2 nodes suspect". A bare "2" would be read as n2. */
   const nodesThat = (count: number, verb: string): string =>
     `${nodes(count)} ${plural(count, `${verb}s`, verb)}`
+  const crowdThat = ({ count, isAll }: Crowd, verb: string, singular = `${verb}s`): string =>
+    isAll ? `All ${number(count)} ${verb}` : `${nodes(count)} ${plural(count, singular, verb)}`
   const span = (low: string, high: string): string => (low === high ? low : `${low} to ${high}`)
+  const peer = (member: number | null, anyone = 'a peer'): string =>
+    member === null ? anyone : nodeName(member)
+  /** Rounded down, so that an age and a countdown add up to the timeout. */
+  const ages = (rangeMs: AgeRange): string => {
+    const [low, high] = rangeMs.map((ms) => roughly(100 * Math.floor(ms / 100)))
+    return span(low as string, high as string)
+  }
   const alive = ({ name, count }: Subject): string => `${name} ${plural(count, 'is', 'are')} alive`
   const suspect = ({ name }: Subject): string => (name.length > 2 ? `${name}?` : `${name} suspect`)
   return {
@@ -30,27 +47,26 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
     claims: {
       unknown: ({ name }: Subject) =>
         wording(`has no entry for ${name}`, `no entry for ${name}`, `no ${name}`),
-      live: (who: Subject) =>
+      alive: (who: Subject) =>
         wording(
           `thinks ${alive(who)}`,
           who.count > 1 ? `“${alive(who)}”` : `thinks ${alive(who)}`,
           `“${who.name} alive”`,
         ),
       suspect: (who: Subject) => wording(`suspects ${who.name}`, suspect(who)),
-      stale: ({ name }: Subject) => wording(`thinks ${name} is stale`, `${name} stale`),
-      dead: ({ name }: Subject) => wording(`thinks ${name} is dead`, `${name} dead`),
-      removed: ({ name }: Subject) => wording(`has removed ${name}`, `${name} gone`),
+      failed: ({ name, count }: Subject) =>
+        wording(
+          `presumes ${name} dead`,
+          count > 1 ? `“${name} are dead”` : `presumes ${name} dead`,
+          `${name} dead`,
+        ),
     },
+    /** Of a member that has said goodbye. */
+    removed: ({ name }: Subject) => wording(`has removed ${name}`, `${name} gone`),
     undetected: ({ name }: Subject) => wording(`still thinks ${name} is alive`, `“${name} alive”`),
     aboutToGiveUp: ({ name }: Subject) =>
       wording(`about to give up on ${name}`, `will give up on ${name}`, `${name} is late`),
     wronglySuspects: (who: Subject) => wording(`wrongly suspects ${who.name}`, suspect(who)),
-    presumesDead: ({ name, count }: Subject) =>
-      wording(
-        `presumes ${name} dead`,
-        count > 1 ? `“${name} are dead”` : `presumes ${name} dead`,
-        `${name} dead`,
-      ),
 
     /** A small card's second line, below the names of the other side. */
     ofSide: { alive: '“alive”', suspect: 'suspected', failed: '“dead” (!)', unknown: 'unknown' },
@@ -80,12 +96,17 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
     awaitsAck: wording('pinged it, awaits an ack', 'waits for its ack', 'no ack yet'),
     /** Why a node suspects the member. The `informant` is null if its own probe failed. */
     suspicion(informant: number | null, leftMs: number | null): Wording {
-      const cause = informant === null ? 'probe failed' : `told by ${nodeName(informant)}`
-      const brief = informant === null ? 'no ack' : 'was told'
-      if (leftMs === null) return [cause, brief]
-      const left = `${countdown(leftMs)} left`
-      return [`${cause}; ${left}`, `${brief}; ${left}`, left]
+      if (informant === null) return ['its own ping got no answer', 'its own ping failed', 'ping failed']
+      const cause = `told by ${nodeName(informant)}`
+      if (leftMs === null) return [cause, 'was told']
+      const left = countdown(leftMs)
+      // A small card has room for the outcome only beside a single digit.
+      const seconds = Math.max(1, Math.ceil(leftMs / 1000))
+      const short = seconds < 10 ? `dead in ${number(seconds)}\u00a0s` : `${left} left`
+      return [`${cause}; gives up in ${left}`, `gives up in ${left}`, short]
     },
+    /** Beside the table of a node whose own probe failed. */
+    ownPing: 'its own ping failed',
     untilTold: wording('until told otherwise', 'so far'),
     trustsMonitor: wording('relies on the monitor', 'so far'),
     reports(reports: number, majority: number): Wording {
@@ -94,7 +115,8 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
     },
 
     /** The second line of a correct verdict. */
-    presumedDead: wording('presumed dead', 'silent'),
+    stale: wording('stale: no update in time', 'stale: no update', 'stale'),
+    listedAs: (state: string) => wording(`lists it as ${state}`, state),
     hasLeft: (member: number) => wording(`${nodeName(member)} left the cluster`, 'it has left'),
     noAnswer: (member: number) =>
       wording(`${nodeName(member)} stopped answering`, 'it stopped answering', 'no answer'),
@@ -115,41 +137,61 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
     /** Takes the place of a wrong suspicion's evidence on a small card. */
     mistaken: 'wrong',
 
+    /** Below the name of a partition's wall, where no card says so. */
+    allRunning: 'all nodes still run',
+
     /** The one label of all thin red links. */
     otherMistakes(members: readonly number[], isFocusAccused: boolean): string {
       const who = members.length > 2 ? nodes(members.length) : list(members.map(nodeName))
       return `${who} ${plural(members.length, 'is', 'are')} ${isFocusAccused ? 'also ' : ''}wrongly presumed dead`
     },
 
-    /** What the nodes wait for. A picture says it once. In a partition, there is no `name`. */
+    /** What the nodes wait for. A picture says it once. In a partition, there is no `member`. */
     awaited: {
-      timestamp: (name: string | null, timeout: string): string =>
-        `Each node waits for a newer timestamp from ${name ?? 'a peer'}. Once its latest is ${timeout} old, it presumes ${name ?? 'that peer'} dead.`,
-      heartbeat: (name: string | null, timeout: string): string =>
-        `Each node waits for a newer heartbeat from ${name ?? 'a peer'}. After ${timeout} without one, it presumes ${name ?? 'that peer'} dead.`,
-      phi: (name: string | null, threshold: string): string =>
-        `Suspicion (φ) rises while a node waits for a heartbeat from ${name ?? 'a peer'}. It gives up when a check finds φ above ${threshold}.`,
-      probe: (name: string | null): string =>
-        `Nodes ping each other. One that gets no answer from ${name ?? 'a peer'}, even through helpers, suspects it and tells the rest.`,
+      timestamp: (member: number | null, timeout: string): string =>
+        `Each node waits for a newer timestamp from ${peer(member)}. Once its latest is ${timeout} old, it presumes ${peer(member, 'that peer')} dead.`,
+      heartbeat: (member: number | null, timeout: string): string =>
+        `Each node waits for a newer heartbeat from ${peer(member)}. After ${timeout} without one, it presumes ${peer(member, 'that peer')} dead.`,
+      phi: (member: number | null, threshold: string): string =>
+        `Suspicion (φ) rises while a node waits for a heartbeat from ${peer(member)}. It gives up when a check finds φ above ${threshold}.`,
+      probe: (member: number | null): string =>
+        `Nodes ping each other. One that gets no answer from ${peer(member)}, even through helpers, suspects it and tells the rest.`,
+    },
+
+    /** The same for a member that has stopped, whose last update is older than the failure. */
+    silent: {
+      timestamp: (member: number, agesMs: AgeRange, timeout: string): string =>
+        `The last timestamp from ${nodeName(member)} is ${ages(agesMs)} old. A node presumes ${nodeName(member)} dead once it is ${timeout} old.`,
+      heartbeat: (member: number, agesMs: AgeRange, timeout: string): string =>
+        `The last heartbeat from ${nodeName(member)} arrived ${ages(agesMs)} ago. After ${timeout}, a node presumes ${nodeName(member)} dead.`,
+    },
+
+    /** What one node of a crowd says. It takes the first wording that has room. */
+    bubbles: {
+      suspect: (member: number) => wording(`suspects ${nodeName(member)}`, `${nodeName(member)}?`),
+      failed: (member: number) => wording(`“${nodeName(member)} dead”`, `${nodeName(member)} dead`),
+      cause: (node: number, member: number): string =>
+        `${nodeName(node)} got no answer from ${nodeName(member)}`,
+      running: (member: number): string => `${nodeName(member)} is running`,
     },
 
     groups: {
-      alive: (count: number, name: string): string => `${nodesThat(count, 'think')} ${name} is alive`,
-      stillAlive: (count: number, name: string): string =>
-        `${nodesThat(count, 'still think')} ${name} is alive`,
-      suspect: (count: number, name: string): string => `${nodesThat(count, 'suspect')} ${name}`,
-      failed: (count: number, name: string): string => `${nodesThat(count, 'presume')} ${name} dead`,
-      unknown: (count: number, name: string): string =>
-        `${nodes(count)} ${plural(count, 'has', 'have')} no entry for ${name}`,
-      removed: (count: number, name: string): string =>
-        `${nodes(count)} ${plural(count, 'has', 'have')} removed ${name}`,
+      alive: (who: Crowd, name: string): string => `${crowdThat(who, 'think')} ${name} is alive`,
+      stillAlive: (who: Crowd, name: string): string => `${crowdThat(who, 'still think')} ${name} is alive`,
+      suspect: (who: Crowd, name: string): string => `${crowdThat(who, 'suspect')} ${name}`,
+      wronglySuspect: (who: Crowd, name: string): string => `${crowdThat(who, 'wrongly suspect')} ${name}`,
+      failed: (who: Crowd, name: string): string => `${crowdThat(who, 'presume')} ${name} dead`,
+      unknown: (who: Crowd, name: string): string => `${crowdThat(who, 'have', 'has')} no entry for ${name}`,
+      removed: (who: Crowd, name: string): string => `${crowdThat(who, 'have', 'has')} removed ${name}`,
+      running: ({ count, isAll }: Crowd): string =>
+        `${isAll ? 'All ' : ''}${nodes(count)} ${plural(count, 'is', 'are')} running,`,
       onlyAt: (fact: string, count: number): string => `${fact} at ${nodes(count)}`,
       otherSide: 'the other side',
       partOfOtherSide: 'part of the other side',
-      split: 'The network is split into',
-      stillSplit: 'The cluster is still split into',
+      split: (sizes: readonly number[]): string => `but are split into ${sizes.map(number).join(' + ')}`,
+      stillSplit: (sizes: readonly number[]): string =>
+        `but still split into ${sizes.map(number).join(' + ')}`,
       cutOffFrom: (count: number): string => `but is cut off from ${nodes(count)}`,
-      sides: (sizes: readonly number[]): string => `${sizes.map(number).join(' + ')} running nodes`,
       holds: (kind: string, low: string, high: string): string => `holding its ${kind} ${span(low, high)}`,
       timeLeft: (lowMs: number, highMs: number): string =>
         `${span(countdown(lowMs), countdown(highMs))} left to hear from it`,
@@ -165,7 +207,7 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
           .filter(Boolean)
           .join('; '),
       states: (states: readonly string[]): string => `listed as ${states.join(' or ')}`,
-      /** What the marks on the bodies mean. */
+      /** What the marks on the bodies mean. Only the dial has arcs and fills. */
       keys: {
         timer: 'arc around a node: its time left',
         shade: 'the more purple, the newer',

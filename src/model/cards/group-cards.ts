@@ -1,11 +1,12 @@
 /** Words the cards of a crowd: one for what has really happened, and one for each group of nodes that agree. */
-import { extent, greatest, least, rollup } from 'd3'
+import { extent, greatest, least, rollup, sort, sum } from 'd3'
 import type { Messages } from '../../locales/index.ts'
-import { REMOVED } from '../../sim/core/members/belief.ts'
+import { REMOVED, STALE } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import type { Ink } from '../../ui/draw/shape.ts'
 import { type Cluster, isDown, perMoment } from '../cluster.ts'
 import type { EntrySummary, MemberLists } from '../lists/member-lists.ts'
+import type { Agreement } from './agreement.ts'
 import { mistakeAboutSide, runningLines } from './sentence.ts'
 import { groupsOf, type Stance, type StanceKind } from './stance.ts'
 
@@ -16,7 +17,7 @@ export interface GroupCard {
   readonly details: readonly string[]
   /** The card where it has only a line or two. */
   readonly brief: string
-  /** What the mark on the group's bodies means. */
+  /** What the shade of the group's bodies means, or else the mark that they have on the dial. */
   readonly key?: string
   readonly ink: Ink
   /** Empty for the fact. */
@@ -46,22 +47,9 @@ const cardsIn = perObject((t: Messages) =>
   perMoment((cluster): readonly GroupCard[] => {
     const lists = cluster.focusEntries
     if (!lists) return []
-    const groups = [...groupsOf(cluster)].map(([kind, stances]): GroupCard => {
-      const group = { cluster, lists, stances, t }
-      const claim = claimOf(kind, group)
-      const details = DETAILS[kind](group)
-      const isWrong = kind === 'failed' && stances.every((stance) => stance.isWrong)
-      const brief = cluster.topicSides ? claim : [claim, ...details.slice(0, 1)].join(' · ')
-      return {
-        kind,
-        stances,
-        claim,
-        details,
-        brief,
-        key: keyOf(kind, group),
-        ink: isWrong ? 'alarmText' : 'ink',
-      }
-    })
+    const groups = [...groupsOf(cluster)].map(([kind, stances]) =>
+      cardOf(kind, { cluster, lists, stances, t }),
+    )
     const fact = factOf(cluster, t)
     return [
       { ...fact, kind: 'fact', stances: [], brief: [fact.claim, ...fact.details].join(' '), ink: 'ink' },
@@ -72,6 +60,37 @@ const cardsIn = perObject((t: Messages) =>
 
 export function groupCardsOf(cluster: Cluster, t: Messages): readonly GroupCard[] {
   return cardsIn(t)(cluster)
+}
+
+/** The words stay the same for as long as the agreement does, while its nodes may move on every frame. */
+const agreedCards = perObject((_: Agreement) => new Map<Messages, GroupCard>())
+
+/** Words the bubble of nodes that agree. */
+export function agreedCardOf(cluster: Cluster, agreement: Agreement, t: Messages): GroupCard {
+  const { kind, stances } = agreement
+  const lists = cluster.focusEntries as MemberLists
+  const card = agreedCards(agreement).get(t) ?? cardOf(kind, { cluster, lists, stances, t }, true)
+  agreedCards(agreement).set(t, card)
+  return card
+}
+
+/** The nodes that suspect the focus member because their own probe failed, as far as the trace shows it, the earliest first. */
+export const initiatorsOf = perMoment((cluster): readonly number[] => {
+  const isKnown = cluster.lists?.namesInformants && !cluster.topicSides
+  const stances = (isKnown && groupsOf(cluster).get('suspect')) || []
+  const probers = summariesOf({ cluster, stances }).flatMap(({ onset }, index) =>
+    onset?.informant === null ? { node: (stances[index] as Stance).node, tick: onset.tick } : [],
+  )
+  return sort(probers, ({ tick }) => tick).map(({ node }) => node)
+})
+
+function cardOf(kind: StanceKind, group: Group, isAll = false): GroupCard {
+  const { cluster, stances } = group
+  const claim = claimOf(kind, group, isAll)
+  const details = DETAILS[kind](group)
+  const isWrong = kind === 'failed' && stances.every((stance) => stance.isWrong)
+  const brief = cluster.topicSides ? claim : [claim, ...details.slice(0, 1)].join(' · ')
+  return { kind, stances, claim, details, brief, key: keyOf(kind, group), ink: isWrong ? 'alarmText' : 'ink' }
 }
 
 function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'details'> {
@@ -86,9 +105,10 @@ function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'detai
       (side) => side.filter(cluster.observes).length,
       (node) => sides?.[node],
     )
+    const running = sum(sizes.values())
     return {
-      claim: network.sides ? words.split : words.stillSplit,
-      details: [words.sides([...sizes.values()])],
+      claim: words.running({ count: running, isAll: running === cluster.size }),
+      details: [words[network.sides ? 'split' : 'stillSplit']([...sizes.values()])],
     }
   }
   const { claim, evidence } = runningLines(cluster, t)
@@ -97,14 +117,17 @@ function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'detai
   return { claim: claim[0] as string, details: evidence.length > 0 ? evidence.slice(0, 1) : cutOff }
 }
 
-function claimOf(kind: StanceKind, { cluster, stances, t }: Group): string {
+function claimOf(kind: StanceKind, { cluster, stances, t }: Group, isAll: boolean): string {
   const { groups: words } = t.sentences
+  const who = { count: stances.length, isAll }
   const side = stances.some(({ isPartial }) => isPartial) ? words.partOfOtherSide : words.otherSide
   const name = cluster.topicSides ? side : cluster.name(cluster.focus)
   if (cluster.state(cluster.focus) === 'left' && stances.every(({ belief }) => belief === REMOVED))
-    return words.removed(stances.length, name)
+    return words.removed(who, name)
+  if (kind === 'suspect' && !cluster.topicSides && stances.every(({ isWrong }) => isWrong))
+    return words.wronglySuspect(who, name)
   const isUndetected = kind === 'alive' && isDown(cluster, cluster.focus)
-  return words[isUndetected ? 'stillAlive' : kind](stances.length, name)
+  return words[isUndetected ? 'stillAlive' : kind](who, name)
 }
 
 function keyOf(kind: StanceKind, { cluster, stances, t }: Group): string | undefined {
@@ -130,7 +153,7 @@ const DETAILS: Readonly<Record<StanceKind, (group: Group) => string[]>> = {
 
   suspect(group) {
     if (group.cluster.topicSides) return [...describeMistake(group), ...describeTimers(group)]
-    const informants = summariesOf(group).map(({ informant }) => informant)
+    const informants = summariesOf(group).map(({ onset }) => onset?.informant)
     const probed = informants.filter((informant) => informant === null).length
     const isKnown = informants.length > 0 && !informants.includes(undefined)
     const causes = isKnown ? [group.t.sentences.groups.causes(probed, informants.length - probed)] : []
@@ -140,18 +163,22 @@ const DETAILS: Readonly<Record<StanceKind, (group: Group) => string[]>> = {
   failed(group) {
     const { lists, stances, t } = group
     if (stances.every(({ isWrong }) => isWrong)) return describeMistake(group)
+    if (lists.drains && stances.every(({ belief }) => belief === STALE)) return t.sentences.stale.slice(0, 1)
     // Without a timeout of its own, a node's verdict needs the protocol's reason.
     const [reason] = lists.drains ? [] : (summariesOf(group)[0]?.evidence ?? [])
-    if (reason && reason !== t.sentences.presumedDead[0]) return [reason]
-    const beliefs = [...new Set(stances.map(({ belief }) => belief))].sort()
-    return [t.sentences.groups.states(beliefs.map(lists.stateText))]
+    const states = [...new Set(stances.map(({ belief }) => belief))].sort().map(lists.stateText)
+    const isOnlyState = states.some((state) => reason === t.sentences.listedAs(state)[0])
+    return [reason && !isOnlyState ? reason : t.sentences.groups.states(states)]
   },
 
   unknown: () => [],
 }
 
 /** A large cluster's samples hold no reasons. */
-function summariesOf({ cluster: { lists, topicSides }, stances }: Group): EntrySummary[] {
+function summariesOf({
+  cluster: { lists, topicSides },
+  stances,
+}: Pick<Group, 'cluster' | 'stances'>): EntrySummary[] {
   return lists
     ? stances.map(({ node, member }) => lists.summary(node, lists.row(node, member), !topicSides))
     : []

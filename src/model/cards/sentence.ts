@@ -1,10 +1,11 @@
 /** Words what a node believes about the topic, for the card beside it. */
 import type { Subject, Wording } from '../../locales/en/sentences.ts'
 import type { Messages } from '../../locales/index.ts'
-import { beliefName } from '../../sim/core/members/belief.ts'
+import { REMOVED } from '../../sim/core/members/belief.ts'
 import { type Cluster, isDown } from '../cluster.ts'
-import type { MemberLists } from '../lists/member-lists.ts'
-import { groupsOf, type Stance, stanceOf } from './stance.ts'
+import type { EntrySummary, MemberLists } from '../lists/member-lists.ts'
+import type { WrongVerdict } from '../verdicts.ts'
+import { groupsOf, isFocusAccused, type Stance, stanceOf } from './stance.ts'
 
 interface Lines {
   /** The belief, as in "thinks n3 is alive". */
@@ -16,49 +17,95 @@ interface Lines {
 export interface Sentence extends Lines, Pick<Stance, 'belief' | 'left' | 'isWrong'> {
   /** Whether this is the focus member's own card, which states a fact. */
   readonly isOwn: boolean
+  /** Whether it is that card, and others suspect the member or presume it dead. */
+  readonly isAccused: boolean
+}
+
+/** What the lines of one node's card are made from. */
+interface Case extends Stance {
+  readonly cluster: Cluster
+  readonly who: Subject
+  readonly summary: EntrySummary
+  readonly leftMs: number | null
+  /** The member's actual state, if the belief is wrong. */
+  readonly truth: WrongVerdict | null
+  readonly t: Messages
 }
 
 export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: number, t: Messages): Sentence {
-  const { isFocusInTrouble, topicSides, network } = cluster
-  const words = t.sentences
-  const { kind, member, members, belief, isWrong } = stanceOf(cluster, observer, lists)
-  const who = subjectOf(cluster, members, t)
+  const stance = stanceOf(cluster, observer, lists)
+  const { member, members, belief, isWrong } = stance
   const row = lists.row(observer, member)
-  // A partition does not keep a member's updates from its own side.
-  const isOnItsSide = network.sides !== null && network.sides[observer] === network.sides[member]
-  const isWaiting = isFocusInTrouble && !(isOnItsSide && cluster.observes(member))
-  // A partition is reason enough for a suspicion, so its cause is not looked up.
-  const needsReason = isWaiting && (!topicSides || lists.drains)
-  const { evidence, misledBy = 'running', phi, citesStamp } = lists.summary(observer, row, needsReason)
-  const truth = lists.checkVerdict(observer, member, belief)
-  const claim = words.claims[beliefName(belief)](who)
+  const summary = lists.summary(observer, row, needsReason(cluster, lists, stance))
+  const lines = linesOf({
+    ...stance,
+    cluster,
+    who: subjectOf(cluster, members, t),
+    summary,
+    leftMs: row.leftMs,
+    truth: lists.checkVerdict(observer, member, belief),
+    t,
+  })
   // A bar that drains under a number that rises would contradict it.
-  const plain = { claim, evidence, belief, left: phi ? null : row.left, isWrong, isOwn: observer === member }
+  const left = summary.phi ? null : row.left
+  const isOwn = observer === member
+  return { ...lines, belief, left, isWrong, isOwn, isAccused: isOwn && isFocusAccused(cluster) }
+}
 
-  if (plain.isOwn) return { ...plain, ...runningLines(cluster, t, evidence) }
-  if (topicSides && !phi?.isDue) {
-    const timer = row.leftMs === null ? words.unaware : words.firstTimeout(row.leftMs)
-    const waiting = kind === 'alive' ? timer : []
-    const hasOwnEvidence = phi !== undefined || kind === 'suspect'
-    const why = hasOwnEvidence ? evidence : waiting
-    const whole = kind === 'failed' ? words.presumesDead(who) : claim
-    const mistake = truth && (who.count > 1 ? mistakeAboutSide(cluster, t) : words.wrong[truth])
-    // A small card needs both lines for the belief.
-    return {
-      ...plain,
-      claim: withShort(whole, who.name),
-      evidence: withShort(mistake ?? why, words.ofSide[kind]),
-    }
+/** Whether the card says what the node waits for or why it suspects, and not just which stamp it holds. */
+function needsReason(cluster: Cluster, lists: MemberLists, { node, member }: Stance): boolean {
+  const { sides } = cluster.network
+  // A partition does not keep a member's updates from its own side.
+  const isInTouch = sides !== null && sides[node] === sides[member] && cluster.observes(member)
+  // A partition is reason enough for a suspicion, so its cause is not looked up.
+  const isExplained = cluster.topicSides !== undefined && !lists.drains
+  return cluster.isFocusInTrouble && !isInTouch && !isExplained
+}
+
+function linesOf(card: Case): Lines {
+  const { cluster, node, member, kind, summary, truth, t } = card
+  if (node === member) return runningLines(cluster, t, summary.evidence)
+  if (summary.phi?.isDue && kind !== 'unknown') return aboutToGiveUp(card)
+  if (cluster.topicSides) return aboutOtherSide(card)
+  return truth === null ? plainBelief(card) : wrongBelief(card, truth)
+}
+
+function aboutToGiveUp({ cluster, member, summary, t }: Case): Lines {
+  return { claim: t.sentences.aboutToGiveUp(subjectOf(cluster, [member], t)), evidence: summary.evidence }
+}
+
+function aboutOtherSide({ cluster, kind, who, summary, leftMs, truth, t }: Case): Lines {
+  const words = t.sentences
+  let evidence: Wording = []
+  if (truth) evidence = who.count > 1 ? mistakeAboutSide(cluster, t) : words.wrong[truth]
+  else if (summary.phi || kind === 'suspect') evidence = summary.evidence
+  else if (kind === 'alive') evidence = leftMs === null ? words.unaware : words.firstTimeout(leftMs)
+  // A small card needs both lines for the belief.
+  return {
+    claim: withShort(words.claims[kind](who), who.name),
+    evidence: withShort(evidence, words.ofSide[kind]),
   }
-  if (kind === 'unknown') return { ...plain, evidence: [] }
-  if (phi?.isDue) return { ...plain, claim: words.aboutToGiveUp(subjectOf(cluster, [member], t)) }
-  if (kind === 'alive' && isDown(cluster, member)) return { ...plain, claim: words.undetected(who) }
-  if (truth === null)
-    return kind === 'failed' && citesStamp ? { ...plain, claim: words.presumesDead(who) } : plain
-  const reason = words.wrong[truth === 'running' ? misledBy : truth]
-  // The reason takes the line that would explain "stale", which newcomers read as "late".
-  if (kind === 'failed') return { ...plain, claim: words.presumesDead(who), evidence: reason }
-  return { ...plain, claim: words.wronglySuspects(who), evidence: withShort(evidence, words.mistaken) }
+}
+
+function plainBelief({ cluster, kind, member, belief, who, summary: { evidence }, t }: Case): Lines {
+  const words = t.sentences
+  if (kind === 'unknown') return { claim: words.claims.unknown(who), evidence: [] }
+  if (kind === 'alive' && isDown(cluster, member)) return { claim: words.undetected(who), evidence }
+  if (belief === REMOVED && cluster.state(member) === 'left') return { claim: words.removed(who), evidence }
+  return { claim: words.claims[kind](who), evidence }
+}
+
+function wrongBelief({ kind, who, summary, t }: Case, truth: WrongVerdict): Lines {
+  const words = t.sentences
+  const { evidence, onset, misledBy = 'running' } = summary
+  if (kind === 'failed')
+    return { claim: words.claims.failed(who), evidence: words.wrong[truth === 'running' ? misledBy : truth] }
+  // The node that began a suspicion says so on a small card too.
+  const hasBegunIt = onset?.informant === null
+  return {
+    claim: words.wronglySuspects(who),
+    evidence: hasBegunIt ? evidence : withShort(evidence, words.mistaken),
+  }
 }
 
 /** Replaces the text for a small card. */

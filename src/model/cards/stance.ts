@@ -30,6 +30,10 @@ function kindOf(belief: number): StanceKind {
   return belief === LIVE ? 'alive' : 'unknown'
 }
 
+export function accuses({ kind }: Stance): boolean {
+  return kind === 'suspect' || kind === 'failed'
+}
+
 /** Of several members, a node speaks of those that it thinks worst of. */
 export function stanceOf(cluster: Cluster, node: number, entries: Entries = cluster): Stance {
   let members = [cluster.focus]
@@ -69,3 +73,7 @@ export const groupsOf = perMoment((cluster): ReadonlyMap<StanceKind, readonly St
   const stances = stancesOf(cluster).filter((stance) => stance !== null)
   return group(stances, ({ kind }) => kind)
 })
+
+export function isFocusAccused(cluster: Cluster): boolean {
+  return groupsOf(cluster).has('failed') || groupsOf(cluster).has('suspect')
+}

@@ -32,12 +32,10 @@ export interface EntrySummary {
   readonly number: string
   /** What the observer waits for, as in "gives up in 1.2 s", or else what its belief rests on. May be empty. */
   readonly evidence: Wording
-  /** Whether the evidence has the stamp even during a failure, and so has no room to explain a verdict. */
-  readonly citesStamp?: boolean
   /** What makes this protocol give up on a member that is running and reachable, if that is known. */
   readonly misledBy?: 'lateUpdate' | 'failedPing' | 'clocks' | undefined
-  /** Who passed a suspicion on, or null if the observer's own probe failed. Undefined if that is not known. */
-  readonly informant?: number | null
+  /** When a suspicion began, if that is known. Its `informant` is null if the observer's own probe failed. */
+  readonly onset?: { readonly tick: number; readonly informant: number | null }
   /** Set if the observer compares φ with a threshold. Once φ is due, the verdict comes with its next check. */
   readonly phi?: { readonly value: number; readonly isDue: boolean }
   /** The ways to word its running timer, longest first, as in "1.2 s left". Empty if none is running. */
@@ -84,12 +82,14 @@ export interface MemberLists {
   inWords(observer: number, member: number): string
   /** The evidence of a member that `isInTrouble` is its timer, and that of any other its stamp. */
   summary(observer: number, row: MemberListRow, isInTrouble: boolean): EntrySummary
+  /** Whether a summary can say who passed a suspicion on. */
+  readonly namesInformants?: boolean
   /** An extra remark about an entry, such as SWIM's count of confirmations. Usually empty. */
   remark(observer: number, member: number): string
   /** A sentence that explains when an entry times out; null if the protocol has no single rule for that. */
   readonly rule: string | null
-  /** Says what a node waits for from the member of this name, or from any. It is for a picture without tables. */
-  awaited?(name: string | null): string | undefined
+  /** Says what a node waits for from this member, or from any. It is for a picture without tables. */
+  awaited?(member: number | null): string | undefined
   /** Whether every node's entry for this member is recorded at the cursor. */
   covers(member: number): boolean
   /**

@@ -3,12 +3,14 @@
  * it.
  */
 
+import { extent, range } from 'd3'
 import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
 import { ABSENT, isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
 import { neighboursOf, topologyOf } from '../../sim/core/network/topology.ts'
 import { topologyNameOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
+import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { countdownMetric, stateMetric } from './metrics.ts'
 import { type Columns, NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
@@ -151,8 +153,13 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
     },
     drains: true,
     rule: t.node.entries.rule[isCounter ? 'heartbeat' : 'timestamp'](format.duration(failMs)),
-    awaited: (name) =>
-      t.sentences.awaited[isCounter ? 'heartbeat' : 'timestamp'](name, format.exactSeconds(failMs)),
+    awaited(member) {
+      const stamp = isCounter ? 'heartbeat' : 'timestamp'
+      const timeout = format.exactSeconds(failMs)
+      const ages = member === null || run.samples ? null : silenceOf(frame, member, ageMs)
+      if (member === null || ages === null) return t.sentences.awaited[stamp](member, timeout)
+      return t.sentences.silent[stamp](member, ages, timeout)
+    },
     timeout(observer, member) {
       if (beliefs[observer * nodes + member] !== LIVE) return NO_TIMEOUT
       const leftMs = Math.max(0, failMs - ageMs(observer * nodes + member))
@@ -165,4 +172,15 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
       return { detail: format.hundredths(learnedMs / 1000) }
     },
   }
+}
+
+/** Returns the range of the ages of the entries for a member that has stopped. Null while it runs, or if a clock is ahead. */
+function silenceOf(frame: Frame, member: number, ageMs: (pair: number) => number): [number, number] | null {
+  if (isRunning(frame, member)) return null
+  const pairs = range(frame.nodes)
+    .filter((observer) => isRunning(frame, observer))
+    .map((observer) => observer * frame.nodes + member)
+    .filter((pair) => frame.stamps[pair] !== ABSENT)
+  const [lowMs, highMs] = extent(pairs, ageMs)
+  return lowMs === undefined || lowMs < 0 ? null : [lowMs, highMs]
 }

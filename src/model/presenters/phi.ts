@@ -51,7 +51,7 @@ export const phi: Partial<Presenter> = {
     return {
       headings: { value: t.lists.stamps.heartbeat, detail: t.lists.phi, state: t.lists.timeLeft },
       drains: true,
-      awaited: (name) => t.sentences.awaited.phi(name, t.format.number(rules.threshold)),
+      awaited: (member) => t.sentences.awaited.phi(member, t.format.number(rules.threshold)),
       // The verdict comes with the node's next check, so `leftMs` would promise it too early.
       timeout(observer, member) {
         const silence = silenceOf(observer, member)

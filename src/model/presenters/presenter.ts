@@ -146,9 +146,10 @@ export interface Columns {
     held: EntrySummary['evidence'],
     isInTrouble: boolean,
   ): Partial<EntrySummary>
+  readonly namesInformants?: boolean
   remark?(observer: number, member: number): string
   readonly rule?: string
-  awaited?(name: string | null): string
+  awaited?(member: number | null): string
 }
 
 /** Every node's entry for the focus member. */

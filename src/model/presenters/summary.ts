@@ -1,5 +1,5 @@
 /** Words an entry for where it stands alone. A protocol's `Columns.summary` overrides these defaults. */
-import { isFailed, REMOVED } from '../../sim/core/members/belief.ts'
+import { isFailed, REMOVED, STALE } from '../../sim/core/members/belief.ts'
 import { type EntrySummary, type MemberListRow, NOT_LISTED } from '../lists/member-lists.ts'
 import type { Columns, Source } from './presenter.ts'
 import { isTimestamp } from './stamps.ts'
@@ -32,14 +32,15 @@ export function summaryOf(
 
   let evidence: EntrySummary['evidence'] = held
   if (isAsked && observer !== member) evidence = held
-  else if (isFailed(belief)) evidence = citesStamp ? held : t.sentences.presumedDead
+  else if (isFailed(belief) && citesStamp) evidence = held
+  else if (belief === STALE && timesOut) evidence = t.sentences.stale
+  else if (isFailed(belief)) evidence = t.sentences.listedAs(row.state)
   else if (isInTrouble && observer === member) evidence = []
   else if ((isInTrouble || !hasStamp) && leftMs !== null)
     evidence = citesStamp ? t.sentences.holdsUntil(mark(value), leftMs) : t.sentences.givesUp(leftMs)
   const plain: EntrySummary = {
     number: timesOut ? mark(value) : '',
     evidence,
-    citesStamp,
     timer: time === null ? [] : [t.lists.left(time), time],
     misledBy: 'lateUpdate',
   }

@@ -13,6 +13,7 @@ const MAX_MEMBERS = 2
 interface Onset {
   readonly tick: number
   readonly observer: number
+  /** Null if the observer's own probe failed. */
   readonly informant: number | null
 }
 
@@ -42,8 +43,8 @@ function lastRound({ run, frame }: Source): number {
   return Math.ceil(frame.tick / run.trace.ticksPerRound) - 1
 }
 
-/** Returns who told an observer of its suspicion: null if its own probe failed, and undefined if that is not known. */
-export function informantOf(source: Source, observer: number, member: number): number | null | undefined {
+/** Returns when and how an observer came to suspect a member; undefined if that is not known. */
+export function onsetOf(source: Source, observer: number, member: number): Onset | undefined {
   const {
     run: { trace },
     frame,
@@ -55,7 +56,7 @@ export function informantOf(source: Source, observer: number, member: number): n
       .of(round)
       .findLast((one) => one.observer === observer && one.tick < frame.tick)
     // A process that restarts with its memory brings its suspicions along.
-    if (onset) return onset.tick > (frame.sinceTick[observer] as number) ? onset.informant : undefined
+    if (onset) return onset.tick > (frame.sinceTick[observer] as number) ? onset : undefined
   }
   return undefined
 }

@@ -24,7 +24,7 @@ import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter, type Reason, type Source } from './presenter.ts'
 import { formatStamp } from './stamps.ts'
-import { awaitedAcks, informantOf } from './swim-causes.ts'
+import { awaitedAcks, onsetOf } from './swim-causes.ts'
 import { timeLeft } from './timers.ts'
 
 export const swim: Partial<Presenter> = {
@@ -47,6 +47,7 @@ export const swim: Partial<Presenter> = {
     return {
       awaited:
         !code && params.suspicion && params.indirectChecks !== 0 ? t.sentences.awaited.probe : undefined,
+      namesInformants: !code && params.suspicion === true,
       headings: { value: t.lists.stamps.incarnation, detail: t.lists.timer, state: t.lists.state },
       timeout(observer, member) {
         if (frame.beliefs[observer * frame.nodes + member] !== SUSPECT) return NO_TIMEOUT
@@ -71,9 +72,8 @@ export const swim: Partial<Presenter> = {
         )
         const isAsked = run.viewState.get().oneRow
         const number = value !== NOT_LISTED && (hasRefuted || isAsked) ? t.picture.counter(value) : ''
-        const informant =
-          belief === SUSPECT && isInTrouble && !code ? informantOf(source, observer, member) : undefined
-        if (informant !== undefined) return { number, informant, evidence: suspicion(informant, leftMs) }
+        const onset = belief === SUSPECT && isInTrouble && !code && onsetOf(source, observer, member)
+        if (onset) return { number, onset, evidence: suspicion(onset.informant, leftMs) }
         if (leftMs !== null) return { number, evidence: givesUp(leftMs) }
         if (number !== '' && (isAsked || !isInTrouble)) return { number, evidence: held }
         if (belief !== LIVE || !isInTrouble) return { number, evidence: [] }

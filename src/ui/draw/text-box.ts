@@ -8,7 +8,7 @@ export interface TextLine extends TextStyle {
 }
 
 /** Lengths are in pixels at scale 1. */
-interface TextBoxStyle extends RectStyle {
+export interface TextBoxStyle extends RectStyle {
   readonly scale: number
   readonly lineHeight: number
   readonly padding: Point

@@ -13,7 +13,7 @@ import { endsAtStoppedNode } from './layers/messages.ts'
 import { ringsShown } from './layers/ring.ts'
 import { hasRoundMark, spreadLines } from './layers/spread.ts'
 import { isGivenUp } from './layout/links.ts'
-import { type SceneInput, showsEntries, showsGroups } from './scene-input.ts'
+import { type SceneInput, showsBubbles, showsEntries, showsGroups } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
 import { showsWholeMerge } from './tables/landing.ts'
 
@@ -110,6 +110,7 @@ function marksIn(input: SceneInput): string[] {
     stretched: linkStates.has('suspect'),
     snapped: linkStates.has('broken'),
     ring: rings.length > 0,
+    bubbles: showsBubbles(input),
     entry: (showsEntries(input) || showsGroups(input)) && cluster.detectsFailures,
     body: true,
     'told now': latest.length > 0,

@@ -6,7 +6,7 @@ import type { Arrangement } from '../../session/view-state.ts'
 import { layoutFor } from './arrangements.ts'
 import { pathTo } from './layers/spread.ts'
 import { isHoneycomb } from './layout/honeycomb.ts'
-import { isGivenUp, linksOf, MAX_FULLY_LINKED, MAX_LINKED } from './layout/links.ts'
+import { isGivenUp, type LinkState, linksOf, MAX_FULLY_LINKED, MAX_LINKED } from './layout/links.ts'
 import { isBetweenRounds } from './scene-input.ts'
 import { styleOf } from './styles.ts'
 
@@ -41,18 +41,18 @@ export function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages):
   const isWhole = !cluster.network.sides && !cluster.topicSides
   if (cluster.lists && !hasKeyRow(cluster) && isWhole && wrongVerdictsOf(cluster).length > 0)
     return [picture.wrongLinks]
-  return [hasFailingLink(cluster) ? picture.links : '']
+  const failing = failingLinks(cluster)
+  if (failing.has('suspect')) return [picture.links.suspect]
+  return [failing.has('overdue') ? picture.links.overdue : '']
 }
 
-/** Whether the picture has a link that is about to snap. */
-function hasFailingLink(cluster: Cluster): boolean {
+/** Returns the states of the focus member's links that have not snapped, if the picture shows them. */
+function failingLinks(cluster: Cluster): ReadonlySet<LinkState> {
   const { detectsFailures, size, lists, focus } = cluster
   if (!detectsFailures || cluster.topicSides || size > MAX_LINKED || (isHoneycomb(cluster) && lists))
-    return false
-  return linksOf(cluster).some(
-    ({ a, b, states }) =>
-      (a === focus || b === focus) && states !== null && !states.some(isGivenUp) && states[0] !== 'alive',
-  )
+    return new Set()
+  const own = linksOf(cluster).filter(({ a, b }) => a === focus || b === focus)
+  return new Set(own.flatMap(({ states }) => (states && !states.some(isGivenUp) ? states[0] : [])))
 }
 
 /** Whether the key has a row of its own on the stage. Without tables, the picture cannot be read without it. */

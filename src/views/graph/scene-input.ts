@@ -17,6 +17,7 @@ import { centreRadius, type FitOptions, type Geometry } from './layout/fit.ts'
 import type { Layout, LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import type { Viewport } from './layout/projection.ts'
+import type { Speech } from './speech.ts'
 import { clusterDuring, type Progress } from './transitions.ts'
 import { type Wall, wallsOf } from './walls.ts'
 
@@ -27,6 +28,8 @@ export interface Staging extends Geometry {
   readonly formats: FitOptions
   readonly viewport: Viewport
   readonly progress: Progress
+  /** Who has which bubble. Only a crowd that is arranged by links has bubbles. */
+  readonly speech?: Speech | undefined
 }
 
 /** The state of the page that the picture depends on, apart from the cluster. */
@@ -116,6 +119,13 @@ export function sceneInputOf(
     if (!spread) return !isLateReply(message) && !(isRoundOver && isOffTopic(message))
     return message.isNews || (!isRoundOver && (spread.has(message.from) || spread.has(message.to)))
   }
+  // Purple means an update only where it does on the nodes too.
+  let hasPurple: boolean | undefined
+  const tinted = (message: ShownMessage): ShownMessage => {
+    if (!message.isNews || spread) return message
+    hasPurple ??= cluster.order.some((node) => cluster.metric.shade(node) > 0)
+    return hasPurple ? message : { ...message, isNews: false }
+  }
   // An action also moves the cursor, by one tick, but what it did must stay in sight.
   const isNextRound = motion === 'stepping' && run.simulation?.player.store.get().lastMove === 'slow-round'
   const speed = context.roundsPerSecond ?? run.controls.speed
@@ -132,7 +142,7 @@ export function sceneInputOf(
     muted,
     observer: hasMembers ? ifDrawn(observer) : null,
     asked: hasMembers ? ifDrawn(pair?.subject) : null,
-    messages: step ? [] : shown(cluster.messages().filter(isMessageShown)),
+    messages: step ? [] : shown(cluster.messages().filter(isMessageShown)).map(tinted),
     calls: step || isCrowded ? [] : shown(cluster.calls().filter(isCallShown)),
     // In half a stage, a probe's arrows and labels would bury the beliefs that are being compared.
     probe: hasProbe && !context.compared ? shown(cluster.probe?.() ?? []) : [],
@@ -165,9 +175,14 @@ export function showsEntries({ cluster, level }: SceneInput): boolean {
   return cluster.lists !== null && level !== 'dot'
 }
 
-/** Whether each body has the look of its node's belief, which the groups' cards explain. */
+/** Whether cards count the nodes with each belief. */
 export function showsGroups(input: SceneInput): boolean {
   return input.viewport.groupPlaces !== undefined && !showsEntries(input)
+}
+
+/** Whether beliefs are speech bubbles. The dial shows them on the bodies. */
+export function showsBubbles(input: SceneInput): boolean {
+  return input.speech !== undefined && !showsEntries(input)
 }
 
 /** Whether the picture rests at the end of a round. Its arrows then sum that round up; otherwise they are messages. */

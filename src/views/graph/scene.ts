@@ -9,16 +9,19 @@ import { boxOfLabel } from '../../ui/draw/pen.ts'
 import { filledRect, isLabel, type Scene, type Shape } from '../../ui/draw/shape.ts'
 import type { Group } from '../../ui/draw/svg-layer.ts'
 import { accusationShapes } from './layers/accusations.ts'
+import { bubbleGroups, bubblesOf } from './layers/bubbles.ts'
 import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/cards.ts'
 import { choiceShapes } from './layers/choices.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'
 import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
 import { groupCards } from './layers/group-cards.ts'
-import { listShapes } from './layers/lists.ts'
-import { messageShapes } from './layers/messages.ts'
-import { markShapes, nodeShapes } from './layers/nodes.ts'
+import { listBoxesOf, listShapes } from './layers/lists.ts'
+import { lossLabel, messageShapes } from './layers/messages.ts'
+import { nodeShapes } from './layers/nodes.ts'
 import { awaitedNote, mistakesNote } from './layers/notes.ts'
+import { nameTags, notToldTag, outlineShapes } from './layers/outlines.ts'
 import { selectedViewGroups } from './layers/selected-view.ts'
+import { sharedBubbleGroups, sharedShades } from './layers/shared-bubbles.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
 import { probeLabels, stepScene, timedOutLinks } from './layers/step.ts'
 import type { SceneInput } from './scene-input.ts'
@@ -43,6 +46,7 @@ export function graphScene(input: SceneInput): GraphScene {
   const shapes: Shape[] = [
     ...(isDial ? dialShapes(input) : []),
     ...sideTints(input),
+    ...sharedShades(input),
     ...dots,
     ...linkShapes(input),
     ...faultShapes(input),
@@ -62,16 +66,33 @@ export function graphScene(input: SceneInput): GraphScene {
     for (const shape of own) if (!isLabel(shape)) shapes.push(shape)
     if (texts.length > 0) groups.push({ kind: 'list', label: titleOf?.(node) ?? null, shapes: texts })
   }
+  const shared = sharedBubbleGroups(input)
+  const bubbles = bubblesOf(
+    input,
+    shared.map(({ box }) => box),
+  )
+  for (const bubble of bubbles) if (bubble.form === 'sign') shapes.push(...bubble.shapes)
   const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))
   const marks = [
     ...(isDial ? dialLabels(input, taken()) : []),
-    ...markShapes(input),
+    ...outlineShapes(input),
+    ...nameTags(input),
     ...wallLabels(input),
+    ...notToldTag(input, () => [...taken(), ...(viewport.tools ?? [])]),
     ...probeLabels(input),
   ]
+  marks.push(
+    ...lossLabel(input, () => [
+      ...listBoxesOf(input),
+      ...bubbles.map(({ box }) => box),
+      ...marks.filter(isLabel).map(boxOfLabel),
+    ]),
+  )
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
     { kind: 'outlines', label: null, shapes: marks },
+    ...shared,
+    ...bubbleGroups(bubbles),
     ...groupCards(input),
     ...awaitedNote(input),
     ...mistakesNote(input),

@@ -18,6 +18,7 @@ import { FINE_ANGLES, placeLists } from './layout/list-placement.ts'
 import { project, unproject, type Viewport } from './layout/projection.ts'
 import { listFormats } from './list-formats.ts'
 import type { Staging } from './scene-input.ts'
+import { createSpeechTracker } from './speech.ts'
 import { styleOf } from './styles.ts'
 import { clusterDuring, createSnapTimer, createStepTimer, FINISHED } from './transitions.ts'
 
@@ -83,6 +84,7 @@ export function createStage(): Stage {
   let progress = FINISHED
   let advanceStep = createStepTimer()
   let advanceSnaps = createSnapTimer()
+  let trackSpeech = createSpeechTracker()
 
   return {
     get isAtRest() {
@@ -95,6 +97,7 @@ export function createStage(): Stage {
       fitKey = []
       advanceStep = createStepTimer()
       advanceSnaps = createSnapTimer()
+      trackSpeech = createSpeechTracker()
     },
     hold(node, at) {
       // The cluster may shrink during a drag.
@@ -108,8 +111,9 @@ export function createStage(): Stage {
       const { arrange, isHeld, observer } = state
       const stepProgress = advanceStep(current, elapsedMs)
       const cluster = clusterDuring(current, stepProgress)
-      const viewport = typeof observer === 'number' && cluster.lists ? whole : withGroupPlaces(whole, cluster)
       const layoutName = layoutFor(cluster, arrange)
+      const isOneView = typeof observer === 'number' && cluster.lists !== null
+      const viewport = isOneView ? whole : withGroupPlaces(whole, cluster, layoutName === 'links')
       const followed = layoutName === 'tree' && cluster.spread?.origin
       const { shape, style } = cluster.topology
       // The link layout is kept for a new recording with the same members, such as a rerun with another
@@ -153,6 +157,9 @@ export function createStage(): Stage {
         )
         target = { ...geometry, layoutName, layout, formats, viewport, progress: FINISHED }
       }
+
+      const speech = viewport.groupPlaces?.band ? trackSpeech(cluster, layout) : undefined
+      if (speech !== target.speech) target = { ...target, speech }
 
       const { projection } = target
       const bodies = layout.bodies ?? layout.positions

@@ -8,7 +8,7 @@ import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { beliefsShown } from '../../model/simulated/beliefs.ts'
 import type { Run } from '../../session/session.ts'
-import { beliefName, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { beliefName, isSuspectedOrFailed, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
 import { marksOf } from '../graph/marks.ts'
@@ -16,7 +16,15 @@ import { styleOf } from '../graph/styles.ts'
 import { type Mark, matrixLegendItems } from '../matrix/legend-items.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import type { LegendItem, LegendItems } from './item.ts'
-import { arrowSymbol, drawn, LEGEND_SYMBOLS, labelSymbol, ringSymbol, STATE_SYMBOLS } from './symbols.ts'
+import {
+  arrowSymbol,
+  bubbleSymbol,
+  drawn,
+  LEGEND_SYMBOLS,
+  labelSymbol,
+  ringSymbol,
+  STATE_SYMBOLS,
+} from './symbols.ts'
 
 export function legendItems(
   run: Run,
@@ -67,18 +75,20 @@ function linkItems(run: Run, t: Messages): LegendItems {
   return styleOf(topology).legend({ topology, observer, detects: detectsFailures(run.protocol) }, t)
 }
 
-/** The beliefs, as rings or as labels. A wrong belief's label is an item of its own. */
+/** The beliefs, as rings, bubbles or labels. A wrong belief's label is an item of its own. */
 function beliefItems(run: Run, t: Messages): LegendItems {
   const { stateText } = readMemberLists(run, t)
-  const hasRings = marksOf(run).get().names?.has('ring')
+  const { names } = marksOf(run).get()
+  const hasRings = names?.has('ring')
   return beliefsShown(run.protocol).flatMap((belief) => {
     const [name, text] = [beliefName(belief), stateText(belief)]
+    const symbolOf = names?.has('bubbles') && isSuspectedOrFailed(belief) ? bubbleSymbol : labelSymbol
     const item = hasRings
       ? { name, sign: ringSymbol(belief), text: t.picture.legend.onRing(text) }
-      : { name, sign: labelSymbol(belief), text }
+      : { name, sign: symbolOf(belief), text }
     return [
       belief === UNKNOWN ? item : { ...item, hides: true },
-      { name: `wrongly ${name}`, sign: labelSymbol(belief, true), text: t.verdicts.label(text) },
+      { name: `wrongly ${name}`, sign: symbolOf(belief, true), text: t.verdicts.label(text) },
     ]
   })
 }

@@ -7,6 +7,7 @@ import { createPen, type Pen } from '../../ui/draw/pen.ts'
 import type { Ink, Scene, Shape } from '../../ui/draw/shape.ts'
 import { drawBeliefLabel } from '../beliefs/label.ts'
 import { type Arrow, arrowShapes } from '../graph/arrows.ts'
+import { sampleBubble } from '../graph/bubble-shapes.ts'
 import {
   addClockSymbol,
   addJoinSymbol,
@@ -70,7 +71,7 @@ export const LEGEND_SYMBOLS = {
   wrongLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], 'alarmText', 2.5, [2, 2])),
   killed: cross(4.5, 'alarm'),
   link: link('bodyEdge'),
-  weakLink: link(suspicion.fill, [4, 2.5]),
+  weakLink: link(alive.fill),
   stretchedLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], suspicion.fill, 3, [7, 3])),
   snappedLink: drawn((pen) => pen.strokes([-8, 4, -3, 1.5, 3, -1.5, 8, -4], verdict.fill, 1.25)),
   call: drawn((pen) => {
@@ -145,6 +146,11 @@ export function labelSymbol(belief: number, isWrong = false): LegendSymbol {
   return drawn((pen) =>
     drawBeliefLabel(pen, box, { belief, texts: [], wrongTexts: isWrong ? [''] : undefined, left: 0.6 }, 0),
   )
+}
+
+/** A belief as a speech bubble. */
+export function bubbleSymbol(belief: number, isWrong = false): LegendSymbol {
+  return (centre, scale) => sampleBubble({ belief, isWrong }, centre, scale)
 }
 
 /** A belief as a ring around a node. */

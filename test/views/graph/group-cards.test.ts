@@ -1,5 +1,5 @@
 /** The cards of a crowd: what they count, what they say, and where they stand. */
-import { cross, range } from 'd3'
+import { cross, rollup, sum } from 'd3'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
@@ -10,9 +10,10 @@ import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
 import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
+import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
 import { squareAt } from '../../../src/views/graph/layout/list-placement.ts'
 import { wholePicture } from '../../../src/views/graph/scene.ts'
-import { slowShare, slowTest, someOf } from '../../support/cases.ts'
+import { slowShare, someOf } from '../../support/cases.ts'
 import {
   drawCluster,
   drawGraph,
@@ -37,7 +38,8 @@ async function openAt(tick, raw = {}) {
   return run
 }
 
-const groupsIn = ({ scene }) => scene.groups.filter(({ kind }) => kind === 'group-card')
+const groupsIn = ({ scene }) =>
+  scene.groups.filter(({ kind }) => ['group-card', 'shared-bubble'].includes(kind))
 
 /** The verb of each belief's card, the worst first. */
 const VERBS = {
@@ -49,8 +51,11 @@ const VERBS = {
   unknown: 'no entry',
 }
 
+const verbOf = (claim) => /presume|suspect|think|no entry/.exec(claim.replace('removed', 'presume'))[0]
+const countOf = (claim) => Number(/\d+/.exec(claim))
+
 invariant(
-  'the cards count the beliefs in frame()',
+  'the cards and the bubbles agree with the beliefs in frame()',
   slowShare(400),
   {
     protocols: LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name),
@@ -67,9 +72,8 @@ invariant(
       const { focus, topicSides, order } = picture.input.cluster
       const { up, frozen } = run.frame
       const { beliefs } = toPlainFrame(run.frameAtCursor())
-      const [fact, ...claims] = groupsIn(picture).map(({ label }) => label)
-      const isSplit = fact.includes('split')
-      const expected = {}
+      const isSplit = topicSides !== undefined
+      const verbs = new Map()
       for (const node of order.filter((node) => up[node] && !frozen[node] && (isSplit || node !== focus))) {
         const members = isSplit
           ? order.filter((other) => up[other] && topicSides[other] !== topicSides[node])
@@ -77,14 +81,37 @@ invariant(
         const worst = Object.keys(VERBS).find((belief) =>
           members.some((one) => beliefs[node][one] === belief),
         )
-        expected[VERBS[worst]] = (expected[VERBS[worst]] ?? 0) + 1
+        verbs.set(node, VERBS[worst])
       }
-      const said = claims.map((claim) => [
-        /presume|suspect|think|no entry/.exec(claim.replace('removed', 'presume'))[0],
-        Number.parseInt(claim, 10),
-      ])
-      expect(Object.fromEntries(said)).toEqual(expected)
-      for (const claim of claims) expect(claim).toContain(isSplit ? 'the other side' : `n${focus}`)
+
+      const claimsOf = (wanted) =>
+        picture.scene.groups.flatMap(({ kind, label }) => (kind === wanted ? label : []))
+      const cards = claimsOf('group-card').filter((claim) => !/running|^n\d/.test(claim))
+      const shared = claimsOf('shared-bubble')
+      // A card counts its whole group, of which a side's bubble may repeat a part.
+      const counting = [...cards, ...shared.filter((claim) => !cards.map(verbOf).includes(verbOf(claim)))]
+      expect(rollup(counting, (claims) => sum(claims, countOf), verbOf)).toEqual(
+        rollup(
+          verbs.values(),
+          (nodes) => nodes.length,
+          (verb) => verb,
+        ),
+      )
+      for (const claim of counting) expect(claim).toContain(isSplit ? 'the other side' : `n${focus}`)
+      if (picture.input.layoutName !== 'links') continue
+
+      const said = new Map()
+      for (const [index, { stances }] of picture.input.speech.shared.entries()) {
+        expect(countOf(shared[index])).toBe(stances.length)
+        for (const { node } of stances) said.set(node, verbOf(shared[index]))
+      }
+      const own = bubblesOf(picture.input, []).filter(({ form }) => form !== 'truth')
+      expect(own.filter(({ node }) => said.has(node)).every(({ form }) => form === 'cause')).toBe(true)
+      for (const { node, shapes } of own)
+        said.set(node, shapes.some(({ fill }) => fill === 'suspect') ? 'suspect' : 'presume')
+      for (const [node, verb] of verbs)
+        if (said.has(node) || /presume|suspect/.test(verb)) expect(said.get(node), `n${node}`).toBe(verb)
+      expect([...said.keys()].filter((node) => !verbs.has(node))).toEqual([])
     }
   },
 )
@@ -100,13 +127,13 @@ const SCENES = [
     'a member has said goodbye',
     240,
     { ...SWIM, actions: [{ ...KILL, kind: 'leave' }] },
-    [/^n3 left/, /^31 nodes have removed n3 n3 left the cluster/],
+    [/^n3 left/, /^All 31 have removed n3 n3 left the cluster/],
   ],
   [
     'only monitors have a φ',
     210,
     { protocol: 'phi', params: { monitors: 5, carrier: 'direct' }, actions: [{ ...KILL, at: 200 }] },
-    [/killed/, /^31 .* at 5 nodes/],
+    [/killed/, /^All 31 .* at 5 nodes/],
   ],
   [
     'all is well',
@@ -118,36 +145,40 @@ const SCENES = [
     'a crash is undetected',
     130,
     { actions: [KILL] },
-    [/^n3 killed/, /^31 nodes still think n3 is alive 1\.5 s left to hear from it arc/],
+    [/^n3 killed/, /^All 31 still think n3 is alive 1\.5 s left to hear from it$/],
   ],
-  ['it is detected', 210, { actions: [KILL] }, [/^n3 killed/, /^31 nodes presume n3 dead listed as stale/]],
+  [
+    'it is detected',
+    210,
+    { actions: [KILL] },
+    [/^n3 killed/, /^All 31 presume n3 dead stale: no update in time/],
+  ],
   [
     'a pause is too long',
     210,
     { actions: [{ ...KILL, kind: 'freeze' }] },
-    [/^n3 paused/, /^31 .* wrong: it is paused/],
+    [/^n3 paused/, /^All 31 .* wrong: it is paused/],
   ],
   [
     'the timeout is too short',
     130,
     { params: { ...PARAMS, tFailMs: 1000 } },
-    [
-      /is running, but \d+ nodes? presumes? it dead$/,
-      /alive .* left to hear from it/,
-      /dead wrong: no update in time/,
-    ],
+    [/^n0 is running$/, /alive .* left to hear from it/, /dead wrong: no update in time/],
   ],
   [
     'a partition is undetected',
     100,
     { actions: [SPLIT] },
-    [/into 16 \+ 16 running nodes$/, /^32 nodes think the other side is alive first timeout/],
+    [
+      /^All 32 nodes are running, but are split into 16 \+ 16$/,
+      /^All 32 think the other side is alive first timeout/,
+    ],
   ],
   [
     'it is detected on both sides',
     210,
     { actions: [SPLIT] },
-    [/split/, /^32 nodes presume the other side dead wrong: only cut off/],
+    [/split/, ...Array(2).fill(/^All 16 presume the other side dead wrong: only cut off/)],
   ],
   [
     'one member of each side has restarted',
@@ -165,7 +196,7 @@ const SCENES = [
     'SWIM has begun to detect one',
     200,
     { ...SWIM, actions: [SPLIT] },
-    [/split/, /^32 nodes suspect part of the other side/],
+    [/split/, /^All 32 suspect part of the other side/],
   ],
 ]
 
@@ -187,7 +218,7 @@ test.each(someOf(SCENES, 1))('the cards are legible and cover nothing when %s', 
   for (const [stage, t] of cross(STAGES, [en, zh])) {
     const { input, scene } = await drawGraph(run, stage, t)
     const labels = scene.groups
-      .filter(({ kind }) => ['group-card', 'graph-note'].includes(kind))
+      .filter(({ kind }) => /^(group-card|graph-note|shared-bubble|bubble-)/.test(kind))
       .flatMap(({ shapes }) => labelsOf(shapes))
     const taken = input.positions.map((at) => squareAt(at, input.radius))
     expect(labels.length).toBeGreaterThan(1)
@@ -203,30 +234,6 @@ test.each(someOf(SCENES, 1))('the cards are legible and cover nothing when %s', 
     }
   }
 })
-
-slowTest(
-  'a suspicion spreads over the bodies, which differ without colour, while the cards hold still',
-  async () => {
-    const run = await openAt(80, { ...SWIM, nodes: 64, actions: [KILL] })
-    const [counts, places] = [new Set(), new Set()]
-    for (const tick of range(90, 260, 10)) {
-      await drawAt(run, tick)
-      const picture = await drawGraph(run)
-      const suspects = toPlainFrame(run.frame).beliefs.filter((row) => row[3] === 'suspect').length
-      expect(
-        picture.scene.shapes.filter(({ shape, dash }) => shape === 'circle' && dash.length > 0),
-      ).toHaveLength(suspects)
-      counts.add(suspects)
-      for (const {
-        label,
-        shapes: [frame],
-      } of groupsIn(picture))
-        places.add([/killed|think|suspect/.exec(label), frame.x, frame.y].join())
-    }
-    expect(counts.size).toBeGreaterThan(4)
-    expect([...places].map((place) => place.split(',')[0])).toEqual(['killed', 'think', 'suspect'])
-  },
-)
 
 test('the timers of a suspicion do not vanish when a round begins', async () => {
   const run = await openAt(200, { ...SWIM, actions: [KILL] })

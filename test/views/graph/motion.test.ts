@@ -404,7 +404,7 @@ test('each card names the member, and only where there are no cards does a doubt
     expect([...ringsShown(input).keys()]).toEqual([])
     const words = scene.groups.flatMap(({ shapes }) => textsOf(shapes)).join(' ')
     expect(words.match(/stale/g)).toHaveLength(11)
-    expect(words.match(/n5 (is )?stale/g)).toHaveLength(11)
+    expect(words.match(/n5 dead/g)).toHaveLength(11)
   }
 })
 

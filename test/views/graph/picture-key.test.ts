@@ -21,7 +21,7 @@ test('the key speaks of snapping links only while one is about to snap', async (
     scenarioOf({ protocol: 'swim', nodes: 5, actions: [{ at: 80, kind: 'kill', node: 3 }] }),
   )
   await drawAt(run, 130)
-  expect(keyOf(run)).toBe(en.picture.links)
+  expect(keyOf(run)).toBe(en.picture.links.suspect)
   await drawAt(run, 260)
   expect(keyOf(run)).toBe('')
 })

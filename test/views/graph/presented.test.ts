@@ -84,7 +84,12 @@ test('the sender’s card shows the same instant as the others, although its mes
   const run = await presentAt(240, { ...SWIM, actions: [PAUSE] })
   const [picture] = await nextMerges(run, WITHOUT_CHART, 3)
   const senderIn = ({ scene }) => read(scene.groups.find(({ kind }) => kind === 'merge sender').shapes)
-  expect(senderIn(picture)).toBe('wrongly suspects n3 / probe failed; 1.3 s left')
+  expect(senderIn(picture)).toBe('wrongly suspects n3 / its own ping failed')
+  const [track, bar] = picture.scene.groups
+    .find(({ kind }) => kind === 'merge sender')
+    .shapes.filter(({ shape }) => shape === 'rect')
+    .slice(-2)
+  expect(bar.width / track.width, 'of its 1.5 s').toBeCloseTo(1.3 / 1.5, 1)
   run.viewState.set({ present: false })
   expect(senderIn(await drawGraph(run)), 'a table says that it is older').toMatch(/as sent.*1\.5 s/)
 })

@@ -9,13 +9,19 @@ import { timelineMarks } from '../../../src/model/timeline-marks.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { OPENING } from '../../../src/session/opening.ts'
 import { happeningsOf } from '../../../src/session/steps/happenings.ts'
-import { BELIEFS, DEAD, LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
+import { DEAD, LIVE, SUSPECT, UNKNOWN } from '../../../src/sim/core/members/belief.ts'
 import { createPen } from '../../../src/ui/draw/pen.ts'
 import { wrongLinks } from '../../../src/views/graph/layers/links.ts'
+import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { messageShapes } from '../../../src/views/graph/layers/messages.ts'
 import { keyRow } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
-import { drawSentence, FULL_CARD, SHORT_CARD } from '../../../src/views/graph/tables/sentence-card.ts'
+import {
+  drawSentence,
+  FULL_CARD,
+  SHORT_CARD,
+  WIDE_CARD,
+} from '../../../src/views/graph/tables/sentence-card.ts'
 import { endKey } from '../../../src/views/graph/transitions.ts'
 import { drawCluster, drawGraph, labelsAt, labelsOf, SCREENS, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -47,9 +53,9 @@ describe('a card', () => {
     ['all is well', 60, [], 'thinks n0 is alive / has timestamp 1.25'],
     ['a crash is undetected', 100, [KILL], 'still thinks n3 is alive / gives up in 0.8 s'],
     ['the timeout is about to run out', 130, [KILL], 'still thinks n3 is alive / gives up in 0.1 s'],
-    ['it has run out', 140, [KILL], 'thinks n3 is stale / presumed dead'],
-    ['the entry is gone', 400, [KILL], 'has removed n3 / presumed dead'],
-    ['the member has left', 140, [{ ...KILL, kind: 'leave' }], 'thinks n3 is stale / presumed dead'],
+    ['it has run out', 140, [KILL], 'presumes n3 dead / stale: no update in time'],
+    ['the entry is gone', 400, [KILL], 'presumes n3 dead / lists it as removed'],
+    ['the member has left', 140, [{ ...KILL, kind: 'leave' }], 'presumes n3 dead / stale: no update in time'],
     ['the member is paused', 140, [{ ...KILL, kind: 'freeze' }], 'presumes n3 dead / wrong: it is paused'],
     [
       'it is back',
@@ -185,7 +191,7 @@ describe('a card', () => {
       await drawAt(run, tick)
       for (const [node, card] of cardsOf(await drawGraph(run)).entries()) {
         if (card.includes('awaits an ack')) waiting.add(node)
-        else if (card.startsWith('suspects')) causes.set(node, /\/ (.*);/.exec(card)[1])
+        else if (card.startsWith('suspects')) causes.set(node, /\/ ([^;]*)/.exec(card)[1])
         else if (node !== 3) expect(card).toBe('still thinks n3 is alive / has not detected it yet')
       }
     }
@@ -198,7 +204,7 @@ describe('a card', () => {
       new Map(
         onsets.map(({ node, from, failedProbe }) => [
           node,
-          failedProbe ? 'probe failed' : `told by n${from}`,
+          failedProbe ? 'its own ping got no answer' : `told by n${from}`,
         ]),
       ),
     )
@@ -230,36 +236,44 @@ describe('a card', () => {
     expect(values[2]).toBeGreaterThan(values[1])
   })
 
-  test.each([en, zh])('keeps its text legible at the smallest size, in $language', ({ sentences }) => {
-    const { claims, wrong } = sentences
-    const lines = (who) => [
-      ...Object.entries(claims).map(([name, claim]) => [
-        BELIEFS.indexOf(name),
-        claim(who),
-        sentences.phi('7.5', '8'),
-      ]),
-      ...Object.values(wrong).map((reason) => [DEAD, sentences.presumesDead(who), reason]),
-      [SUSPECT, sentences.wronglySuspects(who), sentences.suspicion(null, 9900)],
-      [SUSPECT, claims.suspect(who), sentences.suspicion(20, 9900)],
-      [LIVE, sentences.undetected(who), sentences.unaware],
-      [LIVE, sentences.undetected(who), sentences.awaitsAck],
-      [LIVE, sentences.aboutToGiveUp(who), sentences.phiDue('8')],
-      [LIVE, sentences.runningBut(who), sentences.presumedDeadBy(23)],
-    ]
-    const all = ['n3', 'n20'].flatMap((name) => lines({ name, count: 1 }))
-    for (const [card, scale] of [
-      [SHORT_CARD, 0.8],
-      [FULL_CARD, 0.8],
-      [FULL_CARD, 1],
-    ]) {
-      const shapes = []
-      const pen = createPen(shapes, { x: 0, y: 0 }, scale)
-      for (const [belief, claim, evidence] of all)
-        drawSentence(pen, card, { belief, left: null, claim, evidence }, false)
-      expect(labelsOf(shapes)).toHaveLength(2 * all.length)
-      expect.soft(textsOf(shapes.filter(({ size }) => size < 9.99))).toEqual([])
-    }
-  })
+  test.each([en, zh])(
+    'keeps its text legible at the smallest size, in $language',
+    ({ sentences, beliefs }) => {
+      const { claims, wrong } = sentences
+      const lines = (who) => [
+        ...Object.entries({ unknown: UNKNOWN, alive: LIVE, suspect: SUSPECT, failed: DEAD }).map(
+          ([kind, belief]) => [belief, claims[kind](who), sentences.phi('7.5', '8')],
+        ),
+        [DEAD, sentences.removed(who), sentences.listedAs(beliefs.removed)],
+        ...Object.values(wrong).map((reason) => [DEAD, claims.failed(who), reason]),
+        [LIVE, sentences.undetected(who), sentences.unaware],
+        [LIVE, sentences.undetected(who), sentences.awaitsAck],
+        [LIVE, sentences.aboutToGiveUp(who), sentences.phiDue('8')],
+        [LIVE, sentences.runningBut(who), sentences.presumedDeadBy(23)],
+      ]
+      const withCauses = (who) => [
+        ...lines(who),
+        [SUSPECT, sentences.wronglySuspects(who), sentences.suspicion(null, 9900)],
+        [SUSPECT, claims.suspect(who), sentences.suspicion(20, 9900)],
+        [SUSPECT, claims.suspect(who), sentences.suspicion(20, 8800)],
+      ]
+      for (const [card, scale, linesOf] of [
+        [SHORT_CARD, 0.8, withCauses],
+        [FULL_CARD, 0.8, withCauses],
+        [FULL_CARD, 1, lines],
+        [{ ...FULL_CARD, isBrief: true }, 1, withCauses],
+        [WIDE_CARD, 1, withCauses],
+      ]) {
+        const all = ['n3', 'n20'].flatMap((name) => linesOf({ name, count: 1 }))
+        const shapes = []
+        const pen = createPen(shapes, { x: 0, y: 0 }, scale)
+        for (const [belief, claim, evidence] of all)
+          drawSentence(pen, card, { belief, left: null, claim, evidence }, false)
+        expect(labelsOf(shapes)).toHaveLength(2 * all.length)
+        expect.soft(textsOf(shapes.filter(({ size }) => size < 9.99))).toEqual([])
+      }
+    },
+  )
 
   test('gives way to a note at a paused node, which the caption does not count', async () => {
     const actions = [
@@ -291,10 +305,111 @@ test.each([
 const notesIn = ({ scene }) => scene.groups.flatMap(({ kind, label }) => (kind === 'graph-note' ? label : []))
 
 test('a picture says once what the nodes wait for', async () => {
-  expect(notesIn(await drawGraph(await openAt(100, { actions: [KILL] }), SCREENS['small laptop']))).toEqual([
-    expect.stringContaining('waits for a newer timestamp from n3'),
+  expect(notesIn(await drawGraph(await openAt(50), SCREENS['small laptop']))).toEqual([
+    expect.stringContaining('waits for a newer timestamp from n0'),
   ])
 })
+
+test.each([
+  ['timestamps', 100],
+  ['timestamps', 107],
+  ['heartbeats', 120],
+])(
+  'with %s at tick %i, the age in the note and a card’s countdown add up to the timeout',
+  async (protocol, tick) => {
+    const picture = await drawGraph(
+      await openAt(tick, { protocol, params: { tFailMs: 2000 }, actions: [KILL] }),
+      SCREENS['small laptop'],
+    )
+    const tenthsIn = (text) => text.match(/\d\.\d(?=\ss)/g).map((seconds) => Math.round(10 * seconds))
+    const [note] = notesIn(picture)
+    const lefts = cardsOf(picture)
+      .filter((card) => card.includes('gives up'))
+      .flatMap(tenthsIn)
+    const ages = tenthsIn(note)
+    expect(note).toMatch(/^The last \w+ from n3/)
+    expect([ages[0] + Math.max(...lefts), ages.at(-1) + Math.min(...lefts)]).toEqual([20, 20])
+  },
+)
+
+describe('the links of the focus member', () => {
+  const linksIn = ({ scene }, ink) => scene.shapes.filter((one) => one.shape === 'curves' && one.ink === ink)
+
+  test('are solid while overdue, one for each node, also beside an arrow', async () => {
+    const picture = await drawGraph(await openAt(120, { actions: [KILL] }))
+    expect(picture.input.calls.some(({ to }) => to === 3)).toBe(true)
+    expect(linksIn(picture, 'bar')).toMatchObject([{ dash: [], points: { length: 6 * 11 } }])
+    expect(linksIn(picture, 'suspect')).toEqual([])
+  })
+
+  test('are dashed for each node that suspects it, also beside a probe', async () => {
+    const run = await openAt(400, { ...SWIM, actions: [{ ...KILL, at: 400 }] })
+    let probes = 0
+    for (const tick of range(440, 640, 40)) {
+      await drawAt(run, tick)
+      const picture = await drawGraph(run)
+      const suspecting = cardsOf(picture).filter((card) => card.startsWith('suspects'))
+      const links = linksIn(picture, 'suspect').filter(({ dash }) => dash.length > 0)
+      expect(sum(links, ({ points }) => points.length / 6)).toBe(suspecting.length)
+      if (suspecting.length > 0) probes += picture.input.probe.length
+    }
+    expect(probes).toBeGreaterThan(0)
+  })
+})
+
+test.each([12, 64])('one of the crosses among %i nodes says “lost”, but only at rest', async (nodes) => {
+  const run = await openAt(400, { ...SWIM, nodes, actions: [{ at: 240, kind: 'loss', percent: 40 }] })
+  const picture = await drawGraph(run)
+  const countIn = ({ scene }) => textsOf(flattenScene(scene)).filter((text) => text === 'lost').length
+  expect(countIn(picture)).toBe(1)
+  expect(countIn(drawCluster(run, { ...picture.input.cluster, motion: 'playing' }))).toBe(0)
+  await drawAt(run, 200)
+  expect(countIn(await drawGraph(run))).toBe(0)
+})
+
+test.each([
+  ['a table', 5, SCREENS.laptop, /ping failed/],
+  ['a card', 12, SCREENS.laptop, /its own ping got no answer/],
+  ['a short card', 12, SCREENS.phone, /ping failed/],
+])('the node whose own probe began a suspicion says so with %s', async (_, nodes, screen, words) => {
+  for (const kind of ['kill', 'freeze']) {
+    const run = await openAt(560, { ...SWIM, nodes, actions: [{ ...KILL, at: 400, kind }] })
+    const onsets = range(run.trace.rounds)
+      .flatMap((round) => happeningsOf(run, round).happenings)
+      .filter(({ changes }) => changes.some(({ member, to }) => member === 3 && to === SUSPECT))
+    await drawAt(run, onsets[0].tick + 1)
+    const cards = cardsOf(await drawGraph(run, screen))
+    const probers = onsets.filter(({ tick }) => tick === onsets[0].tick).map(({ node }) => node)
+    const saying = range(nodes).filter((node) => words.test(cards[node]))
+    expect(saying, kind).toContain(Math.min(...probers))
+    expect(probers, kind).toEqual(expect.arrayContaining(saying))
+  }
+})
+
+test('only the truth is solid among the cards', async () => {
+  const isSolid = ({ shape, fill, opacity }) =>
+    shape === 'rect' && opacity === 1 && ['ink', 'dead', 'alarmText'].includes(fill)
+  const accused = await drawGraph(await openAt(130, { params: HASTY }))
+  expect(flattenScene(accused.scene).filter(isSolid)).toMatchObject([listBoxOf(accused.input, 8)])
+  const split = await drawGraph(await openAt(160, { actions: [SPLIT] }))
+  expect(flattenScene(split.scene).filter(isSolid)).toHaveLength(1)
+  expect(textsOf(flattenScene(split.scene))).toContain('all nodes still run')
+  const mixed = await drawGraph(await openAt(160, { actions: [SPLIT, { ...KILL, at: 50 }] }))
+  expect(textsOf(flattenScene(mixed.scene))).not.toContain('all nodes still run')
+})
+
+test.each([12, 64])(
+  'one of %i nodes says that it has not been told, until all have the update',
+  async (nodes) => {
+    const run = await openAt(100, { nodes })
+    run.viewState.dispatch({ type: 'follow', update: { member: 0, stamp: 2000 } })
+    const count = async () =>
+      textsOf(flattenScene((await drawGraph(run)).scene)).filter((text) => text === 'not told yet').length
+    expect(await count()).toBe(1)
+    await drawAt(run, 200)
+    expect(await count()).toBe(0)
+  },
+)
 
 describe('a wrong verdict', () => {
   test('is a strong link to the focus member, which stands out, and a thin one with one label to any other', async () => {
@@ -393,6 +508,16 @@ describe('purple', () => {
       run.viewState.set({ arrange })
       expect(flattenScene((await drawGraph(run)).scene).filter(isPurple), arrange).toEqual([])
     }
+  })
+
+  test.each([
+    ['a partition', [SPLIT], false],
+    ['a crash', [KILL], false],
+    ['a healthy cluster', [], true],
+  ])('is on messages in mid-round only if it is on nodes, with %s', async (_, actions, hasPurple) => {
+    const { input } = await drawGraph(await openAt(62, { actions }))
+    expect(input.cluster.messages().some(({ isNews }) => isNews)).toBe(true)
+    expect(messageShapes(input).some(isPurple)).toBe(hasPurple)
   })
 
   test('comes back with a healthy topic, or a followed update', async () => {

@@ -51,7 +51,7 @@ describe('a presented failure', () => {
     ['heartbeats', /alive \| has #\d+; \d\.\d\ss left/],
     ['all-to-all', /alive \| has #\d+; \d\.\d\ss left/],
     ['phi', /alive \| suspicion φ \d\.\d of 8/],
-    ['swim', /suspects n3 \| probe failed; \d\.\d\ss left/],
+    ['swim', /(?=.*suspects n3 \| its own ping failed).*suspects n3 \| gives up in \d\.\d\ss/],
     ['redis', /suspects n3 \| PFAIL: \d of 3 reports/],
     ['ring', /gives up in \d\.\d\ss.*until told otherwise|until told otherwise.*gives up in \d\.\d\ss/],
     ['central', /gives up in \d\.\d\ss \| monitor.*relies on the monitor/],

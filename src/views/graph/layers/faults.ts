@@ -2,14 +2,14 @@
  * Draws network faults: cut links, and a partition's walls and sides. They look different from the links that
  * show beliefs, because the nodes cannot see these faults.
  */
-import { cross, polygonHull, range } from 'd3'
+import { cross, range } from 'd3'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { headingOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { between, boxAround, clampBox, distance, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import { line, type Shape } from '../../../ui/draw/shape.ts'
-import { textTag } from '../../../ui/draw/text-box.ts'
+import { textBox, textTag } from '../../../ui/draw/text-box.ts'
 import { dialAngle, dialOrder } from '../layout/by-age.ts'
 import { polar } from '../layout/homes.ts'
 import { MAX_FULLY_LINKED, MAX_LINKED } from '../layout/links.ts'
@@ -17,6 +17,7 @@ import { project } from '../layout/projection.ts'
 import { arrowheads, curved, routeBetween } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { drawnLinks } from '../styles.ts'
+import { tintAround } from '../tint.ts'
 import { MAX_WALLED_SIDES, sidesShown } from '../walls.ts'
 import { listBoxesOf } from './lists.ts'
 
@@ -62,17 +63,27 @@ const LABEL_SHARES = [0.08, 0.92, 0.2, 0.8, 0.35, 0.65, 0.5]
 
 /** Names the first wall, where that covers no node or list. */
 export function wallLabels(input: SceneInput): Shape[] {
-  const { walls, viewport, positions, radius, t } = input
+  const { cluster, walls, viewport, positions, radius, t } = input
   if (walls[0] === undefined) return []
   const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = walls[0].ends
   const text = { text: t.picture.wall, size: WALL_TEXT, ink: 'alarmText', bold: true } as const
-  const label = textTag(text, viewport.textScale)
-  const boxes = LABEL_SHARES.map((share) =>
-    clampBox(boxAround(between({ x: x1, y: y1 }, { x: x2, y: y2 }, share), label), viewport.size),
-  )
-  const lists = listBoxesOf(input)
-  const box = firstClear(boxes, [...lists, ...withGap(positions, radius), ...(viewport.tools ?? [])])
-  return box ? label.at(box) : []
+  const labels = [textTag(text, viewport.textScale)]
+  // Twelve cards that say "dead" are read as twelve dead nodes. A crowd has a card for the truth.
+  if (!viewport.groupPlaces && cluster.detectsFailures && cluster.order.every(cluster.observes)) {
+    const truth = { text: t.sentences.allRunning, size: WALL_TEXT - 1, ink: 'paper', bold: true } as const
+    const style = { scale: viewport.textScale, lineHeight: 17, padding: { x: 6, y: 2 }, fill: 'ink' } as const
+    labels.unshift(textBox([{ ...text, ink: 'paper' }, truth], style))
+  }
+  const obstacles = [...listBoxesOf(input), ...withGap(positions, radius), ...(viewport.tools ?? [])]
+  for (const label of labels) {
+    const shares = label === labels.at(-1) ? LABEL_SHARES : LABEL_SHARES.toReversed()
+    const boxes = shares.map((share) =>
+      clampBox(boxAround(between({ x: x1, y: y1 }, { x: x2, y: y2 }, share), label), viewport.size),
+    )
+    const box = firstClear(boxes, obstacles)
+    if (box) return label.at(box)
+  }
+  return []
 }
 
 const GAP_PX = 6
@@ -106,10 +117,8 @@ export function hasWall({ walls }: SceneInput, side: number): boolean {
   return walls.some((wall) => wall.side === side)
 }
 
-const TINT_OPACITY = 0.09
 /** How far a side's tinted background extends beyond its nodes' centres, in node radii. */
 const TINT_REACH = 2
-const TINT_CORNERS = range(0, 2 * Math.PI, Math.PI / 12)
 
 /**
  * Draws a tinted, rounded hull behind each side that has a wall. Sides whose nodes are mixed together get no
@@ -119,15 +128,8 @@ export function sideTints({ walls, radius, layout }: SceneInput): Shape[] {
   return walls.flatMap(({ members, clearance }) => {
     const reach = Math.min(TINT_REACH * radius, clearance - 2 * WALL_WIDTH)
     if (reach < radius && layout.isHoneycomb) return []
-    const centres = members.map(({ x, y }): [number, number] => [x, y])
-    const outline = cross(
-      polygonHull(centres) ?? centres,
-      TINT_CORNERS,
-      ([x, y], angle): [number, number] => [x + reach * Math.cos(angle), y + reach * Math.sin(angle)],
-    )
-    const points = polygonHull(outline)?.flat() ?? []
     // Neither side is the faulty one, so all get the same tint.
-    return { shape: 'polygon', points, fill: 'soft', opacity: TINT_OPACITY, ink: null }
+    return tintAround(members, reach)
   })
 }
 

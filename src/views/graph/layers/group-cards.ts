@@ -1,11 +1,13 @@
 /** Draws the cards of a crowd. Each has a sample of its group's mark, because a pointer would be taken for a link. */
+import { sum } from 'd3'
 import { type GroupCard, groupCardsOf } from '../../../model/cards/group-cards.ts'
 import { moved } from '../../../ui/draw/geometry.ts'
 import { wrapText } from '../../../ui/draw/pen.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { type TextLine, textBox } from '../../../ui/draw/text-box.ts'
-import { type SceneInput, showsGroups } from '../scene-input.ts'
+import { type SceneInput, showsBubbles, showsGroups } from '../scene-input.ts'
 import { hasDots, sampleShapes } from './nodes.ts'
+import { sharedBubbles } from './shared-bubbles.ts'
 
 const CARD = { indent: 30, lineHeight: 16, padding: { x: 6, y: 7 }, fill: 'panel', ink: 'line' } as const
 const ROW = { indent: 18, lineHeight: 12, padding: { x: 3, y: 0 } }
@@ -19,7 +21,8 @@ export function groupCards(input: SceneInput): Group[] {
   const { indent, lineHeight, padding } = style
   return [...boxes].flatMap(([kind, box]) => {
     const card = groupCardsOf(cluster, t).find((card) => card.kind === kind)
-    if (!card || (kind !== 'fact' && card.stances.every(({ belief }) => muted.beliefs.has(belief)))) return []
+    if (!card || isSaid(input, card)) return []
+    if (kind !== 'fact' && card.stances.every(({ belief }) => muted.beliefs.has(belief))) return []
     const width = box.width / scale
     const maxLines = Math.max(1, Math.floor((box.height / scale - 2 * padding.y) / lineHeight))
     const maxWidth = width - indent - 2 * padding.x
@@ -31,15 +34,26 @@ export function groupCards(input: SceneInput): Group[] {
   })
 }
 
+/** Whether the picture says as much already: in the focus member's label, or in shared bubbles. */
+function isSaid(input: SceneInput, { kind, stances }: GroupCard): boolean {
+  const { cluster, viewport } = input
+  if (!showsBubbles(input)) return false
+  if (kind === 'fact') return !cluster.topicSides && !cluster.network.sides && viewport.zoom.k === 1
+  const agreements = sharedBubbles(input).filter((agreement) => agreement.kind === kind)
+  return sum(agreements, (agreement) => agreement.stances.length) === stances.length
+}
+
 function cardLines(
   input: SceneInput,
-  { kind, claim, details, key, ink }: GroupCard,
+  { kind, claim, details, key, ink, stances }: GroupCard,
   width: number,
 ): TextLine[] {
   const claims = input.cluster.topicSides && kind !== 'unknown' ? wrapText(claim, 14.5, width) : [claim]
   const strong = (text: string): TextLine => ({ text, size: 13.5, ink, bold: true })
   const plain = (text: string): TextLine => ({ text, size: 12.5, ink: 'soft' })
-  const rest = key && !hasDots(input) ? [...details, key] : details
+  const isShaded = stances.some(({ node }) => input.cluster.metric.shade(node) > 0)
+  const needsKey = showsBubbles(input) ? isShaded : !hasDots(input)
+  const rest = key && needsKey ? [...details, key] : details
   return [...claims.map(strong), ...rest.map(kind === 'fact' ? strong : plain)]
 }
 

@@ -1,6 +1,6 @@
 /**
- * Draws the links. A link is faint, except that those of the focus member turn amber while an entry is overdue or
- * suspect. It snaps when either end gives the other up, and is then gone. If that verdict is wrong, red dots take its place.
+ * Draws the links. A link is faint, except that those of the focus member turn blue while an entry is overdue, and to amber
+ * dashes for a suspicion. It snaps when either end gives the other up. If that verdict is wrong, red dots take its place.
  */
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
 import { type Call, wrongVerdictsOf } from '../../../model/cluster.ts'
@@ -8,7 +8,7 @@ import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { isFailed, LIVE } from '../../../sim/core/members/belief.ts'
 import { secondSubnet } from '../../../sim/core/network/topology.ts'
 import { type Curve, sliceOf } from '../../../ui/draw/curve.ts'
-import { clamp, distance } from '../../../ui/draw/geometry.ts'
+import { clamp, directionOf, distance, offsetFrom } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape, Strokes } from '../../../ui/draw/shape.ts'
 import { BOTH_ALIVE, isGivenUp, type Link, linkBetween, MAX_FULLY_LINKED } from '../layout/links.ts'
 import { curved, wayBetween } from '../routes.ts'
@@ -48,24 +48,20 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     timedOut.length > 0 &&
     (hasRoom || timedOut.length <= MAX_SNAPPING) &&
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
-  // The nodes of a honeycomb show their beliefs themselves, and a partition is about no one member.
+  // The nodes of a honeycomb have bubbles for their beliefs, and a partition is about no one member.
   const focus =
     observer ?? ((layout.isHoneycomb && cluster.lists) || cluster.topicSides ? null : cluster.focus)
-  // A probe's arrows would lie on their links.
+  // A probe's arrows take the place of their healthy links.
   const probed = keysOf(input.probe)
-  // So would a call's, and a dark arrow on an amber link is muddy.
-  const called =
-    cluster.motion === 'still' && probed.length === 0
-      ? keysOf(input.calls.filter(({ progress }) => progress === 1))
-      : []
   // Beside a verdict, the entries that are merely overdue would be a second story.
   const hasRedLinks = wrongLinks(input).toFocus.length > 0
   const shown = (link: Link): Link | [] => {
     const { a, b, states } = link
-    if (states === null || (probed.length > 0 && probed.includes(endKey(a, b)))) return []
-    if (isHealthy(link) || isTimedOut(link)) return link
+    if (states === null) return []
+    if (isTimedOut(link)) return link
+    if (isHealthy(link)) return probed.length > 0 && probed.includes(endKey(a, b)) ? [] : link
     const isAboutFocus = a === focus || b === focus
-    const isQuiet = called.includes(endKey(a, b)) || (hasRedLinks && !states.includes('suspect'))
+    const isQuiet = hasRedLinks && !states.includes('suspect')
     if (!isSnapped(link)) return isAboutFocus && !isQuiet ? link : { a, b, states: BOTH_ALIVE }
     const isSnapping = progress.snaps.has(endKey(a, b)) || progress.snaps.has(endKey(b, a))
     return isSnapping && (isAboutFocus || hasRoom) ? link : []
@@ -143,18 +139,27 @@ function healthyShapes(input: SceneInput, links: readonly Link[]): Shape[] {
 /** The length of a snapped link's stubs in its step, as a share of the link. Shorter ones look like a clock's hands. */
 const STUB = 0.42
 
+/** How far a link's control point moves aside for an arrow, in node radii. */
+const BOW = 1.6
+
+function bowed([start, control, end]: Curve, by: number): Curve {
+  return [start, offsetFrom(control, directionOf(start, end), 0, by), end]
+}
+
 function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
   const { cluster, viewport, progress } = input
   // For real logs, skip the links along which an accusation's arrow is drawn.
   const accused = new Set(accusationsIn(cluster).map(({ from, to }) => endKey(from, to)))
   const links = all.filter(({ a, b }) => !accused.has(endKey(a, b)) && !accused.has(endKey(b, a)))
+  // An arrow would hide the link that it lies on, so that makes way.
+  const arrows = cluster.motion === 'still' ? keysOf([...input.calls, ...input.probe]) : []
   const [overdue, suspect, stubs]: [Curve[], Curve[], Curve[]] = [[], [], []]
   for (const link of links) {
     const { a, b, states } = link
     const way = wayBetween(input, a, b)
     if (!isSnapped(link)) {
       const curves = states?.includes('suspect') ? suspect : overdue
-      curves.push(way)
+      curves.push(arrows.includes(endKey(a, b)) ? bowed(way, BOW * input.radius) : way)
       continue
     }
     // The stubs recoil into their nodes. In a step they stay, to show which link it was.
@@ -164,9 +169,9 @@ function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
     stubs.push(sliceOf(way, 0, length), sliceOf(way, 1, 1 - length))
   }
   const width = (cluster.size > MAX_FULLY_LINKED ? 0.65 : 1) * Math.sqrt(viewport.textScale)
-  const { suspicion, verdict } = BELIEF_LOOKS
+  const { alive, suspicion, verdict } = BELIEF_LOOKS
   return [
-    curved(overdue, suspicion.fill, 1.5 * width, [6, 5]),
+    curved(overdue, alive.fill, 2 * width),
     curved(suspect, suspicion.fill, 2.6 * width, [10, 4]),
     curved(stubs, verdict.fill, 1.25 * width),
   ]

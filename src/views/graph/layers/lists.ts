@@ -1,5 +1,6 @@
 /** Draws a node's member list at the current level of detail, and its badges. */
 
+import { initiatorsOf } from '../../../model/cards/group-cards.ts'
 import { sentenceOf } from '../../../model/cards/sentence.ts'
 import type { Badge } from '../../../model/cluster.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
@@ -220,6 +221,9 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   const badges: Badge[] = [...cluster.badges(node)]
   if (cluster.state(node) === 'paused' && (level === 'table' || level === 'card') && !input.sizes?.card)
     badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
+  // A table has no column for it.
+  if (level === 'table' && input.observer === null && initiatorsOf(cluster)[0] === node)
+    badges.unshift({ icon: null, text: input.t.sentences.ownPing })
   const hasText = radius >= NAMED_RADIUS && level !== 'dot'
   const shown = badges.filter(({ icon }) => icon || hasText)
   if (shown.length === 0) return []

@@ -5,8 +5,10 @@
 
 import { type Call, concernsTopic, isDown, type ShownMessage } from '../../../model/cluster.ts'
 import { type Curve, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
-import { clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
+import { boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
+import { firstClear, type Obstacle, withGap } from '../../../ui/draw/placement.ts'
 import { type Ink, line, type Shape } from '../../../ui/draw/shape.ts'
+import { textTag } from '../../../ui/draw/text-box.ts'
 import { arrowShapes, PLAIN_ARROW } from '../arrows.ts'
 import { arrowheads, curved, routeBetween, shareFlown } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
@@ -79,6 +81,30 @@ export function callShapes(
   ]
 }
 
+/** Says beside one of the crosses what they mean, while the picture is at rest. It keeps clear of the boxes in `taken`. */
+export function lossLabel(input: SceneInput, taken: () => Obstacle[]): Shape[] {
+  const { cluster, messages, calls, probe, viewport, t } = input
+  if (cluster.motion !== 'still') return []
+  const lost = [
+    ...[...probe, ...calls].filter(({ isLost, isSeedRetry }) => isLost && !isSeedRetry),
+    ...messages.filter(({ loss }) => loss !== null),
+  ].filter((message) => !endsAtStoppedNode(input, message))
+  if (lost.length === 0) return []
+  const size = arrowSize(input)
+  const tag = textTag({ text: t.picture.lost, size: 12, ink: 'alarmText' }, viewport.textScale, {
+    opacity: 0.85,
+  })
+  const candidates = lost.flatMap((message) => {
+    const { x, y } = messagePosition(input, message)
+    return [1, -1].map((side) => ({
+      ...boxAround({ x: x + side * (0.8 * size + tag.width / 2), y }, tag),
+      cross: { x, y },
+    }))
+  })
+  const clear = firstClear(candidates, [...taken(), ...withGap(input.positions, input.radius)], viewport.room)
+  return clear ? [...tag.at(clear), lossMark(clear.cross, size)] : []
+}
+
 /** A seed retry is routine, and is expected to fail. */
 function quietened(shape: Shape): Shape {
   if (shape.shape === 'curves') return { ...shape, dash: [shape.width, 3 * shape.width] }
@@ -99,7 +125,7 @@ const TRAIL = 24
 const NEWS_SIZE = 1.25
 
 export function messageShapes(input: SceneInput): Shape[] {
-  const { messages, probe, kinds, cluster, compared, viewport } = input
+  const { messages, probe, kinds, cluster, compared, speech, viewport } = input
   const calls = input.calls.filter(
     (call) => !probe.some(({ from, to }) => from === call.from && to === call.to),
   )
@@ -135,8 +161,9 @@ export function messageShapes(input: SceneInput): Shape[] {
   )
   const callWidth = input.layout.isHoneycomb ? 1.75 : 1.25
   const strong = probe.length > 0 ? [] : calls.filter((call) => concernsTopic(cluster, call))
-  // The calls are faint where a followed update's tree has to stand out.
-  const usualOpacity = cluster.spread ? 0.25 : clamp(2.6 / Math.sqrt(strong.length), 0.2, 0.72)
+  // The calls are faint where a followed update's tree or the bubbles have to stand out.
+  const hasBubbles = speech !== undefined && speech.own.length + speech.shared.length > 0
+  const usualOpacity = cluster.spread || hasBubbles ? 0.25 : clamp(2.6 / Math.sqrt(strong.length), 0.2, 0.72)
   const shapesOf = (some: readonly Call[], opacity: number): Shape[] => {
     const draw = (alike: readonly Call[]): Shape[] =>
       callShapes(input, alike, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)

@@ -1,36 +1,29 @@
 /**
  * Draws the nodes. A node's body shows its actual state and its shade, and where no entries are shown, its ring
- * shows what the others believe about it. In a crowd, the body shows the node's own belief instead.
+ * shows what the others believe about it. Only on a crowd's dial does the body show the node's own belief.
  * When the cluster is viewed as one observer, each body shows that observer's belief about it.
  */
 
-import { greatest, min, range } from 'd3'
 import { lookOf } from '../../../model/belief-look.ts'
-import { groupsOf, type Stance, stanceOf, stancesOf } from '../../../model/cards/stance.ts'
+import { accuses, isFocusAccused, type Stance, stanceOf, stancesOf } from '../../../model/cards/stance.ts'
 import { type Cluster, isNewHolder, perMoment } from '../../../model/cluster.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'
-import {
-  type Box,
-  boxAround,
-  centroid,
-  clampBox,
-  contains,
-  directionOf,
-  moved,
-  offsetFrom,
-  type Point,
-  type Size,
-} from '../../../ui/draw/geometry.ts'
+import { centroid, directionOf, moved, offsetFrom, type Point } from '../../../ui/draw/geometry.ts'
 import { MIN_TEXT_PX, textWidth } from '../../../ui/draw/pen.ts'
-import { firstClear } from '../../../ui/draw/placement.ts'
-import { type Dots, line, outlinedRect, type Shape } from '../../../ui/draw/shape.ts'
-import { textTag } from '../../../ui/draw/text-box.ts'
+import { type Dots, line, type Shape } from '../../../ui/draw/shape.ts'
+import { sampleBubble } from '../bubble-shapes.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
-import { polar } from '../layout/homes.ts'
 import { MAX_LINKED } from '../layout/links.ts'
-import { distanceToBox, listBox, OUTLINE_REACH, RING_REACH, squareAt } from '../layout/list-placement.ts'
+import { distanceToBox, RING_REACH } from '../layout/list-placement.ts'
 import { eased } from '../routes.ts'
-import { positionOf, radiusOf, type SceneInput, showsEntries, showsGroups } from '../scene-input.ts'
+import {
+  positionOf,
+  radiusOf,
+  type SceneInput,
+  showsBubbles,
+  showsEntries,
+  showsGroups,
+} from '../scene-input.ts'
 import { sidesShown } from '../walls.ts'
 import { addBelievedBody, addIdleBody, bodyLabel, disc, stanceBody } from './body.ts'
 import { addLetter, hasWall } from './faults.ts'
@@ -142,32 +135,50 @@ function addNode(shapes: Shape[], input: SceneInput, node: number, ring?: readon
   }
   // Paint a background disc, so that links do not show in the gap between the body and its ring.
   if (ring && level !== 'dot') shapes.push(disc(position, radius * RING_REACH, 'paper', null))
-  const name = (tint: number): void => {
-    if (holdsName(input, node)) shapes.push(bodyLabel(position, cluster.name(node), radius, tint))
-  }
   if (observer !== null && observer !== node) {
-    const stance = stanceOf({ ...cluster, focus: node, topicSides: undefined }, observer)
-    if (!showsEntries(input) && !muted.beliefs.has(stance.belief)) {
-      shapes.push(...stanceBody(position, radius, stance))
-      name(stance.kind === 'failed' ? 1 : 0)
-    } else if (addBelievedBody(shapes, position, radius, stance.belief)) name(0)
-  } else {
-    if (ring) addRing(shapes, position, radius, ring, muted.beliefs)
-    // Protocols that detect no failures have no rings, so their bodies can be larger.
-    const r = cluster.detectsFailures || input.layoutName === 'age' ? radius : 1.2 * radius
-    if (state === 'running') {
-      const shade = cluster.metric.shade(node)
-      const tint = input.layout.isHoneycomb && cluster.lists?.drains ? withContrast(shade) : shade
-      const isNew = cluster.spread !== null && isNewHolder(cluster.spread, node)
-      if (isNew && node !== cluster.selected && radius >= OUTLINED_RADIUS)
-        shapes.push(disc(position, r + 0.2 * radius, null, 'follow', radius / 11))
-      const stance = showsGroups(input) && tint === 0 ? stancesOf(cluster)[node] : null
-      const hasLook = stance && !muted.beliefs.has(stance.belief)
-      shapes.push(...(hasLook ? stanceBody(position, r, stance) : [shadedBody(position, r, tint)]))
-      if (node === cluster.focus && standsOut(input)) shapes.push(focusOutline(position, r))
-      name(hasLook && stance.kind === 'failed' ? 1 : tint)
-    } else addIdleBody(shapes, position, Math.max(r, cluster.hasActualStates ? SYMBOL_RADIUS : 0), state)
+    addObservedNode(shapes, input, node, observer)
+    return
   }
+  if (ring) addRing(shapes, position, radius, ring, muted.beliefs)
+  // Protocols that detect no failures have no rings, so their bodies can be larger.
+  const r = cluster.detectsFailures || input.layoutName === 'age' ? radius : 1.2 * radius
+  if (state === 'running') addRunningNode(shapes, input, node, r)
+  else addIdleBody(shapes, position, Math.max(r, cluster.hasActualStates ? SYMBOL_RADIUS : 0), state)
+}
+
+/** Draws a node as the chosen observer believes it to be. */
+function addObservedNode(shapes: Shape[], input: SceneInput, node: number, observer: number): void {
+  const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
+  const stance = stanceOf({ ...input.cluster, focus: node, topicSides: undefined }, observer)
+  if (!showsEntries(input) && !input.muted.beliefs.has(stance.belief)) {
+    shapes.push(...stanceBody(position, radius, stance))
+    addName(shapes, input, node, stance.kind === 'failed' ? 1 : 0)
+  } else if (addBelievedBody(shapes, position, radius, stance.belief)) addName(shapes, input, node, 0)
+}
+
+function addRunningNode(shapes: Shape[], input: SceneInput, node: number, r: number): void {
+  const { cluster } = input
+  const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
+  const shade = cluster.metric.shade(node)
+  const tint = input.layout.isHoneycomb && cluster.lists?.drains ? withContrast(shade) : shade
+  const isNew = cluster.spread !== null && isNewHolder(cluster.spread, node)
+  if (isNew && node !== cluster.selected && radius >= OUTLINED_RADIUS)
+    shapes.push(disc(position, r + 0.2 * radius, null, 'follow', radius / 11))
+  const stance = tint === 0 ? stanceOnBody(input, node) : null
+  shapes.push(...(stance ? stanceBody(position, r, stance) : [shadedBody(position, r, tint)]))
+  if (node === cluster.focus && standsOut(input)) shapes.push(focusOutline(position, r))
+  addName(shapes, input, node, stance?.kind === 'failed' ? 1 : tint)
+}
+
+/** Returns the node's own belief if its body shows it, as on a crowd's dial. */
+function stanceOnBody(input: SceneInput, node: number): Stance | null {
+  const stance = showsGroups(input) && !showsBubbles(input) ? stancesOf(input.cluster)[node] : null
+  return stance && !input.muted.beliefs.has(stance.belief) ? stance : null
+}
+
+function addName(shapes: Shape[], input: SceneInput, node: number, tint: number): void {
+  if (!holdsName(input, node)) return
+  shapes.push(bodyLabel(positionOf(input, node), input.cluster.name(node), radiusOf(input, node), tint))
 }
 
 function shadedBody(at: Point, r: number, tint: number): Shape {
@@ -182,7 +193,7 @@ function focusOutline(at: Point, r: number): Shape {
 /** Whether everyone speaks of the focus member. Tables speak of all members, unless one is accused. */
 function standsOut({ cluster, level, observer }: SceneInput): boolean {
   if (!cluster.detectsFailures || cluster.spread || cluster.topicSides || observer !== null) return false
-  return level !== 'table' || groupsOf(cluster).has('failed') || groupsOf(cluster).has('suspect')
+  return level !== 'table' || isFocusAccused(cluster)
 }
 
 /** Draws the mark of a group's nodes, for its card. Without a group, it is the mark of the topic. */
@@ -191,6 +202,7 @@ export function sampleShapes(input: SceneInput, stances: readonly Stance[], at: 
   const stance = stances.find(({ left }) => left !== null) ?? stances[0]
   if (stance) {
     if (cluster.metric.shade(stance.node) > 0) return [shadedBody(at, r, 0.6)]
+    if (showsBubbles(input)) return accuses(stance) ? sampleBubble(stance, at, r / 8) : [shadedBody(at, r, 0)]
     if (hasDots(input)) return [{ ...disc(at, 0.7 * r, null, null), ...dotShading(cluster, stance.node) }]
     return stanceBody(at, r, { ...stance, left: stance.left === null ? null : 0.6 })
   }
@@ -234,92 +246,12 @@ function addCornerMarks(shapes: Shape[], input: SceneInput, node: number): void 
   shapes.push(disc(at, r, 'paper', 'follow', 1.25), bodyLabel(at, rounds, 1.45 * r, 0))
 }
 
-const TAG_SIZE = 13
-
-/**
- * Outlines the observer and the selected nodes, and adds a name tag where a body is too small for its name. A node wears
- * one ring at most, so the outline of one that has a ring of beliefs is square.
- */
-export function markShapes(input: SceneInput): Shape[] {
-  const { cluster, observer, asked, viewport, layoutName } = input
-  const shapes: Shape[] = []
-  const { centre } = cluster.metric
-  // Of several outlines for one node, the last wins.
-  const dashes = new Map([
-    [observer, [2, 5]],
-    [asked, [5, 5]],
-    [cluster.selected, []],
-  ])
-  for (const [node, dash] of dashes) {
-    if (node === null) continue
-    const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
-    const reach = Math.max((input.sizes?.reach ?? OUTLINE_REACH) * radius, radius + 5)
-    if (ringsShown(input).has(node) && (observer ?? node) === node)
-      shapes.push({ ...outlinedRect(squareAt(position, reach + 1), 'ink', 2), dash, radius: reach / 4 })
-    else shapes.push(disc(position, reach, null, 'ink', 2, dash))
-  }
-
-  const tags: Box[] = []
-  for (const node of new Set([cluster.topicSides ? null : centre, cluster.selected, ...fewStopped(input)])) {
-    const isSource = layoutName === 'tree' && node === cluster.spread?.origin
-    if (node === null || (isNamed(input, node) && !isSource)) continue
-    const name = isSource ? input.t.picture.following.labels.source(node) : cluster.name(node)
-    const { x, y } = positionOf(input, node)
-    const ink = node !== cluster.selected && cluster.metric.shade(node) > 0 ? 'follow' : 'ink'
-    const isMain = node === centre || node === cluster.selected
-    const tag = textTag(
-      { text: name, size: TAG_SIZE, ink, bold: isMain },
-      viewport.textScale,
-      isMain ? { ink } : { opacity: 0.7 },
-    )
-    // In a honeycomb, a tag that hung any lower would seem to belong to the next row.
-    const reach = input.layout.isHoneycomb ? input.radius : OUTLINE_REACH * radiusOf(input, node) + 5
-    const below = reach + tag.height / 2
-    const wanted =
-      isSource || !(isMain || input.layout.isHoneycomb)
-        ? clearestBox(input, node, tag)
-        : clampBox(boxAround({ x, y: y + below }, tag), viewport.size)
-    const box = firstClear([wanted], tags) ?? boxAround({ x, y: y - below }, tag)
-    if (!contains({ x: 0, y: 0, ...viewport.size }, { x, y })) continue
-    tags.push(box)
-    shapes.push(...tag.at(box))
-  }
-  return shapes
-}
-
-/** More names, or more nodes around them, would clutter a picture that has no room for labels. */
-const MAX_NAMED = { stopped: 3, nodes: 64 }
-
-function fewStopped({ cluster }: SceneInput): number[] {
-  if (cluster.size > MAX_NAMED.nodes || !cluster.hasShortNames) return []
-  const stopped = range(cluster.size).filter((node) => cluster.state(node) !== 'running')
-  return stopped.length > MAX_NAMED.stopped ? [] : stopped
-}
-
-/** Returns the box beside a node that is furthest from the other nodes. */
-function clearestBox(input: SceneInput, node: number, size: Size): Box {
-  const others = input.positions.filter((_, other) => other !== node)
-  const boxes = range(0, 2 * Math.PI, Math.PI / 12).map((angle) =>
-    clampBox(listBox(positionOf(input, node), polar(1, angle), size, input.radius), input.viewport.size),
-  )
-  return greatest(boxes, (box) => min(others, (other) => distanceToBox(other, box)) ?? 0) as Box
-}
-
 /** A smaller body is too low for any name. */
 const MIN_NAMED_DIAMETER = 16.5
 
 /** Whether the cluster's longest name would be legible in a node's body. */
-function holdsName(input: SceneInput, node: number): boolean {
+export function holdsName(input: SceneInput, node: number): boolean {
   const { name, size, hasShortNames } = input.cluster
   const width = Math.max(MIN_NAMED_DIAMETER, textWidth(name(size - 1), MIN_TEXT_PX, true))
   return hasShortNames && width <= 2 * radiusOf(input, node)
-}
-
-function isNamed(input: SceneInput, node: number): boolean {
-  const { cluster, labelSides } = input
-  const hasNameInside = cluster.state(node) === 'running' && holdsName(input, node)
-  // A crowd's first card names the one node with that mark, and a tag would hide the arrows that reach it.
-  const isUnique = cluster.observes(node) || fewStopped(input).length === 1
-  if (node === cluster.focus && isUnique && input.layout.isHoneycomb && showsGroups(input)) return true
-  return hasNameInside || (Boolean(labelSides[node]) && cluster.state(node) !== 'running')
 }

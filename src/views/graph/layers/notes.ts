@@ -13,7 +13,7 @@ import { listBoxesOf } from './lists.ts'
 export function awaitedNote(input: SceneInput): Group[] {
   const { cluster, level, viewport, observer } = input
   const { room, groupPlaces, textScale } = viewport
-  const label = cluster.focusEntries?.awaited?.(cluster.topicSides ? null : cluster.name(cluster.focus))
+  const label = cluster.focusEntries?.awaited?.(cluster.topicSides ? null : cluster.focus)
   const hasCards = groupPlaces ? level === 'dot' && !groupPlaces.isCompact : level === 'card'
   if (!label || !hasCards || cluster.spread || observer !== null) return []
   const note = noteOf(label, 'soft', groupPlaces ? 255 : 330, groupPlaces?.scale ?? textScale, 0)

@@ -48,8 +48,8 @@ export interface Geometry {
 }
 
 const MAX_DOT_RADIUS = 14
-/** Larger bodies would leave an arrow no way between them. */
-const MAX_HONEYCOMB_RADIUS = 12
+/** Larger bodies would leave arrows and bubbles no room between them. */
+const MAX_HONEYCOMB_RADIUS = 11
 /** The smallest node radius, in pixels, at which a name inside the node is legible. */
 export const NAMED_RADIUS = 10
 const RADIUS_PER_SPACING = 0.3

@@ -1,9 +1,9 @@
-/** Sets room aside for the cards of a crowd. Each kind of card has a fixed place, which is empty without its group. */
+/** Sets room aside for the cards and shared bubbles of a crowd. Each kind of card has a fixed place, which is empty without its group. */
 import { type GroupCard, isCrowd } from '../../../model/cards/group-cards.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import { SUSPECT } from '../../../sim/core/members/belief.ts'
 import { latestPerObject } from '../../../sim/core/per-object.ts'
-import type { Box } from '../../../ui/draw/geometry.ts'
+import { type Box, overlaps } from '../../../ui/draw/geometry.ts'
 import type { Viewport } from './projection.ts'
 
 /** Lengths are in pixels at scale 1. The column leaves room for the tools above it. */
@@ -12,12 +12,15 @@ const HEIGHTS = { fact: 50, alive: 68, suspect: 84, failed: 68, unknown: 32 }
 /** A smaller stage has rows: one line each below the nodes, or two beside them. */
 const ROWS = { below: { width: 400, height: 17 }, beside: { width: 170, height: 29 } }
 
+/** The height of a shared bubble with two lines. Its tail reaches into the nodes' margin. */
+const BAND = { large: 36, compact: 28 }
+
 /** Returns the same object for as long as the cards' places stay the same. */
-export function withGroupPlaces(viewport: Viewport, cluster: Cluster): Viewport {
-  return isCrowd(cluster) ? divided(viewport, cluster.beliefs.includes(SUSPECT)) : viewport
+export function withGroupPlaces(viewport: Viewport, cluster: Cluster, hasBubbles: boolean): Viewport {
+  return isCrowd(cluster) ? divided(viewport, cluster.beliefs.includes(SUSPECT), hasBubbles) : viewport
 }
 
-const divided = latestPerObject((viewport: Viewport, hasSuspects: boolean): Viewport => {
+const divided = latestPerObject((viewport: Viewport, hasSuspects: boolean, hasBubbles: boolean): Viewport => {
   const { room, textScale } = viewport
   const all = Object.keys(HEIGHTS) as GroupCard['kind'][]
   const kinds = all.filter((kind) => hasSuspects || kind !== 'suspect')
@@ -37,6 +40,14 @@ const divided = latestPerObject((viewport: Viewport, hasSuspects: boolean): View
     boxes.set(kind, { x, y, width, height })
     y += height
   }
-  const rest = isBelow ? { height: room.height - rowsHeight } : { width: room.width - width }
-  return { ...viewport, room: { ...room, ...rest }, groupPlaces: { boxes, scale, isCompact } }
+  const rest = {
+    ...room,
+    ...(isBelow ? { height: room.height - rowsHeight } : { width: room.width - width }),
+  }
+  if (!hasBubbles) return { ...viewport, room: rest, groupPlaces: { boxes, band: null, scale, isCompact } }
+  const toolsAbove = (viewport.tools ?? []).filter((tool) => overlaps(tool, { ...rest, height: BAND.large }))
+  const top = Math.max(rest.y, ...toolsAbove.map((tool) => tool.y + tool.height)) + 2
+  const band = { ...rest, y: top, height: isCompact ? BAND.compact : scale * BAND.large }
+  const below = { ...rest, y: top + band.height, height: rest.y + rest.height - top - band.height }
+  return { ...viewport, room: below, groupPlaces: { boxes, band, scale, isCompact } }
 })

@@ -24,6 +24,8 @@ export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
 
 interface GroupPlaces {
   readonly boxes: ReadonlyMap<GroupCard['kind'], Box>
+  /** The strip above the nodes that is kept for shared bubbles. The dial has none. */
+  readonly band: Box | null
   readonly scale: number
   /** Whether each card is only a row of text. */
   readonly isCompact: boolean

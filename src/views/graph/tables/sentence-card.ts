@@ -1,19 +1,22 @@
 /** Draws the card that stands in for a node's table. Lengths are in pixels at scale 1. */
 import type { Wording } from '../../../locales/en/sentences.ts'
-import { lookOf } from '../../../model/belief-look.ts'
+import { paleLookOf } from '../../../model/belief-look.ts'
 import type { Sentence } from '../../../model/cards/sentence.ts'
 import type { TableParts } from '../../../model/lists/member-lists.ts'
 import { isSuspectedOrFailed } from '../../../sim/core/members/belief.ts'
 import type { Size } from '../../../ui/draw/geometry.ts'
 import type { Pen, TextStyle } from '../../../ui/draw/pen.ts'
-import { drawBeliefLabel } from '../../beliefs/label.ts'
 import { drawTimeLeft } from './table.ts'
 
 export interface CardFormat extends Size {
   readonly textSize: number
+  /** Set if the card has no room for the longest wording, even at full size. */
+  readonly isBrief?: true
 }
 
 export const FULL_CARD: CardFormat = { width: 132, height: 36, textSize: 13 }
+/** A suspicion's evidence has two parts: who told the node, and when it will give up. */
+export const WIDE_CARD: CardFormat = { ...FULL_CARD, width: 166 }
 /** Where no sentence fits, the same card has only a few words. */
 export const SHORT_CARD: CardFormat = { width: 66, height: 32, textSize: 11 }
 
@@ -25,23 +28,28 @@ export function drawSentence(pen: Pen, card: CardFormat, sentence: Sentence, isS
   const { width, height, textSize } = card
   const maxWidth = 0.97 * width
   // All cards in a picture are equally brief. A card that is drawn smaller cannot shrink its text as much.
-  const sentenceIndex = pen.scale < 1 ? -2 : 0
+  const sentenceIndex = pen.scale < 1 || card.isBrief ? -2 : 0
   const write = (wording: Wording, y: number, style: Partial<TextStyle>): void => {
     const text = wording.at(card === SHORT_CARD ? -1 : sentenceIndex) ?? wording[0] ?? ''
     pen.text(text, width / 2, y, { size: textSize, anchor: 'middle', maxWidth, ...style })
   }
   const lineHeight = (height - BAR_HEIGHT) / 2
   const claimHeight = evidence.length > 0 ? lineHeight + 0.5 : height
-  const look = lookOf(belief, isWrong)
-  if (isSuspectedOrFailed(belief)) {
-    const label = { belief, texts: [''], wrongTexts: isWrong ? [''] : undefined }
-    drawBeliefLabel(pen, { x: 0, y: 0, width, height: claimHeight }, label, textSize)
-  }
-  write(claim, claimHeight / 2 + 0.5, { ink: look.text, bold: look.isBold || sentence.isOwn })
-  const unshadedInk = sentence.isOwn ? 'ink' : 'soft'
-  const plainInk = isShaded ? 'follow' : unshadedInk
   const y = 1.5 * lineHeight + (left === null ? BAR_HEIGHT / 2 : -0.5)
-  write(evidence, y, { ink: look.tone === 'wrong verdict' ? look.fill : plainInk })
+  const box = { x: 0, y: 0, width, height }
+  if (sentence.isAccused) {
+    // The truth is the loudest mark.
+    pen.rect(box, { fill: 'ink', radius: 4 })
+    write(claim, claimHeight / 2 + 0.5, { ink: 'paper', bold: true })
+    write(evidence, y, { ink: 'paper' })
+    return
+  }
+  const { fill, opacity, outline, text } = paleLookOf(belief, isWrong)
+  const accuses = isSuspectedOrFailed(belief)
+  if (accuses) pen.rect(box, { fill, opacity, ink: outline, radius: 4 })
+  write(claim, claimHeight / 2 + 0.5, { ink: text, bold: accuses || sentence.isOwn })
+  const unshadedInk = sentence.isOwn || accuses ? text : 'soft'
+  write(evidence, y, { ink: isShaded && !isWrong ? 'follow' : unshadedInk })
   if (left !== null)
     drawTimeLeft(pen, { x: 2, y: height - BAR_HEIGHT, width: width - 4, height: BAR_HEIGHT }, sentence)
 }

@@ -1,0 +1,131 @@
+/** Draws what singles a node out: the outline of a selected one, and a name tag where its body has no room for a name. */
+import { greatest, min, range } from 'd3'
+import type { Cluster } from '../../../model/cluster.ts'
+import {
+  type Box,
+  boxAround,
+  centroid,
+  clampBox,
+  contains,
+  directionOf,
+  type Size,
+} from '../../../ui/draw/geometry.ts'
+import { firstClear, withGap } from '../../../ui/draw/placement.ts'
+import { outlinedRect, type Shape } from '../../../ui/draw/shape.ts'
+import { textTag } from '../../../ui/draw/text-box.ts'
+import { polar } from '../layout/homes.ts'
+import { distanceToBox, listBox, OUTLINE_REACH, squareAt } from '../layout/list-placement.ts'
+import { positionOf, radiusOf, type SceneInput, showsBubbles } from '../scene-input.ts'
+import { disc } from './body.ts'
+import { holdsName } from './nodes.ts'
+import { ringsShown } from './ring.ts'
+
+const TAG_SIZE = 13
+
+/** Outlines the observer and the selected nodes. A node wears one ring at most, so one with a ring of beliefs gets a square. */
+export function outlineShapes(input: SceneInput): Shape[] {
+  const { cluster, observer, asked } = input
+  const shapes: Shape[] = []
+  // Of several outlines for one node, the last wins.
+  const dashes = new Map([
+    [observer, [2, 5]],
+    [asked, [5, 5]],
+    [cluster.selected, []],
+  ])
+  for (const [node, dash] of dashes) {
+    if (node === null) continue
+    const [position, radius] = [positionOf(input, node), radiusOf(input, node)]
+    const reach = Math.max((input.sizes?.reach ?? OUTLINE_REACH) * radius, radius + 5)
+    if (ringsShown(input).has(node) && (observer ?? node) === node)
+      shapes.push({ ...outlinedRect(squareAt(position, reach + 1), 'ink', 2), dash, radius: reach / 4 })
+    else shapes.push(disc(position, reach, null, 'ink', 2, dash))
+  }
+  return shapes
+}
+
+/** Names the centre, the selected node and a few stopped ones, unless something else does. */
+export function nameTags(input: SceneInput): Shape[] {
+  const { cluster, viewport, layoutName } = input
+  const { centre } = cluster.metric
+  const shapes: Shape[] = []
+  const tags: Box[] = []
+  for (const node of new Set([
+    cluster.topicSides ? null : centre,
+    cluster.selected,
+    ...fewStopped(cluster),
+  ])) {
+    const isSource = layoutName === 'tree' && node === cluster.spread?.origin
+    if (node === null || (isNamed(input, node) && !isSource)) continue
+    const name = isSource ? input.t.picture.following.labels.source(node) : cluster.name(node)
+    const { x, y } = positionOf(input, node)
+    const ink = node !== cluster.selected && cluster.metric.shade(node) > 0 ? 'follow' : 'ink'
+    const isMain = node === centre || node === cluster.selected
+    const tag = textTag(
+      { text: name, size: TAG_SIZE, ink, bold: isMain },
+      viewport.textScale,
+      isMain ? { ink } : { opacity: 0.7 },
+    )
+    // In a honeycomb, a tag that hung any lower would seem to belong to the next row.
+    const reach = input.layout.isHoneycomb ? input.radius : OUTLINE_REACH * radiusOf(input, node) + 5
+    const below = reach + tag.height / 2
+    const wanted =
+      isSource || !(isMain || input.layout.isHoneycomb)
+        ? clearestBox(input, node, tag)
+        : clampBox(boxAround({ x, y: y + below }, tag), viewport.size)
+    const box = firstClear([wanted], tags) ?? boxAround({ x, y: y - below }, tag)
+    if (!contains({ x: 0, y: 0, ...viewport.size }, { x, y })) continue
+    tags.push(box)
+    shapes.push(...tag.at(box))
+  }
+  return shapes
+}
+
+/** At rest, says at one of the nodes that lack a followed update why they are hollow. They are otherwise read as failed. */
+export function notToldTag(input: SceneInput, taken: () => readonly Box[]): Shape[] {
+  const { cluster, viewport, level, t } = input
+  const { spread } = cluster
+  if (
+    !spread ||
+    cluster.motion !== 'still' ||
+    cluster.step ||
+    level === 'table' ||
+    input.layoutName === 'age'
+  )
+    return []
+  const waiting = cluster.order.filter((node) => cluster.observes(node) && !spread.has(node))
+  if (waiting.length === 0 || !cluster.order.some(spread.has)) return []
+  const tag = textTag({ text: t.picture.notTold, size: TAG_SIZE - 1, ink: 'soft' }, viewport.textScale)
+  const middle = centroid(input.positions)
+  const boxes = waiting.map((node) => {
+    const position = positionOf(input, node)
+    return listBox(position, input.labelSides[node] ?? directionOf(middle, position), tag, input.radius)
+  })
+  const box = firstClear(boxes, [...taken(), ...withGap(input.positions, input.radius)], viewport.room)
+  return box ? tag.at(box) : []
+}
+
+/** More names, or more nodes around them, would clutter a picture that has no room for labels. */
+const MAX_NAMED = { stopped: 3, nodes: 64 }
+
+export function fewStopped(cluster: Cluster): number[] {
+  if (cluster.size > MAX_NAMED.nodes || !cluster.hasShortNames) return []
+  const stopped = range(cluster.size).filter((node) => cluster.state(node) !== 'running')
+  return stopped.length > MAX_NAMED.stopped ? [] : stopped
+}
+
+/** Returns the box beside a node that is furthest from the other nodes. */
+function clearestBox(input: SceneInput, node: number, size: Size): Box {
+  const others = input.positions.filter((_, other) => other !== node)
+  const boxes = range(0, 2 * Math.PI, Math.PI / 12).map((angle) =>
+    clampBox(listBox(positionOf(input, node), polar(1, angle), size, input.radius), input.viewport.size),
+  )
+  return greatest(boxes, (box) => min(others, (other) => distanceToBox(other, box)) ?? 0) as Box
+}
+
+function isNamed(input: SceneInput, node: number): boolean {
+  const { cluster, labelSides } = input
+  const hasNameInside = cluster.state(node) === 'running' && holdsName(input, node)
+  const isLabelled = (node === cluster.focus && !cluster.topicSides) || fewStopped(cluster).includes(node)
+  if (isLabelled && showsBubbles(input)) return true
+  return hasNameInside || (Boolean(labelSides[node]) && cluster.state(node) !== 'running')
+}

@@ -1,0 +1,41 @@
+/** The shade behind nodes that belong together. */
+import { cross, polygonContains, polygonHull, range } from 'd3'
+import { bisect, type Point } from '../../ui/draw/geometry.ts'
+import type { Shape } from '../../ui/draw/shape.ts'
+
+type Corner = [x: number, y: number]
+
+const OPACITY = 0.09
+const ANGLES = range(0, 2 * Math.PI, Math.PI / 12)
+
+function cornerAt([x, y]: Corner, reach: number, angle: number): Corner {
+  return [x + reach * Math.cos(angle), y + reach * Math.sin(angle)]
+}
+
+/** Returns a hull with rounded corners, `reach` pixels beyond the members. It has a hole around each of the `others`. */
+export function tintAround(
+  members: readonly Point[],
+  reach: number,
+  others: readonly Point[] = [],
+  holeRadius = reach,
+): Shape {
+  const centres = members.map(({ x, y }): Corner => [x, y])
+  const rounded = cross(polygonHull(centres) ?? centres, ANGLES, (centre, angle) =>
+    cornerAt(centre, reach, angle),
+  )
+  const hull = polygonHull(rounded) ?? []
+  const start = hull.slice(0, 1)
+  // A disc in the paper's colour would hide the messages behind it. So the outline itself goes round each hole, the other way.
+  const holes = others
+    .map(({ x, y }): Corner => [x, y])
+    .filter((centre) => polygonContains(hull, centre))
+    .flatMap((centre) => {
+      const rim = ANGLES.map((angle) => {
+        const isInside = (length: number): boolean => polygonContains(hull, cornerAt(centre, length, angle))
+        return cornerAt(centre, bisect(0, holeRadius, 0.25, isInside)[1], angle)
+      })
+      return [...rim, ...rim.slice(0, 1), ...start]
+    })
+  const points = [...hull, ...(holes.length > 0 ? start : []), ...holes].flat()
+  return { shape: 'polygon', points, fill: 'soft', opacity: OPACITY, ink: null }
+}
