@@ -34,18 +34,37 @@ export function accuses({ kind }: Stance): boolean {
   return kind === 'suspect' || kind === 'failed'
 }
 
-/** Of several members, a node speaks of those that it thinks worst of. */
-export function stanceOf(cluster: Cluster, node: number, entries: Entries = cluster): Stance {
-  let members = [cluster.focus]
-  let isPartial = false
-  const sides = cluster.topicSides
-  if (sides) {
-    const beyond = cluster.order.filter((other) => sides[other] !== sides[node] && !isDown(cluster, other))
-    const byKind = group(beyond, (other) => kindOf(entries.belief(node, other)))
-    members = WORST_FIRST.map((kind) => byKind.get(kind)).find(Boolean) ?? members
-    isPartial = byKind.size > 1
+/** For each side of the topic's partition, the members beyond it that are not down. */
+const beyondOf = perMoment((cluster): ReadonlyMap<number, readonly number[]> => {
+  const sides = cluster.topicSides ?? []
+  const present = cluster.order.filter((node) => !isDown(cluster, node))
+  const across = (side: number) => [side, present.filter((other) => sides[other] !== side)] as const
+  return new Map([...new Set(Array.from(sides))].map(across))
+})
+
+/**
+ * Returns the members that a node speaks of: of those beyond a partition, the ones that it thinks worst of. This runs for
+ * every pair of nodes several times a round, so it groups nothing that it does not return.
+ */
+function subjectsOf(cluster: Cluster, node: number, entries: Entries): Pick<Stance, 'members' | 'isPartial'> {
+  const side = cluster.topicSides?.[node]
+  const beyond = (side !== undefined && beyondOf(cluster).get(side)) || []
+  let [worst, members] = [WORST_FIRST.length, [cluster.focus]]
+  for (const other of beyond) {
+    const rank = WORST_FIRST.indexOf(kindOf(entries.belief(node, other)))
+    if (rank < worst) [worst, members] = [rank, [other]]
+    else if (rank === worst) members.push(other)
   }
-  const member = least(members, (other) => entries.left(node, other) ?? Number.POSITIVE_INFINITY) as number
+  return { members, isPartial: members.length < beyond.length }
+}
+
+export function stanceOf(cluster: Cluster, node: number, entries: Entries = cluster): Stance {
+  const { members, isPartial } = subjectsOf(cluster, node, entries)
+  const first = members[0] as number
+  // A verdict has no timer.
+  const hasChoice = members.length > 1 && !isFailed(entries.belief(node, first))
+  const leftOf = (other: number): number => entries.left(node, other) ?? Number.POSITIVE_INFINITY
+  const member = hasChoice ? (least(members, leftOf) as number) : first
   const belief = entries.belief(node, member)
   const isWrong = entries.checkVerdict(node, member, belief) !== null
   return {

@@ -1,6 +1,6 @@
 /** Tracks which marks a run's graph currently shows, so that the legend lists only those. */
 
-import { stancesOf } from '../../model/cards/stance.ts'
+import { accuses, type Stance, stancesOf } from '../../model/cards/stance.ts'
 import { type Call, perMoment, wrongVerdict } from '../../model/cluster.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import type { Session } from '../../session/session.ts'
@@ -71,15 +71,21 @@ function markOf(belief: number, isWrong: boolean): string {
   return isWrong ? `wrongly ${beliefName(belief)}` : beliefName(belief)
 }
 
+/** The nodes move on far more frames than their beliefs change. */
+const stanceLabelsOf = perMoment((cluster) => {
+  const accusers = stancesOf(cluster).filter((stance) => stance !== null && accuses(stance)) as Stance[]
+  return new Set(accusers.map(({ belief, isWrong }) => markOf(belief, isWrong)))
+})
+
 /** Sums up the entries that the nodes show: the legend's names for their labels, and whether any has a timer. */
-function entriesIn(input: SceneInput) {
+function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; readonly hasTimer: boolean } {
   const { cluster, level, observer } = input
   const entries = { labels: new Set<string>(), hasTimer: false }
   const isCovered = cluster.spread !== null && level !== 'table'
   if (!(showsEntries(input) || showsGroups(input)) || !cluster.detectsFailures || isCovered) return entries
-  const stances = level !== 'table' && observer === null ? stancesOf(cluster) : null
+  if (level !== 'table' && observer === null) return { ...entries, labels: stanceLabelsOf(cluster) }
   for (const node of observer === null ? cluster.order.filter(cluster.observes) : [observer])
-    for (const member of stances ? [stances[node]?.member ?? node] : cluster.order) {
+    for (const member of cluster.order) {
       const belief = cluster.belief(node, member)
       entries.hasTimer ||= cluster.left(node, member) !== null
       if (!isSuspectedOrFailed(belief)) continue

@@ -3,6 +3,7 @@
  * show beliefs, because the nodes cannot see these faults.
  */
 import { cross, range } from 'd3'
+import { perMoment } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { headingOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { between, boxAround, clampBox, distance, type Point } from '../../../ui/draw/geometry.ts'
@@ -133,15 +134,24 @@ export function sideTints({ walls, radius, layout }: SceneInput): Shape[] {
   })
 }
 
+/** Returns the ranks on the dial at which another side begins. */
+function sectorStarts(around: readonly number[], sideOf: (node: number) => number | undefined): number[] {
+  return range(around.length).filter(
+    (rank) => rank === 0 || sideOf(around[rank] as number) !== sideOf(around[rank - 1] as number),
+  )
+}
+
+const activeSectorStarts = perMoment((cluster) =>
+  sectorStarts(dialOrder(cluster), (node) => cluster.network.sides?.[node]),
+)
+
 /** Divides a large cluster's dial into one sector per side of the partition. */
 function drawSectors(shapes: Shape[], input: SceneInput): void {
   const { cluster, projection, viewport, sideA } = input
   const sideOf = sidesShown(input)
   if (sideOf === null || input.layoutName !== 'age') return
   const around = dialOrder(cluster)
-  const starts = range(around.length).filter(
-    (rank) => rank === 0 || sideOf(around[rank] as number) !== sideOf(around[rank - 1] as number),
-  )
+  const starts = sideA ? sectorStarts(around, sideOf) : activeSectorStarts(cluster)
   if (starts.length > MAX_WALLED_SIDES) return
   const at = (radius: number, rank: number): Point =>
     project(projection, polar(radius, rank === 0 ? 0 : dialAngle(rank - 0.5, around.length)))

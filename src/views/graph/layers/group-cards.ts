@@ -1,6 +1,7 @@
 /** Draws the cards of a crowd. Each has a sample of its group's mark, because a pointer would be taken for a link. */
 import { sum } from 'd3'
 import { type GroupCard, groupCardsOf } from '../../../model/cards/group-cards.ts'
+import type { Stance } from '../../../model/cards/stance.ts'
 import { moved } from '../../../ui/draw/geometry.ts'
 import { wrapText } from '../../../ui/draw/pen.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
@@ -51,8 +52,8 @@ function cardLines(
   const claims = input.cluster.topicSides && kind !== 'unknown' ? wrapText(claim, 14.5, width) : [claim]
   const strong = (text: string): TextLine => ({ text, size: 13.5, ink, bold: true })
   const plain = (text: string): TextLine => ({ text, size: 12.5, ink: 'soft' })
-  const isShaded = stances.some(({ node }) => input.cluster.metric.shade(node) > 0)
-  const needsKey = showsBubbles(input) ? isShaded : !hasDots(input)
+  const isShaded = ({ node }: Stance): boolean => input.cluster.metric.shade(node) > 0
+  const needsKey = showsBubbles(input) ? stances.some(isShaded) : !hasDots(input)
   const rest = key && needsKey ? [...details, key] : details
   return [...claims.map(strong), ...rest.map(kind === 'fact' ? strong : plain)]
 }

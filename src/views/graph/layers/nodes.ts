@@ -90,7 +90,7 @@ interface Batch extends Pick<Dots, 'fill' | 'tint'> {
  * individually.
  */
 const dotsOf = perMoment((cluster) => {
-  const batches = new Map<string, Batch>()
+  const batches: Batch[] = []
   const others: number[] = []
   for (const node of cluster.order) {
     if (node === cluster.metric.centre || cluster.state(node) !== 'running') {
@@ -98,13 +98,12 @@ const dotsOf = perMoment((cluster) => {
       continue
     }
     const belief = cluster.belief(node, cluster.focus)
-    const shading = dotShading(cluster, node)
-    const key = `${belief} ${shading.fill} ${shading.tint}`
-    const batch = batches.get(key) ?? { ...shading, belief, nodes: [] }
-    batches.set(key, batch)
-    batch.nodes.push(node)
+    const { fill, tint } = dotShading(cluster, node)
+    const batch = batches.find((each) => each.belief === belief && each.fill === fill && each.tint === tint)
+    if (batch) batch.nodes.push(node)
+    else batches.push({ fill, tint, belief, nodes: [node] })
   }
-  return { batches: [...batches.values()], others }
+  return { batches, others }
 })
 
 /** Spreads out the middle shades, in which most entries of a large mesh lie. */

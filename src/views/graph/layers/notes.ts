@@ -1,22 +1,29 @@
 /** Says once, in a corner, what holds for the whole picture: what nodes wait for, and what the thin red links are. */
+import { latestPerObject } from '../../../sim/core/per-object.ts'
 import { boxAround, centroid } from '../../../ui/draw/geometry.ts'
 import { createPen, wrapText } from '../../../ui/draw/pen.ts'
 import { firstClear, type Obstacle, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { type TextBox, textBox } from '../../../ui/draw/text-box.ts'
+import type { Viewport } from '../layout/projection.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { THIN_DOTS, wrongLinks } from './links.ts'
 import { listBoxesOf } from './lists.ts'
 
+/** Wrapping the text is too slow for every frame. */
+const awaitedBox = latestPerObject(({ groupPlaces, textScale }: Viewport, label: string) =>
+  noteOf(label, 'soft', groupPlaces ? 255 : 330, groupPlaces?.scale ?? textScale, 0),
+)
+
 /** It is left out if its corner is taken. */
 export function awaitedNote(input: SceneInput): Group[] {
   const { cluster, level, viewport, observer } = input
-  const { room, groupPlaces, textScale } = viewport
+  const { room, groupPlaces } = viewport
   const label = cluster.focusEntries?.awaited?.(cluster.topicSides ? null : cluster.focus)
   const hasCards = groupPlaces ? level === 'dot' && !groupPlaces.isCompact : level === 'card'
   if (!label || !hasCards || cluster.spread || observer !== null) return []
-  const note = noteOf(label, 'soft', groupPlaces ? 255 : 330, groupPlaces?.scale ?? textScale, 0)
+  const note = awaitedBox(viewport, label)
   const x = room.x + room.width - (groupPlaces ? 0 : note.width)
   const corner = { ...note, x, y: room.y + room.height - note.height }
   const box = firstClear([corner], groupPlaces ? [...groupPlaces.boxes.values()] : obstaclesOf(input))
