@@ -71,6 +71,7 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
   declared: 3,
   'all-declared': 2,
   'false-alarm': 4,
+  refuted: 5,
   recovered: 5,
   froze: 1,
   resumed: 1,

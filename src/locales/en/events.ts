@@ -52,6 +52,9 @@ export const enEvents = ({ number, plural }: Format) => ({
     restarted: (node: number): string => `${nodeName(node)} restarted`,
     agreed: 'converged: all beliefs are correct',
     recovery: 'no wrong belief is left',
+    /** `node` is named if it is the only one. */
+    refuted: (count: number, node: number): string =>
+      count === 1 ? `${nodeName(node)} refutes an accusation` : `${number(count)} nodes refute accusations`,
     stillDown: (what: string): string => `${what}, although it is down`,
     onlyPaused: (what: string): string => `${what}, although it is only paused`,
     takenForDead: (node: number): string => `${nodeName(node)} presumed dead`,

@@ -54,6 +54,7 @@ export const zhEvents = ({ number }: Format): ReturnType<typeof enEvents> => ({
     restarted: (node) => `${nodeName(node)} 重启`,
     agreed: '已收敛：所有判断均正确',
     recovery: '错误的判断已全部撤回',
+    refuted: (count, node) => `${count === 1 ? `${nodeName(node)} ` : `${number(count)} 个节点`}发出反驳`,
     stillDown: (what) => `${what}，但它其实已宕机`,
     onlyPaused: (what) => `${what}，但它只是暂停`,
     takenForDead: (node) => `${nodeName(node)} 被误报失效`,

@@ -100,6 +100,7 @@ function describeEvent(item: ClusterEvent, { happened, views }: Messages): strin
         ? happened.falseAlarm(views.believes[beliefName(item.to)](item.observer, item.node))
         : describeFirstDetection(item, happened)
     case 'false-alarm':
+    case 'refuted':
     case 'recovered':
       return describeTransientEvents([item], false, { happened, views })
     case 'agreed':
@@ -134,6 +135,7 @@ export function describeTransientEvents(
     if (nodes === 1) return observers === 1 ? one : of(observers, node)
     return observers === 1 ? by(observer, nodes) : all(nodes, entries)
   }
+  if (kind === 'refuted') return happened.refuted(nodes, node)
   if (kind === 'recovered') return phrase(again.one(observer, node), again)
   const what = phrase(views.believes[beliefName(to)](observer, node), doubted)
   if (isCut) return cutOff(what)

@@ -19,6 +19,7 @@ const ICONS: Readonly<Record<Exclude<LogEvent['kind'], 'fault-begun'>, IconName>
   declared: 'cross',
   'all-declared': 'check',
   'false-alarm': 'alarm',
+  refuted: 'undo',
   recovered: 'undo',
   froze: 'pause',
   resumed: 'play',
@@ -54,6 +55,7 @@ export function eventCategory(item: LogEvent): EventCategory {
     case 'declared':
       return item.wrongly ? 'alarms' : 'noticed'
     case 'false-alarm':
+    case 'refuted':
     case 'recovered':
       return 'alarms'
     case 'agreed':

@@ -21,9 +21,13 @@ const BATCH_ROUNDS = 16
 export function findPreviousEvent({ store, recording }: Cursor): ClusterEvent | null {
   const { cursorTick, eventFilter } = store.get()
   return (
-    recording.events.findLast((event) => event.tick + 1 < cursorTick && matchesFilter(event, eventFilter)) ??
+    recording.events.findLast((event) => endOf(event) < cursorTick && matchesFilter(event, eventFilter)) ??
     null
   )
+}
+
+function endOf(event: ClusterEvent): number {
+  return event.kind === 'refuted' ? event.position : event.tick + 1
 }
 
 function matchesFilter({ kind }: ClusterEvent, wanted: EventFilter): boolean {
@@ -48,7 +52,12 @@ async function nextEvent(
 ): Promise<ClusterEvent | null> {
   const first = Math.floor(fromTick / recording.trace.ticksPerRound)
   for (let rounds = 0; isActive(); rounds += BATCH_ROUNDS) {
-    const found = recording.events.find((event) => event.tick >= fromTick && matchesFilter(event, wanted))
+    const events = recording.events.filter((event) => matchesFilter(event, wanted))
+    const next = events.find(({ tick }) => tick >= fromTick)
+    // One stop shows all of a tick's events, and would pass a refutation: a node often makes it as it resumes.
+    const isPassed = (event: ClusterEvent): boolean =>
+      event.kind === 'refuted' && event.position > fromTick && event.tick <= (next?.tick ?? fromTick)
+    const found = events.find(isPassed) ?? next
     if (found || rounds >= MAX_EVENT_SEARCH_ROUNDS) return found ?? null
     await recording.settle(Math.max(first, recording.trace.rounds) + BATCH_ROUNDS, isActive)
   }

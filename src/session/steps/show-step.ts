@@ -26,7 +26,7 @@ const BELIEF_EVENTS: ReadonlySet<string> = new Set<ClusterEvent['kind']>([
 function stepOf(source: StepSource, moment: Moment): Step | null {
   const { tick, node, kind, position } = moment
   if (position !== undefined) {
-    const exact = node === undefined ? stepAt(source, position, null) : null
+    const exact = node === undefined || kind === 'refuted' ? stepAt(source, position, topicAbout(node)) : null
     const steps = stepsOf(source, Math.floor(tick / source.trace.ticksPerRound), topicAbout(node))
     return exact ?? steps.find(({ after }) => after >= position) ?? null
   }

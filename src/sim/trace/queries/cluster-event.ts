@@ -24,6 +24,8 @@ export type ClusterEvent =
   | (Judged & { readonly kind: 'false-alarm' })
   /** The node is believed live again. Only the page's own log has this for a node that `isDown`. */
   | (Judged & { readonly kind: 'recovered'; readonly isDown?: true })
+  /** The node refuted an accusation, in the act that ends at `position`. Only the page's own log has this. */
+  | (Judged & { readonly kind: 'refuted'; readonly position: number })
   | ConvergedEvent
 
 /** The cluster has converged: every running node is correct about every other node. */
@@ -70,9 +72,9 @@ interface ByAll extends Staged {
 }
 
 /**
- * Whether an event is always retained. False positives and recoveries are dropped when there are too many.
+ * Whether an event is always retained. False positives, refutations and recoveries are dropped when there are too many.
  */
 export function isMajorEvent(item: ClusterEvent): boolean {
   if (item.kind === 'recovered') return item.isDown === true
-  return item.kind !== 'false-alarm' && !(item.kind === 'declared' && item.wrongly)
+  return item.kind !== 'false-alarm' && item.kind !== 'refuted' && !(item.kind === 'declared' && item.wrongly)
 }

@@ -1,7 +1,7 @@
 /**
  * Turns events and scheduled faults into log lines.
  *
- * Between two major events, false positives share a line, and so do recoveries,
+ * Between two major events, false positives share a line, and so do refutations and recoveries,
  * so a partition of twelve nodes is one expandable line instead of 72. Events about one node, or by one node,
  * get their own line. Suspicions across a cut link are not false positives and are grouped separately.
  */
@@ -13,7 +13,10 @@ import type { FaultEvent } from './fault-events.ts'
 export type LogEvent = ClusterEvent | FaultEvent
 
 /** An event that can occur in large numbers. */
-export type MinorEvent = Extract<ClusterEvent, { readonly kind: 'false-alarm' | 'declared' | 'recovered' }>
+export type MinorEvent = Extract<
+  ClusterEvent,
+  { readonly kind: 'false-alarm' | 'declared' | 'refuted' | 'recovered' }
+>
 
 /** An observer's belief about a node changed. */
 export type BeliefEvent = Pick<MinorEvent, 'tick' | 'node' | 'observer'>
@@ -32,7 +35,8 @@ export function groupEvents(
   let minor: MinorEvent[] = []
   const close = (): void => {
     const recoveries = minor.filter(({ kind }) => kind === 'recovered')
-    const suspicions = minor.filter(({ kind }) => kind !== 'recovered')
+    const refutations = minor.filter(({ kind }) => kind === 'refuted')
+    const suspicions = minor.filter(({ kind }) => kind !== 'recovered' && kind !== 'refuted')
     const apart: MinorEvent[] = []
     const alarms: MinorEvent[] = []
     for (const item of suspicions) {
@@ -41,7 +45,7 @@ export function groupEvents(
     }
     // Sort by index, since many events can share a tick.
     const indexOf = ([first]: MinorLine): number => minor.indexOf(first)
-    const grouped = [apart, alarms, recoveries].flatMap(group)
+    const grouped = [apart, alarms, refutations, recoveries].flatMap(group)
     for (const line of grouped.sort((a, b) => indexOf(a) - indexOf(b))) lines.push(line)
     minor = []
   }

@@ -10,6 +10,7 @@ import { isDetectedByAll } from './detection.ts'
 import { clusterEventsOf, revivalsOf, stagesReached } from './event-log.ts'
 import { failureRecordOf } from './failure-record.ts'
 import { cutSidesIn } from './past-partitions.ts'
+import { refutationsOf } from './refutations.ts'
 import { sideSizes } from './sides.ts'
 
 /**
@@ -85,7 +86,7 @@ function withRecordedDetections(
 /** Returns a memoised reader of the page's events. It recomputes when the trace or the schedule changes. */
 export function createRunEventReader(
   trace: Trace,
-  protocol: Pick<Declaration, 'beliefs'>,
+  protocol: Pick<Declaration, 'beliefs' | 'stamp'>,
 ): (schedule: FaultSchedule) => readonly ClusterEvent[] {
   let known: { readonly schedule: FaultSchedule; readonly events: readonly ClusterEvent[] } | null = null
   const forget = (): void => {
@@ -98,7 +99,8 @@ export function createRunEventReader(
     if (known?.schedule !== schedule) {
       let events = publicEventsOf(trace, schedule, protocol)
       const revivals = detectsFailures(protocol) ? revivalsOf(trace) : []
-      if (revivals.length > 0) events = [...events, ...revivals].sort((a, b) => a.tick - b.tick)
+      const own = [...revivals, ...(protocol.stamp === 'incarnation' ? refutationsOf(trace) : [])]
+      if (own.length > 0) events = [...events, ...own].sort((a, b) => a.tick - b.tick)
       known = { schedule, events: withRecordedDetections(trace, protocol, events) }
     }
     return known.events
