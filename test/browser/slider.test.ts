@@ -123,7 +123,7 @@ test('a presenter changes the protocol and the loss without a dialog', async ({ 
   await expect(page.locator('.trade-off')).toContainText(/n3 detected by all after\d/)
   await page.getByRole('slider', { name: 'Loss' }).fill('30')
   await call(page, 'step', 24)
-  await expect(page.locator('.trade-off')).toContainText('wrongly suspected')
+  await expect(page.locator('.trade-off')).toContainText('suspicions raised about any node while it ran')
   await expect(page.locator('.trade-off')).toBeInViewport({ ratio: 1 })
   await expect(page.locator('.position b')).toHaveText('round 48')
   expect((await scenarioOf(page)).actions).toMatchObject([

@@ -52,7 +52,7 @@ test('a large cluster’s counts are lower bounds, and are never rounded up', as
   const lineFor = (falsePositives) =>
     lineOf(totalFigure(run, { falsePositives, coverage: { members: [3], fromRound: 0 } }, t))
   expect(lineFor({ givenUp: 0, suspected: 7 })).toBe(
-    'False positives so far | 0 seen | wrongly suspected: at least 7',
+    'False positives so far | 0 seen | suspicions raised about any node while it ran: at least 7',
   )
   expect(lineFor({ givenUp: 199_999, suspected: 0 })).toBe('False positives so far | at least | 199,999')
 })

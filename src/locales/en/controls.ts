@@ -59,7 +59,7 @@ export const enControls = {
     falsePositives: 'False positives so far',
     inCluster: 'in the cluster',
     falsePositivesTitle: 'How often a node presumed another dead that had not crashed',
-    suspicions: (count: string): string => `wrongly suspected: ${count}`,
+    suspicions: (count: string): string => `suspicions raised about any node while it ran: ${count}`,
     notYet: 'not yet',
     allAfter: (time: string): string => `all after ${time}`,
     before: (value: string): string => `before: ${value}`,

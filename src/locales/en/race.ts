@@ -120,7 +120,7 @@ export const enRace = ({ number, plural }: Format) => {
       allIn: (time: string): string => `all, in ${time}`,
       firstDetection: 'First detection',
       falsePositives: 'False positives',
-      suspicions: 'Wrong suspicions',
+      suspicions: 'Suspicions raised about running nodes',
       messagesPerSecond: 'Messages a second',
       bytesPerSecond: 'Bytes a second',
       messages: 'Messages so far',

@@ -54,7 +54,7 @@ export const zhControls: typeof enControls = {
     falsePositives: '至今的误报',
     inCluster: '整个集群',
     falsePositivesTitle: '节点放弃了并未宕机的成员的次数',
-    suspicions: (count) => `错误的怀疑：${count}`,
+    suspicions: (count) => `各节点运行期间被新怀疑的次数：${count}`,
     notYet: '未全部检测到',
     allAfter: (time) => `${time}后全部检测到`,
     before: (value) => `调整前：${value}`,

@@ -83,7 +83,7 @@ export const FIGURES: TextCheck = {
       t.format.number(mistakes),
       ...(mistakes > 0 ? ['Show one'] : []),
       'in the cluster',
-      ...(suspicions > 0 ? [`wrongly suspected: ${suspicions}`] : []),
+      ...(suspicions > 0 ? [`suspicions raised about any node while it ran: ${suspicions}`] : []),
       ...(note ? [`Detection of ${label.match(/n\d+/)}: ${note}.`] : []),
     ].map(plain)
   },
