@@ -192,6 +192,8 @@ export interface Spread {
    * The [sender, receiver] pairs that passed the update on, in time order; null if senders are not recorded.
    */
   readonly infectionEdges: readonly NodePair[] | null
+  /** The update's curve, which may be empty, and the rounds until all nodes that were up had it. */
+  progress(): { readonly counts: readonly number[]; readonly took: number | null }
   /** Whether a node got the update in a reply. False if that is not recorded. */
   isByReply(node: number): boolean
   /** The calls of the round being drawn whose two nodes both had the update already. */

@@ -65,7 +65,7 @@ export function spreadInSamples({ samples, protocol }: Run, followed: Followed):
   const stamp = followedStamp(samples, followed)
   const firstIndex = stampIndexIn(now, stamp ?? ABSENT)
   const has = (node: number): boolean => (now.has[node] as number) >= firstIndex
-  const start = sampledSpread(samples, followed)?.start
+  const { start, counts = [], full = null } = sampledSpread(samples, followed) ?? {}
   const arrivals = start && stamp !== null ? arrivalRounds(samples, start.round, stamp) : null
   return {
     origin: followed.member,
@@ -78,6 +78,7 @@ export function spreadInSamples({ samples, protocol }: Run, followed: Followed):
     },
     rounds: start ? now.round - start.round : null,
     infectionEdges: null,
+    progress: () => ({ counts, took: full }),
     isByReply: () => false,
     wastedCalls: () => [],
   }

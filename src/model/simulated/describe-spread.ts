@@ -29,7 +29,7 @@ export function describeSpread(run: Run, spread: Spread, t: Messages): string {
     if (spread.stamp !== null && frame.tick > 0) return following.nobody(name)
     if (frame.up[spread.origin] !== 1) return following.originDown(name, spread.origin)
     // In a healthy cluster, the next incarnation number never comes.
-    const needsSuspicion = run.protocol.name === 'swim' && spread.stamp === null
+    const needsSuspicion = run.protocol.name === 'swim' && spread.stamp === null && frame.tick > 0
     return needsSuspicion ? following.awaitedRefutation(name, spread.origin) : following.awaited(name)
   }
 
@@ -40,18 +40,20 @@ export function describeSpread(run: Run, spread: Spread, t: Messages): string {
   const hasLatecomer = holders.some(
     (node) => (frame.sinceTick[node] ?? 0) >= (firstRound + 1) * trace.ticksPerRound,
   )
-  const took =
-    holders.length === up && spread.rounds !== null && !hasLatecomer
-      ? Math.max(...holders.map((node) => spread.round(node) ?? 0))
-      : null
+  const progress = spread.progress()
+  const took = hasLatecomer ? null : progress.took
+  const peak = progress.counts.reduce((a, b) => Math.max(a, b), 0)
   const isRoundOver = samples !== null || frame.tick % trace.ticksPerRound === 0
   const elapsed = isRoundOver && holders.length < up ? spread.rounds : null
-  const reach = (what: string): string => {
+  const count = (what: string): string => {
     if (holders.length === up) return following.all(up, what, took)
     return elapsed
       ? following.countAfter(holders.length, up, elapsed)
       : following.count(holders.length, up, what)
   }
+  // The curve has been higher if a node has gone down since, or has lost the update in another way.
+  const reach = (what: string): string =>
+    peak > holders.length ? count(what) + t.steps.space + following.peak(peak, up) : count(what)
   const newHolders = holders.filter((node) => isNewHolder(spread, node))
   let news = following.noneGot(update)
   if (newHolders.length > MAX_NAMED) news = following.manyGot(newHolders.length, update)

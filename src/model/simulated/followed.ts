@@ -3,6 +3,7 @@
 import type { Run } from '../../session/session.ts'
 import type { Followed } from '../../session/topic/topic-reducer.ts'
 import { ABSENT } from '../../sim/core/members/belief.ts'
+import { frameAt } from '../../sim/trace/derived.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import { spreadOf } from '../../sim/trace/queries/infection.ts'
 import { messageKey } from '../../sim/trace/reader.ts'
@@ -26,13 +27,15 @@ export function infectingMessagesOf(run: Run, { member, stamp }: Followed): Read
 
 /** Returns the update that a member creates next after a frame, or null while it is down. */
 export function nextUpdateOf(run: Run, frame: Frame, member: number): Followed | null {
-  if (capabilitiesOf(run).hasTrace) return nextStampOf(frame, member)
+  if (capabilitiesOf(run).hasTrace) return nextStampOf(run, frame, member)
   const round = Math.floor(frame.tick / run.trace.ticksPerRound)
   return frame.up[member] === 1 ? { member, stamp: 0, next: true, round } : null
 }
 
 /** Returns the next stamp that a member will create, or null while it is down. */
-function nextStampOf(frame: Frame, member: number): Followed | null {
-  const own = frame.stamps[member * frame.nodes + member] as number
-  return own === ABSENT ? null : { member, stamp: own + 1, next: true }
+function nextStampOf({ trace }: Run, frame: Frame, member: number): Followed | null {
+  const ownIn = ({ stamps, nodes }: Frame): number => stamps[member * nodes + member] as number
+  // No node has a stamp before the first tick. The first one depends on the protocol and on the node's clock.
+  const stamp = frame.tick === 0 && trace.holds(0) ? ownIn(frameAt(trace, 1)) : ownIn(frame) + 1
+  return stamp === ABSENT ? null : { member, stamp, next: true }
 }

@@ -2,12 +2,14 @@
 import type { Run } from '../../session/session.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
 import type { Followed } from '../../session/topic/topic-reducer.ts'
+import { countUp } from '../../sim/trace/frame.ts'
 import { actsOf } from '../../sim/trace/queries/acts.ts'
 import { type Infection, spreadOf, withinRounds } from '../../sim/trace/queries/infection.ts'
 import { messagesSentBetween } from '../../sim/trace/queries/sent-messages.ts'
 import { messageKey } from '../../sim/trace/reader.ts'
 import type { Spread } from '../cluster.ts'
 import type { NodePair } from '../presenters/presenter.ts'
+import { roundsToReachAll, spreadCurve } from '../simulated/spread-curve.ts'
 import { isChoosing } from './chosen-calls.ts'
 
 type Infections = readonly (Infection | null)[]
@@ -29,6 +31,13 @@ export function tracedSpread(run: Run, { member, stamp, next }: Followed): Sprea
     },
     rounds: first && Math.ceil(frame.tick / ticksPerRound) - Math.floor(first.tick / ticksPerRound),
     infectionEdges: history.flatMap(({ parent, node }) => (parent ? [[parent.node, node] as const] : [])),
+    progress() {
+      const curve = spreadCurve(trace, { member, stamp }, frame.tick)
+      return {
+        counts: curve?.counts ?? [],
+        took: curve && roundsToReachAll(trace, curve, countUp(frame)),
+      }
+    },
     isByReply: (node) => run.protocol.messageKinds[kinds.get(node) ?? -1]?.shape === 'answer',
     wastedCalls: () => (isChoosing(run) ? [] : wastedCalls(run, infections)),
   }

@@ -59,6 +59,8 @@ export function CurveChart({
   const last = Math.floor(extent)
   // The curve is flat once every node has the stamp.
   const counts = curve.counts.slice(0, last + 1)
+  // A node may join or restart after all had the stamp.
+  const top = Math.max(nodes, ...counts)
   // The theory's band and lines leave no room for more.
   const isAnnotated = !isCompact && theory === null
   const half = isAnnotated && marksSecondHalf ? roundsToReach(curve, nodes / 2) : null
@@ -69,14 +71,19 @@ export function CurveChart({
     const isWritten = isCompact
       ? hasRoomForAll || x === counts.length - 1
       : isAnnotated && x <= (full ?? last) && (hasRoomForAll || x === half || x === full)
-    return { x, y, label: spread.point(x, y, nodes), text: isWritten ? format.number(y) : undefined }
+    return {
+      x,
+      y,
+      label: spread.point(x, y, Math.max(y, nodes)),
+      text: isWritten ? format.number(y) : undefined,
+    }
   })
   // The cursor may be between two rounds.
   const now = curve.now.rounds <= extent ? [{ x: curve.now.rounds, y: curve.now.count, size: 0.4 }] : []
   const x = useRoundAxis([0, extent], roundMs, 'rounds')
   const title = x.unit || width >= LONG_TITLE_PX * fontScale() ? x.title : spread.roundsShort
   const headroom = isAnnotated ? HEADROOM_PX * fontScale() : 0
-  const y = { domain: [0, useSharedExtent('nodes', nodes)], integer: true, headroom } as const
+  const y = { domain: [0, useSharedExtent('nodes', top)], integer: true, headroom } as const
   return (
     <Chart
       width={width}
