@@ -37,7 +37,7 @@ export function createRunHistory(parts: CommandContext): History {
     if (change === null) return isRace ? { tick } : {}
     if (!reportError(checkBranchLimit(branches)).ok) return null
     const undoing = change.kind === 'act' ? 'removal' : 'edit'
-    return { ...toSchedule(parts, step.scenario, isUndo ? { ...change, kind: undoing } : change), tick }
+    return { ...toSchedule(parts, step.scenario, isUndo ? { ...change, kind: undoing } : change, tick), tick }
   }
 
   /** Returns to the last step of one stack, and records the way back on the other. */

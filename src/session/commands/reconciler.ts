@@ -9,6 +9,7 @@ import { type Branch, pushUndoStep, type UndoStep, updateBranch } from '../branc
 import type { Cursor } from '../player/cursor.ts'
 import type { PlayerState } from '../player/player-state.ts'
 import type { Recorder } from '../recording/recorder.ts'
+import { recordSeenRounds } from '../recording/seen-rounds.ts'
 import type { RunState } from '../state.ts'
 import type { Store } from '../store.ts'
 import { topicStateOf } from '../topic/topic-reducer.ts'
@@ -212,6 +213,8 @@ function createPasses(store: Store<RunState>, recorder: Recorder, rollback: Roll
       return
     }
     isRerun = false
+    const scenario = store.get().wantedScenario
+    if (openingTick !== null) recordSeenRounds(cursor, enqueue, () => store.get().wantedScenario === scenario)
 
     const { recording } = cursor
     const arrive = (reached: number): void => {

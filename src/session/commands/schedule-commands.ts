@@ -158,6 +158,7 @@ export function toSchedule(
   { registry, store, wanted }: CommandContext,
   scenario: Scenario,
   { action, kind }: ScheduleChange,
+  cursorTick = wanted.tick,
 ): Change {
   const { branches } = wanted
   const tick = firstDifference(wanted.scenario, scenario, registry.faults)
@@ -168,7 +169,7 @@ export function toSchedule(
     scenario,
     branches: [...branches, branch],
     branch: branch.id,
-    seenTick: Math.max(tick, wanted.tick),
+    seenTick: Math.max(tick, cursorTick),
   }
 }
 
