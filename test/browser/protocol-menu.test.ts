@@ -34,3 +34,19 @@ test('a phone offers to repeat the faults under another protocol', async ({ page
   await expect(page.locator('.position b')).toHaveText('round 20')
   await expect(offer).toHaveCount(0)
 })
+
+test('on a phone, the original system is below timestamps, and its panel leads to the code', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await openPage(page)
+  await page.locator('.settings-toggle').click()
+  const menu = page.getByRole('combobox', { name: 'Protocol' })
+  await menu.selectOption({ index: 1 })
+  await expect(menu.locator('option:checked')).toHaveText('the original system')
+  await page.locator('.settings-toggle').click()
+  await page.locator('aside .handle').click()
+  await page.getByRole('button', { name: 'Show the playground’s version of the code' }).click()
+  await expect(page.locator('.code-panel')).toContainText('Original:')
+  await expect(page.locator('aside .handle')).toHaveAttribute('aria-expanded', 'false')
+})

@@ -8,7 +8,7 @@ const KEY = 'gossip-playground-folds'
 
 interface Props extends RunProps {
   /** The section's class, and its key in storage. */
-  readonly name: 'intro' | 'cluster-status' | 'event-log'
+  readonly name: 'original' | 'intro' | 'cluster-status' | 'event-log'
   readonly heading: string
   /** Holds until the user has opened or closed the section. */
   readonly isOpenByDefault: boolean

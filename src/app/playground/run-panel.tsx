@@ -8,6 +8,7 @@ import { useCapabilities } from '../../model/capabilities.ts'
 import { lacksAgeChart } from '../../model/simulated/ages.ts'
 import { useLive, useRun, useViewState } from '../../model/use-run.ts'
 import { comparisonScenario, readComparison } from '../../session/comparison/comparison.ts'
+import { isOriginalSystem } from '../../session/original-system.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { RunHandle, RunProps } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
@@ -36,6 +37,7 @@ import { HistoryTools } from './stage/run-tools.tsx'
 import { FocusEntries, followsChosenUpdate, TopicSection } from './topic-section.tsx'
 
 const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
+const OriginalPanel = lazy(async () => (await import('./original-panel.tsx')).OriginalPanel)
 const ComparisonPanel = lazy(async () => (await import('./comparison/comparison-panel.tsx')).ComparisonPanel)
 const PlaylistEditor = lazy(
   async () => (await import('../lessons/custom/playlist-editor.tsx')).PlaylistEditor,
@@ -100,7 +102,7 @@ function useIsPaired(run: RunHandle): boolean {
   return useComparing(run) && isValid
 }
 
-/** What the user is working through: the lab, the guide or a suggestion, a playlist, or an edited listing. */
+/** What the user is working through: the lab, the original system, the guide or a suggestion, a playlist, or an edited listing. */
 function Prompt({ run }: RunProps) {
   const page = usePage()
   const isGuided = useStore(page.guide, ({ isOpen }) => isOpen)
@@ -108,6 +110,7 @@ function Prompt({ run }: RunProps) {
   const isEditing = useStore(page.route, ({ at }) => at === PLAYLIST)
   const hasScript = useRun(run, ({ scenario }) => scenario.code !== undefined)
   const isLab = useRun(run, ({ scenario }) => scenario.protocol === CUSTOM_PROTOCOL)
+  const isOriginal = useRun(run, ({ scenario }) => isOriginalSystem(scenario))
   const isComparing = useComparing(run)
   // The prompts name the playback controls, and speak of a single run.
   const canGuide = useViewState(run, ({ hide }) => !hide.includes('playback')) && !isEditing && !isComparing
@@ -115,8 +118,8 @@ function Prompt({ run }: RunProps) {
     <>
       {isLab && <ScriptPanel run={run} />}
       {isLab && <hr />}
-      {canGuide && isGuided && <Guide run={run} />}
-      {canGuide && !isGuided && isSuggesting && <Suggestion run={run} />}
+      {canGuide && isOriginal && <OriginalPanel run={run} />}
+      {canGuide && !isOriginal && (isGuided ? <Guide run={run} /> : isSuggesting && <Suggestion run={run} />)}
       {isEditing && <PlaylistEditor run={run} />}
       {hasScript && !isLab && <ScriptPanel run={run} />}
     </>

@@ -1,7 +1,7 @@
 /** The side panel, which shows a lesson, the selected node or the cluster. */
 import './side-panel.css'
 import { type ReactElement, useEffect, useState } from 'react'
-import { useShown } from '../../model/use-run.ts'
+import { useShown, useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { Icon } from '../../ui/icon.tsx'
 import { useMessages } from '../../ui/messages.ts'
@@ -26,6 +26,11 @@ export function SidePanel({ run, lesson }: Props) {
   // After an import the findings matter most, and the collapsed sheet has no room for them.
   const hasFindings = replay !== null && lesson === null
   useEffect(() => setExpanded(hasFindings), [hasFindings])
+  // A button in the sheet may open the code, which the sheet would cover.
+  const showsCode = useViewState(run, ({ view }) => view === 'code')
+  useEffect(() => {
+    if (showsCode) setExpanded(false)
+  }, [showsCode])
   return (
     <aside className={isExpanded ? 'large' : undefined} aria-label={panel.label}>
       <button

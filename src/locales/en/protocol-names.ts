@@ -4,6 +4,8 @@ import type { ByName } from '../types.ts'
 
 export const enProtocolNames: ByName<string> = {
   timestamps: 'timestamps',
+  /** An entry of the menu, and no protocol. */
+  original: 'the original system',
   rumour: 'rumour mongering',
   heartbeats: 'heartbeat counters',
   phi: 'phi accrual',

@@ -179,7 +179,7 @@ export const enIntro = ({ number, duration }: Format) => {
   }
   const accounts: ByName<Account> = {
     timestamps: (params, timeout) =>
-      `Every round, each node stamps its own entry with the time and ${exchanges('member list', params)}${params.spread === 'gossip' ? ': that is gossip' : ''}. For each member, the newer timestamp wins.${params.spread === 'relay' ? ` A node that learns something relays its list at once to ${peers({ ...params, spread: 'broadcast' })}.` : ''} A member whose timestamp is more than ${timeout} old is marked stale.`,
+      `Every round, each node stamps its own entry with the time and ${exchanges('member list', params)}${params.spread === 'gossip' ? ': that is gossip' : ''}. For each member, the newer timestamp wins.${params.spread === 'relay' ? ` A node that learns something relays its list at once to ${peers({ ...params, spread: 'broadcast' })}.` : ''} A member whose timestamp is more than ${timeout} old is ${params.tCleanupMs === params.tFailMs ? 'removed' : 'marked stale'}.`,
     heartbeats: (params, timeout) =>
       `Every round, each node adds one to its own heartbeat counter and ${exchanges('member list', params)}. For each member, the higher counter wins. A member whose counter has not grown for ${timeout} is marked stale.`,
     swim: ({ indirectChecks, suspicion, dynamicSuspicion }, timeout) =>

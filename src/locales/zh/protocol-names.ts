@@ -4,6 +4,7 @@ import type { ByName } from '../types.ts'
 
 export const zhProtocolNames: ByName<string> = {
   timestamps: '时间戳协议',
+  original: '原版系统',
   rumour: '谣言传播',
   heartbeats: '心跳计数',
   phi: 'φ 累积故障检测',

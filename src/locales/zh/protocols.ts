@@ -149,7 +149,7 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
     heading: '协议的工作方式',
     accounts: {
       timestamps: (params, timeout) =>
-        `每一轮，各节点把当前时间写入自己的条目，再${exchanges('成员列表', params)}${params.spread === 'gossip' ? '，这就是 Gossip' : ''}。对每个成员，保留较新的时间戳。${params.spread === 'relay' ? `节点一得知新内容，就把列表转发给${peers({ ...params, spread: 'broadcast' })}。` : ''}时间戳距今超过 ${timeout}的成员被标记为过期。`,
+        `每一轮，各节点把当前时间写入自己的条目，再${exchanges('成员列表', params)}${params.spread === 'gossip' ? '，这就是 Gossip' : ''}。对每个成员，保留较新的时间戳。${params.spread === 'relay' ? `节点一得知新内容，就把列表转发给${peers({ ...params, spread: 'broadcast' })}。` : ''}时间戳距今超过 ${timeout}的成员被${params.tCleanupMs === params.tFailMs ? '移除' : '标记为过期'}。`,
       heartbeats: (params, timeout) =>
         `每一轮，各节点把自己的心跳计数加一，再${exchanges('成员列表', params)}。对每个成员，保留较大的计数。计数 ${timeout}未增加的成员被标记为过期。`,
       swim: ({ indirectChecks, suspicion, dynamicSuspicion }, timeout) =>

@@ -12,6 +12,7 @@ import {
   updateBranch,
 } from '../branches.ts'
 import { NO_DIFFERENCE, readComparison } from '../comparison/comparison.ts'
+import { isOriginalSystem, menuEntryOf } from '../original-system.ts'
 import { divergence } from '../recording/divergence.ts'
 import { closingIncident } from '../state.ts'
 import type { ViewState } from '../view-state.ts'
@@ -31,7 +32,10 @@ export interface BranchCommands {
   continueWith(scenario: Scenario, name: string): Promise<Result<Scenario>>
   /** Opens a cluster without faults that has another number of nodes. */
   resize(nodes: number): Promise<void>
-  /** Opens a cluster without faults that runs the protocol of `initial`, with its settings unless the user has their own. */
+  /**
+   * Opens a cluster without faults that runs the protocol of `initial`, with its settings unless the user has their own.
+   * The original system counts as another protocol, whose settings are fixed.
+   */
   switchProtocol(initial: Scenario): Promise<void>
   /** Replaces the settings that the protocols remember. */
   setProtocolSettings(protocolSettings: ProtocolSettings): void
@@ -81,8 +85,11 @@ export function createBranchCommands(parts: CommandContext): BranchCommands {
     resize: (nodes) => commands.run(() => openCluster(parts, { ...wanted.scenario, nodes })),
     switchProtocol: (initial) =>
       commands.run(async () => {
-        const { protocol, nodes, seed } = wanted.scenario
-        if (initial.protocol !== protocol) await openCluster(parts, { ...initial, nodes, seed }, initial)
+        const left = wanted.scenario
+        if (menuEntryOf(initial) === menuEntryOf(left)) return
+        // The original system relays, and at twice its initial size that takes eight times the messages.
+        const nodes = isOriginalSystem(initial) ? Math.min(left.nodes, initial.nodes) : left.nodes
+        await openCluster(parts, { ...initial, nodes, seed: left.seed }, initial)
       }),
     setProtocolSettings: (protocolSettings) => store.set({ protocolSettings }),
     switchBranch: (id) =>
@@ -145,7 +152,11 @@ export function openBranches(
 async function openCluster(parts: CommandContext, cluster: Scenario, initial = cluster): Promise<void> {
   const { registry, loadRegistry, store, viewState, cursor, wanted, reportError } = parts
   const left = wanted.scenario
-  const settings = rememberSettings(store.get().protocolSettings, left, registry)[cluster.protocol] ?? initial
+  const stored = rememberSettings(store.get().protocolSettings, left, registry)[cluster.protocol]
+  const isOriginal = isOriginalSystem(cluster)
+  // Stored settings with relay are the original's after a move of the slider, and no way out of it.
+  const ordinary = isOriginalSystem(left) && stored?.params.spread === 'relay' ? initial : (stored ?? initial)
+  const settings = isOriginal && checkSupported(cluster, registry).ok ? cluster : ordinary
   const healthy = withSettings(cluster, settings, registry)
   // Like any action, the writes are dropped if the protocol takes none.
   const actions = carryOverActions({ ...healthy, actions: FIRST_WRITES }, healthy, registry).retained
@@ -156,13 +167,13 @@ async function openCluster(parts: CommandContext, cluster: Scenario, initial = c
   const comparison = readComparison(viewState.get().twin, left, registry)
   if (!openBranches(parts, [rootBranch(0, scenario)], 0, { isSwitch: true }).ok) return
   // The comparison run loses its faults too, and its settings belong to the protocol.
-  const keepsComparison = scenario.protocol === left.protocol && comparison?.changes.length
+  const keepsComparison = cluster === initial && comparison?.changes.length
   viewState.set({
     twin: keepsComparison ? { ...comparison, ...NO_DIFFERENCE, changes: comparison.changes } : null,
   })
   if (playing) cursor.store.set({ playing })
   await wanted.caughtUp()
-  const size = checkSupported({ ...healthy, params: settings.params }, registry)
+  const size = checkSupported(isOriginal ? cluster : { ...healthy, params: settings.params }, registry)
   if (!size.ok && size.error.code === 'too-large-for-relay')
     reportError(err('relay-replaced', size.error.values))
 }

@@ -4,6 +4,7 @@ import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { recordKey } from '../../sim/core/same-scenario.ts'
 import { type Action, checkSupported, type Registry, type Scenario } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
+import { isOriginalSystem } from '../original-system.ts'
 import { scaleUp } from '../samples/scale-up.ts'
 import { runsOriginalRule } from '../script/original-rule.ts'
 import { spreadsRumour } from '../topic/followed.ts'
@@ -23,7 +24,10 @@ export const FIRST_WRITES: readonly Action[] = [
   { at: 0, kind: 'write', node: 2, key: 'c', value: 8 },
 ]
 
-/** Returns the record with the settings of a scenario that is being left. What only its size has changed is not stored. */
+/**
+ * Returns the record with the settings of a scenario that is being left. What only its size has changed is not stored,
+ * and neither is the original system, which has its own entry in the menu.
+ */
 export function rememberSettings(
   record: ProtocolSettings,
   left: Scenario,
@@ -32,7 +36,7 @@ export function rememberSettings(
   const { protocol, nodes, params } = left
   const stored = record[protocol]
   const isUnchanged = stored && recordKey(withSettings(left, stored, registry).params) === recordKey(params)
-  return isUnchanged ? record : { ...record, [protocol]: { nodes, params } }
+  return isUnchanged || isOriginalSystem(left) ? record : { ...record, [protocol]: { nodes, params } }
 }
 
 /** Gives a cluster these settings, adapted to its size, and no actions. */

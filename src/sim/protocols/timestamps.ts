@@ -63,7 +63,7 @@ export const REPLY = 2
 export const BYTES_PER_ENTRY = 8
 
 /** Relay's messages grow about as n³. docs/protocols.md has the measurements. */
-const MAX_RELAY_NODES = 24
+export const MAX_RELAY_NODES = 24
 
 export const SPREAD = choice('spread', ['gossip', 'broadcast', 'relay'], { default: 'gossip' })
 export const EXCHANGE = choice('exchange', ['push', 'pull', 'push-pull'], { default: 'push' })

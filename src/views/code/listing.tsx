@@ -3,6 +3,7 @@ import { useMemo, useRef, useState } from 'react'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { useRun } from '../../model/use-run.ts'
 import { useStored } from '../../model/use-stored.ts'
+import { isOriginalSystem } from '../../session/original-system.ts'
 import type { RunHandle } from '../../session/session.ts'
 import { draftKeyOf, readDraft } from '../../session/storage/drafts.ts'
 import { visitOf } from '../../session/visits.ts'
@@ -37,7 +38,7 @@ export function Listing({ run, text }: { readonly run: RunHandle; readonly text:
   // The notes may not be true of an edited script.
   const hasOriginal = presenterFor(protocol).hasGoOriginal === true && !scenario.code
   const panels: Panel[] = hasOriginal ? ['original', 'reference'] : ['reference']
-  const [chosenPanel, setPanel] = useState<Panel | null>(null)
+  const [chosenPanel, setPanel] = useState<Panel | null>(isOriginalSystem(scenario) ? 'original' : null)
   const panel = panels.find((name) => name === chosenPanel)
   return (
     <section

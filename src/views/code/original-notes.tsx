@@ -1,4 +1,5 @@
 /** Compares each function of the timestamps listing with the system that the playground implements. */
+import { ORIGINAL_TEXTS } from '../../locales/original.ts'
 import type { RunHandle } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
 import { STORM_DEMONSTRATION } from '../../sim/script/listings/always-relay.ts'
@@ -13,7 +14,8 @@ interface Props {
 }
 
 export function OriginalNotes({ run, text, reveal }: Props) {
-  const { original, shownStep } = useMessages().codeView
+  const { language, codeView } = useMessages()
+  const original = ORIGINAL_TEXTS[language].comparison
   const lines = text.split('\n')
   // The variables have no function, and are at the top.
   const lineOf = (name: string): number =>
@@ -29,7 +31,7 @@ export function OriginalNotes({ run, text, reveal }: Props) {
       {Object.entries(original.notes).map(([name, { there, here }]) => (
         <div key={name} className="code-original" role="note">
           <button type="button" onClick={() => reveal(lineOf(name))}>
-            {name === 'variables' ? shownStep.variables : <code translate="no">{name}</code>}
+            {name === 'variables' ? codeView.shownStep.variables : <code translate="no">{name}</code>}
           </button>
           <p>
             <b>{original.there}</b> <InlineCode>{there}</InlineCode>

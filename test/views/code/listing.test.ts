@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { en } from '../../../src/locales/en.ts'
+import { enOriginal } from '../../../src/locales/en/code-original.ts'
 import { PROTOCOL_LISTINGS } from '../../../src/sim/script/listings/registry.ts'
 import { TIMESTAMPS } from '../../../src/sim/script/listings/timestamps.ts'
 import { tokenizeLine } from '../../../src/views/code/tokens.ts'
 
 test('each function of the timestamps listing has a note on the original', () => {
   const names = [...TIMESTAMPS.matchAll(/^function (\w+)\(/gm)].map(([, name]) => name)
-  expect(Object.keys(en.codeView.original.notes)).toEqual(['variables', ...names])
+  expect(Object.keys(enOriginal.comparison.notes)).toEqual(['variables', ...names])
 })
 
 test('the tokens of any line concatenate to that line', () => {

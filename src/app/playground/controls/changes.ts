@@ -1,5 +1,6 @@
 /** What the controls beside the picture do to a scenario. */
 
+import { ORIGINAL_ENTRY, ORIGINAL_SYSTEM } from '../../../session/original-system.ts'
 import { paramsForProtocol } from '../../../session/rerun/other-protocol.ts'
 import { defaultScenario } from '../../../session/session.ts'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'
@@ -15,11 +16,17 @@ export function withSetting(base: Scenario, name: string, value: number, registr
   return isOvertaken ? withValue(changed, 'tCleanupMs', value) : changed
 }
 
-/** A protocol's own settings, for a user who has set none. They give it the round and the network of the opening run. */
+/**
+ * A protocol's own settings, for a user who has set none. They give it the round and the network of the opening run. The
+ * original system has just the settings that the manual gives.
+ */
 export function initialScenarioOf(protocol: string, registry: Registry): Scenario {
   const opening = defaultScenario(registry)
-  const params = paramsForProtocol(opening, protocol, registry)
-  const read = readScenario({ protocol, nodes: opening.nodes, params }, registry)
+  const settings =
+    protocol === ORIGINAL_ENTRY
+      ? ORIGINAL_SYSTEM
+      : { protocol, params: paramsForProtocol(opening, protocol, registry) }
+  const read = readScenario({ ...settings, nodes: opening.nodes }, registry)
   if (!read.ok) throw new Error(`the initial settings of ${protocol} are invalid`)
   return read.value
 }

@@ -5,6 +5,7 @@ import type { PracticeSlider } from '../../../lessons/lesson.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { choiceLabel, protocolName } from '../../../locales/label.ts'
 import { useLiveValue, useRun, useViewState } from '../../../model/use-run.ts'
+import { menuEntryOf, ORIGINAL_ENTRY, ORIGINAL_SYSTEM } from '../../../session/original-system.ts'
 import { hasSettings } from '../../../session/page-parts.ts'
 import { peek, type RunProps } from '../../../session/session.ts'
 import { scheduleOf } from '../../../sim/core/actions/schedule.ts'
@@ -48,7 +49,7 @@ export function ControlBar({ run, folds }: Props) {
     setOpen(false)
     toggle.current?.focus()
   }
-  const brief = t.header.summary(scenario.nodes, protocolName(t.protocolNames, scenario.protocol), [])
+  const brief = t.header.summary(scenario.nodes, protocolName(t.protocolNames, menuEntryOf(scenario)), [])
   const summary = `${describeScenario(scenario, t)} · ${t.header.seed(scenario.seed)}`
   return (
     <>
@@ -92,6 +93,10 @@ export function ControlBar({ run, folds }: Props) {
   )
 }
 
+const MENU = DECLARATIONS.flatMap(({ name }) =>
+  name === ORIGINAL_SYSTEM.protocol ? [name, ORIGINAL_ENTRY] : name,
+)
+
 function ProtocolSelect({ run }: RunProps) {
   const page = usePage()
   const t = useMessages()
@@ -113,8 +118,8 @@ function ProtocolSelect({ run }: RunProps) {
   return (
     <Select
       aria-label={t.controls.protocol}
-      options={[...new Set([...DECLARATIONS.map(({ name }) => name), scenario.protocol, CUSTOM_PROTOCOL])]}
-      value={scenario.protocol}
+      options={[...new Set([...MENU, scenario.protocol, CUSTOM_PROTOCOL])]}
+      value={menuEntryOf(scenario)}
       labelOf={labelOf}
       change={choose}
     />

@@ -1,0 +1,35 @@
+/** Explains the original system's settings by the article's functions, and leads to the code that has their names. */
+import './original-panel.css'
+import { ORIGINAL_TEXTS } from '../../locales/original.ts'
+import { useViewState } from '../../model/use-run.ts'
+import { isEmbedded } from '../../session/page-parts.ts'
+import type { RunProps } from '../../session/session.ts'
+import { showView } from '../../session/view-state.ts'
+import { MAX_RELAY_NODES } from '../../sim/protocols/timestamps.ts'
+import { useMessages } from '../../ui/messages.ts'
+import { InlineCode } from '../../views/code/inline-code.tsx'
+import { Fold } from './fold.tsx'
+
+export function OriginalPanel({ run }: RunProps) {
+  const { language } = useMessages()
+  const { heading, source, rules, limit, showCode } = ORIGINAL_TEXTS[language]
+  // A selected node's actions need the room, and the host of an embedded page has its own text.
+  const isHidden = useViewState(run, (viewState) => viewState.selected !== null || isEmbedded(viewState))
+  if (isHidden) return null
+  return (
+    <Fold run={run} name="original" heading={heading} isOpenByDefault>
+      <p>{source}</p>
+      <ul>
+        {rules.map((rule) => (
+          <li key={rule}>
+            <InlineCode>{rule}</InlineCode>
+          </li>
+        ))}
+      </ul>
+      <p>{limit(MAX_RELAY_NODES)}</p>
+      <button type="button" onClick={() => showView(run.viewState, 'code')}>
+        {showCode}
+      </button>
+    </Fold>
+  )
+}

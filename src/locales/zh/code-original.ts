@@ -1,0 +1,74 @@
+/** What the page says of the original system, in Chinese. */
+import type { enOriginal } from '../en/code-original.ts'
+
+export const zhOriginal: typeof enOriginal = {
+  heading: '原版系统',
+  source: '本项目源自短文《golang实现gossip协议》。文中的代码只是草稿，以下设置与它最接近：',
+  rules: [
+    '`Gossip` 把节点的成员列表发给一个随机成员。在这里，每个节点每轮发一次。',
+    '`Receive` 调用 `UpdateMemberList`，把列表发给所有成员。按原文的写法，这会永不停止。在这里，节点得知新内容后才发送（转发）。',
+    '`selectRandomNode` 本意是删除超过 5 秒未更新的条目。在这里，由定时器删除。',
+  ],
+  limit: (nodes) => `转发产生的消息很多，因此最多运行 ${nodes} 个节点。`,
+  showCode: '查看本项目实现的代码',
+  comparison: {
+    source: '本项目实现的是短文《golang实现gossip协议》。文中的代码只是草稿，无法编译。',
+    there: '原版：',
+    here: '这里：',
+    run: '在 5 个节点上运行原版规则',
+    notes: {
+      variables: {
+        there: '节点有 id、地址、端口和成员列表，列表记录每个成员最后活跃的时间，单位是秒。',
+        here: '时间以毫秒计。增加了 `beliefs` 和 `alarm`，以便看到超时发生的时刻。',
+      },
+      start: {
+        there: '没有说明节点如何得知第一个成员。',
+        here: '节点先列出自己，并知道几个可以联系的种子节点。',
+      },
+      onRound: {
+        there: '没有任何地方调用 `Gossip`，也没有任何地方写入时间戳。',
+        here: '每轮各做一次，否则所有条目都会过期。',
+      },
+      onAlarm: {
+        there: '只有一个 5 秒的超时，在 `selectRandomNode` 中检查。条目要么存活，要么被删除。',
+        here: '条目在 T_fail 后标记为过期，在 T_cleanup 后移除，从而把检测故障和遗忘成员分成两步。',
+      },
+      onMessage: {
+        there: '每次 `Receive` 都调用 `UpdateMemberList`，所以每条消息都会引出发给所有成员的消息，永不停止。',
+        here: '节点等到下一轮再发送。选择转发时，它会立即通知所有成员，但前提是得知了新内容。',
+      },
+      Gossip: {
+        there: '把整个列表发给一个随机成员。',
+        here: '成员个数由 `fanout` 决定，便于比较。',
+      },
+      UpdateMemberList: {
+        there: '把列表发给节点知道的每个成员。',
+        here: '因为消息太多，只有广播和转发才使用它。',
+      },
+      Call: {
+        there: '建立 RPC 连接的占位函数。应答从未被填写或读取，所以这是推模式。',
+        here: '通过模拟网络发送。增加了拉和推拉，用于比较。',
+      },
+      Receive: {
+        there: '文章说收到的信息会存到本地，但没有给出合并两个列表的规则。',
+        here: '取较新的时间戳。已过期的时间戳会被忽略，否则宕机的成员会重新出现。',
+      },
+      selectRandomNode: {
+        there: '本意是删除过期条目并从其余条目中选一个，但删除时用的是时间戳而不是 id。',
+        here: '只负责选择。条目由 `onAlarm` 按 id 移除。',
+      },
+      callable: {
+        there: '`selectRandomNode` 可能选中节点自己，没有存活条目时还会崩溃。',
+        here: '节点不会联系自己。没有存活成员时它联系种子节点，以便重新加入。',
+      },
+      FindNodeByID: {
+        there: '查找成员的占位函数。',
+        here: '有 id 就无需地址，所以这里只判断能否联系该成员。',
+      },
+      liveMembers: {
+        there: '发送整个列表。',
+        here: '不发送过期条目，因为它们不能证明成员存活。',
+      },
+    },
+  },
+}
