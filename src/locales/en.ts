@@ -1,10 +1,8 @@
 /** The English messages. */
 
 import { enAges } from './en/ages.ts'
-import { enChallenges } from './en/challenges.ts'
 import { enClusterStatus } from './en/cluster-status.ts'
 import { enCodeErrors } from './en/code-errors.ts'
-import { enBuiltins, enKeywords } from './en/code-reference.ts'
 import { enScriptTests, enTasks } from './en/code-tasks.ts'
 import { enCodeView } from './en/code-view.ts'
 import { enCodeWarning } from './en/code-warnings.ts'
@@ -114,7 +112,6 @@ export const en = {
   experiments: enExperiments(format),
   logs: enLogs(format),
   playlist: enPlaylist(format),
-  challengeMessages: enChallenges,
   taskMessages: enTasks,
   exercises: enExercises,
   exerciseTitles: enExerciseTitles,
@@ -123,8 +120,6 @@ export const en = {
   code: enCodeErrors(format),
   codeView: enCodeView(format),
   codeWarning: enCodeWarning(format),
-  codeNames: enBuiltins,
-  codeMessages: enKeywords,
   lab: enLab,
   story: enStory(format),
   ownText: enScriptTests(format),

@@ -4,10 +4,8 @@ import type { Messages } from './en.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
 import { zhAges } from './zh/ages.ts'
-import { zhChallenges } from './zh/challenges.ts'
 import { zhClusterStatus } from './zh/cluster-status.ts'
 import { zhCodeErrors } from './zh/code-errors.ts'
-import { zhBuiltins, zhKeywords } from './zh/code-reference.ts'
 import { zhScriptTests, zhTasks } from './zh/code-tasks.ts'
 import { zhCodeView } from './zh/code-view.ts'
 import { zhCodeWarning } from './zh/code-warnings.ts'
@@ -113,7 +111,6 @@ export const zh: Messages = {
   experiments: zhExperiments(format),
   logs: zhLogs(format),
   playlist: zhPlaylist(format),
-  challengeMessages: zhChallenges,
   taskMessages: zhTasks,
   exercises: zhExercises,
   exerciseTitles: zhExerciseTitles,
@@ -122,8 +119,6 @@ export const zh: Messages = {
   code: zhCodeErrors(format),
   codeView: zhCodeView(format),
   codeWarning: zhCodeWarning(format),
-  codeNames: zhBuiltins,
-  codeMessages: zhKeywords,
   lab: zhLab,
   story: zhStory(format),
   ownText: zhScriptTests(format),

@@ -1,8 +1,10 @@
 /** The idea of each challenge wins, nothing else does, and every loss has a reason that is true of the run. */
+
 import { describe, expect, test } from 'vitest'
 import { attemptOf, controlRunOf, judge } from '../../src/lessons/challenges/judge.ts'
 import { CHALLENGES } from '../../src/lessons/challenges/registry.ts'
 import { fillFigures } from '../../src/lessons/lesson-text.ts'
+import { CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
 import { en } from '../../src/locales/en.ts'
 import { zh } from '../../src/locales/zh.ts'
 import { createRng, pickSome } from '../../src/sim/core/math/rng.ts'
@@ -61,9 +63,10 @@ const STATED_BELIEFS = {
 
 function expectTrue(name, { condition, tick, figures }, { trace }) {
   for (const t of [en, zh])
-    expect(fillFigures(t.challengeMessages[name].misses[condition] ?? '', figures, t), condition).toMatch(
-      /^[^{}]+$/,
-    )
+    expect(
+      fillFigures(CHALLENGE_TEXTS[t.language][name].misses[condition] ?? '', figures, t),
+      condition,
+    ).toMatch(/^[^{}]+$/)
   const { observer, node, count } = figures
   const beliefOf = (one) => frameAt(trace, tick).beliefs[one * trace.nodes + node.value]
   if (observer) expect(beliefOf(observer.value), condition).toSatisfy(STATED_BELIEFS[condition])

@@ -1,7 +1,11 @@
 /** What the compiler cannot check: the keys of tables that are typed by name, and keys that replace each other. */
+
 import { expect, test } from 'vitest'
+import { CHALLENGE_TEXTS } from '../../src/locales/challenges.ts'
+import { CODE_REFERENCE } from '../../src/locales/code-reference.ts'
 import { loadMessages } from '../../src/locales/index.ts'
 import { LANGUAGES } from '../../src/locales/language.ts'
+import { ORIGINAL_TEXTS } from '../../src/locales/original.ts'
 
 const isTable = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -12,10 +16,20 @@ const keysOf = (messages: object, prefix = ''): string[] =>
     isTable(value) ? keysOf(value, `${prefix}${key}.`) : [`${prefix}${key} (${typeof value})`],
   )
 
+/** Includes the text that loads with its feature. */
+const allMessages = async (language) => ({
+  ...(await loadMessages(language)),
+  lazy: {
+    challenges: CHALLENGE_TEXTS[language],
+    reference: CODE_REFERENCE[language],
+    original: ORIGINAL_TEXTS[language],
+  },
+})
+
 test.each(LANGUAGES.filter((language) => language !== 'en'))(
   '%s has the same keys as English',
   async (language) => {
-    const english = keysOf(await loadMessages('en'))
-    expect(keysOf(await loadMessages(language)).sort()).toEqual(english.sort())
+    const english = keysOf(await allMessages('en'))
+    expect(keysOf(await allMessages(language)).sort()).toEqual(english.sort())
   },
 )

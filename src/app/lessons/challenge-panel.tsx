@@ -1,8 +1,10 @@
 /** The side panel of a challenge: its goal, the student's progress and a hint. */
+
 import { useEffect, useEffectEvent, useRef } from 'react'
 import type { Challenge, Miss } from '../../lessons/challenge.ts'
 import { CHALLENGES } from '../../lessons/challenges/registry.ts'
 import { fillFigures, keepUnits } from '../../lessons/lesson-text.ts'
+import { CHALLENGE_TEXTS } from '../../locales/challenges.ts'
 import { runTimeBase } from '../../model/simulated/actual-state.ts'
 import { useRun, useViewState } from '../../model/use-run.ts'
 import type { RunHandle } from '../../session/session.ts'
@@ -37,9 +39,9 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const page = usePage()
   const messages = useMessages()
   const hasSelection = useViewState(run, ({ selected }) => selected !== null)
-  const { lessons, challengeMessages } = messages
+  const { lessons, language } = messages
   const { challenges: t } = lessons
-  const text = challengeMessages[challenge.name]
+  const text = CHALLENGE_TEXTS[language][challenge.name]
   const title = text?.title ?? ''
   const isLoaded = useChallengeRun(run, challenge, title)
   useShellPreparing(!isLoaded)

@@ -2,6 +2,7 @@
  * The side panel for lessons. It loads the named lesson and runs it, or delegates to the challenge or task
  * panel.
  */
+import { CHALLENGE_TEXTS } from '../../locales/challenges.ts'
 import { peek } from '../../session/session.ts'
 import { inflate } from '../../session/share/deflate.ts'
 import './lesson-panel.css'
@@ -65,11 +66,11 @@ interface OpenLesson {
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
 export function LessonPanel({ run, name }: LessonPanelProps) {
-  const { pages, lessonTitles, challengeMessages, taskMessages, exerciseTitles } = useMessages()
+  const { pages, lessonTitles, language, taskMessages, exerciseTitles } = useMessages()
   const heading =
     lessonTitles[name] ??
     exerciseTitles[name.slice(EXERCISE_PREFIX.length)] ??
-    challengeMessages[name.slice(CHALLENGE_PREFIX.length)] ??
+    CHALLENGE_TEXTS[language][name.slice(CHALLENGE_PREFIX.length)] ??
     taskMessages[name.slice(TASK_PREFIX.length)]
   useDocumentTitle(heading?.title ?? pages.lessons)
   if (name.startsWith(EXERCISE_PREFIX))

@@ -1,5 +1,6 @@
 /** Explains the built-in names and operators of a script, in a tooltip and in a list for the current line. */
 
+import { CODE_REFERENCE } from '../../locales/code-reference.ts'
 import type { Messages } from '../../locales/index.ts'
 import type { ReferenceEntry } from '../../locales/types.ts'
 import type { Params } from '../../sim/core/parameters/parameter.ts'
@@ -43,8 +44,9 @@ export function ReferenceList({ entries }: { readonly entries: readonly Referenc
  * Returns a token's meaning, or null for names that the script defines. `params` are the run's parameters.
  */
 export function helpFor(word: string, params: Params, messages: Messages): ReferenceEntry | null {
-  const { codeNames, codeMessages, format, parameters } = messages
-  for (const table of [codeNames, codeMessages])
+  const { language, format, parameters } = messages
+  const { builtins, keywords } = CODE_REFERENCE[language]
+  for (const table of [builtins, keywords])
     if (Object.hasOwn(table, word)) return (table[word] as ReferenceEntry) ?? null
   const value = Object.hasOwn(params, word) ? params[word] : undefined
   if (value === undefined) return null

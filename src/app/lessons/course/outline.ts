@@ -1,6 +1,8 @@
 /** What follows from the course's registry: each lesson's number, its practice, and what to do next. */
+
 import { EXERCISE_PREFIX, EXERCISES } from '../../../lessons/exercises/list.ts'
 import { CHAPTERS, LESSONS, type LessonEntry } from '../../../lessons/registry.ts'
+import { CHALLENGE_TEXTS } from '../../../locales/challenges.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { CHALLENGE_PREFIX, TASK_PREFIX } from '../progress.ts'
 
@@ -34,11 +36,11 @@ export function lessonNumber(name: string): string | null {
 
 /** Returns the title of anything that `?lesson=` can name, with a lesson's number. Empty if there is none. */
 export function titleOf(name: string, messages: Messages): string {
-  const { lessonTitles, exerciseTitles, challengeMessages, taskMessages } = messages
+  const { lessonTitles, exerciseTitles, language, taskMessages } = messages
   // A task's prefix starts with a challenge's.
   if (name.startsWith(TASK_PREFIX)) return taskMessages[name.slice(TASK_PREFIX.length)]?.title ?? ''
   if (name.startsWith(CHALLENGE_PREFIX))
-    return challengeMessages[name.slice(CHALLENGE_PREFIX.length)]?.title ?? ''
+    return CHALLENGE_TEXTS[language][name.slice(CHALLENGE_PREFIX.length)]?.title ?? ''
   if (name.startsWith(EXERCISE_PREFIX)) return exerciseTitles[name.slice(EXERCISE_PREFIX.length)]?.title ?? ''
   const number = lessonNumber(name)
   return number === null ? '' : `${number} ${lessonTitles[name]?.title}`

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react'
 import type { LessonText, LessonTranslations } from '../../../lessons/lesson-text.ts'
 import { minutesOf, PLANS } from '../../../lessons/plans.ts'
 import { CHAPTERS, LESSONS } from '../../../lessons/registry.ts'
+import { CHALLENGE_TEXTS } from '../../../locales/challenges.ts'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../../content-page.tsx'
@@ -129,7 +130,7 @@ function LessonNotes({ name, challenges, text: { questions, notes, practice, mod
                 <RouteLink to={{ lesson: CHALLENGE_PREFIX + challenge }}>
                   {teach.challenge(titleOf(CHALLENGE_PREFIX + challenge, messages))}
                 </RouteLink>
-                {messages.challengeMessages[challenge]?.why}
+                {CHALLENGE_TEXTS[messages.language][challenge]?.why}
               </li>
             ))}
             <li>

@@ -1,4 +1,5 @@
 /** The editor's Language reference: what the views read, every name that this script can use, and what is left out. */
+import { CODE_REFERENCE } from '../../../locales/code-reference.ts'
 import { SUSPECT } from '../../../sim/core/members/belief.ts'
 import { tableOf } from '../../../sim/core/members/holding.ts'
 import type { Params } from '../../../sim/core/parameters/parameter.ts'
@@ -17,7 +18,8 @@ interface Props {
 }
 
 export function LanguageReference({ protocol, params, line }: Props) {
-  const { code, codeNames, codeView, format } = useMessages()
+  const { code, codeView, format, language } = useMessages()
+  const { builtins } = CODE_REFERENCE[language]
   const { reference } = codeView
   const asCode = (names: Iterable<string>): string => format.list([...names].map((name) => `\`${name}\``))
   const table = tableOf(protocol)
@@ -29,7 +31,7 @@ export function LanguageReference({ protocol, params, line }: Props) {
     reference.names(asCode(predefinedNames(protocol).keys())),
     code.reference.javascript,
   ]
-  const functions = Object.entries(codeNames).filter(([name]) => !(name in HOOKS) || isHook(name, protocol))
+  const functions = Object.entries(builtins).filter(([name]) => !(name in HOOKS) || isHook(name, protocol))
   return (
     <>
       {paragraphs.map((text) => (

@@ -1,0 +1,9 @@
+/** The text of the challenges, by language. It loads with the lessons. */
+import { enChallenges } from './en/challenges.ts'
+import type { Language } from './language.ts'
+import { zhChallenges } from './zh/challenges.ts'
+
+export const CHALLENGE_TEXTS: Readonly<Record<Language, typeof enChallenges>> = {
+  en: enChallenges,
+  zh: zhChallenges,
+}
