@@ -169,7 +169,7 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
     /** What one node of a crowd says. It takes the first wording that has room. */
     bubbles: {
       suspect: (member: number) => wording(`suspects ${nodeName(member)}`, `${nodeName(member)}?`),
-      failed: (member: number) => wording(`“${nodeName(member)} dead”`, `${nodeName(member)} dead`),
+      failed: (member: number) => wording(`${nodeName(member)} is dead`, `${nodeName(member)} dead`),
       cause: (node: number, member: number): string =>
         `${nodeName(node)} got no answer from ${nodeName(member)}`,
       running: (member: number): string => `${nodeName(member)} is running`,
@@ -195,6 +195,8 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
       holds: (kind: string, low: string, high: string): string => `holding its ${kind} ${span(low, high)}`,
       timeLeft: (lowMs: number, highMs: number): string =>
         `${span(countdown(lowMs), countdown(highMs))} left to hear from it`,
+      giveUp: (lowMs: number, highMs: number, count: number): string =>
+        `${plural(count, 'it gives', 'they give')} up in ${span(countdown(lowMs), countdown(highMs))}`,
       firstTimeout: (leftMs: number): string => `first timeout in ${countdown(leftMs)}`,
       phi: (low: string, high: string): string => `suspicion φ ${span(low, high)}`,
       due: (count: number): string => `${nodes(count)} ${plural(count, 'is', 'are')} about to give up`,

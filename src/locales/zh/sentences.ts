@@ -134,6 +134,7 @@ export const zhSentences = ({ number, countdown, roughly }: Format): ReturnType<
       cutOffFrom: (count) => `但与 ${nodes(count)}不连通`,
       holds: (kind, low, high) => `记录的${kind}为 ${span(low, high)}`,
       timeLeft: (lowMs, highMs) => `还会等它 ${span(countdown(lowMs), countdown(highMs))}`,
+      giveUp: (lowMs, highMs) => `${span(countdown(lowMs), countdown(highMs))}后放弃它`,
       firstTimeout: (leftMs) => `最早 ${countdown(leftMs)}后超时`,
       phi: (low, high) => `怀疑度 φ ${span(low, high)}`,
       due: (count) => `${nodes(count)}即将放弃`,

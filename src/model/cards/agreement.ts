@@ -7,7 +7,7 @@ export interface Agreement {
   readonly stances: readonly Stance[]
   /** Their side of the partition; null if the whole cluster agrees. */
   readonly side: number | null
-  /** Whether it is likely to last. A suspicion soon ends, and so does a verdict on a member that can answer. */
+  /** Whether it is likely to last. An accusation of a member that can answer soon ends. */
   readonly isLasting: boolean
 }
 
@@ -28,5 +28,5 @@ export function agreementOf(
   const hasFailed = stances.every(isSilent)
   // That a healthy member is alive is no news.
   if (kind === 'alive' && !hasFailed) return null
-  return { kind, stances, side, isLasting: hasFailed && kind !== 'suspect' }
+  return { kind, stances, side, isLasting: hasFailed }
 }

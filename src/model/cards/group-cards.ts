@@ -192,9 +192,10 @@ function describeTimers({ cluster, lists, stances, t }: Group): string[] {
     : ([least(stances, leftOf), greatest(stances, leftOf)] as Stance[])
   const [lowMs, highMs] = extent(read, ({ node, member }) => lists.row(node, member).leftMs)
   if (lowMs === undefined) return []
-  const { firstTimeout, timeLeft } = t.sentences.groups
+  const { firstTimeout, timeLeft, giveUp } = t.sentences.groups
   const isWholeRange = !cluster.topicSides && stances.every(({ left }) => left !== null)
-  return [isWholeRange ? timeLeft(lowMs, highMs) : firstTimeout(lowMs)]
+  if (!isWholeRange) return [firstTimeout(lowMs)]
+  return [stances[0]?.kind === 'suspect' ? giveUp(lowMs, highMs, stances.length) : timeLeft(lowMs, highMs)]
 }
 
 function describePhi(group: Group): string[] {

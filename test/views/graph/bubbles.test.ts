@@ -76,7 +76,10 @@ test.each(someOf(SCENES, 2))(
 
 test('a few accusers have words, and many have signs', async () => {
   const few = await drawGraph(await openAt(160, HASTY))
-  expect(new Set(textsIn(few, 'bubble-words'))).toEqual(new Set(['“n0 dead”']))
+  expect(textsIn(few, 'bubble-words')).toEqual(
+    few.input.speech.own.map(() => expect.stringMatching(/^n0 (is )?dead$/)),
+  )
+  expect(textsIn(few, 'bubble-words')).toContain('n0 is dead')
   expect(textsIn(few, 'bubble-truth')).toEqual(['n0 is running'])
   const many = await drawGraph(await openAt(160, { params: { ...PARAMS, tFailMs: 750 } }))
   expect(textsIn(many, 'bubble-words')).toEqual([])
@@ -144,17 +147,18 @@ async function formsPlayed(run, ticks, formOf, motion = 'playing') {
 
 const sharing = ({ shared }) => shared.map(({ kind }) => kind).join() || 'own'
 
-slowTest('during playback, a passing agreement gets no shared bubble', async () => {
+slowTest('during playback, a crash passes through each form once', async () => {
   const run = await openAt(80, { ...SWIM, nodes: 32, actions: [KILL] })
-  const ticks = range(85, 900, 10)
-  expect(await formsPlayed(run, ticks, sharing, 'still')).toEqual([
-    'alive',
-    'own',
-    'suspect',
-    'own',
-    'failed',
-  ])
-  expect(await formsPlayed(run, ticks, sharing)).toEqual(['alive', 'own', 'failed'])
+  const forms = await formsPlayed(run, range(85, 900, 10), sharing)
+  expect(forms).toEqual(['alive', 'own', 'suspect', 'own', 'failed'])
+})
+
+slowTest('during playback, agreement against a running member gets no shared bubble', async () => {
+  const run = await openAt(40, { nodes: 32, params: { ...PARAMS, tFailMs: 250 } })
+  run.viewState.dispatch({ type: 'select', node: 0 })
+  const ticks = range(40, 140)
+  expect(await formsPlayed(run, ticks, sharing, 'still')).toContain('failed')
+  expect(await formsPlayed(run, ticks, sharing)).toEqual(['own'])
 })
 
 slowTest('during playback, a shared bubble that has burst does not come back', async () => {

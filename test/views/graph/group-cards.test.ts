@@ -239,7 +239,9 @@ test('the timers of a suspicion do not vanish when a round begins', async () => 
   const run = await openAt(200, { ...SWIM, actions: [KILL] })
   await drawGraph(run)
   await drawAt(run, 201)
-  expect(groupCardsIn(drawCluster(run, readTracedCluster(run, en))).at(-1)).toMatch(/suspect.*left to hear/)
+  expect(groupCardsIn(drawCluster(run, readTracedCluster(run, en))).at(-1)).toMatch(
+    /suspect.*they give up in \d/,
+  )
 })
 
 test('pointing and zooming give a node’s own numbers', async () => {

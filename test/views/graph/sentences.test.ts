@@ -391,6 +391,8 @@ test('only the truth is solid among the cards', async () => {
     shape === 'rect' && opacity === 1 && ['ink', 'dead', 'alarmText'].includes(fill)
   const accused = await drawGraph(await openAt(130, { params: HASTY }))
   expect(flattenScene(accused.scene).filter(isSolid)).toMatchObject([listBoxOf(accused.input, 8)])
+  const killed = await drawGraph(await openAt(160, { actions: [KILL] }))
+  expect(flattenScene(killed.scene).filter(isSolid)).toMatchObject([listBoxOf(killed.input, 3)])
   const split = await drawGraph(await openAt(160, { actions: [SPLIT] }))
   expect(flattenScene(split.scene).filter(isSolid)).toHaveLength(1)
   expect(textsOf(flattenScene(split.scene))).toContain('all nodes still run')

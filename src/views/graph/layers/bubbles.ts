@@ -135,17 +135,16 @@ function label(board: Board, node: number, form: Bubble['form'], text: Balloon):
   return attach(board, node, form, place, text.draw)
 }
 
-/** Returns null if the words have no room above the node. */
+/** Returns null if the words have no room above or below the node. */
 function words(board: Board, stance: Stance): Bubble | null {
   const { input, positions, bodies, taken, area, scale } = board
   const { node, kind } = stance
   const style = { scale, lineHeight: 15, radius: 6, padding: { x: 2.5, y: 0 } }
-  for (const text of input.t.sentences.bubbles[kind === 'suspect' ? 'suspect' : 'failed'](
-    input.cluster.focus,
-  )) {
+  const wording = input.t.sentences.bubbles[kind === 'suspect' ? 'suspect' : 'failed'](input.cluster.focus)
+  for (const [way, text] of cross([UP, DOWN], wording)) {
     const bubble = wordBubble([{ text, size: TEXT_SIZES.words }], stance, style)
-    const above = besideNode(positions[node] as Point, UP, input.radius + TAIL * scale, bubble)
-    const places = [0, 0.2, -0.2].map((share) => ({ ...above, x: above.x + share * above.width }))
+    const middle = besideNode(positions[node] as Point, way, input.radius + TAIL * scale, bubble)
+    const places = [0, 0.2, -0.2].map((share) => ({ ...middle, x: middle.x + share * middle.width }))
     const place = firstClear(places, [...taken, ...bodies], area)
     if (!place) continue
     taken.push(place)

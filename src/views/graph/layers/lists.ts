@@ -17,7 +17,8 @@ import {
 } from '../../../ui/draw/geometry.ts'
 import { createPen, type Pen, type TextStyle, textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
-import type { Shape } from '../../../ui/draw/shape.ts'
+import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import { textBox } from '../../../ui/draw/text-box.ts'
 import { drawBeliefLabel } from '../../beliefs/label.ts'
 import { NAMED_RADIUS, noteSize } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
@@ -169,7 +170,18 @@ function labelShapes(input: SceneInput, node: number): Shape[] {
   const lines = [name]
   if (level !== 'number') lines.push(cluster.note(node))
   else if (sizes?.card && !formats.gone.includes(node)) lines.push(stateWord(input, node))
-  return drawLabel(input, node, lines, { ink: state === 'killed' ? 'alarmText' : 'ink', bold: true })
+  const ink = state === 'killed' ? 'alarmText' : 'ink'
+  // Among cards that all speak of it, the focus member's true state is the loudest mark.
+  const isTopic = level === 'card' && sizes?.card && node === cluster.focus && !cluster.topicSides
+  return isTopic ? solidLabel(input, node, lines, ink) : drawLabel(input, node, lines, { ink, bold: true })
+}
+
+function solidLabel(input: SceneInput, node: number, lines: readonly string[], fill: Ink): Shape[] {
+  const box = listBoxOf(input, node) as Box
+  const { scale } = input
+  const style = { scale, fill, lineHeight: NUMBER_HEIGHT, padding: { x: 2, y: 2 }, width: box.width / scale }
+  const texts = lines.map((text) => ({ text, size: NUMBER_SIZE, ink: 'paper', bold: true }) as const)
+  return textBox(texts, style).at(box)
 }
 
 /** Says briefly why a node is not running. */

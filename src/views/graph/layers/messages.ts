@@ -3,6 +3,7 @@
  * arrowheads.
  */
 
+import { cross } from 'd3'
 import { type Call, concernsTopic, isDown, type ShownMessage } from '../../../model/cluster.ts'
 import { type Curve, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
@@ -94,15 +95,14 @@ export function lossLabel(input: SceneInput, taken: () => Obstacle[]): Shape[] {
   const tag = textTag({ text: t.picture.lost, size: 12, ink: 'alarmText' }, viewport.textScale, {
     opacity: 0.85,
   })
-  const candidates = lost.flatMap((message) => {
-    const { x, y } = messagePosition(input, message)
-    return [1, -1].map((side) => ({
-      ...boxAround({ x: x + side * (0.8 * size + tag.width / 2), y }, tag),
-      cross: { x, y },
-    }))
-  })
+  const [across, down] = [0.8 * size + tag.width / 2, 0.8 * size + tag.height / 2]
+  const offsets = cross([0, 1, -1], [1, -1, 0], (y, x) => ({ x: x * across, y: y * down })).filter(
+    ({ x, y }) => x || y,
+  )
+  const crosses = lost.map((message) => messagePosition(input, message))
+  const candidates = cross(offsets, crosses, (offset, at) => ({ ...boxAround(moved(at, offset), tag), at }))
   const clear = firstClear(candidates, [...taken(), ...withGap(input.positions, input.radius)], viewport.room)
-  return clear ? [...tag.at(clear), lossMark(clear.cross, size)] : []
+  return clear ? [...tag.at(clear), lossMark(clear.at, size)] : []
 }
 
 /** A seed retry is routine, and is expected to fail. */

@@ -47,7 +47,7 @@ export function drawSentence(pen: Pen, card: CardFormat, sentence: Sentence, isS
   const { fill, opacity, outline, text } = paleLookOf(belief, isWrong)
   const accuses = isSuspectedOrFailed(belief)
   if (accuses) pen.rect(box, { fill, opacity, ink: outline, radius: 4 })
-  write(claim, claimHeight / 2 + 0.5, { ink: text, bold: accuses || sentence.isOwn })
+  write(claim, claimHeight / 2 + 0.5, { bold: accuses || sentence.isOwn })
   const unshadedInk = sentence.isOwn || accuses ? text : 'soft'
   write(evidence, y, { ink: isShaded && !isWrong ? 'follow' : unshadedInk })
   if (left !== null)
