@@ -170,6 +170,7 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
     bubbles: {
       suspect: (member: number) => wording(`suspects ${nodeName(member)}`, `${nodeName(member)}?`),
       failed: (member: number) => wording(`${nodeName(member)} is dead`, `${nodeName(member)} dead`),
+      left: (member: number) => wording(`${nodeName(member)} has left`, `${nodeName(member)} left`),
       cause: (node: number, member: number): string =>
         `${nodeName(node)} got no answer from ${nodeName(member)}`,
       running: (member: number): string => `${nodeName(member)} is running`,
@@ -186,8 +187,10 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
       running: ({ count, isAll }: Crowd): string =>
         `${isAll ? 'All ' : ''}${nodes(count)} ${plural(count, 'is', 'are')} running,`,
       onlyAt: (fact: string, count: number): string => `${fact} at ${nodes(count)}`,
-      otherSide: 'the other side',
-      partOfOtherSide: 'part of the other side',
+      otherSide: (sides: number): string => (sides > 2 ? 'the rest' : 'the other side'),
+      partOf: (side: string): string => `part of ${side}`,
+      /** For a bubble that has no line left for the reason. */
+      wrongly: (claim: string): string => `${claim} (wrong)`,
       split: (sizes: readonly number[]): string => `but are split into ${sizes.map(number).join(' + ')}`,
       stillSplit: (sizes: readonly number[]): string =>
         `but still split into ${sizes.map(number).join(' + ')}`,

@@ -50,11 +50,7 @@ const cardsIn = perObject((t: Messages) =>
     const groups = [...groupsOf(cluster)].map(([kind, stances]) =>
       cardOf(kind, { cluster, lists, stances, t }),
     )
-    const fact = factOf(cluster, t)
-    return [
-      { ...fact, kind: 'fact', stances: [], brief: [fact.claim, ...fact.details].join(' '), ink: 'ink' },
-      ...groups,
-    ]
+    return [factCard(cluster, t), ...groups]
   }),
 )
 
@@ -62,16 +58,30 @@ export function groupCardsOf(cluster: Cluster, t: Messages): readonly GroupCard[
   return cardsIn(t)(cluster)
 }
 
-/** The words stay the same for as long as the agreement does, while its nodes may move on every frame. */
-const agreedCards = perObject((_: Agreement) => new Map<Messages, GroupCard>())
+interface SharedCards {
+  /** One for each agreement. */
+  readonly bubbles: readonly GroupCard[]
+  /** The fact, and the groups of the nodes that have no part in an agreement. */
+  readonly cards: readonly GroupCard[]
+}
 
-/** Words the bubble of nodes that agree. */
-export function agreedCardOf(cluster: Cluster, agreement: Agreement, t: Messages): GroupCard {
-  const { kind, stances } = agreement
+/** The words stay the same for as long as the agreements do, while the nodes may move on every frame. */
+const sharedCards = perObject((_: readonly Agreement[]) => new Map<Messages, SharedCards>())
+
+/** Words the bubbles of nodes that agree, and the cards that count everyone else. */
+export function sharedCardsOf(cluster: Cluster, shared: readonly Agreement[], t: Messages): SharedCards {
+  const known = sharedCards(shared).get(t)
+  if (known) return known
   const lists = cluster.focusEntries as MemberLists
-  const card = agreedCards(agreement).get(t) ?? cardOf(kind, { cluster, lists, stances, t }, true)
-  agreedCards(agreement).set(t, card)
-  return card
+  const sharing = new Set(shared.flatMap(({ stances }) => stances))
+  const bubbles = shared.map(({ kind, stances }) => cardOf(kind, { cluster, lists, stances, t }, true))
+  const groups = [...groupsOf(cluster)].flatMap(([kind, all]) => {
+    const stances = all.filter((stance) => !sharing.has(stance))
+    return stances.length > 0 ? cardOf(kind, { cluster, lists, stances, t }) : []
+  })
+  const made = { bubbles, cards: [factCard(cluster, t), ...groups] }
+  sharedCards(shared).set(t, made)
+  return made
 }
 
 /** The nodes that suspect the focus member because their own probe failed, as far as the trace shows it, the earliest first. */
@@ -91,6 +101,11 @@ function cardOf(kind: StanceKind, group: Group, isAll = false): GroupCard {
   const isWrong = kind === 'failed' && stances.every((stance) => stance.isWrong)
   const brief = cluster.topicSides ? claim : [claim, ...details.slice(0, 1)].join(' · ')
   return { kind, stances, claim, details, brief, key: keyOf(kind, group), ink: isWrong ? 'alarmText' : 'ink' }
+}
+
+function factCard(cluster: Cluster, t: Messages): GroupCard {
+  const fact = factOf(cluster, t)
+  return { ...fact, kind: 'fact', stances: [], brief: [fact.claim, ...fact.details].join(' '), ink: 'ink' }
 }
 
 function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'details'> {
@@ -120,7 +135,8 @@ function factOf(cluster: Cluster, t: Messages): Pick<GroupCard, 'claim' | 'detai
 function claimOf(kind: StanceKind, { cluster, stances, t }: Group, isAll: boolean): string {
   const { groups: words } = t.sentences
   const who = { count: stances.length, isAll }
-  const side = stances.some(({ isPartial }) => isPartial) ? words.partOfOtherSide : words.otherSide
+  const beyond = words.otherSide(new Set(Array.from(cluster.topicSides ?? [])).size)
+  const side = stances.some(({ isPartial }) => isPartial) ? words.partOf(beyond) : beyond
   const name = cluster.topicSides ? side : cluster.name(cluster.focus)
   if (cluster.state(cluster.focus) === 'left' && stances.every(({ belief }) => belief === REMOVED))
     return words.removed(who, name)

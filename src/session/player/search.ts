@@ -54,7 +54,7 @@ async function nextEvent(
   for (let rounds = 0; isActive(); rounds += BATCH_ROUNDS) {
     const events = recording.events.filter((event) => matchesFilter(event, wanted))
     const next = events.find(({ tick }) => tick >= fromTick)
-    // One stop shows all of a tick's events, and would pass a refutation: a node often makes it as it resumes.
+    // A tick has one stop. A refutation takes it, because a node often refutes in the tick in which it resumes.
     const isPassed = (event: ClusterEvent): boolean =>
       event.kind === 'refuted' && event.position > fromTick && event.tick <= (next?.tick ?? fromTick)
     const found = events.find(isPassed) ?? next

@@ -39,7 +39,10 @@ export function createSpeechTracker(): (cluster: Cluster, layout: Layout) => Spe
     if (areSame([moment, isStill], sources)) return last
     sources = [moment, isStill]
     const nextTopic = [topicSides ? null : focus, cluster.state(focus), network.sides === null]
-    if (isStill || !areSame(nextTopic, topic)) ended.clear()
+    const isNewTopic = !areSame(nextTopic, topic)
+    if (isStill || isNewTopic) ended.clear()
+    // Under loss, the focus moves from one accused member to the next, so only a real failure brings words back.
+    const mayBeFew = isStill || last.areFew || (isNewTopic && !cluster.observes(focus))
     topic = nextTopic
 
     const stances = stancesOf(cluster).filter((stance) => stance !== null)
@@ -53,7 +56,7 @@ export function createSpeechTracker(): (cluster: Cluster, layout: Layout) => Spe
     const speaking = stances.filter((stance) => accuses(stance) && !sharing.has(stance))
     const ranks = new Map(isStill ? [] : last.own.map(({ node }, rank) => [node, rank]))
     const own = sort(speaking, ({ node }) => ranks.get(node) ?? ranks.size)
-    last = { shared, own, areFew: own.length <= MAX_WORDED && (isStill || last.areFew) }
+    last = { shared, own, areFew: own.length <= MAX_WORDED && mayBeFew }
     return last
   }
 }

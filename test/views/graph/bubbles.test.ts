@@ -86,6 +86,29 @@ test('a few accusers have words, and many have signs', async () => {
   expect(placed(many).own.filter(({ form }) => form === 'sign').length).toBeGreaterThan(24)
 })
 
+test('a member that has said goodbye is not called dead', async () => {
+  const picture = await drawGraph(
+    await openAt(90, { ...SWIM, actions: [{ ...KILL, kind: 'leave', node: 5 }] }),
+  )
+  expect(textsIn(picture, 'bubble-words')).toContain('n5 has left')
+  expect(textsIn(picture, 'bubble-words').join()).not.toContain('dead')
+})
+
+test('a card counts only the nodes that share no bubble', async () => {
+  const picture = await drawGraph(await openAt(240, { nodes: 32, actions: [{ ...SPLIT, members: '5' }] }))
+  expect(textsIn(picture, 'shared-bubble', 'group-card')).toEqual([
+    expect.stringMatching(/^All 31 presume the other side dead/),
+    expect.stringMatching(/split into/),
+    expect.stringMatching(/^1 node presumes the other side dead/),
+  ])
+})
+
+test('the bubbles of three sides say on a phone too that they are wrong', async () => {
+  const actions = ['0-10', '11-21'].map((members) => ({ ...SPLIT, members }))
+  const picture = await drawGraph(await openAt(240, { nodes: 33, actions }), SCREENS.phone)
+  expect(textsIn(picture, 'shared-bubble')).toEqual(Array(3).fill('All 11 presume the rest dead (wrong)'))
+})
+
 test('the signs differ without colour, and the legend shows them', async () => {
   const sample = (belief, isWrong) => sampleBubble({ belief, isWrong }, { x: 0, y: 0 }, 1)
   const signs = [sample(SUSPECT, true), sample(DEAD, true), sample(DEAD, false)]

@@ -88,8 +88,7 @@ invariant(
         picture.scene.groups.flatMap(({ kind, label }) => (kind === wanted ? label : []))
       const cards = claimsOf('group-card').filter((claim) => !/running|^n\d/.test(claim))
       const shared = claimsOf('shared-bubble')
-      // A card counts its whole group, of which a side's bubble may repeat a part.
-      const counting = [...cards, ...shared.filter((claim) => !cards.map(verbOf).includes(verbOf(claim)))]
+      const counting = [...cards, ...shared]
       expect(rollup(counting, (claims) => sum(claims, countOf), verbOf)).toEqual(
         rollup(
           verbs.values(),
@@ -97,7 +96,7 @@ invariant(
           (verb) => verb,
         ),
       )
-      for (const claim of counting) expect(claim).toContain(isSplit ? 'the other side' : `n${focus}`)
+      for (const claim of counting) expect(claim).toMatch(isSplit ? /the (other side|rest)/ : `n${focus}`)
       if (picture.input.layoutName !== 'links') continue
 
       const said = new Map()

@@ -5,7 +5,7 @@
 import { cross, range } from 'd3'
 import { initiatorsOf } from '../../../model/cards/group-cards.ts'
 import { type Stance, stancesOf } from '../../../model/cards/stance.ts'
-import { SUSPECT } from '../../../sim/core/members/belief.ts'
+import { REMOVED, SUSPECT } from '../../../sim/core/members/belief.ts'
 import {
   type Box,
   boxAround,
@@ -135,13 +135,18 @@ function label(board: Board, node: number, form: Bubble['form'], text: Balloon):
   return attach(board, node, form, place, text.draw)
 }
 
+function wordingOf({ cluster, t }: SceneInput, { kind, belief, member }: Stance): readonly string[] {
+  if (kind === 'suspect') return t.sentences.bubbles.suspect(member)
+  const hasSaidGoodbye = belief === REMOVED && cluster.state(member) === 'left'
+  return t.sentences.bubbles[hasSaidGoodbye ? 'left' : 'failed'](member)
+}
+
 /** Returns null if the words have no room above or below the node. */
 function words(board: Board, stance: Stance): Bubble | null {
   const { input, positions, bodies, taken, area, scale } = board
-  const { node, kind } = stance
+  const { node } = stance
   const style = { scale, lineHeight: 15, radius: 6, padding: { x: 2.5, y: 0 } }
-  const wording = input.t.sentences.bubbles[kind === 'suspect' ? 'suspect' : 'failed'](input.cluster.focus)
-  for (const [way, text] of cross([UP, DOWN], wording)) {
+  for (const [way, text] of cross([UP, DOWN], wordingOf(input, stance))) {
     const bubble = wordBubble([{ text, size: TEXT_SIZES.words }], stance, style)
     const middle = besideNode(positions[node] as Point, way, input.radius + TAIL * scale, bubble)
     const places = [0, 0.2, -0.2].map((share) => ({ ...middle, x: middle.x + share * middle.width }))

@@ -1,6 +1,5 @@
 /** Draws the cards of a crowd. Each has a sample of its group's mark, because a pointer would be taken for a link. */
-import { sum } from 'd3'
-import { type GroupCard, groupCardsOf } from '../../../model/cards/group-cards.ts'
+import { type GroupCard, groupCardsOf, sharedCardsOf } from '../../../model/cards/group-cards.ts'
 import type { Stance } from '../../../model/cards/stance.ts'
 import { moved } from '../../../ui/draw/geometry.ts'
 import { wrapText } from '../../../ui/draw/pen.ts'
@@ -8,21 +7,21 @@ import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { type TextLine, textBox } from '../../../ui/draw/text-box.ts'
 import { type SceneInput, showsBubbles, showsGroups } from '../scene-input.ts'
 import { hasDots, sampleShapes } from './nodes.ts'
-import { sharedBubbles } from './shared-bubbles.ts'
 
 const CARD = { indent: 30, lineHeight: 16, padding: { x: 6, y: 7 }, fill: 'panel', ink: 'line' } as const
 const ROW = { indent: 18, lineHeight: 12, padding: { x: 3, y: 0 } }
 const MIN_DETAILED_ROW = 330
 
 export function groupCards(input: SceneInput): Group[] {
-  const { cluster, viewport, muted, t } = input
+  const { viewport, muted } = input
   if (!viewport.groupPlaces || !showsGroups(input)) return []
   const { boxes, scale, isCompact } = viewport.groupPlaces
   const style = isCompact ? ROW : CARD
   const { indent, lineHeight, padding } = style
+  const cards = cardsOf(input)
   return [...boxes].flatMap(([kind, box]) => {
-    const card = groupCardsOf(cluster, t).find((card) => card.kind === kind)
-    if (!card || isSaid(input, card)) return []
+    const card = cards.find((card) => card.kind === kind)
+    if (!card) return []
     if (kind !== 'fact' && card.stances.every(({ belief }) => muted.beliefs.has(belief))) return []
     const width = box.width / scale
     const maxLines = Math.max(1, Math.floor((box.height / scale - 2 * padding.y) / lineHeight))
@@ -35,13 +34,13 @@ export function groupCards(input: SceneInput): Group[] {
   })
 }
 
-/** Whether the picture says as much already: in the focus member's label, or in shared bubbles. */
-function isSaid(input: SceneInput, { kind, stances }: GroupCard): boolean {
-  const { cluster, viewport } = input
-  if (!showsBubbles(input)) return false
-  if (kind === 'fact') return !cluster.topicSides && !cluster.network.sides && viewport.zoom.k === 1
-  const agreements = sharedBubbles(input).filter((agreement) => agreement.kind === kind)
-  return sum(agreements, (agreement) => agreement.stances.length) === stances.length
+/** Leaves out what the picture says already: in the focus member's label, or in shared bubbles. */
+function cardsOf(input: SceneInput): readonly GroupCard[] {
+  const { cluster, speech, viewport, t } = input
+  if (!speech) return groupCardsOf(cluster, t)
+  const { cards } = sharedCardsOf(cluster, speech.shared, t)
+  const isLabelEnough = !cluster.topicSides && !cluster.network.sides && viewport.zoom.k === 1
+  return cards.filter(({ kind }) => kind !== 'fact' || !isLabelEnough)
 }
 
 function cardLines(

@@ -1,7 +1,8 @@
 /** Draws the large bubble of a cluster or a side that agrees, and a shade behind the nodes that share it. */
 import { least, mean, min } from 'd3'
+import type { Messages } from '../../../locales/index.ts'
 import type { Agreement } from '../../../model/cards/agreement.ts'
-import { agreedCardOf } from '../../../model/cards/group-cards.ts'
+import { type GroupCard, sharedCardsOf } from '../../../model/cards/group-cards.ts'
 import type { Stance } from '../../../model/cards/stance.ts'
 import { type Box, clamp, type Point } from '../../../ui/draw/geometry.ts'
 import { textWidth, wrapText } from '../../../ui/draw/pen.ts'
@@ -18,7 +19,7 @@ const SMALL = { claim: 11, detail: 10, lineHeight: 12, padding: { x: 4, y: 2 } }
 /** In pixels, how far the shade reaches beyond a body. */
 const REACH = 9
 
-export function sharedBubbles(input: SceneInput): readonly Agreement[] {
+function sharedBubbles(input: SceneInput): readonly Agreement[] {
   const isShown = ({ stances }: Agreement): boolean =>
     stances.some(({ belief }) => !input.muted.beliefs.has(belief))
   return showsBubbles(input) ? (input.speech?.shared.filter(isShown) ?? []) : []
@@ -43,25 +44,16 @@ export function sharedShades(input: SceneInput): Shape[] {
 }
 
 export function sharedBubbleGroups(input: SceneInput): (Group & { readonly box: Box })[] {
-  const { cluster, viewport, t } = input
+  const { cluster, speech, viewport, t } = input
   const { band, scale = 1, isCompact } = viewport.groupPlaces ?? {}
-  if (!band) return []
+  if (!band || !speech) return []
   const style = isCompact ? SMALL : LARGE
   return sharedBubbles(input).map((agreement, index, all) => {
     const slotWidth = band.width / all.length
-    const maxWidth = (slotWidth - 6) / scale - 2 * style.padding.x
-    const { claim, details } = agreedCardOf(cluster, agreement, t)
-    // The claim shrinks a little before it takes the detail's line. `wrapText` measures thinner letters than bold ones.
-    const fitting = Math.min(style.claim, maxWidth / textWidth(claim, 1, true))
-    const isWrapped = fitting < style.detail
-    const claims = isWrapped ? wrapText(claim, 1.08 * style.detail, maxWidth) : [claim]
-    const detail = [details.join(' · '), ...details].find((text) => textWidth(text, style.detail) <= maxWidth)
-    const lines: TextLine[] = claims.map((text) => ({
-      text,
-      size: Math.max(fitting, style.detail),
-      bold: true,
-    }))
-    if (detail && !isWrapped) lines.push({ text: detail, size: style.detail })
+    const card = sharedCardsOf(cluster, speech.shared, t).bubbles[
+      speech.shared.indexOf(agreement)
+    ] as GroupCard
+    const lines = linesOf(card, style, (slotWidth - 6) / scale - 2 * style.padding.x, t)
     const bubble = wordBubble(lines, agreement.stances[0] as Stance, {
       ...style,
       scale,
@@ -74,8 +66,26 @@ export function sharedBubbleGroups(input: SceneInput): (Group & { readonly box: 
     const x = clamp(tip.x - bubble.width / 2, slotX + 3, slotX + slotWidth - 3 - bubble.width)
     const box = { x, y: band.y, width: bubble.width, height: bubble.height }
     const tailTip = { x: tip.x, y: Math.max(tip.y, box.y + box.height + 7 * scale) }
-    return { kind: 'shared-bubble', label: claim, shapes: bubble.draw(box, tailTip), box }
+    return { kind: 'shared-bubble', label: card.claim, shapes: bubble.draw(box, tailTip), box }
   })
+}
+
+/** The claim shrinks a little before it takes the detail's line. */
+function linesOf(
+  { claim, details, stances }: GroupCard,
+  style: typeof LARGE,
+  width: number,
+  t: Messages,
+): TextLine[] {
+  const size = Math.min(style.claim, width / textWidth(claim, 1, true))
+  const detail = [details.join(' · '), ...details].find((text) => textWidth(text, style.detail) <= width)
+  if (size >= style.detail && detail !== undefined) {
+    const heading = { text: claim, size, bold: true }
+    return detail === '' ? [heading] : [heading, { text: detail, size: style.detail }]
+  }
+  const whole = stances.every(({ isWrong }) => isWrong) ? t.sentences.groups.wrongly(claim) : claim
+  // `wrapText` measures thinner letters than bold ones.
+  return wrapText(whole, 1.08 * style.detail, width).map((text) => ({ text, size: style.detail, bold: true }))
 }
 
 /** Returns a point on the upper edge of a group's shade. It lies between two nodes, or it would seem to mean one. */
