@@ -66,7 +66,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   const timeout = page.getByRole('slider', { name: 'Timeout', exact: true })
   await timeout.press('Home')
   await timeout.press('ArrowRight')
-  await expectFrame('short-timeout', /wrong about n0/, /0\.3\ss.*before: 1\.8\ss/)
+  await expectFrame('short-timeout', /n0.* wrongly accused/, /0\.3\ss.*before: 1\.8\ss/)
   const left = await round()
   await button('Show one').click()
   await expectFrame('false-positive', /for .*n3.* stale/, /Wrong about n3 now/)

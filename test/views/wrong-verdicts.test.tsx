@@ -37,8 +37,12 @@ function verdictsIn(run) {
   )
 }
 
+/** A table has a red label, and a card says so in red letters. */
 const alarmMarks = ({ scene }) =>
-  flattenScene(scene).filter(({ shape, fill }) => shape === 'rect' && fill === 'alarmText')
+  flattenScene(scene).filter(
+    ({ shape, fill, ink, text }) =>
+      (shape === 'rect' && fill === 'alarmText') || (ink === 'alarmText' && /^wrong(:|$)/.test(text)),
+  )
 
 test('the wrong verdicts are the false positives that the panel counts', async () => {
   const run = await runAt(0, 500, [KILL, { ...PAUSE, forTicks: 40 }, { ...SPLIT, at: 90, forTicks: 40 }])
@@ -89,7 +93,7 @@ describe('with a short timeout', () => {
     expect(textsOf(labelsAt(picture, 0)).join(' ')).toContain('n4 2.00 wrongly stale')
     expect(alarmMarks(picture)).toHaveLength(1)
     expect(picture.input.cluster.caption().text).toBe(
-      'n3 is down. 4 of 4 nodes have removed its stale entry. n0 is wrong about n4.',
+      'n3 is down. 4 of 4 nodes have removed its stale entry. n4 is wrongly accused by n0.',
     )
     expect(markupOf(<MemberList run={run} observer={0} />, t).match(/title="wrong: it is up"/g)).toHaveLength(
       1,

@@ -40,8 +40,11 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       truths: { running: 'up', paused: 'paused', cutOff: 'cut off', back: 'back' },
       inWords: (truth: string): string => `wrong: it is ${truth}`,
       wrongly: (belief: string): string => `${belief}, wrongly`,
-      summary: (observers: readonly number[], members: readonly number[]): string =>
-        `${named(observers, 'nodes')} ${are(observers.length)} wrong about ${named(members, 'other members')}.`,
+      /** A count of the accusers would seem to contradict the count of those who are right about the focus member. */
+      summary(observers: readonly number[], members: readonly number[]): string {
+        const by = observers.length > 2 ? '' : ` by ${list(observers.map(nodeName))}`
+        return `${named(members, 'other members')} ${are(members.length)} wrongly accused${by}.`
+      },
       echo: (node: number): string =>
         `Old news that ${nodeName(node)} is dead keeps going round: nodes add ${nodeName(node)} back, then wrongly drop it again.`,
       legend: 'accuses a member that is not down',

@@ -137,7 +137,7 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
     /** Takes the place of a wrong suspicion's evidence on a small card. */
     mistaken: 'wrong',
 
-    /** Below the name of a partition's wall, where no card says so. */
+    /** On a partition's wall, where no card says so. */
     allRunning: 'all nodes still run',
 
     /** The one label of all thin red links. */
@@ -169,7 +169,8 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
     /** What one node of a crowd says. It takes the first wording that has room. */
     bubbles: {
       suspect: (member: number) => wording(`suspects ${nodeName(member)}`, `${nodeName(member)}?`),
-      failed: (member: number) => wording(`${nodeName(member)} is dead`, `${nodeName(member)} dead`),
+      failed: (member: number) =>
+        wording(`“${nodeName(member)} is dead”`, `“${nodeName(member)} dead”`, `${nodeName(member)} dead`),
       left: (member: number) => wording(`${nodeName(member)} has left`, `${nodeName(member)} left`),
       cause: (node: number, member: number): string =>
         `${nodeName(node)} got no answer from ${nodeName(member)}`,
@@ -198,8 +199,8 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
       holds: (kind: string, low: string, high: string): string => `holding its ${kind} ${span(low, high)}`,
       timeLeft: (lowMs: number, highMs: number): string =>
         `${span(countdown(lowMs), countdown(highMs))} left to hear from it`,
-      giveUp: (lowMs: number, highMs: number, count: number): string =>
-        `${plural(count, 'it gives', 'they give')} up in ${span(countdown(lowMs), countdown(highMs))}`,
+      giveUp: (lowMs: number, highMs: number): string =>
+        `will presume it dead in ${span(countdown(lowMs), countdown(highMs))}`,
       firstTimeout: (leftMs: number): string => `first timeout in ${countdown(leftMs)}`,
       phi: (low: string, high: string): string => `suspicion φ ${span(low, high)}`,
       due: (count: number): string => `${nodes(count)} ${plural(count, 'is', 'are')} about to give up`,

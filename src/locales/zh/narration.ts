@@ -28,7 +28,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       inWords: (truth) => `有误：实际${truth}`,
       wrongly: (belief) => `${belief}，判断有误`,
       summary: (observers, members) =>
-        `${named(observers, '个节点')}对 ${named(members, '个其他成员')}的判断有误。`,
+        `${observers.length > 2 ? '有节点' : named(observers, '个节点')}对 ${named(members, '个其他成员')}的判断有误。`,
       echo: (node) => `“${nodeName(node)} 已失效”的旧消息还在流传：节点刚把它加回来，又错误地将它移除。`,
       legend: '指控了并未宕机的成员',
     },

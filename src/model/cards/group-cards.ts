@@ -211,7 +211,7 @@ function describeTimers({ cluster, lists, stances, t }: Group): string[] {
   const { firstTimeout, timeLeft, giveUp } = t.sentences.groups
   const isWholeRange = !cluster.topicSides && stances.every(({ left }) => left !== null)
   if (!isWholeRange) return [firstTimeout(lowMs)]
-  return [stances[0]?.kind === 'suspect' ? giveUp(lowMs, highMs, stances.length) : timeLeft(lowMs, highMs)]
+  return [stances[0]?.kind === 'suspect' ? giveUp(lowMs, highMs) : timeLeft(lowMs, highMs)]
 }
 
 function describePhi(group: Group): string[] {

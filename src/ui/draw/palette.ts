@@ -29,6 +29,7 @@ export const INK_VARIABLES: Readonly<Record<Ink, string>> = {
   alarmText: '--alarm-text',
   follow: '--follow',
   ok: '--ok',
+  okText: '--ok-text',
 }
 
 /** The inks as `var()` references, for inline SVG. */

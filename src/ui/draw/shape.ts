@@ -23,6 +23,7 @@ export type Ink =
   | 'alarmText'
   | 'follow'
   | 'ok'
+  | 'okText'
 
 export interface Rect {
   readonly shape: 'rect'

@@ -77,9 +77,9 @@ test.each(someOf(SCENES, 2))(
 test('a few accusers have words, and many have signs', async () => {
   const few = await drawGraph(await openAt(160, HASTY))
   expect(textsIn(few, 'bubble-words')).toEqual(
-    few.input.speech.own.map(() => expect.stringMatching(/^n0 (is )?dead$/)),
+    few.input.speech.own.map(() => expect.stringMatching(/^“?n0 (is )?dead”?$/)),
   )
-  expect(textsIn(few, 'bubble-words')).toContain('n0 is dead')
+  expect(textsIn(few, 'bubble-words')).toContain('“n0 is dead”')
   expect(textsIn(few, 'bubble-truth')).toEqual(['n0 is running'])
   const many = await drawGraph(await openAt(160, { params: { ...PARAMS, tFailMs: 750 } }))
   expect(textsIn(many, 'bubble-words')).toEqual([])

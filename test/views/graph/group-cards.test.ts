@@ -239,7 +239,7 @@ test('the timers of a suspicion do not vanish when a round begins', async () => 
   await drawGraph(run)
   await drawAt(run, 201)
   expect(groupCardsIn(drawCluster(run, readTracedCluster(run, en))).at(-1)).toMatch(
-    /suspect.*they give up in \d/,
+    /suspect.*will presume it dead in \d/,
   )
 })
 

@@ -388,7 +388,7 @@ test.each([
 
 test('only the truth is solid among the cards', async () => {
   const isSolid = ({ shape, fill, opacity }) =>
-    shape === 'rect' && opacity === 1 && ['ink', 'dead', 'alarmText'].includes(fill)
+    shape === 'rect' && opacity === 1 && ['ink', 'dead', 'alarmText', 'okText'].includes(fill)
   const accused = await drawGraph(await openAt(130, { params: HASTY }))
   expect(flattenScene(accused.scene).filter(isSolid)).toMatchObject([listBoxOf(accused.input, 8)])
   const killed = await drawGraph(await openAt(160, { actions: [KILL] }))
@@ -435,7 +435,7 @@ describe('a wrong verdict', () => {
       input.positions[8],
     ])
     expect(input.cluster.caption().text).toBe(
-      'n8 is running, but 2 nodes presume it dead. 3 nodes are wrong about n9 and n11.',
+      'n8 is running, but 2 nodes presume it dead. n9 and n11 are wrongly accused.',
     )
   })
 
@@ -447,7 +447,7 @@ describe('a wrong verdict', () => {
 
   test('has its link while the topic is a crash, unlike a correct one', async () => {
     const { input } = await drawGraph(await openAt(160, { params: HASTY, actions: [KILL] }))
-    expect(input.cluster.caption().text).toMatch(/^n3 is down.* n1 is wrong about 3 other members/)
+    expect(input.cluster.caption().text).toMatch(/^n3 is down.* 3 other members are wrongly accused by n1/)
     expect(wrongLinks(input)).toMatchObject({ toFocus: [], others: { length: 3 } })
   })
 

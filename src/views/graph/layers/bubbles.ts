@@ -5,6 +5,7 @@
 import { cross, range } from 'd3'
 import { initiatorsOf } from '../../../model/cards/group-cards.ts'
 import { type Stance, stancesOf } from '../../../model/cards/stance.ts'
+import type { ActualState } from '../../../model/cluster.ts'
 import { REMOVED, SUSPECT } from '../../../sim/core/members/belief.ts'
 import {
   type Box,
@@ -19,7 +20,7 @@ import {
   scaled,
 } from '../../../ui/draw/geometry.ts'
 import { firstClear } from '../../../ui/draw/placement.ts'
-import type { Shape } from '../../../ui/draw/shape.ts'
+import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
 import { type Balloon, balloon, SIGN_SIZE, signBubble, wordBubble } from '../bubble-shapes.ts'
@@ -51,6 +52,9 @@ const TAIL = 4
 const TEXT_SIZES = { truth: 14, compactTruth: 11.5, label: 11, words: 10.5 }
 /** Signs shrink when the nodes are closer than this. */
 const FULL_SIGN_SPACING = 27
+
+/** A black label is read as a death notice. */
+const TRUTH_FILLS: Partial<Record<ActualState, Ink>> = { running: 'okText', killed: 'alarmText' }
 
 const UP = { x: 0, y: -1 }
 const DOWN = { x: 0, y: 1 }
@@ -101,7 +105,7 @@ function truthLabel(board: Board, node: number): Bubble {
     const tag = textTag({ text, size: TEXT_SIZES.label, bold: true }, board.scale, { ink: 'soft' })
     return label(board, node, 'truth', balloon(tag, 'soft'))
   }
-  const fill = cluster.state(node) === 'killed' ? 'alarmText' : 'ink'
+  const fill = TRUTH_FILLS[cluster.state(node)] ?? 'ink'
   const size = TEXT_SIZES[viewport.groupPlaces?.isCompact ? 'compactTruth' : 'truth']
   const style = { fill, lineHeight: 1.25 * size, padding: { x: 7, y: 0 } } as const
   const tag = textTag({ text, size, ink: 'paper', bold: true }, board.scale, style)

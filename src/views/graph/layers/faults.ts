@@ -10,7 +10,7 @@ import { between, boxAround, clampBox, distance, type Point } from '../../../ui/
 import { createPen } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import { line, type Shape } from '../../../ui/draw/shape.ts'
-import { textBox, textTag } from '../../../ui/draw/text-box.ts'
+import { type TextBox, textTag } from '../../../ui/draw/text-box.ts'
 import { dialAngle, dialOrder } from '../layout/by-age.ts'
 import { polar } from '../layout/homes.ts'
 import { MAX_FULLY_LINKED, MAX_LINKED } from '../layout/links.ts'
@@ -62,29 +62,27 @@ const WALL_TEXT = 14
 /** Where along a wall its label may go, in order of preference. */
 const LABEL_SHARES = [0.08, 0.92, 0.2, 0.8, 0.35, 0.65, 0.5]
 
-/** Names the first wall, where that covers no node or list. */
+/** Names the first wall and says that all nodes still run, where that covers no node or list. */
 export function wallLabels(input: SceneInput): Shape[] {
   const { cluster, walls, viewport, positions, radius, t } = input
   if (walls[0] === undefined) return []
   const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = walls[0].ends
   const text = { text: t.picture.wall, size: WALL_TEXT, ink: 'alarmText', bold: true } as const
-  const labels = [textTag(text, viewport.textScale)]
-  // Twelve cards that say "dead" are read as twelve dead nodes. A crowd has a card for the truth.
-  if (!viewport.groupPlaces && cluster.detectsFailures && cluster.order.every(cluster.observes)) {
-    const truth = { text: t.sentences.allRunning, size: WALL_TEXT - 1, ink: 'paper', bold: true } as const
-    const style = { scale: viewport.textScale, lineHeight: 17, padding: { x: 6, y: 2 }, fill: 'ink' } as const
-    labels.unshift(textBox([{ ...text, ink: 'paper' }, truth], style))
-  }
-  const obstacles = [...listBoxesOf(input), ...withGap(positions, radius), ...(viewport.tools ?? [])]
-  for (const label of labels) {
-    const shares = label === labels.at(-1) ? LABEL_SHARES : LABEL_SHARES.toReversed()
+  const taken = [...listBoxesOf(input), ...withGap(positions, radius), ...(viewport.tools ?? [])]
+  const place = (label: TextBox, shares: readonly number[]): Shape[] => {
     const boxes = shares.map((share) =>
       clampBox(boxAround(between({ x: x1, y: y1 }, { x: x2, y: y2 }, share), label), viewport.size),
     )
-    const box = firstClear(boxes, obstacles)
-    if (box) return label.at(box)
+    const box = firstClear(boxes, taken)
+    if (box) taken.push(box)
+    return box ? label.at(box) : []
   }
-  return []
+  const name = place(textTag(text, viewport.textScale), LABEL_SHARES)
+  // Twelve cards that say "dead" are read as twelve dead nodes. A crowd has a card for the truth.
+  if (viewport.groupPlaces || !cluster.detectsFailures || !cluster.order.every(cluster.observes)) return name
+  const truth = { ...text, text: t.sentences.allRunning, ink: 'paper' } as const
+  const label = textTag(truth, viewport.textScale, { fill: 'okText', padding: { x: 7, y: 1 } })
+  return [...name, ...place(label, LABEL_SHARES.toReversed())]
 }
 
 const GAP_PX = 6

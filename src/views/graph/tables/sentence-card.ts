@@ -39,7 +39,7 @@ export function drawSentence(pen: Pen, card: CardFormat, sentence: Sentence, isS
   const box = { x: 0, y: 0, width, height }
   if (sentence.isAccused) {
     // The truth is the loudest mark.
-    pen.rect(box, { fill: 'ink', radius: 4 })
+    pen.rect(box, { fill: 'okText', radius: 4 })
     write(claim, claimHeight / 2 + 0.5, { ink: 'paper', bold: true })
     write(evidence, y, { ink: 'paper' })
     return
