@@ -84,7 +84,7 @@ test('a question is answered in one click, a point opens its run, and Back retur
   await expect(answer).toContainText('with log n', { timeout: 60_000 })
   const text = (await answer.textContent()) ?? ''
   expect(await violations(page)).toEqual([])
-  await page.getByRole('application').press('Enter')
+  await page.locator('.measure-chart').getByRole('slider').press('Enter')
   await expect(page.locator('.stage-caption')).toContainText('1 of 8 has')
   await page.route(/sweep\.worker/, (route) => route.abort())
   await page.goBack()

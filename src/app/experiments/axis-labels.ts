@@ -64,6 +64,12 @@ export function formatOutcome(unit: Row['unit'], value: number, { format }: Mess
   return format.number(value < 1 ? Number(value.toPrecision(2)) : oneDecimal(value))
 }
 
+/** Formats a measured value that stands alone, and so needs its unit. */
+export function describeOutcome(unit: Row['unit'], value: number, t: Messages): string {
+  const [text, label] = [formatOutcome(unit, value, t), unit !== 'ms' && t.measure.units[unit]]
+  return label ? t.measure.valueAt(text, label) : text
+}
+
 /** Describes the real system or the protocol, and the node count, where all cells share them. */
 export function describeSweepCluster({ cells }: Pick<SweepPlan, 'cells'>, messages: Messages): string {
   const [system, ...otherSystems] = new Set(cells.map(({ scenario }) => systemOf(scenario)))

@@ -6,7 +6,7 @@ import { Chart } from '../../ui/chart/chart.tsx'
 import { type Axis, logAxisFromZero } from '../../ui/chart/layout.ts'
 import { type Point, type Series, seriesStyle } from '../../ui/chart/series.tsx'
 import { useMessages } from '../../ui/messages.ts'
-import { axisTitle, axisValueLabel, cellLabel, formatOutcome, plottedValue } from './axis-labels.ts'
+import { axisTitle, axisValueLabel, cellLabel, describeOutcome, plottedValue } from './axis-labels.ts'
 import { type TrialDot, worstOf } from './trial-dots.ts'
 
 interface Props {
@@ -120,7 +120,7 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
       const row = rows[cell]
       const y = row?.[centre] ?? null
       if (!row || y === null) return []
-      const label = measure.point(places[cell] ?? '', formatOutcome(unit, y, messages))
+      const label = measure.point(places[cell] ?? '', describeOutcome(unit, y, messages))
       const onSelect = (): void => openNearest(cell, y)
       return [
         {
@@ -141,7 +141,7 @@ export function SweepChart({ plan, rows, dots, shownDots, expected, centre, widt
         x: (xs[dot.cell] ?? 0) + (isDistribution ? jitterOf(dot.trial) : 0),
         y: dot.value,
         size: 0.8,
-        label: measure.dot(places[dot.cell] ?? '', dot.trial + 1, formatOutcome(unit, dot.value, messages)),
+        label: measure.dot(places[dot.cell] ?? '', dot.trial + 1, describeOutcome(unit, dot.value, messages)),
         onSelect: () => open(dot),
       }))
     const theory = cells.flatMap((cell) => {

@@ -153,24 +153,29 @@ function Surface({ width, height, label, targets, children }: SurfaceProps) {
   const [last, setLast] = useState<Target>()
   // The data may have changed since the point became active.
   const active = last && targets.find(({ series, index }) => series === last.series && index === last.index)
+  const current = active ?? targets[0]
   const targetOf = ({ currentTarget, clientX, clientY }: MouseEvent): Target | undefined => {
     const box = currentTarget.getBoundingClientRect()
     return targetAt(targets, clientX - box.left, clientY - box.top)
   }
   const onKeyDown = (event: KeyboardEvent): void => {
-    const from = active ?? targets[0]
-    const to = from && (event.key === 'Enter' ? active : targetAfterKey(targets, from, event.key))
+    const to = current && (event.key === 'Enter' ? active : targetAfterKey(targets, current, event.key))
     if (!to || event.altKey) return
     event.preventDefault()
     setLast(to)
     if (event.key === 'Enter') to.point.onSelect?.()
   }
-  const interactive = targets.length > 0 && {
-    role: 'application',
+  const interactive = current && {
+    // Orca enters and leaves an `application` without a word.
+    role: 'slider',
+    'aria-valuemin': 0,
+    'aria-valuemax': targets.length - 1,
+    'aria-valuenow': targets.indexOf(current),
+    'aria-valuetext': current.point.label,
     tabIndex: 0,
     'aria-description': targets.some(({ point }) => point.onSelect) ? chart.keysToOpen : chart.keys,
     onKeyDown,
-    onFocus: () => setLast(active ?? targets[0]),
+    onFocus: () => setLast(current),
     onBlur: () => setLast(undefined),
     onPointerMove: (event: MouseEvent) => setLast(targetOf(event)),
     onPointerLeave: ({ pointerType }: { pointerType: string }) =>
@@ -195,18 +200,15 @@ function Surface({ width, height, label, targets, children }: SurfaceProps) {
         {children}
         {active && <circle className="ring active" cx={active.x} cy={active.y} r={9} />}
       </svg>
-      {interactive && (
-        <div aria-live="polite">
-          {active && (
-            // Shifting by the same share of its own width keeps the tip inside the chart.
-            <p
-              className="chart-tip"
-              style={{ left: active.x, top: active.y, translate: `${(-100 * active.x) / width}% -100%` }}
-            >
-              {active.point.label}
-            </p>
-          )}
-        </div>
+      {active && (
+        // Shifting by the same share of its own width keeps the tip inside the chart.
+        <p
+          className="chart-tip"
+          aria-hidden="true"
+          style={{ left: active.x, top: active.y, translate: `${(-100 * active.x) / width}% -100%` }}
+        >
+          {active.point.label}
+        </p>
       )}
     </>
   )

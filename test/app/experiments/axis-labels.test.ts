@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import {
   axisValueLabel,
   describeConditions,
+  describeOutcome,
   describeSweepCluster,
 } from '../../../src/app/experiments/axis-labels.ts'
 import { acrossAxis } from '../../../src/app/experiments/sweep-chart.tsx'
@@ -64,4 +65,10 @@ test('the conditions state each protocol’s own timeout, at each size if it dep
   expect(conditionsAt([5, 12, 16])).toMatch(
     /2 s · Suspicion \(SWIM\): 1.5 s \(Nodes 5\).* 2.25 s \(Nodes 12 \/ 16\)$/,
   )
+})
+
+test('a value that stands alone has its unit', () => {
+  expect(describeOutcome('rounds', 7.6, en)).toBe('7.6 (rounds)')
+  expect(describeOutcome('ms', 1500, en)).toBe('1.50\u00a0s')
+  expect(describeOutcome('number', 3, en)).toBe('3')
 })

@@ -78,7 +78,7 @@ const USES: Record<string, Use> = {
   'trial.worker': { ...LESSON, clicks: [], goesTo: '?lesson=rumour&at=1-reveal' },
   experiments: { clicks: [EXPERIMENTS], shows: '.cards', back: [PLAYGROUND] },
   'experiment-thumbnails': { clicks: [EXPERIMENTS], shows: '.thumbnail path', back: [PLAYGROUND] },
-  'sweep.worker': { clicks: [EXPERIMENTS, '.cards a'], shows: '[role=application]', back: [PLAYGROUND] },
+  'sweep.worker': { clicks: [EXPERIMENTS, '.cards a'], shows: '.chart[role=slider]', back: [PLAYGROUND] },
   'config.worker': {
     clicks: [EXPERIMENTS, 'a[href*="timeout"]', '.timeout-config textarea'],
     types: `# ${'x'.repeat(50_000)}\nsuspicion_mult = 7`,
