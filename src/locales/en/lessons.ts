@@ -220,6 +220,7 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   },
   slider: 'Your prediction',
   unset: 'Move the slider',
+  noPrediction: 'none yet',
   order: {
     help: 'Press them in order. Press again to undo.',
     before: (earlier: string, later: string): string => `In fact, “${earlier}” comes before “${later}”.`,

@@ -210,6 +210,7 @@ export const zhLessons = ({ number, percent, roughly }: Format): ReturnType<type
   },
   slider: '你的预测',
   unset: '请移动滑块',
+  noPrediction: '尚未预测',
   order: {
     help: '按先后依次点击，再点一次可以取消。',
     before: (earlier, later) => `实际上，“${earlier}”发生在“${later}”之前。`,

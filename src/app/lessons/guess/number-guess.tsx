@@ -40,7 +40,11 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
   return (
     <div className="number-guess">
       {(change || value !== undefined) && (
-        <output className={value === undefined ? 'guessed-number none' : 'guessed-number'}>
+        <output
+          className={value === undefined ? 'guessed-number none' : 'guessed-number'}
+          // The slider says its own value.
+          aria-hidden={change ? true : undefined}
+        >
           {value === undefined ? lessons.unset : label(lessons.units[unit](value))}
           {verdict && steps.space + (verdict === 'wrong' ? direction : lessons.verdicts[verdict])}
         </output>
@@ -54,7 +58,7 @@ export function NumberGuess(props: GuessProps<NumberForm>) {
           type="range"
           data-walked
           aria-label={lessons.slider}
-          aria-valuetext={lessons.units[unit](value ?? middle)}
+          aria-valuetext={value === undefined ? lessons.noPrediction : lessons.units[unit](value)}
           min={minimum}
           max={maximum}
           step={step}
