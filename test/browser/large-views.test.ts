@@ -142,7 +142,7 @@ test("a phone shows a paused member, and a node's own list also in the past", as
   await call(page, 'step', -2)
   await page.getByRole('button', { name: 'Close the member list' }).click()
   await selectByNumber(page, 5)
-  const own = page.locator('.node-data > .member-list tr', { hasText: 'self' })
+  const own = page.locator('.node-data .member-list tr', { hasText: 'self' })
   await expect(own.getByRole('rowheader')).toHaveText('n5', SLOW)
 })
 

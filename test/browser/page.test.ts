@@ -126,7 +126,7 @@ test("a member list shows its node's beliefs", async ({ page }) => {
   await openPage(page)
   await call(page, 'step', SPREAD_ROUNDS)
   await nodeButton(page, 5).click()
-  const rows = page.locator('.node-data > .member-list tbody tr')
+  const rows = page.locator('.node-data .member-list tbody tr')
   await expect(rows).toHaveCount(12)
   await expect(rows.nth(5)).toContainText('self')
   const { timestamps } = await call(page, 'frame')

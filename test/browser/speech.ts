@@ -11,11 +11,32 @@ export async function listen(page: Page): Promise<() => Promise<string[]>> {
         ),
       )
       for (const region of new Set(regions))
-        if (region && region.ariaLive !== 'off') texts.push(region.textContent.trim())
+        if (region && region.ariaLive !== 'off' && !region.closest('[aria-hidden=true]'))
+          texts.push(region.textContent.trim())
     }).observe(document.body, { subtree: true, childList: true, characterData: true })
     return texts
   })
   return () => heard.jsonValue()
+}
+
+/**
+ * Returns a function that lists the text in the browser's accessibility tree, other than announcements. Playwright's own
+ * roles would not do, because it derives them from the page's elements and misses closed shadow roots.
+ */
+export async function exposeText(page: Page): Promise<() => Promise<string[]>> {
+  const client = await page.context().newCDPSession(page)
+  return async () => {
+    const { nodes } = await client.send('Accessibility.getFullAXTree')
+    const byId = new Map(nodes.map((node) => [node.nodeId, node]))
+    const textsOf = (id: string): string[] => {
+      const { ignored, role, name, value, properties = [], childIds = [] } = byId.get(id) ?? {}
+      const property = (wanted: string) => properties.find((one) => one.name === wanted)?.value.value
+      if (role?.value === 'InlineTextBox' || property('live') === 'polite') return []
+      const own = ignored ? '' : [name?.value, value?.value, property('valuetext')].join(' ').trim()
+      return [...(own ? [own] : []), ...childIds.flatMap(textsOf)]
+    }
+    return textsOf(nodes[0]?.nodeId ?? '')
+  }
 }
 
 export const region = (page: Page) => page.locator('[aria-live=polite].unseen')

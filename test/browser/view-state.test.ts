@@ -10,7 +10,7 @@ async function playOut(page: Page): Promise<void> {
   await call(page, 'step', 21)
   await call(page, 'select', 5)
   await call(page, 'follow', 3, 8000)
-  await expect(page.locator('.node-data > .member-list')).toBeVisible()
+  await expect(page.locator('.node-data .member-list')).toBeVisible()
 }
 
 const phone = { width: 390, height: 844 }

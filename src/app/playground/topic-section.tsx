@@ -34,7 +34,7 @@ export function TopicSection({ run: handle }: RunProps) {
   const { hasFigures, hasChart, isIdle } = useTopicParts(run)
   const box = useScrollToResult(followsChosenUpdate(run))
   return (
-    <div className="topic" data-idle={isIdle || undefined} ref={box}>
+    <div className="topic" data-hold data-idle={isIdle || undefined} ref={box}>
       {hasFigures && (
         <>
           <h2 className="topic-heading">

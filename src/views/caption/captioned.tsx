@@ -55,7 +55,7 @@ function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean 
   if (!hasRounds && !hasGraph) return null
   const { text, rule, phase } = cluster?.caption() ?? captionOf({ nothing: null }, t)
   return (
-    <div className={cluster?.step || cluster?.spread ? 'caption-words long' : 'caption-words'}>
+    <div className={cluster?.step || cluster?.spread ? 'caption-words long' : 'caption-words'} data-hold>
       <p className="stage-caption" data-rule={rule}>
         {phase && <b>{t.narration.phases[phase]}</b>}
         {phase && ' '}
@@ -76,7 +76,7 @@ function KeyRow({ run }: SessionProps) {
   const cluster = useCluster(run)
   if (!cluster || !hasKeyRow(cluster)) return null
   return (
-    <div className="key-row">
+    <div className="key-row" data-hold>
       <p>
         <Names>{keyRow(cluster, run.viewState.get().arrange, t)}</Names>
       </p>
@@ -111,7 +111,7 @@ function UnderCaption({ text }: { readonly text: string }) {
     return () => sizes.disconnect()
   }, [])
   return (
-    <p className="key-line" ref={ref}>
+    <p className="key-line" data-hold ref={ref}>
       <Names>{text}</Names>
     </p>
   )

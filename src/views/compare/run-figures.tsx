@@ -14,7 +14,7 @@ interface Props extends LiveProps {
 export function RunFigures({ run, race, side }: Props) {
   const figures = comparedFigures(run, race, side, useMessages())
   return (
-    <div className="run-figures">
+    <div className="run-figures" data-hold>
       <dl>
         <FigureList figures={figures.map((figure) => ({ ...figure, notes: [] }))} />
       </dl>

@@ -119,7 +119,7 @@ function RaceHeading({
       <b>
         <Names>{name}</Names>
       </b>{' '}
-      <span className="standing">
+      <span className="standing" data-hold>
         <Names>{standing?.text ?? ''}</Names>
         {standing?.falsePositives && <span className="wrong"> {standing.falsePositives}</span>}
       </span>
@@ -142,7 +142,7 @@ function Picture({ heading, view, run, other, linked, hasCaption }: PictureProps
     <ComparedRunContext value={compared}>
       <LinkedViewContext value={linked}>
         <Captioned run={run} views={hasCaption ? [view.name] : []}>
-          <div className="compared-view">
+          <div className="compared-view" data-hold={view.name !== 'graph' || undefined}>
             <OnStage
               run={run}
               view={view.name}

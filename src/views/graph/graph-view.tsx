@@ -37,13 +37,6 @@ import { useZoom } from './use-zoom.ts'
 
 const PartitionLayer = lazy(async () => (await import('./partition-layer.tsx')).PartitionLayer)
 
-/**
- * While a cluster larger than this is playing, only the node with the tab stop gets a full accessible
- * description, and the others get just their name. Building a description is expensive, because it reads
- * every member list.
- */
-const MAX_DESCRIBED_NODES = 32
-
 export function GraphView({ run }: SessionProps) {
   const t = useMessages()
   const cluster = useCluster(run)
@@ -105,18 +98,22 @@ export function GraphView({ run }: SessionProps) {
     reach(next)
   }
 
-  const isBusy = cluster?.motion === 'playing' && size > MAX_DESCRIBED_NODES
+  // A screen reader must work through every change, so during playback only the focused node's description follows.
+  const [hasFocus, setHasFocus] = useState(false)
+  const keepsLabel = (node: number): boolean => cluster?.motion === 'playing' && !(hasFocus && node === stop)
   return (
     <div className="graph-view" data-step-nodes={cluster?.step?.nodes.join(' ')}>
-      {/* biome-ignore lint/a11y/useSemanticElements: a fieldset is for a form, and these buttons make none. */}
       <div
         className={zoom.isZoomed ? 'graph zoomed' : 'graph'}
         ref={stage}
-        role="group"
+        // In a mere group, a screen reader keeps the arrow keys for reading letter by letter.
+        role="toolbar"
         aria-label={cluster?.label ?? t.graph.label}
         // While a partner is being picked, the arrow keys belong to the graph even after a click.
         data-walked={cluster?.choices?.offered.length ? true : undefined}
         onKeyDown={walk}
+        onFocus={() => setHasFocus(true)}
+        onBlur={() => setHasFocus(false)}
         {...pointer}
       >
         <div className="graph-room" />
@@ -136,7 +133,8 @@ export function GraphView({ run }: SessionProps) {
             <NodeButton
               key={node}
               node={node}
-              label={isBusy && node !== stop ? cluster.name(node) : cluster.describe(node)}
+              name={cluster.name(node)}
+              label={keepsLabel(node) ? null : cluster.describe(node)}
               selected={selected === node}
               isStop={stop === node}
               reach={reach}

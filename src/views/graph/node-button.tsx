@@ -2,6 +2,7 @@
 import { type D3DragEvent, drag, select } from 'd3'
 import { type KeyboardEvent, memo, type RefObject, useEffect, useEffectEvent, useRef } from 'react'
 import { distance, moved, type Point } from '../../ui/draw/geometry.ts'
+import { useHeld } from '../../ui/hooks/use-held.ts'
 import { elementCentre } from '../menu-request.ts'
 import { useOpenMenu } from '../use-open-menu.ts'
 import { toggleSide, usePartitionDraft } from './partition-draft.ts'
@@ -10,7 +11,9 @@ import { CLICK_DISTANCE } from './use-zoom.ts'
 
 interface Props {
   readonly node: number
-  readonly label: string
+  readonly name: string
+  /** The node's description, or null to keep the last one. */
+  readonly label: string | null
   readonly selected: boolean
   /** Whether this node is the graph's single tab stop. Arrow keys move between nodes. */
   readonly isStop: boolean
@@ -31,6 +34,7 @@ export const WAYS: Readonly<Record<string, Point>> = {
 /** Makes a node on the canvas focusable, labelled, selectable and draggable. */
 export const NodeButton = memo(function NodeButton({
   node,
+  name,
   label,
   selected,
   isStop,
@@ -66,7 +70,7 @@ export const NodeButton = memo(function NodeButton({
       type="button"
       className="graph-node"
       data-node={node}
-      aria-label={label}
+      aria-label={useHeld(label) ?? name}
       aria-pressed={selected}
       tabIndex={isStop ? 0 : -1}
       onFocus={() => reach(node)}

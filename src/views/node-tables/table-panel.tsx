@@ -16,7 +16,7 @@ export function TablePanel({ run, node }: NodeProps) {
   const presenter = table?.({ run, frame, t })
   if (!presenter || frame.up[node] !== 1) return null
   return (
-    <section className="table-panel">
+    <section className="table-panel" data-hold>
       <h3 aria-level={2}>{t.tables.of(node)}</h3>
       <dl>
         {presenter.rowNames.map((name, row) => (

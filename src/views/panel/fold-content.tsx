@@ -1,4 +1,4 @@
-/** The content of a section that folds. While it is closed, it skips playback and catches up when that stops. */
+/** The content of a section that folds or is left to screen readers. While it is out of sight, it skips playback and catches up when that stops. */
 import { memo, type ReactNode } from 'react'
 import { usePlayer } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
@@ -11,7 +11,11 @@ interface Props extends RunProps {
 
 export function FoldContent({ run, isOpen, children }: Props) {
   const isIdle = usePlayer(run, ({ playing }) => playing && !isOpen)
-  return <Content isIdle={isIdle}>{children}</Content>
+  return (
+    <div data-hold>
+      <Content isIdle={isIdle}>{children}</Content>
+    </div>
+  )
 }
 
 const Content = memo(

@@ -25,7 +25,7 @@ export function StormChart({ run: handle }: RunProps) {
   const gossip = rounds.map(({ round: x, up: y }) => ({ x, y }))
   const top = Math.max(run.trace.nodes, ...bars.map(({ y }) => y))
   return (
-    <section className="storm-chart" ref={ref}>
+    <section className="storm-chart" data-hold ref={ref}>
       <h2>{storm.heading}</h2>
       <ChartFillsContext value={true}>
         <Chart

@@ -1,7 +1,16 @@
 /** The timeline's slider, which moves the cursor. */
-import { type KeyboardEvent, useEffect, useEffectEvent, useLayoutEffect, useMemo, useRef } from 'react'
+import {
+  type KeyboardEvent,
+  useEffect,
+  useEffectEvent,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import type { TrackProps } from '../../model/track.ts'
 import type { Controls } from '../../session/player/controls.ts'
+import { useHeld } from '../../ui/hooks/use-held.ts'
 import { addPainter, requestPaint } from '../../ui/painters.ts'
 import './timeline.css'
 
@@ -21,8 +30,14 @@ export function Scrubber({ controls, track, width }: Props) {
     // React sees only writes to `value`, and ignores an input that returns to the last value that it saw.
     if (input.current && !seeker.isBusy()) input.current.value = String(Math.floor(controls.position))
   })
-  // Moving the invisible native thumb costs a layout, so during playback it moves only with the page's text.
-  useLayoutEffect(() => updateInput())
+  // Moving the invisible native thumb costs a layout, and screen readers hear of it. So during playback it moves only
+  // while it is in use, and then with the page's text.
+  const [hasFocus, setHasFocus] = useState(false)
+  const [isPointedAt, setPointedAt] = useState(false)
+  const follows = hasFocus || isPointedAt || !controls.store.get().playing
+  useLayoutEffect(() => {
+    if (follows) updateInput()
+  })
 
   useEffect(() => {
     let painted = Number.NaN
@@ -56,11 +71,15 @@ export function Scrubber({ controls, track, width }: Props) {
         ref={input}
         type="range"
         min={0}
-        max={Math.ceil(span)}
+        max={useHeld(follows ? Math.ceil(span) : null) ?? undefined}
         step={1}
         defaultValue={0}
         aria-label={track.label}
-        aria-valuetext={track.describe()}
+        aria-valuetext={useHeld(follows ? track.describe() : null) ?? undefined}
+        onFocus={() => setHasFocus(true)}
+        onBlur={() => setHasFocus(false)}
+        onPointerEnter={() => setPointedAt(true)}
+        onPointerLeave={() => setPointedAt(false)}
         onKeyDown={moveByKey}
         onChange={(event) => drag(event.target.valueAsNumber)}
       />

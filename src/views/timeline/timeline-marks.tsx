@@ -55,7 +55,7 @@ export function TimelineMarks({ run, track, width }: SessionProps & TrackProps) 
   }, [events, others, isShared, withScheduled, span, width, halfWidth, goal, ticksPerRound, lessons])
   return (
     <>
-      <div className="marks">
+      <div className="marks" data-hold>
         {marks.map(({ key, tick, event, x, look, icon, label, hidden, text, more = [] }) => {
           const notes = hidden > 0 ? [...more, eventLog.more(hidden)] : more
           return (

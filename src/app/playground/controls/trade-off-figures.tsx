@@ -47,7 +47,7 @@ export function TradeOffFigures({ run: handle, isInLesson, chart }: Props) {
   const isIdle = before === null && detection === null && givenUp + suspected === 0
   return (
     <>
-      <div className="trade-off" data-idle={isIdle || undefined}>
+      <div className="trade-off" data-hold={isInLesson} data-idle={isIdle || undefined}>
         <FigureList as="dl" figures={figures} />
       </div>
       {chart}

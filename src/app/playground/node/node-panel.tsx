@@ -26,6 +26,7 @@ import { useMessages } from '../../../ui/messages.ts'
 import { Names } from '../../../ui/names.tsx'
 import { elementCentre } from '../../../views/menu-request.ts'
 import { TablePanel } from '../../../views/node-tables/table-panel.tsx'
+import { FoldContent } from '../../../views/panel/fold-content.tsx'
 import { MemberList } from '../../../views/panel/member-list.tsx'
 import { PairDetails } from '../../../views/panel/pair-details.tsx'
 import { useOpenMenu } from '../../../views/use-open-menu.ts'
@@ -53,7 +54,9 @@ export function NodeControls({ run: handle, node }: SelectedProps) {
     <section className="node-panel" ref={section}>
       <div className="panel-head">
         <h2 translate="no">{nodeName(node)}</h2>
-        <p className={up ? 'truth' : 'truth down'}>{describeNodeState(run, node, t)}</p>
+        <p className={up ? 'truth' : 'truth down'} data-hold>
+          {describeNodeState(run, node, t)}
+        </p>
         <RoundButton
           icon="close"
           label={t.node.close}
@@ -79,7 +82,7 @@ export function NodeData({ run: handle, node }: SelectedProps) {
   const { frame, protocol } = run
   const health = frame.up[node] === 1 && presenterFor(protocol).describeHealth?.({ run, frame, t }, node)
   return (
-    <section className="node-data">
+    <section className="node-data" data-hold>
       {capabilitiesOf(run).hasTrace && pair?.observer === node && <PairDetails run={run} pair={pair} />}
       <NodeList run={run} node={node} />
       {health && <p className="note figure">{health}</p>}
@@ -112,12 +115,12 @@ export function NodeList({ run, node, isUnseen = false }: NodeListProps) {
   if (run.frame.up[node] !== 1) return null
   if (tableOf(run.protocol)) return <TablePanel run={run} node={node} />
   return (
-    <>
+    <FoldContent run={run} isOpen={!isUnseen}>
       <h3 aria-level={2}>
         <Names>{memberListsOf(run, t).title(node)}</Names>
       </h3>
       <MemberList run={run} observer={node} isUnseen={isUnseen} />
-    </>
+    </FoldContent>
   )
 }
 

@@ -43,7 +43,7 @@ export function ReplayFoot({ run, replay }: PartProps) {
   const playing = useReplay(replay, (state) => state.playing)
   return (
     <>
-      <div className="current-event">
+      <div className="current-event" data-hold>
         <p className="what" aria-live={playing ? 'off' : 'polite'}>
           {event && <EventMark sign={signOf(event)} />}{' '}
           <Announcement serial={count}>
@@ -95,8 +95,8 @@ function Clock({ replay }: ReplayProps) {
     useReplay(replay, () => replay.timeMs),
   )
   return (
-    <output className="position" aria-live="off">
+    <div className="position" data-hold>
       <b>{time}</b> <span>{zone(date)}</span>
-    </output>
+    </div>
   )
 }

@@ -42,7 +42,7 @@ export function ReplayEvents({ run, replay }: SessionProps & ReplayProps) {
   return (
     <>
       <MemberDetails run={run} replay={replay} />
-      <section className="event-log" aria-label={panel.events}>
+      <section className="event-log" data-hold aria-label={panel.events}>
         <EventLog run={run} />
       </section>
     </>
@@ -63,7 +63,7 @@ function MemberDetails({ run, replay }: SessionProps & ReplayProps) {
   if (others.length > MAX_OBSERVERS) others.sort((a, b) => rank(a) - rank(b))
   const log = frame.isObserver(member) ? words.wroteLog : words.noLog
   return (
-    <section className="logged-member">
+    <section className="logged-member" data-hold>
       <div className="panel-head">
         <h2>
           <bdi>{fullName(replay, member)}</bdi>

@@ -109,7 +109,9 @@ export function TransportBar({
               ))}
             </select>
             {reached !== null && reached > 0 && Number.isFinite(speed) && (
-              <small>{transport.reached(reached)}</small>
+              <small>
+                <span data-hold>{transport.reached(reached)}</span>
+              </small>
             )}
           </div>
           {stepOption}
@@ -216,9 +218,9 @@ function Position({ run: handle }: RunProps) {
   }
   if (starting) return <output className="position">{transport.starting(nodes)}</output>
   return (
-    <output className="position" aria-live="off">
+    <div className="position" data-hold>
       <b>{transport.round(roundOf(tick, timeBase))}</b> <span>{detail()}</span>
-    </output>
+    </div>
   )
 }
 
