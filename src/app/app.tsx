@@ -142,7 +142,7 @@ export function App({ run }: RunProps) {
           {replay && <ReplayFoot run={run} replay={replay} />}
           {simulation && isCutting && <PartitionBar run={simulation} />}
           {simulation && (
-            <div className="stage-foot">
+            <div className="stage-foot" data-hold>
               <Legend run={simulation} />
             </div>
           )}
@@ -155,9 +155,9 @@ export function App({ run }: RunProps) {
           }
         />
         {replay ? <ReplayTransport run={run} replay={replay} /> : <Transport run={simulation} />}
+        {simulation ? <LiveRegion run={simulation} /> : <ReplayLiveRegion run={run} />}
       </Activity>
       {(hasFirstScreen || Content || Object.values(dialogs).some(Boolean)) && <Overlays run={run} />}
-      {simulation ? <LiveRegion run={simulation} /> : <ReplayLiveRegion run={run} />}
       <FileDrop />
     </div>
   )

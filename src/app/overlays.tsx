@@ -7,6 +7,7 @@ import { useStore } from '../ui/hooks/use-store.ts'
 import { useMessages } from '../ui/messages.ts'
 import { Dialog } from '../ui/overlays/dialog.tsx'
 import { HelpText } from './keyboard/help-text.tsx'
+import { installPromptKey } from './keyboard/prompt-key.ts'
 import { BlockedDownload } from './notices/blocked-download.tsx'
 import { DownloadNotice } from './notices/download-notice.tsx'
 import { Notices } from './notices/notices.tsx'
@@ -19,6 +20,7 @@ import { useLabRoute } from './playground/script/open-lab.ts'
 import { SettingsForm } from './playground/settings/settings-form.tsx'
 import { SharePanel } from './playground/share/share-panel.tsx'
 import { asksForLogs } from './route.ts'
+import { useQuietPage } from './speech/use-quiet-page.ts'
 
 /** Renders the dialogs, the notices and the toast. */
 export function Overlays({ run }: SessionProps) {
@@ -35,6 +37,9 @@ export function Overlays({ run }: SessionProps) {
     shared === 'run' ? runHeading : recording.share.headings[shared === 'page' ? 'page' : 'lesson']
   const isAsked = useStore(page.route, asksForLogs)
   useLabRoute()
+  // These have no part in the first screen, so they are loaded with the overlays.
+  useQuietPage(run)
+  useEffect(() => installPromptKey(page), [page])
   useEffect(() => {
     // Logs that are dropped on these dialogs would leave them acting on a run that is out of sight.
     if (simulation) return

@@ -65,9 +65,11 @@ export interface Prompt {
   readonly action: string
   /** Whether the text says what has just happened, so that the caption and the events would repeat it. */
   readonly isNarration: boolean
+  /** Says what is new, in place of the run's own narrator. It returns null while it cannot tell yet. */
+  readonly narrate: (() => string | null) | null
 }
 
-export const NO_PROMPT: Prompt = { text: '', action: '', isNarration: false }
+export const NO_PROMPT: Prompt = { text: '', action: '', isNarration: false, narrate: null }
 
 /** The runs that earlier frames with this link have left. */
 interface BackupOffer {

@@ -70,7 +70,7 @@ export function keepFocusInPage(): void {
   })
 }
 
-function isUsable(element: Element): boolean {
+export function isUsable(element: Element): boolean {
   return (
     element.getClientRects().length > 0 &&
     getComputedStyle(element).visibility === 'visible' &&

@@ -5,6 +5,7 @@ import { version } from '../../../package.json'
 import type { Messages } from '../../locales/index.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Explained } from '../../ui/overlays/explained.tsx'
+import { PROMPT_KEY } from './prompt-key.ts'
 
 type KeyMeaning = keyof Messages['help']['does']
 
@@ -23,6 +24,7 @@ function keysOf({ keyNames }: Messages['help']): readonly (readonly [readonly st
     [['E'], 'observe'],
     [['I', 'O'], 'zoom'],
     [['+', '−'], 'speed'],
+    [[PROMPT_KEY], 'prompt'],
     [[keyNames.enter], 'choose'],
     [['F'], 'follow'],
     [[keyNames.delete], 'strike'],

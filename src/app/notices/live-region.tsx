@@ -9,6 +9,7 @@ import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { usePage } from '../page.ts'
+import { withCurrentLines } from './current-events.ts'
 import { createNarrator, motionOf } from './narrator.ts'
 
 /** Speech takes time, so during playback the events within this interval are announced together. */
@@ -48,7 +49,11 @@ export function LiveRegion({ run: handle }: RunProps) {
     }
     const hasNewPrompt = prompt.text !== last.current.prompt.text
     if (hasNewPrompt && !isPlaying && nowMs < changedAtMs.current + PROMPT_DELAY_MS) return false
-    const next = narrate({ feed, tick, prompt, t })
+    const instead = prompt.narrate?.()
+    if (instead === null) return false
+    // The run's own narrator keeps its place meanwhile, or it would later tell all that it has missed.
+    const own = narrate({ feed: withCurrentLines(feed, tick), tick, prompt, t })
+    const next = instead ?? own
     last.current = { motion, prompt, atMs: next ? nowMs : last.current.atMs }
     if (next) setAnnouncement({ text: next, serial: serial + 1 })
     return !isPlaying

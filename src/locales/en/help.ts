@@ -38,6 +38,7 @@ export const enHelp = {
     observe: 'view the cluster as the selected node',
     zoom: 'zoom the graph in or out; on a node, the arrow keys go to another, and Enter selects it',
     speed: 'faster, slower',
+    prompt: 'go to the control that the guide, a lesson or a comparison asks for',
     choose: 'on a node: show its member list',
     follow: 'follow the selected node’s next timestamp, or stop',
     strike: 'kill or restart the selected node',
@@ -64,6 +65,9 @@ export const enGuide = {
   back: 'Back to the guide',
   /** How a prompt's own button is read aloud. */
   press: (button: string): string => `Press ${button}.`,
+  /** Said after each action. */
+  key: 'F2 goes there.',
+  keyToButtons: 'F2 goes to the comparison’s buttons.',
   measure: 'Measure it',
   killAndMeasure: (node: number): string => `Kill ${nodeName(node)} to measure it`,
   healthy: 'Play with a healthy cluster',

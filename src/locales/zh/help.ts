@@ -39,6 +39,7 @@ export const zhHelp: typeof enHelp = {
     observe: '切换到所选节点的视角',
     zoom: '放大、缩小拓扑图；焦点在节点上时，方向键移到其他节点，Enter 选中',
     speed: '加速、减速',
+    prompt: '跳到引导、课程或对比所提示的控件',
     choose: '在节点上：显示它的成员列表',
     follow: '跟踪所选节点的下一个时间戳，或停止跟踪',
     strike: '终止所选节点，或重启它',
@@ -53,6 +54,8 @@ export const zhHelp: typeof enHelp = {
 export const zhGuide: typeof enGuide = {
   back: '回到引导',
   press: (button) => `点击“${button}”。`,
+  key: '按 F2 可跳到该处。',
+  keyToButtons: '按 F2 可跳到对比的按钮。',
   measure: '测一测',
   killAndMeasure: (node) => `终止 ${nodeName(node)} 测一测`,
   healthy: '在正常集群中自由尝试',

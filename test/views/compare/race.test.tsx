@@ -39,7 +39,7 @@ function panelOf(run, t = en) {
   return {
     text: plain(markup),
     question: textsIn(markup, /<h2>(.*?)<\/h2>/g)[0],
-    answer: textsIn(markup, /<p class="comparison-answer">(.*?)<\/p>/g)[0],
+    answer: textsIn(markup, /<p class="comparison-answer".*?>(.*?)<\/p>/g)[0],
     names: textsIn(markup, /<th scope="col">(.*?)<\/th>/g).slice(0, 2),
     rows: Object.fromEntries(rows.map(([, label, ...cells]) => [plain(label), cells.map(plain)])),
     buttons: textsIn(markup, /<button type="button">(.*?)<\/button>/g),

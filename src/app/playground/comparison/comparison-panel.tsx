@@ -3,14 +3,12 @@ import './comparison-panel.css'
 import { useMemo } from 'react'
 import type { Messages } from '../../../locales/index.ts'
 import { readCrashChart } from '../../../model/crash-chart.ts'
-import { answerOf } from '../../../model/race/answer.ts'
 import { isOver } from '../../../model/race/progress.ts'
 import { type Both, type Race, readRace } from '../../../model/race/race.ts'
 import { type Row, tableOf } from '../../../model/race/table.ts'
 import { useLiveOn, useViewState } from '../../../model/use-run.ts'
 import type { Comparison } from '../../../session/comparison/comparison.ts'
 import { peek, type Run, type RunProps } from '../../../session/session.ts'
-import { TIMEOUTS } from '../../../sim/core/parameters/main-parameter.ts'
 import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { useStore } from '../../../ui/hooks/use-store.ts'
 import { Icon } from '../../../ui/icon.tsx'
@@ -25,6 +23,7 @@ import { mayStart, startRace } from '../../../views/compare/start-race.ts'
 import { readUpdateCurves, UpdateChart } from '../../../views/compare/update-chart.tsx'
 import { describePairing, type Pairing, useBothRuns } from '../../../views/compare/use-comparison.ts'
 import { CrashChart } from '../../../views/panel/crash-chart.tsx'
+import { readAnswer } from './answer.ts'
 import { MeasureButton } from './measure-button.tsx'
 
 export function ComparisonPanel({ run: handle }: RunProps) {
@@ -53,7 +52,7 @@ export function ComparisonPanel({ run: handle }: RunProps) {
           <h2>{describeQuestion(question, subject?.goal ?? null, t)}</h2>
           <RoundButton icon="close" label={t.compare.end} onClick={() => void stopComparing(run)} />
         </div>
-        <p className="comparison-answer">
+        <p className="comparison-answer" data-hold>
           {!answer && t.transport.computing}
           {answer?.lead && (
             <b>
@@ -63,7 +62,7 @@ export function ComparisonPanel({ run: handle }: RunProps) {
           {answer && <Names>{answer.details.join(t.steps.space)}</Names>}
         </p>
         <FigureTable names={names} rows={table?.main ?? []} />
-        <div className="comparison-evidence">
+        <div className="comparison-evidence" data-hold>
           {chart}
           {notes.map((note) => (
             <p key={note} className="note">
@@ -90,7 +89,9 @@ export function ComparisonPanel({ run: handle }: RunProps) {
       <details className="fold">
         <summary>{t.race.more}</summary>
         <FigureTable names={names} rows={table?.more ?? []} />
-        <p className="note compare-divergence">{shown?.divergence}</p>
+        <p className="note compare-divergence" data-hold>
+          {shown?.divergence}
+        </p>
         <p className="note">{t.compare.marksHint}</p>
       </details>
     </section>
@@ -115,13 +116,9 @@ function read(runs: Both<Run>, pairing: Pairing, comparison: Comparison, t: Mess
         />
       )
     )
-  const { lead, details } = answerOf(race, names, t)
-  // A small cluster's short run would otherwise teach that a shorter timeout is free.
-  const seemsFree =
-    TIMEOUTS.includes(pairing.question.change?.name ?? '') && details.includes(t.race.answer.level.noMistakes)
   return {
     race,
-    answer: { lead, details: seemsFree ? [...details, t.race.answer.tooRare] : details },
+    answer: readAnswer(race, pairing, t),
     table: tableOf(race, runs, t),
     chart,
     notes: raceNotes(run, race, pairing, comparison, t),
@@ -131,32 +128,34 @@ function read(runs: Both<Run>, pairing: Pairing, comparison: Comparison, t: Mess
 
 function FigureTable({ names, rows }: { readonly names: Both<string>; readonly rows: readonly Row[] }) {
   return (
-    <table className="comparison-table">
-      <thead>
-        <tr>
-          <td />
-          {names.map((name) => (
-            <th key={name} scope="col">
-              <Names>{name}</Names>
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {rows.map(({ label, title, values, areWrong }) => (
-          <tr key={label}>
-            <th scope="row" title={title}>
-              <Names>{label}</Names>
-            </th>
-            {values.map((value, side) => (
-              <td key={names[side]} className={areWrong?.[side] ? 'wrong' : undefined}>
-                {value}
-              </td>
+    <div data-hold>
+      <table className="comparison-table">
+        <thead>
+          <tr>
+            <td />
+            {names.map((name) => (
+              <th key={name} scope="col">
+                <Names>{name}</Names>
+              </th>
             ))}
           </tr>
-        ))}
-      </tbody>
-    </table>
+        </thead>
+        <tbody>
+          {rows.map(({ label, title, values, areWrong }) => (
+            <tr key={label}>
+              <th scope="row" title={title}>
+                <Names>{label}</Names>
+              </th>
+              {values.map((value, side) => (
+                <td key={names[side]} className={areWrong?.[side] ? 'wrong' : undefined}>
+                  {value}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
   )
 }
 

@@ -5,7 +5,6 @@ import { ignoreSecondClick } from '../../../ui/controls/slips.ts'
 interface Props {
   readonly children: ReactNode
   readonly disabled?: boolean
-  readonly 'aria-description'?: string | undefined
   press(): void
 }
 

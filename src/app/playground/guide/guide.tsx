@@ -153,8 +153,7 @@ export function Guide({ run: handle }: RunProps) {
   }
   const explanation = guide.explains[step](facts)
   const actionOf = (): GuideAction => {
-    // This step redraws so much that Orca may drop its announcement, so the button carries the conclusion too.
-    if (step === 'price') return { ...lastAction(page, guide), description: explanation }
+    if (step === 'price') return lastAction(page, guide)
     const label = next ? guide.asks[next](facts) : ''
     if (next !== 'example' && next !== 'recovery') return { label }
     const press = (): void => {
@@ -177,7 +176,6 @@ export function Guide({ run: handle }: RunProps) {
 /** A sentence that names a control or, with `press`, the label of the guide's own button. */
 interface GuideAction {
   readonly label: string
-  readonly description?: string
   press?(): void
 }
 
@@ -188,21 +186,13 @@ interface PromptProps {
 }
 
 /** Shows one of the guide's prompts with its action, and has both read aloud. */
-function GuidePrompt({ text, action: { label, description, press }, isNarration }: PromptProps) {
+function GuidePrompt({ text, action: { label, press }, isNarration }: PromptProps) {
   const { guide } = useMessages()
   useSpokenPrompt(text, press ? guide.press(label) : label, isNarration)
   return (
     <p>
       <Names>{text}</Names>{' '}
-      <strong>
-        {press ? (
-          <GuideButton press={press} aria-description={description}>
-            {label}
-          </GuideButton>
-        ) : (
-          <Names>{label}</Names>
-        )}
-      </strong>
+      <strong>{press ? <GuideButton press={press}>{label}</GuideButton> : <Names>{label}</Names>}</strong>
     </p>
   )
 }

@@ -29,13 +29,21 @@ import {
 import { usePage } from '../../page.ts'
 
 const Compare = lazy(async () => (await import('../../../views/compare/compare-view.tsx')).CompareView)
+const SpokenComparison = lazy(
+  async () => (await import('../comparison/spoken-comparison.tsx')).SpokenComparison,
+)
 const StormChart = lazy(async () => (await import('../../../views/spread/storm-chart.tsx')).StormChart)
 
 /** A presentation and a lesson have panels of their own, and a link may hide the panel. */
 function CompareBesidePanel({ run }: RunProps) {
   const isLesson = useStore(usePage().route, ({ lesson }) => lesson !== null)
   const hasPanel = useViewState(run, ({ present, hide }) => !present && !hide.includes('panel'))
-  return <Compare run={run} hasPanel={hasPanel && !isLesson} />
+  return (
+    <>
+      <Compare run={run} hasPanel={hasPanel && !isLesson} />
+      {!isLesson && <SpokenComparison run={run} hasPanel={hasPanel} />}
+    </>
+  )
 }
 
 /** Compare mode takes the place of the views. */
@@ -96,6 +104,8 @@ function Pane({ run, view, place, selected }: PaneProps) {
       className={['view', place, selected ? '' : 'hidden', scrolls ? 'scrolls' : '']
         .filter(Boolean)
         .join(' ')}
+      // The graph and a comparison hold their own text, so that their controls stay within reach.
+      data-hold={(name !== 'graph' && name !== COMPARE) || undefined}
       data-storm={hasStorm || undefined}
       role="tabpanel"
       id={`view-${name}`}

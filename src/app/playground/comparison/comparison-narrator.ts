@@ -1,0 +1,67 @@
+/** Decides what a screen reader is told about a comparison, given what it has been told already. */
+import type { Messages } from '../../../locales/index.ts'
+import { standingsOf } from '../../../model/race/answer.ts'
+import { type Both, type Race, readRace } from '../../../model/race/race.ts'
+import { readCluster } from '../../../model/read.ts'
+import { runTimeBase } from '../../../model/simulated/actual-state.ts'
+import { describeFailedSearch } from '../../../model/simulated/current-step.ts'
+import type { Run } from '../../../session/session.ts'
+import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
+import { describeQuestion } from '../../../views/compare/question.ts'
+import type { Pairing } from '../../../views/compare/use-comparison.ts'
+import { motionOf } from '../../notices/narrator.ts'
+import { readAnswer } from './answer.ts'
+
+interface Shown {
+  /** It must have caught up with the first run. */
+  readonly otherRun: Run
+  readonly pairing: Pairing
+  /** Whether the panel with the comparison's buttons is shown. */
+  readonly hasPanel: boolean
+  readonly t: Messages
+}
+
+/**
+ * Creates a function that returns what is new since its last call: the question, an answer that has changed, or else
+ * how both runs stand after a step.
+ */
+export function createComparisonNarrator(run: Run): (shown: Shown) => string {
+  const { store } = run.player
+  let last = { player: store.get(), question: '', lead: '' }
+  return ({ otherRun, pairing, hasPanel, t }) => {
+    const player = store.get()
+    const motion = motionOf(player)
+    const race = readRace(run, otherRun)
+    const { lead, details } = readAnswer(race, pairing, t)
+    const versus = t.happened.joined([t.race.versus(...pairing.names)])
+    const question = `${versus} ${describeQuestion(pairing.question, race.subject?.goal ?? null, t)}`
+    const isAtRest = typeof motion === 'number'
+    const hasMoved = motion !== motionOf(last.player)
+    const sentences: (string | null)[] = []
+    if (hasMoved) sentences.push(isAtRest ? describePosition(run, t) : t.transport.playing[motion])
+    if (question !== last.question) sentences.push(question, hasPanel ? t.guide.keyToButtons : null)
+    // The details change with every round, so they are said only with a new result.
+    if (question !== last.question || (lead !== null && lead !== last.lead)) sentences.push(lead, ...details)
+    else if (hasMoved && isAtRest) sentences.push(...describeRuns([run, otherRun], race, pairing, t))
+    else if (player.report !== last.player.report) sentences.push(describeFailedSearch(run, t))
+    last = { player, question, lead: lead ?? '' }
+    return sentences.filter(Boolean).join(' ')
+  }
+}
+
+function describePosition(run: Run, t: Messages): string {
+  const [timeBase, { tick }] = [runTimeBase(run), run.frame]
+  return t.happened.joined([t.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))])
+}
+
+/** Gives each run's standing in the race. Without a race, or for a single message, it gives the captions. */
+function describeRuns(runs: Both<Run>, race: Race, { names }: Pairing, t: Messages): string[] {
+  const standings = runs[0].player.store.get().lastMove === 'message' ? [] : standingsOf(race, t)
+  return runs.map((run, side) => {
+    const standing = standings[side]
+    const text = standing
+      ? t.happened.joined([standing.text, standing.falsePositives ?? []].flat())
+      : (readCluster(run, t)?.caption().text ?? '')
+    return t.race.chart.point(names[side] as string, text)
+  })
+}

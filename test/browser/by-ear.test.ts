@@ -1,0 +1,147 @@
+/** What a screen reader finds in the page, apart from the announcements. */
+import { call, expect, openPage, type Page, test } from './fixture.ts'
+import { exposeText, listen, region } from './speech.ts'
+
+const roundOf = async (page: Page): Promise<number> => (await call(page, 'state')).round
+
+/** The event log, which comes earlier, names rounds too. */
+const readout = (texts: readonly string[]) => texts.findLast((text) => /^round \d+$/.test(text))
+
+/** Counts the texts that `before` does not have. */
+function countNew(before: readonly string[], after: readonly string[]): number {
+  const known = new Set(before)
+  return after.filter((text) => !known.has(text)).length
+}
+
+for (const nodes of [12, 64])
+  test(`playback of ${nodes} nodes changes less than one exposed text a round`, async ({ page }) => {
+    await openPage(page)
+    // False positives keep the figures, the log and the nodes' descriptions changing.
+    await call(page, 'load', {
+      nodes,
+      params: { tFailMs: 750 },
+      actions: [{ at: 50, kind: 'kill', node: 3 }],
+    })
+    await call(page, 'step', 20)
+    await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4 rounds/s' })
+    const read = await exposeText(page)
+    await page.getByRole('button', { name: 'Play', exact: true }).click()
+    // A block's first change is what holds it.
+    await expect.poll(() => roundOf(page), { intervals: [50] }).toBeGreaterThan(25)
+
+    const first = await roundOf(page)
+    let [texts, round, changes] = [await read(), first, 0]
+    while (round < first + 10) {
+      await expect.poll(() => roundOf(page), { intervals: [50] }).toBeGreaterThan(round)
+      const before = texts
+      ;[texts, round] = [await read(), await roundOf(page)]
+      changes += countNew(before, texts)
+    }
+    expect(changes / (round - first)).toBeLessThan(1)
+    // What is held can still be read, and the screen has moved on.
+    const held = readout(texts)
+    expect(held).toMatch(/^round 2\d$/)
+    expect(texts).toContainEqual(expect.stringMatching(/^n0, up since the start/))
+    expect(texts).toContainEqual(expect.stringMatching(/^what n0 believes at/))
+    await expect(page.locator('.position b')).not.toHaveText(held as string)
+
+    await call(page, 'pause')
+    await expect.poll(async () => readout(await read())).toBe(`round ${await roundOf(page)}`)
+    expect(await read()).not.toContainEqual(texts.find((text) => text.startsWith('what n0 believes at')))
+  })
+
+test('the focused node, and a block with the focus, follow playback', async ({ page }) => {
+  await openPage(page)
+  await call(page, 'step', 10)
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4 rounds/s' })
+  const read = await exposeText(page)
+  const node = (id: number) => page.getByRole('toolbar').locator(`[data-node="${id}"]`)
+  await node(0).press('Enter')
+  await call(page, 'play')
+  await call(page, 'act', { kind: 'kill', node: 0 })
+  await expect(node(0)).toHaveAccessibleName(/^n0, killed/)
+  await call(page, 'act', { kind: 'kill', node: 1 })
+  await expect(page.locator('.faults-in-force')).toContainText(/n1|2/)
+  await expect(node(1)).toHaveAccessibleName(/^n1, up/)
+  await node(1).focus()
+  await expect(node(1)).toHaveAccessibleName(/^n1, killed/)
+
+  const button = page.locator('.node-list button.member').nth(2)
+  await button.focus()
+  const before = await read()
+  await expect
+    .poll(async () => (await read()).filter((text) => !before.includes(text)))
+    .toContainEqual(expect.stringMatching(/^Follow n2/))
+})
+
+test('F2 leads to the control of each prompt, or repeats the prompt, which does not move the focus by itself', async ({
+  page,
+}) => {
+  await openPage(page, '/')
+  await expect(region(page)).toContainText('Press Next step. F2 goes there.')
+  // The key arrives with the overlays.
+  await expect(page.locator('.toast-place')).toBeAttached()
+  const heard = await listen(page)
+  for (let presses = 0; presses < 2; presses++) await page.keyboard.press('F2')
+  await expect.poll(heard).toEqual([expect.stringMatching(/^These nodes are servers.*Press Next step/)])
+  await page.keyboard.press('Tab')
+  const steps = [
+    ['start', 'Next step'],
+    ['merge', 'Next round'],
+    ['choose', /^n4,/],
+    ['kill', 'Kill n4'],
+    ['wait', 'Play'],
+    ['due', 'Next step'],
+    ['noticed', /^12/],
+    ['pick', /^n0,/],
+    ['follow', 'Follow its next timestamp'],
+  ] as const
+  const focused = page.locator(':focus')
+  for (const [step, name] of steps) {
+    await expect(page.locator(`:root[data-guide=${step}]:not([data-next=""])`)).toBeAttached()
+    await expect(page.getByRole('button', { name, exact: true }).and(focused)).toHaveCount(0)
+    await page.keyboard.press('F2')
+    await expect(focused).toHaveAccessibleName(name)
+    await page.keyboard.press('Enter')
+  }
+})
+
+test('a lesson’s slider has no value until it is moved, and F2 goes on to the button', async ({ page }) => {
+  await openPage(page, '/?lesson=rumour')
+  const slider = page.getByRole('slider', { name: 'Your prediction' })
+  await expect(slider).toHaveAttribute('aria-valuetext', 'none yet')
+  await expect(page.locator('.toast-place')).toBeAttached()
+  await page.keyboard.press('F2')
+  await page.keyboard.press('ArrowRight')
+  const guess = await page.locator('.guessed-number').innerText()
+  await expect(slider).toHaveAttribute('aria-valuetext', guess)
+  await expect(page.getByRole('status').filter({ hasText: guess })).toHaveCount(0)
+  await page.keyboard.press('F2')
+  await expect(page.locator('.lesson-foot .prime')).toBeFocused()
+})
+
+test('a race is spoken, and only the focused select has a selected option', async ({ page }) => {
+  await openPage(page)
+  await page.locator('.compare-button').click()
+  await page.getByRole('button', { name: /^What does a shorter timeout change/ }).click()
+  await expect(region(page)).toContainText('What does a shorter timeout change?')
+  const speed = page.getByRole('combobox', { name: 'Speed' })
+  await speed.selectOption({ label: '4 rounds/s' })
+  await expect(region(page)).toContainText('detected the crash first')
+
+  const selected = speed.locator('option:checked')
+  await expect(selected).toHaveAttribute('aria-selected', 'false')
+  await speed.focus()
+  await expect(selected).not.toHaveAttribute('aria-selected')
+})
+
+test('the hidden playground announces nothing', async ({ page }) => {
+  await openPage(page, '/?page=experiments')
+  await call(page, 'step', 1)
+  await expect(region(page)).toBeHidden()
+  await page
+    .getByRole('link', { name: /^(Gossip )?Playground$/ })
+    .first()
+    .click()
+  await expect(region(page)).toContainText('round')
+})
