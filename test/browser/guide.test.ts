@@ -125,7 +125,8 @@ for (const [width, height] of [
           if (['mistaken', 'accused', 'recovered', 'price'].includes(step))
             await expect.soft(page.locator('.trade-off .reading .value')).toBeInViewport({ ratio: 0.99 })
           if (step === 'price') {
-            await expect(control).toHaveAccessibleDescription(/The price/)
+            // The announcement has given the conclusion already.
+            await expect(control).toHaveAccessibleDescription('')
             await page.getByRole('button', { name: 'Kill n4 to measure it' }).click()
             for (const part of ['.trade-off', '.age-chart h3', '.stage-caption'])
               await expect(page.locator(part)).toContainText('n4')
