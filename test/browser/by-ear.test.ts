@@ -120,7 +120,7 @@ test('a lesson’s slider has no value until it is moved, and F2 goes on to the 
   await expect(page.locator('.lesson-foot .prime')).toBeFocused()
 })
 
-test('a race is spoken, and only the focused select has a selected option', async ({ page }) => {
+test('a race is spoken', async ({ page }) => {
   await openPage(page)
   await page.locator('.compare-button').click()
   await page.getByRole('button', { name: /^What does a shorter timeout change/ }).click()
@@ -128,11 +128,22 @@ test('a race is spoken, and only the focused select has a selected option', asyn
   const speed = page.getByRole('combobox', { name: 'Speed' })
   await speed.selectOption({ label: '4 rounds/s' })
   await expect(region(page)).toContainText('detected the crash first')
+})
 
-  const selected = speed.locator('option:checked')
-  await expect(selected).toHaveAttribute('aria-selected', 'false')
-  await speed.focus()
-  await expect(selected).not.toHaveAttribute('aria-selected')
+test('a select that appears or changes reports no selection until it gets the focus', async ({ page }) => {
+  await openPage(page)
+  await expect(page.locator('.toast-place')).toBeAttached()
+  const [speed, filter] = [page.locator('select.speed'), page.locator('.event-filter select')]
+  await expect(speed.locator('option:checked')).not.toHaveAttribute('aria-selected')
+  await page.keyboard.press('+')
+  await call(page, 'act', { kind: 'kill', node: 3 })
+  await call(page, 'act', { kind: 'kill', node: 4 })
+  await call(page, 'step', 30)
+  for (const select of [speed, filter]) {
+    await expect(select.locator('option:checked')).toHaveAttribute('aria-selected', 'false')
+    await select.focus()
+    await expect(select.locator('option:checked')).not.toHaveAttribute('aria-selected')
+  }
 })
 
 test('the hidden playground announces nothing', async ({ page }) => {

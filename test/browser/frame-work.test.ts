@@ -1,7 +1,7 @@
 /** Counts work that playback must not repeat on every frame. */
 import { call, expect, openPage, test } from './fixture.ts'
 
-test('playback moves the focused native slider on few frames, and Pause leaves it at the cursor', async ({
+test('playback moves the native slider under the pointer on few frames, and Pause leaves it at the cursor', async ({
   page,
 }) => {
   await openPage(page)
@@ -9,7 +9,7 @@ test('playback moves the focused native slider on few frames, and Pause leaves i
   await call(page, 'seek', 0)
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4 rounds/s' })
   const slider = page.getByRole('slider', { name: 'Position in the run' })
-  await slider.focus()
+  await slider.hover()
   const { values, thumbs } = await slider.evaluate(async (input: HTMLInputElement) => {
     const thumb = input.nextElementSibling as HTMLElement
     const values = new Set<string>()

@@ -16,8 +16,8 @@ import { createNarrator, motionOf } from './narrator.ts'
 const PAUSE_MS = 2500
 /** How often to check whether a step has ended. Steps that follow each other faster are announced as one. */
 const POLL_MS = 150
-/** Orca drops a live region's text while it works through a redrawn page, and a prompt must not get lost. */
-const PROMPT_DELAY_MS = 750
+/** Orca drops a live region's text while it works through a redrawn page, as after a pause or a new prompt. */
+const REDRAW_DELAY_MS = 750
 
 /** Announces a step once, at its end, with its events and caption. During playback it leaves out the caption. */
 export function LiveRegion({ run: handle }: RunProps) {
@@ -48,7 +48,8 @@ export function LiveRegion({ run: handle }: RunProps) {
       return false
     }
     const hasNewPrompt = prompt.text !== last.current.prompt.text
-    if (hasNewPrompt && !isPlaying && nowMs < changedAtMs.current + PROMPT_DELAY_MS) return false
+    const isRedrawn = hasNewPrompt || typeof last.current.motion !== 'number'
+    if (isRedrawn && !isPlaying && nowMs < changedAtMs.current + REDRAW_DELAY_MS) return false
     const instead = prompt.narrate?.()
     if (instead === null) return false
     // The run's own narrator keeps its place meanwhile, or it would later tell all that it has missed.

@@ -30,13 +30,14 @@ export function Scrubber({ controls, track, width }: Props) {
     // React sees only writes to `value`, and ignores an input that returns to the last value that it saw.
     if (input.current && !seeker.isBusy()) input.current.value = String(Math.floor(controls.position))
   })
-  // Moving the invisible native thumb costs a layout, and screen readers hear of it. So during playback it moves only
-  // while it is in use, and then with the page's text.
-  const [hasFocus, setHasFocus] = useState(false)
+  // Moving the invisible native thumb costs a layout, and screen readers read out each move. So during playback it
+  // catches up when it gets the focus, and follows the page's text only under the pointer.
+  const [hasJustFocused, setJustFocused] = useState(false)
   const [isPointedAt, setPointedAt] = useState(false)
-  const follows = hasFocus || isPointedAt || !controls.store.get().playing
+  const follows = hasJustFocused || isPointedAt || !controls.store.get().playing
   useLayoutEffect(() => {
     if (follows) updateInput()
+    if (hasJustFocused) setJustFocused(false)
   })
 
   useEffect(() => {
@@ -76,8 +77,7 @@ export function Scrubber({ controls, track, width }: Props) {
         defaultValue={0}
         aria-label={track.label}
         aria-valuetext={useHeld(follows ? track.describe() : null) ?? undefined}
-        onFocus={() => setHasFocus(true)}
-        onBlur={() => setHasFocus(false)}
+        onFocus={() => setJustFocused(true)}
         onPointerEnter={() => setPointedAt(true)}
         onPointerLeave={() => setPointedAt(false)}
         onKeyDown={moveByKey}
