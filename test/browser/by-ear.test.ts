@@ -136,9 +136,10 @@ test('a select that appears or changes reports no selection until it gets the fo
   const [speed, filter] = [page.locator('select.speed'), page.locator('.event-filter select')]
   await expect(speed.locator('option:checked')).not.toHaveAttribute('aria-selected')
   await page.keyboard.press('+')
-  await call(page, 'act', { kind: 'kill', node: 3 })
-  await call(page, 'act', { kind: 'kill', node: 4 })
-  await call(page, 'step', 30)
+  // The log gets its filter with the fourth line.
+  await call(page, 'step', 10)
+  for (const node of [1, 2, 3, 4]) await call(page, 'act', { kind: 'kill', node })
+  await call(page, 'step', 1)
   for (const select of [speed, filter]) {
     await expect(select.locator('option:checked')).toHaveAttribute('aria-selected', 'false')
     await select.focus()
