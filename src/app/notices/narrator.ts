@@ -54,7 +54,7 @@ export function createNarrator(run: Run): (shown: Shown) => string {
   }
 }
 
-function describePosition(run: Run, t: Messages): string {
+export function describePosition(run: Run, t: Messages): string {
   const timeBase = runTimeBase(run)
   const { tick } = run.frame
   return t.happened.joined([t.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))])

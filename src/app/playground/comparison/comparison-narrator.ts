@@ -3,13 +3,11 @@ import type { Messages } from '../../../locales/index.ts'
 import { standingsOf } from '../../../model/race/answer.ts'
 import { type Both, type Race, readRace } from '../../../model/race/race.ts'
 import { readCluster } from '../../../model/read.ts'
-import { runTimeBase } from '../../../model/simulated/actual-state.ts'
 import { describeFailedSearch } from '../../../model/simulated/current-step.ts'
 import type { Run } from '../../../session/session.ts'
-import { clockAt, roundOf } from '../../../sim/core/time/clock.ts'
 import { describeQuestion } from '../../../views/compare/question.ts'
 import type { Pairing } from '../../../views/compare/use-comparison.ts'
-import { motionOf } from '../../notices/narrator.ts'
+import { describePosition, motionOf } from '../../notices/narrator.ts'
 import { readAnswer } from './answer.ts'
 
 interface Shown {
@@ -47,11 +45,6 @@ export function createComparisonNarrator(run: Run): (shown: Shown) => string {
     last = { player, question, lead: lead ?? '' }
     return sentences.filter(Boolean).join(' ')
   }
-}
-
-function describePosition(run: Run, t: Messages): string {
-  const [timeBase, { tick }] = [runTimeBase(run), run.frame]
-  return t.happened.joined([t.transport.positionOf(roundOf(tick, timeBase), clockAt(tick, timeBase))])
 }
 
 /** Gives each run's standing in the race. Without a race, or for a single message, it gives the captions. */
