@@ -15,6 +15,8 @@ export interface GraphFigures {
   readonly nodes: number
   readonly slowdown: number
   readonly graphPerSecond: number
+  /** The same for each other build, measured in turns with this one. */
+  readonly besidePerSecond: readonly number[]
   readonly barePerSecond: number
   readonly ratio: number
   readonly passes: boolean
@@ -24,6 +26,7 @@ export async function benchGraph(
   url: string,
   sizes: readonly number[],
   repeats: number,
+  beside: readonly string[] = [],
 ): Promise<GraphFigures[]> {
   const browser = await launchBrowser()
   const figures: GraphFigures[] = []
@@ -34,7 +37,13 @@ export async function benchGraph(
     ]
     for (const { nodes, slowdown, target } of cases) {
       const [graph, bare]: [number[], number[]] = [[], []]
+      const others = beside.map((): number[] => [])
       for (let repeat = 0; repeat < repeats; repeat++) {
+        for (const [index, otherUrl] of beside.entries()) {
+          const other = await browser.newPage(PAGE)
+          others[index].push((await playPartition(other, otherUrl, nodes, slowdown)).perSecond)
+          await other.close()
+        }
         const page = await browser.newPage(PAGE)
         const { perSecond, size } = await playPartition(page, url, nodes, slowdown)
         graph.push(perSecond)
@@ -48,6 +57,7 @@ export async function benchGraph(
         nodes,
         slowdown,
         graphPerSecond: median(graph),
+        besidePerSecond: others.map((rates) => median(rates)),
         barePerSecond: median(bare),
         ratio,
         passes: ratio >= target,
@@ -59,16 +69,19 @@ export async function benchGraph(
   console.log(
     `\nFrames a second while a partition plays at ${ROUNDS_PER_SECOND} rounds/s and 1440×900, medians of ${repeats}\n`,
   )
-  const rows = figures.map(({ nodes, slowdown, graphPerSecond, barePerSecond, ratio, passes }) => [
-    slowdown === 1 ? String(nodes) : `${nodes}, slowed ×${slowdown}`,
-    graphPerSecond.toFixed(1),
-    barePerSecond.toFixed(1),
-    ratio.toFixed(2),
-    verdict(passes),
-  ])
+  const rows = figures.map(
+    ({ nodes, slowdown, graphPerSecond, besidePerSecond, barePerSecond, ratio, passes }) => [
+      slowdown === 1 ? String(nodes) : `${nodes}, slowed ×${slowdown}`,
+      graphPerSecond.toFixed(1),
+      ...besidePerSecond.map((rate) => rate.toFixed(1)),
+      barePerSecond.toFixed(1),
+      ratio.toFixed(2),
+      verdict(passes),
+    ],
+  )
   console.log(
     formatTable([
-      ['nodes', 'graph', 'bare canvas', 'ratio', `at least ${TARGET}; slowed, ${SLOWED.target}`],
+      ['nodes', 'graph', ...beside, 'bare canvas', 'ratio', `at least ${TARGET}; slowed, ${SLOWED.target}`],
       ...rows,
     ]),
   )

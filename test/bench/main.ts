@@ -12,7 +12,7 @@
  *     npm run bench -- --only large-halves --size 2000 --repeats 30     memberlist, partitioned into halves
  *     npm run bench -- --only texts --repeats 0         time to open a link with a script, without frame rates
  *     npm run bench -- --only frames --views matrix --repeats 3
- *     npm run bench -- --only graph --cases 64,256      the graph's frame rate against a bare canvas
+ *     npm run bench -- --only graph --cases 64,256      the graph's frame rate against a bare canvas, and any --beside URL
  *     npm run bench -- --only opening --beside URL      a first visit on a slow network, in turns with another build
  *     npm run bench -- --only waits --beside URL        the wait for a size's, a link's and a lesson's picture
  *     npm run bench -- --only react --beside URL        React's time while twelve nodes play on a slowed thread
@@ -83,7 +83,12 @@ const parts: Readonly<Record<string, () => unknown>> = {
   'large-memberlist': () => measureSwim(NODES, 'memberlist', Number(values.repeats)),
   frames: () => benchFrames(url, Number(values.repeats), values.views),
   graph: () =>
-    benchGraph(url, (values.cases || '12,64,256,4096,10000').split(',').map(Number), Number(values.repeats)),
+    benchGraph(
+      url,
+      (values.cases || '12,64,256,4096,10000').split(',').map(Number),
+      Number(values.repeats),
+      values.beside,
+    ),
   react: () => benchReact([url, ...values.beside], Number(values.repeats)),
   views: () => benchViews(url, Number(values.repeats)),
   lab: () => benchLab(Number(values.repeats)),
