@@ -117,6 +117,7 @@ function marksIn(input: SceneInput): string[] {
     snapped: linkStates.has('broken'),
     ring: rings.length > 0,
     bubbles: showsBubbles(input),
+    cards: input.sizes?.card !== undefined && input.observer === null,
     entry: (showsEntries(input) || showsGroups(input)) && cluster.detectsFailures,
     body: true,
     'told now': latest.length > 0,

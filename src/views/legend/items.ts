@@ -19,6 +19,7 @@ import type { LegendItem, LegendItems } from './item.ts'
 import {
   arrowSymbol,
   bubbleSymbol,
+  cardSymbol,
   drawn,
   LEGEND_SYMBOLS,
   labelSymbol,
@@ -75,14 +76,16 @@ function linkItems(run: Run, t: Messages): LegendItems {
   return styleOf(topology).legend({ topology, observer, detects: detectsFailures(run.protocol) }, t)
 }
 
-/** The beliefs, as rings, bubbles or labels. A wrong belief's label is an item of its own. */
+/** The beliefs, as rings, bubbles, cards or labels. A wrong belief's label is an item of its own. */
 function beliefItems(run: Run, t: Messages): LegendItems {
   const { stateText } = readMemberLists(run, t)
   const { names } = marksOf(run).get()
   const hasRings = names?.has('ring')
+  const plainSymbol = names?.has('cards') ? cardSymbol : labelSymbol
+  const accusationSymbol = names?.has('bubbles') ? bubbleSymbol : plainSymbol
   return beliefsShown(run.protocol).flatMap((belief) => {
     const [name, text] = [beliefName(belief), stateText(belief)]
-    const symbolOf = names?.has('bubbles') && isSuspectedOrFailed(belief) ? bubbleSymbol : labelSymbol
+    const symbolOf = isSuspectedOrFailed(belief) ? accusationSymbol : labelSymbol
     const item = hasRings
       ? { name, sign: ringSymbol(belief), text: t.picture.legend.onRing(text) }
       : { name, sign: symbolOf(belief), text }

@@ -1,6 +1,6 @@
 /** The legend's symbols, drawn with the graph's own shapes. */
 
-import { BELIEF_LOOKS } from '../../model/belief-look.ts'
+import { BELIEF_LOOKS, paleLookOf } from '../../model/belief-look.ts'
 import { DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import type { Point } from '../../ui/draw/geometry.ts'
 import { createPen, type Pen } from '../../ui/draw/pen.ts'
@@ -146,6 +146,15 @@ export function labelSymbol(belief: number, isWrong = false): LegendSymbol {
   return drawn((pen) =>
     drawBeliefLabel(pen, box, { belief, texts: [], wrongTexts: isWrong ? [''] : undefined, left: 0.6 }, 0),
   )
+}
+
+/** A belief as a node's card, with a stroke for its letters. */
+export function cardSymbol(belief: number, isWrong = false): LegendSymbol {
+  const { fill, opacity, outline, text } = paleLookOf(belief, isWrong)
+  return drawn((pen) => {
+    pen.rect({ x: -7.5, y: -5.5, width: 15, height: 11 }, { fill, opacity, ink: outline, radius: 3 })
+    pen.strokes([-4, 0, 4, 0], text, 2)
+  })
 }
 
 /** A belief as a speech bubble. */
