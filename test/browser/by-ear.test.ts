@@ -43,10 +43,13 @@ for (const nodes of [12, 64])
     expect(held).toMatch(/^round 2\d$/)
     expect(texts).toContainEqual(expect.stringMatching(/^n0, up since the start/))
     expect(texts).toContainEqual(expect.stringMatching(/^what n0 believes at/))
+    expect(texts, 'the graph’s own text').toContainEqual(expect.stringMatching(/presumes? n3 dead/))
+    await expect(page.locator('.graph-text')).toHaveCSS('opacity', '0')
     await expect(page.locator('.position b')).not.toHaveText(held as string)
 
     await call(page, 'pause')
     await expect.poll(async () => readout(await read())).toBe(`round ${await roundOf(page)}`)
+    await expect(page.locator('.graph-text')).toHaveCSS('opacity', '1')
     expect(await read()).not.toContainEqual(texts.find((text) => text.startsWith('what n0 believes at')))
   })
 

@@ -189,7 +189,9 @@ export function createGraphRenderer(run: Session, elements: GraphElements): Grap
       const scene = drawn && areSame(ofNodes, nodeSources) ? drawn.scene : graphScene(input)
       if (isShared) repaint(canvas, wholePicture(input, scene, traffic))
       else if (scene !== drawn?.scene) repaint(canvas, paintsText ? flattenScene(scene) : scene.shapes)
-      if (scene !== drawn?.scene) patchGroups(texts, paintsText ? [] : scene.groups)
+      // Meanwhile the SVG text keeps its last value, out of sight, for screen readers.
+      texts.classList.toggle('held', paintsText)
+      if (scene !== drawn?.scene && !paintsText) patchGroups(texts, scene.groups)
       if (scene !== drawn?.scene) publishMarks(run, input)
       nodeSources = ofNodes
       drawn = { input, scene }
