@@ -65,11 +65,13 @@ export interface Prompt {
   readonly action: string
   /** Whether the text says what has just happened, so that the caption and the events would repeat it. */
   readonly isNarration: boolean
-  /** Says what is new, in place of the run's own narrator. It returns null while it cannot tell yet. */
+  /** How often the user has asked to hear it again. */
+  readonly repeats: number
+  /** Says what is new in a comparison. The run's own narrator then tells only the faults. It returns null while it cannot tell yet. */
   readonly narrate: (() => string | null) | null
 }
 
-export const NO_PROMPT: Prompt = { text: '', action: '', isNarration: false, narrate: null }
+export const NO_PROMPT: Prompt = { text: '', action: '', isNarration: false, repeats: 0, narrate: null }
 
 /** The runs that earlier frames with this link have left. */
 interface BackupOffer {

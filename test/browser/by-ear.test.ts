@@ -77,6 +77,24 @@ test('the focused node, and a block with the focus, follow playback', async ({ p
     .toContainEqual(expect.stringMatching(/^Follow n2/))
 })
 
+test('during playback, the timeline keeps its scale and its keys, and a new view can be read', async ({
+  page,
+}) => {
+  await openPage(page)
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4 rounds/s' })
+  const read = await exposeText(page)
+  const slider = page.getByRole('slider', { name: 'Position in the run' })
+  const firstMax = await slider.getAttribute('max')
+  await slider.focus()
+  await call(page, 'play')
+  await page.locator('#tab-matrix').dispatchEvent('click')
+  await expect(slider).not.toHaveAttribute('max', firstMax as string)
+  await expect.poll(read).toContainEqual(expect.stringMatching(/^n0 itself, with timestamp/))
+  const round = await roundOf(page)
+  await slider.press('Home')
+  await expect.poll(() => roundOf(page), { intervals: [50] }).toBeLessThan(round)
+})
+
 test('F2 leads to the control of each prompt, or repeats the prompt, which does not move the focus by itself', async ({
   page,
 }) => {

@@ -20,7 +20,7 @@ const NAMED: Readonly<Record<string, string>> = {
 const OWN = [
   '.guide-action',
   '.lesson-place :is(.number-guess, .choice-guess, .nodes-guess, .curve-guess, .lesson-answer) :is(input, button, textarea, [role=slider])',
-  '.lesson-foot button',
+  '.lesson-foot .prime',
   '.compare-start li button',
   '.comparison-buttons button',
 ]
@@ -42,13 +42,7 @@ export function installPromptKey(page: Page): () => void {
 
 /** A screen reader on a busy machine may have dropped the announcement. */
 function repeatPrompt({ prompt }: Page): void {
-  const { text, action } = prompt.get()
-  if (text === '') return
-  const narrate = (): string => {
-    prompt.set({ narrate: null })
-    return `${text} ${action}`
-  }
-  prompt.set({ narrate })
+  prompt.set({ repeats: prompt.get().repeats + 1 })
 }
 
 /** Returns the prompt's first control or, if that has the focus, its next one. */

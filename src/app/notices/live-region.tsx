@@ -50,11 +50,10 @@ export function LiveRegion({ run: handle }: RunProps) {
     const hasNewPrompt = prompt.text !== last.current.prompt.text
     const isRedrawn = hasNewPrompt || typeof last.current.motion !== 'number'
     if (isRedrawn && !isPlaying && nowMs < changedAtMs.current + REDRAW_DELAY_MS) return false
-    const instead = prompt.narrate?.()
-    if (instead === null) return false
-    // The run's own narrator keeps its place meanwhile, or it would later tell all that it has missed.
+    const compared = prompt.narrate?.()
+    if (compared === null) return false
     const own = narrate({ feed: withCurrentLines(feed, tick), tick, prompt, t })
-    const next = instead ?? own
+    const next = [compared, own].filter(Boolean).join(' ')
     last.current = { motion, prompt, atMs: next ? nowMs : last.current.atMs }
     if (next) setAnnouncement({ text: next, serial: serial + 1 })
     return !isPlaying

@@ -34,12 +34,18 @@ export function createNarrator(run: Run): (shown: Shown) => string {
     const motion = motionOf(run.player.store.get())
     const hasStepped = motion !== last.motion && typeof motion === 'number'
     const isNewPrompt = prompt.text !== last.prompt.text
+    const isRepeated = prompt.repeats > last.prompt.repeats
+    // A rerun changes the events before the cursor, but they are not new. Those passed again after a step back are.
+    const passed = withoutImplied(feed.items.filter((item) => item.tick >= last.tick && item.tick < tick))
+    if (prompt.narrate) {
+      last = { motion, tick, prompt }
+      lastReport = run.player.store.get().report
+      return describeEvents(feed, passed.filter(isFault), t)
+    }
     const sentences: string[] = []
     if (motion !== last.motion)
       sentences.push(typeof motion === 'number' ? describePosition(run, t) : t.transport.playing[motion])
     if (!isNewPrompt || !prompt.isNarration) {
-      // A rerun changes the events before the cursor, but they are not new. Those passed again after a step back are.
-      const passed = withoutImplied(feed.items.filter((item) => item.tick >= last.tick && item.tick < tick))
       const events = hasStepped ? passed.filter((event) => !isInCaption(run, event)) : passed
       sentences.push(describeEvents(feed, events, t))
       if (hasStepped) sentences.push(readCluster(run, t)?.caption().text ?? '')
@@ -47,8 +53,8 @@ export function createNarrator(run: Run): (shown: Shown) => string {
     const { report } = run.player.store.get()
     if (!hasStepped && report !== lastReport) sentences.push(describeFailedSearch(run, t) ?? '')
     lastReport = report
-    if (isNewPrompt) sentences.push(prompt.text)
-    if (isNewPrompt || prompt.action !== last.prompt.action) sentences.push(prompt.action)
+    if (isNewPrompt || isRepeated) sentences.push(prompt.text)
+    if (isNewPrompt || isRepeated || prompt.action !== last.prompt.action) sentences.push(prompt.action)
     last = { motion, tick, prompt }
     return sentences.filter(Boolean).join(' ')
   }
@@ -78,6 +84,11 @@ const RANKS: Readonly<Record<LogEvent['kind'], number>> = {
   agreed: 2,
   'fault-begun': 1,
   'fault-over': 1,
+}
+
+/** Whether an event was done to the cluster, as opposed to what the nodes make of it. */
+function isFault({ kind }: LogEvent): boolean {
+  return RANKS[kind] <= RANKS.up
 }
 
 /** A detection is heard once: one by all implies that some node was first, and that the beliefs are now correct. */

@@ -17,6 +17,9 @@ const CHANGES: MutationObserverInit = {
   attributeFilter: ['aria-label', 'aria-valuetext', 'aria-valuenow', 'title', 'disabled'],
 }
 
+/** A block that appears during playback is copied again after this time, once its content has loaded. */
+const LOADING_MS = 1500
+
 interface Shadow {
   /** Shows the block's own content. */
   readonly slot: HTMLSlotElement
@@ -29,11 +32,17 @@ const shadows = new WeakMap<Element, Shadow>()
 /** Holds the blocks that change from now on, except the one with the focus. Returns a function that releases them. */
 export function holdChangingBlocks(): () => void {
   const held = new Set<Element>()
+  const complete = new Set(
+    [...document.querySelectorAll(BLOCK)].filter((block) => block.getClientRects().length > 0),
+  )
   const hold = (block: Element): void => {
     const { slot, copy } = shadowOf(block)
     copy.replaceChildren(...copyChildren(block))
     slot.ariaHidden = 'true'
     held.add(block)
+    if (complete.has(block)) return
+    complete.add(block)
+    setTimeout(() => held.has(block) && hold(block), LOADING_MS)
   }
   const release = (block: Element): void => {
     const { slot, copy } = shadowOf(block)

@@ -26,15 +26,18 @@ export function Scrubber({ controls, track, width }: Props) {
   const past = useRef<HTMLDivElement>(null)
   const thumb = useRef<HTMLDivElement>(null)
 
-  const updateInput = useEffectEvent(() => {
+  const catchUp = (): void => {
     // React sees only writes to `value`, and ignores an input that returns to the last value that it saw.
     if (input.current && !seeker.isBusy()) input.current.value = String(Math.floor(controls.position))
-  })
+  }
+  const updateInput = useEffectEvent(catchUp)
   // Moving the invisible native thumb costs a layout, and screen readers read out each move. So during playback it
   // catches up when it gets the focus, and follows the page's text only under the pointer.
   const [hasJustFocused, setJustFocused] = useState(false)
   const [isPointedAt, setPointedAt] = useState(false)
   const follows = hasJustFocused || isPointedAt || !controls.store.get().playing
+  const [firstText] = useState(() => track.describe())
+  const valueText = useHeld(follows ? track.describe() : null) ?? firstText
   useLayoutEffect(() => {
     if (follows) updateInput()
     if (hasJustFocused) setJustFocused(false)
@@ -53,6 +56,8 @@ export function Scrubber({ controls, track, width }: Props) {
   }, [controls, seeker, span, width])
 
   const moveByKey = (event: KeyboardEvent): void => {
+    // The browser handles the other keys, starting from the input's value.
+    catchUp()
     const steps = KEYS[event.key]
     if (steps === undefined || event.altKey || event.ctrlKey || event.metaKey) return
     event.preventDefault()
@@ -72,11 +77,11 @@ export function Scrubber({ controls, track, width }: Props) {
         ref={input}
         type="range"
         min={0}
-        max={useHeld(follows ? Math.ceil(span) : null) ?? undefined}
+        max={Math.ceil(span)}
         step={1}
         defaultValue={0}
         aria-label={track.label}
-        aria-valuetext={useHeld(follows ? track.describe() : null) ?? undefined}
+        aria-valuetext={valueText}
         onFocus={() => setJustFocused(true)}
         onPointerEnter={() => setPointedAt(true)}
         onPointerLeave={() => setPointedAt(false)}

@@ -47,6 +47,20 @@ test('a prompt is said once, with its action, and an action that returns is said
   ])
 })
 
+test('a prompt is said again on request', async () => {
+  const { hear } = await beforeDetection()
+  const prompt = { text: 'The others wait.', action: 'Press Play.' }
+  const again = { ...prompt, repeats: 1 }
+  expect([prompt, again, again].map(hear)).toEqual([...Array(2).fill('The others wait. Press Play.'), ''])
+})
+
+test('beside a comparison’s own narrator, the run tells its faults and nothing else', async () => {
+  const { run, hear } = await beforeDetection()
+  await run.inject({ kind: 'freeze', node: 2 })
+  await drawAt(run, 150)
+  expect(hear({ narrate: () => '' })).toMatch(/^n2 [^;]*paused[^;]*$/)
+})
+
 test.each(['step', 'stepMessage'])('after %s, only the caption tells a detection', async (move) => {
   const { run, hear } = await beforeDetection()
   await run.player[move](1)

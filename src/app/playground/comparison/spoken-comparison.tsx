@@ -1,4 +1,4 @@
-/** Has the live region speak of both runs of a comparison, in place of the first one's events. */
+/** Has the live region speak of both runs of a comparison, in place of the first one's beliefs. */
 import { useEffect, useMemo } from 'react'
 import { useLiveOn } from '../../../model/use-run.ts'
 import type { RunProps } from '../../../session/session.ts'
