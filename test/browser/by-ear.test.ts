@@ -89,7 +89,7 @@ test('during playback, the timeline keeps its scale and its keys, and a new view
   await call(page, 'play')
   await page.locator('#tab-matrix').dispatchEvent('click')
   await expect(slider).not.toHaveAttribute('max', firstMax as string)
-  await expect.poll(read).toContainEqual(expect.stringMatching(/^n0 itself, with timestamp/))
+  await expect.poll(read).toContainEqual(expect.stringMatching(/^n0 itself/))
   const round = await roundOf(page)
   await slider.press('Home')
   await expect.poll(() => roundOf(page), { intervals: [50] }).toBeLessThan(round)

@@ -17,8 +17,8 @@ const CHANGES: MutationObserverInit = {
   attributeFilter: ['aria-label', 'aria-valuetext', 'aria-valuenow', 'title', 'disabled'],
 }
 
-/** A block that appears during playback is copied again after this time, once its content has loaded. */
-const LOADING_MS = 1500
+/** A view that is opened during playback fills in stages, so a block that has grown by this factor is copied again. */
+const GROWTH = 1.5
 
 interface Shadow {
   /** Shows the block's own content. */
@@ -31,18 +31,13 @@ const shadows = new WeakMap<Element, Shadow>()
 
 /** Holds the blocks that change from now on, except the one with the focus. Returns a function that releases them. */
 export function holdChangingBlocks(): () => void {
-  const held = new Set<Element>()
-  const complete = new Set(
-    [...document.querySelectorAll(BLOCK)].filter((block) => block.getClientRects().length > 0),
-  )
+  /** The number of elements that each block had when it was copied. */
+  const held = new Map<Element, number>()
   const hold = (block: Element): void => {
     const { slot, copy } = shadowOf(block)
     copy.replaceChildren(...copyChildren(block))
     slot.ariaHidden = 'true'
-    held.add(block)
-    if (complete.has(block)) return
-    complete.add(block)
-    setTimeout(() => held.has(block) && hold(block), LOADING_MS)
+    held.set(block, sizeOf(block))
   }
   const release = (block: Element): void => {
     const { slot, copy } = shadowOf(block)
@@ -50,11 +45,13 @@ export function holdChangingBlocks(): () => void {
     copy.replaceChildren()
     held.delete(block)
   }
-  const releaseFocused = (): void => [...held].filter(hasFocusInside).forEach(release)
+  const releaseFocused = (): void => [...held.keys()].filter(hasFocusInside).forEach(release)
   const observer = new MutationObserver((records) => {
-    for (const { target } of records) {
+    for (const { target, type } of records) {
       const block = (target instanceof Element ? target : target.parentElement)?.closest(BLOCK)
-      if (block && !held.has(block) && !hasFocusInside(block)) hold(block)
+      if (!block || hasFocusInside(block)) continue
+      const size = held.get(block)
+      if (size === undefined || (type === 'childList' && sizeOf(block) > GROWTH * size)) hold(block)
     }
   })
   observer.observe(document.body, CHANGES)
@@ -62,8 +59,12 @@ export function holdChangingBlocks(): () => void {
   return () => {
     observer.disconnect()
     document.removeEventListener('focusin', releaseFocused)
-    held.forEach(release)
+    for (const block of held.keys()) release(block)
   }
+}
+
+function sizeOf(block: Element): number {
+  return block.getElementsByTagName('*').length
 }
 
 function hasFocusInside(block: Element): boolean {
