@@ -106,7 +106,7 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
       return [`${cause}; gives up in ${left}`, `gives up in ${left}`, short]
     },
     /** Beside the table of a node whose own probe failed. */
-    ownPing: 'its own ping failed',
+    ownPing: (node: number): string => `${nodeName(node)}’s ping failed`,
     untilTold: wording('until told otherwise', 'so far'),
     trustsMonitor: wording('relies on the monitor', 'so far'),
     reports(reports: number, majority: number): Wording {

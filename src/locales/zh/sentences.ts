@@ -58,7 +58,7 @@ export const zhSentences = ({ number, countdown, roughly }: Format): ReturnType<
         `${number(Math.max(1, Math.ceil(leftMs / 1000)))}秒后放弃`,
       ]
     },
-    ownPing: '自己的 ping 失败',
+    ownPing: (node) => `${nodeName(node)} 的 ping 失败`,
     untilTold: ['除非收到故障通知', '暂无通知'],
     trustsMonitor: ['以监控节点为准', '暂无通知'],
     reports(reports, majority) {

@@ -56,7 +56,8 @@ export function graphScene(input: SceneInput): GraphScene {
   // A step that delivers the followed update only adds an arrow to the picture of its spread.
   const step = cluster.step?.isDelivery ? null : cluster.step
   // During a step the graph is faded by a translucent veil. The nodes involved are drawn later, on top of it.
-  const ends = step && tables ? step.nodes : []
+  const isVeiled = step !== null && tables !== null
+  const ends = isVeiled ? step.nodes : []
   let groups: Group[] = []
   const titleOf = (input.level !== 'table' && cluster.metric.title) || cluster.lists?.title
   for (const [node, body] of bodies) {
@@ -71,7 +72,8 @@ export function graphScene(input: SceneInput): GraphScene {
     input,
     shared.map(({ box }) => box),
   )
-  for (const bubble of bubbles) if (bubble.form === 'sign') shapes.push(...bubble.shapes)
+  const signs = bubbles.filter(({ form }) => form === 'sign')
+  for (const sign of signs) shapes.push(...sign.shapes)
   const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))
   const marks = [
     ...(isDial ? dialLabels(input, taken()) : []),
@@ -88,12 +90,11 @@ export function graphScene(input: SceneInput): GraphScene {
       ...marks.filter(isLabel).map(boxOfLabel),
     ]),
   )
+  const spoken = [...shared, ...bubbleGroups(bubbles), ...groupCards(input)]
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
     { kind: 'outlines', label: null, shapes: marks },
-    ...shared,
-    ...bubbleGroups(bubbles),
-    ...groupCards(input),
+    ...(isVeiled ? [] : spoken),
     ...awaitedNote(input),
     ...mistakesNote(input),
   ]
@@ -111,9 +112,12 @@ export function graphScene(input: SceneInput): GraphScene {
         ...choiceShapes(input),
         ...timedOutLinks(input, step),
         ...unveiled.flatMap((node) => bodies.get(node) ?? []),
+        ...signs.flatMap(({ node, shapes }) => (ends.includes(node) ? shapes : [])),
       ],
     }
-    return { shapes, groups: [...uncovered(groups, covers), above, ...stepGroups], cards: [] }
+    // A crowd's bodies show no belief, so what the step has changed is seen only in what is said.
+    const inSight = [...uncovered(groups, covers), above, ...uncovered(spoken, covers)]
+    return { shapes, groups: [...inSight, ...stepGroups], cards: [] }
   }
   const cards = placeCards(input)
   const covers = cards.map(({ box }) => box)

@@ -8,7 +8,7 @@ import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { beliefsShown } from '../../model/simulated/beliefs.ts'
 import type { Run } from '../../session/session.ts'
-import { beliefName, isSuspectedOrFailed, UNKNOWN } from '../../sim/core/members/belief.ts'
+import { beliefName, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
 import { marksOf } from '../graph/marks.ts'
@@ -86,9 +86,10 @@ function beliefItems(run: Run, t: Messages): LegendItems {
   return beliefsShown(run.protocol).flatMap((belief) => {
     const [name, text] = [beliefName(belief), stateText(belief)]
     const symbolOf = isSuspectedOrFailed(belief) ? accusationSymbol : labelSymbol
+    const isPlainBody = belief === LIVE && names?.has('bubbles')
     const item = hasRings
       ? { name, sign: ringSymbol(belief), text: t.picture.legend.onRing(text) }
-      : { name, sign: symbolOf(belief), text }
+      : { name, sign: isPlainBody ? LEGEND_SYMBOLS.body : symbolOf(belief), text }
     return [
       belief === UNKNOWN ? item : { ...item, hides: true },
       { name: `wrongly ${name}`, sign: symbolOf(belief, true), text: t.verdicts.label(text) },

@@ -7,7 +7,7 @@ import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { happeningsOf } from '../../../src/session/steps/happenings.ts'
 import { DEAD, SUSPECT } from '../../../src/sim/core/members/belief.ts'
 import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
-import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
+import { contains, encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { sampleBubble } from '../../../src/views/graph/bubble-shapes.ts'
 import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
 import { nodeShapes } from '../../../src/views/graph/layers/nodes.ts'
@@ -200,6 +200,38 @@ slowTest('during playback, words that have given way to signs do not come back',
   const areFew = (speech) => speech.areFew
   expect((await formsPlayed(run, ticks, areFew, 'still')).length).toBeGreaterThan(3)
   expect((await formsPlayed(run, ticks, areFew)).join()).toMatch(/^(true,)?false$/)
+})
+
+test('at every zoom, each accuser in the middle of the stage has a bubble or a card', async () => {
+  const run = await openAt(160, HASTY)
+  const { area } = SCREENS['small laptop']
+  const middle = { x: 120, y: 100, width: area.width - 450, height: area.height - 200 }
+  const levels = new Set()
+  for (const k of [1.3, 1.6, 2, 2.5, 3.2]) {
+    const picture = await drawGraph(run, { area, zoom: { k, x: 350 * (1 - k), y: 250 * (1 - k) } })
+    const { positions, labelSides, speech, level } = picture.input
+    const speaking = placed(picture).own.map(({ node }) => node)
+    for (const { node } of speech.own.filter(({ node }) => contains(middle, positions[node])))
+      expect(speaking.includes(node) || Boolean(labelSides[node]), `n${node} at ${k}`).toBe(true)
+    levels.add(level)
+  }
+  expect(levels.size).toBeGreaterThan(1)
+})
+
+test('a step that detects a crash leaves the truth and the verdict above its veil', async () => {
+  const run = await openAt(170, { actions: [KILL] })
+  const isUndetected = () => toPlainFrame(run.frameAtCursor()).beliefs[0][28] === 'live'
+  for (let steps = 0; steps < 20 && isUndetected(); steps++) await run.player.stepMessage(1)
+  run.player.draw(0, false)
+  const { scene } = await drawGraph(run)
+  const above = {
+    scene: { groups: scene.groups.slice(scene.groups.findIndex(({ kind }) => kind === 'veil')) },
+  }
+  expect(textsIn(above, 'veil', 'bubble-truth', 'shared-bubble', 'step labels').slice(1)).toEqual([
+    expect.stringMatching(/^n28 killed/),
+    expect.stringMatching(/^All 63 presume n28 dead/),
+    '',
+  ])
 })
 
 test('the dial keeps its marks on the bodies, and has no bubbles', async () => {

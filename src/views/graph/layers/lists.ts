@@ -235,7 +235,7 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
     badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
   // A table has no column for it.
   if (level === 'table' && input.observer === null && initiatorsOf(cluster)[0] === node)
-    badges.unshift({ icon: null, text: input.t.sentences.ownPing })
+    badges.unshift({ icon: null, text: input.t.sentences.ownPing(node) })
   const hasText = radius >= NAMED_RADIUS && level !== 'dot'
   const shown = badges.filter(({ icon }) => icon || hasText)
   if (shown.length === 0) return []

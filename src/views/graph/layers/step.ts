@@ -18,7 +18,7 @@ import { textTag } from '../../../ui/draw/text-box.ts'
 import { clearPlace } from '../card-placement.ts'
 import { distanceToBox, listBox } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
-import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
+import { positionOf, radiusOf, type SceneInput, showsBubbles, showsEntries } from '../scene-input.ts'
 import { drawTimeLeft, type TableInput } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
 import { type ExchangeScene, exchangeScene, FLIGHT } from './exchange.ts'
@@ -172,7 +172,8 @@ function timerLabels(
     (level === 'table' || member === cluster.focus) && (lists?.left(observer, member) ?? null) !== null
   const firstOfNode = groups(timeouts, ({ observer }) => observer).map(([, [first]]) => first as Timeout)
   const unshown = firstOfNode.filter((timeout) => !hasBar(timeout))
-  if (unshown.length === 0) return []
+  // Among bubbles, one bar for a whole crowd would seem to be a single node's.
+  if (unshown.length === 0 || (unshown.length > MAX_LABELS && showsBubbles(input))) return []
   const scale = labelScale(input)
   const placed: PlacedLabel[] = []
   const taken = [...others.map(({ box }) => box), ...listBoxesOf(input, nodes)]

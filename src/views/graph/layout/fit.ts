@@ -203,7 +203,11 @@ function mostDetailed(fitting: Fitting): Geometry {
   const isRoomy = layout.isHoneycomb
     ? dots.spacing >= 1.2 * textScale * numbers.sizeOf(0).width
     : dots.radius >= NAMED_RADIUS
-  const mayOmit = options.omits || (fixed !== null && isRoomy)
+  // In a crowd, a node without a card would seem to have nothing to say, so the bubbles stay until cards fit between the rows.
+  const cards = geometryOf(layout, plain, numbers, smallText)
+  const isReady =
+    !options.needsZoom || !layout.isHoneycomb || hasRoom(layout, cards, scaled(numbers.sizeOf(0), smallText))
+  const mayOmit = options.omits || (fixed !== null && isRoomy && isReady)
   return (mayOmit && withLists(fitting, plain, numbers, smallText, true)) || dots
 }
 
