@@ -173,8 +173,8 @@ function checkTable(picture, node, now, before) {
 const CLAIMS = [
   /no entry|unknown|^no n/,
   /alive”?$|give up on|is late/,
-  /stale”?$/,
-  /removed|gone/,
+  /dead”?$/,
+  /dead”?$/,
   /suspect/,
   /dead”?$/,
 ]
@@ -191,21 +191,27 @@ function checkSentence(picture, node, now) {
   if (topicSides) return checkSides(input.cluster, node, now, claim, evidence)
   expect(claim).toContain(`n${focus}`)
   if (node === focus) expect(claim).toMatch(/is (running|running, but|up)$/)
-  else expect(claim).toMatch(CLAIMS[isWrong && isVerdict(belief) ? DEAD : belief])
-  expect(/wrong/.test(claim + evidence), `${claim}, ${evidence}`).toBe(isWrong)
+  else if (belief === REMOVED && input.cluster.state(focus) === 'left') expect(claim).toMatch(/removed|gone/)
+  else expect(claim).toMatch(CLAIMS[belief])
+  // A short card's one line of evidence goes to the failed ping that began a suspicion.
+  if (evidence === 'ping failed') expect(belief).toBe(SUSPECT)
+  else expect(/wrong/.test(claim + evidence), `${claim}, ${evidence}`).toBe(isWrong)
 
   const stamp = /(?:t=|#|(?:timestamp|heartbeat|incarnation) )(\S+)$/.exec(evidence)
   const [phi, time] = [/φ ([\d,]+\.\d|∞)/.exec(evidence), /[\d,.]+\ss/.exec(evidence)]
   if (stamp) expect(stamp[1]).toBe(value)
   if (phi) expect(phi[1]).toBe(detail)
-  if (time && leftMs !== undefined) expect(time[0]).toBe(roundedUp(leftMs))
-  if (left !== null) expect(evidence).toMatch(/\d|wrong|due|monitor|so far/)
+  if (evidence.startsWith('dead in')) expect(time[0]).toBe(`${Math.max(1, Math.ceil(leftMs / 1000))}\u00a0s`)
+  else if (time && leftMs !== undefined) expect(time[0]).toBe(roundedUp(leftMs))
+  if (left !== null) expect(evidence).toMatch(/\d|wrong|due|monitor|so far|ping (failed|got no answer)/)
 
   const rects = scene.shapes.filter(
     (shape) => shape.shape === 'rect' && contains(box, { x: shape.x + 1, y: shape.y + 1 }),
   )
-  const solid = rects.filter(({ fill }) => SOLID_FILLS.includes(fill)).map(({ fill }) => fill)
-  expect(solid).toEqual(isVerdict(belief) ? [isWrong ? 'alarmText' : 'dead'] : [])
+  const tints = rects.filter(({ fill }) => SOLID_FILLS.includes(fill))
+  expect(tints).toMatchObject(isVerdict(belief) ? [{ fill: 'dead', opacity: expect.closeTo(0.1, 1) }] : [])
+  const isRed = labelsAt(picture, node).some((label) => contains(box, label) && label.ink === 'alarmText')
+  expect(isRed).toBe(isVerdict(belief) && isWrong)
   const [track, bar] = rects.filter(({ fill, height }) => BAR_FILLS.includes(fill) && height < 8)
   if (left === null || input.cluster.lists.headings.detail === 'φ') expect(track).toBeUndefined()
   else expect(bar.width / track.width).toBeCloseTo(left, 3)
