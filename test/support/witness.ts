@@ -97,6 +97,8 @@ export class Witness {
   readonly facts: Fact[] = []
   /** A convergence ends because a node that is down is believed alive. Only the page reports these. */
   readonly revivals: Fact[] = []
+  /** A node raised its own stamp while it read a message. Only the page reports these, and only of incarnation numbers. */
+  readonly refutations: Fact[] = []
   readonly silences: Silence[] = []
   /** Every belief change of a running observer about a node that does not answer, with the number of facts before it. */
   private readonly detections: (Omit<Fact, 'what'> & { readonly after: number })[] = []
@@ -110,6 +112,8 @@ export class Witness {
   bytes = 0
   private tick = 0
   private actor = -1
+  /** Whether the actor is reading a message, and has not refuted anything in it yet. */
+  private mayRefute = false
   private converged = false
   /**
    * What has been reported about a node since it went silent or, if it is running, since it was last trusted
@@ -236,6 +240,11 @@ export class Witness {
     const [a = 0, b = 0, c = 0] = rest
     if (kind === 'tick') this.tick = a
     if (kind === 'deliver' || kind === 'wake' || kind === 'up') this.actor = node
+    if (kind === 'deliver' || kind === 'wake' || kind === 'up') this.mayRefute = kind === 'deliver'
+    if (kind === 'learn' && node === this.actor && this.mayRefute) {
+      this.refutations.push({ tick: this.tick, what: 'refuted', node, observer: node, to: LIVE })
+      this.mayRefute = false
+    }
     if (kind === 'down' || kind === 'up') this.lives.push({ tick: this.tick, node, isUp: kind === 'up' })
     if (kind === 'down') this.fall(node, 'down', detail)
     if (kind === 'pause' && detail === 0) this.fall(node, 'frozen', 0)

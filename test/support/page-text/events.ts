@@ -17,7 +17,7 @@ export interface ExpectedLine {
 /** A fact that can occur in large numbers at once. */
 type Passing = Fact & { readonly node: number; readonly observer: number; readonly to: number }
 
-const PASSING = ['false-alarm', 'wrongly-declared', 'recovered']
+const PASSING = ['false-alarm', 'wrongly-declared', 'refuted', 'recovered']
 
 /** Returns the lines of the event log, ordered by their first items. */
 export function linesByWitness(witness: Witness, run: Run, t: Messages): readonly ExpectedLine[] {
@@ -113,6 +113,8 @@ function pageFactsOf(witness: Witness, run: Run): readonly Fact[] {
   let facts = factsOf(witness, run).filter(({ isOutOfDate }) => !isOutOfDate)
   if (run.protocol.beliefs.some((belief) => belief > 1))
     facts = [...facts, ...witness.revivals].sort((a, b) => a.tick - b.tick)
+  if (run.protocol.stamp === 'incarnation')
+    facts = [...facts, ...witness.refutations].sort((a, b) => a.tick - b.tick)
   for (const silence of witness.silences.toSorted((a, b) => a.node - b.node)) {
     const { node, opinions, awaitedTick: tick } = silence
     if (!silence.isFinished || tick === undefined || opinions[UNKNOWN] === 0) continue
@@ -192,9 +194,10 @@ function groupsOf(
   let passing: Passing[] = []
   const close = (): void => {
     const all = passing
-    const sortOf = (fact: Passing): number => (fact.what === 'recovered' ? 0 : isCutOff(fact) ? 1 : 2)
+    const sortOf = (fact: Passing): number =>
+      ({ recovered: 0, refuted: 3 })[fact.what] ?? (isCutOff(fact) ? 1 : 2)
     groups.push(
-      ...[0, 1, 2]
+      ...[0, 1, 2, 3]
         .flatMap((sort) => starsOf(all.filter((fact) => sortOf(fact) === sort)))
         .sort(([a], [b]) => all.indexOf(a as Passing) - all.indexOf(b as Passing)),
     )
@@ -246,6 +249,7 @@ function manyInWords(
   const judged = new Set(facts.map(({ node }) => node)).size
   const judges = new Set(facts.map(({ observer }) => observer)).size
   const entries = new Set(facts.map(({ observer, node }) => `${observer} ${node}`)).size
+  if (first.what === 'refuted') return happened.refuted(judged, first.node)
   const isOver = first.what === 'recovered'
   const many = isOver ? again : doubted
   const what = (): string => {
