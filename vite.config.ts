@@ -12,7 +12,8 @@ import { workers } from './scripts/vite/worker-options.ts'
 
 const isPlayground = (id: string): boolean =>
   /src\/(model|views|ui|session|app\/(?!lessons|experiments|thumbnails\/))/.test(id) &&
-  !id.includes('views/code/')
+  // These come with their texts in every language.
+  !/views\/code\/|original-panel/.test(id)
 
 /**
  * One chunk for the first screen, and one for each page. A module goes to the first chunk that needs it. The code
@@ -26,8 +27,8 @@ const CHUNKS = [
   // would move the helpers that both use into a chunk of their own, and the first screen would wait for that too.
   { name: 'deflate', test: /src\/session\/share\/(deflate|short-link)\.ts/ },
   { name: 'playground', test: isPlayground },
-  { name: 'lessons', test: /src\/app\/lessons\/(?!exercises)/ },
-  // Lessons and exercises come with their texts in every language, so they load only when one is opened.
+  { name: 'lessons', test: /src\/app\/lessons\/(?!exercises|challenge-panel)/ },
+  // Lessons, challenges and exercises come with their texts in every language, so they load only when one is opened.
   { name: 'course', test: /src\/(app\/)?lessons\// },
   { name: 'experiments', test: /src\/app\/experiments\// },
 ]

@@ -1,4 +1,4 @@
-/** The text of the challenges, by language. It loads with the lessons. */
+/** The text of the challenges, by language. It loads when one is opened. */
 import { enChallenges } from './en/challenges.ts'
 import type { Language } from './language.ts'
 import { zhChallenges } from './zh/challenges.ts'

@@ -1,6 +1,7 @@
 /** The English messages. */
 
 import { enAges } from './en/ages.ts'
+import { enChallengeTitles } from './en/challenge-titles.ts'
 import { enClusterStatus } from './en/cluster-status.ts'
 import { enCodeErrors } from './en/code-errors.ts'
 import { enScriptTests, enTasks } from './en/code-tasks.ts'
@@ -114,6 +115,7 @@ export const en = {
   playlist: enPlaylist(format),
   taskMessages: enTasks,
   exercises: enExercises,
+  challengeTitles: enChallengeTitles,
   exerciseTitles: enExerciseTitles,
   course: enCourse(format),
   errors: enErrors(format, { ...enFaultFields, ...enParameters }),

@@ -99,7 +99,6 @@ export interface TaskText {
 }
 
 export interface ChallengeText {
-  readonly title: string
   readonly goal: string
   readonly hint: string
   /** Why the usual solution works. */

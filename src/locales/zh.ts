@@ -4,6 +4,7 @@ import type { Messages } from './en.ts'
 import { createFormat } from './format.ts'
 import { faultNames } from './label.ts'
 import { zhAges } from './zh/ages.ts'
+import { zhChallengeTitles } from './zh/challenge-titles.ts'
 import { zhClusterStatus } from './zh/cluster-status.ts'
 import { zhCodeErrors } from './zh/code-errors.ts'
 import { zhScriptTests, zhTasks } from './zh/code-tasks.ts'
@@ -113,6 +114,7 @@ export const zh: Messages = {
   playlist: zhPlaylist(format),
   taskMessages: zhTasks,
   exercises: zhExercises,
+  challengeTitles: zhChallengeTitles,
   exerciseTitles: zhExerciseTitles,
   course: zhCourse(format),
   errors: zhErrors(format, { ...zhFaultFields, ...zhParameters }),

@@ -42,7 +42,7 @@ function OpenChallenge({ run, challenge }: OpenProps) {
   const { lessons, language } = messages
   const { challenges: t } = lessons
   const text = CHALLENGE_TEXTS[language][challenge.name]
-  const title = text?.title ?? ''
+  const title = messages.challengeTitles[challenge.name]?.title ?? ''
   const isLoaded = useChallengeRun(run, challenge, title)
   useShellPreparing(!isLoaded)
   useTopic(run, challenge, isLoaded)

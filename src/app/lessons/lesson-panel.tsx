@@ -2,7 +2,6 @@
  * The side panel for lessons. It loads the named lesson and runs it, or delegates to the challenge or task
  * panel.
  */
-import { CHALLENGE_TEXTS } from '../../locales/challenges.ts'
 import { peek } from '../../session/session.ts'
 import { inflate } from '../../session/share/deflate.ts'
 import './lesson-panel.css'
@@ -42,8 +41,10 @@ import { NextSteps } from './next-steps.tsx'
 import { LessonHeader, type LessonPanelProps } from './panel-parts.tsx'
 import { CHALLENGE_PREFIX, markCompleted, TASK_PREFIX } from './progress.ts'
 
-const ChallengePanel = lazy(async () => (await import('./challenge-panel.tsx')).ChallengePanel)
-// Like a lesson, an exercise comes with its text in every language, so it is fetched only when opened.
+// Like a lesson, these come with their text in every language, so they are fetched only when opened.
+const ChallengePanel = lazy(async () => (await import('./challenge-panel.tsx')).ChallengePanel, undefined, {
+  prefetch: false,
+})
 const ExercisePanel = lazy(
   async () => (await import('./exercises/exercise-panel.tsx')).ExercisePanel,
   undefined,
@@ -66,11 +67,11 @@ interface OpenLesson {
 
 /** Shows a lesson, challenge or task. The student's own run is restored when it closes. */
 export function LessonPanel({ run, name }: LessonPanelProps) {
-  const { pages, lessonTitles, language, taskMessages, exerciseTitles } = useMessages()
+  const { pages, lessonTitles, challengeTitles, taskMessages, exerciseTitles } = useMessages()
   const heading =
     lessonTitles[name] ??
     exerciseTitles[name.slice(EXERCISE_PREFIX.length)] ??
-    CHALLENGE_TEXTS[language][name.slice(CHALLENGE_PREFIX.length)] ??
+    challengeTitles[name.slice(CHALLENGE_PREFIX.length)] ??
     taskMessages[name.slice(TASK_PREFIX.length)]
   useDocumentTitle(heading?.title ?? pages.lessons)
   if (name.startsWith(EXERCISE_PREFIX))

@@ -37,7 +37,10 @@ import { HistoryTools } from './stage/run-tools.tsx'
 import { FocusEntries, followsChosenUpdate, TopicSection } from './topic-section.tsx'
 
 const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
-const OriginalPanel = lazy(async () => (await import('./original-panel.tsx')).OriginalPanel)
+// It comes with its text in every language.
+const OriginalPanel = lazy(async () => (await import('./original-panel.tsx')).OriginalPanel, undefined, {
+  prefetch: false,
+})
 const ComparisonPanel = lazy(async () => (await import('./comparison/comparison-panel.tsx')).ComparisonPanel)
 const PlaylistEditor = lazy(
   async () => (await import('../lessons/custom/playlist-editor.tsx')).PlaylistEditor,

@@ -1,4 +1,4 @@
-/** Titles, goals, hints and feedback of the challenges, in English. */
+/** Goals, hints and feedback of the challenges, in English. */
 import type { ByName, ChallengeText } from '../types.ts'
 
 const RULES = {
@@ -26,7 +26,6 @@ const TUNING = {
 
 export const enChallenges: ByName<ChallengeText> = {
   liar: {
-    title: 'Fool the monitor',
     goal: 'n0 monitors all other nodes, and they accept its decisions. Make them believe that n5, and only n5, is dead. All nodes must keep running.',
     hint: 'The monitor knows only the heartbeats that reach it. Which link do n5’s take? Cut it under “Break something”.',
     why: 'All nodes take the monitor’s word, and the monitor cannot tell a crash from missing heartbeats. So one bad link between n5 and n0 misleads the whole cluster.',
@@ -40,7 +39,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   buried: {
-    title: 'Buried alive',
     goal: 'Make all other nodes mark a running node stale. Use one action, and leave the processes and the network alone.',
     hint: 'They rely on the timestamps that the node writes itself, and the timeout is 5 seconds. Under “Break something”, open the options beside the clock: a negative value sets it back.',
     why: 'The others compare a node’s timestamps with their own clocks. If its clock is behind by more than the timeout, even its newest timestamp looks expired. It cannot be told from a dead node.',
@@ -57,7 +55,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   last: {
-    title: 'The last to know',
     goal: 'n0 starts a rumour, and each node tells only its two neighbours in a ring. Make n7 the last to hear it. Left alone, n7 hears it in round 20.',
     hint: 'Pause n7, or cut it off, until all others have heard. Then let it back in.',
     why: 'Gossip reaches the others without n7, because it goes both ways around the ring. The nodes keep repeating the rumour, so n7 still hears it once a message gets through.',
@@ -75,7 +72,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   quarrel: {
-    title: 'Disagreement',
     goal: 'Make two nodes disagree about a third for 50 rounds: one believes it is alive, the other does not. Leave the processes and the network alone.',
     hint: 'Two nodes with the same list may compare it with different clocks. Skew one, so that every timestamp looks over 5 seconds old to it.',
     why: 'There is no vote: each node applies its own clock to its own list. To a node whose clock is far ahead, every timestamp looks expired. In the matrix, each row is one node’s list, and that node’s row stands out.',
@@ -90,7 +86,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   undead: {
-    title: 'The undead',
     goal: 'Make a node remove a dead one from its list, and later believe that it is alive again.',
     hint: 'Here a node is removed as soon as it times out. Kill one: what do the other lists still contain then?',
     why: 'Nodes time out at different moments. One that has removed the entry takes the old counter in another’s list for a new member. Waiting for T_cleanup, and not gossiping failed entries, prevents that.',
@@ -104,7 +99,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   parted: {
-    title: 'Permanent partition',
     goal: 'Partition the network for a while. A minute after it heals, the halves must still not know each other.',
     hint: 'No node probes a member that it has declared dead. Split the network until the halves have given each other up, then heal it. If leftover gossip reunites them, wait longer next time.',
     why: 'The partition lasted until each side had given the other up. These nodes do not probe dead members, and soon remove them. So nobody finds out that the network has healed.',
@@ -118,7 +112,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   reunion: {
-    title: 'Just in time',
     goal: 'These nodes keep trying to reach a dead member for 30 seconds. Partition the network until each half has declared the other dead. Within a minute after it heals, all must know each other again.',
     hint: 'Declaring the other half dead takes about 10 rounds, and it is removed 30 rounds later. Split the network, and heal it in between.',
     why: 'As in Serf, a node tries to reconnect to the dead members that it remembers. One that hears of its own death refutes it with a higher incarnation number, and the halves merge.',
@@ -134,7 +127,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   lifeguard: {
-    title: 'One slow link',
     goal: 'With one action that only delays messages, get 5 running members declared dead within 30 seconds. Nodes with Lifeguard must withstand the same action.',
     hint: 'A node that receives every ack too late declares the others dead. Under “Break something”, choose Cluster and open the latency’s options. Make all messages to one node take 5 to 15 rounds.',
     withstood: 'Members declared dead: 5 without Lifeguard. With it, {count}, even a minute later.',
@@ -149,7 +141,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   thrifty: {
-    title: 'On a budget',
     goal: 'n5 fails in round 40. All others must detect it within 12 seconds, without a false positive until a minute later. A node may send at most 1,500 bytes a second.',
     hint: 'Open the settings at the top. Longer rounds save the most: under “More: rounds, clocks”, set Round to 1 second. Then raise the fanout, and set the timeout just under the deadline.',
     soFar: 'So far: {bytes} a second from each node, {alarms}.',
@@ -164,7 +155,6 @@ export const enChallenges: ByName<ChallengeText> = {
     },
   },
   lossy: {
-    title: 'A lossy network',
     goal: 'Lose 20% of all messages for 25 seconds, without a single false positive. You may change the settings, but T_fail may be at most 5 seconds.',
     hint: 'Open the settings at the top, and raise the fanout and the timeout. Set “Loss from the start” there too.',
     why: 'A false positive needs every path of a fresh timestamp to fail for the whole of T_fail. A higher fanout and a longer timeout each add paths, so that becomes very unlikely.',

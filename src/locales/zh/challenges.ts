@@ -1,4 +1,4 @@
-/** Titles, goals, hints and feedback of the challenges, in Chinese. */
+/** Goals, hints and feedback of the challenges, in Chinese. */
 import type { ByName, ChallengeText } from '../types.ts'
 
 const RULES = {
@@ -24,7 +24,6 @@ const TUNING = {
 
 export const zhChallenges: ByName<ChallengeText> = {
   liar: {
-    title: '误导监控节点',
     goal: 'n0 监控其他所有节点，各节点都采纳它的判定。请让它们认为 n5 已失效，且只有 n5 失效。所有节点都必须保持运行。',
     hint: '监控节点只能通过心跳了解成员。n5 的心跳走哪条链路？在“制造故障”中切断它。',
     why: '所有节点都采纳监控节点的判定，而监控节点无法区分宕机与心跳丢失。因此 n5 与 n0 之间的一条坏链路就能误导整个集群。',
@@ -38,7 +37,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   buried: {
-    title: '全体误报',
     goal: '只用一个操作，让其他所有节点把一个运行中的节点标记为过期。不能干扰进程或网络。',
     hint: '判断的依据是节点自己写入的时间戳，超时为 5 秒。在“制造故障”中打开时钟旁的选项：负数表示拨慢。',
     why: '其他节点用自己的时钟检查它的时间戳。它的时钟落后超过超时时间后，连最新的时间戳也像是过期的，于是与宕机节点无法区分。',
@@ -52,7 +50,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   last: {
-    title: '最后一个知道',
     goal: 'n0 开始传播一条谣言，每个节点只告诉环上的两个邻居。请让 n7 最后一个收到。如果不干预，n7 会在第 20 轮收到。',
     hint: '暂停或隔离 n7，等其他节点都收到后再恢复。',
     why: '没有 n7，Gossip 也能沿环的两个方向传遍其他节点。各节点会不断重发谣言，所以只要有消息送达，n7 仍能收到。',
@@ -67,7 +64,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   quarrel: {
-    title: '判断不一致',
     goal: '让两个节点对第三个节点的判断持续 50 轮不一致：一个认为它存活，另一个则不然。不能干扰进程或网络。',
     hint: '即使成员列表相同，两个节点的时钟也可能不同。调整一个节点的时钟，让所有时间戳在它看来都落后 5 秒以上。',
     why: '这里没有投票：每个节点用自己的时钟检查自己的列表。时钟快得多的节点会认为所有时间戳都已过期。矩阵的每一行是一个节点的列表，该节点的那一行与众不同。',
@@ -80,7 +76,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   undead: {
-    title: '死而复生',
     goal: '让某个节点先移除一个宕机的成员，之后又认为它存活。',
     hint: '这里节点一超时就会被移除。终止一个节点：它被移除时，别的列表中还留着什么？',
     why: '各节点超时的时刻不同。已移除该表项的节点会把别人列表中的旧计数当作新成员。等待 T_cleanup 且不传播失效的表项，就能避免这一点。',
@@ -93,7 +88,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   parted: {
-    title: '永久分区',
     goal: '制造一次网络分区，使网络恢复一分钟后，两侧仍未发现彼此。',
     hint: '节点不会探测已判定失效的成员。先制造分区，等两侧互相判定失效，再恢复网络。如果残留的 Gossip 让两侧重新合并，下次就多等一会儿。',
     why: '分区一直持续到两侧互相判定失效。这些节点不探测失效的成员，不久还会将其移除，所以谁也发现不了网络已经恢复。',
@@ -106,7 +100,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   reunion: {
-    title: '刚好来得及',
     goal: '这些节点会在 30 秒内不断尝试联系失效的成员。请制造网络分区，直到两侧都判定对方全部失效。网络恢复后，所有节点须在一分钟内重新发现彼此。',
     hint: '判定另一侧失效约需 10 轮，再过 30 轮就会将其移除。先制造分区，再在这两个时刻之间恢复网络。',
     why: '与 Serf 一样，节点会尝试重连它还记得的失效成员。成员得知自己被判失效后，用更大的 incarnation 编号反驳，两侧随即合并。',
@@ -121,7 +114,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   lifeguard: {
-    title: '一条慢链路',
     goal: '只用一个延迟消息的操作，在 30 秒内使 5 个运行中的节点被判定为失效；而启用 Lifeguard 的集群须能承受同样的操作。',
     hint: '如果 ack 总是迟到，节点会判定其他成员失效。在“制造故障”中选择“集群”，打开延迟的选项，让发往某个节点的所有消息延迟 5 到 15 轮。',
     withstood: '被判定为失效的成员：不启用 Lifeguard 时有 5 个；启用后，即使再过一分钟也是 {count} 个。',
@@ -136,7 +128,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   thrifty: {
-    title: '精打细算',
     goal: 'n5 在第 40 轮宕机。其他节点须在 12 秒内全部检测到，且直到一分钟后都没有误报。每个节点每秒最多发送 1,500 字节。',
     hint: '打开上方的设置。延长每轮时长最能节省流量：展开“更多：轮次、时钟”，把“每轮时长”设为 1 秒。再增大扇出，并把超时设得略短于时限。',
     soFar: '到目前为止：每个节点每秒 {bytes}，{alarms}。',
@@ -150,7 +141,6 @@ export const zhChallenges: ByName<ChallengeText> = {
     },
   },
   lossy: {
-    title: '丢包的网络',
     goal: '连续 25 秒丢失 20% 的消息，且不出现任何误报。可以修改设置，但 T_fail 最多 5 秒。',
     hint: '打开上方的设置，增大扇出和超时。“全程丢包率”也在那里设置。',
     why: '只有新时间戳的所有传播路径在整个 T_fail 内都失败，才会误报。增大扇出和延长超时都会增加路径，使这种情况极难发生。',

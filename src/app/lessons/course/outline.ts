@@ -2,7 +2,6 @@
 
 import { EXERCISE_PREFIX, EXERCISES } from '../../../lessons/exercises/list.ts'
 import { CHAPTERS, LESSONS, type LessonEntry } from '../../../lessons/registry.ts'
-import { CHALLENGE_TEXTS } from '../../../locales/challenges.ts'
 import type { Messages } from '../../../locales/index.ts'
 import { CHALLENGE_PREFIX, TASK_PREFIX } from '../progress.ts'
 
@@ -36,11 +35,11 @@ export function lessonNumber(name: string): string | null {
 
 /** Returns the title of anything that `?lesson=` can name, with a lesson's number. Empty if there is none. */
 export function titleOf(name: string, messages: Messages): string {
-  const { lessonTitles, exerciseTitles, language, taskMessages } = messages
+  const { lessonTitles, exerciseTitles, challengeTitles, taskMessages } = messages
   // A task's prefix starts with a challenge's.
   if (name.startsWith(TASK_PREFIX)) return taskMessages[name.slice(TASK_PREFIX.length)]?.title ?? ''
   if (name.startsWith(CHALLENGE_PREFIX))
-    return CHALLENGE_TEXTS[language][name.slice(CHALLENGE_PREFIX.length)]?.title ?? ''
+    return challengeTitles[name.slice(CHALLENGE_PREFIX.length)]?.title ?? ''
   if (name.startsWith(EXERCISE_PREFIX)) return exerciseTitles[name.slice(EXERCISE_PREFIX.length)]?.title ?? ''
   const number = lessonNumber(name)
   return number === null ? '' : `${number} ${lessonTitles[name]?.title}`

@@ -4,7 +4,8 @@ import { useEffect, useState } from 'react'
 import type { LessonText, LessonTranslations } from '../../../lessons/lesson-text.ts'
 import { minutesOf, PLANS } from '../../../lessons/plans.ts'
 import { CHAPTERS, LESSONS } from '../../../lessons/registry.ts'
-import { CHALLENGE_TEXTS } from '../../../locales/challenges.ts'
+import type { CHALLENGE_TEXTS } from '../../../locales/challenges.ts'
+import type { ByName, ChallengeText } from '../../../locales/types.ts'
 import { loadWithRetry } from '../../../session/downloads.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { ContentPage, LinkCard } from '../../content-page.tsx'
@@ -16,11 +17,14 @@ import { CHALLENGE_PREFIX } from '../progress.ts'
 import { titleOf } from './outline.ts'
 import { Contents, courseRoute, PrintButton, place, useScrollToPlace } from './page-parts.tsx'
 
-type TextsByLesson = ReadonlyMap<string, LessonTranslations>
+interface Texts {
+  readonly lessons: ReadonlyMap<string, LessonTranslations>
+  readonly challenges: typeof CHALLENGE_TEXTS
+}
 
 export function TeacherPage() {
   const { course, lessons, exercises, playlist, language } = useMessages()
-  const [texts, setTexts] = useState<TextsByLesson | null>(null)
+  const [texts, setTexts] = useState<Texts | null>(null)
   useEffect(() => {
     void loadWithRetry(loadTexts).then(setTexts)
   }, [])
@@ -57,8 +61,18 @@ export function TeacherPage() {
                   {course.chapter(i + 1, course.chapters[chapter.name] ?? '')}
                 </h4>
                 {chapter.lessons.map(({ name, challenges }) => {
-                  const text = texts.get(name)?.[language]
-                  return text && <LessonNotes key={name} name={name} challenges={challenges} text={text} />
+                  const text = texts.lessons.get(name)?.[language]
+                  return (
+                    text && (
+                      <LessonNotes
+                        key={name}
+                        name={name}
+                        challenges={challenges}
+                        challengeTexts={texts.challenges[language]}
+                        text={text}
+                      />
+                    )
+                  )
                 })}
               </section>
             ))}
@@ -70,17 +84,21 @@ export function TeacherPage() {
 }
 
 /** The notes are part of each lesson's text, so that students never download them all. */
-async function loadTexts(): Promise<TextsByLesson> {
-  return new Map(await Promise.all(LESSONS.map(async ({ name, load }) => [name, (await load())[1]] as const)))
+async function loadTexts(): Promise<Texts> {
+  const lessons = await Promise.all(LESSONS.map(async ({ name, load }) => [name, (await load())[1]] as const))
+  const { CHALLENGE_TEXTS } = await import('../../../locales/challenges.ts')
+  return { lessons: new Map(lessons), challenges: CHALLENGE_TEXTS }
 }
 
 interface NotesProps {
   readonly name: string
   readonly challenges: readonly string[]
+  readonly challengeTexts: ByName<ChallengeText>
   readonly text: LessonText
 }
 
-function LessonNotes({ name, challenges, text: { questions, notes, practice, modelAnswer } }: NotesProps) {
+function LessonNotes({ name, challenges, challengeTexts, text }: NotesProps) {
+  const { questions, notes, practice, modelAnswer } = text
   const page = usePage()
   const messages = useMessages()
   const { teach } = messages.course
@@ -130,7 +148,7 @@ function LessonNotes({ name, challenges, text: { questions, notes, practice, mod
                 <RouteLink to={{ lesson: CHALLENGE_PREFIX + challenge }}>
                   {teach.challenge(titleOf(CHALLENGE_PREFIX + challenge, messages))}
                 </RouteLink>
-                {CHALLENGE_TEXTS[messages.language][challenge]?.why}
+                {challengeTexts[challenge]?.why}
               </li>
             ))}
             <li>
