@@ -73,10 +73,10 @@ export function sharedCardsOf(cluster: Cluster, shared: readonly Agreement[], t:
   const known = sharedCards(shared).get(t)
   if (known) return known
   const lists = cluster.focusEntries as MemberLists
-  const sharing = new Set(shared.flatMap(({ stances }) => stances))
+  const sharing = new Set(shared.flatMap(({ stances }) => stances.map(({ node }) => node)))
   const bubbles = shared.map(({ kind, stances }) => cardOf(kind, { cluster, lists, stances, t }, true))
   const groups = [...groupsOf(cluster)].flatMap(([kind, all]) => {
-    const stances = all.filter((stance) => !sharing.has(stance))
+    const stances = all.filter(({ node }) => !sharing.has(node))
     return stances.length > 0 ? cardOf(kind, { cluster, lists, stances, t }) : []
   })
   const made = { bubbles, cards: [factCard(cluster, t), ...groups] }
