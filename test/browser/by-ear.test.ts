@@ -23,6 +23,8 @@ for (const nodes of [12, 64])
       actions: [{ at: 50, kind: 'kill', node: 3 }],
     })
     await call(page, 'step', 20)
+    // A crowd's text is written once its nodes are at rest.
+    await expect(page.locator('.graph-text')).toContainText(/presumes? n3 dead/)
     await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4 rounds/s' })
     const read = await exposeText(page)
     await page.getByRole('button', { name: 'Play', exact: true }).click()
@@ -52,6 +54,34 @@ for (const nodes of [12, 64])
     await expect(page.locator('.graph-text')).toHaveCSS('opacity', '1')
     expect(await read()).not.toContainEqual(texts.find((text) => text.startsWith('what n0 believes at')))
   })
+
+test('Next round changes the exposed text only at its end', async ({ page }) => {
+  await page.clock.install()
+  await openPage(page)
+  // The hold arrives with the overlays.
+  await expect(page.locator('.toast-place')).toBeAttached()
+  await call(page, 'load', { nodes: 64, actions: [{ at: 50, kind: 'kill', node: 3 }] })
+  await call(page, 'step', 8)
+  await expect(page.locator('.position b')).toHaveText('round 8')
+  const read = await exposeText(page)
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 10_000))
+  const time = page.locator('.position span')
+  const letTimeMove = async () => {
+    const shown = await time.innerText()
+    while ((await time.innerText()) === shown) await page.clock.runFor(100)
+  }
+  await page.getByRole('button', { name: 'Next round', exact: true }).dispatchEvent('click')
+  // A block's first change is what holds it.
+  for (let moves = 0; moves < 2; moves++) await letTimeMove()
+  const before = await read()
+  await letTimeMove()
+  await expect(page.locator('.position b')).toHaveText('round 8')
+  expect(countNew(before, await read())).toBe(0)
+
+  await page.clock.resume()
+  await expect.poll(async () => readout(await read())).toBe('round 9')
+  await expect.poll(async () => countNew(before, await read())).toBeGreaterThan(64)
+})
 
 test('the focused node, and a block with the focus, follow playback', async ({ page }) => {
   await openPage(page)

@@ -5,6 +5,7 @@ import { useEventFeed } from '../../model/simulated/event-feed.ts'
 import { useLive, usePlayer } from '../../model/use-run.ts'
 import type { RunProps, SessionProps } from '../../session/session.ts'
 import { Announcement } from '../../ui/announcement.tsx'
+import { clamp } from '../../ui/draw/geometry.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
@@ -16,8 +17,11 @@ import { createNarrator, motionOf } from './narrator.ts'
 const PAUSE_MS = 2500
 /** How often to check whether a step has ended. Steps that follow each other faster are announced as one. */
 const POLL_MS = 150
-/** Orca drops a live region's text while it works through a redrawn page, as after a pause or a new prompt. */
-const REDRAW_DELAY_MS = 750
+/**
+ * Orca drops a live region's text while it works through a changed page. A step changes each node's description, and a
+ * pause or a new prompt redraws much of the page besides.
+ */
+const DELAY_MS = { perNode: 60, afterRedraw: 750, longest: 1500 }
 
 /** Announces a step once, at its end, with its events and caption. During playback it leaves out the caption. */
 export function LiveRegion({ run: handle }: RunProps) {
@@ -49,7 +53,9 @@ export function LiveRegion({ run: handle }: RunProps) {
     }
     const hasNewPrompt = prompt.text !== last.current.prompt.text
     const isRedrawn = hasNewPrompt || typeof last.current.motion !== 'number'
-    if (isRedrawn && !isPlaying && nowMs < changedAtMs.current + REDRAW_DELAY_MS) return false
+    const shortestMs = isRedrawn ? DELAY_MS.afterRedraw : 0
+    const delayMs = clamp(DELAY_MS.perNode * scenario.nodes, shortestMs, DELAY_MS.longest)
+    if (!isPlaying && nowMs < changedAtMs.current + delayMs) return false
     const compared = prompt.narrate?.()
     if (compared === null) return false
     const own = narrate({ feed: withCurrentLines(feed, tick), tick, prompt, t })

@@ -1,12 +1,12 @@
 import { useLayoutEffect } from 'react'
+import { useLiveValue } from '../../model/use-run.ts'
 import type { SessionHandle } from '../../session/session.ts'
-import { useStore } from '../../ui/hooks/use-store.ts'
 import { holdChangingBlocks } from './playback-hold.ts'
 import { quietUnfocusedSelects } from './quiet-selects.ts'
 
 /** Keeps from screen readers the changes that would talk over the announcements and the focused control. */
 export function useQuietPage(run: SessionHandle): void {
-  const isPlaying = useStore(run.controls.store, (state) => state.playing)
-  useLayoutEffect(() => (isPlaying ? holdChangingBlocks() : undefined), [isPlaying])
+  const isAnimating = useLiveValue(run, ({ controls }) => controls.isAnimating)
+  useLayoutEffect(() => (isAnimating ? holdChangingBlocks() : undefined), [isAnimating])
   useLayoutEffect(quietUnfocusedSelects, [])
 }

@@ -137,6 +137,9 @@ export function createReplay(incident: Incident, corrected: Replay | null = null
     setSpeed: (speed) => store.set({ speed }),
     select: (member) => store.set({ selected: member !== null && member in members ? member : null }),
     showPanel: (panel) => store.set({ panel }),
+    get isAnimating() {
+      return store.get().playing
+    },
     get isMoving() {
       return store.get().playing
     },

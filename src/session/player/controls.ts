@@ -22,6 +22,8 @@ export interface Controls {
   step(steps: number): unknown
   /** Moves to the next or previous unit, animated so that the user can follow. */
   skip(direction: 1 | -1, unit: SkipUnit): unknown
+  /** Whether the drawn position is changing: during playback, or on its way to the end of a step. */
+  readonly isAnimating: boolean
   /** Whether `draw` has work to do: the position is changing, or is about to. */
   readonly isMoving: boolean
   /** Advances playback. The page calls this on every animation frame. */

@@ -190,9 +190,12 @@ export function createPlayer(
     get storm() {
       return cursor.recording.storm ?? null
     },
+    get isAnimating() {
+      const { playing, cursorTick } = store.get()
+      return playing || cursorTick !== cursor.shownTick
+    },
     get isMoving() {
-      const { playing, cursorTick, computing } = store.get()
-      return playing || computing || cursorTick !== cursor.shownTick || cursor.busy.isBusy
+      return player.isAnimating || store.get().computing || cursor.busy.isBusy
     },
     skip(direction, unit) {
       if (unit === 'message') return player.stepMessage(direction)

@@ -100,7 +100,7 @@ export function GraphView({ run }: SessionProps) {
 
   // A screen reader must work through every change, so during playback only the focused node's description follows.
   const [hasFocus, setHasFocus] = useState(false)
-  const keepsLabel = (node: number): boolean => cluster?.motion === 'playing' && !(hasFocus && node === stop)
+  const keepsLabel = (node: number): boolean => run.controls.isAnimating && !(hasFocus && node === stop)
   return (
     <div className="graph-view" data-step-nodes={cluster?.step?.nodes.join(' ')}>
       <div

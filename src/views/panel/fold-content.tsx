@@ -1,6 +1,6 @@
 /** The content of a section that folds or is left to screen readers. While it is out of sight, it skips playback and catches up when that stops. */
 import { memo, type ReactNode } from 'react'
-import { usePlayer } from '../../model/use-run.ts'
+import { useLiveValue } from '../../model/use-run.ts'
 import type { RunProps } from '../../session/session.ts'
 import { useVisible, VisibleContext } from '../../ui/painters.ts'
 
@@ -10,7 +10,7 @@ interface Props extends RunProps {
 }
 
 export function FoldContent({ run, isOpen, children }: Props) {
-  const isIdle = usePlayer(run, ({ playing }) => playing && !isOpen)
+  const isIdle = useLiveValue(run, ({ player }) => player.isAnimating && !isOpen)
   return (
     <div data-hold>
       <Content isIdle={isIdle}>{children}</Content>

@@ -35,7 +35,7 @@ export function Scrubber({ controls, track, width }: Props) {
   // catches up when it gets the focus, and follows the page's text only under the pointer.
   const [hasJustFocused, setJustFocused] = useState(false)
   const [isPointedAt, setPointedAt] = useState(false)
-  const follows = hasJustFocused || isPointedAt || !controls.store.get().playing
+  const follows = hasJustFocused || isPointedAt || !controls.isAnimating
   const [firstText] = useState(() => track.describe())
   const valueText = useHeld(follows ? track.describe() : null) ?? firstText
   useLayoutEffect(() => {
@@ -46,7 +46,7 @@ export function Scrubber({ controls, track, width }: Props) {
   useEffect(() => {
     let painted = Number.NaN
     return addPainter(() => {
-      if (!controls.store.get().playing) updateInput()
+      if (!controls.isAnimating) updateInput()
       const fraction = Math.min(1, controls.position / span)
       if (fraction === painted || seeker.isBusy()) return
       painted = fraction
