@@ -21,6 +21,7 @@ import {
   openingTickOf,
   type ProtocolSettings,
   rememberSettings,
+  settingsFor,
   withSettings,
 } from './new-cluster.ts'
 import type { Change, CommandContext } from './reconciler.ts'
@@ -153,10 +154,7 @@ async function openCluster(parts: CommandContext, cluster: Scenario, initial = c
   const { registry, loadRegistry, store, viewState, cursor, wanted, reportError } = parts
   const left = wanted.scenario
   const stored = rememberSettings(store.get().protocolSettings, left, registry)[cluster.protocol]
-  const isOriginal = isOriginalSystem(cluster)
-  // Stored settings with relay are the original's after a move of the slider, and no way out of it.
-  const ordinary = isOriginalSystem(left) && stored?.params.spread === 'relay' ? initial : (stored ?? initial)
-  const settings = isOriginal && checkSupported(cluster, registry).ok ? cluster : ordinary
+  const settings = settingsFor(cluster, left, stored, registry) ?? initial
   const healthy = withSettings(cluster, settings, registry)
   // Like any action, the writes are dropped if the protocol takes none.
   const actions = carryOverActions({ ...healthy, actions: FIRST_WRITES }, healthy, registry).retained
@@ -173,7 +171,10 @@ async function openCluster(parts: CommandContext, cluster: Scenario, initial = c
   })
   if (playing) cursor.store.set({ playing })
   await wanted.caughtUp()
-  const size = checkSupported(isOriginal ? cluster : { ...healthy, params: settings.params }, registry)
+  const size = checkSupported(
+    isOriginalSystem(cluster) ? cluster : { ...healthy, params: settings.params },
+    registry,
+  )
   if (!size.ok && size.error.code === 'too-large-for-relay')
     reportError(err('relay-replaced', size.error.values))
 }

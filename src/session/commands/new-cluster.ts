@@ -4,7 +4,7 @@ import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { recordKey } from '../../sim/core/same-scenario.ts'
 import { type Action, checkSupported, type Registry, type Scenario } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { isOriginalSystem } from '../original-system.ts'
+import { isOriginalSystem, ORIGINAL_SYSTEM } from '../original-system.ts'
 import { scaleUp } from '../samples/scale-up.ts'
 import { runsOriginalRule } from '../script/original-rule.ts'
 import { spreadsRumour } from '../topic/followed.ts'
@@ -37,6 +37,25 @@ export function rememberSettings(
   const stored = record[protocol]
   const isUnchanged = stored && recordKey(withSettings(left, stored, registry).params) === recordKey(params)
   return isUnchanged || isOriginalSystem(left) ? record : { ...record, [protocol]: { nodes, params } }
+}
+
+/** Returns the settings for a cluster that replaces `left`. They are the stored ones, except to and from the original system. */
+export function settingsFor(
+  cluster: Scenario,
+  left: Scenario,
+  stored: Settings | undefined,
+  registry: Registry,
+): Settings | undefined {
+  if (isOriginalSystem(cluster)) {
+    if (checkSupported(cluster, registry).ok) return cluster
+    // The cluster is too large for relay. Given the smaller one's settings, `withSettings` turns that into gossip.
+    return stored?.params.spread === 'gossip' ? stored : left
+  }
+  if (!stored || !isOriginalSystem(left)) return stored
+  // After a move of the Timeout slider, the original's settings were stored as the protocol's. They are no way out of it.
+  const { tFailMs, tCleanupMs } = ORIGINAL_SYSTEM.params
+  const isMovedOriginal = isOriginalSystem({ ...cluster, params: { ...stored.params, tFailMs, tCleanupMs } })
+  return isMovedOriginal ? undefined : stored
 }
 
 /** Gives a cluster these settings, adapted to its size, and no actions. */

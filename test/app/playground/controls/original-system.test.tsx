@@ -82,6 +82,24 @@ test('it keeps its settings at a size that relay allows, and says so when a size
   expect(shown(run)).toMatchObject({ ...MANUAL, nodes: 12 })
 })
 
+test.each([
+  ['a link to it', () => openLocalRun(scenarioOf({ ...MANUAL, nodes: 5 }))],
+  ['SWIM', () => openOriginal(scenarioOf({ protocol: 'swim', nodes: 5 }))],
+  ['broadcast', () => openOriginal(scenarioOf({ nodes: 5, params: { spread: 'broadcast' } }))],
+])('after %s, a size that is too large for relay opens with gossip', async (_, open) => {
+  const run = await open()
+  await run.resize(25)
+  expect(shown(run)).toMatchObject({ nodes: 25, params: { spread: 'gossip' } })
+  expect(run.store.get().error.code).toBe('relay-replaced')
+})
+
+test('the user’s own settings with relay come back after it', async () => {
+  const own = scenarioOf({ nodes: 5, params: { spread: 'relay', fanout: 3, tFailMs: 1500 } })
+  const run = await openOriginal(own)
+  await pickProtocol(run, 'timestamps')
+  expect(shown(run)).toEqual(own)
+})
+
 test('it opens no cluster whose relaying would slow the page', async () => {
   expect(shown(await openOriginal(defaultScenario(WORKER_REGISTRY, 24))).nodes).toBe(12)
 })
