@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 
 import { inProject } from '../../../scripts/project.mjs'
 import { findBrowser, findHeadlessShell } from '../../../scripts/testing/find-browser.mjs'
 import { findProgram } from '../../../scripts/testing/find-program.mjs'
+import { ORIGINAL_SYSTEM } from '../../../src/session/original-system.ts'
 import { IS_NIGHTLY } from '../../support/sample.ts'
 import { startChromium } from './chromium.ts'
 import { startFirefox } from './firefox.ts'
@@ -87,6 +88,8 @@ const USES: Record<string, Use> = {
   },
   editor: { view: 'code', shows: '.code-editor' },
   'code-view': { view: 'code', shows: '.code-editor' },
+  original: { view: 'code', shows: '.code-editor' },
+  'original-panel': { scenario: ORIGINAL_SYSTEM, shows: '.fold.original' },
   'edit-pane': { view: 'code', clicks: ['.code-bar > .quiet:not(.round)'], shows: '.code-editor-heading' },
   'follow.worker': { view: 'code', clicks: ['.step-buttons > :last-child'], shows: '.step-table' },
   'shard.worker': { scenario: SCRIPT },
