@@ -54,7 +54,9 @@ export const enEvents = ({ number, plural }: Format) => ({
     recovery: 'no wrong belief is left',
     /** `node` is named if it is the only one. */
     refuted: (count: number, node: number): string =>
-      count === 1 ? `${nodeName(node)} refutes an accusation` : `${number(count)} nodes refute accusations`,
+      count === 1
+        ? `${nodeName(node)} refutes what is said of it`
+        : `${number(count)} nodes refute what is said of them`,
     stillDown: (what: string): string => `${what}, although it is down`,
     onlyPaused: (what: string): string => `${what}, although it is only paused`,
     takenForDead: (node: number): string => `${nodeName(node)} presumed dead`,
