@@ -22,7 +22,7 @@ export const enPicture = (format: Format) => ({
   probe: { ping: 'ping', 'ping-req': 'ping-req', 'indirect-ping': 'relayed ping' },
   wall: 'partition',
   lost: 'lost',
-  notTold: 'not told yet',
+  notTold: 'running, not told yet',
   thinks: (member: string, state: string): string => `thinks ${member} is ${state}`,
   timeout: (duration: string): string => `timeout ${duration}`,
   threshold: (value: string): string => `threshold φ ${value}`,

@@ -41,8 +41,8 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
   return {
     nodes,
     /**
-     * The first line, by belief. Where “thinks” does not fit, quotes keep it from being read as a fact. Only a verdict,
-     * which has a solid label, may go without them.
+     * The first line, by belief. Where “thinks” does not fit, quotes keep it from being read as a fact. A small card has
+     * no room for them around a verdict.
      */
     claims: {
       unknown: ({ name }: Subject) =>
@@ -171,7 +171,7 @@ export const enSentences = ({ number, countdown, roughly, plural, list }: Format
       suspect: (member: number) => wording(`suspects ${nodeName(member)}`, `${nodeName(member)}?`),
       failed: (member: number) =>
         wording(`“${nodeName(member)} is dead”`, `“${nodeName(member)} dead”`, `${nodeName(member)} dead`),
-      left: (member: number) => wording(`${nodeName(member)} has left`, `${nodeName(member)} left`),
+      removed: (member: number) => wording(`removed ${nodeName(member)}`, `${nodeName(member)} gone`),
       cause: (node: number, member: number): string =>
         `${nodeName(node)} got no answer from ${nodeName(member)}`,
       running: (member: number): string => `${nodeName(member)} is running`,

@@ -20,7 +20,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   counter: (value) => `#${value}`,
   probe: { ping: 'ping', 'ping-req': 'ping-req', 'indirect-ping': '代发的 ping' },
   lost: '丢失',
-  notTold: '尚未收到',
+  notTold: '在运行，尚未收到',
   wall: '网络分区',
   thinks: (member, state) => `认为 ${member} ${state}`,
   timeout: (duration) => `超时 ${duration}`,

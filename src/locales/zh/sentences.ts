@@ -113,7 +113,7 @@ export const zhSentences = ({ number, countdown, roughly }: Format): ReturnType<
     bubbles: {
       suspect: (member) => [`怀疑 ${nodeName(member)}`, `${nodeName(member)}?`],
       failed: (member) => [`“${nodeName(member)} 失效”`, `${nodeName(member)} 失效`],
-      left: (member) => [`${nodeName(member)} 已离开`, `${nodeName(member)} 离开`],
+      removed: (member) => [`已移除 ${nodeName(member)}`, `移除 ${nodeName(member)}`],
       cause: (node, member) => `${nodeName(node)} 没收到 ${nodeName(member)} 的应答`,
       running: (member) => `${nodeName(member)} 正在运行`,
     },

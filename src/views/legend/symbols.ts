@@ -68,7 +68,7 @@ const { alive, suspicion, verdict } = BELIEF_LOOKS
 export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
   ring: all(arc(0, 0.7, alive.fill), arc(0.72, 0.98, verdict.fill)),
-  wrongLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], 'alarmText', 2.5, [2, 2])),
+  wrongLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], 'alarmText', 2, [2, 2])),
   killed: cross(4.5, 'alarm'),
   link: link('bodyEdge'),
   weakLink: link(alive.fill),

@@ -90,7 +90,7 @@ test('a member that has said goodbye is not called dead', async () => {
   const picture = await drawGraph(
     await openAt(90, { ...SWIM, actions: [{ ...KILL, kind: 'leave', node: 5 }] }),
   )
-  expect(textsIn(picture, 'bubble-words')).toContain('n5 has left')
+  expect(textsIn(picture, 'bubble-words')).toContain('removed n5')
   expect(textsIn(picture, 'bubble-words').join()).not.toContain('dead')
 })
 

@@ -400,13 +400,40 @@ test('only the truth is solid among the cards', async () => {
   expect(textsOf(flattenScene(mixed.scene))).not.toContain('all nodes still run')
 })
 
+test('the wall of a crowd says too that all nodes still run', async () => {
+  const run = await openAt(240, { nodes: 64, actions: [{ ...SPLIT, members: '0-31' }] })
+  expect(textsOf(flattenScene((await drawGraph(run)).scene))).toContain('all nodes still run')
+})
+
+test('the focus member’s outline is green only while it is wrongly accused', async () => {
+  const greenRings = async (tick, raw) =>
+    (await drawGraph(await openAt(tick, raw))).scene.shapes.filter(
+      ({ shape, ink }) => shape === 'circle' && ink === 'okText',
+    )
+  expect(await greenRings(130, { params: HASTY })).toHaveLength(1)
+  expect(await greenRings(130, {})).toEqual([])
+})
+
+test('a node that has lost the update is not said to be waiting for it', async () => {
+  const actions = [
+    { at: 200, kind: 'kill', node: 5 },
+    { at: 219, kind: 'restart', node: 5 },
+  ]
+  const run = await openAt(220, { actions })
+  run.viewState.dispatch({ type: 'follow', update: { member: 0, stamp: 2000 } })
+  const { input, scene } = await drawGraph(run)
+  expect([input.cluster.observes(5), input.cluster.spread.has(5)]).toEqual([true, false])
+  expect(textsOf(flattenScene(scene)).join()).not.toContain('not told')
+})
+
 test.each([12, 64])(
   'one of %i nodes says that it has not been told, until all have the update',
   async (nodes) => {
     const run = await openAt(100, { nodes })
     run.viewState.dispatch({ type: 'follow', update: { member: 0, stamp: 2000 } })
     const count = async () =>
-      textsOf(flattenScene((await drawGraph(run)).scene)).filter((text) => text === 'not told yet').length
+      textsOf(flattenScene((await drawGraph(run)).scene)).filter((text) => text === 'running, not told yet')
+        .length
     expect(await count()).toBe(1)
     await drawAt(run, 200)
     expect(await count()).toBe(0)
@@ -429,7 +456,7 @@ describe('a wrong verdict', () => {
       ],
     })
     const [thin, strong] = scene.shapes.filter(({ shape, ink }) => shape === 'curves' && /alarm/.test(ink))
-    expect([thin.points.length / 6, strong.points.length / 6, strong.width / thin.width]).toEqual([3, 2, 3])
+    expect([thin.points.length / 6, strong.points.length / 6, strong.width / thin.width]).toEqual([3, 2, 2])
     expect(notesIn(picture)).toContain('n9 and n11 are also wrongly presumed dead')
     expect(scene.shapes.filter(({ shape, width }) => shape === 'circle' && width > 2)).toMatchObject([
       input.positions[8],

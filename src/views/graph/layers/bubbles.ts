@@ -141,8 +141,9 @@ function label(board: Board, node: number, form: Bubble['form'], text: Balloon):
 
 function wordingOf({ cluster, t }: SceneInput, { kind, belief, member }: Stance): readonly string[] {
   if (kind === 'suspect') return t.sentences.bubbles.suspect(member)
-  const hasSaidGoodbye = belief === REMOVED && cluster.state(member) === 'left'
-  return t.sentences.bubbles[hasSaidGoodbye ? 'left' : 'failed'](member)
+  // A member that left is not called dead. The node may only have timed out, so it does not say "has left" either.
+  const isGone = belief === REMOVED && cluster.state(member) === 'left'
+  return t.sentences.bubbles[isGone ? 'removed' : 'failed'](member)
 }
 
 /** Returns null if the words have no room above or below the node. */

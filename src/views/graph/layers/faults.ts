@@ -78,8 +78,8 @@ export function wallLabels(input: SceneInput): Shape[] {
     return box ? label.at(box) : []
   }
   const name = place(textTag(text, viewport.textScale), LABEL_SHARES)
-  // Twelve cards that say "dead" are read as twelve dead nodes. A crowd has a card for the truth.
-  if (viewport.groupPlaces || !cluster.detectsFailures || !cluster.order.every(cluster.observes)) return name
+  // Otherwise the word "dead" on both sides is read as a fact.
+  if (!cluster.detectsFailures || !cluster.order.every(cluster.observes)) return name
   const truth = { ...text, text: t.sentences.allRunning, ink: 'paper' } as const
   const label = textTag(truth, viewport.textScale, { fill: 'okText', padding: { x: 7, y: 1 } })
   return [...name, ...place(label, LABEL_SHARES.toReversed())]

@@ -202,6 +202,6 @@ export function wrongLinkShapes(input: SceneInput): Shape[] {
     pairs.map(([a, b]) => wayBetween(input, Math.min(a, b), Math.max(a, b)))
   return [
     curved(ways(others), 'alarm', width, THIN_DOTS),
-    curved(ways(toFocus), 'alarmText', 3 * width, [3, 3]),
+    curved(ways(toFocus), 'alarmText', 2 * width, [3, 3]),
   ]
 }

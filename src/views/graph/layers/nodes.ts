@@ -165,7 +165,7 @@ function addRunningNode(shapes: Shape[], input: SceneInput, node: number, r: num
     shapes.push(disc(position, r + 0.2 * radius, null, 'follow', radius / 11))
   const stance = tint === 0 ? stanceOnBody(input, node) : null
   shapes.push(...(stance ? stanceBody(position, r, stance) : [shadedBody(position, r, tint)]))
-  if (node === cluster.focus && standsOut(input)) shapes.push(focusOutline(position, r))
+  if (node === cluster.focus && standsOut(input)) shapes.push(focusOutline(input, position, r))
   addName(shapes, input, node, stance?.kind === 'failed' ? 1 : tint)
 }
 
@@ -184,9 +184,11 @@ function shadedBody(at: Point, r: number, tint: number): Shape {
   return { ...disc(at, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint }
 }
 
-function focusOutline(at: Point, r: number): Shape {
+/** A black ring at the end of red links is read as a failure, so a wrongly accused member's ring is green like its label. */
+function focusOutline({ cluster, layoutName }: SceneInput, at: Point, r: number): Shape {
   const width = Math.max(2.5, r / 4)
-  return disc(at, r + width / 3, null, 'ink', width)
+  const isWronglyAccused = layoutName !== 'age' && stancesOf(cluster).some((stance) => stance?.isWrong)
+  return disc(at, r + width / 3, null, isWronglyAccused ? 'okText' : 'ink', width)
 }
 
 /** Whether everyone speaks of the focus member. Tables speak of all members, unless one is accused. */
@@ -208,7 +210,7 @@ export function sampleShapes(input: SceneInput, stances: readonly Stance[], at: 
   const state = cluster.state(cluster.focus)
   const shapes: Shape[] = []
   if (state !== 'running') addIdleBody(shapes, at, r, state)
-  else if (!cluster.topicSides) shapes.push(focusOutline(at, r))
+  else if (!cluster.topicSides) shapes.push(focusOutline(input, at, r))
   else if (input.walls.length > 0) shapes.push(line(at.x, at.y - r, at.x, at.y + r, 'alarm', 3))
   else if (cluster.network.sides) addLetter(shapes, at, 0, r / 11)
   return shapes

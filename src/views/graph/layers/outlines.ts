@@ -93,8 +93,14 @@ export function notToldTag(input: SceneInput, taken: () => readonly Box[]): Shap
   )
     return []
   const waiting = cluster.order.filter((node) => cluster.observes(node) && !spread.has(node))
-  if (waiting.length === 0 || !cluster.order.some(spread.has)) return []
-  const tag = textTag({ text: t.picture.notTold, size: TAG_SIZE - 1, ink: 'soft' }, viewport.textScale)
+  const holders = cluster.order.filter(spread.has).length
+  if (waiting.length === 0 || holders === 0) return []
+  // Once the count has fallen, a hollow node may have had the update and lost it.
+  if (spread.progress().counts.some((count) => count > holders)) return []
+  const tag = textTag(
+    { text: t.picture.notTold, size: TAG_SIZE - 1, ink: 'okText', bold: true },
+    viewport.textScale,
+  )
   const middle = centroid(input.positions)
   const boxes = waiting.map((node) => {
     const position = positionOf(input, node)
