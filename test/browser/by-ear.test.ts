@@ -171,6 +171,23 @@ test('a lesson’s slider has no value until it is moved, and F2 goes on to the 
   await expect(page.locator('.lesson-foot .prime')).toBeFocused()
 })
 
+test('each arrow key changes the value of a lesson’s curve, which is what makes it spoken', async ({
+  page,
+}) => {
+  await openPage(page, '/?lesson=rumour&at=2-ask')
+  const curve = page.getByRole('slider', { name: 'Your curve' })
+  for (const [key, text] of [
+    ['ArrowRight', 'after round 1: 1 node'],
+    ['ArrowUp', 'after round 1: 5 nodes'],
+    ['ArrowRight', 'after round 2: 5 nodes'],
+  ]) {
+    const before = await curve.getAttribute('aria-valuenow')
+    await curve.press(key)
+    await expect(curve).toHaveAttribute('aria-valuetext', text)
+    await expect(curve).not.toHaveAttribute('aria-valuenow', before as string)
+  }
+})
+
 test('a race is spoken', async ({ page }) => {
   await openPage(page)
   await page.locator('.compare-button').click()

@@ -229,7 +229,8 @@ export const enLessons = ({ number, percent, plural, roughly }: Format) => ({
   curve: {
     label: 'Your curve',
     help: 'Draw with a finger or the mouse. Or use the arrow keys: left and right choose the round, up and down the height.',
-    at: (round: number, nodes: number): string => `after round ${number(round)}: ${number(nodes)} nodes`,
+    at: (round: number, nodes: number): string =>
+      `after round ${number(round)}: ${number(nodes)} ${plural(nodes, 'node', 'nodes')}`,
     rounds: 'rounds',
     hint: 'Draw here',
     happened: (points: readonly string[]): string => `What happened: ${points.join('; ')}.`,

@@ -90,8 +90,9 @@ export function CurveGuess({ form, guess, truth, isOver, others, change }: Guess
             tabIndex={0}
             aria-label={t.label}
             aria-valuemin={1}
-            aria-valuemax={nodes}
-            aria-valuenow={known}
+            // Orca reads the text only when the number changes, so the number counts the round too.
+            aria-valuemax={rounds * nodes + nodes}
+            aria-valuenow={round * nodes + known}
             aria-valuetext={t.at(round, known)}
             {...handlers}
           >
