@@ -62,10 +62,13 @@ export function graphScene(input: SceneInput): GraphScene {
   const titleOf = (input.level !== 'table' && cluster.metric.title) || cluster.lists?.title
   for (const [node, body] of bodies) {
     if (ends.includes(node)) continue
-    const own = [...(spreadLabelShapes(input, node) ?? listShapes(input, tables, node)), ...body]
+    const list = spreadLabelShapes(input, node) ?? listShapes(input, tables, node)
+    const own = [...list, ...body]
     const texts = own.filter(isLabel)
     for (const shape of own) if (!isLabel(shape)) shapes.push(shape)
-    if (texts.length > 0) groups.push({ kind: 'list', label: titleOf?.(node) ?? null, shapes: texts })
+    // A bare name is no list, and screen readers get it from the node's button.
+    const label = list.some(isLabel) ? (titleOf?.(node) ?? null) : null
+    if (texts.length > 0) groups.push({ kind: 'list', label, shapes: texts })
   }
   const shared = sharedBubbleGroups(input)
   const bubbles = bubblesOf(

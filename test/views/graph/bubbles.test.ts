@@ -74,6 +74,13 @@ test.each(someOf(SCENES, 2))(
   },
 )
 
+test('the bare names of a crowd are not read as member lists', async () => {
+  const { scene } = await drawGraph(await openAt(160, HASTY))
+  expect(scene.groups.filter(({ kind }) => kind === 'list').map(({ label }) => label)).toEqual(
+    Array(64).fill(null),
+  )
+})
+
 test('a few accusers have words, and many have signs', async () => {
   const few = await drawGraph(await openAt(160, HASTY))
   expect(textsIn(few, 'bubble-words')).toEqual(
