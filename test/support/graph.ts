@@ -51,9 +51,12 @@ export async function drawGraph(run, view = {}, t = en, options = {}) {
 export const labelsOf = (shapes) => shapes.filter(({ shape }) => shape === 'label')
 export const textsOf = (shapes) => labelsOf(shapes).map(({ text }) => text)
 
-/** Returns the text that belongs to a node. */
-export const labelsAt = ({ scene }, node) =>
-  scene.groups.find(({ kind, label }) => kind === 'list' && label.startsWith(`n${node}’`))?.shapes ?? []
+/** Returns the text that belongs to a node. A group without a label has only the node's name. */
+export function labelsAt({ scene }, node) {
+  const isOwn = ({ label, shapes }) =>
+    label === null ? textsOf(shapes).includes(`n${node}`) : label.startsWith(`n${node}’`)
+  return scene.groups.find((group) => group.kind === 'list' && isOwn(group))?.shapes ?? []
+}
 
 /** Returns the text of each group of shapes of these kinds, kind by kind. */
 export const textsIn = ({ scene }, ...kinds) =>
