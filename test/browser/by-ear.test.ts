@@ -56,6 +56,7 @@ for (const nodes of [12, 64])
   })
 
 test('Next round changes the exposed text only at its end', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
   await page.clock.install()
   await openPage(page)
   // The hold arrives with the overlays.
