@@ -38,14 +38,14 @@ export type Submission = {
 )
 
 const ZIP_SIGNATURE = Buffer.from('PK\x03\x04', 'latin1')
-/** Documents that are zip files inside. */
-const OFFICE_NAME = /\.((doc|dot|xls|ppt|pps|vsd)[xm]|od[tspg]|pages|key|numbers|epub|o?xps)$/i
+/** Many formats, such as `.docx` and `.jar`, are zip files inside. The end of `lab3.1` names no format. */
+const FORMAT_EXTENSION = /\.[a-z][a-z\d]*$/i
 const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
 
 export function submissionOf(path: string, bytes: Result<Uint8Array>): Submission {
   if (isOtherArchive(path)) return { path, problem: OTHER_ARCHIVE, obstacle: 'unopened archive' }
   if (!bytes.ok) return { path, problem: describeError(bytes.error) }
-  const mayBeArchive = path !== '-' && !OFFICE_NAME.test(path) && !hasScriptName(path)
+  const mayBeArchive = path !== '-' && !FORMAT_EXTENSION.test(path)
   if (mayBeArchive && ZIP_SIGNATURE.equals(bytes.value.subarray(0, ZIP_SIGNATURE.length)))
     return {
       path,

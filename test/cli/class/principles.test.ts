@@ -167,6 +167,30 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
   })
 })
 
+describe.each(['jplag.jar', 'marks.xlsb', 'lab3.imscc', 'results.jplag', 'Week 3.notebook'])('%s', (name) => {
+  const other = { [name]: zipOf({ 'files/gossip.js': own('c') }) }
+
+  test('is skipped beside the students, although it is a zip file with a script inside', async () => {
+    const { stdout, stderr, code } = await gradeInPlace(['--json', folderWith({ ...TWO, ...other })])
+    expect(JSON.parse(stdout).scripts.map(({ student }) => student)).toEqual(['a', 'b'])
+    expect(stderr).toContain(`${name}: it is not a script.`)
+    expect(code).toBe(0)
+  })
+
+  test.each(['--csv', '--json'] as const)('is skipped beside a download with %s', async (flag) => {
+    const download = {
+      'a_1_assignsubmission_file/g.js': own('a'),
+      'b_2_assignsubmission_file/g.js': own('b'),
+    }
+    expect(await rowsOf({ ...download, ...other }, flag)).toEqual(['a 9, b 9', 0])
+  })
+
+  test('does not withhold the mark of a student who handed it in too', async () => {
+    const files = { ...TWO, ...inFolder('c', { 'g.js': own('c', 3), ...other }) }
+    expect(await rowsOf(files, '--csv')).toEqual(['a 9, b 9, c 3', 1])
+  })
+})
+
 test('an archive beside a draft leaves no mark, and has a row among the files', async () => {
   const files = { 'a/draft.js': own('a', 3), 'a/final.rar': '', 'b/g.js': own('b'), 'b/old.rar': '' }
   expect(await rowsOf(files, '--csv')).toEqual(['a -, b 9', 1])
@@ -194,6 +218,16 @@ describe('online text', () => {
     ['indented', { [PAGE]: `<div>&nbsp; <span>${own('a')}</span></div><div>let x = 1 &lt; 2</div>` }, 'A 9'],
     ['in a code block', { [PAGE]: `<p>Here is my code:</p><pre><code>${own('a')}\n</code></pre>` }, 'A 9'],
     ['from Canvas', { 'a_11_text.html': `<body><h1>Lab 3: A B</h1><div>${own('a')}</div></body>` }, 'a 9'],
+    ['below a title', { [PAGE]: `<h1>My script</h1><p>${own('a')}</p>` }, 'A 9'],
+    ['below a smaller heading', { [PAGE]: `<h3>My script</h3><p>${own('a')}</p>` }, 'A -'],
+    ...['h1', 'h2', 'h3', 'h4', 'h5', 'h6'].flatMap((tag): [string, Files, string][] => [
+      [`in ${tag}`, { [PAGE]: `<body><${tag}>${own('a')}</${tag}></body>` }, 'A 9'],
+      [
+        `in ${tag} from Canvas`,
+        { 'a_11_text.html': `<body>\n<h1>Lab 3: A B</h1>\n<div><${tag}>${own('a')}</${tag}></div></body>` },
+        'a 9',
+      ],
+    ]),
     ['as a quotation', { [PAGE]: `<blockquote><p>${own('a')}</p></blockquote>` }, 'A 9'],
     ['as a numbered list', { [PAGE]: `<ol><li>// Mine</li><li>${own('a')}</li></ol>` }, 'A 9'],
     [
