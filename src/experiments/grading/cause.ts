@@ -43,10 +43,11 @@ interface Followed {
 }
 
 /** Returns null if the node's own story holds the cause, or if no other node had the news and a way to pass it on. */
-export function followCause(wrong: Case, { plot, course, start }: ToldMissing): Followed | null {
+export function followCause(wrong: Case, told: ToldMissing): Followed | null {
+  const { plot, course, start, hasLateNews } = told
   const stale = plot.kind !== 'never-told' && (sameValue(wrong) ?? sentDropped(wrong, course.deciding))
   if (stale) return stale
-  if (course.line !== null || (plot.kind === 'timed-out' && plot.missesUpdate)) return null
+  if (course.line !== null || hasLateNews || (plot.kind === 'timed-out' && plot.missesUpdate)) return null
   const { node, member, tick } = wrong.entry
   if (plot.kind !== 'never-told' && plot.kind !== 'timed-out') return leftOut(wrong, member, start)
   const everyone = Array.from({ length: wrong.scenario.nodes }, (_, id) => id)

@@ -71,6 +71,8 @@ export interface ToldMissing {
   readonly course: Course
   /** The position after which the node should have had news. */
   readonly start: number
+  /** Whether a newer value came just before the drop, so that no other node is at fault. */
+  readonly hasLateNews?: boolean
 }
 
 /** An entry that has been missing for longer than this lacks news, whatever made the node drop it. */
@@ -187,7 +189,14 @@ function recentlyDropped(wrong: Case, drop: LoggedCall): ToldMissing {
   const changed = momentOf('changed', change)
   const silence = listed.filter(({ position }) => position > start)
   const newer = silence.filter(({ offered }) => (offered ?? ABSENT) > held)
-  if (newer.length > 0) return { ...ignored(wrong, newer, [changed, dropped]), start }
+  const silent = { silentTicks: drop.tick - change.tick, repeats: silence.filter(repeatsValue).length }
+  if (newer[0]) {
+    const told = ignored(wrong, newer, [changed, dropped])
+    if (told.course.line || drop.tick - newer[0].tick > lagTicks(wrong, change)) return { ...told, start }
+    // The script may have stored the newer value, so the story tells only what its list did.
+    const plot = { kind: 'timed-out', missesUpdate: false, ...silent } as const
+    return { plot, course: { deciding: dropped, line: null, others: [changed] }, start, hasLateNews: true }
+  }
   const lastFromMember = silence.findLast(({ from }) => from === wrong.entry.member)
   // After a long silence, the timeout was right, and the news is what is missing.
   const timeout = isStale(wrong, held, drop.tick, change.tick) ? null : wrong.replay(drop, findDrop)
@@ -205,12 +214,19 @@ function recentlyDropped(wrong: Case, drop: LoggedCall): ToldMissing {
   const plot = {
     kind: 'timed-out',
     missesUpdate,
-    silentTicks: drop.tick - change.tick,
-    repeats: silence.filter(repeatsValue).length,
+    ...silent,
     ofMember: trafficOf(wrong, wrong.entry.member, start, drop.position),
   } as const
   const others = [changed, lastFromMember && momentOf('ignored', lastFromMember)]
   return { plot, course: { deciding: dropped, line, others }, start }
+}
+
+/**
+ * How long `memberList` may lag behind a script's own records. Such a script usually copies them once a round. If the
+ * entry's last change was an update, the script does take newer values, and may just copy them less often.
+ */
+function lagTicks({ scenario }: Case, lastChange: LoggedCall): number {
+  return isListed(lastChange.before) ? TICKS_PER_SECOND : scenario.params.ticksPerRound
 }
 
 function trafficOf(wrong: Case, sender: number, since: number, until = Infinity): Traffic {

@@ -283,6 +283,49 @@ slowTest.each([
   },
 )
 
+/** Stores every newer value in its own records, but never renews their time. */
+const FORGETS_THE_TIME = submission('stories/forgets-the-time')
+
+test('a value that came just before the drop is not called ignored', () => {
+  const failure = failureOf(FORGETS_THE_TIME, 'accuracy')
+  const { moments } = describeStory(failure.story, failure.scenario.params, en)
+  expect(told(failure)).toBe(
+    'timed-out: n0 dropped n1 when the entry had not changed for 0.25 s. [5250] n0 drops n1.',
+  )
+  expect(moments.map(({ text }) => text)).toEqual(['n0 turns 16 into 18.', 'n0 drops n1.'])
+  expect(failure.story).toMatchObject({ line: null, cause: null })
+  expectTrueToTrace(failure)
+})
+
+slowTest.each([
+  ['each round', FORGETS_THE_TIME],
+  [
+    'each second',
+    FORGETS_THE_TIME.replace(/memberList = \{\}\n {2}for .*/, (copy) => `if (myBeat % 4 === 1) { ${copy} }`),
+  ],
+])('a script that copies its records %s is never said to keep an old value', (_, text) => {
+  for (const seed of [1, 2, 3]) {
+    const failure = failureOf(text, 'accuracy', seed)
+    expect(failure.story).toMatchObject({ kind: 'timed-out', line: null, cause: null })
+    expectTrueToTrace(failure)
+  }
+})
+
+slowTest.each([
+  ['accuracy', 5000, 28],
+  ['accuracy', 600, 28],
+  ['join', 5000, undefined],
+])(
+  'in %s, with a timeout of %i ms, records that ignore a value keep their story',
+  (labTest, timeout, line) => {
+    const text = FORGETS_THE_TIME.replace('!old || beat > old.beat', '!old').replace('5000', String(timeout))
+    const failure = failureOf(text, labTest)
+    expect(told(failure)).toMatch(/^ignored: .* kept the old value/)
+    expect(failure.story.line?.line).toBe(line)
+    expectTrueToTrace(failure)
+  },
+)
+
 /** Drops members after 5 ms. */
 const HANDSHAKE = submission('stories/handshake')
 /** Never renews a record's timer. */
