@@ -146,9 +146,25 @@ export function parseYaml(text: string): Parsed {
   return { entries, errorLine: error ? lineAt(error.pos[0]) : null }
 }
 
-/** Comments, heredocs, strings, substitutions, punctuation and bare words. */
-const TOKEN =
-  /(?:#|\/\/).*|(?<![\w.])\/\*[\s\S]*?(?:\*\/|$)|<<-?(\w+)\n[\s\S]*?(?:\n[ \t]*\1\b|$)|"""[\s\S]*?(?:"""|$)|"(?:[^"\\\n]|\\.)*"?|\$\{[^}\n]*\}?|[{}[\]=:,\n]|(?:[^\s{}[\]=:,#"'/]|\/(?![/*]))+/g
+const TOKEN_PATTERNS = {
+  // A broken quotation can leave a URL outside its quotes.
+  lineComment: /(?:#|(?<!\w:)\/\/).*/,
+  blockComment: /(?<![\w.])\/\*[\s\S]*?(?:\*\/|$)/,
+  heredoc: /<<-?(\w+)\n[\s\S]*?(?:\n[ \t]*\1\b|$)/,
+  multilineString: /"""[\s\S]*?(?:"""|$)/,
+  string: /"(?:[^"\\\n]|\\.)*"/,
+  // It ends before an unpaired bracket, so that the lines after it are still in the right block.
+  unclosedString: /"(?:[^"\n[\]{}]|\[[^[\]\n]*\]|\{[^{}\n]*\})*/,
+  substitution: /\$\{[^}\n]*\}?/,
+  punctuation: /[{}[\]=:,\n]/,
+  word: /(?:[^\s{}[\]=:,#"'/]|\/(?![/*]))+/,
+}
+const TOKEN = new RegExp(
+  Object.values(TOKEN_PATTERNS)
+    .map(({ source }) => source)
+    .join('|'),
+  'g',
+)
 
 interface Token {
   readonly text: string

@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { readConfig } from '../../../src/interop/config/read.ts'
+
+/** Model-written. Its `seed-nodes` are joined from strings and variables. */
+const PROGRAM = readFileSync(join(import.meta.dirname, 'akka-in-fsharp.txt'), 'utf8')
+const HOCON = PROGRAM.slice(PROGRAM.indexOf('akka {'), PROGRAM.lastIndexOf('"""'))
+
+const withLine = (text, line) => text.replace(/seed-nodes.*/, () => line)
+
+function expectSettingsIn(text) {
+  const lineOf = (key) => text.slice(0, text.indexOf(key)).split('\n').length
+  const { systems, errors, warnings } = readConfig(text)
+  expect([...errors, ...warnings]).toEqual([])
+  expect(systems[0].found.map(({ setting, value, line }) => [setting.key, value, line])).toEqual([
+    ['threshold', 10, lineOf('threshold')],
+    ['acceptable-heartbeat-pause', 20_000, lineOf('acceptable')],
+  ])
+}
+
+test('the settings after a line of joined strings are read, as they are without that line', () => {
+  expectSettingsIn(withLine(PROGRAM, ''))
+  expectSettingsIn(PROGRAM)
+})
+
+test.each([
+  'seed-nodes = ["""" + address + """"]',
+  'seed-nodes = [""" + String.Join(",", seeds) + """]',
+  'seed-nodes = ["akka.tcp://Shop@""" + hosts.[0] + """:""" + (string port) + """"]',
+  'seed-nodes = ["akka.tcp://Shop@""" +\n  host + """"]',
+  'tcp { hostname = """" + host + """" }',
+])('a program may join %j', (line) => {
+  expectSettingsIn(withLine(PROGRAM, line))
+})
+
+test('a setting whose own value is joined in counts as a template’s', () => {
+  const problemsWith = (value) => {
+    const { errors, warnings } = readConfig(PROGRAM.replace('10.0', value))
+    return [...errors, ...warnings].map(({ code, line }) => [code, line])
+  }
+  expect(problemsWith('""" + threshold + """')).toEqual(problemsWith('{{ threshold }}'))
+  expect(problemsWith('""" + threshold + """')).toHaveLength(1)
+})
+
+test.each([
+  'seed-nodes = ["akka://Shop@a:1]',
+  'seed-nodes = [akka://Shop@a:1"]',
+  'seed-nodes = ["akka://Shop@a:1, "akka://Shop@b:1"]',
+  'seed-nodes = ["akka://Shop@[::1]:1] # the first',
+  'seed-nodes = ["a",\n  "b]',
+  'tcp { hostname = "a }',
+  'tcp" {\n  port = 1\n}',
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: this is HOCON's substitution.
+  'name = "${base}',
+])('the broken quotation in %j spoils only its own line', (line) => {
+  expectSettingsIn(withLine(HOCON, line))
+  expectSettingsIn(withLine(PROGRAM, line))
+})
+
+test('C# doubles the quotes in a verbatim string', () => {
+  const hocon = withLine(HOCON, 'seed-nodes = [""akka.tcp://Shop@a:1""]')
+  expectSettingsIn(`var config = ConfigurationFactory.ParseString(@"\n${hocon}");`)
+})
