@@ -5,6 +5,7 @@
 import { isSuspectedOrFailed, LIVE, STALE, SUSPECT, UNKNOWN } from '../../sim/core/members/belief.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { type Frame, isRunning } from '../../sim/trace/frame.ts'
+import type { InFlightMessage } from '../../sim/trace/queries/in-flight-message.ts'
 import { believedSidesOf, NO_SIDE } from '../../sim/trace/queries/sides.ts'
 import { originalSeq } from '../../sim/trace/reader.ts'
 import type { Topic } from '../topic/topic.ts'
@@ -17,7 +18,7 @@ import {
   type StepSource,
 } from './happenings.ts'
 import { faultEffectOn, networkFaultsAt } from './network-faults.ts'
-import type { Probe } from './probes.ts'
+import type { Probe, ProbePart } from './probes.ts'
 
 /** Returns a function that must be given each of a round's happenings in order. It returns null for one that is no step. */
 export function createFilter(
@@ -37,16 +38,11 @@ export function createFilter(
     const probe = probeOf(happening)
     if (probe && topic.kind !== 'update' && isChosen(source, probe))
       return groupingInProbe(happening, probe, happening.part?.role === 'ping')
-    const subject = subjectOf(
-      source,
-      topic,
-      happening.tick,
-      wasInTrouble || watch.isInTrouble(),
-      watch.isRunning(),
-    )
+    const isTroubled = wasInTrouble || watch.isInTrouble()
+    const subject = subjectOf(source, topic, happening.tick, isTroubled, watch.isRunning())
     if (subject === 'network') return groupingUnderFault(source, happening, beliefs)
     if (subject === null || contacts.has(happening)) return groupingOfAll(happening)
-    return groupingAbout(watch, happening, probes, source.trace.ticksPerRound)
+    return groupingAbout({ watch, probes, ticksPerRound: source.trace.ticksPerRound }, happening)
   }
 }
 
@@ -72,7 +68,8 @@ function subjectOf(
   runs: boolean,
 ): Subject {
   const hasFault = networkFaultsAt(schedule, tick, kind).length > 0
-  if (isTroubled && detectsFailures(protocol) && (kind === 'member' || !runs || !hasFault)) return 'member'
+  const comesFirst = !hasFault || kind === 'member' || !runs
+  if (isTroubled && detectsFailures(protocol) && comesFirst) return 'member'
   return hasFault ? 'network' : null
 }
 
@@ -164,39 +161,66 @@ function groupingOfAll(happening: Happening): Grouping | null {
   return changes.length === 0 ? null : withSameChanges(happening)
 }
 
+/** The member in trouble, and the probes of the round. */
+interface Trouble {
+  readonly watch: ReturnType<typeof watchMember>
+  readonly probes: readonly Probe[]
+  readonly ticksPerRound: number
+}
+
 /** Returns null if the happening does not concern the member. */
-function groupingAbout(
-  { member, isTrustedBy }: ReturnType<typeof watchMember>,
-  happening: Happening,
-  probes: readonly Probe[],
-  ticksPerRound: number,
-): Grouping | null {
-  const { kind, node, from, changes, learned, retries, part, flight, after } = happening
-  // Several nodes may probe the member in one round. One such story is enough.
-  const isShown = (probe: Probe): boolean => {
-    if (isTrustedBy(probe.prober) && Number.isFinite(probe.ackedAt)) return false
-    const roundOf = ({ startTick }: Probe): number => Math.floor(startTick / ticksPerRound)
-    const isStillWaiting = (other: Probe): boolean =>
-      other.target === member && roundOf(other) === roundOf(probe) && other.ackedAt > after
-    return probe.target === member && !probes.slice(0, probes.indexOf(probe)).some(isStillWaiting)
-  }
-  if (changes.some((change) => change.member === member))
-    return isMessage(happening) && !part ? withSameChanges(happening) : groupingOfAll(happening)
-  if (!isMessage(happening)) {
-    // A nack's own step says why it was sent.
-    const concerns = retries.some((retry) =>
-      retry.part ? retry.kind !== 'nack' && isShown(retry.part.probe) : retry.flight.to === member,
-    )
-    return concerns ? ALONE : null
-  }
+function groupingAbout(trouble: Trouble, happening: Happening): Grouping | null {
+  const { member, isTrustedBy } = trouble.watch
+  const { node, changes, learned, part } = happening
+  const changesBelief = changes.some((change) => change.member === member)
+  const bringsNewerStamp = learned.includes(member)
   // The member raises its own stamp on a message only to refute it.
-  if (learned.includes(member) && node === member) return ALONE
-  if (part?.probe.target === member) {
-    const { probe, role } = part
-    // A message that waits at a paused node and is read later is two steps.
-    return isShown(probe) ? together('probe', probes.indexOf(probe), role, kind === 'wait') : null
-  }
-  if (learned.includes(member)) return isTrustedBy(node) ? null : together('newer stamp')
+  const isRefutation = bringsNewerStamp && node === member
+
+  if (changesBelief) return groupingOfChange(happening)
+  if (!isMessage(happening)) return retriesMember(trouble, happening) ? ALONE : null
+  if (isRefutation) return ALONE
+  if (part?.probe.target === member) return groupingInProbeOfMember(trouble, happening, part)
+  if (bringsNewerStamp) return isTrustedBy(node) ? null : together('newer stamp')
+  return groupingOfUnread(member, happening)
+}
+
+/** Gossip that changes several nodes' beliefs in the same way is one step. */
+function groupingOfChange(happening: Happening): Grouping | null {
+  const isGossip = isMessage(happening) && !happening.part
+  return isGossip ? withSameChanges(happening) : groupingOfAll(happening)
+}
+
+/** Whether a timeout makes a node try the member again. A nack's own step says why it was sent. */
+function retriesMember(trouble: Trouble, { retries, after }: Happening): boolean {
+  return retries.some(({ kind, part, flight }) =>
+    part ? kind !== 'nack' && isShown(trouble, part.probe, after) : flight.to === trouble.watch.member,
+  )
+}
+
+function groupingInProbeOfMember(
+  trouble: Trouble,
+  { kind, after }: Happening,
+  { probe, role }: ProbePart,
+): Grouping | null {
+  if (!isShown(trouble, probe, after)) return null
+  // A message that waits at a paused node and is read later is two steps.
+  return together('probe', trouble.probes.indexOf(probe), role, kind === 'wait')
+}
+
+/** Whether a probe of the member has steps at a position. Several nodes may probe it in one round, but one story is enough. */
+function isShown({ watch, probes, ticksPerRound }: Trouble, probe: Probe, position: number): boolean {
+  const isRoutine = watch.isTrustedBy(probe.prober) && Number.isFinite(probe.ackedAt)
+  if (probe.target !== watch.member || isRoutine) return false
+  const roundOf = ({ startTick }: Probe): number => Math.floor(startTick / ticksPerRound)
+  const isStillWaiting = (other: Probe): boolean =>
+    other.target === watch.member && roundOf(other) === roundOf(probe) && other.ackedAt > position
+  const earlier = probes.slice(0, probes.indexOf(probe))
+  return !earlier.some(isStillWaiting)
+}
+
+/** Messages to or from the member that are lost, or wait, in the same way are one step. */
+function groupingOfUnread(member: number, { kind, node, from, flight, part }: Happening): Grouping | null {
   const isUnread = kind !== 'deliver' && (node === member || from === member)
   return isUnread ? together(kind, node === member, flight?.kind, part?.role) : null
 }
@@ -207,32 +231,53 @@ function groupingUnderFault(
   happening: Happening,
   beliefs: Frame['beliefs'],
 ): Grouping | null {
-  const { flight, changes, tick, after } = happening
   const probe = probeOf(happening)
-  const first = probe?.flights.find((each) => faultEffectOn(source, each) !== null)
-  if (probe && first && (flight ? flight.sentTick >= first.sentTick : tick > first.sentTick)) {
-    // The timeout may come before a late message does.
-    const isFirstSign = flight ? flight === first : first.loss === null
-    // A probe of a member that is already suspected decides nothing.
-    const isUndecided =
-      after <= probe.ackedAt && beliefs[probe.prober * source.trace.nodes + probe.target] === LIVE
-    return groupingInProbe(happening, probe, isFirstSign && isUndecided)
-  }
+  const firstAffected = probe?.flights.find((flight) => faultEffectOn(source, flight) !== null)
   // Learning of a member is no consequence of a fault.
-  if (changes.some(({ from }) => from !== UNKNOWN)) return probe ? ALONE : withSameChanges(happening)
-  const effect = flight && faultEffectOn(source, flight)
-  if (!effect) return null
-  return effect === 'lost' && !probe ? together(effect, flight.kind) : ALONE
+  const changesBelief = happening.changes.some(({ from }) => from !== UNKNOWN)
+
+  if (probe && firstAffected && isAtOrAfter(happening, firstAffected)) {
+    const belief = beliefs[probe.prober * source.trace.nodes + probe.target]
+    // A probe of a member that is already suspected decides nothing.
+    const isUndecided = happening.after <= probe.ackedAt && belief === LIVE
+    return groupingInProbe(happening, probe, isUndecided && isFirstSign(happening, firstAffected))
+  }
+  if (changesBelief) return probe ? ALONE : withSameChanges(happening)
+  return groupingOfAffected(source, happening)
 }
 
-/** The messages of a probe that have the same role are one step. */
+/** Whether the happening's message was sent no earlier than `sent`, or its timer ran out after that. */
+function isAtOrAfter({ flight, tick }: Happening, sent: InFlightMessage): boolean {
+  return flight ? flight.sentTick >= sent.sentTick : tick > sent.sentTick
+}
+
+/** Whether the happening is the first to show that a message was affected. The timeout may come before a late message does. */
+function isFirstSign({ flight }: Happening, affected: InFlightMessage): boolean {
+  return flight ? flight === affected : affected.loss === null
+}
+
+/** Lost gossip of one kind is one step. Any other message that a fault affects is a step of its own. */
+function groupingOfAffected(source: StepSource, happening: Happening): Grouping | null {
+  const { flight } = happening
+  const effect = flight && faultEffectOn(source, flight)
+  if (!effect) return null
+  const isLostGossip = effect === 'lost' && !probeOf(happening)
+  return isLostGossip ? together(effect, flight.kind) : ALONE
+}
+
+/** The messages of a probe that have the same role are one step, unless one has a story of its own. */
 function groupingInProbe(happening: Happening, probe: Probe, isOpening: boolean): Grouping | null {
   const { kind, node, part, changes, learned, retries, seq } = happening
   const changesBelief = changes.length > 0
-  // A nack's own step says why it was sent.
-  if (!part && !changesBelief && retries.every((retry) => retry.kind === 'nack')) return null
-  const isDirectAck = part?.role === 'ack' && node === probe.prober
-  const isAlone = !part || isDirectAck || changesBelief || learned.length > 0 || seq !== originalSeq(seq)
-  const grouping = isAlone ? ALONE : together(probe.prober, probe.startTick, part.role, kind === 'wait')
-  return { ...grouping, probe, isSequel: !isOpening && !changesBelief }
+  const inProbe = { probe, isSequel: !isOpening && !changesBelief }
+  if (!part) {
+    // A nack's own step says why it was sent.
+    const sendsOnlyNacks = retries.every((retry) => retry.kind === 'nack')
+    return sendsOnlyNacks && !changesBelief ? null : { ...ALONE, ...inProbe }
+  }
+  const isDirectAck = part.role === 'ack' && node === probe.prober
+  const bringsNews = changesBelief || learned.length > 0
+  const isDuplicate = seq !== originalSeq(seq)
+  if (isDirectAck || bringsNews || isDuplicate) return { ...ALONE, ...inProbe }
+  return { ...together(probe.prober, probe.startTick, part.role, kind === 'wait'), ...inProbe }
 }
