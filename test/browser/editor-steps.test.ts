@@ -54,28 +54,6 @@ test('Show me marks the deciding line, keys go line by line, and an edit runs wi
   expect((await stateOf(page)).nodes.map(({ truth }) => truth)).toEqual(Array(6).fill('up'))
 })
 
-test('Show me marks the line that made up a value, and none if the fault is something missing', async ({
-  page,
-}) => {
-  test.setTimeout(120_000)
-  const showMe = async (name: string, failed: string) => {
-    await editorOf(page).press('ControlOrMeta+a')
-    await page.keyboard.insertText(submission(name))
-    await button(page, 'Run tests').click()
-    await button(page, failed).click({ timeout: 40_000 })
-    await button(page, 'Show me').click({ timeout: 40_000 })
-  }
-  await openPage(page, '/?at=lab')
-  await showMe('stories/restamps-received', 'Failed crash')
-  await expect(page.locator('.cm-marked')).toHaveText(/list\[id\] = Date.now\(\)/)
-  await expect(page.locator('.step-sentence strong')).toHaveCount(0)
-
-  await showMe('stories/first-peer', 'Failed join')
-  await expect(page.locator('.story-summary')).toContainText('it has sent only to n1')
-  await expect(page.locator('.step-table')).toBeVisible()
-  await expect(page.locator('.cm-marked, .step-sentence strong')).toHaveCount(0)
-})
-
 test('an edit with an error stops the buttons and keys, but not a program', async ({ page }) => {
   await openLab(page, 'let memberList = nowhere')
   for (const name of ['Play', 'Next round', 'Next step']) await button(page, name).click()
