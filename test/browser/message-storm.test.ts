@@ -1,5 +1,4 @@
 /** A script whose messages multiply stops the run, and leaves the page usable. */
-import { inProject } from '../../scripts/project.mjs'
 import { simulate } from '../../src/index.ts'
 import { ALWAYS_RELAY } from '../../src/sim/script/listings/always-relay.ts'
 import fanOut from '../published/upgrade/finite-fanout-64.json' with { type: 'json' }
@@ -98,42 +97,6 @@ test('in a frame whose host polls it, a person who presses Play is asked too', a
   await frame.getByRole('button', { name: 'Heal' }).click()
   await frame.getByRole('button', { name: /^Play/ }).click()
   await expect(frame.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
-})
-
-test('a program is never asked, even while the page has imported logs, but the person after it is', async ({
-  page,
-}) => {
-  await openPage(page, '/?at=logs')
-  await page
-    .locator('.logs-form input[type=file]')
-    .setInputFiles(inProject('test/interop/captures/serf-outage/web-1.log'))
-  await expect(page.getByRole('region', { name: 'Import summary' })).toBeVisible()
-  const actions = [0, 1, 2, 3].map((node) => ({ at: 0, kind: 'kill', node }))
-  await call(page, 'load', { ...SHARED_STRINGS, actions })
-  await call(page, 'step', 5)
-  const { digest } = simulate(SHARED_STRINGS, { rounds: 5 })
-  expect(await call(page, 'twin', SHARED_STRINGS)).toMatchObject({ tick: 50, digest })
-
-  await call(page, 'twin', null)
-  await call(page, 'load', SHARED_STRINGS)
-  await page.getByRole('button', { name: /^Play/ }).click()
-  await expect(page.getByRole('button', { name: 'Continue anyway' })).toBeVisible({ timeout: 60_000 })
-  await call(page, 'seek', 50)
-  expect(await call(page, 'digest')).toBe(digest)
-  await expect(noticeOf(page)).toBeHidden()
-})
-
-test('a comparison that a storm keeps from catching up is rejected, until it is replaced', async ({
-  page,
-}) => {
-  const actions = Array.from({ length: 11 }, (_, node) => ({ at: 0, kind: 'kill', node }))
-  const scenario = { nodes: 12, seed: 7, code, actions }
-  await openPage(page)
-  await call(page, 'load', scenario)
-  await call(page, 'step', 20)
-  await expect(call(page, 'twin', { ...scenario, actions: [] })).rejects.toThrow('Messages are multiplying')
-  expect(await call(page, 'twin', scenario)).toMatchObject({ tick: 200, partedAt: null })
-  await expect(noticeOf(page), 'the main run never stopped').toBeHidden()
 })
 
 const FINITE = [

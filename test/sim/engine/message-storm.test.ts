@@ -25,9 +25,12 @@ import {
   messagesSentBetween,
   sampleSentBetween,
 } from '../../../src/sim/trace/queries/sent-messages.ts'
+import * as painters from '../../../src/ui/painters.ts'
+import { comparisonManagerOf } from '../../../src/views/compare/comparison-manager.ts'
 import { slowTest, someOf } from '../../support/cases.ts'
 import { cli } from '../../support/cli.ts'
 import { DUPLICATED_ECHO, FLOODS, fanOut, QUICK_STORM } from '../../support/floods.ts'
+import { OUTAGE } from '../../support/incidents.ts'
 import { stubLimit } from '../../support/message-limit.ts'
 import { openLocalRun, stateOf } from '../../support/open-run.ts'
 import { openPage } from '../../support/page.ts'
@@ -45,6 +48,25 @@ const open = (first: Scenario) =>
   openLocalRun(first, { startEngine: (next) => createLocalRun(next, registry) })
 
 beforeEach(() => stubLimit(budget.limitBytes / MB, budget.isExhausted))
+
+/** Draws the frames that a comparison run needs to catch up. Call it after `stubWorkers`, whose end restores the globals. */
+function animate({ player }): void {
+  // Other tests of this thread may have left painters of their own.
+  const own = new Set<() => void>()
+  const spy = vi.spyOn(painters, 'addPainter').mockImplementation((paint) => {
+    own.add(paint)
+    return () => own.delete(paint)
+  })
+  vi.stubGlobal('requestAnimationFrame', setImmediate)
+  const timer = setInterval(() => {
+    player.draw(0, false)
+    for (const paint of own) paint()
+  })
+  onTestFinished(() => {
+    clearInterval(timer)
+    spy.mockRestore()
+  })
+}
 
 test('the stop does not depend on checkpoints or on how far the engine is asked to run', () => {
   expect(rounds).toBeGreaterThan(1)
@@ -395,6 +417,28 @@ describe('the page’s memory guard', () => {
     expect(stateOf(run).cursorTick).toBe(80)
   })
 
+  test('never asks a program, even while logs are open, but asks the person after it', async () => {
+    const run = openGuarded(finite)
+    animate(run)
+    await run.openIncident(OUTAGE)
+    const api = createApi(openPage(run))
+    // The crash would pause a person's playback.
+    const heavy = scenarioWith(finite.replace("if (self === 0) send(0, 'm', 0)", ''))
+    const { digest } = simulate(heavy, { rounds: 8 })
+    await api.load({ ...heavy, actions: [0, 1, 2, 3].map((node) => ({ at: 0, kind: 'kill', node })) })
+    await api.step(8)
+    expect(await api.twin(heavy)).toMatchObject({ tick: 80, digest })
+
+    await api.twin(null)
+    await api.load(heavy)
+    run.player.play()
+    await playOn(run)
+    expect(stateOf(run)).toMatchObject(ASKED)
+    await api.seek(80)
+    expect(await api.digest()).toBe(digest)
+    expect(stateOf(run)).toMatchObject(ARRIVED)
+  })
+
   test('takes a program to the position of a link that it had stopped', async () => {
     const run = openLink()
     await run.opened
@@ -446,6 +490,20 @@ test('a session stops after the last whole round, says why, and can step back', 
   expect(stateOf(run)).toMatchObject({ cursorTick: 10 * rounds, error: storm })
   await run.player.stepMessage(-1)
   expect(stateOf(run).cursorTick).toBeLessThan(10 * rounds)
+})
+
+test('a comparison that a storm keeps from catching up is rejected, until it is replaced', async () => {
+  onTestFinished(stubWorkers().end)
+  const calm = { ...input, actions: [0, 1, 2, 3].map((node) => ({ at: 0, kind: 'kill', node })) }
+  const run = open(scenarioOf(calm))
+  animate(run)
+  // The page keeps the comparison for as long as it shows it.
+  onTestFinished(comparisonManagerOf(run).retain())
+  const api = createApi(openPage(run))
+  await api.step(20)
+  await expect(api.twin(input)).rejects.toThrow('Messages are multiplying')
+  expect(await api.twin(calm)).toMatchObject({ tick: 200, partedAt: null })
+  expect(stateOf(run).error, 'the main run never stopped').toBeNull()
 })
 
 test('the search for a line ends at the storm', () => {
