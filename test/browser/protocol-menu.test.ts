@@ -1,12 +1,13 @@
 import { EVERY_PROTOCOL } from '../support/every-protocol.ts'
 import { call, expect, openPage, test } from './fixture.ts'
 
-test('the header’s menu leads from every protocol, with and without a script, to another', async ({
-  page,
-}) => {
+const STARTS = ['swim', 'timestamps as a script', 'own']
+
+// test/app/playground/controls/control-bar.test.tsx starts from every protocol.
+test('the header’s menu leads from a protocol, a script and the user’s own to another', async ({ page }) => {
   await openPage(page)
   const menu = page.getByRole('combobox', { name: 'Protocol' })
-  for (const [name, scenario] of EVERY_PROTOCOL)
+  for (const [name, scenario] of EVERY_PROTOCOL.filter(([name]) => STARTS.includes(name)))
     await test.step(name, async () => {
       await call(page, 'load', { ...scenario, nodes: 2 })
       const label = scenario.protocol === 'swim' ? 'timestamps' : 'SWIM'
