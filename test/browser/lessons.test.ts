@@ -241,11 +241,9 @@ test('a step by message in a lesson shows the whole merge in the panel', async (
   // The steps keep to the killed node, which merges nothing.
   await page.getByRole('button', { name: 'Next step' }).click()
   await page.getByRole('checkbox', { name: 'only n3' }).click()
-  const caption = page.locator('.caption-words').first()
-  await expect(async () => {
-    await page.getByRole('button', { name: 'Next step' }).click()
-    await expect(caption).toContainText('newer entr', { timeout: 2000 })
-  }).toPass()
+  // The captions of the first three steps are about verdicts.
+  for (let step = 0; step < 4; step++) await page.getByRole('button', { name: 'Next step' }).click()
+  await expect(page.locator('.caption-words').first()).toContainText('newer entr')
   await expect(page.locator('.lesson .merge-table')).toBeInViewport()
 })
 
@@ -418,24 +416,20 @@ test('a lesson loads from a file and leads to a challenge, which is graded by th
   await expect.poll(() => call(page, 'digest'), 'the original run is restored').toBe(digest)
 })
 
-for (const [lesson, said, verdict, misconception] of [
-  ['cost', '31', 'You said 31 messages. Correct.'],
-  ['cost', '32', 'You said 32 messages. It is too high.', /no heartbeat to itself/],
-  ['cost', '30', 'You said 30 messages. It is too low.', /one heartbeat to each of the others/],
-  ['rumour', '6', 'You said 6 rounds. Close enough.'],
-  ['rumour', '7', 'You said 7 rounds. It is too high.', /only n0 sends/],
-] as const)
-  test(`a number is marked as in the quiz: ${verdict}`, async ({ page }) => {
+// test/app/lessons/question-card.test.tsx checks the verdicts and the replies.
+for (const [lesson, said] of [
+  ['cost', '32'],
+  ['rumour', '7'],
+])
+  test(`in "${lesson}", a number that is just too high is marked clear of the answer`, async ({ page }) => {
     await page.goto(`/?lesson=${lesson}`)
     await page.getByRole('slider', { name: 'Your prediction' }).fill(said)
-    await page.locator('.lesson-foot .prime').click()
+    await page.locator(PRIME).click()
     await skipRun(page)
-    await expect(page.locator('.guessed-number')).toHaveText(verdict)
-    await expect(page.locator('.lesson-reply')).toHaveText(misconception ? [misconception] : [])
+    await expect(page.locator('.guessed-number')).toContainText(`You said ${said} `)
     const truth = await page.locator('.truth-mark').boundingBox()
     const guessed = await page.locator('.guess-mark').boundingBox()
-    if (verdict.includes('too high'))
-      expect(guessed?.x).toBeGreaterThan((truth?.x ?? 0) + (truth?.width ?? 0))
+    expect(guessed?.x).toBeGreaterThan((truth?.x ?? 0) + (truth?.width ?? 0))
   })
 
 test('a wrong order marks the misplaced events, and names the first mistake', async ({ page }) => {
