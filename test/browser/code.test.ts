@@ -16,8 +16,12 @@ const sentenceOf = (page: Page) => page.locator('.step-sentence')
 const numberOf = (page: Page, line: number) =>
   page.locator('.cm-lineNumbers').getByText(String(line), { exact: true })
 
-async function openCode(page: Page): Promise<void> {
-  await openPage(page)
+/** Enough nodes for axe to see a wide table of variables. */
+const MANY_NODES = 12
+
+/** The debugger replays every node's script to reach a call, so a small cluster is much quicker. */
+async function openCode(page: Page, nodes = 4): Promise<void> {
+  await openPage(page, `/#run=${btoa(JSON.stringify({ scenario: { nodes } }))}`)
   await call(page, 'step', 8)
   await showView(page, 'code')
   await expect(listingOf(page)).toBeVisible()
@@ -34,7 +38,7 @@ async function openCall(page: Page): Promise<void> {
 test("Next step marks a listing's line, and its last line leaves the node's actual member list", async ({
   page,
 }) => {
-  await openCode(page)
+  await openCode(page, MANY_NODES)
   await button(page, 'Next step').click()
   const sentence = sentenceOf(page)
   await expect(sentence).toContainText(/^n\d+ reads a message from n\d+\./)
@@ -201,7 +205,7 @@ test('the notice that a line does not run soon appears only where the search was
 })
 
 test('the notes on the original lead to their functions, with no axe violations', async ({ page }) => {
-  await openCode(page)
+  await openCode(page, MANY_NODES)
   expect(await violations(page)).toEqual([])
   await button(page, 'The original').click()
   const note = page.getByRole('note').filter({ has: button(page, 'selectRandomNode') })
@@ -228,7 +232,7 @@ test('the script is edited by keyboard, shows diagnostics, and runs on all nodes
   page,
   browser,
 }) => {
-  await openCode(page)
+  await openCode(page, MANY_NODES)
   await page.getByRole('button', { name: 'Edit the code' }).click()
   const editor = page.getByRole('textbox', { name: 'Script editor' })
   await editor.focus()
@@ -397,7 +401,7 @@ test("a wrong script is tested, its divergence is shown, and the user's run can 
 test('a custom protocol has its own messages, settings and form, and persists in the browser', async ({
   page,
 }) => {
-  await openCode(page)
+  await openCode(page, MANY_NODES)
   await page.getByRole('button', { name: 'Edit the code' }).click()
   await page.getByRole('button', { name: 'Drafts' }).click()
   await page.getByRole('button', { name: 'Create my own protocol' }).click()
