@@ -1,3 +1,4 @@
+import { skipToAnswer } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
 import { listen, region } from './speech.ts'
@@ -68,6 +69,7 @@ test('after a rerun, only what the next step passes is announced', async ({ page
 test('Why? moves the focus to the explanation, so that it is read', async ({ page }) => {
   await page.goto('/?lesson=rumour')
   await page.getByRole('button', { name: 'Run without a prediction' }).click()
+  await skipToAnswer(page)
   await page.getByRole('button', { name: 'Why?' }).press('Enter')
   await expect(page.locator('.lesson-why')).toBeFocused()
 })

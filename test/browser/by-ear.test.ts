@@ -1,4 +1,5 @@
 /** What a screen reader finds in the page, apart from the announcements. */
+import { setSpeed } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 import { exposeText, listen, region } from './speech.ts'
 
@@ -150,6 +151,7 @@ test('F2 leads to the control of each prompt, or repeats the prompt, which does 
   ] as const
   const focused = page.locator(':focus')
   for (const [step, name] of steps) {
+    if (step === 'due') await setSpeed(page, 8)
     await expect(page.locator(`:root[data-guide=${step}]:not([data-next=""])`)).toBeAttached()
     await expect(page.getByRole('button', { name, exact: true }).and(focused)).toHaveCount(0)
     await page.keyboard.press('F2')

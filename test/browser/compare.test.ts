@@ -1,5 +1,5 @@
 import { violations } from './axe.ts'
-import { showView, startComparing } from './controls.ts'
+import { setSpeed, showView, startComparing } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
@@ -58,6 +58,7 @@ test('a suggestion starts a comparison, the view tabs apply to both runs, and ra
   await openPage(page)
   await call(page, 'step', 40)
   await showView(page, 'matrix')
+  await setSpeed(page, 16)
   const toggle = page.getByRole('button', { name: 'Compare', exact: true })
   await startComparing(page)
   const suggestion = page.getByRole('button', { name: /Timestamps vs SWIM/ })
@@ -134,6 +135,7 @@ for (const [mode, viewport] of [
     ].reduce((all, part) => all.or(part))
     const boxes = async () => Promise.all((await parts.all()).map((part) => part.boundingBox()))
     const before = await boxes()
+    await setSpeed(page, 8)
 
     await expect(answer(page)).toHaveText(/^Timeout 1\ss detected the crash first, after 0\.8\ss\./)
     await expect(button(page, 'Play')).toBeVisible()

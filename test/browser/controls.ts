@@ -1,5 +1,6 @@
 /** The controls that are behind a menu. They are found by position, so that this works in any language. */
 import { expect, type Frame, type Page } from '@playwright/test'
+import { SPEEDS } from '../../src/session/player/player-state.ts'
 
 export const MENU_VIEWS = ['spread', 'code', 'table']
 export const VIEW_NAMES = ['graph', 'matrix', 'space-time', ...MENU_VIEWS]
@@ -76,4 +77,18 @@ export async function expectOpening(page: Page) {
 export async function openShare(page: Page, ...parts: readonly string[]) {
   await page.locator('.share').click()
   for (const part of parts) await page.locator('.share-part > summary', { hasText: part }).click()
+}
+
+/** Sets the speed of playback, without moving the focus, and also where the layout hides the menu. */
+export async function setSpeed(page: Page, roundsPerSecond: number) {
+  await page.locator('select.speed').selectOption({ index: SPEEDS.indexOf(roundsPerSecond) }, { force: true })
+}
+
+/** Skips the rest of a lesson's run, unless it has reached its answer already. */
+export async function skipToAnswer(page: Page | Frame) {
+  const skip = page.locator('.lesson-foot:has([role=status]) .quiet')
+  const answer = page.locator('.lesson-happened')
+  await expect(skip.or(answer)).toBeVisible()
+  await skip.evaluateAll(([button]: HTMLElement[]) => button?.click())
+  await expect(answer).toBeVisible()
 }

@@ -2,6 +2,7 @@ import type { Locator } from '@playwright/test'
 import { LESSONS } from '../../src/lessons/registry.ts'
 import { combinations } from '../support/sample.ts'
 import { violations } from './axe.ts'
+import { skipToAnswer } from './controls.ts'
 import { call, expect, test } from './fixture.ts'
 
 test('the course shows stored progress, and a term leads to the glossary and back', async ({ page }) => {
@@ -43,7 +44,7 @@ test('on a phone a lesson shows its lists, is resumed, and has Kill in sight', a
   await expect(page.locator('.stage-caption'), 'it could give the answer away').toBeHidden()
   await expect(page.locator('.break-button')).toBeHidden()
   await page.getByRole('button', { name: 'Run without a prediction' }).click()
-  await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
+  await skipToAnswer(page)
   await expect(page.locator('.stage-caption')).toBeVisible()
 
   await page.getByRole('link', { name: 'Lessons' }).click()
@@ -141,7 +142,7 @@ test('on a phone in landscape a lesson’s controls fit, and a timeline that sho
 }) => {
   await page.goto('/?lesson=noticing')
   await page.getByRole('button', { name: 'Run without a prediction' }).click()
-  await expect(page.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
+  await skipToAnswer(page)
   for (const width of [740, 844, 932, 1080]) {
     await page.setViewportSize({ width, height: 390 })
     const overflow = () => page.locator('footer').evaluate((one) => one.scrollWidth - one.clientWidth)

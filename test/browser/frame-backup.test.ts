@@ -1,5 +1,6 @@
 /** An embedded page offers a person's changes again after a crash or a reload. */
 import type { Frame } from '@playwright/test'
+import { skipToAnswer } from './controls.ts'
 import { call, crashOnReload, expect, type Page, test } from './fixture.ts'
 import { waitForFrames } from './frames.ts'
 
@@ -222,7 +223,7 @@ test.describe('in a lesson', () => {
     await first.locator('.number-guess input').click()
     const next = first.locator('.lesson-foot .prime')
     await next.click()
-    await expect(first.locator('.lesson-happened')).toBeVisible({ timeout: 30_000 })
+    await skipToAnswer(first)
     await expect(async () => {
       if (!first.url().includes('at=2-ask')) await next.click({ timeout: 1000 })
       expect(first.url()).toContain('at=2-ask')

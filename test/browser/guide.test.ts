@@ -1,6 +1,7 @@
 /** The whole guide, in the viewports that browsers leave on laptops and phones. */
 
 import { atNight } from '../support/sample.ts'
+import { setSpeed } from './controls.ts'
 import { beliefsOf, expect, openPage, type Page, test } from './fixture.ts'
 import { waitForLayout } from './frames.ts'
 import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
@@ -168,9 +169,11 @@ for (const hasBegun of [false, true])
     await button('Play').click()
     await page.locator('.graph-node[data-node="2"]').click()
     await button('Kill n2').click()
+    await setSpeed(page, 4)
     await expect(page.locator('.trade-off')).toContainText('n2 detected by all', { timeout: 40_000 })
     await expect(page.locator('.round.big')).toHaveAccessibleName(/^Pause/)
 
+    await setSpeed(page, 1)
     await button('12 nodes').click()
     await expect(page.locator('.graph-node')).toHaveCount(12)
     await expect(button('Repeat my faults')).toBeVisible()

@@ -1,6 +1,6 @@
 /** A ten-minute lecture, given by mouse and keyboard without leaving the presentation. */
 import { readFileSync } from 'node:fs'
-import { expectOpening } from './controls.ts'
+import { expectOpening, setSpeed } from './controls.ts'
 import { expect, openPage, test } from './fixture.ts'
 import { illegibleTexts, watchCanvasTexts } from './legibility.ts'
 
@@ -86,6 +86,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await button('Compare').click()
   await expect(button(/Timestamps vs SWIM/)).toBeInViewport({ ratio: 1 })
   await saveFrame('suggestions')
+  await setSpeed(page, 8)
   await button(/Timestamps vs SWIM/).click()
   const pair = page.locator('.compare-pair[aria-busy="false"]')
   await expect(pair.getByRole('heading')).toHaveText([
@@ -98,6 +99,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await expect(button('Play')).toBeVisible()
   await expect(captions).toContainText([/^n3 is down/, /^n3 is down/])
   await expect(page.locator('aside')).toBeHidden()
+  await setSpeed(page, 1)
   await saveFrame('comparison')
   for (const graph of await pair.locator('.graph').all()) {
     const box = await graph.boundingBox()

@@ -1,5 +1,5 @@
 import { violations } from './axe.ts'
-import { openExperimentForm, showPage } from './controls.ts'
+import { openExperimentForm, showPage, skipToAnswer } from './controls.ts'
 import { call, expect, openPage, type Page, test } from './fixture.ts'
 
 const heading = (page: Page) => page.locator('.content > h2')
@@ -50,8 +50,8 @@ test('Back leaves a lesson, and Forward and reload return to its question', asyn
   await expect(page).toHaveTitle('Clock skew · Gossip Playground')
   await expect(current(page)).toHaveText('Lessons')
   await page.getByRole('button', { name: 'Run without a prediction' }).click()
+  await skipToAnswer(page)
   const answer = page.locator('.lesson-happened')
-  await expect(answer).toBeVisible({ timeout: 30_000 })
   await page.goBack()
   await expect(heading(page)).toHaveText('Lessons')
   await page.goBack()

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { TWELVE_NODE_DIGEST } from '../support/opening.ts'
 import { atNight } from '../support/sample.ts'
+import { setSpeed } from './controls.ts'
 import { findDrawn } from './find-drawn.ts'
 import { beliefsOf, call, expect, openPage, test } from './fixture.ts'
 import { waitForFrames, waitForLayout } from './frames.ts'
@@ -57,7 +58,9 @@ for (const viewport of [
       page.getByRole('heading', { name: 'Age of n4’s timestamp' }),
       'the waiting time is shown',
     ).toBeVisible()
+    await setSpeed(page, 8)
     await expect(guide).toContainText('the timeout is about to run out', { timeout: 60_000 })
+    await setSpeed(page, 1)
     expect(await beliefsOf(page, 4)).toEqual(Array(4).fill('live'))
     await followPrompt(page, 'Press Next step.')
     await expect(guide).toContainText('so each node marked n4 stale')

@@ -1,4 +1,5 @@
 /** A new run is drawn from a preview, and moves into the nodes' own workers afterwards. */
+import { setSpeed } from './controls.ts'
 import { expect, openPage, type Page, test } from './fixture.ts'
 
 /** Holds back the calls of the engine whose method matches, and returns a function that sends them. */
@@ -38,5 +39,6 @@ test('Follow one can be pressed before the picture is there', async ({ page }) =
   await page.getByRole('button', { name: '64 nodes', exact: true }).click()
   await page.getByRole('button', { name: 'Follow one' }).click()
   await release()
+  await setSpeed(page, 8)
   await expect(page.locator('.suggestion-question')).toContainText(/\d\srounds/, { timeout: 60_000 })
 })

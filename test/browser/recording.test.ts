@@ -204,7 +204,7 @@ test('a caption typed in Share is on the stage and in the picture, until it is c
   expect(await savePicture()).not.toContain('Who is first?')
 })
 
-async function recordVideo(page: Page): Promise<Buffer> {
+async function recordVideo(page: Page, beforeStop?: () => Promise<void>): Promise<Buffer> {
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPage(page)
   await page.getByRole('button', { name: 'More controls' }).click()
@@ -214,6 +214,7 @@ async function recordVideo(page: Page): Promise<Buffer> {
   await expect.poll(async () => (await call(page, 'state')).round, { timeout: 30_000 }).toBeGreaterThan(4)
   await page.keyboard.press('Escape')
   await page.getByRole('button', { name: 'recording a video' }).click()
+  await beforeStop?.()
   const downloading = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Stop recording and save' }).click()
   const video = await readFile(await (await downloading).path())
@@ -234,7 +235,13 @@ test('a video is saved even if the worker that adds its duration fails', async (
   await page
     .context()
     .route('**/video.worker-*', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }))
-  const video = new Input({ source: new BufferSource(await recordVideo(page)), formats: [WEBM] })
+  // The page waits 15 s for the worker.
+  const hurryTimers = () =>
+    page.evaluate(() => {
+      const wait = setTimeout
+      window.setTimeout = (handler, ms = 0, ...args) => wait(handler, ms / 10, ...args)
+    })
+  const video = new Input({ source: new BufferSource(await recordVideo(page, hurryTimers)), formats: [WEBM] })
   expect(await video.getDurationFromMetadata()).toBeNull()
   expect(await video.computeDuration()).toBeGreaterThan(0)
 })

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Frame } from '@playwright/test'
 import { plantBug, TASKS } from '../../src/lessons/tasks.ts'
 import { TIMESTAMPS } from '../../src/sim/script/listings/timestamps.ts'
-import { showPage, showView, switchToChinese } from './controls.ts'
+import { showPage, showView, skipToAnswer, switchToChinese } from './controls.ts'
 import { expect, openPage, type Page, test } from './fixture.ts'
 
 test.use({ sharesContext: false })
@@ -166,7 +166,7 @@ test('unsaved answers download as text, and the page then lets the student leave
   await setFull(page, true)
   await page.getByRole('slider', { name: 'Your prediction' }).fill('7')
   await page.getByRole('button', { name: 'Run it' }).click()
-  await expect(page.locator('.lesson-happened')).toBeVisible()
+  await skipToAnswer(page)
   expect(await asksBeforeLeaving(page)).toBe(true)
   const download = page.waitForEvent('download')
   await page.getByRole('button', { name: 'Download it' }).click()

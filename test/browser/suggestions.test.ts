@@ -1,4 +1,5 @@
 /** What the side panel offers after a protocol or a size is picked. */
+import { setSpeed } from './controls.ts'
 import { expect, openPage, test } from './fixture.ts'
 import { region } from './speech.ts'
 
@@ -30,10 +31,13 @@ test('at 64 and 4,096 nodes, one click follows a timestamp and one kills a node'
   ] as const) {
     await button(`${size} nodes`).click()
     await expect(page.locator('.position b')).toHaveText(`round ${round}`, { timeout: 60_000 })
+    await setSpeed(page, 8)
     await button('Follow one').click()
     await expect(suggestion).toContainText(result, { timeout: 60_000 })
     await expect(button('Play')).toBeVisible()
   }
+  // What it says next lasts only until the failure is detected.
+  await setSpeed(page, 1)
   await button('Kill a node').click()
   await expect(page.locator('.sample-status')).toContainText('will detect the failure', { timeout: 60_000 })
 })
