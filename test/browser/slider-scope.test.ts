@@ -2,9 +2,6 @@
 import { switchToChinese } from './controls.ts'
 import { expect, openPage, type Page, test } from './fixture.ts'
 
-// The clock belongs to the context.
-test.use({ sharesContext: false })
-
 const ENGLISH = { tFailMs: 'for the whole run', loss: 'from now' }
 const CHINESE = { tFailMs: '作用于整个运行', loss: '从现在起' }
 
@@ -40,14 +37,12 @@ async function expectScopes(page: Page, scopes: typeof ENGLISH): Promise<void> {
     }).toPass({ timeout: 30_000 })
     expect(await controlBoxes(page)).toEqual(before)
   }
-  await page.clock.fastForward(4000)
   await expect(page.locator('.setting-slider .scope:visible'), 'the labels return').toHaveCount(0)
 }
 
 test('each slider says what it affects, and moves no control: on a laptop, presented and on a phone', async ({
   page,
 }) => {
-  await page.clock.install()
   await page.setViewportSize({ width: 1366, height: 650 })
   await openPage(page)
   await expectScopes(page, ENGLISH)
