@@ -147,14 +147,12 @@ export function parseYaml(text: string): Parsed {
 }
 
 const TOKEN_PATTERNS = {
-  // A broken quotation can leave a URL outside its quotes.
-  lineComment: /(?:#|(?<!\w:)\/\/).*/,
-  blockComment: /(?<![\w.])\/\*[\s\S]*?(?:\*\/|$)/,
+  // A broken quotation can leave a URL outside its quotes, as in `["a, "akka://b"]`.
+  lineComment: /(?:#|(?!(?<=\w:)\/\/[^\s"]*")\/\/).*/,
+  blockComment: /(?<![\w./])\/\*[\s\S]*?(?:\*\/|$)/,
   heredoc: /<<-?(\w+)\n[\s\S]*?(?:\n[ \t]*\1\b|$)/,
   multilineString: /"""[\s\S]*?(?:"""|$)/,
-  string: /"(?:[^"\\\n]|\\.)*"/,
-  // It ends before an unpaired bracket, so that the lines after it are still in the right block.
-  unclosedString: /"(?:[^"\n[\]{}]|\[[^[\]\n]*\]|\{[^{}\n]*\})*/,
+  string: /"(?:[^"\\\n]|\\.)*(?<closingQuote>")?/,
   substitution: /\$\{[^}\n]*\}?/,
   punctuation: /[{}[\]=:,\n]/,
   word: /(?:[^\s{}[\]=:,#"'/]|\/(?![/*]))+/,
@@ -171,10 +169,22 @@ interface Token {
   readonly line: number
 }
 
+const ENDS_IN_BRACKET = /[[\]{}],?\s*(#.*)?$/
+
+/** An unclosed string takes the rest of its line. If that ends a list or starts a block, later lines need its brackets. */
+function splitIntoTokens(text: string): string[] {
+  return [...text.matchAll(TOKEN)].flatMap(({ 0: token, groups }) => {
+    const isUnclosed = token.startsWith('"') && !token.startsWith('"""') && !groups?.closingQuote
+    if (!isUnclosed || !ENDS_IN_BRACKET.test(token)) return token
+    // Outside quotes, a URL's slashes would start a comment.
+    return splitIntoTokens(token.replace(/["/]/g, ''))
+  })
+}
+
 function tokenize(text: string): readonly Token[] {
   const tokens: Token[] = []
   let line = 1
-  for (const [token] of text.matchAll(TOKEN)) {
+  for (const token of splitIntoTokens(text)) {
     if (!/^(#|\/\/|\/\*)/.test(token)) tokens.push({ text: token, line })
     line += token.split('\n').length - 1
   }

@@ -51,6 +51,8 @@ test.each([
   'seed-nodes = ["a",\n  "b]',
   'tcp { hostname = "a }',
   'tcp" {\n  port = 1\n}',
+  'title = "a {b',
+  'title = "a } b',
   // biome-ignore lint/suspicious/noTemplateCurlyInString: this is HOCON's substitution.
   'name = "${base}',
 ])('the broken quotation in %j spoils only its own line', (line) => {
@@ -61,4 +63,21 @@ test.each([
 test('C# doubles the quotes in a verbatim string', () => {
   const hocon = withLine(HOCON, 'seed-nodes = [""akka.tcp://Shop@a:1""]')
   expectSettingsIn(`var config = ConfigurationFactory.ParseString(@"\n${hocon}");`)
+})
+
+test.each(['akka {\n  cluster {', 'akka.cluster {'])('C# may begin its string with %j', (opening) => {
+  const hocon = `${opening}${HOCON.slice(HOCON.indexOf('\n    failure-detector'))}`
+  expectSettingsIn(`var config = ConfigurationFactory.ParseString(@"${hocon}");`)
+})
+
+test.each(['path = akka://*/user', 'roles:// a { b\n["x"]'])('%j still has a comment', (line) => {
+  expectSettingsIn(withLine(HOCON, line))
+})
+
+test.each([
+  '"""akka.actor.provider = cluster""" +\n  "akka.cluster.failure-detector.threshold = 12\\n" +\n  """akka.loglevel = INFO"""',
+  '"""\nakka.actor.provider = cluster\n""" + common + """akka.cluster.failure-detector.threshold = 12\n"""',
+])('whole settings may be joined: %j', (strings) => {
+  const { systems, wrapper } = readConfig(`let config = ${strings}`)
+  expect([systems[0].found.map(({ value }) => value), wrapper]).toEqual([[12], ''])
 })
