@@ -38,8 +38,8 @@ export type Submission = {
 )
 
 const ZIP_SIGNATURE = Buffer.from('PK\x03\x04', 'latin1')
-/** Many formats, such as `.docx` and `.jar`, are zip files inside. The end of `lab3.1` names no format. */
-const FORMAT_EXTENSION = /\.[a-z][a-z\d]*$/i
+/** Many formats, such as `.docx` and `.jar`, are zip files inside. An extension has at least two letters, unlike `.1` or `.v2`. */
+const FORMAT_EXTENSION = /\.\d*[a-z]\d*[a-z][a-z\d]*$/i
 const OTHER_ARCHIVE = 'This kind of archive cannot be read. Unpack it first.'
 
 export function submissionOf(path: string, bytes: Result<Uint8Array>): Submission {

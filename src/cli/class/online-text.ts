@@ -6,7 +6,7 @@ import { holdsScript, loadSubmission, type Submission } from '../submission.ts'
 const MOODLE_PAGE = /onlinetext\.html$/i
 const CANVAS_PAGE = /_text\.html$/i
 /** Canvas puts the assignment's title above the text. */
-const CANVAS_TITLE = /(?<=<body>\s*)<h1>[^<]*<\/h1>/
+const CANVAS_TITLE = /<body>\s*<h1>[^<]*<\/h1>/
 
 /** Finds code anywhere in a line, such as after a line number. */
 export const QUOTED_CODE = /function.{1,6}on(Round|Message)|(let|const|var) +memberList/
@@ -56,7 +56,7 @@ export function withPastedScript(submission: Submission): Submission {
 /** Returns what the student typed, or undefined if the file is not online text. */
 function typedHtml({ path, text }: Submission): string | undefined {
   if (MOODLE_PAGE.test(path)) return text
-  return CANVAS_PAGE.test(path) ? text?.replace(CANVAS_TITLE, '') : undefined
+  return CANVAS_PAGE.test(path) ? text?.replace(CANVAS_TITLE, '<body>') : undefined
 }
 
 /** Parsing is not enough, because `Hello` is a statement. */

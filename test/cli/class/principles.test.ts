@@ -38,6 +38,7 @@ describe.each(['--csv', '--json'] as const)('with %s', (flag) => {
   test.each<[string, Files, string, number]>([
     ['a damaged zip file', { ...TWO, 'c.zip': 'PK' }, 'a 9, b 9, c -', 1],
     ['a zip file without an extension', { ...TWO, 'c/lab': zipped(own('c')) }, 'a 9, b 9, c -', 1],
+    ['a zip file with a version in its name', { ...TWO, 'c/lab3.v2': zipped(own('c')) }, 'a 9, b 9, c -', 1],
     ['a zip file with a dot in its name', { ...TWO, 'c/lab3.1': zipped(own('c')) }, 'a 9, b 9, c -', 1],
     [
       'a zip file without an extension beside a download',
