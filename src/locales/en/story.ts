@@ -35,7 +35,7 @@ export const enStory = ({ number, plural, list }: Format) => {
     ignored: (node: string, member: string, count: number): string =>
       `${node} read ${messages(count)} with news of ${member}. It still did not list ${member}.`,
     ignoredUpdates: (node: string, member: string, count: number): string =>
-      `${node} read ${messages(count)} with a newer value for ${member}, kept the old value, and then dropped ${member}.`,
+      `${node} read ${messages(count)} with a newer value for ${member}, kept the old value in its list, and then dropped ${member}.`,
     neverTold: (node: string, member: string, since: string | null, isAllRead: boolean): string =>
       `Since ${since ?? 'the start'}, ${node} has read no message from ${member}.${isAllRead ? ` No other message had a newer value for ${member}.` : ''}`,
     /** Follows `neverTold` or `timedOut`. */

@@ -19,7 +19,7 @@ export const zhStory = ({ number, list }: Format): ReturnType<typeof enStory> =>
   ignored: (node, member, count) =>
     `${node} 处理了 ${number(count)} 条带有 ${member} 新信息的消息。它仍然没有把 ${member} 列为存活。`,
   ignoredUpdates: (node, member, count) =>
-    `${node} 处理了 ${number(count)} 条带有 ${member} 较新值的消息，却保留旧值，随后移除了 ${member}。`,
+    `${node} 处理了 ${number(count)} 条带有 ${member} 较新值的消息，成员列表中却仍是旧值，随后移除了 ${member}。`,
   neverTold: (node, member, since, isAllRead) =>
     `从${since ? ` ${since}` : '一开始'}起，${node} 没有处理过来自 ${member} 的消息。${isAllRead ? `其他消息中也没有 ${member} 较新的值。` : ''}`,
   traffic: (sender, count, called, reached, isFirst) => {
