@@ -35,9 +35,8 @@ export function createFilter(
     for (const { member, to } of happening.changes) beliefs[happening.node * start.nodes + member] = to
     const wasInTrouble = watch.isInTrouble()
     watch.apply(happening)
-    const probe = probeOf(happening)
-    if (probe && topic.kind !== 'update' && isChosen(source, probe))
-      return groupingInProbe(happening, probe, happening.part?.role === 'ping')
+    const chosenProbe = topic.kind === 'update' ? undefined : chosenProbeOf(source, happening)
+    if (chosenProbe) return groupingInProbe(happening, chosenProbe, happening.part?.role === 'ping')
     const isTroubled = wasInTrouble || watch.isInTrouble()
     const subject = subjectOf(source, topic, happening.tick, isTroubled, watch.isRunning())
     if (subject === 'network') return groupingUnderFault(source, happening, beliefs)
@@ -71,6 +70,12 @@ function subjectOf(
   const comesFirst = !hasFault || kind === 'member' || !runs
   if (isTroubled && detectsFailures(protocol) && comesFirst) return 'member'
   return hasFault ? 'network' : null
+}
+
+/** Returns the happening's probe, if the user chose its target. */
+function chosenProbeOf(source: StepSource, happening: Happening): Probe | undefined {
+  const probe = probeOf(happening)
+  return probe && isChosen(source, probe) ? probe : undefined
 }
 
 function isChosen({ schedule }: StepSource, { prober, target, startTick }: Probe): boolean {
@@ -185,7 +190,7 @@ function groupingAbout(trouble: Trouble, happening: Happening): Grouping | null 
   return groupingOfUnread(member, happening)
 }
 
-/** Gossip that changes several nodes' beliefs in the same way is one step. */
+/** Copies of one node's gossip that arrive together, and change the same beliefs, are one step. */
 function groupingOfChange(happening: Happening): Grouping | null {
   const isGossip = isMessage(happening) && !happening.part
   return isGossip ? withSameChanges(happening) : groupingOfAll(happening)
@@ -208,7 +213,10 @@ function groupingInProbeOfMember(
   return together('probe', trouble.probes.indexOf(probe), role, kind === 'wait')
 }
 
-/** Whether a probe of the member has steps at a position. Several nodes may probe it in one round, but one story is enough. */
+/**
+ * Whether a probe of the member has steps at a position. It has none if it only confirms that a trusted member runs.
+ * Several nodes may probe the member in one round, but one such story is enough.
+ */
 function isShown({ watch, probes, ticksPerRound }: Trouble, probe: Probe, position: number): boolean {
   const isRoutine = watch.isTrustedBy(probe.prober) && Number.isFinite(probe.ackedAt)
   if (probe.target !== watch.member || isRoutine) return false
