@@ -3,7 +3,7 @@
 /** Stands for a value that a template or the environment supplies. Its default, if any, follows a tilde. */
 export const PLACEHOLDER = 'PLACEHOLDER'
 
-const blank = (text: string): string => text.replace(/[^\n]/g, '')
+export const blank = (text: string): string => text.replace(/[^\n]/g, '')
 
 /** Undoes what editors, chats and terminals add. */
 export function tidy(input: string): string {
@@ -21,7 +21,7 @@ const STATEMENT =
   /\{\{-? ?\/\*[\s\S]*?(?:\*\/ ?-?\}\}|$)|\{%.{0,200}?%\}|%\{.{0,200}?\}|<%(?!=).{0,200}?%>|\{\{-? *(?:if|else|end|range|with)\b.{0,200}?\}\}/g
 const EXPRESSION = /\{\{.{0,200}?\}\}|<%=.{0,200}?%>|\$\{[^{}\n]{0,200}\}/g
 /**
- * A program joins a value into its multi-line string, as in F#, Scala or Java: `""" + host + """`.
+ * An excerpt from a program's multi-line string may have a value joined into it: `""" + host + """`.
  * With an equals sign, what is joined may be a whole setting instead, which must stay readable.
  */
 const JOINED_VALUE = /(\S ?)?"""\s{0,200}\+(?:(?!""")[^=]){1,200}?\+\s{0,200}"""/g

@@ -151,7 +151,7 @@ const TOKEN_PATTERNS = {
   lineComment: /(?:#|(?!(?<=\w:)\/\/[^\s"]*")\/\/).*/,
   blockComment: /(?<![\w./])\/\*[\s\S]*?(?:\*\/|$)/,
   heredoc: /<<-?(\w+)\n[\s\S]*?(?:\n[ \t]*\1\b|$)/,
-  multilineString: /"""[\s\S]*?(?:"""|$)/,
+  multilineString: /"""[\s\S]*?"""/,
   string: /"(?:[^"\\\n]|\\.)*(?<closingQuote>")?/,
   substitution: /\$\{[^}\n]*\}?/,
   punctuation: /[{}[\]=:,\n]/,

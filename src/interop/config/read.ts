@@ -9,6 +9,7 @@ import type { Entry } from './entries.ts'
 import { type Form, formsOf } from './forms.ts'
 import { findMisspelt } from './misspelt.ts'
 import { parseConfig, parseOutline } from './parse.ts'
+import { withoutProgram } from './program.ts'
 import { lacksClusterMode, namesValkey } from './redis.ts'
 import { findByName, isAkkaOrPekko, isEntryOf, isMarked } from './syntaxes.ts'
 import { parseValue } from './values.ts'
@@ -118,7 +119,8 @@ export function readConfig(input: string, chosenId?: string): Config {
   const tooLong = (maximum: number): Config =>
     fail(isLog(input) ? { code: 'log' } : { code: 'too-long', maximum })
   if (input.length > MAX_CONFIG_LENGTH) return tooLong(MAX_CONFIG_LENGTH)
-  const original = tidy(input)
+  const tidied = tidy(input)
+  const original = withoutProgram(tidied)
   const text = withoutTemplates(original)
   const code = withoutComments(text)
   if (code.replace(/\s/g, '').length > MAX_CODE_LENGTH) return tooLong(MAX_CODE_LENGTH)
@@ -160,7 +162,9 @@ export function readConfig(input: string, chosenId?: string): Config {
   })
   const lines = code.split('\n')
   const dropped = findDropped([...unused], written)
-  const ignored = findIgnored(detected, written, lines).filter(({ line }) =>
+  // A program may also give a setting outside its HOCON.
+  const allLines = original === tidied ? lines : withoutComments(tidied).split('\n')
+  const ignored = findIgnored(detected, written, allLines).filter(({ line }) =>
     dropped.every((one) => one.line !== line),
   )
   // A syntax error matters only if it may have hidden a setting.

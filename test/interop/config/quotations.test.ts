@@ -11,8 +11,9 @@ const withLine = (text, line) => text.replace(/seed-nodes.*/, () => line)
 
 function expectSettingsIn(text) {
   const lineOf = (key) => text.slice(0, text.indexOf(key)).split('\n').length
-  const { systems, errors, warnings } = readConfig(text)
+  const { systems, errors, warnings, wrapper } = readConfig(text)
   expect([...errors, ...warnings]).toEqual([])
+  expect([systems.length, wrapper, systems[0].forms.threshold.within]).toEqual([1, '', undefined])
   expect(systems[0].found.map(({ setting, value, line }) => [setting.key, value, line])).toEqual([
     ['threshold', 10, lineOf('threshold')],
     ['acceptable-heartbeat-pause', 20_000, lineOf('acceptable')],
@@ -32,6 +33,10 @@ test.each([
   'tcp { hostname = """" + host + """" }',
 ])('a program may join %j', (line) => {
   expectSettingsIn(withLine(PROGRAM, line))
+})
+
+test('an excerpt may begin inside the string', () => {
+  expectSettingsIn(HOCON)
 })
 
 test('a setting whose own value is joined in counts as a template’s', () => {
@@ -60,6 +65,10 @@ test.each([
   expectSettingsIn(withLine(PROGRAM, line))
 })
 
+test('so does an unclosed multi-line string', () => {
+  expectSettingsIn(withLine(HOCON, 'title = """a"'))
+})
+
 test('C# doubles the quotes in a verbatim string', () => {
   const hocon = withLine(HOCON, 'seed-nodes = [""akka.tcp://Shop@a:1""]')
   expectSettingsIn(`var config = ConfigurationFactory.ParseString(@"\n${hocon}");`)
@@ -80,4 +89,53 @@ test.each([
 ])('whole settings may be joined: %j', (strings) => {
   const { systems, wrapper } = readConfig(`let config = ${strings}`)
   expect([systems[0].found.map(({ value }) => value), wrapper]).toEqual([[12], ''])
+})
+
+const PLAIN = withLine(HOCON, 'seed-nodes = ["akka://Shop@a:1"]')
+const VERBATIM = PLAIN.replaceAll('"', '""')
+const lineByLine = (joint) =>
+  PLAIN.trim()
+    .replaceAll('"', '\\"')
+    .replaceAll('\n', () => joint)
+const inClass = (body) =>
+  `namespace Shop {\nclass Program {\n  static void Main(string[] args) {\n${body}\n}}}`
+
+const PROGRAMS = {
+  'F#, with the call on its own line': `let config =\n  Configuration.parse ("""\n${PLAIN}""")`,
+  'F#, line by line': `let hocon =\n  "${lineByLine('\\n" +\n  "')}"`,
+  'C#, in a class': inClass(`var config = ConfigurationFactory.ParseString(@"${VERBATIM}");`),
+  'C#, interpolated': inClass(`var hocon = $@"${VERBATIM.replace(/[{}]/g, '$&$&').replace('a:1', '{a}')}";`),
+  'C#, with Environment.NewLine': inClass(`string hocon = "${lineByLine('" + Environment.NewLine +\n"')}";`),
+  'C#, among other strings': inClass(
+    `Log("{ starting", '"'); // "akka {\nbuilder.AddHocon(@"${VERBATIM}");\nLog("stopped {0}", "a://b");`,
+  ),
+  'Scala, with a margin': `object Main {\n  val hocon = """${PLAIN.replaceAll('\n', '\n  |')}""".stripMargin\n}`,
+  'Java, in a text block': `class Main {\n  Config c = ConfigFactory.parseString("""\n${PLAIN}""");\n}`,
+}
+
+test.each(Object.keys(PROGRAMS))('the program around the HOCON is no part of it: %s', (name) => {
+  expectSettingsIn(PROGRAMS[name])
+})
+
+test('a wrapper inside the string is kept', () => {
+  expect(readConfig(inClass(`var hocon = @"billing { ${VERBATIM} }";`)).wrapper).toBe('billing')
+})
+
+test.each([
+  `var hocon = @"${VERBATIM.replace('20 s', '" + pause + @"s')}";`,
+  'var hocon = $"akka.cluster.failure-detector.acceptable-heartbeat-pause = {pause}s";',
+  'var hocon = "akka.cluster.failure-detector.acceptable-heartbeat-pause = " + pause;',
+])('a value from a variable in C# is refused as one: %#', (program) => {
+  expect(readConfig(inClass(program)).errors.map(({ code }) => code)).toEqual(['placeholder'])
+})
+
+test('a setting that a program gives outside its HOCON is reported as not read', () => {
+  const { warnings } = readConfig(
+    'let detector = "threshold = 12"\nlet hocon = "akka { cluster { " + detector',
+  )
+  expect(warnings.map(({ code, line }) => [code, line])).toEqual([['ignored', 1]])
+})
+
+test('a file that is pasted beside a program is still read', () => {
+  expectSettingsIn(`${PLAIN}\nval port = ConfigFactory.parseString("akka.remote.port = 0")`)
 })
