@@ -119,8 +119,8 @@ export function readConfig(input: string, chosenId?: string): Config {
   const tooLong = (maximum: number): Config =>
     fail(isLog(input) ? { code: 'log' } : { code: 'too-long', maximum })
   if (input.length > MAX_CONFIG_LENGTH) return tooLong(MAX_CONFIG_LENGTH)
-  const tidied = tidy(input)
-  const original = withoutProgram(tidied)
+  const pasted = tidy(input)
+  const original = withoutProgram(pasted)
   const text = withoutTemplates(original)
   const code = withoutComments(text)
   if (code.replace(/\s/g, '').length > MAX_CODE_LENGTH) return tooLong(MAX_CODE_LENGTH)
@@ -160,11 +160,10 @@ export function readConfig(input: string, chosenId?: string): Config {
     const found = own.flatMap((one) => readLast(one, errors, warnings))
     return { system, found, forms: formsOf(system, entriesToEdit(own, wrapper), source) }
   })
-  const lines = code.split('\n')
+  // A program may also name a setting or a file outside its HOCON.
+  const lines = (original === pasted ? code : withoutComments(pasted)).split('\n')
   const dropped = findDropped([...unused], written)
-  // A program may also give a setting outside its HOCON.
-  const allLines = original === tidied ? lines : withoutComments(tidied).split('\n')
-  const ignored = findIgnored(detected, written, allLines).filter(({ line }) =>
+  const ignored = findIgnored(detected, written, lines).filter(({ line }) =>
     dropped.every((one) => one.line !== line),
   )
   // A syntax error matters only if it may have hidden a setting.

@@ -8,7 +8,9 @@ const WRAPPED = /^((?:[^"]|"[^"]*")+?)\.(?:akka|pekko)\.(?:cluster|actor\.provid
 
 /** The path of the entry's wrapper, or '' if it has none. */
 export function wrapperOf({ path, quotedPath = path }: Entry): string {
-  return (WRAPPED.exec(quotedPath) ?? WRAPPED.exec(path))?.[1] ?? ''
+  // A quoted key may be a setting's full name, but also a class, such as "org.apache.pekko.cluster.Member".
+  const withoutQuotes = path.includes('failure-detector') ? WRAPPED.exec(path) : null
+  return (WRAPPED.exec(quotedPath) ?? withoutQuotes)?.[1] ?? ''
 }
 
 /** The last wrapper that configures the failure detector. If nothing configures it, the last that has a cluster. */

@@ -109,6 +109,19 @@ const PROGRAMS = {
   'C#, among other strings': inClass(
     `Log("{ starting", '"'); // "akka {\nbuilder.AddHocon(@"${VERBATIM}");\nLog("stopped {0}", "a://b");`,
   ),
+  'C#, with a string in a joined expression': inClass(
+    `var hocon = @"${VERBATIM.replace('a:1', '" + Settings["host"] + @"')}";`,
+  ),
+  'C#, with a string in an interpolated expression': inClass(
+    `var hocon = $@"${VERBATIM.replace(/[{}]/g, '$&$&').replace('a:1', '{Settings["host"]}')}";`,
+  ),
+  'C#, with +=': inClass(`var hocon = @"${VERBATIM.replace('threshold', '";\nhocon += @"threshold')}";`),
+  'C#, after a fragment': inClass(
+    `var seeds = nodes.Aggregate("akka.cluster.seed-nodes = [", Append);\nvar hocon = @"${VERBATIM}";`,
+  ),
+  'C#, which reads a setting back': inClass(
+    `var hocon = @"${VERBATIM}";\nconfig.GetDouble("akka.cluster.failure-detector.threshold");`,
+  ),
   'Scala, with a margin': `object Main {\n  val hocon = """${PLAIN.replaceAll('\n', '\n  |')}""".stripMargin\n}`,
   'Java, in a text block': `class Main {\n  Config c = ConfigFactory.parseString("""\n${PLAIN}""");\n}`,
 }
@@ -138,4 +151,25 @@ test('a setting that a program gives outside its HOCON is reported as not read',
 
 test('a file that is pasted beside a program is still read', () => {
   expectSettingsIn(`${PLAIN}\nval port = ConfigFactory.parseString("akka.remote.port = 0")`)
+})
+
+test('so is a variable that a shell script sets', () => {
+  const script =
+    'let PORT=1\nexport AKKA_CLUSTER_FAILURE_DETECTOR_THRESHOLD=12\necho "akka.remote.port = $PORT"'
+  expect(readConfig(script).systems[0].found.map(({ value }) => value)).toEqual([12])
+})
+
+test('an include in another string is reported', () => {
+  const { warnings } = readConfig(`val base = """\ninclude "a.conf"\n"""\nval own = """${PLAIN}"""`)
+  expect(warnings).toEqual([{ code: 'include', line: 2 }])
+})
+
+test('a quoted class name is no wrapper', () => {
+  const hocon = 'pekko.actor.serialization-bindings {\n  "org.apache.pekko.cluster.Member" = json\n}'
+  expect(readConfig(hocon).wrapper).toBe('')
+})
+
+test('a message that names a setting is no HOCON', () => {
+  const { errors } = readConfig(`${PROGRAM}println("set akka.cluster.failure-detector.threshold = " + x)`)
+  expect(errors).toEqual([])
 })
