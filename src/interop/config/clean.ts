@@ -20,25 +20,14 @@ export function tidy(input: string): string {
 const STATEMENT =
   /\{\{-? ?\/\*[\s\S]*?(?:\*\/ ?-?\}\}|$)|\{%.{0,200}?%\}|%\{.{0,200}?\}|<%(?!=).{0,200}?%>|\{\{-? *(?:if|else|end|range|with)\b.{0,200}?\}\}/g
 const EXPRESSION = /\{\{.{0,200}?\}\}|<%=.{0,200}?%>|\$\{[^{}\n]{0,200}\}/g
-/**
- * An excerpt from a program's multi-line string may have a value joined into it: `""" + host + """`.
- * With an equals sign, what is joined may be a whole setting instead, which must stay readable.
- */
-const JOINED_VALUE = /(\S ?)?"""\s{0,200}\+(?:(?!""")[^=]){1,200}?\+\s{0,200}"""/g
 const DEFAULT = /(?:^\$\{\w+:-?|\bdefault[ ("']+)(\d[\w.]*|no)[ )"'-]*\}+$/
 const ALONE = new RegExp(`^[ \\t]*${PLACEHOLDER}[ \\t]*$`, 'gm')
-
-/** At the start of a line, a placeholder would become part of the next key. */
-function withoutJoin(joined: string, before?: string): string {
-  return (before ? `${before} ${PLACEHOLDER} ` : '') + blank(joined)
-}
 
 /** Drops a template's statements, so that all of its branches count, and marks the values that it fills in. */
 export function withoutTemplates(text: string): string {
   const isHocon = text.includes('failure-detector')
   return text
     .replace(STATEMENT, blank)
-    .replace(JOINED_VALUE, withoutJoin)
     .replace(EXPRESSION, (expression) => {
       const fallback = DEFAULT.exec(expression)?.[1]
       if (fallback !== undefined) return `${PLACEHOLDER}~${fallback}`

@@ -33,6 +33,7 @@ test.each([
   'tcp { hostname = """" + host + """" }',
 ])('a program may join %j', (line) => {
   expectSettingsIn(withLine(PROGRAM, line))
+  expectSettingsIn(withLine(HOCON, line))
 })
 
 test('an excerpt may begin inside the string', () => {
@@ -65,7 +66,7 @@ test.each([
   expectSettingsIn(withLine(PROGRAM, line))
 })
 
-test('so does an unclosed multi-line string', () => {
+test('an unclosed multi-line string spoils only its own line', () => {
   expectSettingsIn(withLine(HOCON, 'title = """a"'))
 })
 
@@ -153,7 +154,7 @@ test('a file that is pasted beside a program is still read', () => {
   expectSettingsIn(`${PLAIN}\nval port = ConfigFactory.parseString("akka.remote.port = 0")`)
 })
 
-test('so is a variable that a shell script sets', () => {
+test('a shell script’s variable is read, although the script has let and HOCON', () => {
   const script =
     'let PORT=1\nexport AKKA_CLUSTER_FAILURE_DETECTOR_THRESHOLD=12\necho "akka.remote.port = $PORT"'
   expect(readConfig(script).systems[0].found.map(({ value }) => value)).toEqual([12])
@@ -170,6 +171,7 @@ test('a quoted class name is no wrapper', () => {
 })
 
 test('a message that names a setting is no HOCON', () => {
-  const { errors } = readConfig(`${PROGRAM}println("set akka.cluster.failure-detector.threshold = " + x)`)
-  expect(errors).toEqual([])
+  const message = 'println("set akka.cluster.failure-detector.threshold = " + x)'
+  const { errors, systems } = readConfig(withLine(PROGRAM, '') + message)
+  expect([errors, systems[0].found.map(({ value }) => value)]).toEqual([[], [10, 20_000]])
 })
