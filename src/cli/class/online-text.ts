@@ -11,8 +11,9 @@ const CANVAS_TITLE = /<body>\s*<h1>[^<]*<\/h1>/
 /** Finds code anywhere in a line, such as after a line number. */
 export const QUOTED_CODE = /function.{1,6}on(Round|Message)|(let|const|var) +memberList/
 
+const HEADINGS = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6']
 /** By default, headings are put in capitals, the lines of quotations and lists get a prefix, and a table's rows run together. */
-const LINES = ['p', 'h1', 'h2', 'h3', 'h4', 'h5', 'h6', 'blockquote', 'ol', 'ul', 'li', 'tr']
+const LINES = ['p', ...HEADINGS, 'blockquote', 'ol', 'ul', 'li', 'tr']
 const SELECTORS = [
   { selector: 'a', format: 'inline' },
   ...LINES.map((selector) => ({
@@ -33,6 +34,10 @@ const WITHOUT_TITLE: HtmlToTextOptions = {
   selectors: [...SELECTORS, { selector: 'h1', format: 'skip' }],
 }
 const CODE_BLOCKS: HtmlToTextOptions = { ...AS_TYPED, baseElements: { selectors: ['pre'] } }
+const ONLY_HEADINGS: HtmlToTextOptions = {
+  ...AS_TYPED,
+  baseElements: { selectors: HEADINGS, returnDomByDefault: false },
+}
 
 /** Replaces online text with the script in it. Any other submission is returned as it is. */
 export function withPastedScript(submission: Submission): Submission {
@@ -46,8 +51,11 @@ export function withPastedScript(submission: Submission): Submission {
   // Beside a link to the run, the code is a quotation.
   if (holdsScript(submission)) return submission
   const blocks = plainText(html, CODE_BLOCKS)
-  const countOf = (text: string): number => text.split('\n').filter(looksLikeScript).length
-  if (countOf(blocks) === countOf(whole) && compiles(blocks)) return { path, text: blocks, isPasted: true }
+  const codeLinesIn = (text: string): string[] => text.split('\n').filter(looksLikeScript)
+  // A heading such as "function onRound()" only names the code below it.
+  const titles = codeLinesIn(plainText(html, ONLY_HEADINGS)).filter((line) => !/[{=]/.test(line))
+  const isAllInBlocks = codeLinesIn(blocks).length + titles.length === codeLinesIn(whole).length
+  if (isAllInBlocks && compiles(blocks)) return { path, text: blocks, isPasted: true }
   // A greeting before the code cannot be told from a syntax error.
   const problem = 'The online text has code, but does not compile as a script.'
   return { path, problem, obstacle: 'unclear online text' }

@@ -242,6 +242,12 @@ describe('online text', () => {
     ['after a word that parses', { [PAGE]: `<p>Hello</p><p>${own('a')}</p>` }, 'A -'],
     ['below its file’s name', { [PAGE]: `<p>gossip.js</p><pre>${own('a')}</pre>` }, 'A 9'],
     ['partly in a block', { [PAGE]: `<p>Hi</p><pre>${own('a', 0)}</pre>function onRound() {}` }, 'A -'],
+    ['below its function’s name', { [PAGE]: `<h3>function onRound()</h3><pre>${own('a')}</pre>` }, 'A 9'],
+    [
+      'partly in a heading',
+      { [PAGE]: `<p>Hi</p><pre>${own('a', 0)}</pre><h3>function onRound() {}</h3>` },
+      'A -',
+    ],
     ['without code', { [PAGE]: '<p>Sorry</p>' }, 'A 0'],
     ['that quotes a file', { [PAGE]: `<pre>${own('a', 0)}</pre>`, [FILE]: own('a') }, 'A 9'],
     ['that discusses a file', { [PAGE]: `<p>I began with<br>${own('a')}</p>`, [FILE]: own('a', 6) }, 'A 6'],
