@@ -1,6 +1,6 @@
 /** The `merge` command: combines a sweep's results files and prints its table. */
 import { Command } from 'commander'
-import { missingOutcomes } from '../../experiments/sweep/block.ts'
+import { missingOutcomes, variesSeed } from '../../experiments/sweep/block.ts'
 import type { Results } from '../../experiments/sweep/results.ts'
 import { asCsv, asJson, editionOf, sweepTable } from '../../experiments/sweep/table.ts'
 import { RULES_EDITION } from '../../sim/core/records/digest.ts'
@@ -52,9 +52,12 @@ export function mergeCommand(context: Context): Command {
       if (code === 'other-rules')
         throw new CliError(`The results for ${values.value} belong to another plan.`)
       const fault = code === 'missing' ? 'are missing' : 'appear twice'
-      throw new CliError(
-        `The results for ${values.name} ${fault}. Pass the file of every shard exactly once.`,
-      )
+      const advice = ['Pass the file of every shard exactly once.']
+      if (code === 'missing' && variesSeed(plan))
+        advice.push(
+          'If the files are from 1.8.0 or earlier, which did not vary the seed, run the sweep again.',
+        )
+      throw new CliError(`The results for ${values.name} ${fault}. ${advice.join(' ')}`)
     })
 }
 

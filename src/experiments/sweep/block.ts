@@ -44,9 +44,12 @@ export function toBlockResult(
 }
 
 /** Returns the seed from which a cell's trials are drawn. A `seed` axis replaces the plan's. */
-export function seedOf({ across, lines, cells, seed }: SweepPlan, cell: number): number {
-  const isVaried = across.name === 'seed' || lines?.name === 'seed'
-  return isVaried ? (cells[cell]?.scenario.seed ?? seed) : seed
+export function seedOf(plan: SweepPlan, cell: number): number {
+  return variesSeed(plan) ? (plan.cells[cell]?.scenario.seed ?? plan.seed) : plan.seed
+}
+
+export function variesSeed({ across, lines }: SweepPlan): boolean {
+  return across.name === 'seed' || lines?.name === 'seed'
 }
 
 /** Returns the outcomes that an earlier version did not measure for some of the results. */

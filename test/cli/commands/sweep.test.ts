@@ -217,3 +217,17 @@ test('merge names the file that has another plan or another rules edition', asyn
     'old.jsonl has results of rules edition 1, which cannot be merged',
   )
 })
+
+test('merge says to run a sweep again whose release did not vary the seed', async () => {
+  const plan = {
+    measure: 'calm',
+    trials: 1,
+    scenario: { nodes: 2 },
+    across: { name: 'seed', values: [1, 2] },
+  }
+  writeFileSync(path('plan.json'), JSON.stringify(plan))
+  await alone()
+  writeFileSync(path('old.jsonl'), read('plan.jsonl').replaceAll(/"seed":\d+,(?="cell")/g, ''))
+  expect((await merge([path('plan.jsonl')])).stderr).toBe('')
+  expect((await merge([path('old.jsonl')])).stderr).toMatch(/are missing\..*run the sweep again\.$/)
+})
