@@ -14,6 +14,8 @@ export interface EntryChange {
   /** The kind of the act. Both are null for the entry that the node held at the start of the range. */
   readonly cause: StepKind | null
   readonly previous: EntryChange | null
+  /** The message that the node read, if the act is a delivery. */
+  readonly message: { readonly from: number; readonly seq: number } | null
   readonly stamp: number
   readonly belief: number
   /** When the node took the stamp. */
@@ -34,6 +36,7 @@ export function entryChangesOf(trace: Trace, member: number, span: RoundSpan): E
       position: tick,
       cause: null,
       previous: null,
+      message: null,
       stamp: stamps[node * nodes + member] as number,
       belief: beliefs[node * nodes + member] as number,
       heardTick: learnedTicks[node * nodes + member] as number,
@@ -43,11 +46,11 @@ export function entryChangesOf(trace: Trace, member: number, span: RoundSpan): E
   for (const edit of edits(trace, member)
     .between(from, to - 1)
     .flat()) {
-    const { node, tick, position, cause } = edit
+    const { node, tick, position, cause, message } = edit
     const previous = held[node] as EntryChange
     const { stamp = previous.stamp, belief = previous.belief } = edit
     const heardTick = stamp === previous.stamp ? previous.heardTick : tick
-    held[node] = { node, tick, position, cause, previous, stamp, belief, heardTick }
+    held[node] = { node, tick, position, cause, previous, message, stamp, belief, heardTick }
     changes.push(held[node])
   }
   return changes
@@ -63,7 +66,7 @@ const edits = perKey(MAX_MEMBERS, (trace, member: number) =>
   createRoundIndex(trace, (words) => readEdits(words, member)),
 )
 
-interface Edit extends Pick<EntryChange, 'node' | 'tick' | 'position' | 'cause'> {
+interface Edit extends Pick<EntryChange, 'node' | 'tick' | 'position' | 'cause' | 'message'> {
   readonly stamp?: number
   readonly belief?: number
 }
@@ -74,8 +77,9 @@ function readEdits(words: Uint32Array, member: number): Edit[] {
   const open = new Map<number, Omit<Edit, 'position'>>()
   let acts = 0
   let cause: StepKind | null = null
+  let message: Edit['message'] = null
   const edit = (tick: number, node: number, values: Partial<Edit>): void => {
-    open.set(acts, { ...open.get(acts), node, tick, cause, ...values })
+    open.set(acts, { ...open.get(acts), node, tick, cause, message, ...values })
   }
   const closeTick = (): true => {
     for (const [act, one] of open) all.push({ ...one, position: one.tick + act / acts })
@@ -87,8 +91,14 @@ function readEdits(words: Uint32Array, member: number): Edit[] {
     ...stepListener((kind, tick, node) => {
       acts++
       cause = kind
+      message = null
       if (kind === 'down') edit(tick, node, { stamp: ABSENT, belief: UNKNOWN })
     }),
+    deliver(_tick, from, seq) {
+      acts++
+      cause = 'deliver'
+      message = { from, seq }
+    },
     about: member,
     tick: closeTick,
     learn: (tick, node, _member, stamp) => edit(tick, node, { stamp }),
