@@ -57,10 +57,9 @@ export interface PaleLook {
   readonly text: Ink
 }
 
-export function paleLookOf(belief: number, isWrong: boolean): PaleLook {
-  const { tone, fill, isSolid } = lookOf(belief, isWrong)
-  if (tone === 'alive') return { fill, opacity: 0, outline: 'soft', text: 'ink' }
-  // Even a pale red box makes its node look failed, so only the letters of a wrong verdict are red.
-  if (isSolid) return { fill: BELIEF_LOOKS.verdict.fill, opacity: 0.07, outline: 'soft', text: fill }
+export function paleLookOf(belief: number): PaleLook {
+  const { tone, fill, isSolid } = lookOf(belief)
+  if (tone === 'alive') return { fill, opacity: 0.14, outline: fill, text: 'ink' }
+  if (isSolid) return { fill, opacity: 0.09, outline: fill, text: fill }
   return { fill, opacity: 0.22, outline: fill, text: 'ink' }
 }

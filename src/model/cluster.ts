@@ -4,9 +4,8 @@
  * round samples, and `logged/` for a real cluster's logs.
  */
 
-import { cross } from 'd3'
 import type { Pair } from '../session/view-state.ts'
-import { BELIEFS, isFailed } from '../sim/core/members/belief.ts'
+import { BELIEFS } from '../sim/core/members/belief.ts'
 import type { MessageKind } from '../sim/core/protocol.ts'
 import type { BeliefBlocks } from '../sim/core/records/round-sample.ts'
 import type { DetectionCounts } from '../sim/trace/queries/detection.ts'
@@ -46,7 +45,7 @@ export interface Cluster extends Capabilities {
   isAboutFailure?(): boolean
   /**
    * Whether the topic is a failure or an accusation: the focus member is not running or is accused, or the network
-   * is split. Cards then say what a node waits for, and no node is shaded.
+   * is split. Bubbles then take the place of the nodes' cards, and no node is shaded.
    */
   readonly isFocusInTrouble: boolean
   /**
@@ -111,8 +110,8 @@ export interface Cluster extends Capabilities {
    * ended.
    */
   calls(): readonly Call[]
-  /** The messages so far of this round's probe of the focus member, while that is in trouble. */
-  probe?(): readonly LabelledCall[]
+  /** How the nodes came by their entries for the focus member. Only a full trace records that. */
+  news?(): News
   /** Whether any round may now have a seed retry. */
   retriesSeeds?(): boolean
   /** The calls that the user has chosen for the next round, and the partners on offer while one is being picked. */
@@ -240,20 +239,35 @@ export interface Call {
   readonly isLost: boolean
   /** Whether the caller has given the receiver up, and calls it only because it is a seed. */
   readonly isSeedRetry?: boolean
-  /** Whether the call, or its reply, has changed an entry for the focus member. */
-  hasUpdated?(): boolean
 }
 
-/** While a failure is the topic, a picture at rest keeps the other calls in the background. */
-export function concernsTopic(
-  cluster: Cluster,
-  { from, to, hasUpdated }: Pick<Call, 'from' | 'to' | 'hasUpdated'>,
-): boolean {
-  const { focus, network } = cluster
-  if (!cluster.isFocusInTrouble || cluster.motion !== 'still' || cluster.spread) return true
-  if (cluster.topicSides) return network.sides === null || network.sides[from] !== network.sides[to]
-  return from === focus || to === focus || hasUpdated?.() === true
+/** The messages that explain the beliefs about the focus member. */
+export interface News {
+  /** For each node, the message that last changed its entry, in the order of their delivery. */
+  readonly deliveries: readonly Delivery[]
+  /** The probe that began the accusation: the messages on their way to the member, and those that were lost. */
+  readonly probe: readonly PastMessage[]
+  /** The latest messages that were lost on the way to a node with a wrong verdict, or at the topic's partition. */
+  readonly lost: readonly PastMessage[]
 }
+
+export interface Delivery {
+  readonly from: number
+  readonly to: number
+  readonly seq: number
+  /** What the receiver took from it: a newer timestamp or heartbeat, or a belief. */
+  readonly content: 'stamp' | 'alive' | 'suspect' | 'failed'
+  /** Whether the sender has gone down and started again since. */
+  readonly isBeforeRestart: boolean
+}
+
+export interface PastMessage extends Call {
+  readonly seq: number
+}
+
+const NO_NEWS: News = { deliveries: [], probe: [], lost: [] }
+
+export const newsOf = perMoment((cluster) => cluster.news?.() ?? NO_NEWS)
 
 export interface LabelledCall extends Call {
   /** Names the message's purpose. */
@@ -347,14 +361,6 @@ export function countBeliefs({ order, observes, belief }: Cluster, member: numbe
 export function wrongVerdict(cluster: Cluster, observer: number, member: number): WrongVerdict | null {
   return cluster.checkVerdict(observer, member, cluster.belief(observer, member))
 }
-
-/** Each running node that wrongly presumes a member dead, as [observer, member]. */
-export const wrongVerdictsOf = perMoment((cluster): readonly NodePair[] =>
-  cross(cluster.order.filter(cluster.observes), cluster.order).filter(
-    ([observer, member]) =>
-      isFailed(cluster.belief(observer, member)) && wrongVerdict(cluster, observer, member),
-  ),
-)
 
 /** The fraction of its path at which a message that the network drops is drawn as lost. */
 export const LOST_AT = 0.5

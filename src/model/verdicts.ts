@@ -1,7 +1,7 @@
 /**
  * Finds wrong verdicts: beliefs that a member is suspect or has failed, when its actual state says otherwise.
- * These are false positives, verdicts that are out of date, and suspicions of a running member. A member that is down
- * but still listed as alive does not count, since that failure is merely undetected.
+ * These are false positives, and suspicions of a running member. A member that is down but still listed as alive does not
+ * count, since that failure is merely undetected. Nor does a verdict on a member that has restarted since.
  */
 import type { Run } from '../session/session.ts'
 import { isSuspectedOrFailed } from '../sim/core/members/belief.ts'
@@ -12,11 +12,8 @@ import { outOfDateAt } from '../sim/trace/queries/verdicts.ts'
 import { unawareOfReturn } from './sampled/failures.ts'
 import { actualSides } from './simulated/sides.ts'
 
-/**
- * The real state of a member that is wrongly believed failed. `cutOff` means that it is on the other side of
- * a partition, and `back` that the verdict is out of date.
- */
-export type WrongVerdict = 'running' | 'paused' | 'cutOff' | 'back'
+/** The real state of a member that is wrongly believed failed. `cutOff` means that it is beyond a partition. */
+export type WrongVerdict = 'running' | 'paused' | 'cutOff'
 
 /** Returns the member's real state if the belief is known to be a wrong verdict; otherwise null. */
 export type VerdictCheck = (observer: number, member: number, belief: number) => WrongVerdict | null
@@ -28,7 +25,8 @@ export const NO_VERDICTS: VerdictCheck = () => null
 
 type PairCheck = (observer: number, member: number) => boolean
 
-function createOutOfDateCheck({ trace, samples, schedule, events }: Run, frame: Frame): PairCheck {
+/** Tests whether an observer has yet to hear that a member has restarted. */
+export function createOutOfDateCheck({ trace, samples, schedule, events }: Run, frame: Frame): PairCheck {
   if (samples) {
     const now = samples.current
     const unaware = now && unawareOfReturn({ samples, schedule, events }, now)
@@ -48,7 +46,7 @@ export function createVerdictCheck(run: Run, frame: Frame): VerdictCheck {
     const truth = truthOf(frame, member)
     if (classifyBelief(truth, belief) !== 'false-alarm') return null
     isOutOfDate ??= createOutOfDateCheck(run, frame)
-    if (isOutOfDate(observer, member)) return 'back'
+    if (isOutOfDate(observer, member)) return null
     if (truth === 'frozen') return 'paused'
     sides ??= actualSides({ schedule, frame })
     return sides[observer] === sides[member] ? 'running' : 'cutOff'

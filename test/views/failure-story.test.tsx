@@ -42,7 +42,7 @@ test('the figure counts the detections until all have detected the crash', async
 test('a verdict that outlasts a restart is out of date, and no false positive', async () => {
   const run = open({ protocol: 'heartbeats' }, act('kill', 200), act('restart', 500))
   expect(await pageAt(run, 530)).toEqual({
-    caption: 'n3 is back, but 4 of 4 nodes still list it as failed.',
+    caption: 'n3 is back, but 4 of 4 nodes have not heard that yet.',
     figures: expect.stringContaining(NONE),
     status: 'Out of date n3 is back, but still listed as failed.',
     properties: ['Completeness holds so far', 'Accuracy holds so far'],
@@ -114,7 +114,7 @@ test('with every node killed, nothing is counted', async () => {
 test('a restarted node that never knew the other crashed node is not counted', async () => {
   const run = open(OPENING, act('kill', 100), act('kill', 100, 4), act('restart', 300, 4))
   expect(await pageAt(run, 400)).toMatchObject({
-    caption: 'n3 is down. 3 of 3 nodes have removed its stale entry.',
+    caption: 'n3 is down, and 3 of 3 nodes have removed its stale entry.',
     figures: `n3 detected by all after | 1.8 s | ${NONE}`,
     status: 'Converged All beliefs are correct.',
   })

@@ -6,6 +6,7 @@ import { lesson } from '../../src/lessons/lifeguard/lesson.ts'
 import { countFalsePositivesBetween } from '../../src/lessons/trace-queries.ts'
 import { en as t } from '../../src/locales/en.ts'
 import { nodeBadges } from '../../src/model/simulated/actual-state.ts'
+import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { falsePositivesAboutHealthy } from '../../src/model/trade-off.ts'
 import { createVerdictCheck } from '../../src/model/verdicts.ts'
 import { publicEventsOf } from '../../src/sim/trace/queries/run-events.ts'
@@ -49,10 +50,11 @@ test('a node counts only once it has joined', async () => {
   expect(textOf(<ClusterSummary run={await runTo(410, ZOMBIE)} />)).toContain('Up | 6 of 7')
 })
 
-test('the legend for a wrong verdict also fits a member that failed and is back', async () => {
+test('a verdict on a member that has restarted since is not marked as wrong', async () => {
   const run = await runTo(201, { ...KILLED, actions: [KILL, { at: 200, kind: 'restart', node: 3 }] })
-  expect(createVerdictCheck(run, run.frame)(0, 3, run.frame.beliefs[3])).toBe('back')
-  expect(t.verdicts.legend).toBe('accuses a member that is not down')
+  expect(createVerdictCheck(run, run.frame)(0, 3, run.frame.beliefs[3])).toBeNull()
+  expect(readTracedCluster(run, t).lists.row(0, 3).state).toMatch(/stale|removed/)
+  expect(readTracedCluster(run, t).describe(3)).not.toContain('wrong')
 })
 
 const PAUSED_OBSERVER = {

@@ -12,7 +12,7 @@ import { LIVE } from '../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../src/sim/core/protocol.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { RunFigures } from '../../src/views/compare/run-figures.tsx'
-import { pictureKey } from '../../src/views/graph/picture-key.ts'
+import { linesBelowCaption } from '../../src/views/graph/picture-key.ts'
 import { drawnLinks } from '../../src/views/graph/styles.ts'
 import { slowTest } from '../support/cases.ts'
 import { drawGraph, textsOf } from '../support/graph.ts'
@@ -48,19 +48,21 @@ const kill = (node) => ({ kind: 'kill', node })
 
 test('a kill is told to its end, and every later call to the dead node is a seed retry', async () => {
   const run = await open('timestamps', kill(3))
-  expect(plain(readCluster(run, t).caption().text)).toMatch(/Next timeout in .* at the earliest/)
-  expect((await after(run, run.player.step(10))).caption().text).toContain('4 of 4 nodes have detected it')
-  expect(pictureKey(readCluster(run, t), 'links', t)).not.toContain(t.picture.seedRetries)
+  expect(plain(readCluster(run, t).caption().text)).toBe('n3 is down, but 4 nodes still list it as alive.')
+  expect((await after(run, run.player.step(10))).caption().text).toContain('4 of 4 nodes presume it dead')
+  expect(linesBelowCaption(readCluster(run, t), 'links', t)).not.toContain(t.picture.seedRetries)
   const calls = []
   for (let round = 10; round < 30; round++) {
     const cluster = await after(run, run.player.step(1))
     calls.push(...cluster.calls())
-    const isExplained = pictureKey(cluster, 'links', t).includes(t.picture.seedRetries)
+    const isExplained = linesBelowCaption(cluster, 'links', t).includes(t.picture.seedRetries)
     expect(isExplained).toBe(cluster.calls().some(({ to }) => to === 3))
   }
   expect(calls.filter(({ isSeedRetry }) => isSeedRetry)).toEqual(calls.filter(({ to }) => to === 3))
   expect(calls.some(({ to }) => to === 3)).toBe(true)
-  expect(readCluster(run, t).caption().text).toBe('n3 is down. 4 of 4 nodes have removed its stale entry.')
+  expect(readCluster(run, t).caption().text).toBe(
+    'n3 is down, and 4 of 4 nodes have removed its stale entry.',
+  )
   expect(readCluster(run, t).retriesSeeds()).toBe(true)
   const { nowTick, domain } = readAges({ run, frame: run.frame, t }, 3)
   expect(nowTick, 'the band “n3 down” reaches the chart’s edge').toBe(domain[1])

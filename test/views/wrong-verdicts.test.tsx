@@ -6,13 +6,12 @@ import { describedEvents } from '../../src/model/simulated/seen-events.ts'
 import { timelineMarks } from '../../src/model/timeline-marks.ts'
 import { readTracedCluster } from '../../src/model/traced/cluster.ts'
 import { metricsOf } from '../../src/sim/trace/queries/metrics.ts'
-import { wrongLinks } from '../../src/views/graph/layers/links.ts'
 import { marksOf, publishMarks } from '../../src/views/graph/marks.ts'
 import { flattenScene } from '../../src/views/graph/scene.ts'
 import { legendItems } from '../../src/views/legend/items.ts'
 import { MemberList } from '../../src/views/panel/member-list.tsx'
 import { ObserverBanner } from '../../src/views/panel/observer-banner.tsx'
-import { areasByLevel, drawGraph, labelsAt, SCREENS, textsOf } from '../support/graph.ts'
+import { areasByLevel, drawGraph, labelsAt, SCREENS, textsIn, textsOf } from '../support/graph.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { markupOf } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
@@ -37,7 +36,7 @@ function verdictsIn(run) {
   )
 }
 
-/** A table has a red label, and a card says so in red letters. */
+/** A table has a red label. */
 const alarmMarks = ({ scene }) =>
   flattenScene(scene).filter(
     ({ shape, fill, ink, text }) =>
@@ -85,7 +84,7 @@ test('a healed SWIM cluster says why it stays split, also after a kill', async (
 })
 
 describe('with a short timeout', () => {
-  test('only the wrong row is marked, and the caption names it', async () => {
+  test('only the wrong row is marked, and the caption keeps to the crash', async () => {
     const run = await runAt(110, 500, [KILL])
     const picture = await drawGraph(run)
     const marked = [0, 1, 2, 4].filter((node) => textsOf(labelsAt(picture, node)).join().includes('wrongly'))
@@ -93,7 +92,7 @@ describe('with a short timeout', () => {
     expect(textsOf(labelsAt(picture, 0)).join(' ')).toContain('n4 2.00 wrongly stale')
     expect(alarmMarks(picture)).toHaveLength(1)
     expect(picture.input.cluster.caption().text).toBe(
-      'n3 is down. 4 of 4 nodes have removed its stale entry. n4 is wrongly accused by n0.',
+      'n3 is down, and 4 of 4 nodes have removed its stale entry.',
     )
     expect(markupOf(<MemberList run={run} observer={0} />, t).match(/title="wrong: it is up"/g)).toHaveLength(
       1,
@@ -113,33 +112,26 @@ describe('with a short timeout', () => {
 })
 
 describe('a paused node that is taken for dead', () => {
-  test('is marked at every level of detail, by age, and in View as', async () => {
+  test('is marked in the lists and in View as, but in no card or bubble', async () => {
     const run = await runAt(140, 1500, [PAUSE])
     const areas = areasByLevel(run)
     const at = (level) => drawGraph(run, { area: areas.get(level) })
-    // Each of the four accusers has a red link, and a label wherever it has a list.
-    for (const level of areas.keys()) {
-      const picture = await at(level)
-      expect(wrongLinks(picture.input).toFocus, level).toHaveLength(4)
-      expect(alarmMarks(picture), level).toHaveLength(level === 'dot' ? 0 : 4)
-    }
+    for (const level of areas.keys())
+      expect(alarmMarks(await at(level)), level).toHaveLength(level === 'table' ? 4 : 0)
     expect(textsOf(labelsAt(await at('table'), 0))).toContain('wrongly stale')
     expect(textsOf(labelsAt(await drawGraph(run, SCREENS.phone), 0))).toContain('wrongly stale')
-    expect(textsOf(labelsAt(await at('number'), 0)).join()).toMatch(/^n4 dead,wrong/)
     run.viewState.set({ arrange: 'age' })
-    expect(alarmMarks(await drawGraph(run))).toHaveLength(4)
+    expect(alarmMarks(await drawGraph(run))).toEqual([])
     run.viewState.set({ arrange: 'links', observer: 0 })
     expect(textsOf(labelsAt(await drawGraph(run), 4)).join()).toContain('wrongly stale,actually paused')
   })
 
-  test('is named on each of eleven cards, with the reason', async () => {
-    const { input, scene } = await drawGraph(await runAt(160, 2000, [PAUSE], 12))
-    expect(input.level).toBe('card')
-    expect(
-      textsOf(flattenScene(scene))
-        .join()
-        .match(/presumes n4 dead,wrong: it is paused/g),
-    ).toHaveLength(11)
+  test('is said to be paused by its own label, beside one bubble of eleven nodes', async () => {
+    const picture = await drawGraph(await runAt(160, 2000, [PAUSE], 12))
+    expect(textsIn(picture, 'bubble-truth', 'bubble-shared')).toEqual([
+      expect.stringMatching(/^n4 paused/),
+      expect.stringMatching(/^Each of these presumes n4 dead/),
+    ])
   })
 
   test('is not called detected, and its return earns no tick', async () => {

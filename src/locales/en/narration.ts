@@ -12,8 +12,6 @@ export interface Failure {
   readonly noticed: number
   /** Those of them that only suspect it. */
   readonly suspicious: number
-  /** Until the next entry for it times out; null if no timeout is running. */
-  readonly nextMs: number | null
 }
 
 /** What the sides of a healed partition wait for. */
@@ -37,14 +35,9 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       /** The label of a wrong belief, such as "wrongly stale". */
       label: (state: string): string => `wrongly ${state}`,
       /** What the member really is. */
-      truths: { running: 'up', paused: 'paused', cutOff: 'cut off', back: 'back' },
+      truths: { running: 'up', paused: 'paused', cutOff: 'cut off' },
       inWords: (truth: string): string => `wrong: it is ${truth}`,
       wrongly: (belief: string): string => `${belief}, wrongly`,
-      /** A count of the accusers would seem to contradict the count of those who are right about the focus member. */
-      summary(observers: readonly number[], members: readonly number[]): string {
-        const by = observers.length > 2 ? '' : ` by ${list(observers.map(nodeName))}`
-        return `${named(members, 'other members')} ${are(members.length)} wrongly accused${by}.`
-      },
       echo: (node: number): string =>
         `Old news that ${nodeName(node)} is dead keeps going round: nodes add ${nodeName(node)} back, then wrongly drop it again.`,
       legend: 'accuses a member that is not down',
@@ -52,7 +45,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
     narration: {
       phases: { pick: 'Choosing:', send: 'Sending:', merge: 'Merging:', reply: 'Replying:' },
       starting: (nodes: number): string => `Starting ${count(nodes, 'node', 'nodes')} …`,
-      opening: 'A list tells its node who is alive. When a bar runs out, the node gives up on that member.',
+      opening: 'A list tells its node who is alive. When a bar runs out, the node presumes that member dead.',
       start: 'No message has been sent yet.',
       picking: (nodes: number): string => `${count(nodes, 'node picks', 'nodes pick')} whom to contact.`,
       sending: (messages: number): string => `${count(messages, 'message is', 'messages are')} in flight.`,
@@ -67,14 +60,13 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       partitioned: (sides: readonly number[]): string =>
         `The network is split: ${sides.map(number).join(' + ')} nodes.`,
       /** Counts the `entries` for members of another side. */
-      across: (alive: number, suspected: number, entries: number): string => {
-        if (entries === 0) return 'The sides do not know of each other.'
-        if (alive + suspected === 0)
-          return 'Each side presumes the other nodes dead, but they are only cut off.'
-        if (alive === 0)
-          return 'Every node now suspects the nodes that it cannot reach, or presumes them dead.'
-        if (alive === entries) return 'No node has detected that yet.'
-        return `The sides are giving up on each other: ${number(alive)} of ${number(entries)} entries still ${plural(alive, 'says', 'say')} “alive”.`
+      across(sides: readonly number[], alive: number, suspected: number, entries: number): string {
+        const split = `The network is split ${sides.map(number).join(' + ')}`
+        if (entries === 0) return `${split}, and the sides do not know of each other.`
+        if (alive + suspected === 0) return `${split}, and each side wrongly presumes the other dead.`
+        if (alive === 0) return `${split}, and each side suspects the other, or presumes it dead.`
+        if (alive === entries) return `${split}, but each side still lists the other as alive.`
+        return `${split}, and only ${number(alive)} of ${number(entries)} entries across it still ${plural(alive, 'says', 'say')} “alive”.`
       },
       apart: (groups: readonly number[], awaited: keyof typeof AWAITED | null): string =>
         `The network works, but the cluster is split: ${groups.map(number).join(' + ')} nodes.${awaited ? ` ${AWAITED[awaited]}` : ''}`,
@@ -88,14 +80,14 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       reunited: (ms: number): string =>
         `The sides are one cluster again, ${seconds(ms)} after the network healed.`,
       back: (node: number, behind: number, others: number): string =>
-        `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} still ${plural(behind, 'lists', 'list')} it as failed.`,
+        `${nodeName(node)} is back, but ${number(behind)} of ${count(others, 'node', 'nodes')} ${plural(behind, 'has', 'have')} not heard that yet.`,
       /** Names a node, and says so if its outage is no failure. */
       alone: (node: number): string => `${nodeName(node)} is the only running node.`,
       uncounted: (paused: readonly number[]): string =>
         `${named(paused, 'nodes')} ${are(paused.length)} paused, and not counted.`,
       noGoodbye: 'This protocol sends no goodbye.',
       removed: (node: number, removed: number, others: number): string =>
-        `${nodeName(node)} is down. ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its stale entry.`,
+        `${nodeName(node)} is down, and ${number(removed)} of ${count(others, 'node', 'nodes')} ${plural(removed, 'has', 'have')} removed its stale entry.`,
       resumed: (node: number, expired: number): string =>
         `When ${nodeName(node)} resumed, it found ${entries(expired)} of its own list too old, and presumed ${plural(expired, 'that member', 'those members')} dead.`,
       notJoined: (node: number): string => `${nodeName(node)} has not joined yet.`,
@@ -107,27 +99,26 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         `${nodeName(node)} is listed as alive by ${number(believers)} of ${count(others, 'other node', 'other nodes')}.`,
       falsePositive(node: number, sure: number, suspicious: number): string {
         const clauses = [
-          sure > 0 && `${count(sure, 'node presumes', 'nodes presume')} it dead`,
+          sure > 0 && `${count(sure, 'node wrongly presumes', 'nodes wrongly presume')} it dead`,
           suspicious > 0 && `${count(suspicious, 'node suspects', 'nodes suspect')} it`,
         ]
         return `${nodeName(node)} is running, but ${clauses.filter(Boolean).join(' and ')}.`
       },
-      failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }: Failure): string => {
+      failed: ({ node, isFrozen, observers, believers, noticed, suspicious }: Failure): string => {
         const what = `${nodeName(node)} is ${isFrozen ? 'paused' : 'down'}`
         if (observers === 0) return `${what}, and no running node has an entry for it.`
         const sure = noticed - suspicious
         if (isFrozen && sure > 0)
           return `${number(sure)} of ${count(observers, 'node', 'nodes')} ${plural(sure, 'presumes', 'presume')} ${nodeName(node)} dead, although it is only paused.`
+        const of = (some: number): string => `${number(some)} of ${count(observers, 'node', 'nodes')}`
         if (believers === 0 && suspicious > 0) {
-          const rest = sure > 0 ? `; ${number(sure)} ${plural(sure, 'has', 'have')} declared it dead` : ''
-          return `${what}. ${number(suspicious)} of ${count(observers, 'node', 'nodes')} ${plural(suspicious, 'suspects', 'suspect')} it${rest}.`
+          const rest = sure > 0 ? `, while ${count(sure, 'presumes', 'presume')} it dead` : ''
+          return `${what}, and ${of(suspicious)} ${plural(suspicious, 'suspects', 'suspect')} it${rest}.`
         }
-        if (believers === 0)
-          return `${what}. ${number(noticed)} of ${count(observers, 'node', 'nodes')} ${plural(noticed, 'has', 'have')} detected it.`
+        if (believers === 0) return `${what}, and ${of(sure)} ${plural(sure, 'presumes', 'presume')} it dead.`
         if (suspicious > 0)
-          return `${what}. ${count(suspicious, 'node suspects', 'nodes suspect')} it, but ${count(believers, 'still lists', 'still list')} it as alive.`
-        const next = !nextMs ? '' : ` Next timeout in ${seconds(nextMs)} at the earliest.`
-        return `${what}, but ${count(believers, 'node still lists', 'nodes still list')} it as alive.${next}`
+          return `${what}, and ${count(suspicious, 'node suspects', 'nodes suspect')} it, but ${count(believers, 'still lists', 'still list')} it as alive.`
+        return `${what}, but ${count(believers, 'node still lists', 'nodes still list')} it as alive.`
       },
     },
   }

@@ -24,18 +24,16 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
   return {
     verdicts: {
       label: (state) => `${SUSPICIONS.includes(state) ? '错标' : '误报'}为${state}`,
-      truths: { running: '在运行', paused: '仅暂停', cutOff: '被隔离', back: '已恢复' },
+      truths: { running: '在运行', paused: '仅暂停', cutOff: '被隔离' },
       inWords: (truth) => `有误：实际${truth}`,
       wrongly: (belief) => `${belief}，判断有误`,
-      summary: (observers, members) =>
-        `${observers.length > 2 ? '有节点' : named(observers, '个节点')}对 ${named(members, '个其他成员')}的判断有误。`,
       echo: (node) => `“${nodeName(node)} 已失效”的旧消息还在流传：节点刚把它加回来，又错误地将它移除。`,
       legend: '指控了并未宕机的成员',
     },
     narration: {
       phases: { pick: '选择：', send: '发送：', merge: '合并：', reply: '应答：' },
       starting: (nodes) => `正在启动 ${number(nodes)} 个节点…`,
-      opening: '每个节点靠自己的列表判断谁还存活。横条耗尽时，节点就放弃那个成员。',
+      opening: '每个节点靠自己的列表判断谁还存活。横条耗尽时，节点就推定该成员已失效。',
       start: '尚未发送任何消息。',
       picking: (nodes) => `${number(nodes)} 个节点选择通信对象。`,
       sending: (messages) => `${number(messages)} 条消息正在传输。`,
@@ -46,12 +44,13 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       outdone: (node, stamp, holders, others) =>
         withSpaces`其余 ${number(others)} 个节点中，${number(holders)} 个记录的值高于 ${nodeName(node)} 自己的${stamp}。`,
       partitioned: (sides) => `网络已分区：${sides.map(number).join(' + ')} 个节点。`,
-      across: (alive, suspected, entries) => {
-        if (entries === 0) return '各侧互不知道对方的存在。'
-        if (alive + suspected === 0) return '各侧互相认为对方已失效，其实只是被隔离。'
-        if (alive === 0) return '每个节点都已怀疑联系不上的节点，或认为它们已失效。'
-        if (alive === entries) return '还没有节点检测到分区。'
-        return `各侧正在放弃对方：${number(entries)} 个条目中，${number(alive)} 个仍为存活。`
+      across(sides, alive, suspected, entries) {
+        const split = `网络被分成 ${sides.map(number).join(' + ')} 个节点`
+        if (entries === 0) return `${split}，各侧互不知道对方的存在。`
+        if (alive + suspected === 0) return `${split}，各侧都错误地推定对方已失效。`
+        if (alive === 0) return `${split}，各侧都怀疑对方，或推定对方已失效。`
+        if (alive === entries) return `${split}，但各侧仍认为对方存活。`
+        return `${split}，关于对方的 ${number(entries)} 个条目中只有 ${number(alive)} 个仍为存活。`
       },
       apart: (groups, awaited) =>
         `网络是连通的，但集群已分裂：${groups.map(number).join(' + ')} 个节点。${awaited ? AWAITED[awaited] : ''}`,
@@ -63,12 +62,12 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       calledSeed: (node, seed) => `起因是 ${nodeName(node)} 联系了种子节点 ${nodeName(seed)}。`,
       reunited: (ms) => `网络恢复 ${seconds(ms)}后，各侧重新合为一个集群。`,
       back: (node, behind, others) =>
-        `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个仍认为它已失效。`,
+        `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个尚未得知。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
       uncounted: (paused) => `${named(paused, '个节点')}已暂停，未计入。`,
       noGoodbye: '此协议不发送离开通知。',
       removed: (node, removed, others) =>
-        `${nodeName(node)} 已宕机。${number(others)} 个节点中，${number(removed)} 个已移除它的过期条目。`,
+        `${nodeName(node)} 已宕机，${number(others)} 个节点中有 ${number(removed)} 个已移除它的过期条目。`,
       resumed: (node, expired) =>
         `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是推定这些成员已失效。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
@@ -80,25 +79,25 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         `其余 ${number(others)} 个节点中，${number(believers)} 个认为 ${nodeName(node)} 存活。`,
       falsePositive(node, sure, suspicious) {
         const clauses = [
-          sure > 0 && `${number(sure)} 个节点推定它已失效`,
+          sure > 0 && `${number(sure)} 个节点错误地推定它已失效`,
           suspicious > 0 && `${number(suspicious)} 个节点怀疑它`,
         ]
         return `${nodeName(node)} 仍在运行，但 ${clauses.filter(Boolean).join('，')}。`
       },
-      failed: ({ node, isFrozen, observers, believers, noticed, suspicious, nextMs }) => {
+      failed: ({ node, isFrozen, observers, believers, noticed, suspicious }) => {
         const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已宕机'}`
         if (observers === 0) return `${what}，运行中的节点都没有它的条目。`
         if (isFrozen && noticed > suspicious)
-          return `${nodeName(node)} 只是暂停，但 ${number(observers)} 个节点中有 ${number(noticed - suspicious)} 个认为它已失效。`
+          return `${nodeName(node)} 只是暂停，但 ${number(observers)} 个节点中有 ${number(noticed - suspicious)} 个推定它已失效。`
+        const of = (some: number): string => `${number(observers)} 个节点中有 ${number(some)} 个`
         if (believers === 0 && suspicious > 0) {
-          const rest = noticed > suspicious ? `，${number(noticed - suspicious)} 个已判定它失效` : ''
-          return `${what}。${number(observers)} 个节点中，${number(suspicious)} 个怀疑它${rest}。`
+          const rest = noticed > suspicious ? `，${number(noticed - suspicious)} 个推定它已失效` : ''
+          return `${what}，${of(suspicious)}怀疑它${rest}。`
         }
-        if (believers === 0) return `${what}。${number(observers)} 个节点中，${number(noticed)} 个已检测到。`
+        if (believers === 0) return `${what}，${of(noticed)}推定它已失效。`
         if (suspicious > 0)
-          return `${what}。${number(suspicious)} 个节点怀疑它，${number(believers)} 个仍认为它存活。`
-        const next = !nextMs ? '' : `距下一次超时至少还有 ${seconds(nextMs)}。`
-        return `${what}，但 ${number(believers)} 个节点仍认为它存活。${next}`
+          return `${what}，${number(suspicious)} 个节点怀疑它，${number(believers)} 个仍认为它存活。`
+        return `${what}，但 ${number(believers)} 个节点仍认为它存活。`
       },
     },
   }

@@ -1,6 +1,6 @@
 /** What the graph's shapes, shades and distances mean, in Chinese. */
 import type { enPicture } from '../en/picture.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 import { zhFollowing } from './following.ts'
 
@@ -18,7 +18,20 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   },
   timestamp: (value) => `t=${value}`,
   counter: (value) => `#${value}`,
-  probe: { ping: 'ping', 'ping-req': 'ping-req', 'indirect-ping': '代发的 ping' },
+  news: {
+    stamp: (member, kind) => withSpaces`${member} 的${kind}`,
+    alive: (member) => `“${member} 存活”`,
+    suspect: (member) => `“我怀疑 ${member}”`,
+    failed: (member) => `“${member} 已失效”`,
+    left: (member) => `“${member} 已离开”`,
+    sentBefore: { killed: '宕机前发出', paused: '暂停前发出', left: '离开前发出' },
+    tooOld: '已经太旧',
+    helper: '请求间接探测',
+    alsoLost: '也丢失了',
+    arrived: (kind) => withSpaces`${kind}已送达`,
+    lostTo: (node) => `发往 ${node} 时丢失`,
+    lost: (kind) => withSpaces`${kind}丢失`,
+  },
   lost: '丢失',
   notTold: '在运行，尚未收到',
   wall: '网络分区',
@@ -47,15 +60,20 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
   },
   seedRetries: '点线箭头是在重试种子节点，看它是否已恢复。',
   seeds: '起初，连线只是种子节点的地址。',
-  links: { overdue: '蓝色连线即将超时，随后断开。', suspect: '黄色虚线表示怀疑。推定失效时，连线断开。' },
-  wrongLinks: '红色点线表示误报。',
   beyond: '虚线圆圈外为过期或未知。',
   dots: '每个点是一个节点。',
+  firstHops: (node) => `箭头只画出 ${nodeName(node)} 亲自发出的消息。`,
+  offersTree: '箭头只画出最先失败的探测。选择“传播树”，可以看到谁告知了谁。',
+  tree: (node, prober) =>
+    `箭头表示${prober === null ? '' : ` ${nodeName(prober)} 探测失败后，`}谁告知了谁。黄色节点怀疑 ${nodeName(node)}，实心节点推定它已失效。`,
   ownCalls: (node) => `箭头只画出 ${nodeName(node)} 发起或收到的联系。`,
   following: zhFollowing(format),
   legend: {
     onRing: (belief) => `${belief}（外环）`,
-    wrongLink: '被误报为失效',
+    told: { stamp: '条目从谁传来', alive: '告知：存活', suspect: '告知：可疑', failed: '告知：失效' },
+    probe: '失败的探测',
+    charted: '图表跟踪的节点',
+    verdict: (state) => `推定失效（${state}）`,
     seedRetry: '种子重试',
     call: '谁联系了谁',
     link: '连线：知道对方',
@@ -63,7 +81,6 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
     heartbeats: '连线：发送心跳',
     neighbours: '连线：可以互相联系',
     weakLink: '即将超时',
-    stretched: '可疑',
     snapped: '推定失效',
     message: '消息',
     news: '带来新信息',

@@ -3,7 +3,7 @@
 import type { Messages } from '../../locales/index.ts'
 import type { Run } from '../../session/session.ts'
 import { type Topic, topicOf } from '../../session/topic/topic.ts'
-import { ABSENT, LIVE } from '../../sim/core/members/belief.ts'
+import { ABSENT, isSuspectedOrFailed, LIVE } from '../../sim/core/members/belief.ts'
 import { tableOf } from '../../sim/core/members/holding.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { RoundSample } from '../../sim/core/records/round-sample.ts'
@@ -29,7 +29,7 @@ import { messagesInFlight } from '../simulated/messages-in-flight.ts'
 import { actualSides } from '../simulated/sides.ts'
 import { readPlan } from '../traced/chosen-calls.ts'
 import type { StepReading } from '../traced/step.ts'
-import { createVerdictCheck } from '../verdicts.ts'
+import { createOutOfDateCheck, createVerdictCheck } from '../verdicts.ts'
 import { readHealing } from './partition.ts'
 
 /** The facts of each kind of recording. `simulated` is what a trace and samples have in common. */
@@ -54,8 +54,6 @@ interface Source {
 interface Simulated extends Source, ReturnType<typeof readCommon> {
   /** A member that runs again, and how many of its observers have yet to hear of that. */
   comeback(): { readonly member: number; readonly behind: number; readonly observers: number } | null
-  /** The time until the next entry for the focus member times out, if that is known. */
-  nextTimeoutMs(): number | null
 }
 
 export function traceFacts(source: Source, t: Messages): Facts {
@@ -65,18 +63,21 @@ export function traceFacts(source: Source, t: Messages): Facts {
 
 /** Between two rounds, the facts are still those of the earlier round's sample. */
 export function sampleFacts(source: Source, sample: RoundSample, counts: DetectionCounts): Facts {
-  const { run, lists } = source
+  const { run } = source
   const { node, detected } = counts
-  const isBehind = (belief: number, observer: number): boolean =>
-    isRunning(run.frame, observer) && lists.checkVerdict(observer, node, belief) === 'back'
+  const countBehind = (): number => {
+    const isOutOfDate = createOutOfDateCheck(run, run.frame)
+    const isBehind = (belief: number, observer: number): boolean =>
+      isSuspectedOrFailed(belief) && isRunning(run.frame, observer) && isOutOfDate(observer, node)
+    return sample.beliefs.filter(isBehind).length
+  }
   const samples: Simulated = {
     ...source,
     ...readCommon(run, counts),
     comeback: () =>
-      detected > 0 && isRunning(run.frame, node) && sample.beliefs.filter(isBehind).length === detected
+      detected > 0 && isRunning(run.frame, node) && countBehind() === detected
         ? { member: node, behind: detected, observers: countAware(counts) }
         : null,
-    nextTimeoutMs: () => null,
   }
   return { samples, simulated: samples }
 }
@@ -103,7 +104,6 @@ function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
   const followed = run.store.get().status === 'starting' ? null : spread
   const isSlowRound = !followed && !reading && lastMove === 'slow-round' && run.shownTick < cursorTick
   const others = [...frame.up.keys()].filter((node) => node !== focus && isRunning(frame, node))
-  const verdicts = once(() => readWrongVerdicts(run, focus))
   const echoed = once(() => (isSplit() ? null : echoedMember(run, focus)))
   // While the focus member's failure is still being detected, that is more urgent than the sides of a whole network.
   const isAboutSides = (): boolean =>
@@ -127,14 +127,8 @@ function readTrace({ run, lists, reading, spread }: Source, t: Messages) {
     isAboutMember: topic.kind === 'member' || !isRunning(frame, focus),
     isAboutSides,
     healing: once(() => (isAboutSides() ? readHealing(run) : null)),
-    verdicts,
     echoed,
-    comeback: () => (isSplit() ? null : readComeback(run, topic, verdicts())),
-    nextTimeoutMs() {
-      const believers = others.filter((node) => frame.beliefs[node * frame.nodes + focus] === LIVE)
-      const waitsMs = believers.flatMap((node) => lists.row(node, focus).leftMs ?? [])
-      return waitsMs.length > 0 ? Math.min(...waitsMs) : null
-    },
+    comeback: () => (isSplit() ? null : readComeback(run, topic)),
     /** The focus member's own stamp and those that the others hold of it; null unless all have one. */
     stamps: once(() => {
       const stampAt = (node: number): number => frame.stamps[node * frame.nodes + focus] as number
@@ -198,37 +192,24 @@ function readPhase(
     : null
 }
 
-/** Finds the wrongly accused members, except a stopped focus member, and the observers that accuse any but the focus member. */
-function readWrongVerdicts(run: Run, focus: number) {
+/** A member's comeback is news only while there is no false positive. */
+function readComeback(run: Run, { kind, member: focus }: Topic) {
   const { frame } = run
+  if (!isRunning(frame, focus)) return null
   const checkVerdict = createVerdictCheck(run, frame)
-  const observers = new Set<number>()
-  const members = new Set<number>()
+  const isOutOfDate = createOutOfDateCheck(run, frame)
   /** The member of each verdict that is out of date. */
   const returned: number[] = []
-  for (let member = 0; member < frame.nodes; member++) {
-    if (member === focus && !isRunning(frame, focus)) continue
+  for (let member = 0; member < frame.nodes; member++)
     for (let observer = 0; observer < frame.nodes; observer++) {
       const belief = frame.beliefs[observer * frame.nodes + member] as number
-      const wrong = isRunning(frame, observer) ? checkVerdict(observer, member, belief) : null
-      if (wrong === 'back') returned.push(member)
-      if (wrong === null || wrong === 'back') continue
-      if (member !== focus) observers.add(observer)
-      members.add(member)
+      if (!isSuspectedOrFailed(belief) || !isRunning(frame, observer)) continue
+      if (checkVerdict(observer, member, belief)) return null
+      if (frame.up[member] === 1 && isOutOfDate(observer, member)) returned.push(member)
     }
-  }
-  return { observers: [...observers].sort((a, b) => a - b), members: [...members], returned }
-}
-
-/** A member's comeback is news only while there is no false positive. */
-function readComeback(
-  { frame }: Run,
-  { kind, member: focus }: Topic,
-  { members, returned }: ReturnType<typeof readWrongVerdicts>,
-) {
   const [other] = kind === 'run' ? returned : []
   const member = returned.includes(focus) ? focus : other
-  if (member === undefined || !isRunning(frame, focus) || members.length > 0) return null
+  if (member === undefined) return null
   const behind = returned.filter((one) => one === member).length
   return { member, behind, observers: countAware(detectionCountsOf(frame, member)) }
 }

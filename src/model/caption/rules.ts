@@ -103,7 +103,7 @@ const RULES = [
     if (!isSplit() || topic.kind === 'member') return null
     if (!detectsFailures(run.protocol) || !isRunning(run.frame, topic.member)) return null
     const { alive, suspected, entries } = countAcross(run)
-    return `${t.narration.partitioned(sizes())} ${t.narration.across(alive, suspected, entries)}`
+    return t.narration.across(sizes(), alive, suspected, entries)
   }),
   rule('split-member', 'trace', ({ isSplit, sizes }, t, rest) => {
     return isSplit() && `${t.narration.partitioned(sizes())} ${rest()}`
@@ -146,12 +146,6 @@ const RULES = [
     if (member === null) return null
     return isAboutMember ? `${rest()} ${t.verdicts.echo(member)}` : t.verdicts.echo(member)
   }),
-  rule('others-accused', 'trace', ({ topic, isSplit, echoed, verdicts }, t, rest) => {
-    if (isSplit() || echoed() !== null) return null
-    const { observers, members } = verdicts()
-    const others = members.filter((member) => member !== topic.member)
-    return others.length > 0 && join(t, rest(), t.verdicts.summary(observers, others))
-  }),
 
   // A cut link that has not split the network
   rule('link-cut', 'trace', ({ run, counts, isAboutMember, isSplit }, t, rest) => {
@@ -185,16 +179,14 @@ const RULES = [
   rule('member-not-joined', 'simulated', ({ counts, downReason }, t) => {
     return downReason === NOT_YET && t.narration.notJoined(counts.node)
   }),
-  rule('member-failed', 'simulated', ({ run, counts, nextTimeoutMs }, t) => {
+  rule('member-failed', 'simulated', ({ run, counts }, t) => {
     const isFrozen = counts.truth !== 'down' && run.frame.frozen[counts.node] === 1
     if (counts.truth !== 'down' && !isFrozen) return null
-    const observers = countAware(counts)
     return t.narration.failed({
       ...counts,
       isFrozen,
       noticed: counts.detected,
-      observers,
-      nextMs: nextTimeoutMs(),
+      observers: countAware(counts),
     })
   }),
   rule('member-accused', 'simulated', ({ counts }, t) => {

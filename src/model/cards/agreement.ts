@@ -1,27 +1,24 @@
-/** Finds out whether a set of nodes agrees about a failure, so that they can speak as one. */
+/** Finds the nodes that agree about a failure, so that they can share a bubble. */
+import { greatest, groups } from 'd3'
 import type { Cluster } from '../cluster.ts'
+import { isCrowd } from './group-cards.ts'
 import type { Stance, StanceKind } from './stance.ts'
 
 export interface Agreement {
   readonly kind: StanceKind
   readonly stances: readonly Stance[]
-  /** Their side of the partition; null if the whole cluster agrees. */
+  /** Their side of the partition; null if they come from the whole cluster. */
   readonly side: number | null
   /** Whether it is likely to last. An accusation of a member that can answer soon ends. */
   readonly isLasting: boolean
 }
 
-/** Fewer nodes speak for themselves. */
-const MIN_AGREEING = 3
-
-export function agreementOf(
-  cluster: Cluster,
-  stances: readonly Stance[],
-  side: number | null,
-): Agreement | null {
-  const kind = stances[0]?.kind
-  if (kind === undefined || kind === 'unknown' || stances.length < MIN_AGREEING) return null
-  if (stances.some((stance) => stance.kind !== kind)) return null
+/** Returns the majority. A crowd must be unanimous, because a shade with many holes would not show who is in it. */
+export function agreementOf(cluster: Cluster, all: readonly Stance[], side: number | null): Agreement | null {
+  const byKind = groups(all, ({ kind }) => kind)
+  const [kind, stances] = greatest(byKind, ([, alike]) => alike.length) ?? []
+  if (!stances || !kind || kind === 'unknown' || stances.length < 2) return null
+  if (isCrowd(cluster) ? byKind.length > 1 : stances.length <= all.length / 2) return null
   const sides = cluster.topicSides ?? cluster.network.sides
   const isSilent = ({ node, member }: Stance): boolean =>
     !cluster.observes(member) || sides?.[node] !== sides?.[member]

@@ -72,8 +72,7 @@ function countStandingFalsePositives(cluster: Cluster, members: readonly number[
   for (const observer of cluster.order.filter(cluster.observes))
     for (const member of members) {
       const belief = cluster.belief(observer, member)
-      const wrong = isFailed(belief) ? cluster.checkVerdict(observer, member, belief) : null
-      if (wrong !== null && wrong !== 'back') count++
+      if (isFailed(belief) && cluster.checkVerdict(observer, member, belief)) count++
     }
   return count
 }

@@ -30,10 +30,10 @@ export interface MemberListRow {
 export interface EntrySummary {
   /** Its number, marked so that it is not taken for a duration, as in "t=2.75". Empty if it has none that matters. */
   readonly number: string
-  /** What the observer waits for, as in "gives up in 1.2 s", or else what its belief rests on. May be empty. */
+  /** What the observer waits for, as in "1.2 s left", or else what its belief rests on. May be empty. */
   readonly evidence: Wording
-  /** What makes this protocol give up on a member that is running and reachable, if that is known. */
-  readonly misledBy?: 'lateUpdate' | 'failedPing' | 'clocks' | undefined
+  /** Why the observer holds its belief, if that is known. It holds whether or not that is right. */
+  readonly reason?: string | undefined
   /** When a suspicion began, if that is known. Its `informant` is null if the observer's own probe failed. */
   readonly onset?: { readonly tick: number; readonly informant: number | null }
   /** Set if the observer compares φ with a threshold. Once φ is due, the verdict comes with its next check. */
@@ -80,7 +80,7 @@ export interface MemberLists {
   readonly ageMs: StampAge | null
   /** Describes a row in a few words, to be shown next to a message's entry for the same member. */
   inWords(observer: number, member: number): string
-  /** The evidence of a member that `isInTrouble` is its timer, and that of any other its stamp. */
+  /** The cause of a suspicion is looked up only for a member that `isInTrouble`. */
   summary(observer: number, row: MemberListRow, isInTrouble: boolean): EntrySummary
   /** Whether a summary can say who passed a suspicion on. */
   readonly namesInformants?: boolean
@@ -88,8 +88,8 @@ export interface MemberLists {
   remark(observer: number, member: number): string
   /** A sentence that explains when an entry times out; null if the protocol has no single rule for that. */
   readonly rule: string | null
-  /** Says what a node waits for from this member, or from any. It is for a picture without tables. */
-  awaited?(member: number | null): string | undefined
+  /** Says how the protocol comes to presume a member dead. It stands below the caption during a failure. */
+  readonly explanation?: string | undefined
   /** Whether every node's entry for this member is recorded at the cursor. */
   covers(member: number): boolean
   /**

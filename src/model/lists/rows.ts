@@ -54,8 +54,8 @@ export function readMemberLists(
     isNew: columns.isNew ?? ((receiver, entry) => isNewTo(frame, receiver, entry)),
     drains,
     rule,
-    // A lesson about one entry has its own words for that, and may be asking for it.
-    awaited: (member) => (run.viewState.get().oneRow ? undefined : columns.awaited?.(member)),
+    // A lesson about one entry has its own words for that, and may be asking for it. A script has its own rule.
+    explanation: run.viewState.get().oneRow || run.schedule.scenario.code ? undefined : columns.explanation,
     remark,
     row,
     stamp,

@@ -35,11 +35,12 @@ export const central: Partial<Presenter> = {
     const { timeout } = timeoutColumns(source, Number(source.run.schedule.scenario.params.tFailMs))
     return {
       ...DEFAULT_PRESENTER.columns(source),
+      explanation: source.t.sentences.rules.monitor,
       // Only the monitor has a timeout. The others adopt its verdicts.
       timeout: (observer, member) => (observer === MONITOR && timeout?.(observer, member)) || NO_TIMEOUT,
       summary(observer, row) {
-        const { trustsMonitor, noHeartbeat } = source.t.sentences
-        if (row.belief === DEAD) return { evidence: noHeartbeat, misledBy: undefined }
+        const { trustsMonitor, reasons } = source.t.sentences
+        if (row.belief === DEAD) return { reason: reasons.monitor }
         const isTold = observer !== MONITOR && row.member !== MONITOR && isAwaited(observer, row)
         return isTold ? { evidence: trustsMonitor } : {}
       },
@@ -69,14 +70,15 @@ function ringNeighbours({ run, frame }: Source, node: number, direction: number)
 export const ring: Partial<Presenter> = {
   columns: (source) => ({
     ...DEFAULT_PRESENTER.columns(source),
+    explanation: source.t.sentences.rules.ring,
     timeout: (observer, member) => timeLeft(source, silenceTimer(source, observer, member)),
     // Label the members that this node monitors. It gets no heartbeats from the others, so without the label
     // their old entries would look like missed failures.
     remark: (observer, member) =>
       ringNeighbours(source, observer, -1).found.includes(member) ? source.t.lists.watched : '',
     summary(observer, row) {
-      const { untilTold, noHeartbeat } = source.t.sentences
-      if (row.belief === DEAD) return { evidence: noHeartbeat, misledBy: undefined }
+      const { untilTold, reasons } = source.t.sentences
+      if (row.belief === DEAD) return { reason: reasons.watcher }
       const isTold =
         isAwaited(observer, row) && !ringNeighbours(source, observer, -1).found.includes(row.member)
       return isTold ? { evidence: untilTold } : {}

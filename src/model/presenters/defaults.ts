@@ -3,14 +3,12 @@
  * it.
  */
 
-import { extent, range } from 'd3'
 import { seedsOf } from '../../sim/core/actions/node-schedule.ts'
 import { ABSENT, isFailed, LIVE, REMOVED } from '../../sim/core/members/belief.ts'
 import { neighboursOf, topologyOf } from '../../sim/core/network/topology.ts'
 import { topologyNameOf } from '../../sim/core/parameters/cluster-parameters.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
-import { type Frame, isRunning } from '../../sim/trace/frame.ts'
 import { clamp } from '../../ui/draw/geometry.ts'
 import { countdownMetric, stateMetric } from './metrics.ts'
 import { type Columns, NO_TIMEOUT, type NodePair, type Presenter, type Source } from './presenter.ts'
@@ -143,8 +141,10 @@ export const DEFAULT_PRESENTER: Presenter = {
 export function timeoutColumns({ run, frame, t }: Source, failMs: number): Columns {
   const { nodes, stamps, beliefs, learnedTicks } = frame
   const { lists, format } = t
+  const { reasons, rules } = t.sentences
   const ageMs = stampAges(run, frame)
   const isCounter = !isTimestamp(run.protocol)
+  const stamp = isCounter ? 'heartbeat' : 'timestamp'
   return {
     headings: {
       value: lists.stamps[run.protocol.stamp],
@@ -152,14 +152,11 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
       state: lists.timeLeft,
     },
     drains: true,
-    rule: t.node.entries.rule[isCounter ? 'heartbeat' : 'timestamp'](format.duration(failMs)),
-    awaited(member) {
-      const stamp = isCounter ? 'heartbeat' : 'timestamp'
-      const timeout = format.exactSeconds(failMs)
-      const ages = member === null || run.samples ? null : silenceOf(frame, member, ageMs)
-      if (member === null || ages === null) return t.sentences.awaited[stamp](member, timeout)
-      return t.sentences.silent[stamp](member, ages, timeout)
-    },
+    rule: t.node.entries.rule[stamp](format.duration(failMs)),
+    explanation: rules[stamp](format.exactSeconds(failMs)),
+    summary: (_observer, { belief }) => ({
+      reason: isFailed(belief) ? reasons.timedOut[stamp] : reasons.waits,
+    }),
     timeout(observer, member) {
       if (beliefs[observer * nodes + member] !== LIVE) return NO_TIMEOUT
       const leftMs = Math.max(0, failMs - ageMs(observer * nodes + member))
@@ -172,15 +169,4 @@ export function timeoutColumns({ run, frame, t }: Source, failMs: number): Colum
       return { detail: format.hundredths(learnedMs / 1000) }
     },
   }
-}
-
-/** Returns the range of the ages of the entries for a member that has stopped. Null while it runs, or if a clock is ahead. */
-function silenceOf(frame: Frame, member: number, ageMs: (pair: number) => number): [number, number] | null {
-  if (isRunning(frame, member)) return null
-  const pairs = range(frame.nodes)
-    .filter((observer) => isRunning(frame, observer))
-    .map((observer) => observer * frame.nodes + member)
-    .filter((pair) => frame.stamps[pair] !== ABSENT)
-  const [lowMs, highMs] = extent(pairs, ageMs)
-  return lowMs === undefined || lowMs < 0 ? null : [lowMs, highMs]
 }

@@ -51,13 +51,16 @@ export const phi: Partial<Presenter> = {
     return {
       headings: { value: t.lists.stamps.heartbeat, detail: t.lists.phi, state: t.lists.timeLeft },
       drains: true,
-      awaited: (member) => t.sentences.awaited.phi(member, t.format.number(rules.threshold)),
+      explanation: t.sentences.rules.phi(t.format.number(rules.threshold)),
       // The verdict comes with the node's next check, so `leftMs` would promise it too early.
       timeout(observer, member) {
         const silence = silenceOf(observer, member)
         return silence ? { left: clamp(silence.leftMs / silence.limitMs, 0, 1), leftMs: null } : NO_TIMEOUT
       },
       summary(observer, { member, belief, detail }, _held, isInTrouble) {
+        // A node may also be told of a verdict. The trace rounds φ's inputs, so a value can fall slightly short.
+        if (belief === STALE && (phiOf(observer, member) ?? 0) > rules.threshold - 0.05)
+          return { reason: t.sentences.reasons.phi }
         if (belief !== LIVE || observer === member) return {}
         // A node that does not monitor the member has no φ for it.
         if (detail === '') return { evidence: t.sentences.untilTold }

@@ -149,7 +149,7 @@ export interface Columns {
   readonly namesInformants?: boolean
   remark?(observer: number, member: number): string
   readonly rule?: string
-  awaited?(member: number | null): string
+  readonly explanation?: string | undefined
 }
 
 /** Every node's entry for the focus member. */

@@ -50,6 +50,9 @@ export const redis: Partial<Presenter> = {
     }
     return {
       headings: { value: t.lists.reports, detail: null, state: t.lists.state },
+      explanation: t.sentences.rules.redis(
+        t.format.exactSeconds(Number(run.schedule.scenario.params.nodeTimeoutMs)),
+      ),
       stateText: (belief) => words[belief],
       inWords: ({ state }) => state,
       timeout(observer, member) {
@@ -70,15 +73,16 @@ export const redis: Partial<Presenter> = {
         }
       },
       summary(observer, { member, belief, value, leftMs }) {
-        const { majority, reports, suspectsIn, unaware } = t.sentences
+        const { majority, reports, suspectsIn, reasons } = t.sentences
         if (value === NOT_LISTED) return { evidence: [] }
-        if (belief === DEAD) return { evidence: majority, misledBy: 'failedPing' }
+        if (belief === DEAD) return { evidence: majority, reason: majority[0] }
         const count = reportsOf(observer, member, belief)
         const number = count > 0 ? value : ''
-        if (belief === SUSPECT) return { number, evidence: reports(count, majorityAt(observer)) }
+        if (belief === SUSPECT)
+          return { number, evidence: reports(count, majorityAt(observer)), reason: reasons.pfail }
         // No number of reports convicts a member that the node does not suspect itself.
         if (leftMs !== null) return { number, evidence: suspectsIn(leftMs) }
-        return { number, evidence: frame.up[member] === 1 ? [] : unaware }
+        return { number, evidence: [] }
       },
     }
   },

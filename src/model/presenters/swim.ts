@@ -18,13 +18,13 @@ import { LEFT } from '../../sim/core/records/event.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
-import { idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
+import { accusationOnset, entriesAt } from '../../sim/trace/queries/entry-history.ts'
+import { type EntrySummary, idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
 import { lastAcked } from './last-acked.ts'
 import { stateMetric } from './metrics.ts'
 import { noteOf } from './notes.ts'
 import { NO_TIMEOUT, type Presenter, type Reason, type Source } from './presenter.ts'
 import { formatStamp } from './stamps.ts'
-import { awaitedAcks, onsetOf } from './swim-causes.ts'
 import { timeLeft } from './timers.ts'
 
 export const swim: Partial<Presenter> = {
@@ -37,16 +37,8 @@ export const swim: Partial<Presenter> = {
   columns(source) {
     const { run, frame, t } = source
     const { code, params } = run.schedule.scenario
-    let targets: ReadonlyMap<number, number> | undefined
-    const awaitsAck = (observer: number, member: number): boolean => {
-      // During playback, a probe is over before its card can be read.
-      if (run.player.store.get().playing) return false
-      targets ??= awaitedAcks(source)
-      return targets.get(observer) === member
-    }
     return {
-      awaited:
-        !code && params.suspicion && params.indirectChecks !== 0 ? t.sentences.awaited.probe : undefined,
+      explanation: t.sentences.rules[params.suspicion ? 'suspicion' : 'probe'],
       namesInformants: !code && params.suspicion === true,
       headings: { value: t.lists.stamps.incarnation, detail: t.lists.timer, state: t.lists.state },
       timeout(observer, member) {
@@ -62,10 +54,10 @@ export const swim: Partial<Presenter> = {
         brief: state,
       }),
       summary(observer, { member, belief, value, leftMs }, held, isInTrouble) {
-        const { noAnswer, hasLeft, givesUp, suspicion, unaware } = t.sentences
+        const { hasLeft, suspicion, reasons } = t.sentences
         const isGone = frame.up[member] !== 1 && frame.reason[member] === LEFT
-        if (isFailed(belief) && isGone) return { evidence: hasLeft(member) }
-        if (isFailed(belief)) return { evidence: noAnswer(member), misledBy: 'failedPing' }
+        if (isFailed(belief) && isGone) return { evidence: hasLeft(member), reason: hasLeft(member)[0] }
+        if (isFailed(belief)) return { reason: reasons[params.suspicion ? 'unrefuted' : 'failedProbe'] }
         // An incarnation number says nothing until the member has refuted a suspicion, unless a lesson asks about it.
         const hasRefuted = idsUpTo(frame.nodes).some(
           (node) => (frame.stamps[node * frame.nodes + member] as number) > 0,
@@ -73,12 +65,14 @@ export const swim: Partial<Presenter> = {
         const isAsked = run.viewState.get().oneRow
         const number = value !== NOT_LISTED && (hasRefuted || isAsked) ? t.picture.counter(value) : ''
         const onset = belief === SUSPECT && isInTrouble && !code && onsetOf(source, observer, member)
-        if (onset) return { number, onset, evidence: suspicion(onset.informant, leftMs) }
-        if (leftMs !== null) return { number, evidence: givesUp(leftMs) }
-        if (number !== '' && (isAsked || !isInTrouble)) return { number, evidence: held }
-        if (belief !== LIVE || !isInTrouble) return { number, evidence: [] }
-        if (awaitsAck(observer, member)) return { number, evidence: t.sentences.awaitsAck }
-        return { number, evidence: frame.up[member] === 1 ? [] : unaware }
+        if (onset) {
+          const { informant } = onset
+          const reason =
+            informant === null ? reasons.ownProbe(params.indirectChecks !== 0) : reasons.toldBy(informant)
+          return { number, onset, reason, evidence: suspicion(informant, leftMs) }
+        }
+        if (leftMs !== null) return { number, evidence: t.sentences.timeLeft(leftMs) }
+        return { number, evidence: number !== '' && (isAsked || !isInTrouble) ? held : [] }
       },
       remark(observer, member) {
         const note = (name: string): number => noteOf({ run, frame }, name, observer, member) ?? 0
@@ -166,6 +160,12 @@ export const swim: Partial<Presenter> = {
     if (params.dialect !== 'memberlist') return largeCluster.apartForGood
     return params.rejoinMs === 0 ? largeCluster.apartAWhile(Number(params.gossipToDeadMs)) : null
   },
+}
+
+/** Returns when and how an observer came to suspect a member; undefined if that is not known. */
+function onsetOf({ run, frame }: Source, observer: number, member: number): EntrySummary['onset'] {
+  const onset = accusationOnset(entriesAt(run.trace, member, frame.tick)[observer])
+  return onset && { tick: onset.tick, informant: onset.message?.from ?? null }
 }
 
 /** Explains a belief that a message changed. */

@@ -1,13 +1,10 @@
 /** Adapts a full trace to the read model. */
 
-import { greatest } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { nodeName } from '../../locales/node-name.ts'
 import { isOpeningRun, showsOpening } from '../../session/opening.ts'
 import type { Run } from '../../session/session.ts'
 import { deliveryAt, spreadingUpdate } from '../../session/steps/deliveries.ts'
-import { isInTrouble } from '../../session/steps/filter.ts'
-import { type Happening, happeningsOf } from '../../session/steps/happenings.ts'
 import { followedIn } from '../../session/topic/followed.ts'
 import { isAboutFailure, isTroubled, topicOf } from '../../session/topic/topic.ts'
 import { ABSENT, beliefName } from '../../sim/core/members/belief.ts'
@@ -18,7 +15,7 @@ import { traceFacts } from '../caption/facts.ts'
 import { sidesStillApart } from '../caption/partition.ts'
 import { captionOf } from '../caption/rules.ts'
 import { isCrowd } from '../cards/group-cards.ts'
-import { type Cluster, type LabelledCall, LOST_AT, type Network } from '../cluster.ts'
+import type { Cluster, Network } from '../cluster.ts'
 import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { readMemberLists } from '../lists/rows.ts'
@@ -29,6 +26,7 @@ import { beliefsShown, describeCell } from '../simulated/beliefs.ts'
 import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
+import { tracedNews } from './news.ts'
 import { retriesSeeds } from './seed-retries.ts'
 import { tracedSpread } from './spread.ts'
 import { readStep, showStep } from './step.ts'
@@ -107,15 +105,15 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     changes: () => (isUntouched ? NO_CHANGES : (step?.changes ?? changesInRound(run, t, lists))),
     spread,
     messages: () => tracedMessages(run, lists, focus),
-    calls: () => (isChoosing(run) ? [] : tracedCalls(run, focus)),
-    probe: () => (isChoosing(run) || topicSides ? [] : focusProbe(run, focus, t)),
+    calls: () => (isChoosing(run) ? [] : tracedCalls(run)),
+    news: () => tracedNews(run, { focus, topicSides, checkVerdict: lists.checkVerdict }),
     isAboutFailure: () => isAboutFailure(run),
     retriesSeeds: () => retriesSeeds(run),
     describe(node) {
       const own = lists.table?.describeNode(node) ?? describeNode(run, lists, node, t)
-      // A node in a crowd has no card for its entry.
-      const hasEntry =
-        isCrowd({ ...capabilities, ...parts, spread }) && node !== focus && parts.observes(node)
+      // A node in a crowd has no card for its entry, and neither has any node during a failure.
+      const lacksCard = isCrowd({ ...capabilities, ...parts, spread }) || (isFocusInTrouble && !spread)
+      const hasEntry = lacksCard && node !== focus && parts.observes(node)
       return hasEntry ? `${own} · ${describeCell(run, { observer: node, subject: focus }, t)}` : own
     },
     step,
@@ -151,45 +149,4 @@ function describeNode(run: Run, lists: MemberLists, node: number, t: Messages): 
     return isWrong ? t.verdicts.wrongly(sentence) : sentence
   })
   return t.graph.node(name, describeNodeState(run, node, t), sentences)
-}
-
-/** A probe takes up to a round, so it may have begun in the one before. */
-const ROUNDS_READ = 2
-
-/**
- * Picks one probe of the focus member, so that the graph can tell it apart from a round's other calls. Returns the
- * ping, the ping-reqs and the relayed pings that have arrived. Of the probes that moved in the round being drawn, the
- * one that has got furthest is shown.
- */
-function focusProbe(run: Run, focus: number, t: Messages): LabelledCall[] {
-  const { frame, trace, protocol } = run
-  const round = Math.ceil(frame.tick / trace.ticksPerRound) - 1
-  if (protocol.probeKinds?.request === undefined || !isInTrouble(frame, focus)) return []
-  if (round < 0 || trace.missing({ from: Math.max(0, round - ROUNDS_READ + 1), to: round + 1 })) return []
-
-  const labels: Partial<Record<string, string>> = t.picture.probe
-  const messagesIn = (each: number): Happening[] =>
-    each < 0
-      ? []
-      : happeningsOf(run, each).happenings.filter(
-          ({ part, after }) => part?.probe.target === focus && part.role in labels && after <= frame.tick,
-        )
-  const latest = messagesIn(round)
-  const messages = [...messagesIn(round - 1), ...latest]
-  // Each round is decoded on its own, so a probe is known by its prober and its start.
-  const probeOf = ({ part }: Happening): string => `${part?.probe.prober} ${part?.probe.startTick}`
-  const probes = latest.map((one) => messages.filter((other) => probeOf(other) === probeOf(one)))
-  // A ping that simply arrives is a call like any other.
-  const troubled = probes.filter((probe) => probe.length > 1 || probe[0]?.kind !== 'deliver')
-  return (greatest(troubled, ({ length }) => length) ?? []).map(({ kind, from, node, part, flight }) => {
-    const isLost = kind === 'drop'
-    return {
-      from,
-      to: node,
-      kind: flight?.kind ?? -1,
-      progress: isLost && frame.up[node] === 1 ? LOST_AT : 1,
-      isLost,
-      label: labels[part?.role ?? ''] ?? null,
-    }
-  })
 }

@@ -107,22 +107,17 @@ export function tracedMessages(run: Run, lists: MemberLists, focus: number): Sho
  * Returns the fraction of its path at which to draw a message. One sent to a node that is down travels all
  * the way, and one that the network drops stops halfway.
  */
-function shownProgress(flight: InFlightMessage, shownTick: number): number {
+export function shownProgress(flight: InFlightMessage, shownTick: number): number {
   const { loss } = flight
   const reach = loss === null || loss.reason === GONE ? 1 : LOST_AT
   return loss !== null && loss.tick < shownTick ? reach : reach * messageProgress(flight, shownTick)
 }
 
-export function tracedCalls(run: Run, focus: number): Call[] {
+export function tracedCalls(run: Run): Call[] {
   const { trace, shownTick, protocol } = run
   const round = Math.ceil(shownTick / trace.ticksPerRound) - 1
   const flights = flightsToDraw(run, round, round)
   const isReply = ({ kind }: InFlightMessage): boolean => protocol.messageKinds[kind]?.shape === 'answer'
-  const hasUpdated = (flight: InFlightMessage): boolean =>
-    dueAt(flight, shownTick) < shownTick &&
-    updaters(trace, focus)
-      .of(round)
-      .has(messageKey(trace.nodes, flight.from, flight.seq))
   return flights
     .filter((flight) => flight.bornTick < shownTick && !isReply(flight))
     .map((flight) => {
@@ -134,11 +129,6 @@ export function tracedCalls(run: Run, focus: number): Call[] {
         progress: shownProgress(flight, shownTick),
         isLost: loss !== null && loss.tick < shownTick,
         isSeedRetry: isSeedRetry(run, flight),
-        hasUpdated: () =>
-          hasUpdated(flight) ||
-          flights.some(
-            (reply) => reply.from === to && reply.to === from && isReply(reply) && hasUpdated(reply),
-          ),
       }
     })
 }

@@ -14,7 +14,7 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { hasKeyRow, keyRow, pictureKey } from '../graph/picture-key.ts'
+import { hasKeyRow, keyRow, linesBelowCaption } from '../graph/picture-key.ts'
 import { ToolSlotContext } from './view-tools.tsx'
 
 interface Props extends SessionProps {
@@ -61,9 +61,9 @@ function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean 
         {phase && ' '}
         <Names>{text}</Names>
       </p>
-      {hasGraph && cluster && !hasKeyRow(cluster) && (
+      {hasGraph && cluster && (
         <p className="caption-hint">
-          <Names>{pictureKey(cluster, run.viewState.get().arrange, t)[0]}</Names>
+          <Names>{linesBelowCaption(cluster, run.viewState.get().arrange, t)[0]}</Names>
         </p>
       )}
     </div>
@@ -84,14 +84,14 @@ function KeyRow({ run }: SessionProps) {
   )
 }
 
-/** The key of a small cluster in a small window. */
+/** The rule or the key in a small window. A tall one has it in the legend. */
 function KeyLine({ run }: SessionProps) {
   const t = useMessages()
   const cluster = useCluster(run)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const isSmall = useMedia(MAX_HEIGHT_XL) || isNarrow
-  if (!cluster || !isSmall || cluster.step || hasKeyRow(cluster)) return null
-  return <UnderCaption text={pictureKey(cluster, run.viewState.get().arrange, t)[0]} />
+  if (!cluster || !isSmall || cluster.step) return null
+  return <UnderCaption text={linesBelowCaption(cluster, run.viewState.get().arrange, t)[0]} />
 }
 
 /** Shows a line only while the caption leaves room for it, so that the stage keeps its size. */
@@ -105,6 +105,7 @@ function UnderCaption({ text }: { readonly text: string }) {
       // On a narrow stage, the tools have a second track below the caption's.
       const spare =
         Math.round(Number.parseFloat(getComputedStyle(row).gridTemplateRows)) - caption.offsetHeight
+      row.style.setProperty('--key-height', `${line.offsetHeight}px`)
       line.toggleAttribute('data-fits', line.offsetHeight > 0 && line.offsetHeight <= spare)
     })
     for (const element of [line, row, caption]) sizes.observe(element)

@@ -5,11 +5,15 @@ import type { Arrangement } from '../../session/view-state.ts'
 import type { LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 
-export function layoutFor(
-  { hasAllPairs, spread, size, topology }: Cluster,
-  arrange: Arrangement,
-): LayoutName {
+/** Whether there is a tree of who told whom about a suspicion. A smaller cluster shows those arrows in place. */
+export function hasSuspicionTree({ lists, size, spread }: Cluster): boolean {
+  return lists?.namesInformants === true && size > MAX_FULLY_LINKED && !spread
+}
+
+export function layoutFor(cluster: Cluster, arrange: Arrangement): LayoutName {
+  const { hasAllPairs, spread, size, topology } = cluster
   if (arrange === 'age' || !hasAllPairs) return 'age'
+  if (arrange === 'tree' && hasSuspicionTree(cluster)) return 'tree'
   if (arrange === 'always-links' || !spread) return 'links'
   // The arrows across a large mesh would be a tangle. In another topology they run along its links.
   const isTangled = size > MAX_FULLY_LINKED && topology.shape === 'mesh'
@@ -38,7 +42,7 @@ export function arrangeChoices(cluster: Cluster, current: Arrangement, t: Messag
   })
   return [
     choice('links', 'always-links', words.links, words.linksTitle),
-    ...(spread ? [choice('tree', 'tree', words.tree, words.treeTitle)] : []),
+    ...(spread || hasSuspicionTree(cluster) ? [choice('tree', 'tree', words.tree, words.treeTitle)] : []),
     choice('age', 'age', metric.name ?? words.age, metric.distanceKey),
   ]
 }

@@ -1,6 +1,5 @@
 /** The shapes of a speech bubble. Its words or its sign tell the beliefs apart without colour. */
 import { paleLookOf } from '../../model/belief-look.ts'
-import type { Stance } from '../../model/cards/stance.ts'
 import { SUSPECT } from '../../sim/core/members/belief.ts'
 import {
   type Box,
@@ -12,15 +11,13 @@ import {
   type Point,
   type Size,
 } from '../../ui/draw/geometry.ts'
-import { createPen } from '../../ui/draw/pen.ts'
+import { createPen, wrapText } from '../../ui/draw/pen.ts'
 import { filledRect, type Ink, isLabel, type Shape } from '../../ui/draw/shape.ts'
 import { type TextBox, type TextBoxStyle, type TextLine, textBox } from '../../ui/draw/text-box.ts'
 
-export type Believed = Pick<Stance, 'belief' | 'isWrong'>
-
-/** Text that is measured before it is placed. Its tail ends at `tip`. */
+/** Text that is measured before it is placed. Its tail ends at `tip`, if there is one. */
 export interface Balloon extends Size {
-  draw(box: Box, tip: Point): Shape[]
+  draw(box: Box, tip?: Point): Shape[]
 }
 
 /** At scale 1. */
@@ -32,12 +29,12 @@ const SIGNS = {
     ...[-2.4, -1.8, -1.7, -3.6, -2, -3.3, 0, -4, -0.3, -4, 2, -3.4, 1.7, -3.7, 2.4, -1.9],
     ...[2.5, -2.3, 0, 0, 0, -0.4, 0, 1.6, 0, 2.8, 0, 4.5],
   ],
-  exclamation: [0, -4.3, 0, 1.4, 0, 2.7, 0, 4.5],
-  tick: [-3.4, 0, -0.6, 3.2, -1.4, 3.2, 3.5, -3.2],
+  dagger: [0, -4.5, 0, 4.5, -3, -1.6, 3, -1.6],
 }
 
 /** Returns a wedge from inside a box to a point outside it. Draw it before the box. */
-function tailShape(box: Box, tip: Point, width: number, ink: Ink): Shape {
+function tailShapes(box: Box, tip: Point | undefined, width: number, ink: Ink): Shape[] {
+  if (!tip) return []
   const inset = Math.min(width, box.height / 2)
   const root = {
     x: clamp(tip.x, box.x + inset, box.x + box.width - inset),
@@ -45,29 +42,28 @@ function tailShape(box: Box, tip: Point, width: number, ink: Ink): Shape {
   }
   const heading = directionOf(root, tip)
   // A long tail is thin, so that it hides nothing on its way.
-  const spread = distance(root, tip) > 4 * width ? 0.45 * width : width
+  const spread = distance(root, tip) > 4 * width ? Math.min(2, 0.45 * width) : width
   const [left, right] = [offsetFrom(root, heading, 0, -spread), offsetFrom(root, heading, 0, spread)]
   const points = [tip.x, tip.y, left.x, left.y, right.x, right.y]
-  return { shape: 'triangles', points, ink, opacity: 1, hollow: false }
+  return [{ shape: 'triangles', points, ink, opacity: 1, hollow: false }]
 }
 
 /** Returns a bubble's body. It is pale, because a solid mark beside a node is read as that node's own state. */
-function paleBody(box: Box, radius: number, line: number, believed: Believed): Shape[] {
-  const { fill, outline, opacity } = paleLookOf(believed.belief, believed.isWrong)
+function paleBody(box: Box, radius: number, line: number, belief: number): Shape[] {
+  const { fill, outline, opacity } = paleLookOf(belief)
   return [
     { ...filledRect(box, 'panel'), radius },
     { ...filledRect(box, fill, opacity), radius, ink: outline, line },
   ]
 }
 
-/** A question mark is a suspicion. As in the charts, a tick is a detection and an exclamation mark a false positive. */
-export function signBubble(box: Box, tip: Point, believed: Believed): Shape[] {
-  const { outline, text } = paleLookOf(believed.belief, believed.isWrong)
+/** A question mark is a suspicion, and a dagger a verdict. */
+export function signBubble(box: Box, tip: Point | undefined, belief: number): Shape[] {
+  const { outline, text } = paleLookOf(belief)
   const scale = box.height / SIGN_SIZE.height
-  const verdict = believed.isWrong ? SIGNS.exclamation : SIGNS.tick
-  const shapes = [tailShape(box, tip, 4.5 * scale, outline), ...paleBody(box, 4 * scale, 1, believed)]
+  const shapes = [...tailShapes(box, tip, 4.5 * scale, outline), ...paleBody(box, 4 * scale, 1, belief)]
   createPen(shapes, centreOf(box), scale).strokes(
-    believed.belief === SUSPECT ? SIGNS.question : verdict,
+    belief === SUSPECT ? SIGNS.question : SIGNS.dagger,
     text,
     1.6,
   )
@@ -75,26 +71,62 @@ export function signBubble(box: Box, tip: Point, believed: Believed): Shape[] {
 }
 
 /** A bubble with a sign, on its own, for a key. At scale 1 it fits a square of 16 pixels. */
-export function sampleBubble(believed: Believed, { x, y }: Point, scale: number): Shape[] {
+export function sampleBubble(belief: number, { x, y }: Point, scale: number): Shape[] {
   const box = { x: x - 6 * scale, y: y - 8 * scale, width: 14 * scale, height: 13 * scale }
-  return signBubble(box, { x: x - 7 * scale, y: y + 8.5 * scale }, believed)
+  return signBubble(box, { x: x - 7 * scale, y: y + 8.5 * scale }, belief)
 }
 
-export function wordBubble(lines: readonly TextLine[], believed: Believed, style: TextBoxStyle): Balloon {
-  const { outline, text: ink } = paleLookOf(believed.belief, believed.isWrong)
+export function wordBubble(lines: readonly TextLine[], belief: number, style: TextBoxStyle): Balloon {
+  const { outline, text: ink } = paleLookOf(belief)
   const text = textBox(
     lines.map((line) => ({ ...line, ink })),
     style,
   )
   const { radius = 0, line = 1, scale } = style
   return balloon(text, outline, (box) => [
-    ...paleBody(box, radius * scale, line, believed),
+    ...paleBody(box, radius * scale, line, belief),
     ...text.at(box).filter(isLabel),
   ])
+}
+
+const CLAIM_STYLES = {
+  roomy: { claim: 13.5, reason: 11.5, lineHeight: 15.5, padding: { x: 8, y: 3 } },
+  compact: { claim: 11, reason: 10, lineHeight: 12, padding: { x: 4, y: 2 } },
+}
+
+interface ClaimStyle {
+  readonly scale: number
+  readonly isCompact: boolean
+  /** In pixels. A line that is longer is wrapped. */
+  readonly maxWidth?: number
+  /** The room for a symbol before the lines, at scale 1. */
+  readonly indent?: number
+}
+
+/** A bubble with a belief in bold, and its reason below. */
+export function claimBubble(
+  claim: string,
+  reason: string | undefined,
+  belief: number,
+  style: ClaimStyle,
+): Balloon {
+  const { scale, isCompact, maxWidth = Number.POSITIVE_INFINITY, indent } = style
+  const sizes = CLAIM_STYLES[isCompact ? 'compact' : 'roomy']
+  const width = maxWidth / scale - 2 * sizes.padding.x - (indent ?? 0)
+  const lines = [
+    // `wrapText` measures thinner letters than bold ones.
+    ...wrapText(claim, 1.08 * sizes.claim, width).map((text) => ({ text, size: sizes.claim, bold: true })),
+    ...(reason ? wrapText(reason, sizes.reason, width) : []).map((text) => ({ text, size: sizes.reason })),
+  ]
+  return wordBubble(lines, belief, { ...sizes, scale, indent, line: 1.25, radius: 8 })
 }
 
 /** Gives a box of text a tail. */
 export function balloon(text: TextBox, ink: Ink, body: (box: Box) => Shape[] = text.at): Balloon {
   const { width, height } = text
-  return { width, height, draw: (box, tip) => [tailShape(box, tip, 0.4 * height, ink), ...body(box)] }
+  return {
+    width,
+    height,
+    draw: (box, tip) => [...tailShapes(box, tip, Math.min(0.4 * height, 8), ink), ...body(box)],
+  }
 }

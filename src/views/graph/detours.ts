@@ -61,11 +61,8 @@ function bestBend(input: SceneInput, a: number, b: number): Bend {
       Math.abs(swerve) * radius < MAX_SWERVE_PER_LENGTH * length &&
       ownWalls.every((wall) => depthBehind(wall, middleOf(lean, 2 * swerve)) > 0),
   )
-  const { room, groupPlaces } = viewport
-  const top = groupPlaces?.band?.y ?? room.y
-  const area = { ...room, y: top, height: room.y + room.height - top }
   const isOnStage = (at: Point): boolean =>
-    firstClear([squareAt(at, radius / 2)], viewport.tools ?? [], area) !== undefined
+    firstClear([squareAt(at, radius / 2)], viewport.tools ?? [], viewport.room) !== undefined
   const staysInside = (middle: Point): boolean =>
     range(0.1, 1, 0.1).every((share) => isOnStage(pointOn(curveThrough(start, end, middle), share)))
   let best = { lean: 0.5, swerve: 0, cost: Number.POSITIVE_INFINITY }

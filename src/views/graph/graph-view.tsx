@@ -17,9 +17,11 @@ import {
 } from 'react'
 import { ComparedRunContext } from '../../model/compared-run.ts'
 import { useCluster } from '../../model/read.ts'
+import { chartedObserverOf } from '../../model/simulated/charted-observer.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
+import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { lazy } from '../lazy.tsx'
@@ -51,9 +53,10 @@ export function GraphView({ run }: SessionProps) {
   )
   const { axis, line, value, isHeld } = timeout
   const hasHandle = timeout.slider !== null
+  const charted = useStore(chartedObserverOf(run.viewState), ({ observer }) => observer)
   const page = useMemo(
-    () => ({ t, compared, sideA, dial: hasHandle ? { axis, line, value, isHeld } : undefined }),
-    [t, compared, sideA, hasHandle, axis, line, value, isHeld],
+    () => ({ t, compared, sideA, charted, dial: hasHandle ? { axis, line, value, isHeld } : undefined }),
+    [t, compared, sideA, charted, hasHandle, axis, line, value, isHeld],
   )
   const renderer = useRenderer(run, stage, page)
   const pointer = useGraphPointer(run, renderer)

@@ -12,7 +12,7 @@ import type { Layout } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { OUTLINE_REACH, RING_REACH } from './layout/list-placement.ts'
 import type { Viewport } from './layout/projection.ts'
-import { type CardFormat, FULL_CARD, SHORT_CARD, WIDE_CARD } from './tables/sentence-card.ts'
+import { FULL_CARD, SHORT_CARD } from './tables/sentence-card.ts'
 import { fittingLines, type TableFormat, tableFormat } from './tables/table.ts'
 
 export const LINE_HEIGHT = 17
@@ -39,15 +39,7 @@ const RUMOUR_LABELS: ListSizes = {
   ...LIMITS.card,
 }
 
-function cardLevel(card: CardFormat): ListSizes {
-  return { level: 'card', card, sizeOf: () => card, ...LIMITS.card }
-}
-
-const SENTENCES = [cardLevel(FULL_CARD)]
-const SENTENCES_WITH_CAUSES = [
-  { ...cardLevel(WIDE_CARD), minScale: 1 },
-  cardLevel({ ...FULL_CARD, isBrief: true }),
-]
+const FULL_CARDS: ListSizes = { level: 'card', card: FULL_CARD, sizeOf: () => FULL_CARD, ...LIMITS.card }
 const SHORT_CARDS: ListSizes = {
   level: 'number',
   card: SHORT_CARD,
@@ -92,10 +84,8 @@ export function listFormats(
   const numbers: ListSizes = { level: 'number', sizeOf: numberSize, ...LIMITS.label }
   const hasSentences =
     lists !== null && cluster.detectsFailures && (cluster.size <= MAX_FULLY_LINKED || isCrowd(cluster))
-  let sentences = lists?.namesInformants ? SENTENCES_WITH_CAUSES : SENTENCES
-  // On a projector, large type matters more than the cause.
-  if (viewport.textScale > 1) sentences = sentences.slice(-1)
-  let entries = hasSentences ? [...sentences, SHORT_CARDS] : [numbers]
+  // Bubbles are placed in the room of the cards, so that a failure moves no node by itself.
+  let entries = hasSentences ? [FULL_CARDS, SHORT_CARDS] : [numbers]
   if (lists?.table) entries = [TABLE_LINES, numbers]
   const options = {
     lists: entries.slice(-1),

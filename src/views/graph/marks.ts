@@ -8,12 +8,13 @@ import { createStore } from '../../session/store.ts'
 import { beliefName, isSuspectedOrFailed } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { cutLinks } from './layers/faults.ts'
-import { wrongLinks } from './layers/links.ts'
 import { endsAtStoppedNode } from './layers/messages.ts'
+import { chartedNode } from './layers/outlines.ts'
 import { ringsShown } from './layers/ring.ts'
 import { hasRoundMark, spreadLines } from './layers/spread.ts'
+import { timerShapes } from './layers/timers.ts'
 import { isGivenUp } from './layout/links.ts'
-import { type SceneInput, showsBubbles, showsEntries, showsGroups } from './scene-input.ts'
+import { type SceneInput, showsBeliefsOnBodies, showsEntries, showsGroups } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
 import { showsWholeMerge } from './tables/landing.ts'
 
@@ -42,7 +43,8 @@ export function publishMarks(run: Session, input: SceneInput): void {
   const old = marksOf(run).get().names
   const names = new Set([...(input.cluster.motion === 'still' ? [] : (old ?? [])), ...marksIn(input)])
   if (names.size !== old?.size || [...names].some((name) => !old.has(name))) marksOf(run).set({ names })
-  const hasRows = showsGroups(input) || (input.level !== 'dot' && !input.formats.omits)
+  const hasRows =
+    showsGroups(input) || input.speech !== undefined || (input.level !== 'dot' && !input.formats.omits)
   marksOf(run).set({ hasWholeLists: showsWholeLists(input), hasWholeMerge: showsWholeMerge(input), hasRows })
 }
 
@@ -72,18 +74,27 @@ function markOf(belief: number, isWrong: boolean): string {
 }
 
 /** The nodes move on far more frames than their beliefs change. */
-const stanceLabelsOf = perMoment((cluster) => {
-  const accusers = stancesOf(cluster).filter((stance) => stance !== null && accuses(stance)) as Stance[]
-  return new Set(accusers.map(({ belief, isWrong }) => markOf(belief, isWrong)))
-})
+const accusersOf = perMoment(
+  (cluster) => stancesOf(cluster).filter((stance) => stance !== null && accuses(stance)) as Stance[],
+)
+
+function showsBeliefs(input: SceneInput): boolean {
+  return showsEntries(input) || showsGroups(input) || input.speech !== undefined
+}
 
 /** Sums up the entries that the nodes show: the legend's names for their labels, and whether any has a timer. */
 function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; readonly hasTimer: boolean } {
   const { cluster, level, observer } = input
   const entries = { labels: new Set<string>(), hasTimer: false }
   const isCovered = cluster.spread !== null && level !== 'table'
-  if (!(showsEntries(input) || showsGroups(input)) || !cluster.detectsFailures || isCovered) return entries
-  if (level !== 'table' && observer === null) return { ...entries, labels: stanceLabelsOf(cluster) }
+  if (!showsBeliefs(input) || !cluster.detectsFailures || isCovered) return entries
+  if (level !== 'table' && observer === null) {
+    // Only a body on the dial is marked as wrong. A card or a bubble holds just what the node believes.
+    const marksWrong = showsGroups(input)
+    for (const { belief, isWrong } of accusersOf(cluster))
+      entries.labels.add(markOf(belief, isWrong && marksWrong))
+    return entries
+  }
   for (const node of observer === null ? cluster.order.filter(cluster.observes) : [observer])
     for (const member of cluster.order) {
       const belief = cluster.belief(node, member)
@@ -96,7 +107,8 @@ function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; r
 }
 
 function marksIn(input: SceneInput): string[] {
-  const { cluster, level, messages, calls, kinds } = input
+  const { cluster, level, messages, calls, kinds, speech } = input
+  const { deliveries = [], probe = [], lost = [] } = input.news ?? {}
   const { order, network, spread, step, merge, lists } = cluster
   const links = drawnLinks(input).flatMap(({ states }) => (states ? [states] : []))
   const linkStates = new Set(links.map((ends) => (ends.some(isGivenUp) ? 'broken' : ends[0])))
@@ -107,25 +119,27 @@ function marksIn(input: SceneInput): string[] {
   const { latest, earlier, wasted } = spreadLines(input)
   const rings = [...ringsShown(input).values()].flat()
   const isShown = {
-    'wrong link': Object.values(wrongLinks(input)).some((pairs) => pairs.length > 0),
+    probe: probe.length > 0,
+    charted: chartedNode(input) !== null,
     call: calls.length > 0 && !spread,
     'seed retry': calls.some(({ isSeedRetry }) => isSeedRetry),
     link: linkStates.has('alive'),
     'dead link': states.has('killed') || states.has('left'),
     weak: linkStates.has('overdue'),
-    stretched: linkStates.has('suspect'),
     snapped: linkStates.has('broken'),
     ring: rings.length > 0,
-    bubbles: showsBubbles(input),
-    cards: input.sizes?.card !== undefined && input.observer === null,
-    entry: (showsEntries(input) || showsGroups(input)) && cluster.detectsFailures,
+    bubbles: speech !== undefined,
+    signs: speech?.form === 'signs',
+    cards:
+      (speech ?? input.sizes?.card) !== undefined && input.observer === null && !showsBeliefsOnBodies(input),
+    entry: showsBeliefs(input) && cluster.detectsFailures,
     body: true,
     'told now': latest.length > 0,
     told: earlier.length > 0,
     reply: [...latest, ...earlier].some(([, to]) => spread?.isByReply(to)),
     wasted: wasted.length > 0,
     rounds: spread !== null && order.some((node) => hasRoundMark(input, node)),
-    bar: level === 'table' && entries.hasTimer && lists?.drains === true,
+    bar: (level === 'table' && entries.hasTimer && lists?.drains === true) || timerShapes(input).length > 0,
     symbol: hasLists,
     changed:
       (level === 'table' || merge !== null) &&
@@ -137,7 +151,7 @@ function marksIn(input: SceneInput): string[] {
     stream: messages.some(({ isStream }) => isStream),
     'state lost':
       messages.some((message) => message.loss !== null && isCrossedOut(message)) ||
-      [...calls, ...(step?.calls ?? []), ...(step?.earlier ?? [])].some(
+      [...calls, ...probe, ...lost, ...(step?.calls ?? []), ...(step?.earlier ?? [])].some(
         (call) => call.isLost && isCrossedOut(call),
       ),
     'state cut': cutLinks(input).length > 0,
@@ -146,6 +160,7 @@ function marksIn(input: SceneInput): string[] {
   return [
     ...Object.keys(isShown).filter((name) => isShown[name as keyof typeof isShown]),
     ...entries.labels,
+    ...deliveries.map(({ content }) => `told ${content}`),
     ...rings.map(({ belief, isWrong }) => markOf(belief, isWrong)),
     ...[...states].flatMap((each) => STATE_MARKS[each] ?? []),
     ...(cluster.hasAllPairs ? order : [cluster.focus])

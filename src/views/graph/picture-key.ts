@@ -1,17 +1,17 @@
 /** Builds the key: the sentence or two below the caption that explain how to read the graph. */
 
 import type { Messages } from '../../locales/index.ts'
-import { type Cluster, wrongVerdictsOf } from '../../model/cluster.ts'
+import { type Cluster, newsOf } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
-import { layoutFor } from './arrangements.ts'
+import { hasSuspicionTree, layoutFor } from './arrangements.ts'
 import { pathTo } from './layers/spread.ts'
 import { isHoneycomb } from './layout/honeycomb.ts'
-import { isGivenUp, type LinkState, linksOf, MAX_FULLY_LINKED, MAX_LINKED } from './layout/links.ts'
+import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { isBetweenRounds } from './scene-input.ts'
 import { styleOf } from './styles.ts'
 
 /** Returns the key's main sentence, and an optional second one that a small screen hides. */
-export function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readonly [string, string?] {
+function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readonly [string, string?] {
   const { picture } = t
   const { metric, spread, selected, step } = cluster
   const hasTimeout = metric.circles.some(({ isTimeout, label }) => isTimeout && label)
@@ -37,22 +37,28 @@ export function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages):
   const { topology, position, hasRounds, detectsFailures } = cluster
   if (hasRounds && position === 0 && detectsFailures && topology.shape === 'mesh' && !topology.meaning)
     return [picture.seeds]
-  if (cluster.order.some(isPurple)) return [metric.shadeKey]
-  const isWhole = !cluster.network.sides && !cluster.topicSides
-  if (cluster.lists && !hasKeyRow(cluster) && isWhole && wrongVerdictsOf(cluster).length > 0)
-    return [picture.wrongLinks]
-  const failing = failingLinks(cluster)
-  if (failing.has('suspect')) return [picture.links.suspect]
-  return [failing.has('overdue') ? picture.links.overdue : '']
+  return [cluster.order.some(isPurple) ? metric.shadeKey : '']
 }
 
-/** Returns the states of the focus member's links that have not snapped, if the picture shows them. */
-function failingLinks(cluster: Cluster): ReadonlySet<LinkState> {
-  const { detectsFailures, size, lists, focus } = cluster
-  if (!detectsFailures || cluster.topicSides || size > MAX_LINKED || (isHoneycomb(cluster) && lists))
-    return new Set()
-  const own = linksOf(cluster).filter(({ a, b }) => a === focus || b === focus)
-  return new Set(own.flatMap(({ states }) => (states && !states.some(isGivenUp) ? states[0] : [])))
+/** Returns the protocol's rule while a failure or an accusation is the topic, and otherwise nothing. */
+function ruleOf(
+  { isFocusInTrouble, spread, topicSides, network, focusEntries }: Cluster,
+  t: Messages,
+): string {
+  const rule = isFocusInTrouble && !spread ? focusEntries?.explanation : undefined
+  return rule && topicSides && network.sides ? t.sentences.rules.partition : (rule ?? '')
+}
+
+/** Returns the sentences below the caption: the protocol's rule, or else the key, unless that has a row of its own. */
+export function linesBelowCaption(
+  cluster: Cluster,
+  arrange: Arrangement,
+  t: Messages,
+): readonly [string, string?] {
+  const rule = ruleOf(cluster, t)
+  if (hasKeyRow(cluster)) return [rule]
+  const key = pictureKey(cluster, arrange, t)
+  return key[0] === '' ? [rule] : key
 }
 
 /** Whether the key has a row of its own on the stage. Without tables, the picture cannot be read without it. */
@@ -62,26 +68,36 @@ export function hasKeyRow({ size, hasRounds }: Cluster): boolean {
 
 /** Returns the sentences of that row. */
 export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): string {
-  const { picture } = t
-  const isDial = layoutFor(cluster, arrange) === 'age'
-  const hasOwnCalls =
-    !isDial &&
-    isHoneycomb(cluster) &&
-    isBetweenRounds(cluster) &&
-    !cluster.topicSides &&
-    !cluster.spread &&
-    !cluster.step &&
-    cluster.calls().some(({ from, to }) => from === cluster.focus || to === cluster.focus)
+  const layoutName = layoutFor(cluster, arrange)
+  if (layoutName === 'tree' && !cluster.spread) {
+    const [ping] = newsOf(cluster).probe
+    return t.picture.tree(cluster.focus, ping?.from ?? null)
+  }
   const sentences = [
-    isDial && picture.dots,
+    layoutName === 'age' && t.picture.dots,
     ...pictureKey(cluster, arrange, t),
-    hasOwnCalls && picture.ownCalls(cluster.focus),
+    layoutName === 'links' && honeycombKey(cluster, t),
   ]
   return sentences.filter(Boolean).join(t.steps.space)
 }
 
-/** Returns the caption of an exported graph, with the key if the stage shows one. */
+/** Says which few of its arrows a honeycomb shows. */
+function honeycombKey(cluster: Cluster, { picture }: Messages): string {
+  const { focus, topicSides, spread, step, motion } = cluster
+  if (!isHoneycomb(cluster) || motion !== 'still' || topicSides || spread || step) return ''
+  if (!cluster.isFocusInTrouble) {
+    const hasCalls = cluster.calls().some(({ from, to }) => from === focus || to === focus)
+    return hasCalls && isBetweenRounds(cluster) ? picture.ownCalls(focus) : ''
+  }
+  const { deliveries, probe } = newsOf(cluster)
+  if (probe.length > 0) return hasSuspicionTree(cluster) ? picture.offersTree : ''
+  return deliveries.some(({ from, content }) => from === focus && content === 'stamp')
+    ? picture.firstHops(focus)
+    : ''
+}
+
+/** Returns the caption of an exported graph, with the rule and the key if the stage shows them. */
 export function exportedCaption(cluster: Cluster, arrange: Arrangement, t: Messages): string {
   const key = hasKeyRow(cluster) ? keyRow(cluster, arrange, t) : ''
-  return [cluster.caption().text, key].filter(Boolean).join(t.steps.space)
+  return [cluster.caption().text, ruleOf(cluster, t), key].filter(Boolean).join(t.steps.space)
 }

@@ -31,8 +31,8 @@ const CLEARANCE = 2.8
  */
 const SWERVES = [0, 1, -1, 2, -2, 3, -3, 4.5, -4.5, 6, -6]
 /**
- * A shorter straight arrow would be all head, and a shorter bent one would graze the node that it passes. A followed
- * update's arrow then arches instead. The lengths are in node radii.
+ * A shorter straight arrow would be all head, and a shorter bent one would graze the node that it passes. An arrow
+ * of who told whom then arches instead. The lengths are in node radii.
  */
 const MIN_STRAIGHT = 4.6
 const MIN_BENT = 8
@@ -61,9 +61,9 @@ export function wayBetween(input: SceneInput, from: number, to: number): Curve {
 }
 
 /** In a honeycomb, only the messages that leave an arrow are worth a detour. */
-function leavesArrow({ cluster }: SceneInput, from: number, to: number): boolean {
+function leavesArrow({ cluster, news }: SceneInput, from: number, to: number): boolean {
   const { focus, step, motion, spread, hasRounds } = cluster
-  if (spread || step || !hasRounds) return true
+  if (spread || step || news || !hasRounds) return true
   return motion !== 'playing' && (from === focus || to === focus)
 }
 
@@ -104,7 +104,7 @@ function clearMiddle(input: SceneInput, a: number, b: number): Point {
  */
 export function routeBetween(input: SceneInput, from: number, to: number, gap = 0): Curve {
   const way = wayBetween(input, from, to)
-  if (input.cluster.spread && input.layout.isRing && isCramped(way, input.radius))
+  if ((input.cluster.spread || input.news) && input.layout.isRing && isCramped(way, input.radius))
     return archBetween(input, way[0], way[2])
   const length = distance(way[0], way[2]) || 1
   const port = (node: number): number => clamp((RING_REACH * radiusOf(input, node) + gap) / length, 0, 0.5)

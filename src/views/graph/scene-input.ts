@@ -3,7 +3,14 @@
 import { groups } from 'd3'
 import type { Messages } from '../../locales/index.ts'
 import { shortKindName } from '../../locales/label.ts'
-import type { Call, Cluster, LabelledCall, ShownMessage } from '../../model/cluster.ts'
+import {
+  type Call,
+  type Cluster,
+  type Delivery,
+  type News,
+  newsOf,
+  type ShownMessage,
+} from '../../model/cluster.ts'
 import type { ComparedRun } from '../../model/compared-run.ts'
 import { type Muted, mutedOf } from '../../model/muted.ts'
 import type { DialScale } from '../../model/presenters/presenter.ts'
@@ -28,7 +35,7 @@ export interface Staging extends Geometry {
   readonly formats: FitOptions
   readonly viewport: Viewport
   readonly progress: Progress
-  /** Who has which bubble. Only a crowd that is arranged by links has bubbles. */
+  /** Who has which bubble. Undefined if the nodes show their lists or entries instead. */
   readonly speech?: Speech | undefined
 }
 
@@ -43,6 +50,8 @@ export interface SceneContext {
   readonly sideA: ReadonlySet<number> | null
   /** The scale of the dial, if its timeout circle is a handle. */
   readonly dial?: DialScale & { readonly isHeld: boolean }
+  /** The node whose line the side panel's chart follows. */
+  readonly charted?: number | null
   /** Overrides the player's playback speed, for an exported animation. */
   readonly roundsPerSecond?: number
 }
@@ -56,8 +65,8 @@ export interface SceneInput extends Staging, SceneContext {
   readonly asked: number | null
   readonly messages: readonly ShownMessage[]
   readonly calls: readonly Call[]
-  /** A probe of the focus member, which stands out from the other calls. */
-  readonly probe: readonly LabelledCall[]
+  /** The messages that explain the beliefs. Where they are drawn, they take the place of the calls. */
+  readonly news: News | null
   readonly walls: readonly Wall[]
   /** Whether the cursor is paused at the end of a round. The picture then summarises that round. */
   readonly isRoundOver: boolean
@@ -89,6 +98,7 @@ export function sceneInputOf(
   const hasMembers = cluster.lists !== null && !cluster.lists.table
   const { motion, spread, step } = cluster
   const isRoundOver = isBetweenRounds(cluster)
+  const news = showsNews(cluster, staging, observer) ? shownNews(cluster, staging, muted) : null
   const own = cluster.selected ?? cluster.focus
   const showsAll = cluster.size <= MAX_NODES_WITH_ALL_MESSAGES && staging.layoutName !== 'age'
   const shown = <Item extends Call | ShownMessage>(items: readonly Item[]): readonly Item[] => {
@@ -116,6 +126,7 @@ export function sceneInputOf(
   const isCallShown = ({ from, to, isLost }: Call): boolean =>
     spread ? isLost && cluster.observes(to) && spread.has(from) !== spread.has(to) : !isOffTopic({ from, to })
   const isMessageShown = (message: ShownMessage): boolean => {
+    if (news && motion === 'still') return !isRoundOver
     if (!spread) return !isLateReply(message) && !(isRoundOver && isOffTopic(message))
     return message.isNews || (!isRoundOver && (spread.has(message.from) || spread.has(message.to)))
   }
@@ -132,7 +143,6 @@ export function sceneInputOf(
   // While the cluster's size changes, the view state and the pointer may name a node that is not drawn.
   const ifDrawn = (node?: number | null): number | null => readNode(node, cluster.size) ?? null
   const { pointed } = context
-  const hasProbe = motion === 'still' && !step && !spread && showsAll && cluster.size <= MAX_FULLY_LINKED
   const isLinkGone = pointed?.kind === 'link' && Math.max(pointed.from, pointed.to) >= cluster.size
   return {
     ...staging,
@@ -143,9 +153,8 @@ export function sceneInputOf(
     observer: hasMembers ? ifDrawn(observer) : null,
     asked: hasMembers ? ifDrawn(pair?.subject) : null,
     messages: step ? [] : shown(cluster.messages().filter(isMessageShown)).map(tinted),
-    calls: step || isCrowded ? [] : shown(cluster.calls().filter(isCallShown)),
-    // In half a stage, a probe's arrows and labels would bury the beliefs that are being compared.
-    probe: hasProbe && !context.compared ? shown(cluster.probe?.() ?? []) : [],
+    calls: step || isCrowded || news ? [] : shown(cluster.calls().filter(isCallShown)),
+    news,
     walls: wallsOf({ ...staging, cluster, sideA: context.sideA }),
     isRoundOver,
     isSlow: isNextRound || (motion === 'playing' && speed <= MAX_SLOW_ROUNDS_PER_SECOND),
@@ -154,6 +163,33 @@ export function sceneInputOf(
       name: shortKindName(context.t, kind),
       arrow: arrows[index] as Arrow,
     })),
+  }
+}
+
+/** Whether the arrows show how the nodes came by their entries. A tree always does, because they are its branches. */
+function showsNews(cluster: Cluster, { layoutName, level }: Staging, observer: number | null): boolean {
+  const { news, spread, motion, step, isFocusInTrouble, topicSides, network } = cluster
+  if (!news || spread || layoutName === 'age') return false
+  if (layoutName === 'tree') return true
+  // After a partition has healed, only the calls show how its sides may meet.
+  const isHealed = topicSides !== undefined && network.sides === null
+  return (
+    isFocusInTrouble && motion === 'still' && !step && level !== 'table' && observer === null && !isHealed
+  )
+}
+
+/** All the arrows in a honeycomb would be a tangle, so it shows only where the news began. A tree has no room for helpers. */
+function shownNews(cluster: Cluster, { layout, layoutName }: Staging, muted: Muted): News {
+  const { deliveries, probe, lost } = newsOf(cluster)
+  const isShown = ({ kind }: Call): boolean => !muted.kinds.has(kind ?? -1)
+  const isDirect = ({ from, to }: Call): boolean =>
+    [from, to].every((node) => node === cluster.focus || node === probe[0]?.from)
+  const isFirstHop = ({ from, content }: Delivery): boolean => from === cluster.focus && content === 'stamp'
+  return {
+    deliveries: layout.isHoneycomb ? deliveries.filter(isFirstHop) : deliveries,
+    probe: probe.filter((message) => isShown(message) && (layoutName !== 'tree' || isDirect(message))),
+    // Within a round, the messages are drawn as they are, and the lost ones have their crosses already.
+    lost: isBetweenRounds(cluster) ? lost.filter(isShown) : [],
   }
 }
 
@@ -171,18 +207,18 @@ export function radiusOf({ radius, layoutName, cluster, viewport }: SceneInput, 
 }
 
 /** Whether the nodes show their entries, at least for the focus member. */
-export function showsEntries({ cluster, level }: SceneInput): boolean {
-  return cluster.lists !== null && level !== 'dot'
+export function showsEntries({ cluster, level, speech }: SceneInput): boolean {
+  return cluster.lists !== null && level !== 'dot' && !speech
 }
 
-/** Whether cards count the nodes with each belief. */
+/** Whether cards count the nodes with each belief, as beside a crowd's dial. */
 export function showsGroups(input: SceneInput): boolean {
   return input.viewport.groupPlaces !== undefined && !showsEntries(input)
 }
 
-/** Whether beliefs are speech bubbles. The dial shows them on the bodies. */
-export function showsBubbles(input: SceneInput): boolean {
-  return input.speech !== undefined && !showsEntries(input)
+/** Whether a node's body shows its own belief. In a mesh it never does. */
+export function showsBeliefsOnBodies(input: SceneInput): boolean {
+  return showsGroups(input) || (input.layoutName === 'tree' && input.speech !== undefined)
 }
 
 /** Whether the picture rests at the end of a round. Its arrows then sum that round up; otherwise they are messages. */

@@ -15,15 +15,16 @@ import { choiceShapes } from './layers/choices.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'
 import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
 import { groupCards } from './layers/group-cards.ts'
-import { listBoxesOf, listShapes } from './layers/lists.ts'
+import { badgeShapes, listBoxesOf, listShapes } from './layers/lists.ts'
 import { lossLabel, messageShapes } from './layers/messages.ts'
+import { crossBoxes, newsArrows, newsLabels, newsShapes } from './layers/news.ts'
 import { nodeShapes } from './layers/nodes.ts'
-import { awaitedNote, mistakesNote } from './layers/notes.ts'
 import { nameTags, notToldTag, outlineShapes } from './layers/outlines.ts'
 import { selectedViewGroups } from './layers/selected-view.ts'
-import { sharedBubbleGroups, sharedShades } from './layers/shared-bubbles.ts'
+import { sharedShades } from './layers/shared-bubbles.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
-import { probeLabels, stepScene, timedOutLinks } from './layers/step.ts'
+import { stepScene, timedOutLinks } from './layers/step.ts'
+import { timerShapes } from './layers/timers.ts'
 import type { SceneInput } from './scene-input.ts'
 import { linkShapes } from './styles.ts'
 import type { TableInput } from './tables/table.ts'
@@ -43,20 +44,23 @@ export function graphScene(input: SceneInput): GraphScene {
   const tables = tableInputOf(input)
   const { dots, bodies } = nodeShapes(input)
   const isDial = layoutName === 'age'
-  const shapes: Shape[] = [
-    ...(isDial ? dialShapes(input) : []),
-    ...sideTints(input),
-    ...sharedShades(input),
-    ...dots,
-    ...linkShapes(input),
-    ...faultShapes(input),
-    ...accusationShapes(input),
-    ...choiceShapes(input),
-  ]
   // A step that delivers the followed update only adds an arrow to the picture of its spread.
   const step = cluster.step?.isDelivery ? null : cluster.step
   // During a step the graph is faded by a translucent veil. The nodes involved are drawn later, on top of it.
   const isVeiled = step !== null && tables !== null
+  const shades = sharedShades(input)
+  const arrows = newsArrows(input)
+  const shapes: Shape[] = [
+    ...(isDial ? dialShapes(input) : []),
+    ...sideTints(input),
+    ...(isVeiled ? [] : shades),
+    ...dots,
+    ...linkShapes(input),
+    ...faultShapes(input),
+    ...accusationShapes(input),
+    ...newsShapes(input, arrows),
+    ...choiceShapes(input),
+  ]
   const ends = isVeiled ? step.nodes : []
   let groups: Group[] = []
   const titleOf = (input.level !== 'table' && cluster.metric.title) || cluster.lists?.title
@@ -70,36 +74,33 @@ export function graphScene(input: SceneInput): GraphScene {
     const label = list.some(isLabel) ? (titleOf?.(node) ?? null) : null
     if (texts.length > 0) groups.push({ kind: 'list', label, shapes: texts })
   }
-  const shared = sharedBubbleGroups(input)
-  const bubbles = bubblesOf(
-    input,
-    shared.map(({ box }) => box),
-  )
+  shapes.push(...timerShapes(input))
+  const badges = input.speech ? [...bodies.keys()].flatMap((node) => badgeShapes(input, node)) : []
+  const tags = nameTags(input)
+  const bubbles = bubblesOf(input, [...badges, ...tags].filter(isLabel).map(boxOfLabel))
+  const bubbleBoxes = bubbles.map(({ box }) => box)
   const signs = bubbles.filter(({ form }) => form === 'sign')
   for (const sign of signs) shapes.push(...sign.shapes)
   const taken = (): Box[] => groups.flatMap((group) => group.shapes.filter(isLabel).map(boxOfLabel))
   const marks = [
     ...(isDial ? dialLabels(input, taken()) : []),
     ...outlineShapes(input),
-    ...nameTags(input),
-    ...wallLabels(input),
-    ...notToldTag(input, () => [...taken(), ...(viewport.tools ?? [])]),
-    ...probeLabels(input),
+    ...tags,
+    ...wallLabels(input, [...bubbleBoxes, ...crossBoxes(input, arrows)]),
+    ...notToldTag(input, () => [...taken(), ...bubbleBoxes, ...(viewport.tools ?? [])]),
   ]
-  marks.push(
-    ...lossLabel(input, () => [
-      ...listBoxesOf(input),
-      ...bubbles.map(({ box }) => box),
-      ...marks.filter(isLabel).map(boxOfLabel),
-    ]),
-  )
-  const spoken = [...shared, ...bubbleGroups(bubbles), ...groupCards(input)]
+  const covered = (): Box[] => [
+    ...listBoxesOf(input),
+    ...bubbleBoxes,
+    ...marks.filter(isLabel).map(boxOfLabel),
+  ]
+  marks.push(...lossLabel(input, covered))
+  if (arrows.length > 0) marks.push(...newsLabels(input, arrows, [...covered(), ...taken()]))
+  const spoken = [...bubbleGroups(bubbles), ...groupCards(input)]
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
     { kind: 'outlines', label: null, shapes: marks },
     ...(isVeiled ? [] : spoken),
-    ...awaitedNote(input),
-    ...mistakesNote(input),
   ]
 
   if (step && tables) {
@@ -112,13 +113,15 @@ export function graphScene(input: SceneInput): GraphScene {
       label: null,
       shapes: [
         veil,
+        ...shades,
         ...choiceShapes(input),
         ...timedOutLinks(input, step),
         ...unveiled.flatMap((node) => bodies.get(node) ?? []),
-        ...signs.flatMap(({ node, shapes }) => (ends.includes(node) ? shapes : [])),
+        ...timerShapes(input, ends),
+        ...signs.flatMap(({ node, shapes }) => (node !== null && ends.includes(node) ? shapes : [])),
       ],
     }
-    // A crowd's bodies show no belief, so what the step has changed is seen only in what is said.
+    // The bodies show no belief, so what the step has changed is seen only in what is said.
     const inSight = [...uncovered(groups, covers), above, ...uncovered(spoken, covers)]
     return { shapes, groups: [...inSight, ...stepGroups], cards: [] }
   }

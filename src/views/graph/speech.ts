@@ -1,34 +1,38 @@
 /**
- * Decides which nodes of a crowd share a bubble, and whether the others' bubbles may have words. At rest that depends on the
- * beliefs alone. During playback, a form that has been left does not come back, so that the picture does not flicker.
+ * Decides which nodes share a bubble, and how much the others' bubbles may say. At rest that depends on the beliefs alone.
+ * During playback, a form that has been left does not come back, so that the picture does not flicker.
  */
-import { extent, groups, pairs, sort } from 'd3'
+import { groups, max, min, pairs, sort } from 'd3'
 import { type Agreement, agreementOf } from '../../model/cards/agreement.ts'
+import { isCrowd } from '../../model/cards/group-cards.ts'
 import { accuses, type Stance, stancesOf } from '../../model/cards/stance.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
-import type { Point } from '../../ui/draw/geometry.ts'
+import { centroid, directionOf, type Point } from '../../ui/draw/geometry.ts'
 import type { Layout } from './layout/layout.ts'
 
 export interface Speech {
-  /** The groups that share a large bubble, from left to right. */
+  /** The groups that share a bubble, from left to right. */
   readonly shared: readonly Agreement[]
-  /** The other nodes that suspect the member or presume it dead. Those that spoke earlier come first, and keep their room. */
+  /** The nodes that have a bubble of their own. Those that spoke earlier come first, and keep their room. */
   readonly own: readonly Stance[]
-  /** Whether those are few enough for words. */
-  readonly areFew: boolean
+  /** What those bubbles hold: a belief with its reason, only the belief, or a sign for it. */
+  readonly form: 'reasons' | 'words' | 'signs'
 }
 
-/** More sentences than this would hide where they are. */
-const MAX_WORDED = 24
+/** The speech of a picture that shows beliefs on the nodes' bodies. It still has the labels of facts. */
+export const NO_BELIEFS: Speech = { shared: [], own: [], form: 'reasons' }
+
+/** The most bubbles of each form. More would repeat each other, or hide where they are. */
+const MAX_BUBBLES = { reasons: 2, words: 24 }
 /** More shared bubbles do not fit in a row. */
 const MAX_SHARING_SIDES = 3
 /** Sides whose nodes are closer than this, in layout units, are still one heap. */
-const MIN_SIDE_GAP = 1
+const MIN_SIDE_GAP = 1.05
 
 /** Returns a function to call on each frame. Its result stays the same object while the moment does. */
 export function createSpeechTracker(): (cluster: Cluster, layout: Layout) => Speech {
-  let last: Speech = { shared: [], own: [], areFew: true }
+  let last = NO_BELIEFS
   let sources: readonly unknown[] = []
   let topic: readonly unknown[] = []
   const ended = new Set<string>()
@@ -42,42 +46,65 @@ export function createSpeechTracker(): (cluster: Cluster, layout: Layout) => Spe
     const isNewTopic = !areSame(nextTopic, topic)
     if (isStill || isNewTopic) ended.clear()
     // Under loss, the focus moves from one accused member to the next, so only a real failure brings words back.
-    const mayBeFew = isStill || last.areFew || (isNewTopic && !cluster.observes(focus))
+    const longest = isStill || (isNewTopic && !cluster.observes(focus)) ? 'reasons' : last.form
     topic = nextTopic
 
     const stances = stancesOf(cluster).filter((stance) => stance !== null)
     const shown = last.shared.map(keyOf)
+    // A suspicion spreads and ebbs in order, so a majority for it does not come and go.
+    const isSmallSuspicion = ({ kind }: Agreement): boolean => kind === 'suspect' && !isCrowd(cluster)
     const mayShow = (agreement: Agreement): boolean =>
-      isStill || shown.includes(keyOf(agreement)) || (agreement.isLasting && !ended.has(keyOf(agreement)))
+      isStill ||
+      isSmallSuspicion(agreement) ||
+      shown.includes(keyOf(agreement)) ||
+      (agreement.isLasting && !ended.has(keyOf(agreement)))
     const shared = agreementsIn(cluster, stances, layout).filter(mayShow)
     if (!isStill) for (const key of shown) ended.add(key)
 
     const sharing = new Set(shared.flatMap((agreement) => agreement.stances))
-    const speaking = stances.filter((stance) => accuses(stance) && !sharing.has(stance))
+    // Among accusers, a node that still trusts the member is the one that differs.
+    const differs = (stance: Stance): boolean =>
+      accuses(stance) ||
+      (!isCrowd(cluster) && shared.some(({ kind, side }) => kind !== 'alive' && side === null))
+    const speaking = stances.filter((stance) => !sharing.has(stance) && differs(stance))
     const ranks = new Map(isStill ? [] : last.own.map(({ node }, rank) => [node, rank]))
     const own = sort(speaking, ({ node }) => ranks.get(node) ?? ranks.size)
-    last = { shared, own, areFew: own.length <= MAX_WORDED && mayBeFew }
+    last = { shared, own, form: formOf(own.length, longest) }
     return last
   }
+}
+
+function formOf(count: number, longest: Speech['form']): Speech['form'] {
+  if (longest === 'signs' || count > MAX_BUBBLES.words) return 'signs'
+  return longest === 'words' || count > MAX_BUBBLES.reasons ? 'words' : 'reasons'
 }
 
 function keyOf({ side, kind }: Agreement): string {
   return `${side} ${kind}`
 }
 
-/** Sides that stand apart speak for themselves. Otherwise the whole cluster has to agree. */
+/** Sides that stand apart speak for themselves. Otherwise the whole cluster is one camp. */
 function agreementsIn(cluster: Cluster, stances: readonly Stance[], layout: Layout): Agreement[] {
   const sides = cluster.topicSides ?? cluster.network.sides
-  const bySide = sides && layout.isHoneycomb ? groups(stances, ({ node }) => sides[node] as number) : []
-  const spans = bySide.map(([side, members]) => {
-    const [left = 0, right = 0] = extent(members, ({ node }) => (layout.positions[node] as Point).x)
-    return { side, members, left, right }
-  })
-  const inRow = sort(spans, ({ left }) => left)
+  const bySide = (sides ? groups(stances, ({ node }) => sides[node] as number) : []).map(
+    ([side, members]) => ({
+      side,
+      members,
+      positions: members.map(({ node }) => layout.positions[node] as Point),
+    }),
+  )
+  const inRow = sort(bySide, ({ positions }) => centroid(positions).x)
   const standApart =
     inRow.length > 1 &&
     inRow.length <= MAX_SHARING_SIDES &&
-    pairs(inRow).every(([one, next]) => next.left - one.right >= MIN_SIDE_GAP)
+    pairs(inRow).every(([one, next]) => gapBetween(one.positions, next.positions) >= MIN_SIDE_GAP)
   const camps = standApart ? inRow : [{ side: null, members: stances }]
   return camps.flatMap(({ side, members }) => agreementOf(cluster, members, side) ?? [])
+}
+
+/** Measures along the line between the two groups' centres. The gap is negative if they are mixed. */
+function gapBetween(these: readonly Point[], those: readonly Point[]): number {
+  const way = directionOf(centroid(these), centroid(those))
+  const along = ({ x, y }: Point): number => x * way.x + y * way.y
+  return (min(those, along) ?? 0) - (max(these, along) ?? 0)
 }

@@ -3,6 +3,7 @@
  * animations. It does not use the DOM, so tests and exports can run it too.
  */
 
+import { isCrowd } from '../../model/cards/group-cards.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import { COMPARE, type ViewState } from '../../session/view-state.ts'
@@ -18,7 +19,7 @@ import { FINE_ANGLES, placeLists } from './layout/list-placement.ts'
 import { project, unproject, type Viewport } from './layout/projection.ts'
 import { listFormats } from './list-formats.ts'
 import type { Staging } from './scene-input.ts'
-import { createSpeechTracker } from './speech.ts'
+import { createSpeechTracker, NO_BELIEFS } from './speech.ts'
 import { styleOf } from './styles.ts'
 import { clusterDuring, createSnapTimer, createStepTimer, FINISHED } from './transitions.ts'
 
@@ -65,10 +66,22 @@ function showsOneRow(
   { oneRow, present, view, isRacing }: StageState,
   { zoom }: Viewport,
 ): boolean {
-  // On a projector whole lists are small, and in half of its width they cannot be read.
-  if (present) return oneRow || view === COMPARE || (cluster.isAboutFailure?.() ?? false)
+  // In half of a projector's width, whole lists cannot be read.
+  if (present) return oneRow || view === COMPARE
   // A race is about one member. Zooming in brings the lists back.
   return Boolean(isRacing && zoom.k === 1 && (cluster.spread || cluster.isAboutFailure?.()))
+}
+
+/** Whether beliefs are drawn as bubbles, in place of a card at each node. */
+function hasBubbles(
+  cluster: Cluster,
+  { oneRow, observer }: StageState,
+  { level, layoutName }: Staging,
+): boolean {
+  const { lists, detectsFailures, spread, isFocusInTrouble } = cluster
+  if (!lists || !detectsFailures || spread || typeof observer === 'number') return false
+  if (layoutName === 'age' || level === 'table') return false
+  return level === 'dot' ? isFocusInTrouble || isCrowd(cluster) : isFocusInTrouble && !oneRow
 }
 
 export function createStage(): Stage {
@@ -113,13 +126,13 @@ export function createStage(): Stage {
       const cluster = clusterDuring(current, stepProgress)
       const layoutName = layoutFor(cluster, arrange)
       const isOneView = typeof observer === 'number' && cluster.lists !== null
-      const viewport = isOneView ? whole : withGroupPlaces(whole, cluster, layoutName === 'links')
-      const followed = layoutName === 'tree' && cluster.spread?.origin
+      const viewport = isOneView ? whole : withGroupPlaces(whole, cluster, layoutName)
+      const tree = layoutName === 'tree' && [cluster.spread !== null, cluster.focus].join()
       const { shape, style } = cluster.topology
       // The link layout is kept for a new recording with the same members, such as a rerun with another
       // timeout. The other layouts depend on the recording and are created again.
       const source = layoutName === 'links' && style !== 'overlay' ? cluster.order : [cluster.recording]
-      const key = [layoutName, cluster.size, shape, cluster.detectsFailures, followed, ...source]
+      const key = [layoutName, cluster.size, shape, cluster.detectsFailures, tree, ...source]
       const isOneRow = showsOneRow(current, state, viewport)
       // Fit again when the recording changes, because its lists may have a different size.
       const isPlaying = cluster.motion === 'playing'
@@ -158,7 +171,8 @@ export function createStage(): Stage {
         target = { ...geometry, layoutName, layout, formats, viewport, progress: FINISHED }
       }
 
-      const speech = viewport.groupPlaces?.band ? trackSpeech(cluster, layout) : undefined
+      let speech = hasBubbles(cluster, state, target) ? NO_BELIEFS : undefined
+      if (speech && layoutName === 'links') speech = trackSpeech(cluster, layout)
       if (speech !== target.speech) target = { ...target, speech }
 
       const { projection } = target
@@ -188,7 +202,7 @@ export function createStage(): Stage {
  */
 function withListsInView(shown: Staging): Staging {
   const { sizes, scale, radius, positions, labelSides, layout, formats } = shown
-  if (sizes === null || positions.length > MAX_FULLY_LINKED) return shown
+  if (sizes === null || shown.speech || positions.length > MAX_FULLY_LINKED) return shown
   const placement = {
     positions,
     reach: sizes.reach,

@@ -5,7 +5,7 @@ import type { Topology } from '../../model/presenters/presenter.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
 import type { LegendItems } from '../legend/item.ts'
 import { LEGEND_SYMBOLS } from '../legend/symbols.ts'
-import { highlightShapes, mutualLinks, mutualShapes, wrongLinkShapes } from './layers/links.ts'
+import { highlightShapes, mutualLinks, mutualShapes } from './layers/links.ts'
 import { drawnShare, overlayLinks, overlayShapes } from './layers/overlay.ts'
 import { spreadShapes } from './layers/spread.ts'
 import { createLinkLayout } from './layout/by-links.ts'
@@ -40,9 +40,7 @@ const mutual: GraphStyle = {
     const isMesh = shape === 'mesh'
     return [
       observer !== null && { name: 'body', sign: LEGEND_SYMBOLS.body, text: t.views.observer.body(observer) },
-      { name: 'wrong link', sign: LEGEND_SYMBOLS.wrongLink, text: legend.wrongLink },
       { name: 'snapped', sign: LEGEND_SYMBOLS.snappedLink, text: legend.snapped },
-      { name: 'stretched', sign: LEGEND_SYMBOLS.stretchedLink, text: legend.stretched },
       { name: 'weak', sign: LEGEND_SYMBOLS.weakLink, text: legend.weakLink },
       {
         name: 'link',
@@ -77,7 +75,7 @@ export function drawnLinks(input: SceneInput): readonly Link[] {
 
 export function linkShapes(input: SceneInput): Shape[] {
   const links = input.layoutName === 'links' ? styleOf(input.cluster.topology).shapes(input) : []
-  return [...links, ...wrongLinkShapes(input), ...spreadShapes(input), ...highlightShapes(input)].filter(
+  return [...links, ...spreadShapes(input), ...highlightShapes(input)].filter(
     (shape) => !('points' in shape) || shape.points.length > 0,
   )
 }

@@ -1,7 +1,7 @@
 /** The shade behind nodes that belong together. */
 import { cross, polygonContains, polygonHull, range } from 'd3'
 import { bisect, type Point } from '../../ui/draw/geometry.ts'
-import type { Shape } from '../../ui/draw/shape.ts'
+import type { Polygon } from '../../ui/draw/shape.ts'
 
 type Corner = [x: number, y: number]
 
@@ -18,7 +18,7 @@ export function tintAround(
   reach: number,
   others: readonly Point[] = [],
   holeRadius = reach,
-): Shape {
+): Polygon {
   const centres = members.map(({ x, y }): Corner => [x, y])
   const rounded = cross(polygonHull(centres) ?? centres, ANGLES, (centre, angle) =>
     cornerAt(centre, reach, angle),

@@ -3,14 +3,23 @@
 import type { Messages } from '../../locales/index.ts'
 import { kindName } from '../../locales/label.ts'
 import { capabilitiesOf } from '../../model/capabilities.ts'
+import type { Delivery } from '../../model/cluster.ts'
 import { readMemberLists } from '../../model/lists/rows.ts'
 import { MUTED_DOWN, mutedMessage } from '../../model/muted.ts'
 import { presenterFor } from '../../model/presenters/registry.ts'
 import { beliefsShown } from '../../model/simulated/beliefs.ts'
 import type { Run } from '../../session/session.ts'
-import { beliefName, isSuspectedOrFailed, LIVE, UNKNOWN } from '../../sim/core/members/belief.ts'
+import {
+  beliefName,
+  DEAD,
+  isFailed,
+  isSuspectedOrFailed,
+  LIVE,
+  UNKNOWN,
+} from '../../sim/core/members/belief.ts'
 import { detectsFailures, kindsInUse } from '../../sim/core/protocol.ts'
 import { type Arrow, arrowsOf, PLAIN_ARROW } from '../graph/arrows.ts'
+import { NEWS_INKS } from '../graph/layers/news.ts'
 import { marksOf } from '../graph/marks.ts'
 import { styleOf } from '../graph/styles.ts'
 import { type Mark, matrixLegendItems } from '../matrix/legend-items.ts'
@@ -18,13 +27,14 @@ import { legendOf, supportedViews } from '../registry.ts'
 import type { LegendItem, LegendItems } from './item.ts'
 import {
   arrowSymbol,
-  bubbleSymbol,
   cardSymbol,
   drawn,
   LEGEND_SYMBOLS,
   labelSymbol,
   ringSymbol,
   STATE_SYMBOLS,
+  signSymbol,
+  toldSymbol,
 } from './symbols.ts'
 
 export function legendItems(
@@ -48,6 +58,7 @@ export function legendItems(
     { name: 'reply', sign: LEGEND_SYMBOLS.reply, text: t.picture.following.legend.reply },
     { name: 'wasted', sign: LEGEND_SYMBOLS.wasted, text: t.picture.following.legend.wasted },
     { name: 'rounds', sign: LEGEND_SYMBOLS.rounds, text: t.picture.following.legend.rounds },
+    ...newsItems(t),
     { name: 'call', sign: LEGEND_SYMBOLS.call, text: t.picture.legend.call },
     { name: 'seed retry', sign: LEGEND_SYMBOLS.seedRetry, text: t.picture.legend.seedRetry },
     ...linkItems(run, t),
@@ -57,6 +68,7 @@ export function legendItems(
     ...stateItems(t, ['lost', 'frozen', 'cut', 'slow', 'clock', 'left', 'absent']),
     { name: 'wall', sign: LEGEND_SYMBOLS.wall, text: t.picture.wall },
     ...beliefItems(run, t),
+    { name: 'charted', sign: LEGEND_SYMBOLS.charted, text: t.picture.legend.charted },
   ])
   const { names } = marksOf(run).get()
   const { muted } = run.viewState.get()
@@ -67,6 +79,18 @@ export function legendItems(
   return [
     ...all.filter(({ name }) => names?.has(name)),
     ...inMenu.map((item) => ({ ...item, isInMenu: true as const })),
+  ]
+}
+
+function newsItems({ picture: { legend } }: Messages): LegendItems {
+  const contents = Object.keys(NEWS_INKS) as Delivery['content'][]
+  return [
+    ...contents.map((content) => ({
+      name: `told ${content}`,
+      sign: toldSymbol(NEWS_INKS[content]),
+      text: legend.told[content],
+    })),
+    { name: 'probe', sign: LEGEND_SYMBOLS.call, text: legend.probe },
   ]
 }
 
@@ -82,17 +106,20 @@ function beliefItems(run: Run, t: Messages): LegendItems {
   const { names } = marksOf(run).get()
   const hasRings = names?.has('ring')
   const plainSymbol = names?.has('cards') ? cardSymbol : labelSymbol
-  const accusationSymbol = names?.has('bubbles') ? bubbleSymbol : plainSymbol
+  const accusationSymbol = names?.has('signs') ? signSymbol : plainSymbol
   return beliefsShown(run.protocol).flatMap((belief) => {
     const [name, text] = [beliefName(belief), stateText(belief)]
     const symbolOf = isSuspectedOrFailed(belief) ? accusationSymbol : labelSymbol
     const isPlainBody = belief === LIVE && names?.has('bubbles')
+    // A card or a bubble has one phrase for all the states of a list that are verdicts.
+    const phrase =
+      names?.has('cards') && isFailed(belief) && belief !== DEAD ? t.picture.legend.verdict(text) : text
     const item = hasRings
       ? { name, sign: ringSymbol(belief), text: t.picture.legend.onRing(text) }
-      : { name, sign: isPlainBody ? LEGEND_SYMBOLS.body : symbolOf(belief), text }
+      : { name, sign: isPlainBody ? LEGEND_SYMBOLS.body : symbolOf(belief), text: phrase }
     return [
       belief === UNKNOWN ? item : { ...item, hides: true },
-      { name: `wrongly ${name}`, sign: symbolOf(belief, true), text: t.verdicts.label(text) },
+      { name: `wrongly ${name}`, sign: labelSymbol(belief, true), text: t.verdicts.label(text) },
     ]
   })
 }

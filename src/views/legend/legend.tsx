@@ -2,7 +2,7 @@
 
 import { useLive } from '../../model/use-run.ts'
 import { Names } from '../../ui/names.tsx'
-import { hasKeyRow, pictureKey } from '../graph/picture-key.ts'
+import { linesBelowCaption } from '../graph/picture-key.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import './legend.css'
 import { memo, useId, useLayoutEffect, useRef, useState } from 'react'
@@ -57,13 +57,13 @@ function fittingEntries(entries: readonly LegendItem[], width: number): LegendIt
   })
 }
 
-/** Says how to read the graph. It is empty while the graph is not shown, or has its key on the stage. */
+/** Says how to read the graph. It is empty while the graph is not shown. */
 function useGraphKey(run: SessionHandle): string {
   const t = useMessages()
   const cluster = useCluster(run)
   const viewState = supportedViews(run)
-  if (!cluster || hasKeyRow(cluster) || legendOf(viewState) !== 'all') return ''
-  return pictureKey(cluster, viewState.arrange, t).join(' ')
+  if (!cluster || legendOf(viewState) !== 'all') return ''
+  return linesBelowCaption(cluster, viewState.arrange, t).join(' ')
 }
 
 interface RowProps extends SessionProps {

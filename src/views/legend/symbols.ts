@@ -57,10 +57,10 @@ const arc =
 const link = (ink: Ink, dash: readonly number[] = []): LegendSymbol =>
   drawn((pen) => pen.strokes([-8, 4, 8, -4], ink, 1.75, dash))
 
-const told = (width: number, head: number): LegendSymbol =>
+export const toldSymbol = (ink: Ink, width = 1.5, head = 6): LegendSymbol =>
   drawn((pen) => {
-    pen.strokes([-8, 0, 3, 0], 'follow', width)
-    pen.triangle({ x: 8 - 0.55 * head, y: 0 }, { x: 1, y: 0 }, head, 'follow')
+    pen.strokes([-8, 0, 3, 0], ink, width)
+    pen.triangle({ x: 8 - 0.55 * head, y: 0 }, { x: 1, y: 0 }, head, ink)
   })
 
 const { alive, suspicion, verdict } = BELIEF_LOOKS
@@ -68,11 +68,10 @@ const { alive, suspicion, verdict } = BELIEF_LOOKS
 export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
   ring: all(arc(0, 0.7, alive.fill), arc(0.72, 0.98, verdict.fill)),
-  wrongLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], 'alarmText', 2, [2, 2])),
+  charted: circle(6, null, 'live', 2.5),
   killed: cross(4.5, 'alarm'),
   link: link('bodyEdge'),
   weakLink: link(alive.fill),
-  stretchedLink: drawn((pen) => pen.strokes([-8, 4, 8, -4], suspicion.fill, 3, [7, 3])),
   snappedLink: drawn((pen) => pen.strokes([-8, 4, -3, 1.5, 3, -1.5, 8, -4], verdict.fill, 1.25)),
   call: drawn((pen) => {
     pen.strokes([-8, 0, 4, 0], 'ink', 1.25)
@@ -91,8 +90,8 @@ export const LEGEND_SYMBOLS = {
     drawn((pen) => pen.triangle({ x: 5, y: -2.5 }, { x: 0.89, y: -0.45 }, 8, 'soft')),
   ),
   deadLink: link('alarm', [4, 3]),
-  toldNow: told(3.5, 9),
-  told: told(1, 5),
+  toldNow: toldSymbol('follow', 3.5, 9),
+  told: toldSymbol('follow', 1, 5),
   reply: drawn((pen) => {
     pen.strokes([-8, 0, 1, 0], 'follow', 1.75, [3, 2])
     pen.strokes([1, -3.5, 8, 0, 8, 0, 1, 3.5, 1, 3.5, 1, -3.5], 'follow', 1)
@@ -148,18 +147,18 @@ export function labelSymbol(belief: number, isWrong = false): LegendSymbol {
   )
 }
 
-/** A belief as a node's card, with a stroke for its letters. */
-export function cardSymbol(belief: number, isWrong = false): LegendSymbol {
-  const { fill, opacity, outline, text } = paleLookOf(belief, isWrong)
+/** A belief as a node's card or bubble, with a stroke for its letters. */
+export function cardSymbol(belief: number): LegendSymbol {
+  const { fill, opacity, outline, text } = paleLookOf(belief)
   return drawn((pen) => {
     pen.rect({ x: -7.5, y: -5.5, width: 15, height: 11 }, { fill, opacity, ink: outline, radius: 3 })
     pen.strokes([-4, 0, 4, 0], text, 2)
   })
 }
 
-/** A belief as a speech bubble. */
-export function bubbleSymbol(belief: number, isWrong = false): LegendSymbol {
-  return (centre, scale) => sampleBubble({ belief, isWrong }, centre, scale)
+/** A belief as a bubble with a sign. */
+export function signSymbol(belief: number): LegendSymbol {
+  return (centre, scale) => sampleBubble(belief, centre, scale)
 }
 
 /** A belief as a ring around a node. */

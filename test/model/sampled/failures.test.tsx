@@ -154,7 +154,7 @@ slowTest('the detection time is a bound, and stays after a restart', async () =>
   expect(figures).toContain('n3 detected by all within | 4.0 s | False positives so far | 0 seen')
   expect(await pageAt(run, 410)).toEqual({
     figures,
-    caption: expect.stringMatching(/^n3 is back, but \d+ of 299 nodes still list it as failed/),
+    caption: expect.stringMatching(/^n3 is back, but \d+ of 299 nodes have not heard that yet/),
     status: 'n3 came back in round 40.',
   })
 })

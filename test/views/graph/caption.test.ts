@@ -155,15 +155,13 @@ describe('a step by message', () => {
   })
 })
 
-test('after a kill the caption counts down, and then says who has detected it', async () => {
+test('after a kill the caption says who still lists the member, and then who presumes it dead', async () => {
   const run = await opening()
   await run.act({ at: 80, kind: 'kill', node: 3 })
   await drawAt(run, 130)
-  expect(readTracedCluster(run, en).caption().text).toBe(
-    'n3 is down, but 11 nodes still list it as alive. Next timeout in 0.50\u00a0s at the earliest.',
-  )
+  expect(readTracedCluster(run, en).caption().text).toBe('n3 is down, but 11 nodes still list it as alive.')
   await drawAt(run, 160)
-  expect(readTracedCluster(run, en).caption().text).toBe('n3 is down. 11 of 11 nodes have detected it.')
+  expect(readTracedCluster(run, en).caption().text).toBe('n3 is down, and 11 of 11 nodes presume it dead.')
 })
 
 test('a pull request with newer entries is not called a merge', async () => {
@@ -226,12 +224,15 @@ describe.each(someOf(WORKER_REGISTRY.protocols.filter(detectsFailures), 3).map((
           () => [Math.min(...held()) / unit, Math.max(...held()) / unit],
         ],
         [/others hold ([\d.]+)\.$/, () => [...new Set(held())].map((stamp) => stamp / unit)],
-        [/^n3 is down\. (\d) nodes? suspects? it, but (\d) still/, () => [count(SUSPECT), count(LIVE)]],
+        [/^n3 is down, and (\d) nodes? suspects? it, but (\d) still/, () => [count(SUSPECT), count(LIVE)]],
         [/^n3 is down, but (\d) nodes? still/, () => [count(LIVE)]],
-        [/^n3 is down\. (\d) of 5 nodes suspects? it\.$/, () => [count(SUSPECT, DEAD)]],
-        [/(\d) of 5 nodes suspects? it; (\d) ha\w+ declared it dead\.$/, () => [count(SUSPECT), count(DEAD)]],
-        [/^n3 is down\. (\d) of 5 nodes ha\w+ detected it\.$/, () => [count(STALE, DEAD, REMOVED)]],
-        [/^n3 is down\. (\d) of 5 nodes ha\w+ removed its stale entry\.$/, () => [count(REMOVED)]],
+        [/^n3 is down, and (\d) of 5 nodes suspects? it\.$/, () => [count(SUSPECT, DEAD)]],
+        [
+          /(\d) of 5 nodes suspects? it, while (\d) presumes? it dead\.$/,
+          () => [count(SUSPECT), count(DEAD)],
+        ],
+        [/^n3 is down, and (\d) of 5 nodes presumes? it dead\.$/, () => [count(STALE, DEAD, REMOVED)]],
+        [/^n3 is down, and (\d) of 5 nodes ha\w+ removed its stale entry\.$/, () => [count(REMOVED)]],
       ]
       for (let tick = 5; tick < 600; tick += 5) {
         await drawAt(run, tick)
@@ -242,7 +243,7 @@ describe.each(someOf(WORKER_REGISTRY.protocols.filter(detectsFailures), 3).map((
       }
       expect(count(STALE, DEAD, REMOVED)).toBe(5)
       expect(readTracedCluster(run, en).caption().text).toMatch(
-        /have (detected it|removed its stale entry)\.$/,
+        /(presume it dead|removed its stale entry)\.$/,
       )
     })
   },
@@ -253,21 +254,8 @@ test('the caption counts those that suspect a dead node while others still list 
   await run.load({ protocol: 'swim', nodes: 12, actions: [{ at: 200, kind: 'kill', node: 3 }] })
   await drawAt(run, 255)
   expect(readTracedCluster(run, en).caption().text).toBe(
-    'n3 is down. 7 nodes suspect it, but 4 still list it as alive.',
+    'n3 is down, and 7 nodes suspect it, but 4 still list it as alive.',
   )
-})
-
-test('the caption announces no timeout that is due in no time', () => {
-  const failure = {
-    node: 3,
-    isFrozen: false,
-    observers: 4,
-    believers: 4,
-    noticed: 0,
-    suspicious: 0,
-    nextMs: 0,
-  }
-  expect(en.narration.failed(failure)).toBe('n3 is down, but 4 nodes still list it as alive.')
 })
 
 test('during a partition the caption is about the split', async () => {
@@ -277,13 +265,11 @@ test('during a partition the caption is about the split', async () => {
     await drawAt(run, tick)
     return readTracedCluster(run, en).caption().text
   }
-  expect(await captionAt(90)).toBe('The network is split: 4 + 8 nodes. No node has detected that yet.')
-  expect(await captionAt(150)).toMatch(
-    / nodes\. The sides are giving up on each other: \d+ of 64 entries still say “alive”\.$/,
+  expect(await captionAt(90)).toBe(
+    'The network is split 4 + 8, but each side still lists the other as alive.',
   )
-  expect(await captionAt(250)).toMatch(
-    / nodes\. Each side presumes the other nodes dead, but they are only cut off\.$/,
-  )
+  expect(await captionAt(150)).toMatch(/, and only \d+ of 64 entries across it still say “alive”\.$/)
+  expect(await captionAt(250)).toMatch(/, and each side wrongly presumes the other dead\.$/)
   expect(await captionAt(400)).not.toContain('split')
 })
 

@@ -1,4 +1,4 @@
-/** The cards of a crowd: what they count, what they say, and where they stand. */
+/** The cards beside a crowd's dial, and the bubbles that take their place: what they count, what they say, and where they stand. */
 import { cross, rollup, sum } from 'd3'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -39,7 +39,7 @@ async function openAt(tick, raw = {}) {
 }
 
 const groupsIn = ({ scene }) =>
-  scene.groups.filter(({ kind }) => ['group-card', 'shared-bubble'].includes(kind))
+  scene.groups.filter(({ kind }) => ['group-card', 'bubble-shared'].includes(kind))
 
 /** The verb of each belief's card, the worst first. */
 const VERBS = {
@@ -59,7 +59,7 @@ invariant(
   slowShare(400),
   {
     protocols: LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name),
-    nodes: { min: 25, max: 32 },
+    nodes: { min: 10, max: 32 },
     rounds: { min: 4, max: 24 },
   },
   async ({ scenario, rounds }, rng) => {
@@ -84,30 +84,41 @@ invariant(
         verbs.set(node, VERBS[worst])
       }
 
-      const claimsOf = (wanted) =>
-        picture.scene.groups.flatMap(({ kind, label }) => (kind === wanted ? label : []))
-      const cards = claimsOf('group-card').filter((claim) => !/running|^n\d/.test(claim))
-      const shared = claimsOf('shared-bubble')
-      const counting = [...cards, ...shared]
-      expect(rollup(counting, (claims) => sum(claims, countOf), verbOf)).toEqual(
-        rollup(
-          verbs.values(),
-          (nodes) => nodes.length,
-          (verb) => verb,
-        ),
-      )
-      for (const claim of counting) expect(claim).toMatch(isSplit ? /the (other side|rest)/ : `n${focus}`)
-      if (picture.input.layoutName !== 'links') continue
+      const { speech, viewport } = picture.input
+      if (viewport.groupPlaces) {
+        const cards = picture.scene.groups.flatMap(({ kind, label }) => (kind === 'group-card' ? label : []))
+        const counting = cards.filter((claim) => !/running|^n\d/.test(claim))
+        expect(rollup(counting, (claims) => sum(claims, countOf), verbOf)).toEqual(
+          rollup(
+            verbs.values(),
+            (nodes) => nodes.length,
+            (verb) => verb,
+          ),
+        )
+        for (const claim of counting) expect(claim).toContain(`n${focus}`)
+      }
+      if (!speech) continue
 
       const said = new Map()
-      for (const [index, { stances }] of picture.input.speech.shared.entries()) {
-        expect(countOf(shared[index])).toBe(stances.length)
+      const bubbles = bubblesOf(picture.input)
+      const textOf = ({ shapes }) => textsOf(shapes).join(' ')
+      const shared = bubbles.filter(({ form }) => form === 'shared').map(textOf)
+      for (const [index, { stances }] of speech.shared.entries()) {
+        expect(shared[index]).toMatch(isSplit ? /the (other side|rest)/ : `n${focus}`)
         for (const { node } of stances) said.set(node, verbOf(shared[index]))
       }
-      const own = bubblesOf(picture.input, []).filter(({ form }) => form !== 'truth')
-      expect(own.filter(({ node }) => said.has(node)).every(({ form }) => form === 'cause')).toBe(true)
-      for (const { node, shapes } of own)
-        said.set(node, shapes.some(({ fill }) => fill === 'suspect') ? 'suspect' : 'presume')
+      expect(bubbles.map(textOf).join()).not.toContain('wrong')
+      const own = bubbles.filter(({ form }) => form !== 'truth' && form !== 'shared')
+      expect(
+        own.filter(({ node }) => said.has(node)).length,
+        'only the first prober speaks twice',
+      ).toBeLessThan(2)
+      for (const bubble of own) {
+        const has = (ink) => bubble.shapes.some(({ fill }) => fill === ink)
+        if (has('suspect')) said.set(bubble.node, 'suspect')
+        else if (has('dead')) said.set(bubble.node, 'presume')
+        else said.set(bubble.node, textOf(bubble).includes('alive') ? 'think' : 'no entry')
+      }
       for (const [node, verb] of verbs)
         if (said.has(node) || /presume|suspect/.test(verb)) expect(said.get(node), `n${node}`).toBe(verb)
       expect([...said.keys()].filter((node) => !verbs.has(node))).toEqual([])
@@ -117,22 +128,10 @@ invariant(
 
 const SCENES = [
   [
-    'the sides have never met',
-    40,
-    { actions: [{ ...SPLIT, at: 0 }] },
-    [/split/, /^32 nodes have no entry for the other side$/],
-  ],
-  [
-    'a member has said goodbye',
-    240,
-    { ...SWIM, actions: [{ ...KILL, kind: 'leave' }] },
-    [/^n3 left/, /^All 31 have removed n3 n3 left the cluster/],
-  ],
-  [
-    'only monitors have a φ',
-    210,
-    { protocol: 'phi', params: { monitors: 5, carrier: 'direct' }, actions: [{ ...KILL, at: 200 }] },
-    [/killed/, /^All 31 .* at 5 nodes/],
+    'the timeout is too short',
+    130,
+    { params: { ...PARAMS, tFailMs: 1000 } },
+    [/^n0 is running$/, /alive .* left to hear from it/, /dead its own timer ran out/],
   ],
   [
     'all is well',
@@ -144,66 +143,54 @@ const SCENES = [
     'a crash is undetected',
     130,
     { actions: [KILL] },
-    [/^n3 killed/, /^All 31 still think n3 is alive 1\.5 s left to hear from it$/],
+    [/^n3 killed/, /^31 nodes still think n3 is alive 1\.5 s left to hear from it/],
   ],
   [
     'it is detected',
     210,
     { actions: [KILL] },
-    [/^n3 killed/, /^All 31 presume n3 dead stale: no update in time/],
+    [/^n3 killed/, /^31 nodes presume n3 dead its own timer ran out/],
   ],
   [
-    'a pause is too long',
+    'a member has said goodbye',
+    240,
+    { ...SWIM, actions: [{ ...KILL, kind: 'leave' }] },
+    [/^n3 left/, /^31 nodes have removed n3 n3 left the cluster/],
+  ],
+  [
+    'only monitors have a φ',
     210,
-    { actions: [{ ...KILL, kind: 'freeze' }] },
-    [/^n3 paused/, /^All 31 .* wrong: it is paused/],
+    { protocol: 'phi', params: { monitors: 5, carrier: 'direct' }, actions: [{ ...KILL, at: 200 }] },
+    [/killed/, /^31 nodes .* at 5 nodes/],
   ],
   [
-    'the timeout is too short',
-    130,
-    { params: { ...PARAMS, tFailMs: 1000 } },
-    [/^n0 is running$/, /alive .* left to hear from it/, /dead wrong: no update in time/],
-  ],
-  [
-    'a partition is undetected',
-    100,
-    { actions: [SPLIT] },
-    [
-      /^All 32 nodes are running, but are split into 16 \+ 16$/,
-      /^All 32 think the other side is alive first timeout/,
-    ],
-  ],
-  [
-    'it is detected on both sides',
+    'the network is split',
     210,
     { actions: [SPLIT] },
-    [/split/, ...Array(2).fill(/^All 16 presume the other side dead wrong: only cut off/)],
-  ],
-  [
-    'one member of each side has restarted',
-    300,
-    {
-      actions: [
-        SPLIT,
-        ...[0, 16].map((node) => ({ ...KILL, at: 90, node })),
-        ...[0, 16].map((node) => ({ at: 280, kind: 'restart', node })),
-      ],
-    },
-    [/split/, /^30 nodes presume the other side dead wrong: only cut off/, /^2 nodes have no entry/],
-  ],
-  [
-    'SWIM has begun to detect one',
-    200,
-    { ...SWIM, actions: [SPLIT] },
-    [/split/, /^All 32 suspect part of the other side/],
+    [/^n0 is running but is cut off from 16 nodes/, /^15 nodes think/, /^16 nodes presume n0 dead/],
   ],
 ]
 
+async function dialAt(tick, raw) {
+  const run = await openAt(tick, raw)
+  run.viewState.set({ arrange: 'age' })
+  return run
+}
+
 test.each(SCENES)('the cards say what is so when %s, also in an export', async (_, tick, raw, cards) => {
-  const picture = await drawGraph(await openAt(tick, raw))
+  const picture = await drawGraph(await dialAt(tick, raw))
   expect(groupCardsIn(picture)).toEqual(cards.map((card) => expect.stringMatching(card)))
   const exported = textsOf(wholePicture(picture.input)).join(' ')
   for (const { label } of groupsIn(picture)) expect(exported).toContain(label)
+})
+
+test.each([
+  ['nothing has been detected', 100, {}, [/^Each of these still thinks the other side is alive/]],
+  ['both sides have', 210, {}, Array(2).fill(/^Each of these presumes the other side dead/)],
+  ['SWIM has begun to', 200, SWIM, [/^Each of these suspects part of the other side/]],
+])('the bubbles speak of the other side of a partition when %s', async (_, tick, raw, said) => {
+  const picture = await drawGraph(await openAt(tick, { ...raw, actions: [SPLIT] }))
+  expect(groupCardsIn(picture)).toEqual(said.map((text) => expect.stringMatching(text)))
 })
 
 const STAGES = [
@@ -212,34 +199,37 @@ const STAGES = [
   { area: { width: 1100, height: 455 }, textScale: 4 / 3 }, // Presented at 1280×720
 ]
 
-test.each(someOf(SCENES, 1))('the cards are legible and cover nothing when %s', async (_, tick, raw) => {
-  const run = await openAt(tick, raw)
-  for (const [stage, t] of cross(STAGES, [en, zh])) {
-    const { input, scene } = await drawGraph(run, stage, t)
-    const labels = scene.groups
-      .filter(({ kind }) => /^(group-card|graph-note|shared-bubble|bubble-)/.test(kind))
-      .flatMap(({ shapes }) => labelsOf(shapes))
-    const taken = input.positions.map((at) => squareAt(at, input.radius))
-    expect(labels.length).toBeGreaterThan(1)
-    for (const label of labels) {
-      const box = boxOfLabel(label)
-      expect(label.size, label.text).toBeGreaterThan(9.99)
-      expect(encloses({ x: 0, y: 0, ...stage.area }, box), label.text).toBe(true)
-      expect(
-        taken.filter((other) => overlaps(box, other)),
-        label.text,
-      ).toEqual([])
-      taken.push(box)
+test.each(someOf(SCENES, 1))(
+  'cards and bubbles are legible and cover nothing when %s',
+  async (_, tick, raw) => {
+    const runs = [await openAt(tick, raw), await dialAt(tick, raw)]
+    for (const [run, stage, t] of cross(runs, STAGES, [en, zh])) {
+      const { input, scene } = await drawGraph(run, stage, t)
+      const labels = scene.groups
+        .filter(({ kind }) => /^(group-card|bubble-)/.test(kind))
+        .flatMap(({ shapes }) => labelsOf(shapes))
+      const taken = input.positions.map((at) => squareAt(at, input.radius))
+      expect(labels).not.toEqual([])
+      for (const label of labels) {
+        const box = boxOfLabel(label)
+        expect(label.size, label.text).toBeGreaterThan(9.99)
+        expect(encloses({ x: 0, y: 0, ...stage.area }, box), label.text).toBe(true)
+        expect(
+          taken.filter((other) => overlaps(box, other)),
+          label.text,
+        ).toEqual([])
+        taken.push(box)
+      }
     }
-  }
-})
+  },
+)
 
 test('the timers of a suspicion do not vanish when a round begins', async () => {
-  const run = await openAt(200, { ...SWIM, actions: [KILL] })
+  const run = await dialAt(200, { ...SWIM, actions: [KILL] })
   await drawGraph(run)
   await drawAt(run, 201)
   expect(groupCardsIn(drawCluster(run, readTracedCluster(run, en))).at(-1)).toMatch(
-    /suspect.*will presume it dead in \d/,
+    /suspect.*\d s left to hear from it/,
   )
 })
 

@@ -53,11 +53,7 @@ slowTest('a call from n0 to any node stays on the stage, and crosses no other no
   const { input } = await draw(90)
   for (const to of NODES.slice(1)) {
     const points = range(0, 1, 0.005).map((share) => pointOn(wayBetween(input, 0, to), share))
-    expect(
-      points.every(
-        (point) => contains(input.viewport.room, point) || contains(input.viewport.groupPlaces.band, point),
-      ),
-    ).toBe(true)
+    expect(points.every((point) => contains(input.viewport.room, point))).toBe(true)
     const others = input.positions.filter((_, node) => node !== 0 && node !== to)
     expect
       .soft(
@@ -70,15 +66,15 @@ slowTest('a call from n0 to any node stays on the stage, and crosses no other no
 
 test('one bubble names the verdicts, which leave no stubs', async () => {
   const picture = await draw(230, [{ at: 80, kind: 'kill', node: 20 }])
-  expect(groupCardsIn(picture)[1]).toMatch(/^All 63 presume n20 dead/)
+  expect(groupCardsIn(picture)[1]).toMatch(/^Each of these presumes n20 dead/)
   expect(new Set(drawnLinks(picture.input).flatMap(({ states }) => states))).toEqual(new Set(['alive']))
 })
 
 test('the sides of a partition have a wall between them, and look alike', async () => {
   const picture = await draw(240, [{ at: 80, kind: 'partition', members: '0-31' }])
   expect(picture.input.walls).toHaveLength(2)
-  expect(textsIn(picture, 'shared-bubble')).toEqual(
-    Array(2).fill('All 32 presume the other side dead wrong: only cut off'),
+  expect(textsIn(picture, 'bubble-shared')).toEqual(
+    Array(2).fill('Each of these presumes the other side dead its own timer ran out: timestamp too old'),
   )
 })
 

@@ -6,6 +6,7 @@ import { targetAt } from '../../../src/views/graph/hit-test.ts'
 import { flyingCopies } from '../../../src/views/graph/layers/cards.ts'
 import { cutLinks, sideTints } from '../../../src/views/graph/layers/faults.ts'
 import { messagePosition } from '../../../src/views/graph/layers/messages.ts'
+import { sharedShades } from '../../../src/views/graph/layers/shared-bubbles.ts'
 import { wayBetween } from '../../../src/views/graph/routes.ts'
 import { depthBehind } from '../../../src/views/graph/walls.ts'
 import { drawGraph, textsOf } from '../../support/graph.ts'
@@ -99,16 +100,18 @@ test.each([5, 10, 16])(
     for (const tick of [105, 400]) {
       await drawAt(run, tick)
       const { input } = await drawGraph(run)
-      const tints = sideTints(input).map(({ points }) =>
+      const tints = [...sideTints(input), ...sharedShades(input)].map(({ points }) =>
         range(0, points.length, 2).map((at) => points.slice(at, at + 2)),
       )
       expect(tints).toHaveLength(2)
-      for (const [index, wall] of input.walls.entries()) {
+      const tinted = tints.map((tint) =>
+        range(nodes).filter((node) =>
+          polygonContains(tint, [input.positions[node].x, input.positions[node].y]),
+        ),
+      )
+      for (const wall of input.walls) {
         const own = range(nodes).filter((node) => input.cluster.network.sides[node] === wall.side)
-        const tinted = range(nodes).filter((node) =>
-          polygonContains(tints[index], [input.positions[node].x, input.positions[node].y]),
-        )
-        expect(tinted).toEqual(own)
+        expect(tinted).toContainEqual(own)
         for (const node of own)
           expect(depthBehind(wall, input.positions[node])).toBeGreaterThan(2 * input.radius)
         const ways = cross(own, own, (from, to) => wayBetween(input, from, to))

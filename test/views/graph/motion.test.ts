@@ -15,7 +15,7 @@ import { messageShapes } from '../../../src/views/graph/layers/messages.ts'
 import { ringsShown } from '../../../src/views/graph/layers/ring.ts'
 import { distanceToBox } from '../../../src/views/graph/layout/list-placement.ts'
 import { publishMarks } from '../../../src/views/graph/marks.ts'
-import { pictureKey } from '../../../src/views/graph/picture-key.ts'
+import { linesBelowCaption } from '../../../src/views/graph/picture-key.ts'
 import { wayBetween } from '../../../src/views/graph/routes.ts'
 import { graphScene } from '../../../src/views/graph/scene.ts'
 import { sceneInputOf } from '../../../src/views/graph/scene-input.ts'
@@ -392,19 +392,19 @@ test('a square marks each possible partner, and not the dead node', async () => 
   expect(input.cluster.caption().text).toContain('Pick a dashed square')
 })
 
-test('each card names the member, and only where there are no cards does a doubted node have a ring', async () => {
-  const run = await openAt({ nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }, 250)
+test('bubbles name the member even where no card would fit, and no node has a ring', async () => {
+  const run = await openAt({ nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }, 290)
   const asDots = { area: areasByLevel(run).get('dot') }
-  expect([...ringsShown((await drawGraph(run, asDots)).input).keys()]).toEqual([])
-  await drawAt(run, 290)
-  expect([...ringsShown((await drawGraph(run, asDots)).input).keys()]).toEqual([5])
-  for (const arrange of ['links', 'age']) {
+  for (const [arrange, screen, count] of [
+    ['links', asDots, 1],
+    ['links', {}, 1],
+    ['age', {}, 11],
+  ]) {
     run.viewState.set({ arrange })
-    const { input, scene } = await drawGraph(run)
+    const { input, scene } = await drawGraph(run, screen)
     expect([...ringsShown(input).keys()]).toEqual([])
     const words = scene.groups.flatMap(({ shapes }) => textsOf(shapes)).join(' ')
-    expect(words.match(/stale/g)).toHaveLength(11)
-    expect(words.match(/n5 dead/g)).toHaveLength(11)
+    expect(words.match(/n5 dead/g)).toHaveLength(count)
   }
 })
 
@@ -418,14 +418,14 @@ slowTest('the legend lists what is on the screen', async () => {
   expect(await shown({ nodes: 5 }, 100)).toEqual(['call', 'link', 'bar', 'changed'])
   expect(await shown({ nodes: 64 }, 150)).toEqual(['call', 'link'])
   const killed = { nodes: 12, actions: [{ at: 150, kind: 'kill', node: 5 }] }
-  expect(await shown(killed, 290)).toEqual(['call', 'link', 'down', 'stale'])
+  expect(await shown(killed, 290)).toEqual(['told stamp', 'link', 'down', 'stale'])
   const redis = await shown({ nodes: 5, protocol: 'redis', params: {} }, 301)
   expect(redis.filter((name) => name.startsWith('message'))).toEqual(['message ping'])
 })
 
 test('the key says why nodes with empty lists have links', async () => {
   const keyAt = async (tick) =>
-    pictureKey(readTracedCluster(await openAt({ nodes: 5 }, tick), en), 'links', en)
+    linesBelowCaption(readTracedCluster(await openAt({ nodes: 5 }, tick), en), 'links', en)
   expect(await keyAt(0)).toEqual([en.picture.seeds])
   expect(await keyAt(20)).not.toContain(en.picture.seeds)
 })
@@ -438,7 +438,7 @@ test('the key counts the hops of the path to the selected node', async () => {
     [1, 3],
   ]
   const spread = { infectionEdges, has: (node) => node < 4, isByReply: () => false }
-  const keyOf = (selected) => pictureKey({ ...cluster, spread, selected }, 'links', en)[1]
+  const keyOf = (selected) => linesBelowCaption({ ...cluster, spread, selected }, 'links', en)[1]
   expect(keyOf(3)).toBe('The shaded path to n3 has 2 hops.')
   for (const selected of [null, 0, 4]) expect(keyOf(selected)).toBe(en.picture.following.arrowKey)
 })

@@ -10,9 +10,11 @@ import { hasStamps } from '../../../src/sim/core/members/holding.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import { quorumOf } from '../../../src/sim/protocols/redis/failure-detection.ts'
+import { outOfDateAt } from '../../../src/sim/trace/queries/verdicts.ts'
 import { bisect, contains } from '../../../src/ui/draw/geometry.ts'
 import { listBoxOf } from '../../../src/views/graph/layers/lists.ts'
 import { hasRoundMark } from '../../../src/views/graph/layers/spread.ts'
+import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
 import { IS_FULL, slowShare, someOf } from '../../support/cases.ts'
 import { areasByLevel, drawGraph, labelsAt, labelsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
@@ -113,7 +115,8 @@ function expectedRow(run, frame, observer, member) {
   }
 }
 
-function isWrongVerdict({ protocol }, { up, frozen, beliefs, nodes }, observer, member) {
+function isWrongVerdict({ protocol, trace }, { up, frozen, beliefs, nodes, tick }, observer, member) {
+  if (outOfDateAt(trace, tick).has(observer * nodes + member)) return false
   if (!detectsFailures(protocol) || observer === member || up[member] !== 1) return false
   const wrong = frozen[member] === 1 ? [STALE, DEAD, REMOVED] : [SUSPECT, STALE, DEAD, REMOVED]
   return wrong.includes(beliefs[observer * nodes + member])
@@ -170,40 +173,30 @@ function checkTable(picture, node, now, before) {
   }
 }
 
-const CLAIMS = [
-  /no entry|unknown|^no n/,
-  /alive”?$|give up on|is late/,
-  /dead”?$/,
-  /dead”?$/,
-  /suspect/,
-  /dead”?$/,
-]
+const CLAIMS = [/no entry|unknown|^no n/, /alive”?$/, /dead”?$/, /dead”?$/, /suspect|\?$/, /dead”?$/]
 
 /** A card names the focus member, and has the belief, a bar for its timer, and no number that is not the entry's. */
 function checkSentence(picture, node, now) {
   const { input, scene } = picture
-  const { focus, topicSides } = input.cluster
-  const { belief, value, detail, left, leftMs, isWrong } = now(focus)
+  const { focus } = input.cluster
+  const { belief, value, detail, left, leftMs } = now(focus)
   const box = listBoxOf(input, node)
   const [claim, evidence = ''] = labelsAt(picture, node)
     .filter((label) => contains(box, label))
     .map(({ text }) => text)
-  if (topicSides) return checkSides(input.cluster, node, now, claim, evidence)
   expect(claim).toContain(`n${focus}`)
-  if (node === focus) expect(claim).toMatch(/is (running|running, but|up)$/)
+  if (node === focus) expect(claim).toMatch(/is (running|up)$/)
   else if (belief === REMOVED && input.cluster.state(focus) === 'left') expect(claim).toMatch(/removed|gone/)
   else expect(claim).toMatch(CLAIMS[belief])
-  // A short card's one line of evidence goes to the failed ping that began a suspicion.
-  if (evidence === 'ping failed') expect(belief).toBe(SUSPECT)
-  else expect(/wrong/.test(claim + evidence), `${claim}, ${evidence}`).toBe(isWrong)
+  if (evidence.endsWith('ping failed')) expect(belief).toBe(SUSPECT)
+  expect(claim + evidence).not.toContain('wrong')
 
   const stamp = /(?:t=|#|(?:timestamp|heartbeat|incarnation) )(\S+)$/.exec(evidence)
   const [phi, time] = [/φ ([\d,]+\.\d|∞)/.exec(evidence), /[\d,.]+\ss/.exec(evidence)]
   if (stamp) expect(stamp[1]).toBe(value)
   if (phi) expect(phi[1]).toBe(detail)
-  if (evidence.startsWith('dead in')) expect(time[0]).toBe(`${Math.max(1, Math.ceil(leftMs / 1000))}\u00a0s`)
-  else if (time && leftMs !== undefined) expect(time[0]).toBe(roundedUp(leftMs))
-  if (left !== null) expect(evidence).toMatch(/\d|wrong|due|monitor|so far|ping (failed|got no answer)/)
+  if (time && leftMs !== undefined) expect(time[0]).toBe(roundedUp(leftMs))
+  if (left !== null) expect(evidence).toMatch(/\d|due|monitor|so far|ping failed/)
 
   const rects = scene.shapes.filter(
     (shape) => shape.shape === 'rect' && contains(box, { x: shape.x + 1, y: shape.y + 1 }),
@@ -211,28 +204,19 @@ function checkSentence(picture, node, now) {
   const tints = rects.filter(({ fill }) => SOLID_FILLS.includes(fill))
   expect(tints).toMatchObject(isVerdict(belief) ? [{ fill: 'dead', opacity: expect.closeTo(0.1, 1) }] : [])
   const isRed = labelsAt(picture, node).some((label) => contains(box, label) && label.ink === 'alarmText')
-  expect(isRed).toBe(isVerdict(belief) && isWrong)
+  expect(isRed).toBe(false)
   const [track, bar] = rects.filter(({ fill, height }) => BAR_FILLS.includes(fill) && height < 8)
   if (left === null || input.cluster.lists.headings.detail === 'φ') expect(track).toBeUndefined()
   else expect(bar.width / track.width).toBeCloseTo(left, 3)
 }
 
-/** In a partition, a card names or counts the members beyond it that its node thinks worst of. */
-function checkSides({ order, topicSides: sides, lists }, node, now, claim, evidence) {
-  const beyond = order.filter((member) => lists.frame.up[member] && sides[member] !== sides[node])
-  const holding = (...beliefs) => beyond.filter((member) => beliefs.includes(now(member).belief))
-  const [members, words] = [
-    [holding(STALE, DEAD, REMOVED), /dead/],
-    [holding(SUSPECT), /suspect/],
-    [holding(LIVE), /alive|φ ≥/],
-    [holding(UNKNOWN), /no entry|unknown/],
-  ].find(([some]) => some.length > 0)
-  expect(`${claim} ${evidence}`).toMatch(words)
-  const isOne = members.length === 1 || evidence.includes('≥')
-  const names = isOne
-    ? members.map((one) => `n${one}`)
-    : [`n${members[0]}–n${members.at(-1)}`, `${members.length} nodes`]
-  expect(names).toContain(/n\d+(–n\d+)?|\d+ nodes/.exec(claim)[0])
+function checkTimer({ input }, node, now) {
+  const { speech, cluster } = input
+  if (!speech || cluster.topicSides || node === cluster.focus) return
+  const [track, bar] = timerShapes(input, [node]).map(({ points }) => points[2] - points[0])
+  const { left } = now(cluster.focus)
+  if (left === null) expect(track).toBeUndefined()
+  else expect(bar / track).toBeCloseTo(left, 3)
 }
 
 /** A rumour's label says whether the node has heard it, and whether it has stopped spreading it. */
@@ -306,6 +290,8 @@ describe('every number and bar on the graph is that of the frame, forwards and b
           fc.array(fc.nat(rounds * ticksPerRound), { minLength: 3, maxLength: 5 }),
         ).sort((a, b) => a - b)
         run.viewState.dispatch({ type: 'highlight', member: rng(() => fc.nat(scenario.nodes - 1)) })
+        // With this, a failure has cards too, and bubbles only where those do not fit.
+        run.viewState.set({ oneRow: true })
         const levels = new Set()
         let areas = null
         for (const tick of [...ticks, ...ticks.toReversed()]) {
@@ -325,7 +311,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
               checkCards(await drawGraph(run, { area }, undefined, { pointed }), run)
             }
             for (let node = 0; node < scenario.nodes; node++) {
-              if (frame.up[node] !== 1 || level === 'dot') continue
+              if (frame.up[node] !== 1) continue
               const now = (member) => ({
                 ...expectedRow(run, frame, node, member),
                 isWrong: isWrongVerdict(run, frame, node, member),
@@ -342,6 +328,7 @@ describe('every number and bar on the graph is that of the frame, forwards and b
               }
               if (level === 'table') checkTable(picture, node, now, before)
               else if (frame.frozen[node] === 1) continue
+              else if (level === 'dot') checkTimer(picture, node, now)
               else if (name === 'rumour') checkRumourLabel(picture, node, now)
               else checkSentence(picture, node, now)
             }

@@ -36,19 +36,19 @@ test.each([
   expect(smallestText(list)).toBeCloseTo(smallestText(await listOf(TIMESTAMPS)))
 })
 
-test.each([
-  [160, /^still thinks n3 is alive \/ has t=2\.50; 0\.5 s left/],
-  [200, /^presumes n3 dead \/ has timestamp 2\.50/],
-])('a card keeps the timestamp of a killed node at tick %i', async (tick, card) => {
-  const run = await presentAt(tick, { ...TIMESTAMPS, actions: [{ at: 110, kind: 'kill', node: 3 }] })
-  for (const t of [en, zh]) {
-    const { scene } = await drawGraph(run, BESIDE_CHART, t)
-    const cards = scene.groups.filter(({ shapes }) => read(shapes).includes('2.50'))
-    expect(cards).toHaveLength(4)
-    expect(smallestText(cards.flatMap(({ shapes }) => shapes))).toBeGreaterThanOrEqual(18)
-  }
-  expect(read(labelsAt(await drawGraph(run, BESIDE_CHART), 1))).toMatch(card)
-})
+test.each([160, 200])(
+  'the lists keep the timestamp of a killed node at tick %i, and their size',
+  async (tick) => {
+    const run = await presentAt(100, { ...TIMESTAMPS, actions: [{ at: 110, kind: 'kill', node: 3 }] })
+    const healthy = smallestText(labelsAt(await drawGraph(run, BESIDE_CHART), 1))
+    await drawAt(run, tick)
+    for (const t of [en, zh]) {
+      const { scene } = await drawGraph(run, BESIDE_CHART, t)
+      expect(scene.groups.filter(({ shapes }) => read(shapes).includes('n3 / 2.50'))).toHaveLength(4)
+    }
+    expect(smallestText(labelsAt(await drawGraph(run, BESIDE_CHART), 1))).toBeCloseTo(healthy)
+  },
+)
 
 /** Returns the pictures of the next steps that have a merge. */
 async function nextMerges(run, screen, steps) {
@@ -82,9 +82,10 @@ test.each([
 
 test('the sender’s card shows the same instant as the others, although its message has waited', async () => {
   const run = await presentAt(240, { ...SWIM, actions: [PAUSE] })
+  run.viewState.set({ oneRow: true })
   const [picture] = await nextMerges(run, WITHOUT_CHART, 3)
   const senderIn = ({ scene }) => read(scene.groups.find(({ kind }) => kind === 'merge sender').shapes)
-  expect(senderIn(picture)).toBe('wrongly suspects n3 / its own ping failed')
+  expect(senderIn(picture)).toBe('suspects n3 / its own ping failed')
   const [track, bar] = picture.scene.groups
     .find(({ kind }) => kind === 'merge sender')
     .shapes.filter(({ shape }) => shape === 'rect')

@@ -100,6 +100,8 @@ test.each(someOf([12, 5, 8, 20, 24], 1))(
   'while %i nodes move under heavy loss, no list covers another, a tool or the edge, and few are hidden',
   async (nodes) => {
     const run = await open(nodes, { kind: 'loss', percent: 65 }, { params: { ...params, tFailMs: 750 } })
+    // Twelve nodes have cards during an accusation only if they are asked for.
+    run.viewState.set({ oneRow: true })
     const presented = { ...roomOf(936, 494), textScale: 4 / 3 }
     const screens = someOf([...Object.values(ROOMS).slice(0, 3), presented], 1).map((viewport) => ({
       viewport,

@@ -9,7 +9,6 @@ import { topicOf } from '../../../src/session/topic/topic.ts'
 import { isDeadOrRemoved, isFailed, isSuspectedOrFailed } from '../../../src/sim/core/members/belief.ts'
 import { cutLinks } from '../../../src/views/graph/layers/faults.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
-import { drawnLinks } from '../../../src/views/graph/styles.ts'
 import { slowTest } from '../../support/cases.ts'
 import { areasByLevel, drawGraph, labelsAt, labelsOf, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
@@ -35,7 +34,7 @@ const wordsAt = (picture, node) => textsOf(labelsAt(picture, node)).join(' ')
 /** Presents a crash, and returns the pictures of each round up to the first verdict. */
 async function presentCrash(protocol, t = en) {
   const run = await openAt({ protocol, actions: [KILL] }, KILL.at)
-  run.viewState.set({ present: true })
+  run.viewState.set({ present: true, oneRow: true })
   const pictures = []
   while (accusersOf(run, 3, isFailed).length === 0) {
     await drawAt(run, run.frame.tick + run.trace.ticksPerRound)
@@ -45,16 +44,16 @@ async function presentCrash(protocol, t = en) {
   return pictures
 }
 
-describe('a presented failure', () => {
+describe('a presented failure with oneRow', () => {
   test.each([
-    ['timestamps', /thinks n3 is alive \| has t=\d+\.\d\d; \d\.\d\ss left/],
-    ['heartbeats', /alive \| has #\d+; \d\.\d\ss left/],
-    ['all-to-all', /alive \| has #\d+; \d\.\d\ss left/],
+    ['timestamps', /thinks n3 is alive \| has timestamp \d+\.\d\d/],
+    ['heartbeats', /alive \| has heartbeat \d+/],
+    ['all-to-all', /alive \| has heartbeat \d+/],
     ['phi', /alive \| suspicion φ \d\.\d of 8/],
-    ['swim', /(?=.*suspects n3 \| its own ping failed).*suspects n3 \| gives up in \d\.\d\ss/],
+    ['swim', /(?=.*suspects n3 \| its own ping failed).*suspects n3 \| told by n\d; \d\.\d\ss left/],
     ['redis', /suspects n3 \| PFAIL: \d of 3 reports/],
-    ['ring', /gives up in \d\.\d\ss.*until told otherwise|until told otherwise.*gives up in \d\.\d\ss/],
-    ['central', /gives up in \d\.\d\ss \| monitor.*relies on the monitor/],
+    ['ring', /times out in \d\.\d\ss.*until told otherwise|until told otherwise.*times out in \d\.\d\ss/],
+    ['central', /times out in \d\.\d\ss \| monitor.*relies on the monitor/],
   ])('with %s has one large card at each node, which says what it waits for', async (protocol, waiting) => {
     const pictures = await presentCrash(protocol)
     expect(pictures.some(({ words }) => waiting.test(words))).toBe(true)
@@ -79,45 +78,33 @@ describe('a presented failure', () => {
       }
   })
 
-  test('names the parts of SWIM’s probe', async () => {
-    const pictures = await presentCrash('swim')
-    const { input, words } = pictures.find((picture) => picture.words.includes('relayed ping'))
-    expect(words).toContain('ping | ping-req | relayed ping')
-    const [ping, ...rest] = input.probe
-    const helpers = rest
-      .filter(({ label }) => label === 'ping-req')
-      .map(({ from, to }) => (from === ping.from ? to : -1))
-    expect([ping.label, ping.to]).toEqual(['ping', 3])
-    for (const { from, to } of rest.filter(({ label }) => label === 'relayed ping'))
-      expect([helpers.includes(from), to]).toEqual([true, 3])
-  })
-
   test('says that φ’s check is still to come, and drains its bar evenly', async () => {
     const run = await openAt({ protocol: 'phi', actions: [KILL] }, KILL.at + 60)
-    run.viewState.set({ present: true })
+    run.viewState.set({ present: true, oneRow: true })
     const shares = []
     while (accusersOf(run, 3).length === 0) {
       const { lists } = readTracedCluster(run, en)
       shares.push(lists.left(0, 3))
       for (const node of SURVIVORS.filter((each) => Number(lists.row(each, 3).detail) > 8))
-        expect(wordsAt(await drawGraph(run, PRESENTED), node)).toContain('about to give up')
+        expect(wordsAt(await drawGraph(run, PRESENTED), node)).toContain('next check')
       await drawAt(run, run.frame.tick + 5)
     }
     const drops = shares.slice(1).flatMap((share, at) => (share > 0 ? shares[at] - share : []))
     expect(drops.length).toBeGreaterThan(2)
     for (const drop of drops) expect(drop).toBeCloseTo(drops[0], 6)
   })
+})
 
-  test('keeps whole lists while the cluster is healthy or split', async () => {
-    const run = await openAt(
-      { params: PARAMS, actions: [{ at: 100, kind: 'partition', members: '0-2' }] },
-      90,
-    )
-    run.viewState.set({ present: true })
+test.each([
+  ['a partition', { at: 100, kind: 'partition', members: '0-2' }],
+  ['a crash', KILL],
+])('a presentation keeps whole lists before and after %s', async (_, action) => {
+  const run = await openAt({ params: PARAMS, actions: [action] }, 90)
+  run.viewState.set({ present: true })
+  for (const tick of [90, 120, 220]) {
+    await drawAt(run, tick)
     expect((await drawGraph(run, PRESENTED)).input.level).toBe('table')
-    await drawAt(run, 220)
-    expect((await drawGraph(run, PRESENTED)).input.level).toBe('table')
-  })
+  }
 })
 
 describe('a wrongly accused member', () => {
@@ -168,14 +155,6 @@ describe('a wrongly accused member', () => {
   test('is stored with a playlist’s stop', async () => {
     const run = await openAt({ nodes: 12, params: HASTY }, 130)
     expect(captureMoment(run, undefined).display.focus).toBe(topicOf(run).member)
-  })
-
-  test('has the only amber links', async () => {
-    const actions = [{ at: 400, kind: 'loss', percent: 20 }]
-    const { input } = await drawGraph(await openAt({ protocol: 'swim', nodes: 12, actions }, 600))
-    const amber = drawnLinks(input).filter(({ states }) => states.some((state) => state !== 'alive'))
-    expect(amber).not.toEqual([])
-    for (const { a, b } of amber) expect([a, b]).toContain(input.cluster.focus)
   })
 })
 

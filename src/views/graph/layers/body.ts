@@ -4,7 +4,7 @@
  */
 
 import { lookOf } from '../../../model/belief-look.ts'
-import type { Stance } from '../../../model/cards/stance.ts'
+import { accuses, type Stance } from '../../../model/cards/stance.ts'
 import type { ActualState } from '../../../model/cluster.ts'
 import { DEAD, LIVE, STALE, SUSPECT } from '../../../sim/core/members/belief.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
@@ -51,6 +51,13 @@ export function stanceBody(at: Point, r: number, { kind, belief, isWrong, left }
       : { ...disc(at, r, fill, 'ink', 1.25, [3, 2]), tint: 0.55 }
   if (left === null) return [body]
   return [{ shape: 'arc', ...at, r: 1.3 * r, from: 0, to: left, ink: fill, width: 0.22 * r, dash: [] }, body]
+}
+
+/** The same in a suspicion's tree. There the timer is a bar, and the member's label says whether the belief is wrong. */
+export function branchBody(at: Point, r: number, stance: Stance): Shape {
+  if (!accuses(stance)) return disc(at, r, 'paper', 'soft')
+  const { fill, isSolid } = lookOf(stance.belief)
+  return { ...disc(at, r, fill, fill, 1.5), tint: isSolid ? 1 : 0.5 }
 }
 
 /** The smallest radius, in pixels, at which a body has room for a detailed symbol. */

@@ -1,15 +1,17 @@
 /**
- * Draws what stands beside the nodes of a crowd: the focus member's true state, and a bubble for each node's own belief.
- * They are placed where the nodes will come to rest, and move with them.
+ * Draws what stands beside the nodes in place of their cards: the focus member's true state, and the bubbles of what the
+ * others believe. They are placed where the nodes will come to rest, and move with them.
  */
-import { cross, range } from 'd3'
-import { initiatorsOf } from '../../../model/cards/group-cards.ts'
-import { type Stance, stancesOf } from '../../../model/cards/stance.ts'
+import { cross, polygonContains, polygonHull, range, sort } from 'd3'
+import { claimKindOf, initiatorOf, reasonOf, subjectOf } from '../../../model/cards/claims.ts'
+import { isCrowd } from '../../../model/cards/group-cards.ts'
+import { accuses, type Stance } from '../../../model/cards/stance.ts'
 import type { ActualState } from '../../../model/cluster.ts'
-import { REMOVED, SUSPECT } from '../../../sim/core/members/belief.ts'
 import {
   type Box,
   boxAround,
+  centreOf,
+  centroid,
   clamp,
   clampBox,
   contains,
@@ -20,36 +22,21 @@ import {
   scaled,
 } from '../../../ui/draw/geometry.ts'
 import { firstClear } from '../../../ui/draw/placement.ts'
-import type { Ink, Shape } from '../../../ui/draw/shape.ts'
+import type { Ink } from '../../../ui/draw/shape.ts'
 import type { Group } from '../../../ui/draw/svg-layer.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
-import { type Balloon, balloon, SIGN_SIZE, signBubble, wordBubble } from '../bubble-shapes.ts'
+import { type Board, type Bubble, createBoard, SHIFTS } from '../bubble-board.ts'
+import { type Balloon, balloon, claimBubble, SIGN_SIZE, signBubble, wordBubble } from '../bubble-shapes.ts'
 import { squareAt } from '../layout/list-placement.ts'
-import { project } from '../layout/projection.ts'
-import { positionOf, type SceneInput, showsBubbles } from '../scene-input.ts'
-import { fewStopped } from './outlines.ts'
-
-export interface Bubble {
-  readonly node: number
-  /** `truth` is the label of a node's actual state. `cause` says that the node began a suspicion. */
-  readonly form: 'truth' | 'cause' | 'words' | 'sign'
-  readonly box: Box
-  readonly shapes: readonly Shape[]
-}
-
-/** What has been placed so far, with the nodes at rest. */
-interface Board {
-  readonly input: SceneInput
-  readonly positions: readonly Point[]
-  readonly bodies: readonly Box[]
-  readonly taken: Box[]
-  readonly area: Box
-  readonly scale: number
-}
+import { positionOf, type SceneInput } from '../scene-input.ts'
+import type { Speech } from '../speech.ts'
+import { labelledStopped } from './outlines.ts'
+import { sharedBubble, signKey } from './shared-bubbles.ts'
 
 /** Lengths are in pixels at scale 1. */
-const TAIL = 4
-const TEXT_SIZES = { truth: 14, compactTruth: 11.5, label: 11, words: 10.5 }
+const TAIL = 5
+const MAX_OUTSIDE_TAIL = 40
+const TEXT_SIZES = { truth: 14, compactTruth: 11.5, label: 11, words: 12, crowdWords: 10.5 }
 /** Signs shrink when the nodes are closer than this. */
 const FULL_SIGN_SPACING = 27
 
@@ -62,31 +49,29 @@ const SIDES = [1, -1].map((x) => ({ x, y: 0 }))
 const CORNERS = cross([-1, 1], [1, -1], (y, x) => ({ x, y }))
 
 /** Returns them in the order in which they get room. They keep clear of the boxes in `covered`. */
-export function bubblesOf(input: SceneInput, covered: readonly Box[]): Bubble[] {
-  const { cluster, speech, viewport, muted, radius } = input
-  const { groupPlaces, tools = [], room, size } = viewport
-  if (!showsBubbles(input) || !speech || !groupPlaces) return []
-  const positions = input.layout.positions.map((position) => project(input.projection, position))
-  const board: Board = {
-    input,
-    positions,
-    bodies: positions.map((position) => squareAt(position, radius)),
-    taken: [...covered, ...tools, ...groupPlaces.boxes.values()],
-    area: { x: 0, y: 0, width: size.width, height: room.y + room.height },
-    scale: Math.max(1, groupPlaces.scale),
-  }
-  const named = new Set([...(cluster.topicSides ? [] : [cluster.focus]), ...fewStopped(cluster)])
-  // The card counts any later nodes whose own probe failed too.
-  const causes = muted.beliefs.has(SUSPECT) ? [] : initiatorsOf(cluster).slice(0, 1)
-  const own = speech.own.filter(({ node, belief }) => !causes.includes(node) && !muted.beliefs.has(belief))
-  // In a partition, each node speaks of other members, which takes too many words.
-  const mayHaveWords = speech.areFew && !cluster.topicSides
+export function bubblesOf(input: SceneInput, covered: readonly Box[] = []): Bubble[] {
+  const { cluster, speech, viewport, muted } = input
+  if (!speech) return []
+  const board = createBoard(input, covered)
+  const isShown = ({ belief }: Stance): boolean => !muted.beliefs.has(belief)
+  const named = new Set([...(cluster.topicSides ? [] : [cluster.focus]), ...labelledStopped(input)])
+  // In a tree, that node is the root, and has arrows on all sides.
+  const initiator = input.layoutName === 'tree' ? null : initiatorOf(cluster)
+  const own = speech.own.filter((stance) => stance.node !== initiator?.node && isShown(stance))
+  // In a partition, the nodes of a crowd would need too many words.
+  const form = isCrowd(cluster) && cluster.topicSides ? 'signs' : speech.form
   const bubbles = [
-    ...[...named].map((node) => truthLabel(board, node)),
-    ...causes.map((node) => causeLabel(board, node)),
-    ...own.map((stance) => (mayHaveWords && words(board, stance)) || sign(board, stance, mayHaveWords)),
+    ...[...named].flatMap((node) => truthLabel(board, node) ?? []),
+    ...speech.shared
+      .filter(({ stances }) => stances.some(isShown))
+      .map((group) => sharedBubble(board, group.stances)),
+    ...(form === 'signs' ? signKey(board, own) : []),
+    ...(initiator && isShown(initiator) ? ownBubble(board, initiator, 'reasons') : []),
+    ...own.flatMap((stance) => ownBubble(board, stance, form)),
   ]
-  return bubbles.filter(({ node }) => contains({ x: 0, y: 0, ...size }, positionOf(input, node)))
+  return bubbles.filter(
+    ({ node }) => node === null || contains({ x: 0, y: 0, ...viewport.size }, positionOf(input, node)),
+  )
 }
 
 /** Signs have no text, so they go on the canvas. The first to get room is drawn last, above any tail. */
@@ -97,64 +82,114 @@ export function bubbleGroups(bubbles: readonly Bubble[]): Group[] {
     .map(({ form, shapes }) => ({ kind: `bubble-${form}`, label: null, shapes }))
 }
 
-function truthLabel(board: Board, node: number): Bubble {
-  const { cluster, viewport, t } = board.input
+function truthLabel(board: Board, node: number): Bubble | null {
+  const { cluster, t } = board.input
   const name = cluster.name(node)
-  const text = cluster.observes(node) ? t.sentences.bubbles.running(node) : `${name} ${cluster.note(node)}`
+  const text = cluster.observes(node)
+    ? (t.sentences.running(name)[0] as string)
+    : `${name} ${cluster.note(node)}`
   if (node !== cluster.focus || cluster.topicSides) {
     const tag = textTag({ text, size: TEXT_SIZES.label, bold: true }, board.scale, { ink: 'soft' })
     return label(board, node, 'truth', balloon(tag, 'soft'))
   }
   const fill = TRUTH_FILLS[cluster.state(node)] ?? 'ink'
-  const size = TEXT_SIZES[viewport.groupPlaces?.isCompact ? 'compactTruth' : 'truth']
-  const style = { fill, lineHeight: 1.25 * size, padding: { x: 7, y: 0 } } as const
+  const size = TEXT_SIZES[board.isCompact ? 'compactTruth' : 'truth']
+  const style = { fill, lineHeight: 1.4 * size, padding: { x: 7, y: 0 } } as const
   const tag = textTag({ text, size, ink: 'paper', bold: true }, board.scale, style)
   return label(board, node, 'truth', balloon(tag, fill))
 }
 
-function causeLabel(board: Board, node: number): Bubble {
-  const { cluster, t } = board.input
-  const line = { text: t.sentences.bubbles.cause(node, cluster.focus), size: TEXT_SIZES.label, bold: true }
-  const style = { scale: board.scale, lineHeight: 15, radius: 6, padding: { x: 4, y: 0 } }
-  return label(board, node, 'cause', wordBubble([line], stancesOf(cluster)[node] as Stance, style))
+/** A bubble that has no room says less. A node that accuses nobody has no sign. */
+function ownBubble(board: Board, stance: Stance, form: Speech['form']): Bubble[] {
+  const worded =
+    (form === 'reasons' && reasonBubble(board, stance)) || (form !== 'signs' && words(board, stance))
+  if (worded) return [worded]
+  return accuses(stance) ? [sign(board, stance, form !== 'signs')] : []
 }
 
-/** Places a label as close to its node as it can be without covering anything. Open ground is better than a gap between rows. */
-function label(board: Board, node: number, form: Bubble['form'], text: Balloon): Bubble {
-  const { input, positions, bodies, taken, area, scale } = board
+/** It names its node, because it may have to stand some way off. */
+function reasonBubble(board: Board, stance: Stance): Bubble | null {
+  const { cluster, t } = board.input
+  const claim = t.sentences.one(stance.node, wordingOf(board.input, stance)[0] as string)
+  const style = { scale: board.scale, isCompact: board.isCompact || isCrowd(cluster) }
+  return label(
+    board,
+    stance.node,
+    'reason',
+    claimBubble(claim, reasonOf(cluster, [stance], t), stance.belief, style),
+  )
+}
+
+/** The places at one distance from a node. Outside a honeycomb the first face away from the arrows, which are on the inside. */
+function placesAround({ input, positions, area }: Board, node: number, gap: number, size: Size): Box[] {
   const position = positions[node] as Point
+  const outwards = directionOf(centroid(positions), position)
+  const inwardness = ({ x, y }: Point): number => -(x * outwards.x + y * outwards.y) / Math.hypot(x, y)
+  const all = [UP, DOWN, ...SIDES, ...CORNERS]
+  const ways = input.layout.isHoneycomb ? all : sort(all, inwardness)
+  return ways.flatMap((way) => {
+    const box = besideNode(position, way, gap, size)
+    if (way.x !== 0) return box
+    return SHIFTS.map((share) => ({
+      ...box,
+      x: clamp(box.x + share * box.width, 2, area.width - box.width - 2),
+    }))
+  })
+}
+
+/**
+ * Places a label as close to its node as it can be without covering anything. Open ground is better than a gap between a
+ * honeycomb's rows, and a longer tail is better than a place inside a ring.
+ */
+function label(board: Board, node: number, form: Bubble['form'], text: Balloon): Bubble | null {
+  const { input, positions, bodies, taken, area, scale } = board
   const nearest = input.radius + TAIL * scale
-  const placesAt = (gap: number): Box[] =>
-    [DOWN, UP, ...SIDES, ...CORNERS].map((way) => {
-      const box = besideNode(position, way, gap, text)
-      return way.x === 0 ? { ...box, x: clamp(box.x, 2, area.width - box.width - 2) } : box
-    })
-  const others = positions.filter((_, other) => other !== node)
-  const surroundings = others.map((other) => squareAt(other, 0.5 * input.spacing))
+  const placesUpTo = (gap: number): Box[] =>
+    range(nearest, gap, 9).flatMap((each) => placesAround(board, node, each, text))
+  const onOpenGround = (): Box | undefined => {
+    const others = positions.filter((_, other) => other !== node)
+    const surroundings = others.map((other) => squareAt(other, 0.5 * input.spacing))
+    return firstClear(placesAround(board, node, nearest, text), [...taken, ...surroundings], area)
+  }
+  const outside = (): Box | undefined => {
+    const hull = polygonHull(positions.map(({ x, y }) => [x, y])) ?? []
+    const isOutside = (box: Box): boolean =>
+      hull.length === 0 || !polygonContains(hull, [centreOf(box).x, centreOf(box).y])
+    return firstClear(
+      placesUpTo(nearest + MAX_OUTSIDE_TAIL * scale).filter(isOutside),
+      [...taken, ...bodies],
+      area,
+    )
+  }
   const place =
-    firstClear(placesAt(nearest), [...taken, ...surroundings], area) ??
-    firstClear(range(nearest, area.height / 2, 9).flatMap(placesAt), [...taken, ...bodies], area) ??
-    (placesAt(nearest)[0] as Box)
+    (input.layout.isHoneycomb ? onOpenGround() : outside()) ??
+    firstClear(placesUpTo(area.height / 2), [...taken, ...bodies], area) ??
+    // A fact must be shown, even at the cost of covering something.
+    (form === 'truth' && placesAround(board, node, nearest, text)[0])
+  if (!place) return null
   taken.push(place)
   return attach(board, node, form, place, text.draw)
 }
 
-function wordingOf({ cluster, t }: SceneInput, { kind, belief, member }: Stance): readonly string[] {
-  if (kind === 'suspect') return t.sentences.bubbles.suspect(member)
-  // A member that left is not called dead. The node may only have timed out, so it does not say "has left" either.
-  const isGone = belief === REMOVED && cluster.state(member) === 'left'
-  return t.sentences.bubbles[isGone ? 'removed' : 'failed'](member)
+function wordingOf({ cluster, t }: SceneInput, stance: Stance): readonly string[] {
+  return t.sentences.claims[claimKindOf(cluster, stance)](subjectOf(cluster, [stance], t))
 }
 
-/** Returns null if the words have no room above or below the node. */
+/** Returns null if the words have no room right beside the node. */
 function words(board: Board, stance: Stance): Bubble | null {
-  const { input, positions, bodies, taken, area, scale } = board
+  const { input, bodies, taken, area, scale } = board
   const { node } = stance
-  const style = { scale, lineHeight: 15, radius: 6, padding: { x: 2.5, y: 0 } }
-  for (const [way, text] of cross([UP, DOWN], wordingOf(input, stance))) {
-    const bubble = wordBubble([{ text, size: TEXT_SIZES.words }], stance, style)
-    const middle = besideNode(positions[node] as Point, way, input.radius + TAIL * scale, bubble)
-    const places = [0, 0.2, -0.2].map((share) => ({ ...middle, x: middle.x + share * middle.width }))
+  const isSmall = board.isCompact || isCrowd(input.cluster)
+  const style = { scale, lineHeight: isSmall ? 15 : 19, radius: 6, padding: { x: isSmall ? 2.5 : 5, y: 0 } }
+  const gap = input.radius + TAIL * scale
+  const wording = wordingOf(input, stance)
+  for (const text of isSmall ? wording.slice(-1) : wording) {
+    const bubble = wordBubble(
+      [{ text, size: TEXT_SIZES[isSmall ? 'crowdWords' : 'words'] }],
+      stance.belief,
+      style,
+    )
+    const places = placesAround(board, node, gap, bubble)
     const place = firstClear(places, [...taken, ...bodies], area)
     if (!place) continue
     taken.push(place)
@@ -172,7 +207,7 @@ function sign(board: Board, stance: Stance, isAmongWords: boolean): Bubble {
   const usual = placeAt(CORNERS[0] as Point)
   const place = firstClear([usual], taken) ?? firstClear([...SIDES, ...CORNERS].map(placeAt), taken) ?? usual
   if (isAmongWords) taken.push(place)
-  return attach(board, stance.node, 'sign', place, (box, tip) => signBubble(box, tip, stance))
+  return attach(board, stance.node, 'sign', place, (box, tip) => signBubble(box, tip, stance.belief))
 }
 
 /** Moves a place along with its node, and draws the bubble there. */

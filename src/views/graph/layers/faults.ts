@@ -6,7 +6,7 @@ import { cross, range } from 'd3'
 import { perMoment } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { headingOn, sliceOf } from '../../../ui/draw/curve.ts'
-import { between, boxAround, clampBox, distance, type Point } from '../../../ui/draw/geometry.ts'
+import { type Box, between, boxAround, clampBox, distance, type Point } from '../../../ui/draw/geometry.ts'
 import { createPen } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import { line, type Shape } from '../../../ui/draw/shape.ts'
@@ -63,12 +63,12 @@ const WALL_TEXT = 14
 const LABEL_SHARES = [0.08, 0.92, 0.2, 0.8, 0.35, 0.65, 0.5]
 
 /** Names the first wall and says that all nodes still run, where that covers no node or list. */
-export function wallLabels(input: SceneInput): Shape[] {
+export function wallLabels(input: SceneInput, covered: readonly Box[]): Shape[] {
   const { cluster, walls, viewport, positions, radius, t } = input
   if (walls[0] === undefined) return []
   const [x1 = 0, y1 = 0, x2 = 0, y2 = 0] = walls[0].ends
   const text = { text: t.picture.wall, size: WALL_TEXT, ink: 'alarmText', bold: true } as const
-  const taken = [...listBoxesOf(input), ...withGap(positions, radius), ...(viewport.tools ?? [])]
+  const taken = [...covered, ...listBoxesOf(input), ...withGap(positions, radius), ...(viewport.tools ?? [])]
   const place = (label: TextBox, shares: readonly number[]): Shape[] => {
     const boxes = shares.map((share) =>
       clampBox(boxAround(between({ x: x1, y: y1 }, { x: x2, y: y2 }, share), label), viewport.size),
@@ -123,7 +123,9 @@ const TINT_REACH = 2
  * Draws a tinted, rounded hull behind each side that has a wall. Sides whose nodes are mixed together get no
  * tint.
  */
-export function sideTints({ walls, radius, layout }: SceneInput): Shape[] {
+export function sideTints({ walls, radius, layout, speech }: SceneInput): Shape[] {
+  // Among bubbles, a shade means that the nodes agree.
+  if (speech) return []
   return walls.flatMap(({ members, clearance }) => {
     const reach = Math.min(TINT_REACH * radius, clearance - 2 * WALL_WIDTH)
     if (reach < radius && layout.isHoneycomb) return []

@@ -1,9 +1,9 @@
 /**
- * Draws the links. A link is faint, except that those of the focus member turn blue while an entry is overdue, and to amber
- * dashes for a suspicion. It snaps when either end gives the other up. If that verdict is wrong, red dots take its place.
+ * Draws the links. A link is faint, except that those of the focus member turn blue while an entry is overdue. It snaps
+ * when either end presumes the other dead.
  */
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
-import { type Call, wrongVerdictsOf } from '../../../model/cluster.ts'
+import type { Call } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { isFailed, LIVE } from '../../../sim/core/members/belief.ts'
 import { secondSubnet } from '../../../sim/core/network/topology.ts'
@@ -48,23 +48,22 @@ export function mutualLinks(input: SceneInput): readonly Link[] {
     timedOut.length > 0 &&
     (hasRoom || timedOut.length <= MAX_SNAPPING) &&
     (timedOut.includes(endKey(a, b)) || timedOut.includes(endKey(b, a)))
-  // The nodes of a honeycomb have bubbles for their beliefs, and a partition is about no one member.
+  // A partition is about no one member.
   const focus =
     observer ?? ((layout.isHoneycomb && cluster.lists) || cluster.topicSides ? null : cluster.focus)
-  // A probe's arrows take the place of their healthy links.
-  const probed = keysOf(input.probe)
-  // Beside a verdict, the entries that are merely overdue would be a second story.
-  const hasRedLinks = wrongLinks(input).toFocus.length > 0
+  const isAboutAll = !input.speech || cluster.topicSides !== undefined
   const shown = (link: Link): Link | [] => {
     const { a, b, states } = link
     if (states === null) return []
-    if (isTimedOut(link)) return link
-    if (isHealthy(link)) return probed.length > 0 && probed.includes(endKey(a, b)) ? [] : link
+    if (isHealthy(link) || (isTimedOut(link) && isSnapped(link))) return link
     const isAboutFocus = a === focus || b === focus
-    const isQuiet = hasRedLinks && !states.includes('suspect')
-    if (!isSnapped(link)) return isAboutFocus && !isQuiet ? link : { a, b, states: BOTH_ALIVE }
+    if (!isSnapped(link)) {
+      // The bars at the nodes say that too, and a star of links would hide the news.
+      const isOverdue = isAboutFocus && !input.speech && !input.news && states.includes('overdue')
+      return isOverdue ? link : { a, b, states: BOTH_ALIVE }
+    }
     const isSnapping = progress.snaps.has(endKey(a, b)) || progress.snaps.has(endKey(b, a))
-    return isSnapping && (isAboutFocus || hasRoom) ? link : []
+    return isSnapping && (isAboutFocus || (hasRoom && isAboutAll)) ? link : []
   }
   if (observer !== null)
     return cluster.order
@@ -118,9 +117,9 @@ function straight(
   return { shape: 'strokes', points, ink, width, opacity, dash: [] }
 }
 
-/** Returns the opacity of healthy links. Larger clusters get fainter ones, because more of them cross. */
-function healthyOpacity({ cluster }: SceneInput): number {
-  return clamp(0.5 / Math.sqrt(cluster.size), 0.08, 0.22)
+/** Returns the opacity of healthy links. Larger clusters get fainter ones, because more of them cross, and so do those under the news. */
+function healthyOpacity({ cluster, news }: SceneInput): number {
+  return (news ? 0.6 : 1) * clamp(0.5 / Math.sqrt(cluster.size), 0.08, 0.22)
 }
 
 function outlineWidth({ radius, viewport }: SceneInput): number {
@@ -152,14 +151,13 @@ function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
   const accused = new Set(accusationsIn(cluster).map(({ from, to }) => endKey(from, to)))
   const links = all.filter(({ a, b }) => !accused.has(endKey(a, b)) && !accused.has(endKey(b, a)))
   // An arrow would hide the link that it lies on, so that makes way.
-  const arrows = cluster.motion === 'still' ? keysOf([...input.calls, ...input.probe]) : []
-  const [overdue, suspect, stubs]: [Curve[], Curve[], Curve[]] = [[], [], []]
+  const arrows = cluster.motion === 'still' ? keysOf(input.calls) : []
+  const [overdue, stubs]: [Curve[], Curve[]] = [[], []]
   for (const link of links) {
-    const { a, b, states } = link
+    const { a, b } = link
     const way = wayBetween(input, a, b)
     if (!isSnapped(link)) {
-      const curves = states?.includes('suspect') ? suspect : overdue
-      curves.push(arrows.includes(endKey(a, b)) ? bowed(way, BOW * input.radius) : way)
+      overdue.push(arrows.includes(endKey(a, b)) ? bowed(way, BOW * input.radius) : way)
       continue
     }
     // The stubs recoil into their nodes. In a step they stay, to show which link it was.
@@ -169,39 +167,6 @@ function troubledShapes(input: SceneInput, all: readonly Link[]): Shape[] {
     stubs.push(sliceOf(way, 0, length), sliceOf(way, 1, 1 - length))
   }
   const width = (cluster.size > MAX_FULLY_LINKED ? 0.65 : 1) * Math.sqrt(viewport.textScale)
-  const { alive, suspicion, verdict } = BELIEF_LOOKS
-  return [
-    curved(overdue, alive.fill, 2 * width),
-    curved(suspect, suspicion.fill, 2.6 * width, [10, 4]),
-    curved(stubs, verdict.fill, 1.25 * width),
-  ]
-}
-
-export const THIN_DOTS = [1.5, 3]
-
-/** Returns the wrong verdicts that get a red link, as [observer, member]. Links would seem to join a partition's sides. */
-export function wrongLinks(input: SceneInput): Record<'toFocus' | 'others', readonly NodePair[]> {
-  const { cluster, layoutName, muted } = input
-  const hasLinks = cluster.size <= MAX_FULLY_LINKED && cluster.lists !== null && !cluster.spread
-  const sides = cluster.topicSides ?? cluster.network.sides
-  const pairs = (hasLinks ? wrongVerdictsOf(cluster) : []).filter(
-    ([observer, member]) =>
-      (input.observer ?? observer) === observer &&
-      sides?.[observer] === sides?.[member] &&
-      !muted.beliefs.has(cluster.belief(observer, member)),
-  )
-  const toFocus = pairs.filter(([, member]) => member === cluster.focus && !cluster.topicSides)
-  return { toFocus, others: layoutName === 'links' ? pairs.filter((pair) => !toFocus.includes(pair)) : [] }
-}
-
-export function wrongLinkShapes(input: SceneInput): Shape[] {
-  const { toFocus, others } = wrongLinks(input)
-  const width = Math.sqrt(input.viewport.textScale)
-  // The dots of two nodes that accuse each other must coincide, or they would fill each other's gaps.
-  const ways = (pairs: readonly NodePair[]): Curve[] =>
-    pairs.map(([a, b]) => wayBetween(input, Math.min(a, b), Math.max(a, b)))
-  return [
-    curved(ways(others), 'alarm', width, THIN_DOTS),
-    curved(ways(toFocus), 'alarmText', 2 * width, [3, 3]),
-  ]
+  const { alive, verdict } = BELIEF_LOOKS
+  return [curved(overdue, alive.fill, 2 * width), curved(stubs, verdict.fill, 1.25 * width)]
 }

@@ -1,6 +1,6 @@
 /** Draws a node's member list at the current level of detail, and its badges. */
 
-import { initiatorsOf } from '../../../model/cards/group-cards.ts'
+import { initiatorOf } from '../../../model/cards/claims.ts'
 import { sentenceOf } from '../../../model/cards/sentence.ts'
 import type { Badge } from '../../../model/cluster.ts'
 import { exitReasonKey } from '../../../model/simulated/actual-state.ts'
@@ -45,7 +45,7 @@ function showsOwnList({ cluster, observer, sizes }: SceneInput, node: number): b
 export function listBoxOf(input: SceneInput, node: number): Box | null {
   const { labelSides, level, sizes, scale, layoutName, cluster } = input
   const labelSide = labelSides[node]
-  if (!labelSide || !sizes || input.layout.isCrossing?.(node)) return null
+  if (!labelSide || !sizes || input.speech || input.layout.isCrossing?.(node)) return null
   // Draw no label for a running member at the dial's centre. Its entry for itself says nothing, and space
   // there is tight.
   if (layoutName === 'age' && node === cluster.metric.centre && cluster.state(node) === 'running') return null
@@ -172,7 +172,7 @@ function labelShapes(input: SceneInput, node: number): Shape[] {
   else if (sizes?.card && !formats.gone.includes(node)) lines.push(stateWord(input, node))
   const ink = state === 'killed' ? 'alarmText' : 'ink'
   // Among cards that all speak of it, the focus member's true state is the loudest mark.
-  const isTopic = level === 'card' && sizes?.card && node === cluster.focus && !cluster.topicSides
+  const isTopic = level === 'card' && sizes?.card && node === cluster.focus
   return isTopic ? solidLabel(input, node, lines, ink) : drawLabel(input, node, lines, { ink, bold: true })
 }
 
@@ -234,7 +234,7 @@ export function badgeShapes(input: SceneInput, node: number): Shape[] {
   if (cluster.state(node) === 'paused' && (level === 'table' || level === 'card') && !input.sizes?.card)
     badges.unshift({ icon: null, text: `${cluster.name(node)} ${cluster.note(node)}` })
   // A table has no column for it.
-  if (level === 'table' && input.observer === null && initiatorsOf(cluster)[0] === node)
+  if (level === 'table' && input.observer === null && initiatorOf(cluster)?.node === node)
     badges.unshift({ icon: null, text: input.t.sentences.ownPing(node) })
   const hasText = radius >= NAMED_RADIUS && level !== 'dot'
   const shown = badges.filter(({ icon }) => icon || hasText)

@@ -4,7 +4,7 @@
  */
 
 import { cross } from 'd3'
-import { type Call, concernsTopic, isDown, type ShownMessage } from '../../../model/cluster.ts'
+import { type Call, isDown, type ShownMessage } from '../../../model/cluster.ts'
 import { type Curve, headingOn, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import { boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
 import { firstClear, type Obstacle, withGap } from '../../../ui/draw/placement.ts'
@@ -37,10 +37,7 @@ export function isPointed({ pointed }: SceneInput, { from, seq }: ShownMessage):
   return pointed?.kind === 'message' && pointed.from === from && pointed.seq === seq
 }
 
-/** The opacity of a call that has nothing to do with the topic. */
-const FADED = 0.08
-
-function lossMark(at: Point, size: number, opacity = 1): Shape {
+export function lossMark(at: Point, size: number, opacity = 1): Shape {
   return { shape: 'cross', x: at.x, y: at.y, size: 0.65 * size, ink: 'alarm', width: 0.28 * size, opacity }
 }
 
@@ -71,7 +68,7 @@ export function callShapes(
     const end = Math.max(0, 1 - size / distance(route[0], route[2]))
     shafts.push(sliceOf(route, 0, Math.min(shareFlown(input, route, progress), end)))
     if (isLost && !endsAtStoppedNode(input, { to, progress }))
-      losses.push(lossMark(messagePosition(input, { from, to, progress }), size, opacity > FADED ? 1 : 0.25))
+      losses.push(lossMark(messagePosition(input, { from, to, progress }), size))
     else if (progress === 1) arrived.push(route)
   }
   if (shafts.length === 0) return []
@@ -84,10 +81,10 @@ export function callShapes(
 
 /** Says beside one of the crosses what they mean, while the picture is at rest. It keeps clear of the boxes in `taken`. */
 export function lossLabel(input: SceneInput, taken: () => Obstacle[]): Shape[] {
-  const { cluster, messages, calls, probe, viewport, t } = input
+  const { cluster, messages, calls, viewport, t } = input
   if (cluster.motion !== 'still') return []
   const lost = [
-    ...[...probe, ...calls].filter(({ isLost, isSeedRetry }) => isLost && !isSeedRetry),
+    ...calls.filter(({ isLost, isSeedRetry }) => isLost && !isSeedRetry),
     ...messages.filter(({ loss }) => loss !== null),
   ].filter((message) => !endsAtStoppedNode(input, message))
   if (lost.length === 0) return []
@@ -125,10 +122,7 @@ const TRAIL = 24
 const NEWS_SIZE = 1.25
 
 export function messageShapes(input: SceneInput): Shape[] {
-  const { messages, probe, kinds, cluster, compared, speech, viewport } = input
-  const calls = input.calls.filter(
-    (call) => !probe.some(({ from, to }) => from === call.from && to === call.to),
-  )
+  const { messages, calls, kinds, cluster, compared, speech, viewport } = input
   const size = arrowSize(input)
   const trails = new Map<Ink, number[]>()
   const heads: Shape[] = []
@@ -138,10 +132,9 @@ export function messageShapes(input: SceneInput): Shape[] {
     const tail = moved(at, heading, -TRAIL * Math.min(1, 8 * progress))
     if (loss !== null) {
       if (endsAtStoppedNode(input, message)) continue
-      const opacity = concernsTopic(cluster, message) ? loss : FADED
       heads.push(
-        { ...line(tail.x, tail.y, at.x, at.y, 'alarm', 1.5), opacity: 0.6 * opacity },
-        lossMark(at, size, opacity),
+        { ...line(tail.x, tail.y, at.x, at.y, 'alarm', 1.5), opacity: 0.6 * loss },
+        lossMark(at, size, loss),
       )
       continue
     }
@@ -160,25 +153,14 @@ export function messageShapes(input: SceneInput): Shape[] {
     ([ink, points]): Shape => ({ shape: 'strokes', points, ink, width, opacity: 0.45, dash: [] }),
   )
   const callWidth = input.layout.isHoneycomb ? 1.75 : 1.25
-  const strong = probe.length > 0 ? [] : calls.filter((call) => concernsTopic(cluster, call))
   // The calls are faint where a followed update's tree or the bubbles have to stand out.
   const hasBubbles = speech !== undefined && speech.own.length + speech.shared.length > 0
-  const usualOpacity = cluster.spread || hasBubbles ? 0.25 : clamp(2.6 / Math.sqrt(strong.length), 0.2, 0.72)
-  const shapesOf = (some: readonly Call[], opacity: number): Shape[] => {
-    const draw = (alike: readonly Call[]): Shape[] =>
-      callShapes(input, alike, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)
-    return [
-      ...draw(some.filter(({ isSeedRetry }) => !isSeedRetry)),
-      ...draw(some.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
-    ]
-  }
+  const opacity = cluster.spread || hasBubbles ? 0.25 : clamp(2.6 / Math.sqrt(calls.length), 0.2, 0.72)
+  const draw = (alike: readonly Call[]): Shape[] =>
+    callShapes(input, alike, calls.length > 8 ? 1 : callWidth * viewport.textScale, opacity)
   return [
-    ...shapesOf(
-      calls.filter((call) => !strong.includes(call)),
-      FADED,
-    ),
-    ...shapesOf(strong, usualOpacity),
-    ...callShapes(input, probe, 2 * Math.sqrt(viewport.textScale), 1),
+    ...draw(calls.filter(({ isSeedRetry }) => !isSeedRetry)),
+    ...draw(calls.filter(({ isSeedRetry }) => isSeedRetry)).map(quietened),
     ...lines,
     ...heads,
   ]

@@ -1,31 +1,23 @@
 /**
  * Draws the nodes. A node's body shows its actual state and its shade, and where no entries are shown, its ring
- * shows what the others believe about it. Only on a crowd's dial does the body show the node's own belief.
+ * shows what the others believe about it. Only on a crowd's dial or tree does the body show the node's own belief.
  * When the cluster is viewed as one observer, each body shows that observer's belief about it.
  */
 
 import { lookOf } from '../../../model/belief-look.ts'
-import { accuses, isFocusAccused, type Stance, stanceOf, stancesOf } from '../../../model/cards/stance.ts'
+import { isFocusAccused, type Stance, stanceOf, stancesOf } from '../../../model/cards/stance.ts'
 import { type Cluster, isNewHolder, perMoment } from '../../../model/cluster.ts'
 import { LIVE } from '../../../sim/core/members/belief.ts'
 import { centroid, directionOf, moved, offsetFrom, type Point } from '../../../ui/draw/geometry.ts'
 import { MIN_TEXT_PX, textWidth } from '../../../ui/draw/pen.ts'
-import { type Dots, line, type Shape } from '../../../ui/draw/shape.ts'
-import { sampleBubble } from '../bubble-shapes.ts'
+import type { Dots, Shape } from '../../../ui/draw/shape.ts'
 import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_LINKED } from '../layout/links.ts'
 import { distanceToBox, RING_REACH } from '../layout/list-placement.ts'
 import { eased } from '../routes.ts'
-import {
-  positionOf,
-  radiusOf,
-  type SceneInput,
-  showsBubbles,
-  showsEntries,
-  showsGroups,
-} from '../scene-input.ts'
+import { positionOf, radiusOf, type SceneInput, showsBeliefsOnBodies, showsEntries } from '../scene-input.ts'
 import { sidesShown } from '../walls.ts'
-import { addBelievedBody, addIdleBody, bodyLabel, disc, stanceBody } from './body.ts'
+import { addBelievedBody, addIdleBody, bodyLabel, branchBody, disc, stanceBody } from './body.ts'
 import { addLetter, hasWall } from './faults.ts'
 import { addRing, type RingPart, ringsShown } from './ring.ts'
 import { hasRoundMark } from './spread.ts'
@@ -164,14 +156,15 @@ function addRunningNode(shapes: Shape[], input: SceneInput, node: number, r: num
   if (isNew && node !== cluster.selected && radius >= OUTLINED_RADIUS)
     shapes.push(disc(position, r + 0.2 * radius, null, 'follow', radius / 11))
   const stance = tint === 0 ? stanceOnBody(input, node) : null
-  shapes.push(...(stance ? stanceBody(position, r, stance) : [shadedBody(position, r, tint)]))
+  if (!stance) shapes.push(shadedBody(position, r, tint))
+  else shapes.push(...(input.speech ? [branchBody(position, r, stance)] : stanceBody(position, r, stance)))
   if (node === cluster.focus && standsOut(input)) shapes.push(focusOutline(input, position, r))
   addName(shapes, input, node, stance?.kind === 'failed' ? 1 : tint)
 }
 
-/** Returns the node's own belief if its body shows it, as on a crowd's dial. */
+/** Returns the node's own belief if its body shows it, as on a crowd's dial or tree. */
 function stanceOnBody(input: SceneInput, node: number): Stance | null {
-  const stance = showsGroups(input) && !showsBubbles(input) ? stancesOf(input.cluster)[node] : null
+  const stance = showsBeliefsOnBodies(input) ? stancesOf(input.cluster)[node] : null
   return stance && !input.muted.beliefs.has(stance.belief) ? stance : null
 }
 
@@ -184,11 +177,11 @@ function shadedBody(at: Point, r: number, tint: number): Shape {
   return { ...disc(at, r, 'follow', tint > 0 ? 'follow' : 'soft'), tint }
 }
 
-/** A black ring at the end of red links is read as a failure, so a wrongly accused member's ring is green like its label. */
+/** A black ring is read as a failure, so an accused member that is running has a green one, like its label. */
 function focusOutline({ cluster, layoutName }: SceneInput, at: Point, r: number): Shape {
   const width = Math.max(2.5, r / 4)
-  const isWronglyAccused = layoutName !== 'age' && stancesOf(cluster).some((stance) => stance?.isWrong)
-  return disc(at, r + width / 3, null, isWronglyAccused ? 'okText' : 'ink', width)
+  const isAccused = layoutName !== 'age' && isFocusAccused(cluster)
+  return disc(at, r + width / 3, null, isAccused ? 'okText' : 'ink', width)
 }
 
 /** Whether everyone speaks of the focus member. Tables speak of all members, unless one is accused. */
@@ -203,16 +196,13 @@ export function sampleShapes(input: SceneInput, stances: readonly Stance[], at: 
   const stance = stances.find(({ left }) => left !== null) ?? stances[0]
   if (stance) {
     if (cluster.metric.shade(stance.node) > 0) return [shadedBody(at, r, 0.6)]
-    if (showsBubbles(input)) return accuses(stance) ? sampleBubble(stance, at, r / 8) : [shadedBody(at, r, 0)]
     if (hasDots(input)) return [{ ...disc(at, 0.7 * r, null, null), ...dotShading(cluster, stance.node) }]
     return stanceBody(at, r, { ...stance, left: stance.left === null ? null : 0.6 })
   }
   const state = cluster.state(cluster.focus)
   const shapes: Shape[] = []
   if (state !== 'running') addIdleBody(shapes, at, r, state)
-  else if (!cluster.topicSides) shapes.push(focusOutline(input, at, r))
-  else if (input.walls.length > 0) shapes.push(line(at.x, at.y - r, at.x, at.y + r, 'alarm', 3))
-  else if (cluster.network.sides) addLetter(shapes, at, 0, r / 11)
+  else shapes.push(focusOutline(input, at, r))
   return shapes
 }
 

@@ -1,5 +1,7 @@
 /** Draws what singles a node out: the outline of a selected one, and a name tag where its body has no room for a name. */
 import { greatest, min, range } from 'd3'
+import { isCrowd } from '../../../model/cards/group-cards.ts'
+import { groupsOf } from '../../../model/cards/stance.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import {
   type Box,
@@ -15,17 +17,26 @@ import { outlinedRect, type Shape } from '../../../ui/draw/shape.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
 import { polar } from '../layout/homes.ts'
 import { distanceToBox, listBox, OUTLINE_REACH, squareAt } from '../layout/list-placement.ts'
-import { positionOf, radiusOf, type SceneInput, showsBubbles } from '../scene-input.ts'
+import { positionOf, radiusOf, type SceneInput } from '../scene-input.ts'
 import { disc } from './body.ts'
 import { holdsName } from './nodes.ts'
 import { ringsShown } from './ring.ts'
 
 const TAG_SIZE = 13
 
+/** Returns the node that the side panel's chart follows. In playback that changes too often to be marked. */
+export function chartedNode({ charted, cluster, observer }: SceneInput): number | null {
+  const isShown = cluster.motion === 'still' && !cluster.step && observer === null
+  return isShown && typeof charted === 'number' && charted < cluster.size ? charted : null
+}
+
 /** Outlines the observer and the selected nodes. A node wears one ring at most, so one with a ring of beliefs gets a square. */
 export function outlineShapes(input: SceneInput): Shape[] {
   const { cluster, observer, asked } = input
   const shapes: Shape[] = []
+  const charted = chartedNode(input)
+  if (charted !== null)
+    shapes.push(disc(positionOf(input, charted), radiusOf(input, charted) + 1.5, null, 'live', 3))
   // Of several outlines for one node, the last wins.
   const dashes = new Map([
     [observer, [2, 5]],
@@ -80,23 +91,26 @@ export function nameTags(input: SceneInput): Shape[] {
   return shapes
 }
 
-/** At rest, says at one of the nodes that lack a followed update why they are hollow. They are otherwise read as failed. */
-export function notToldTag(input: SceneInput, taken: () => readonly Box[]): Shape[] {
-  const { cluster, viewport, level, t } = input
-  const { spread } = cluster
-  if (
-    !spread ||
-    cluster.motion !== 'still' ||
-    cluster.step ||
-    level === 'table' ||
-    input.layoutName === 'age'
-  )
-    return []
-  const waiting = cluster.order.filter((node) => cluster.observes(node) && !spread.has(node))
-  const holders = cluster.order.filter(spread.has).length
-  if (waiting.length === 0 || holders === 0) return []
+/** Returns the running nodes that a followed update, or the suspicion in a tree, has not reached. */
+function notTold({ cluster, layoutName, news }: SceneInput): number[] {
+  const { spread, order, observes } = cluster
+  if (layoutName === 'tree' && news?.deliveries.some(({ content }) => content === 'suspect')) {
+    const isTold = (node: number): boolean => news.deliveries.some(({ to }) => to === node)
+    return (groupsOf(cluster).get('alive') ?? []).map(({ node }) => node).filter((node) => !isTold(node))
+  }
+  if (!spread) return []
+  const holders = order.filter(spread.has).length
   // Once the count has fallen, a hollow node may have had the update and lost it.
-  if (spread.progress().counts.some((count) => count > holders)) return []
+  if (holders === 0 || spread.progress().counts.some((count) => count > holders)) return []
+  return order.filter((node) => observes(node) && !spread.has(node))
+}
+
+/** At rest, says at one of the nodes that have not heard why they are hollow. They are otherwise read as failed. */
+export function notToldTag(input: SceneInput, taken: () => readonly Box[]): Shape[] {
+  const { cluster, viewport, level, layoutName, t } = input
+  if (cluster.motion !== 'still' || cluster.step || level === 'table' || layoutName === 'age') return []
+  const waiting = notTold(input)
+  if (waiting.length === 0) return []
   const tag = textTag(
     { text: t.picture.notTold, size: TAG_SIZE - 1, ink: 'okText', bold: true },
     viewport.textScale,
@@ -113,10 +127,17 @@ export function notToldTag(input: SceneInput, taken: () => readonly Box[]): Shap
 /** More names, or more nodes around them, would clutter a picture that has no room for labels. */
 const MAX_NAMED = { stopped: 3, nodes: 64 }
 
-export function fewStopped(cluster: Cluster): number[] {
+function fewStopped(cluster: Cluster): number[] {
   if (cluster.size > MAX_NAMED.nodes || !cluster.hasShortNames) return []
   const stopped = range(cluster.size).filter((node) => cluster.state(node) !== 'running')
   return stopped.length > MAX_NAMED.stopped ? [] : stopped
+}
+
+/** Among bubbles, a node that has stopped has a label in place of its card. */
+export function labelledStopped({ cluster, sizes }: SceneInput): number[] {
+  return sizes && !isCrowd(cluster)
+    ? cluster.order.filter((node) => !cluster.observes(node))
+    : fewStopped(cluster)
 }
 
 /** Returns the box beside a node that is furthest from the other nodes. */
@@ -131,7 +152,7 @@ function clearestBox(input: SceneInput, node: number, size: Size): Box {
 function isNamed(input: SceneInput, node: number): boolean {
   const { cluster, labelSides } = input
   const hasNameInside = cluster.state(node) === 'running' && holdsName(input, node)
-  const isLabelled = (node === cluster.focus && !cluster.topicSides) || fewStopped(cluster).includes(node)
-  if (isLabelled && showsBubbles(input)) return true
+  const isLabelled = (node === cluster.focus && !cluster.topicSides) || labelledStopped(input).includes(node)
+  if (input.speech) return isLabelled || hasNameInside
   return hasNameInside || (Boolean(labelSides[node]) && cluster.state(node) !== 'running')
 }

@@ -33,7 +33,7 @@ const MAX_SEGMENTS = 16
 export function ringsShown(input: SceneInput): ReadonlyMap<number, readonly RingPart[]> {
   const { cluster, layoutName } = input
   if (!cluster.hasAllPairs || !cluster.detectsFailures || cluster.spread) return new Map()
-  if (showsEntries(input) || showsGroups(input)) return new Map()
+  if (showsEntries(input) || showsGroups(input) || input.speech) return new Map()
   const rings = [...ringsOf(cluster).entries()].filter(
     ([member, parts]) =>
       (layoutName !== 'age' || member === cluster.metric.centre) &&

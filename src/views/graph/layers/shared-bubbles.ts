@@ -1,100 +1,147 @@
-/** Draws the large bubble of a cluster or a side that agrees, and a shade behind the nodes that share it. */
-import { least, mean, min } from 'd3'
-import type { Messages } from '../../../locales/index.ts'
-import type { Agreement } from '../../../model/cards/agreement.ts'
-import { type GroupCard, sharedCardsOf } from '../../../model/cards/group-cards.ts'
+/**
+ * Draws the bubble that several nodes share, on the edge of a shade behind them. It has no tail, which would make one of
+ * them the speaker.
+ */
+import { cross, groups, max, range, sort } from 'd3'
+import { paleLookOf } from '../../../model/belief-look.ts'
+import { commonClaimKind, reasonOf, subjectOf } from '../../../model/cards/claims.ts'
 import type { Stance } from '../../../model/cards/stance.ts'
-import { type Box, clamp, type Point } from '../../../ui/draw/geometry.ts'
-import { textWidth, wrapText } from '../../../ui/draw/pen.ts'
+import {
+  type Box,
+  boxAround,
+  centroid,
+  clamp,
+  clampBox,
+  distance,
+  moved,
+  type Point,
+  type Size,
+} from '../../../ui/draw/geometry.ts'
+import { firstClear } from '../../../ui/draw/placement.ts'
 import type { Shape } from '../../../ui/draw/shape.ts'
-import type { Group } from '../../../ui/draw/svg-layer.ts'
-import type { TextLine } from '../../../ui/draw/text-box.ts'
-import { wordBubble } from '../bubble-shapes.ts'
-import { positionOf, type SceneInput, showsBubbles } from '../scene-input.ts'
+import { type Board, type Bubble, SHIFTS } from '../bubble-board.ts'
+import { type Balloon, claimBubble, sampleBubble } from '../bubble-shapes.ts'
+import { polar } from '../layout/homes.ts'
+import { listBox } from '../layout/list-placement.ts'
+import { positionOf, type SceneInput } from '../scene-input.ts'
 import { tintAround } from '../tint.ts'
-import { hasWall } from './faults.ts'
 
-const LARGE = { claim: 14, detail: 12, lineHeight: 16, padding: { x: 10, y: 3 } }
-const SMALL = { claim: 11, detail: 10, lineHeight: 12, padding: { x: 4, y: 2 } }
-/** In pixels, how far the shade reaches beyond a body. */
+/** In pixels, how far the shade reaches beyond a body, and how far its bubble reaches into it. */
 const REACH = 9
-
-function sharedBubbles(input: SceneInput): readonly Agreement[] {
-  const isShown = ({ stances }: Agreement): boolean =>
-    stances.some(({ belief }) => !input.muted.beliefs.has(belief))
-  return showsBubbles(input) ? (input.speech?.shared.filter(isShown) ?? []) : []
-}
+const OVERLAP = 4
+/** The room for the sign in a key. */
+const SIGN_INDENT = 22
+/** At scale 1, the width to which a bubble is wrapped if it has no room otherwise. */
+const NARROW_WIDTH = 160
+const GRID_STEP = 12
+/** The directions in which to look for room, from straight above a group to straight below it. */
+const WAYS = sort(range(-12, 12), Math.abs).map((step) => polar(1, (step * Math.PI) / 12))
 
 function reachOf({ radius }: SceneInput): number {
   return radius + Math.min(REACH, radius)
 }
 
 export function sharedShades(input: SceneInput): Shape[] {
-  const shared = sharedBubbles(input)
-  if (shared.length === 0) return []
-  const { order, observes, focus, topicSides } = input.cluster
+  const { cluster, speech, muted, walls } = input
   const at = (node: number): Point => positionOf(input, node)
-  const outsiders = order.filter((node) => !observes(node) || (node === focus && !topicSides)).map(at)
   const holeRadius = Math.min(2.4 * input.radius, 0.5 * input.spacing)
-  // A side behind a wall has a shade already.
-  return shared
-    .filter(({ side }) => side === null || !hasWall(input, side))
-    .map(({ stances }) => stances.map(({ node }) => at(node)))
-    .map((members) => tintAround(members, reachOf(input), outsiders, holeRadius))
-}
-
-export function sharedBubbleGroups(input: SceneInput): (Group & { readonly box: Box })[] {
-  const { cluster, speech, viewport, t } = input
-  const { band, scale = 1, isCompact } = viewport.groupPlaces ?? {}
-  if (!band || !speech) return []
-  const style = isCompact ? SMALL : LARGE
-  return sharedBubbles(input).map((agreement, index, all) => {
-    const slotWidth = band.width / all.length
-    const card = sharedCardsOf(cluster, speech.shared, t).bubbles[
-      speech.shared.indexOf(agreement)
-    ] as GroupCard
-    const lines = linesOf(card, style, (slotWidth - 6) / scale - 2 * style.padding.x, t)
-    const bubble = wordBubble(lines, agreement.stances[0] as Stance, {
-      ...style,
-      scale,
-      line: 1.5,
-      radius: 9,
+  return (speech?.shared ?? []).flatMap(({ stances }) => {
+    const { belief } = stances[0] as Stance
+    if (stances.every((stance) => muted.beliefs.has(stance.belief))) return []
+    const { fill } = paleLookOf(belief)
+    // A shade that crossed a wall would seem to join its sides.
+    const sideOf = (node: number) => (walls.length > 0 ? cluster.network.sides?.[node] : 0)
+    return groups(
+      stances.map(({ node }) => node),
+      sideOf,
+    ).map(([, nodes]) => {
+      const members = new Set(nodes)
+      const outsiders = cluster.order.filter((node) => !members.has(node))
+      const tint = tintAround(nodes.map(at), reachOf(input), outsiders.map(at), holeRadius)
+      return { ...tint, fill }
     })
-
-    const tip = topOf(input, agreement)
-    const slotX = band.x + index * slotWidth
-    const x = clamp(tip.x - bubble.width / 2, slotX + 3, slotX + slotWidth - 3 - bubble.width)
-    const box = { x, y: band.y, width: bubble.width, height: bubble.height }
-    const tailTip = { x: tip.x, y: Math.max(tip.y, box.y + box.height + 7 * scale) }
-    return { kind: 'shared-bubble', label: card.claim, shapes: bubble.draw(box, tailTip), box }
   })
 }
 
-/** The claim shrinks a little before it takes the detail's line. */
-function linesOf(
-  { claim, details, stances }: GroupCard,
-  style: typeof LARGE,
-  width: number,
-  t: Messages,
-): TextLine[] {
-  const size = Math.min(style.claim, width / textWidth(claim, 1, true))
-  const detail = [details.join(' · '), ...details].find((text) => textWidth(text, style.detail) <= width)
-  if (size >= style.detail && detail !== undefined) {
-    const heading = { text: claim, size, bold: true }
-    return detail === '' ? [heading] : [heading, { text: detail, size: style.detail }]
-  }
-  const whole = stances.every(({ isWrong }) => isWrong) ? t.sentences.groups.wrongly(claim) : claim
-  // `wrapText` measures thinner letters than bold ones.
-  return wrapText(whole, 1.08 * style.detail, width).map((text) => ({ text, size: style.detail, bold: true }))
+export function sharedBubble(board: Board, stances: readonly Stance[]): Bubble {
+  const { input, positions } = board
+  const atRest = stances.map(({ node }) => positions[node] as Point)
+  const { box, bubble } = place(
+    board,
+    atRest,
+    bubblesFor(board, stances, input.t.sentences.each(claimOf(input, stances))),
+  )
+  const shift = moved(centroid(stances.map(({ node }) => positionOf(input, node))), centroid(atRest), -1)
+  const shown = clampBox({ ...box, ...moved(box, shift) }, input.viewport.size)
+  return { node: null, form: 'shared', box: shown, shapes: bubble.draw(shown) }
 }
 
-/** Returns a point on the upper edge of a group's shade. It lies between two nodes, or it would seem to mean one. */
-function topOf(input: SceneInput, { stances }: Agreement): Point {
-  const positions = stances.map(({ node }) => positionOf(input, node))
-  const top = min(positions, ({ y }) => y) ?? 0
-  const topRow = positions.filter(({ y }) => y < top + input.radius)
-  const middle = mean(topRow, ({ x }) => x) ?? 0
-  const nearest = least(topRow, ({ x }) => Math.abs(x - middle)) as Point
-  const isAboveNode = topRow.length > 1 && Math.abs(nearest.x - middle) < input.radius
-  return { x: middle + (isAboveNode ? input.projection.scale.x / 2 : 0), y: top - reachOf(input) + 2 }
+/** Where the nodes' own bubbles have only a sign, says once what each sign stands for. */
+export function signKey(board: Board, own: readonly Stance[]): Bubble[] {
+  const { input, scale, positions } = board
+  const everyone = input.cluster.order.filter(input.cluster.observes).map((node) => positions[node] as Point)
+  return groups(own, ({ kind }) => kind).map(([, stances]) => {
+    const { box, bubble } = place(
+      board,
+      everyone,
+      bubblesFor(board, stances, claimOf(input, stances), SIGN_INDENT),
+    )
+    const signAt = { x: box.x + 0.65 * SIGN_INDENT * scale, y: box.y + box.height / 2 }
+    const shapes = [...bubble.draw(box), ...sampleBubble((stances[0] as Stance).belief, signAt, scale)]
+    return { node: null, form: 'shared', box, shapes }
+  })
+}
+
+function claimOf({ cluster, t }: SceneInput, stances: readonly Stance[]): string {
+  return t.sentences.claims[commonClaimKind(cluster, stances)](subjectOf(cluster, stances, t))[0] as string
+}
+
+/** Returns the bubble in each shape that it may take, the best first. */
+function bubblesFor(board: Board, stances: readonly Stance[], claim: string, indent?: number): Balloon[] {
+  const { input, area, scale, isCompact } = board
+  const { cluster, speech, t } = input
+  const { belief } = stances[0] as Stance
+  const reason = reasonOf(cluster, stances, t)
+  const slotWidth = area.width / Math.max(1, speech?.shared.length ?? 1) - 6
+  const widths = [slotWidth, Math.min(slotWidth, NARROW_WIDTH * scale)]
+  return [
+    ...widths.map((maxWidth) => claimBubble(claim, reason, belief, { scale, isCompact, maxWidth, indent })),
+    ...widths.map((maxWidth) =>
+      claimBubble(claim, undefined, belief, { scale, isCompact: true, maxWidth, indent }),
+    ),
+  ]
+}
+
+/** Finds room at the edge of a group, as near its top as possible. Failing that, it takes the free place nearest to its middle. */
+function place(
+  { input, bodies, taken, area }: Board,
+  members: readonly Point[],
+  bubbles: readonly Balloon[],
+) {
+  const boxesTowards = (way: Point, size: Size): Box[] => {
+    const along = ({ x, y }: Point): number => x * way.x + y * way.y
+    const furthest = max(members, along) ?? 0
+    const edge = centroid(members.filter((member) => along(member) > furthest - input.radius / 2))
+    const box = listBox(edge, way, size, reachOf(input) - OVERLAP, 1)
+    const y = Math.max(box.y, 1)
+    return SHIFTS.map((share) => ({
+      ...box,
+      x: clamp(box.x + share * box.width, 2, area.width - box.width - 2),
+      y,
+    }))
+  }
+  const obstacles = [...taken, ...bodies]
+  for (const [bubble, way] of cross(bubbles, WAYS)) {
+    const box = firstClear(boxesTowards(way, bubble), obstacles, area)
+    if (!box) continue
+    taken.push(box)
+    return { box, bubble }
+  }
+  const bubble = bubbles.at(-1) as Balloon
+  const middle = centroid(members)
+  const grid = cross(range(0, area.width, GRID_STEP), range(0, area.height, GRID_STEP), (x, y) => ({ x, y }))
+  const anywhere = sort(grid, (at) => distance(at, middle)).map((at) => boxAround(at, bubble))
+  const box = firstClear(anywhere, obstacles, area) ?? boxAround(middle, bubble)
+  taken.push(box)
+  return { box, bubble }
 }

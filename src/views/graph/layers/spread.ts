@@ -4,7 +4,7 @@ import { isDown, isNewHolder, type Spread } from '../../../model/cluster.ts'
 import type { NodePair } from '../../../model/presenters/presenter.ts'
 import { REMOVED } from '../../../sim/core/members/belief.ts'
 import { type Curve, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
-import { boxAround, clamp, distance, moved, type Point } from '../../../ui/draw/geometry.ts'
+import { boxAround } from '../../../ui/draw/geometry.ts'
 import { textWidth } from '../../../ui/draw/pen.ts'
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
@@ -13,9 +13,10 @@ import { NAMED_RADIUS } from '../layout/fit.ts'
 import { MAX_FULLY_LINKED } from '../layout/links.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
 import { NUMBER_SIZE } from '../list-formats.ts'
-import { arrowheads, curved, routeBetween } from '../routes.ts'
-import { positionOf, type SceneInput } from '../scene-input.ts'
+import { curved } from '../routes.ts'
+import type { SceneInput } from '../scene-input.ts'
 import type { Title } from '../tables/table.ts'
+import { type ArrowStyle, plainArrowStyle, toldArrows, toldRoute } from '../told-arrows.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
 import { badgeShapes, drawLabel, listBoxOf } from './lists.ts'
 
@@ -41,14 +42,14 @@ export function spreadLines({ cluster, layoutName }: SceneInput): SpreadLines {
 }
 
 export function spreadShapes(input: SceneInput): Shape[] {
-  const { cluster, radius, viewport } = input
+  const { cluster } = input
   if (!cluster.spread) return []
   const { latest, earlier, wasted } = spreadLines(input)
   const senders = new Map([...earlier, ...latest].map(([from, to]) => [to, from]))
   const routes = (pairs: readonly NodePair[]): Curve[] =>
-    pairs.map(([from, to]) => arrowRoute(input, from, to, senders.get(from)))
-  const width = clamp(radius / 14, 1, 1.6 * viewport.textScale)
-  const head = clamp(0.55 * radius, 5, 11 * viewport.textScale)
+    pairs.map(([from, to]) => toldRoute(input, from, to, senders.get(from)))
+  const plain = plainArrowStyle(input)
+  const { width, head } = plain
   const delivery = routes(
     cluster.step?.isDelivery ? cluster.step.calls.map(({ from, to }) => [from, to]) : [],
   )
@@ -59,41 +60,21 @@ export function spreadShapes(input: SceneInput): Shape[] {
     : routes([...earlier, ...latest].filter((edge) => path.includes(edge)))
   const { isByReply } = cluster.spread
   const told = (pairs: readonly NodePair[], style: ArrowStyle): Shape[] => [
-    ...arrows(routes(pairs.filter(([, to]) => !isByReply(to))), style, false),
-    ...arrows(routes(pairs.filter(([, to]) => isByReply(to))), style, true),
+    ...toldArrows(routes(pairs.filter(([, to]) => !isByReply(to))), style, false),
+    ...toldArrows(routes(pairs.filter(([, to]) => isByReply(to))), style, true),
   ]
-  const bold = { width: 2.4 * width, head: 1.5 * head, opacity: 1 }
+  const bold = { ...plain, width: 2.4 * width, head: 1.5 * head }
   const isReplying = input.kinds[cluster.step?.calls[0]?.kind ?? -1]?.arrow.isHollow === true
   const growing = flown > 0 && flown < 1 ? delivery.map((route) => sliceOf(route, 0, flown)) : []
   return [
     { ...curved(highlighted, 'follow', 9 * width), opacity: cluster.step ? 0.18 : 0.35 },
     // Wasted calls have no heads, so that the only arrow at a node is the one that told it.
     { ...curved(routes(wasted), 'soft', width, [1.5 * width, 3.5 * width]), opacity: 0.55 },
-    ...told(earlier, { width, head, opacity: input.layoutName === 'tree' ? 0.85 : 0.6 }),
+    ...told(earlier, { ...plain, opacity: input.layoutName === 'tree' ? 0.85 : 0.6 }),
     ...told(latest, bold),
-    ...arrows(growing, bold, isReplying),
+    ...toldArrows(growing, bold, isReplying),
     ...(input.isRoundOver && cluster.size <= MAX_FULLY_LINKED ? lineLabels(input, routes) : []),
   ]
-}
-
-/** The least angle at a node, in radians, between the arrow that reaches it and one that leaves it. */
-const MIN_ANGLE = 0.75
-
-/**
- * Returns a route that starts on the sender's body. It keeps clear of the arrow that came from `toldBy`, or the two
- * would look like one arrow with two heads.
- */
-function arrowRoute(input: SceneInput, from: number, to: number, toldBy: number | undefined): Curve {
-  const [start, control, end] = routeBetween(input, from, to)
-  const centre = positionOf(input, from)
-  const angleOf = ({ x, y }: Point): number => Math.atan2(y - centre.y, x - centre.x)
-  let angle = angleOf(start)
-  if (toldBy !== undefined) {
-    const incoming = angleOf(routeBetween(input, toldBy, from)[2])
-    const side = Math.sin(angle - incoming) < 0 ? -1 : 1
-    if (Math.cos(angle - incoming) > Math.cos(MIN_ANGLE)) angle = incoming + side * MIN_ANGLE
-  }
-  return [moved(centre, { x: Math.cos(angle), y: Math.sin(angle) }, input.radius), control, end]
 }
 
 const LINE_TEXT = 11
@@ -128,24 +109,6 @@ function lineLabels(input: SceneInput, routes: (pairs: readonly NodePair[]) => C
     'follow',
   )
   return shapes
-}
-
-interface ArrowStyle {
-  readonly width: number
-  readonly head: number
-  readonly opacity: number
-}
-
-/** A reply is dashed, and its head is hollow like that of a reply in flight. */
-function arrows(routes: Curve[], { width, head, opacity }: ArrowStyle, isReply: boolean): Shape[] {
-  // End each shaft at its head, so that it does not blunt the tip.
-  const shafts = routes.map((route) =>
-    sliceOf(route, 0, Math.max(0, 1 - (0.8 * head) / (2 * distance(route[1], route[2])))),
-  )
-  return [
-    { ...curved(shafts, 'follow', width, isReply ? [5 + width, 2 + width] : []), opacity },
-    { ...arrowheads(routes, head, 'follow', opacity), hollow: isReply },
-  ]
 }
 
 /** Returns the chain of messages through which the update reached a node. */

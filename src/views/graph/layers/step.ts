@@ -3,7 +3,7 @@
  * and its timeouts as bars that empty. For a message that carries entries, `exchange.ts` adds a card with
  * them.
  */
-import { greatest, groups, sort } from 'd3'
+import { groups, sort } from 'd3'
 import type { LabelledCall, ShownStep, Timeout } from '../../../model/cluster.ts'
 import { NO_CHANGES } from '../../../model/lists/changes.ts'
 import type { MemberListRow } from '../../../model/lists/member-lists.ts'
@@ -18,7 +18,7 @@ import { textTag } from '../../../ui/draw/text-box.ts'
 import { clearPlace } from '../card-placement.ts'
 import { distanceToBox, listBox } from '../layout/list-placement.ts'
 import { eased, routeBetween, shareFlown } from '../routes.ts'
-import { positionOf, radiusOf, type SceneInput, showsBubbles, showsEntries } from '../scene-input.ts'
+import { positionOf, radiusOf, type SceneInput, showsEntries } from '../scene-input.ts'
 import { drawTimeLeft, type TableInput } from '../tables/table.ts'
 import { TAKES_EFFECT } from '../transitions.ts'
 import { type ExchangeScene, exchangeScene, FLIGHT } from './exchange.ts'
@@ -119,16 +119,6 @@ function labelScale({ viewport }: SceneInput): number {
   return Math.max(1, viewport.textScale)
 }
 
-/** Names each part of the focus member's probe once, on its longest arrow. */
-export function probeLabels(input: SceneInput): Shape[] {
-  const lengthOf = ({ from, to }: LabelledCall): number =>
-    distance(positionOf(input, from), positionOf(input, to))
-  const taken = input.probe.length > 0 ? listBoxesOf(input) : []
-  return groups(input.probe, ({ label }) => label)
-    .flatMap(([, calls]) => callLabels(input, [greatest(calls, lengthOf) as LabelledCall], taken))
-    .flatMap(({ shapes }) => shapes)
-}
-
 /** A solid label would be a verdict. */
 const CALL_LABEL = { fill: 'panel', ink: 'ink', radius: 12, padding: { x: 6, y: 1 } } as const
 
@@ -167,13 +157,13 @@ function timerLabels(
   others: readonly PlacedLabel[],
 ): PlacedLabel[] {
   const { t, level, cluster } = input
-  const lists = timeouts.length > 0 && showsEntries(input) ? before().lists : null
+  const lists = timeouts.length > 0 && (showsEntries(input) || input.speech) ? before().lists : null
   const hasBar = ({ observer, member }: Timeout): boolean =>
     (level === 'table' || member === cluster.focus) && (lists?.left(observer, member) ?? null) !== null
   const firstOfNode = groups(timeouts, ({ observer }) => observer).map(([, [first]]) => first as Timeout)
   const unshown = firstOfNode.filter((timeout) => !hasBar(timeout))
   // Among bubbles, one bar for a whole crowd would seem to be a single node's.
-  if (unshown.length === 0 || (unshown.length > MAX_LABELS && showsBubbles(input))) return []
+  if (unshown.length === 0 || (unshown.length > MAX_LABELS && input.speech)) return []
   const scale = labelScale(input)
   const placed: PlacedLabel[] = []
   const taken = [...others.map(({ box }) => box), ...listBoxesOf(input, nodes)]

@@ -1,16 +1,19 @@
 /**
- * The layout of a followed update's infection tree. A spring joins each node to
- * the one that sent it the update, so the graph grows into the infection tree. Nodes that do not have the update
- * yet wait on a circle around the tree.
+ * The layout of a tree of who told whom, for a followed update or a suspicion. A spring joins each node to the one that
+ * told it, so the graph grows into that tree. Nodes that have not heard yet wait on a circle around it.
  */
 import { forceCollide, forceLink, forceManyBody, forceRadial, forceX, forceY } from 'd3'
-import type { Cluster } from '../../../model/cluster.ts'
+import { type Cluster, newsOf } from '../../../model/cluster.ts'
+import type { NodePair } from '../../../model/presenters/presenter.ts'
 import type { Point } from '../../../ui/draw/geometry.ts'
 import { polar, ringAngle } from './homes.ts'
 import { type Body, createForces, type Layout, moveBody } from './layout.ts'
 import { BOTH_ALIVE, type Link, MAX_FULLY_LINKED } from './links.ts'
 
 const BRANCH = 1.15
+const PROBE_LENGTH = 3.2
+const SUSPECTED_ROOM = 1.4
+const SUSPICION_FLATNESS = 1.6
 /**
  * The fraction of its parent's remaining angle that each new child gets. Earlier children get more, because
  * they tend to have larger subtrees.
@@ -23,14 +26,59 @@ interface Wedge {
   readonly to: number
 }
 
+interface Tree {
+  readonly origin: number
+  /** Each [parent, child] comes after the pair that leads to its parent. */
+  readonly edges: readonly NodePair[]
+}
+
+/**
+ * A suspicion's root is the node whose probe failed, with the member beside it. A node that has told others without being
+ * told itself hangs from the member, about which it found out.
+ */
+function treeOf(cluster: Cluster): Tree {
+  const { spread, focus } = cluster
+  if (spread) return { origin: spread.origin, edges: spread.infectionEdges ?? [] }
+  const { deliveries, probe } = newsOf(cluster)
+  const origin = probe[0]?.from ?? focus
+  const edges: NodePair[] = []
+  const reached = new Set([origin])
+  const attach = (parent: number, node: number): void => {
+    if (reached.has(node)) return
+    reached.add(node)
+    edges.push([parent, node])
+    attachTold(node)
+  }
+  const attachTold = (node: number): void => {
+    for (const { from, to } of deliveries) if (from === node) attach(node, to)
+  }
+  attach(origin, focus)
+  attachTold(origin)
+  for (const { from } of deliveries) if (!deliveries.some(({ to }) => to === from)) attach(focus, from)
+  // What is left are circles: nodes that have told each other, one of the suspicion and one of the verdict.
+  for (const { from } of deliveries) attach(focus, from)
+  return { origin, edges }
+}
+
 export function createTreeLayout(first: Cluster): Layout {
   const { size } = first
+  const suspected = first.spread ? null : first.focus
   const leastRadius = 0.9 * Math.sqrt(size)
-  const waitingAt = (node: number, radius: number): Point => polar(radius, ringAngle(node, size))
+  // A suspicion's tree is deeper than an update's, so it is flattened to the shape of the stage.
+  const flatness = suspected === null ? 1 : SUSPICION_FLATNESS
+  const waitingAt = (node: number, radius: number): Point => {
+    const { x, y } = polar(radius, ringAngle(node, size))
+    return { x, y: y / flatness }
+  }
   const { bodies, simulation, reheat, advance, hold } = createForces(
     first.order.map((node) => waitingAt(node, leastRadius)),
   )
-  simulation.force('collide', forceCollide(0.5))
+  // The suspected member has a label, and the probe that failed to reach it has a cross.
+  const isSuspected = ({ node }: Body): boolean => node === suspected
+  simulation.force(
+    'collide',
+    forceCollide<Body>((body) => (isSuspected(body) ? SUSPECTED_ROOM : 0.5)),
+  )
   let links: readonly Link[] = []
   let parents = new Map<number, number>()
   let key: string | null = null
@@ -63,7 +111,7 @@ export function createTreeLayout(first: Cluster): Layout {
     positions: bodies,
     // A large tree gives some of its arrows' length to the nodes, so that their names fit.
     spacing: size > MAX_FULLY_LINKED ? 1.25 : 1,
-    transposes: false,
+    transposes: flatness > 1,
     get links() {
       return links
     },
@@ -74,26 +122,34 @@ export function createTreeLayout(first: Cluster): Layout {
       const parent = bodies[parents.get(node) ?? -1] ?? { x: 0, y: 0 }
       return { x: x - parent.x, y: y - parent.y }
     },
-    update({ spread }) {
-      const infectionEdges = spread?.infectionEdges ?? []
-      if (!spread || key === `${spread.origin} ${infectionEdges}`) return false
-      key = `${spread.origin} ${infectionEdges}`
-      links = infectionEdges.map(([a, b]) => ({ a, b, states: BOTH_ALIVE }))
-      parents = grow(spread.origin)
+    update(cluster) {
+      const { origin, edges } = treeOf(cluster)
+      if (key === `${origin} ${edges}`) return false
+      key = `${origin} ${edges}`
+      links = edges.map(([a, b]) => ({ a, b, states: BOTH_ALIVE }))
+      parents = grow(origin)
       const isInTree = ({ node }: Body): boolean => parents.has(node)
       const reach = Math.max(...bodies.filter(isInTree).map(({ x, y }) => Math.hypot(x, y)))
       const radius = Math.max(leastRadius, reach + 1.3)
       const springs = [...parents].flatMap(([target, source]) =>
-        source === target ? [] : [{ source, target }],
+        source === target ? [] : [{ source, target, length: target === suspected ? PROBE_LENGTH : BRANCH }],
       )
       const anchorOf = (body: Body): Point => (isInTree(body) ? { x: 0, y: 0 } : waitingAt(body.node, radius))
-      const anchorStrength = (body: Body): number => (body.node === spread.origin ? 0.3 : 0.015)
+      const anchorStrength = (body: Body): number => {
+        if (body.node === origin) return 0.3
+        return isInTree(body) || flatness === 1 ? 0.015 : 0.5
+      }
       // Move waiting nodes that the tree has outgrown straight to the new circle, or they would have to push
       // through it.
       for (const body of bodies)
         if (!isInTree(body) && Math.hypot(body.x, body.y) < reach) moveBody(body, anchorOf(body))
       simulation
-        .force('link', forceLink(springs).distance(BRANCH).strength(0.8))
+        .force(
+          'link',
+          forceLink(springs)
+            .distance(({ length }) => length)
+            .strength(0.8),
+        )
         .force(
           'charge',
           forceManyBody<Body>()
@@ -103,10 +159,15 @@ export function createTreeLayout(first: Cluster): Layout {
         )
         .force(
           'waiting',
-          forceRadial<Body>(radius).strength((body) => (isInTree(body) ? 0 : 0.5)),
+          forceRadial<Body>(radius).strength((body) => (isInTree(body) || flatness > 1 ? 0 : 0.5)),
         )
         .force('x', forceX<Body>((body) => anchorOf(body).x).strength(anchorStrength))
-        .force('y', forceY<Body>((body) => anchorOf(body).y).strength(anchorStrength))
+        .force(
+          'y',
+          forceY<Body>((body) => anchorOf(body).y).strength((body) =>
+            Math.min(0.5, flatness ** 2 * anchorStrength(body)),
+          ),
+        )
       reheat(0.8)
       return true
     },

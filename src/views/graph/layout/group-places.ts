@@ -1,9 +1,13 @@
-/** Sets room aside for the cards and shared bubbles of a crowd. Each kind of card has a fixed place, which is empty without its group. */
+/**
+ * Sets room aside for what a crowd says: a strip for shared bubbles or, on the dial, a column of cards. Each kind of card has
+ * a fixed place, which is empty without its group.
+ */
 import { type GroupCard, isCrowd } from '../../../model/cards/group-cards.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import { SUSPECT } from '../../../sim/core/members/belief.ts'
-import { latestPerObject } from '../../../sim/core/per-object.ts'
+import { latestPerObject, perObject } from '../../../sim/core/per-object.ts'
 import { type Box, overlaps } from '../../../ui/draw/geometry.ts'
+import type { LayoutName } from './layout.ts'
 import type { Viewport } from './projection.ts'
 
 /** Lengths are in pixels at scale 1. The column leaves room for the tools above it. */
@@ -12,15 +16,36 @@ const HEIGHTS = { fact: 50, alive: 68, suspect: 84, failed: 68, unknown: 32 }
 /** A smaller stage has rows: one line each below the nodes, or two beside them. */
 const ROWS = { below: { width: 400, height: 17 }, beside: { width: 170, height: 29 } }
 
-/** The height of a shared bubble with two lines. Its tail reaches into the nodes' margin. */
-const BAND = { large: 36, compact: 28 }
+/** The room for a shared bubble with two lines, which also reaches into the nodes' margin. */
+const BAND_HEIGHT = 32
+/** On a wide stage, a failed node's label needs this share of the width on each side. */
+const SIDE_MARGIN = 0.06
 
-/** Returns the same object for as long as the cards' places stay the same. */
-export function withGroupPlaces(viewport: Viewport, cluster: Cluster, hasBubbles: boolean): Viewport {
-  return isCrowd(cluster) ? divided(viewport, cluster.beliefs.includes(SUSPECT), hasBubbles) : viewport
+/** Returns the same object for as long as the places stay the same. */
+export function withGroupPlaces(viewport: Viewport, cluster: Cluster, layoutName: LayoutName): Viewport {
+  if (!isCrowd(cluster) || layoutName === 'tree') return viewport
+  return layoutName === 'age' ? withColumn(viewport, cluster.beliefs.includes(SUSPECT)) : withBand(viewport)
 }
 
-const divided = latestPerObject((viewport: Viewport, hasSuspects: boolean, hasBubbles: boolean): Viewport => {
+const withBand = perObject((viewport: Viewport): Viewport => {
+  const { room, tools = [], textScale } = viewport
+  const band = { ...room, height: Math.min(BAND_HEIGHT * textScale, room.height / 8) }
+  const top = Math.max(
+    room.y,
+    ...tools.filter((tool) => overlaps(tool, band)).map((tool) => tool.y + tool.height),
+  )
+  const height = top - room.y + band.height
+  const margin = room.width > room.height ? SIDE_MARGIN * room.width : 0
+  const rest = {
+    x: room.x + margin,
+    y: room.y + height,
+    width: room.width - 2 * margin,
+    height: room.height - height,
+  }
+  return { ...viewport, room: rest }
+})
+
+const withColumn = latestPerObject((viewport: Viewport, hasSuspects: boolean): Viewport => {
   const { room, textScale } = viewport
   const all = Object.keys(HEIGHTS) as GroupCard['kind'][]
   const kinds = all.filter((kind) => hasSuspects || kind !== 'suspect')
@@ -44,10 +69,5 @@ const divided = latestPerObject((viewport: Viewport, hasSuspects: boolean, hasBu
     ...room,
     ...(isBelow ? { height: room.height - rowsHeight } : { width: room.width - width }),
   }
-  if (!hasBubbles) return { ...viewport, room: rest, groupPlaces: { boxes, band: null, scale, isCompact } }
-  const toolsAbove = (viewport.tools ?? []).filter((tool) => overlaps(tool, { ...rest, height: BAND.large }))
-  const top = Math.max(rest.y, ...toolsAbove.map((tool) => tool.y + tool.height)) + 2
-  const band = { ...rest, y: top, height: isCompact ? BAND.compact : scale * BAND.large }
-  const below = { ...rest, y: top + band.height, height: rest.y + rest.height - top - band.height }
-  return { ...viewport, room: below, groupPlaces: { boxes, band, scale, isCompact } }
+  return { ...viewport, room: rest, groupPlaces: { boxes, scale, isCompact } }
 })

@@ -24,8 +24,6 @@ export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
 
 interface GroupPlaces {
   readonly boxes: ReadonlyMap<GroupCard['kind'], Box>
-  /** The strip above the nodes that is kept for shared bubbles. The dial has none. */
-  readonly band: Box | null
   readonly scale: number
   /** Whether each card is only a row of text. */
   readonly isCompact: boolean
@@ -37,7 +35,7 @@ export interface Viewport {
   readonly room: Box
   /** The controls that float over the room. Nodes, lists and cards keep clear of them. */
   readonly tools?: readonly Box[]
-  /** The places of a crowd's cards, which lie outside `room`. */
+  /** The places of the cards beside a crowd's dial, which lie outside `room`. */
   readonly groupPlaces?: GroupPlaces
   /** The size of the page's text relative to the default, where 1 is normal. */
   readonly textScale: number

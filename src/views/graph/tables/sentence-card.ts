@@ -10,13 +10,9 @@ import { drawTimeLeft } from './table.ts'
 
 export interface CardFormat extends Size {
   readonly textSize: number
-  /** Set if the card has no room for the longest wording, even at full size. */
-  readonly isBrief?: true
 }
 
 export const FULL_CARD: CardFormat = { width: 132, height: 36, textSize: 13 }
-/** A suspicion's evidence has two parts: who told the node, and when it will give up. */
-export const WIDE_CARD: CardFormat = { ...FULL_CARD, width: 166 }
 /** Where no sentence fits, the same card has only a few words. */
 export const SHORT_CARD: CardFormat = { width: 66, height: 32, textSize: 11 }
 
@@ -24,11 +20,11 @@ const BAR_HEIGHT = 3
 
 /** Draws the belief, its evidence below it, and a bar for its timer. */
 export function drawSentence(pen: Pen, card: CardFormat, sentence: Sentence, isShaded: boolean): void {
-  const { belief, left, claim, evidence, isWrong } = sentence
+  const { belief, left, claim, evidence } = sentence
   const { width, height, textSize } = card
   const maxWidth = 0.97 * width
   // All cards in a picture are equally brief. A card that is drawn smaller cannot shrink its text as much.
-  const sentenceIndex = pen.scale < 1 || card.isBrief ? -2 : 0
+  const sentenceIndex = pen.scale < 1 ? -2 : 0
   const write = (wording: Wording, y: number, style: Partial<TextStyle>): void => {
     const text = wording.at(card === SHORT_CARD ? -1 : sentenceIndex) ?? wording[0] ?? ''
     pen.text(text, width / 2, y, { size: textSize, anchor: 'middle', maxWidth, ...style })
@@ -44,12 +40,12 @@ export function drawSentence(pen: Pen, card: CardFormat, sentence: Sentence, isS
     write(evidence, y, { ink: 'paper' })
     return
   }
-  const { fill, opacity, outline, text } = paleLookOf(belief, isWrong)
+  const { fill, opacity, outline, text } = paleLookOf(belief)
   const accuses = isSuspectedOrFailed(belief)
   if (accuses) pen.rect(box, { fill, opacity, ink: outline, radius: 4 })
   write(claim, claimHeight / 2 + 0.5, { bold: accuses || sentence.isOwn })
   const unshadedInk = sentence.isOwn || accuses ? text : 'soft'
-  write(evidence, y, { ink: isShaded && !isWrong ? 'follow' : unshadedInk })
+  write(evidence, y, { ink: isShaded ? 'follow' : unshadedInk })
   if (left !== null)
     drawTimeLeft(pen, { x: 2, y: height - BAR_HEIGHT, width: width - 4, height: BAR_HEIGHT }, sentence)
 }

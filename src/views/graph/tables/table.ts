@@ -367,9 +367,12 @@ function drawState(
 /** Draws the bar of an entry's timer. It turns amber when the entry is overdue. */
 export function drawTimeLeft(pen: Pen, track: Box, row: Pick<MemberListRow, 'belief' | 'left'>): void {
   const share = row.left ?? 0
-  const { fill } = BELIEF_LOOKS[row.belief === LIVE && share >= OVERDUE ? 'alive' : 'suspicion']
   pen.rect(track, { fill: 'mute', radius: 4 })
-  pen.rect({ ...track, width: track.width * share }, { fill, radius: 4 })
+  pen.rect({ ...track, width: track.width * share }, { fill: timeLeftInk(row), radius: 4 })
+}
+
+export function timeLeftInk({ belief, left }: Pick<MemberListRow, 'belief' | 'left'>): Ink {
+  return BELIEF_LOOKS[belief === LIVE && (left ?? 0) >= OVERDUE ? 'alive' : 'suspicion'].fill
 }
 
 interface Cell {

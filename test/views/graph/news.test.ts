@@ -1,0 +1,265 @@
+/** The arrows that show how the nodes came by their entries, and the crosses of the messages that failed. */
+import { min, range } from 'd3'
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { en } from '../../../src/locales/en.ts'
+import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
+import { ABSENT, DEAD, isFailed, LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
+import { detectsFailures } from '../../../src/sim/core/protocol.ts'
+import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
+import { createFrameReader } from '../../../src/sim/trace/derived.ts'
+import { actsOf } from '../../../src/sim/trace/queries/acts.ts'
+import { pointOn } from '../../../src/ui/draw/curve.ts'
+import { distance } from '../../../src/ui/draw/geometry.ts'
+import { arrangeChoices } from '../../../src/views/graph/arrangements.ts'
+import { newsArrows } from '../../../src/views/graph/layers/news.ts'
+import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
+import { share, slowTest } from '../../support/cases.ts'
+import { drawCluster, drawGraph, SCREENS, textsOf } from '../../support/graph.ts'
+import { invariant } from '../../support/invariant.ts'
+import { drawAt, openLocalRun } from '../../support/open-run.ts'
+import { scenarioOf } from '../../support/play.ts'
+
+const frameAt = createFrameReader()
+
+/** Replays a run up to the cursor, and checks its news against what each act did to the frame. */
+function checkNews(run) {
+  const { trace, frame } = run
+  const cluster = readTracedCluster(run, en)
+  const { focus } = cluster
+  const { deliveries, probe, lost } = cluster.news()
+  const acts = range(trace.rounds)
+    .flatMap((round) => actsOf(trace, round))
+    .filter(({ after }) => after <= frame.tick)
+  const entryAt = (position, node) => {
+    const { stamps, beliefs, nodes } = frameAt(trace, position)
+    return { stamp: stamps[node * nodes + focus], belief: beliefs[node * nodes + focus] }
+  }
+  const find = (kind, { from, to, seq }) =>
+    acts.find((act) => act.kind === kind && act.from === from && act.seq === seq && act.node === to)
+  const bringsStamp = (act) =>
+    act.kind === 'deliver' &&
+    act.learned.includes(focus) &&
+    ![entryAt(act.before, act.node).stamp, ABSENT].includes(entryAt(act.after, act.node).stamp)
+
+  expect(new Set(deliveries.map(({ to }) => to)).size).toBe(deliveries.length)
+  for (const delivery of deliveries) {
+    const { to, content } = delivery
+    const act = find('deliver', delivery)
+    expect(act, `the message to n${to}`).toBeDefined()
+    const [before, after] = [entryAt(act.before, to), entryAt(act.after, to)]
+    expect(after, 'it changed the entry').not.toEqual(before)
+    const isRight = {
+      stamp: after.stamp !== before.stamp,
+      alive: after.belief === LIVE,
+      suspect: after.belief === SUSPECT,
+      failed: isFailed(after.belief),
+    }
+    expect(isRight[content], content).toBe(true)
+    const later = acts.filter(({ node, after }) => node === to && after > act.after)
+    expect(
+      later.filter(({ kind }) => kind === 'down'),
+      'the node has not crashed since',
+    ).toEqual([])
+    expect(later.filter(bringsStamp), 'no later message gave the stamp').toEqual([])
+    const tellsVerdict = ({ kind, changes }) =>
+      kind === 'deliver' && changes.some(({ member, to }) => member === focus && [SUSPECT, DEAD].includes(to))
+    expect(later.filter(tellsVerdict), 'no later message gave the belief').toEqual([])
+  }
+  for (const message of [...probe, ...lost])
+    expect(find(message.isLost ? 'drop' : 'deliver', message)).toBeDefined()
+  expect(lost.every(({ isLost }) => isLost)).toBe(true)
+
+  if (run.protocol.bySilence && !cluster.topicSides)
+    for (const node of cluster.order.filter((node) => node !== focus && cluster.observes(node))) {
+      const last = acts.findLast((act) => act.node === node && (act.kind === 'up' || bringsStamp(act)))
+      expect(
+        deliveries.some(({ to }) => to === node),
+        `the arrow to n${node}`,
+      ).toBe(last?.kind === 'deliver')
+    }
+  return { deliveries, probe, lost }
+}
+
+const PROTOCOLS = LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name)
+
+invariant(
+  'every arrow is the delivered message that gave its entry, and every cross a lost one',
+  share(1000),
+  { protocols: PROTOCOLS, nodes: { min: 3, max: 14 }, rounds: { min: 4, max: 30 } },
+  async ({ scenario, rounds }, rng) => {
+    const run = openLocalRun(scenario)
+    const lastTick = rounds * scenario.params.ticksPerRound
+    await drawAt(run, lastTick)
+    checkNews(run)
+    await drawAt(
+      run,
+      rng(() => fc.nat(lastTick)),
+    )
+    run.viewState.dispatch({ type: 'select', node: rng(() => fc.nat(scenario.nodes - 1)) })
+    checkNews(run)
+  },
+)
+
+const PARAMS = { exchange: 'push-pull', tFailMs: 2000, latencyMinTicks: 4, latencyMaxTicks: 4 }
+const KILL = { at: 80, kind: 'kill', node: 5 }
+const loss = (percent) => ({ at: 0, kind: 'loss', percent })
+const SWIM = { protocol: 'swim', params: { roundMs: 250 } }
+const CRASH = [220, { actions: [KILL] }]
+const FALSE_POSITIVE = [200, { params: { ...PARAMS, tFailMs: 1000 }, actions: [loss(30)] }]
+const SUSPICION = [600, { ...SWIM, actions: [loss(25)] }]
+const PARTITION = [240, { actions: [{ at: 80, kind: 'partition', members: '0-5' }] }]
+
+async function openAt(tick, raw) {
+  const run = openLocalRun(scenarioOf({ nodes: 12, seed: 3, params: PARAMS, ...raw }))
+  await drawAt(run, tick)
+  return run
+}
+
+const pairsOf = (messages) => messages.map(({ from, to }) => `${from}>${to}`)
+const wordsIn = ({ scene }) => textsOf(flattenScene(scene))
+
+test.each(PROTOCOLS)('a crash under loss has true news with %s', async (protocol) => {
+  const params = protocol === 'redis' ? { nodeTimeoutMs: 2000 } : {}
+  const run = await openAt(0, { protocol, nodes: 8, params, actions: [loss(10), { ...KILL, at: 100 }] })
+  let arrows = 0
+  for (const tick of [150, 250, 400]) {
+    await drawAt(run, tick)
+    arrows += checkNews(run).deliveries.length
+  }
+  expect(arrows).toBeGreaterThan(0)
+})
+
+describe('at rest among twelve nodes', () => {
+  test('a crash shows how the last timestamp reached everyone, in place of the calls', async () => {
+    const run = await openAt(...CRASH)
+    const picture = await drawGraph(run)
+    const { input } = picture
+    expect(checkNews(run).deliveries).toHaveLength(11)
+    expect([input.calls, input.messages]).toEqual([[], []])
+    const isFaded = newsArrows(input).map(({ style }) => style.opacity < 0.5)
+    expect(isFaded).toEqual(input.news.deliveries.map(({ from }) => from === 5))
+    expect(wordsIn(picture)).toEqual(expect.arrayContaining(['n5’s timestamp', 'sent before the crash']))
+  })
+
+  test('the arrows from before a crash stay faded after a restart', async () => {
+    const { input } = await drawGraph(
+      await openAt(210, { actions: [KILL, { at: 200, kind: 'restart', node: 5 }] }),
+    )
+    const fromMember = input.news.deliveries.filter(({ from }) => from === 5)
+    const isNew = fromMember.map(({ to }) => input.cluster.belief(to, 5) === LIVE)
+    expect(new Set(isNew).size).toBe(2)
+    expect(fromMember.map(({ isBeforeRestart }) => !isBeforeRestart)).toEqual(isNew)
+  })
+
+  test('a false positive shows the newer timestamp that was lost on the way to the node', async () => {
+    const run = await openAt(...FALSE_POSITIVE)
+    expect(pairsOf(checkNews(run).lost)).toEqual(['3>5'])
+    expect(wholePicture((await drawGraph(run)).input).filter(({ shape }) => shape === 'cross')).toHaveLength(
+      1,
+    )
+  })
+
+  test('a suspicion shows the ping that arrived, its lost ack, the helpers, and who told whom', async () => {
+    const run = await openAt(...SUSPICION)
+    const { deliveries, probe } = checkNews(run)
+    expect(probe.slice(0, 2)).toMatchObject([
+      { from: 7, to: 1, isLost: false },
+      { from: 1, to: 7, isLost: true },
+    ])
+    expect(
+      probe.filter(({ isLost }) => isLost),
+      'one on each of four paths',
+    ).toHaveLength(4)
+    expect(deliveries.map(({ to }) => to).sort((a, b) => a - b)).toEqual([0, 2, 3, 4, 5, 8, 9, 10, 11])
+    expect(wordsIn(await drawGraph(run))).toEqual(expect.arrayContaining(['ack lost', '“I suspect n1”']))
+  })
+
+  test('a partition shows messages of both sides ending at its wall', async () => {
+    const { deliveries, lost } = checkNews(await openAt(...PARTITION))
+    expect(deliveries).toEqual([])
+    expect(lost.map(({ from, to }) => [from < 6, to < 6]).sort()).toEqual([
+      [false, true],
+      [false, true],
+      [true, false],
+      [true, false],
+    ])
+  })
+
+  test.each([FALSE_POSITIVE, SUSPICION])('no cross lies on another arrow at tick %i', async (tick, raw) => {
+    const run = await openAt(tick, raw)
+    for (const screen of [SCREENS.laptop, SCREENS['small laptop']]) {
+      const arrows = newsArrows((await drawGraph(run, screen)).input)
+      for (const cross of arrows.filter(({ isLost }) => isLost)) {
+        const others = arrows.filter((arrow) => arrow !== cross)
+        const points = others.flatMap(({ route }) => range(0, 1, 0.01).map((part) => pointOn(route, part)))
+        expect(min(points, (point) => distance(point, cross.route[2]))).toBeGreaterThan(7)
+      }
+    }
+  })
+
+  test('a suspicion in Redis has no arrow, because each node reaches it by itself', async () => {
+    const run = await openAt(130, {
+      protocol: 'redis',
+      params: { nodeTimeoutMs: 2000 },
+      actions: [{ ...KILL, at: 100 }],
+    })
+    expect(readTracedCluster(run, en).caption().text).toBe('n5 is down, and 11 of 11 nodes suspect it.')
+    expect(checkNews(run)).toEqual({ deliveries: [], probe: [], lost: [] })
+  })
+})
+
+test('playback, a healthy cluster and one with its lists keep their calls', async () => {
+  const crashed = await openAt(...CRASH)
+  const inputs = [
+    drawCluster(crashed, { ...readTracedCluster(crashed, en), motion: 'playing' }).input,
+    (await drawGraph(await openAt(220, {}))).input,
+    (await drawGraph(await openAt(220, { nodes: 6, actions: [KILL] }))).input,
+  ]
+  expect(inputs.map(({ news, calls }) => [news, calls.length])).toEqual([
+    [null, 11],
+    [null, 12],
+    [null, 5],
+  ])
+})
+
+describe('a suspicion among more than 24 nodes', () => {
+  const choicesOf = (run) => arrangeChoices(readTracedCluster(run, en), 'links', en).map(({ name }) => name)
+
+  test('has a tree only in SWIM, and only when it is chosen', async () => {
+    const raw = { protocol: 'swim', params: { roundMs: 250, acquainted: true }, actions: [KILL] }
+    const run = await openAt(120, { ...raw, nodes: 25 })
+    expect(choicesOf(run)).toEqual(['links', 'tree', 'age'])
+    expect((await drawGraph(run)).input.layoutName).toBe('links')
+    expect(choicesOf(await openAt(120, { ...raw, nodes: 24 }))).toEqual(['links', 'age'])
+    expect(choicesOf(await openAt(120, { nodes: 25, actions: [KILL] }))).toEqual(['links', 'age'])
+    run.viewState.set({ arrange: 'tree' })
+    for (const tick of [40, 120, 600]) {
+      await drawAt(run, tick)
+      const { input } = await drawGraph(run)
+      expect(input.layoutName).toBe('tree')
+      expect(input.layout.links.map(({ b }) => b)).toEqual(
+        expect.arrayContaining(input.news.deliveries.map(({ to }) => to)),
+      )
+    }
+  })
+
+  slowTest('shows only its first probe in the mesh, and every branch in the tree', async () => {
+    const run = await openAt(600, { ...SWIM, nodes: 64, actions: [loss(12)] })
+    const { news } = (await drawGraph(run)).input
+    expect([news.deliveries, news.probe[0].from]).toEqual([[], 22])
+
+    run.viewState.set({ arrange: 'tree' })
+    const picture = await drawGraph(run)
+    const { input, scene } = picture
+    expect(input.layout.links.map(({ a, b }) => `${a}>${b}`).sort()).toEqual(
+      ['22>50', ...pairsOf(input.news.deliveries)].sort(),
+    )
+    expect(scene.shapes.filter(({ shape, fill }) => shape === 'circle' && fill === 'suspect')).toHaveLength(
+      58,
+    )
+    expect(wordsIn(picture)).toEqual(
+      expect.arrayContaining(['ping lost', 'n50 is running', 'running, not told yet']),
+    )
+  })
+})
