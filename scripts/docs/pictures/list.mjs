@@ -27,6 +27,8 @@ const FIVE_NODES = {
 export const KILL_TICK = 70
 export const KILLED = { ...FIVE_NODES, actions: [{ at: KILL_TICK, kind: 'kill', node: 3 }] }
 const SPLIT = { ...FIVE_NODES, actions: [{ at: 70, kind: 'partition', members: '3-4' }] }
+/** @param {number} tFailMs */
+const twelveNodes = (tFailMs) => ({ nodes: 12, seed: 3, params: { ...FIVE_NODES.params, tFailMs } })
 const ALL_BUT_VIEW = ['header', 'tools', 'panel', 'playback']
 const NEXT_STEP = { press: 'Next step' }
 
@@ -49,7 +51,7 @@ export const PICTURES = {
     margin: -5,
   },
   present: {
-    shows: 'n3 detected by all after',
+    shows: 'until all presumed n3 dead',
     run: { scenario: KILLED, tick: 140, hide: [] },
     steps: [{ key: 'p' }],
     size: [1280, 720],
@@ -83,25 +85,32 @@ export const PICTURES = {
     size: [900, 640],
   },
   detected: {
-    shows: '4 of 4 nodes have detected it',
+    shows: '4 of 4 nodes presume it dead',
     run: { scenario: KILLED, tick: 140 },
     size: [900, 640],
   },
-  sentences: {
-    shows: 'n8 is running, but 2 nodes presume it dead',
-    run: { scenario: { nodes: 12, params: { ...FIVE_NODES.params, tFailMs: 750 } }, tick: 130 },
+  news: {
+    shows: '11 of 11 nodes presume it dead',
+    run: { scenario: { ...twelveNodes(2000), actions: [{ at: 80, kind: 'kill', node: 5 }] }, tick: 220 },
     size: [900, 640],
   },
-  groups: {
-    shows: 'n3 is down',
+  'false-positive': {
+    shows: 'n0 is running, but 1 node wrongly presumes it dead',
+    run: { scenario: { ...twelveNodes(1000), actions: [{ at: 0, kind: 'loss', percent: 30 }] }, tick: 200 },
+    size: [900, 640],
+  },
+  tree: {
+    shows: '58 nodes suspect it',
     run: {
       scenario: {
         protocol: 'swim',
         nodes: 64,
-        params: { roundMs: 250, acquainted: true },
-        actions: [{ at: 400, kind: 'kill', node: 3 }],
+        seed: 3,
+        params: { roundMs: 250 },
+        actions: [{ at: 0, kind: 'loss', percent: 12 }],
       },
-      tick: 450,
+      tick: 600,
+      arrange: 'tree',
     },
     size: [1200, 640],
   },
@@ -122,7 +131,7 @@ export const PICTURES = {
     steps: [NEXT_STEP],
   },
   pair: {
-    shows: '4 of 4 nodes have detected it',
+    shows: '4 of 4 nodes presume it dead',
     run: {
       scenario: { nodes: 5, params: { tFailMs: 1250 }, actions: [{ at: 300, kind: 'kill', node: 3 }] },
       tick: 380,
@@ -136,7 +145,7 @@ export const PICTURES = {
     run: { scenario: { nodes: 12 }, tick: 240, followed: { member: 0, stamp: 5000 }, arrange: 'tree' },
   },
   partition: {
-    shows: 'they are only cut off',
+    shows: 'wrongly presumes the other dead',
     run: { scenario: SPLIT, tick: 150 },
     size: [900, 640],
   },
@@ -260,7 +269,7 @@ export const PICTURES = {
     },
   },
   redis: {
-    shows: '2 of 2 nodes have detected it',
+    shows: '2 of 2 nodes presume it dead',
     run: {
       scenario: {
         protocol: 'redis',
