@@ -23,7 +23,7 @@ export const MOMENTS = {
   // One node is dead, and every list still holds it.
   noticing: { size: [760, 480], showsWords: true },
   // The ages of one member's timestamp, all within the timeout.
-  patience: { arrange: 'age', focus: 0, size: [360, 340] },
+  patience: { view: 'graph', arrange: 'age', focus: 0, size: [360, 340] },
   // A part of the 32 × 32 beliefs, before any can time out.
   growing: { question: 2, tick: 95, view: 'matrix', crop: [0.12, 0.2, 0.8, 0.48] },
   // The monitor's star, before any crash.

@@ -43,7 +43,7 @@ export const en: LessonText = {
       },
     ],
     pointAt: [
-      'While it runs, the red dotted links. Then the bars to the right of the timeout, which add up to the answer.',
+      'While it runs, the stale cells in Matrix: each row is one node’s list. Then the bars to the right of the timeout, which add up to the answer.',
       'The timeout is in the same place, but with 40 nodes the ages have moved to the right of it.',
     ],
   },

@@ -49,7 +49,8 @@ const healthy = (nodes: number): Omit<Question, 'claim'> => ({
       latencyMaxTicks: 2,
     },
   },
-  viewState: { view: 'graph' },
+  // The question is about all members, and the graph tells of one at a time.
+  viewState: { view: 'matrix' },
   roundsPerSecond: 8,
   askedTick: ASKED_ROUND * TICKS_PER_ROUND,
   lastRound: TO_ROUND,
