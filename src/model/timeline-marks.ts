@@ -4,7 +4,7 @@
  */
 
 import type { Messages } from '../locales/index.ts'
-import { beliefName, DEAD, STALE, SUSPECT } from '../sim/core/members/belief.ts'
+import { beliefName, DEAD, SUSPECT } from '../sim/core/members/belief.ts'
 import { LEFT } from '../sim/core/records/event.ts'
 import { clockAt, type TimeBase } from '../sim/core/time/clock.ts'
 import type { ClusterEvent } from '../sim/trace/queries/cluster-event.ts'
@@ -20,6 +20,8 @@ export interface TimelineMark {
   readonly look: 'alarm' | 'suspicion' | 'verdict' | 'ok' | 'plain' | 'target'
   readonly icon: IconName
   readonly text: string
+  /** What the timeline shows, if that is less than `text`. A count there would compete with the caption's. */
+  readonly brief?: string
   /** Extra text for the tooltip. */
   readonly more?: readonly string[]
   /** Marks with a lower rank are placed first. */
@@ -68,18 +70,14 @@ export function isSuspicion(item: LogEvent): boolean {
 
 type MarkContent = Omit<TimelineMark, 'key' | 'tick'>
 
-function falsePositivesMark(
-  items: readonly LogEvent[],
-  { transport, happened }: Messages,
-): MarkContent | null {
+function falsePositivesMark(items: readonly LogEvent[], { transport }: Messages): MarkContent | null {
   const nodes = new Set(items.flatMap((item) => (item.kind === 'false-alarm' ? [item.node] : [])))
   const [node] = nodes
   if (node === undefined) return null
   const areSuspected = items.some((item) => item.kind === 'false-alarm' && item.to === SUSPECT)
-  const one = areSuspected ? transport.falseAlarm : happened.takenForDead
-  const many = areSuspected ? transport.falseAlarms : happened.takenForDeadMany
-  const text = nodes.size === 1 ? one(node) : many(nodes.size)
-  return { look: 'alarm', icon: 'alarm', text, rank: FALSE_POSITIVE_RANK }
+  const { one, many, some } = areSuspected ? transport.suspected : transport.presumedDead
+  const mark = { look: 'alarm', icon: 'alarm', rank: FALSE_POSITIVE_RANK } as const
+  return nodes.size === 1 ? { ...mark, text: one(node) } : { ...mark, text: many(nodes.size), brief: some }
 }
 
 function eventMark(item: LogEvent, t: Messages, together: number, timeBase: TimeBase): MarkContent | null {
@@ -103,7 +101,7 @@ function eventMark(item: LogEvent, t: Messages, together: number, timeBase: Time
       if (item.kind === 'all-declared' && item.to !== DEAD) return null
       const rank = item.to === SUSPECT ? 3 : 2
       if (item.isOnlyPaused && !isSuspicion(item))
-        return { look: 'alarm', icon: 'alarm', text: happened.takenForDead(item.node), rank }
+        return { look: 'alarm', icon: 'alarm', text: transport.presumedDead.one(item.node), rank }
       const text = transport.allNoticed(item.node, item.to === null ? null : beliefName(item.to))
       if (isSuspicion(item)) return { look: 'suspicion', icon: 'eye', text, rank }
       return { look: 'ok', icon: 'check', text, rank }
@@ -115,13 +113,13 @@ function eventMark(item: LogEvent, t: Messages, together: number, timeBase: Time
       const tone = item.to === SUSPECT ? 'suspicion' : 'verdict'
       const look = item.isOnlyPaused ? 'alarm' : tone
       if (item.tied) {
-        const text = happened.tieMark(item.tied.length, item.node, beliefName(item.to))
-        return { look, icon, text, rank: 3 }
+        const brief = (item.to === SUSPECT ? transport.suspected : transport.presumedDead).one(item.node)
+        return { look, icon, text: transport.byFirst(brief, item.tied.length), brief, rank: 3 }
       }
       const text =
-        item.to === STALE && !item.isOnlyPaused
-          ? transport.firstNoticed(item.node, item.observer)
-          : views.believes[beliefName(item.to)](item.observer, item.node)
+        item.to === SUSPECT
+          ? views.believes.suspect(item.observer, item.node)
+          : transport.firstNoticed(item.node, item.observer)
       return { look, icon, text, rank: 3 }
     }
     case 'false-alarm':

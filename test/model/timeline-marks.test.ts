@@ -37,6 +37,15 @@ describe('marks on the timeline', () => {
     ])
   })
 
+  test('keep a count of accused nodes for the tooltip', () => {
+    const scenario = scenarioOf({ nodes: 6, actions: [{ at: 60, kind: 'partition', members: '0-2' }] })
+    const events = clusterEventsOf(traceOf(scenario, play(scenario, 40))).filter(
+      ({ kind }) => kind === 'false-alarm',
+    )
+    const [first] = layoutMarks(timelineMarks(events, en, scenario.params), room)
+    expect(first).toMatchObject({ label: 'nodes presumed dead', text: '6 nodes presumed dead' })
+  })
+
   test('are all placed before any gets a label', () => {
     const placed = layoutMarks([mark(300, 'n7 killed'), mark(335, 'n3 restarted', 1)], room)
     expect(placed.map(({ text, hidden }) => [text, hidden])).toEqual([

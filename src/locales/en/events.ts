@@ -59,18 +59,13 @@ export const enEvents = ({ number, plural }: Format) => ({
         : `${number(count)} nodes refute what is said of them`,
     stillDown: (what: string): string => `${what}, although it is down`,
     onlyPaused: (what: string): string => `${what}, although it is only paused`,
-    takenForDead: (node: number): string => `${nodeName(node)} presumed dead`,
     joined: (sentences: readonly string[]): string => `${sentences.join('; ')}.`,
     isFirst,
     /** Several observers reach the same belief in one tick, before any other. */
     tie: (count: number, member: number, belief: Belief): string =>
       `${number(count)} nodes ${action(nodeName(member), belief)} at the same moment`,
-    /** The same, short enough for a timeline mark. */
-    tieMark: (count: number, member: number, belief: Belief): string =>
-      `the first ${number(count)} ${action(nodeName(member), belief)}`,
     falseAlarm: (what: string): string => `false positive: ${what}`,
     wrongSuspicion: (what: string): string => `wrong suspicion: ${what}`,
-    takenForDeadMany: (count: number): string => `${number(count)} nodes presumed dead`,
     over: (what: string): string => `ended: ${what}`,
     cutOff: (what: string): string => `cut off: ${what}`,
     /** All other nodes hold `belief`. Null means that their beliefs differ, but none is alive. */

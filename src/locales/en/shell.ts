@@ -89,16 +89,25 @@ export const enShell = ({ number, plural, roughly, seconds }: Format) => {
       resumed: (node: number): string => `${nodeName(node)} resumed`,
       restarted: (node: number): string => `${nodeName(node)} restarted`,
       firstNoticed: (node: number, observer: number): string =>
-        `${nodeName(observer)} detects ${nodeName(node)}`,
+        `${nodeName(observer)} presumes ${nodeName(node)} dead`,
       /** `belief` is what all believe, if it is the same. */
       allNoticed: (node: number, belief: string | null): string => {
         if (belief === 'suspect') return `all suspect ${nodeName(node)}`
         if (belief === null) return `none believes ${nodeName(node)} alive`
-        return belief === 'dead' ? `all declared ${nodeName(node)} dead` : `all detected ${nodeName(node)}`
+        return `all presume ${nodeName(node)} dead`
       },
-      /** For running nodes: a false positive, or the result of a partition. */
-      falseAlarm: (node: number): string => `${nodeName(node)} suspected`,
-      falseAlarms: (count: number): string => `${nodes(count)} suspected`,
+      suspected: {
+        one: (node: number): string => `${nodeName(node)} suspected`,
+        many: (count: number): string => `${nodes(count)} suspected`,
+        some: 'nodes suspected',
+      },
+      presumedDead: {
+        one: (node: number): string => `${nodeName(node)} presumed dead`,
+        many: (count: number): string => `${nodes(count)} presumed dead`,
+        some: 'nodes presumed dead',
+      },
+      /** Several observers reach the same belief in one tick, before any other. */
+      byFirst: (what: string, count: number): string => `${what} by the first ${number(count)}`,
       agreed: (ms: number): string => `converged at ${roughly(ms)}`,
       ways: 'More controls',
       recording: 'More controls; recording a video',

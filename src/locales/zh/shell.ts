@@ -83,14 +83,23 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     froze: (node) => `${nodeName(node)} 暂停`,
     resumed: (node) => `${nodeName(node)} 恢复运行`,
     restarted: (node) => `${nodeName(node)} 重启`,
-    firstNoticed: (node, observer) => `${nodeName(observer)} 检测到 ${nodeName(node)} 宕机`,
+    firstNoticed: (node, observer) => `${nodeName(observer)} 推定 ${nodeName(node)} 已失效`,
     allNoticed: (node, belief) => {
       if (belief === 'suspect') return `全体怀疑 ${nodeName(node)}`
       if (belief === null) return `无节点认为 ${nodeName(node)} 存活`
-      return belief === 'dead' ? `全体判定 ${nodeName(node)} 失效` : `全体已检测到 ${nodeName(node)} 宕机`
+      return `全体推定 ${nodeName(node)} 已失效`
     },
-    falseAlarm: (node) => `${nodeName(node)} 被怀疑`,
-    falseAlarms: (count) => `${number(count)} 个节点被怀疑`,
+    suspected: {
+      one: (node) => `${nodeName(node)} 被怀疑`,
+      many: (count) => `${number(count)} 个节点被怀疑`,
+      some: '节点被怀疑',
+    },
+    presumedDead: {
+      one: (node) => `${nodeName(node)} 被推定已失效`,
+      many: (count) => `${number(count)} 个节点被推定已失效`,
+      some: '节点被推定已失效',
+    },
+    byFirst: (what, count) => `${what}（最先的 ${number(count)} 个节点）`,
     agreed: (ms) => `曾在 ${roughly(ms)}时收敛`,
     ways: '更多操作',
     recording: '更多操作；正在录制视频',

@@ -33,7 +33,7 @@ export function layoutMarks(
     else countNearest(placed, x)
   }
   return placed.map((bare) => {
-    const labelled = { ...bare, label: bare.text }
+    const labelled = { ...bare, label: bare.brief ?? bare.text }
     const others = placed.filter((other) => other !== bare)
     return fits(labelled, others, constraints) ? labelled : bare
   })

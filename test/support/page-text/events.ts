@@ -143,13 +143,13 @@ export function marksByWitness(
       const alarms = new Set(group.flatMap((fact) => (fact.what === 'false-alarm' ? [fact.node] : [])))
       const [alarmed] = alarms
       if (alarmed !== undefined && !group.some((fact) => fact.to === SUSPECT))
-        return `${tick}: ${alarms.size === 1 ? happened.takenForDead(alarmed) : happened.takenForDeadMany(alarms.size)}`
+        return `${tick}: ${alarms.size === 1 ? transport.presumedDead.one(alarmed) : transport.presumedDead.many(alarms.size)}`
       if (alarmed !== undefined)
-        return `${tick}: ${alarms.size === 1 ? transport.falseAlarm(alarmed) : transport.falseAlarms(alarms.size)}`
+        return `${tick}: ${alarms.size === 1 ? transport.suspected.one(alarmed) : transport.suspected.many(alarms.size)}`
       const belief = to === null ? null : beliefName(to)
       const isPaused = isOnlyPaused(witness, group[0] as Fact)
       const byAll = (): string =>
-        isPaused ? happened.takenForDead(node) : transport.allNoticed(node, belief)
+        isPaused ? transport.presumedDead.one(node) : transport.allNoticed(node, belief)
       const texts: Readonly<Record<string, () => string>> = {
         agreed: () => transport.agreed(clockAt(tick, run.schedule.timeBase)),
         down() {
@@ -168,8 +168,9 @@ export function marksByWitness(
       }
       const noticed = (): string => {
         const tied = ['first-noticed', 'declared'].includes(what) ? witness.tiedIn(group[0] as Fact) : 0
-        if (tied > 1) return happened.tieMark(tied, node, belief ?? 'unknown')
-        return belief === 'stale' && !isPaused
+        const byMany = belief === 'suspect' ? transport.suspected : transport.presumedDead
+        if (tied > 1) return transport.byFirst(byMany.one(node), tied)
+        return belief !== 'suspect'
           ? transport.firstNoticed(node, observer)
           : views.believes[belief ?? 'unknown'](observer, node)
       }

@@ -110,7 +110,7 @@ describe('when all survivors time out in one tick', () => {
   test('nor does the timeline', async () => {
     const { trace, events } = await runWithKill(450)
     const texts = timelineMarks(withTies(trace, events), en, TIME_BASE).map(({ text }) => text)
-    expect(texts).toContain('the first 11 mark n3 stale')
+    expect(texts).toContain('n3 presumed dead by the first 11')
     expect(texts.join()).not.toContain('notices')
   })
 
