@@ -12,6 +12,8 @@ export interface Format {
   seconds(ms: number): string
   /** Seconds with one decimal, for sentences that change while they are read. */
   roughly(ms: number): string
+  /** Like `roughly`, but not rounded, for a result that must add up with the figures beside it. */
+  precisely(ms: number): string
   /** Like `roughly`, but rounded up, and never zero: a timer that has not fired has time left. */
   countdown(ms: number): string
   /** Seconds with up to three decimals. */
@@ -37,6 +39,7 @@ export function createFormat(tag: string): Format {
   const percent = new Intl.NumberFormat(tag, { style: 'percent', maximumFractionDigits: 0 })
   const seconds = unitFormat(tag, 'second', 2, 2)
   const roughly = unitFormat(tag, 'second', 1, 1)
+  const precisely = unitFormat(tag, 'second', 1, 3)
   const exactly = unitFormat(tag, 'second', 0, 3)
   const milliseconds = unitFormat(tag, 'millisecond', 0, 0)
   const [hours, minutes] = [unitFormat(tag, 'hour', 0, 0), unitFormat(tag, 'minute', 0, 0)]
@@ -50,6 +53,7 @@ export function createFormat(tag: string): Format {
     percent: (share) => percent.format(share),
     seconds: (ms) => seconds(ms / 1000),
     roughly: (ms) => roughly(ms / 1000),
+    precisely: (ms) => precisely(ms / 1000),
     countdown: (ms) => roughly(Math.max(1, Math.ceil(ms / 100)) / 10),
     exactSeconds: (ms) => exactly(ms / 1000),
     duration: (ms) => (ms < 1000 ? milliseconds(ms) : exactly(ms / 1000)),

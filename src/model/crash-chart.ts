@@ -1,15 +1,15 @@
-/** The data of a crash's chart: what the others have believed since, and the false positives in that time. */
+/** The data of the chart of beliefs: what the others have believed since a crash, or lately about a live member. */
 import { range } from 'd3'
 import type { Run } from '../session/session.ts'
 import { clockAt } from '../sim/core/time/clock.ts'
-import { beliefHistoryOf } from '../sim/trace/queries/belief-history.ts'
+import { type BeliefSample, beliefHistoryOf } from '../sim/trace/queries/belief-history.ts'
 import { countGivenUp } from '../sim/trace/queries/detection.ts'
 import { latestCrashAt } from '../sim/trace/queries/outages.ts'
 import { falsePositivesAt } from '../sim/trace/queries/verdicts.ts'
 import { type CrashGoal, isOver, progressOf } from './race/progress.ts'
 import { runTimeBase } from './simulated/actual-state.ts'
 
-/** Numbers of observers. They hold from `ms` after the crash until the next point. */
+/** Numbers of observers. They hold from `ms`, which counts from the crash if there is one, until the next point. */
 export interface BeliefPoint {
   readonly ms: number
   readonly alive: number
@@ -28,6 +28,8 @@ export interface CrashBand {
 export interface CrashChart {
   /** One for each run. */
   readonly bands: readonly CrashBand[]
+  /** Where the time axis begins in the run, if it does not count from a crash. */
+  readonly fromMs?: number
   /** The length of the time axis. */
   readonly spanMs: number
   /** Where the bands end: at the cursor, or else at the end of the axis. */
@@ -70,13 +72,7 @@ export function readCrashChart(runs: readonly Run[], goal: CrashGoal, node: numb
     if (history === null) return []
     const roundStarts = range((Math.floor(tick / ticksPerRound) + 1) * ticksPerRound, end, ticksPerRound)
     return {
-      beliefs: history.map(({ tick: at, counts }) => ({
-        ms: msAt(at),
-        alive: counts.believers,
-        suspect: counts.suspicious,
-        dead: countGivenUp(counts),
-      })),
-      observers: history.reduce((most, { counts }) => Math.max(most, counts.observers), 0),
+      ...bandOf(history, msAt),
       falsePositives: [tick, ...roundStarts, end].map((at) => ({
         ms: msAt(at),
         count: falsePositivesAt(trace, at)?.givenUp ?? 0,
@@ -85,4 +81,41 @@ export function readCrashChart(runs: readonly Run[], goal: CrashGoal, node: numb
   })
   if (bands.length < runs.length) return null
   return { bands, spanMs, endMs: Math.min(nowMs, spanMs), endsAtCursor: nowMs <= spanMs }
+}
+
+/** The axis of a live member's chart. It moves on two rounds at a time, and leaves room for the beliefs' names. */
+const RECENT_ROUNDS = { axis: 24, past: 18, step: 2 }
+
+/** Returns the last few rounds of what the others believe about a member; null if they are not in memory. */
+export function readRecentBeliefs(run: Run, node: number): CrashChart | null {
+  const { trace, frame } = run
+  const timeBase = runTimeBase(run)
+  const { axis, past, step } = RECENT_ROUNDS
+  const endRound = step * Math.ceil(frame.tick / timeBase.ticksPerRound / step)
+  const fromTick = Math.max(0, endRound - past) * timeBase.ticksPerRound
+  const history = beliefHistoryOf(trace, node, fromTick, frame.tick)
+  if (history === null) return null
+  const msAt = (tick: number): number => clockAt(tick, timeBase)
+  return {
+    bands: [{ ...bandOf(history, msAt), falsePositives: [] }],
+    fromMs: msAt(fromTick),
+    spanMs: axis * timeBase.roundMs,
+    endMs: msAt(frame.tick),
+    endsAtCursor: true,
+  }
+}
+
+function bandOf(
+  history: readonly BeliefSample[],
+  msAt: (tick: number) => number,
+): Omit<CrashBand, 'falsePositives'> {
+  return {
+    beliefs: history.map(({ tick, counts }) => ({
+      ms: msAt(tick),
+      alive: counts.believers,
+      suspect: counts.suspicious,
+      dead: countGivenUp(counts),
+    })),
+    observers: history.reduce((most, { counts }) => Math.max(most, counts.observers), 0),
+  }
 }

@@ -132,5 +132,5 @@ test('the playground’s cluster gets a timeout, in view with its chart, and one
   for (const part of [answer, page.locator('.measure-chart')]) await expect(part).toBeInViewport({ ratio: 1 })
   expect(await violations(page)).toEqual([])
   await answer.getByRole('link', { name: 'Try it in the playground' }).click()
-  await expect(page.getByText(/^n\d+ detected by all after/)).toBeVisible()
+  await expect(page.getByText(/^from the crash until all presumed n\d+ dead/)).toBeVisible()
 })

@@ -10,18 +10,14 @@ test('on a phone, the settings of Your turn take one row', async ({ page }) => {
   expect(chip.x + chip.width).toBeLessThanOrEqual(390)
 })
 
-test('the two presented figures are level', async ({ page }) => {
+test('a presented crash has one large figure, and the false positives in view below it', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openPage(page)
   await page.keyboard.press('p')
   await expect(page.locator('html')).toHaveAttribute('data-present', 'true')
   await page.locator('.actions .kill').click()
-  // This label takes one line, and the other takes two.
-  await expect(page.locator('.trade-off dt').first()).toContainText('Have detected')
-  const values = page.locator('.trade-off .value')
-  await expect(values.first()).toBeVisible()
-  const [left, right] = [await values.first().boundingBox(), await values.last().boundingBox()]
-  expect(left.y).toBeCloseTo(right.y, 0)
+  await expect(page.locator('.trade-off dt')).toHaveText(['Detection so far'])
+  await expect(page.locator('.small-figure')).toBeInViewport({ ratio: 1 })
 })
 
 for (const locale of ['en', 'zh'])

@@ -132,10 +132,9 @@ for (const [width, height] of [
             for (const part of ['.trade-off', '.age-chart h3', '.stage-caption'])
               await expect(page.locator(part)).toContainText('n4')
             await expect(page.locator('.first-lesson'), 'there is one way on').toHaveCount(0)
-            // A phone has no chart before the change, so it shows another false positive, and kills at another instant.
-            const time = width > 390 ? '2.9 s' : '2.8 s'
+            const time = '2.9 s'
             await expect(page.locator('.guide')).toContainText(`took ${time}`)
-            await expect(page.locator('.trade-off')).toContainText(`n4 detected by all after${time}`)
+            await expect(page.locator('.trade-off')).toContainText(`Detection time${time}`)
           }
           const position = await page.locator('.position b').innerText()
           await (value ? control.fill(value) : control.click())
@@ -170,7 +169,7 @@ for (const hasBegun of [false, true])
     await page.locator('.graph-node[data-node="2"]').click()
     await button('Kill n2').click()
     await setSpeed(page, 4)
-    await expect(page.locator('.trade-off')).toContainText('n2 detected by all', { timeout: 40_000 })
+    await expect(page.locator('.trade-off')).toContainText('until all presumed n2 dead', { timeout: 40_000 })
     await expect(page.locator('.round.big')).toHaveAccessibleName(/^Pause/)
 
     await setSpeed(page, 1)

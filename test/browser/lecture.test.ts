@@ -59,29 +59,33 @@ test('after each action of a lecture, the caption and the figures concern that a
 
   await node(3).click()
   await button('Kill n3').click()
-  await expectFrame('kill', /^n3 is down, but 4 nodes/, /Have detected n3\s*0 of 4/)
+  await expectFrame('kill', /^n3 is down, but 4 nodes/, /0 of 4\s*presume n3 dead/)
   await playRounds(10)
-  await expectFrame('detection', /^n3 is down. 4 of 4/, /n3 detected by all after\s*1\.8\ss/)
+  await expectFrame('detection', /^n3 is down. 4 of 4/, /Detection time\s*1\.775\ss.*n3 dead/s)
 
   const timeout = page.getByRole('slider', { name: 'Timeout', exact: true })
   await timeout.press('Home')
   await timeout.press('ArrowRight')
-  await expectFrame('short-timeout', /n0.* wrongly accused/, /0\.3\ss.*before: 1\.8\ss/)
+  await expectFrame('short-timeout', /n0.* wrongly accused/, /0\.275\ss.*before: 1\.775\ss/s)
   const left = await round()
   await button('Show one').click()
-  await expectFrame('false-positive', /for .*n3.* stale/, /Wrong about n3 now/)
+  await expectFrame('false-positive', /for .*n3.* stale/, /About n3\s*False positives so far\s*[1-9]/)
   await button(`Back to round ${left}`).click()
   await expect.poll(round).toBe(left)
   for (let i = 0; i < 6; i++) await timeout.press('ArrowRight')
-  await expectFrame('back', /^n3 is down/, /n3 detected by all after\s*1\.8\ss/)
+  await expectFrame('back', /^n3 is down/, /Detection time\s*1\.775\ss.*n3 dead/s)
 
   await button('Split').click()
   await playRounds(10)
-  await expectFrame('split', /^The network is split/, /False positives now\s*8/)
+  await expectFrame('split', /^The network is split/, /About the network\s*False positives so far\s*8/)
   await button('Heal').click()
-  await expectFrame('heal', /^The network works/, /False positives now\s*8/)
+  await expectFrame('heal', /^The network works/, /About the network\s*False positives so far\s*8/)
   await playRounds(12)
-  await expectFrame('healed', /^The network is no longer split/, /False positives now\s*0/)
+  await expectFrame(
+    'healed',
+    /^The network is no longer split/,
+    /About the network\s*False positives so far\s*8/,
+  )
 
   await button('Compare').click()
   await expect(button(/Timestamps vs SWIM/)).toBeInViewport({ ratio: 1 })
@@ -125,7 +129,7 @@ test('after each action of a lecture, the caption and the figures concern that a
   await expect(button('Repeat my faults')).toBeInViewport({ ratio: 1 })
   await expectFrame('swim', /alive/, /./)
   await button('Repeat my faults').click()
-  await expectFrame('repeated', /^n3 is down/, /Have detected n3\s*0 of 4/)
+  await expectFrame('repeated', /^n3 is down/, /0 of 4\s*presume n3 dead/)
   for (let i = 0; i < 2; i++) await page.keyboard.press('ControlOrMeta+z')
   await expect(timeout).toBeVisible()
   await expect(page.locator('.toast')).toHaveCount(0)

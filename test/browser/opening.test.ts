@@ -63,7 +63,7 @@ for (const viewport of [
     await setSpeed(page, 1)
     expect(await beliefsOf(page, 4)).toEqual(Array(4).fill('live'))
     await followPrompt(page, 'Press Next step.')
-    await expect(guide).toContainText('so each node marked n4 stale')
+    await expect(guide).toContainText('so each node presumes n4 dead')
     await expect(page.locator('.stage-caption')).toContainText('more than 2 s old')
     expect(await beliefsOf(page, 4)).toEqual(Array(4).fill('stale'))
 
@@ -100,7 +100,7 @@ test('a timeline mark and an event lead to their step', async ({ page }) => {
   await call(page, 'step', 8)
   await call(page, 'act', { kind: 'kill', node: 4 })
   const caption = page.locator('.stage-caption')
-  const mark = page.locator('.marks').getByRole('button', { name: /all detected n4/ })
+  const mark = page.locator('.marks').getByRole('button', { name: /all presume n4 dead/ })
   const event = page.locator('.event-log').getByRole('button', { name: /all nodes have marked n4 stale/ })
   for (const link of [mark, event]) {
     await call(page, 'seek', 200)
@@ -192,12 +192,14 @@ test('opening a link shows no onboarding hint', async ({ page }) => {
   expect(await highlighted(page)).toBeNull()
 })
 
-test('the panel always has a full member list, with the focus member marked', async ({ page }) => {
+test('a member list is always there for screen readers, and opens when its node is selected', async ({
+  page,
+}) => {
   await openPage(page)
   await call(page, 'step', 16)
   const list = page.getByRole('table', { name: /^what n\d+ believes/ })
   await expect(list).toHaveAccessibleName(/^what n0 /)
-  await expect(list).toBeInViewport({ ratio: 1 })
+  await expect(list).not.toBeInViewport({ ratio: 0.01 })
   await expect(list.locator('tbody tr')).toHaveCount(12)
   await expect(list.locator('.focus th')).toHaveText('n0')
   await call(page, 'act', { kind: 'kill', node: 4 })
@@ -205,6 +207,7 @@ test('the panel always has a full member list, with the focus member marked', as
   await expect(list.locator('tr.focus')).toHaveText(/^n4.*stale/)
   await page.locator('[data-node="2"]').click()
   await expect(list).toHaveAccessibleName(/^what n2 /)
+  await expect(page.locator('.node-data .member-list')).toBeVisible()
   await expect(page.getByRole('list', { name: 'Faults in force' })).toContainText('n4 killed')
 })
 

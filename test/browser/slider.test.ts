@@ -85,17 +85,19 @@ for (const isPlaying of [false, true])
 test('beside an unfinished detection, the earlier time says what it is', async ({ page }) => {
   await openRun(page)
   await timeoutOf(page).press('End')
-  await expect(page.locator('.trade-off > dl').first()).toHaveText(/0\sof\s\d+before: all after \d\.\d\ss$/)
+  await expect(page.locator('.trade-off > dl').first()).toHaveText(
+    /0\sof\s\d+presume n3 deadbefore: all after \d\.\d+\ss$/,
+  )
 })
 
 test('a series of key presses is one undo step, and the figures compare it with its start', async ({
   page,
 }) => {
   await openRun(page)
-  const figures = page.locator('.trade-off > dl')
+  const figures = page.locator(':is(.trade-off, .small-figure) > dl')
   await expect(figures).toHaveText([
-    /^n3 detected by all after\d\.\d\ss$/,
-    'False positives so far0in the cluster',
+    /^Detection time\d\.\d+\ssfrom the crash until all presumed n3 dead$/,
+    'False positives so far0',
   ])
   const detection = await figures.first().locator('.value').innerText()
   // A click on the thumb leaves the value as it is, and gives the slider the arrow keys.
@@ -106,11 +108,11 @@ test('a series of key presses is one undo step, and the figures compare it with 
     await expect.poll(async () => (await scenarioOf(page)).params.tFailMs).toBe(tFailMs)
   }
   await expect(figures.first()).toContainText(`before: ${detection}`)
-  await expect(figures.last()).toHaveText(/so far[1-9]\d*Show onein the clusterbefore: 0$/)
+  await expect(figures.last()).toHaveText(/so far[1-9]\d*Show onetimes that any node .* deadbefore: 0$/)
   await expect(page.locator('.figure-notes')).toHaveText('The past was run again. Before: Timeout 2 s.')
   await call(page, 'undo')
   await expect(timeoutOf(page)).toHaveValue('2000')
-  await expect(figures.last()).toHaveText('False positives so far0in the cluster')
+  await expect(figures.last()).toHaveText('False positives so far0')
 })
 
 test('a presenter changes the protocol and the loss without a dialog', async ({ page }) => {
@@ -120,10 +122,11 @@ test('a presenter changes the protocol and the loss without a dialog', async ({ 
   await page.getByRole('combobox', { name: 'Protocol' }).selectOption('swim')
   await page.getByRole('button', { name: 'Repeat my faults' }).click()
   await call(page, 'seek', 480)
-  await expect(page.locator('.trade-off')).toContainText(/n3 detected by all after\d/)
+  await expect(page.locator('.trade-off')).toContainText(/Detection time\d.*n3 dead/)
   await page.getByRole('slider', { name: 'Loss' }).fill('30')
   await call(page, 'step', 24)
-  await expect(page.locator('.trade-off')).toContainText('suspicions raised about any node while it ran')
+  await expect(page.locator('.small-figure')).toContainText('False positives so far')
+  await expect(page.locator('.small-figure')).toBeInViewport({ ratio: 1 })
   await expect(page.locator('.trade-off')).toBeInViewport({ ratio: 1 })
   await expect(page.locator('.position b')).toHaveText('round 48')
   expect((await scenarioOf(page)).actions).toMatchObject([
@@ -203,6 +206,6 @@ test('each figure leads to the step in which it happened', async ({ page }) => {
   await page.getByTitle('Show the last detection').click()
   await expect(page.getByText(/n3.* now more than 2\ss old/).first()).toBeVisible()
   await timeoutOf(page).fill('500')
-  await page.locator('.trade-off').getByRole('button', { name: 'Show one' }).click()
+  await page.locator('.topic').getByRole('button', { name: 'Show one' }).click()
   await expect(page.getByText(/now more than (0\.5\ss|500\sms) old/).first()).toBeVisible()
 })

@@ -15,7 +15,7 @@ test('a protocol suggests something to try and its lesson, also after the guide 
   await expect(suggestion).toHaveCount(0)
   await picker.selectOption('central')
   await suggestion.getByRole('button', { name: 'Kill the monitor' }).click()
-  await expect(page.locator('.trade-off')).toContainText('Have detected n0')
+  await expect(page.locator('.trade-off')).toContainText('presume n0 dead')
   await suggestion.getByRole('link').click()
   await expect(page).toHaveURL(/lesson=watchman/)
 })

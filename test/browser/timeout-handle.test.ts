@@ -48,11 +48,10 @@ async function touchDrag(page: Page, [x, y]: readonly number[], [dx, dy]: readon
 async function restOf(page: Page) {
   const { tick } = await call(page, 'state')
   const chart = await page.locator('.age-chart h3, .topic-heading').allTextContents()
-  const [note] = await page.locator('.age-chart .note').allTextContents()
   const xTicks = await page
     .locator('.chart-figure:has(.knob) .tick.x')
     .evaluateAll((all) => all.map((one) => one.outerHTML))
-  return { tick, chart, bold: note?.match(/n\d+/)?.[0], xTicks }
+  return { tick, chart, xTicks }
 }
 
 /** Drags a knob and lets go. It must stay within 2 px of the pointer, also once the new run is shown. */

@@ -24,7 +24,7 @@ async function textsAfterKill(page: Page, between: (page: Page) => Promise<void>
     [() => call(page, 'step', 8), /select n4/i],
     [() => call(page, 'select', 4), /kill n4/i],
     [() => call(page, 'act', { kind: 'kill', node: 4 }).then(() => call(page, 'step', 2)), /writes no more/i],
-    [() => call(page, 'step', 10), /marked n4 stale/i],
+    [() => call(page, 'step', 10), /presumes n4 dead/i],
   ] as const) {
     await between(page)
     await step()
@@ -43,7 +43,7 @@ test('a translated page goes on to say what an untranslated one says', async ({ 
   const plain = await textsAfterKill(await context.newPage(), async () => undefined)
   expect(await textsAfterKill(page, translate)).toEqual(plain)
   await translate(page)
-  await expect(page.locator('.guide')).toContainText('EACH NODE MARKED n4 STALE')
+  await expect(page.locator('.guide')).toContainText('EACH NODE PRESUMES n4 DEAD')
   await expect(page.locator('.member-list tbody th').first()).toHaveText('n0')
   const named = page.locator(
     '.node-panel, .topic-heading, .age-chart, .member-entries, .node-data, .node-list, .event-log, footer, [aria-live]',

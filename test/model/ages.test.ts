@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { en } from '../../src/locales/en.ts'
 import { readAges } from '../../src/model/simulated/ages.ts'
 import { withTimeoutRounds } from '../../src/session/samples/scale-up.ts'
+import { isFailed } from '../../src/sim/core/members/belief.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { scenarioOf } from '../support/play.ts'
 
@@ -67,12 +68,42 @@ test.each([
   expect(highest / top).toBeLessThan(0.92)
 })
 
-test('the marks are verdicts, and do not pile up', async () => {
-  const { marks, verdicts } = await agesAt(200, { nodes: 12, params: { tFailMs: 750 } })
+test('the marks are the followed node’s verdicts, and do not pile up', async () => {
+  const { marks, verdicts, emphasised } = await agesAt(200, { nodes: 12, params: { tFailMs: 750 } })
   expect(verdicts.length).toBeGreaterThan(30)
   expect(verdicts).toEqual(expect.arrayContaining(marks))
-  expect(marks.length).toBeGreaterThan(4)
-  expect(marks.length).toBeLessThanOrEqual(14)
+  expect(marks.length).toBeGreaterThan(1)
+  expect(marks.filter(({ observer }) => observer !== emphasised)).toEqual([])
+  for (const [index, { tick }] of marks.slice(1).entries())
+    expect(marks[index].tick - tick).toBeGreaterThanOrEqual(200 / 14)
+})
+
+test('the chart follows a node that is wrong now, whenever there is one', async () => {
+  const params = { exchange: 'push-pull', latencyMinTicks: 4, latencyMaxTicks: 4, tFailMs: 1000 }
+  const actions = [{ at: 0, kind: 'loss', percent: 30 }]
+  const run = openLocalRun(scenarioOf({ nodes: 12, seed: 3, params, actions }))
+  const followedAt = async (tick) => {
+    await drawAt(run, tick)
+    return readAges({ run, frame: run.frame, t: en }, 0).emphasised
+  }
+  for (let tick = 100; tick < 200; tick += 7) {
+    const followed = await followedAt(tick)
+    const wrong = [...Array(12).keys()].filter((node) => isFailed(run.frame.beliefs[12 * node]))
+    if (wrong.length > 0) expect(wrong).toContain(followed)
+  }
+  expect(await followedAt(200)).toBe(5)
+})
+
+test.each([
+  [
+    { at: 60, kind: 'partition', members: '0,3', forTicks: 40 },
+    [{ kind: 'partition', tick: 60, endTick: 100 }],
+  ],
+  [{ at: 60, kind: 'loss', percent: 30 }, [{ kind: 'loss', tick: 60, endTick: 150 }]],
+  [{ at: 0, kind: 'loss', percent: 30 }, []],
+  [{ at: 160, kind: 'partition', members: '0,3' }, []],
+])('the network fault %j is marked as %j', async (action, faults) => {
+  expect((await agesAt(150, { actions: [action] })).networkFaults).toEqual(faults)
 })
 
 test('the window stays on the detection, and the head start accounts for its time', async () => {
@@ -81,12 +112,12 @@ test('the window stays on the detection, and the head start accounts for its tim
   const { tick } = ages.verdicts.find(({ observer }) => observer === ages.emphasised)
   expect(ages.headStartMs).toBeGreaterThan(0)
   expect((tick - 1 - KILL.at) * 25 + ages.headStartMs).toBe(2000)
+  expect(ages.lagMs).toBe(25)
 })
 
 test('the window and the number of lines are bounded', async () => {
   const ages = await agesAt(300, { nodes: 40, params: { tFailMs: 2000 } })
   expect(ages.domain).toEqual([100, 300])
-  expect(ages.observers).toBe(39)
   expect(ages.lines.size).toBe(20)
   expect(ages.lines.has(ages.emphasised)).toBe(true)
 })

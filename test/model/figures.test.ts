@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { en as t } from '../../src/locales/en.ts'
 import { comparedFigures } from '../../src/model/figures/compared.ts'
 import { totalFigure } from '../../src/model/figures/false-positives.ts'
-import { panelFigures } from '../../src/model/figures/panel.ts'
+import { lessonFigures, panelFigures } from '../../src/model/figures/panel.ts'
 import { traceFigures } from '../../src/model/figures/status.ts'
 import { tradeOffOf } from '../../src/model/trade-off.ts'
 import { metricsOf } from '../../src/sim/trace/queries/metrics.ts'
@@ -22,17 +22,35 @@ async function runAt(tick, kind = 'kill') {
   return run
 }
 
-const lineOf = ({ label, prefix, value, notes = [] }) =>
-  plain([label, prefix, value, ...notes].filter(Boolean).join(' | '))
+const lineOf = ({ label, prefix, value, meaning, notes = [] }) =>
+  plain([label, prefix, value, meaning, ...notes].filter(Boolean).join(' | '))
+
+const MEANING = 'times that any node presumed any live member dead'
 
 const panelOf = (run, results = {}) =>
-  panelFigures(run, { now: tradeOffOf(run), before: null, healthy: null, ...results }, t)
+  panelFigures(run, { now: tradeOffOf(run), before: null, ...results }, t)
 
 test.each([
   [90, 'kill', ['False positives so far | 0']],
   [120, 'kill', ['Have detected n3 | 0 of 4', 'False positives so far | 0']],
   [160, 'kill', ['n3 detected by all after | 1.0 s', 'False positives so far | 0']],
   [160, 'freeze', ['Wrong about n3 now | 4', 'False positives so far | 4']],
+])('a lesson at tick %i of a run with a %s', async (tick, kind, lines) => {
+  const run = await runAt(tick, kind)
+  expect(lessonFigures(run, { now: tradeOffOf(run), before: null, healthy: null }, t).map(lineOf)).toEqual(
+    lines,
+  )
+})
+
+test.each([
+  [90, 'kill', [`False positives so far | 0 | ${MEANING}`]],
+  [120, 'kill', ['Detection so far | 0 of 4 | presume n3 dead', 'False positives so far | 0']],
+  [
+    160,
+    'kill',
+    ['Detection time | 0.95 s | from the crash until all presumed n3 dead', 'False positives so far | 0'],
+  ],
+  [160, 'freeze', [`False positives so far | 4 | ${MEANING}`]],
 ])('the panel at tick %i of a run with a %s', async (tick, kind, lines) => {
   expect(panelOf(await runAt(tick, kind)).map(lineOf)).toEqual(lines)
 })
@@ -40,8 +58,8 @@ test.each([
 test.each([
   [120, 120, ['before: 0 of 4', 'before: 0']],
   [120, 160, []],
-  [160, 120, ['before: all after 1.0 s']],
-  [160, 200, ['before: 1.0 s']],
+  [160, 120, ['before: all after 0.95 s']],
+  [160, 200, ['before: 0.95 s']],
 ])('the values from tick %i, beside those of tick %i', async (earlier, tick, expected) => {
   const figures = panelOf(await runAt(tick), { before: tradeOffOf(await runAt(earlier)) })
   expect(figures.flatMap(({ notes }) => notes).map(plain)).toEqual(expected)

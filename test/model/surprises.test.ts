@@ -18,8 +18,8 @@ async function detectionOf(run) {
 }
 
 test.each([
-  [1000, /after \| 25 ms \| .* Detection of n3: its entries were nearly stale before the crash\.$/],
-  [2000, /after \| 1\.0 s \| False positives .* in the cluster$/],
+  [1000, /time \| 25 ms \| .* Detection of n3: its timeouts had nearly run out before the crash\.$/],
+  [2000, /time \| 1\.025 s \| .* False positives so far \| 0$/],
 ])('chosen calls age an entry before a crash, with a timeout of %i ms', async (tFailMs, figure) => {
   const params = { exchange: 'push-pull', tFailMs, latencyMinTicks: 4, latencyMaxTicks: 4 }
   const run = open({ params }, call(50, 0, 2), call(60, 2, 4), call(70, 4, 1), kill(80))

@@ -1,12 +1,12 @@
 /** A refutation changes no belief, but Next event stops at it. */
 import { expect, test } from 'vitest'
 import { initialScenarioOf } from '../../src/app/playground/controls/changes.ts'
-import { TradeOffFigures } from '../../src/app/playground/controls/trade-off-figures.tsx'
 import { en } from '../../src/locales/en.ts'
 import { readCluster } from '../../src/model/read.ts'
 import { WORKER_REGISTRY } from '../../src/sim/engine/browser-registry.ts'
 import { publicEventsOf } from '../../src/sim/trace/queries/run-events.ts'
 import { EventLog } from '../../src/views/events/event-log.tsx'
+import { ClusterSummary } from '../../src/views/panel/cluster-summary.tsx'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { textsOf } from '../support/page-text/render.tsx'
 
@@ -96,7 +96,7 @@ test('the figure of suspicions says that it leaves out those that began during a
   const countOf = (wanted) =>
     run.events.filter(({ kind, tick }) => kind === wanted && tick < run.frame.tick).length
   expect(countOf('first-noticed'), 'n3 was suspected while paused').toBe(1)
-  expect(textsOf(<TradeOffFigures run={run} />, en, />([^<]+)</g)).toContain(
-    `suspicions raised about any node while it ran: ${countOf('false-alarm')}`,
+  expect(textsOf(<ClusterSummary run={run} />, en, /<dt>(.*?)<\/dt>(.*?)<\/dd>/g)).toContain(
+    `Suspicions raised about running nodes = ${countOf('false-alarm')}`,
   )
 })

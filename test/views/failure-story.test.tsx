@@ -14,7 +14,8 @@ import { plain, textsOf } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
 
 const OPENING = { params: { exchange: 'push-pull', tFailMs: 2000 } }
-const NONE = 'False positives so far | 0 | in the cluster'
+const MEANING = 'times that any node presumed any live member dead'
+const NONE = 'False positives so far | 0'
 const act = (kind, at, node = 3) => ({ at, kind, node })
 
 function open(raw, ...actions) {
@@ -35,8 +36,10 @@ async function pageAt(run, tick) {
 
 test('the figure counts the detections until all have detected the crash', async () => {
   const run = open({ ...OPENING, nodes: 12 }, act('kill', 100))
-  expect((await pageAt(run, 120)).figures).toBe(`Have detected n3 | 0 of 11 | ${NONE}`)
-  expect((await pageAt(run, 200)).figures).toBe(`n3 detected by all after | 1.8 s | ${NONE}`)
+  expect((await pageAt(run, 120)).figures).toBe(`Detection so far | 0 of 11 | presume n3 dead | ${NONE}`)
+  expect((await pageAt(run, 200)).figures).toBe(
+    `Detection time | 1.775 s | from the crash until all presumed n3 dead | ${NONE}`,
+  )
 })
 
 test('a verdict that outlasts a restart is out of date, and no false positive', async () => {
@@ -55,7 +58,7 @@ test('a verdict that outlasts a restart is out of date, and no false positive', 
 test('a node restarts before it is detected', async () => {
   const { figures } = await pageAt(open(OPENING, act('kill', 100), act('restart', 120)), 400)
   expect(figures).toBe(
-    `Have detected n3 | 0 of 4 | ${NONE} | Detection of n3: it restarted before it was detected.`,
+    `Detection so far | 0 of 4 | presume n3 dead | ${NONE} | Detection of n3: it restarted before any node presumed it dead.`,
   )
 })
 
@@ -64,7 +67,7 @@ test.each(['central', 'ring', 'phi', 'redis'])(
   async (protocol) => {
     const run = open({ protocol, nodes: 6 }, act('kill', 100), { ...act('join', 400, 5), through: 0 })
     const { figures } = await pageAt(run, 400)
-    expect(figures).toMatch(/^n3 detected by all after/)
+    expect(figures).toMatch(/^Detection time .* n3 dead/)
     for (const tick of [410, 430, 800]) expect((await pageAt(run, tick)).figures).toBe(figures)
   },
 )
@@ -73,10 +76,10 @@ test('the detection of a paused node counts from its crash, unless it was alread
   const killedAt = async (tick) =>
     (await pageAt(open(OPENING, act('freeze', 100), act('kill', tick)), 300)).figures
   expect(await killedAt(140)).toBe(
-    `n3 detected by all after | 0.8 s | ${NONE} | Detection of n3: counted from the crash, not the pause.`,
+    `Detection time | 0.775 s | from the crash until all presumed n3 dead | ${NONE} | Detection of n3: counted from the crash, not the pause.`,
   )
   expect(await killedAt(200)).toBe(
-    'Have detected n3 | 4 of 4 | False positives so far | 4 | Show one | in the cluster | Detection of n3: already presumed dead when it went down.',
+    'Detection so far | 4 of 4 | presume n3 dead | False positives so far | 4 Show one | times that any node presumed any live member dead | Detection of n3: already presumed dead when it went down.',
   )
 })
 
@@ -84,7 +87,7 @@ test('a suspicion violates accuracy only once it becomes a verdict', async () =>
   const run = open({ protocol: 'swim' }, act('freeze', 200))
   expect(await pageAt(run, 260)).toEqual({
     caption: expect.stringContaining('suspect'),
-    figures: NONE,
+    figures: `${NONE} | ${MEANING} | A suspicion is not yet a verdict, so it does not count.`,
     status: expect.stringMatching(/^Waiting/),
     properties: [],
   })
@@ -96,7 +99,7 @@ test('a suspicion violates accuracy only once it becomes a verdict', async () =>
 test('a leave is no failure', async () => {
   expect(await pageAt(open(OPENING, act('leave', 100)), 120)).toEqual({
     caption: 'n3 has left, and is listed as alive by 4 of 4 nodes. This protocol sends no goodbye.',
-    figures: NONE,
+    figures: `${NONE} | ${MEANING}`,
     status: 'Leaving A node has left, but some still list it.',
     properties: [],
   })
@@ -106,7 +109,7 @@ test('with every node killed, nothing is counted', async () => {
   const run = open(OPENING, ...[0, 1, 2, 3, 4].map((node) => act('kill', 100, node)))
   expect(await pageAt(run, 120)).toMatchObject({
     caption: 'No node is up.',
-    figures: `Have detected n3 | – | ${NONE} | Detection of n3: no node is running.`,
+    figures: `Detection so far | – | presume n3 dead | ${NONE} | Detection of n3: no node is running.`,
     status: 'No node is up.',
   })
 })
@@ -115,7 +118,7 @@ test('a restarted node that never knew the other crashed node is not counted', a
   const run = open(OPENING, act('kill', 100), act('kill', 100, 4), act('restart', 300, 4))
   expect(await pageAt(run, 400)).toMatchObject({
     caption: 'n3 is down, and 3 of 3 nodes have removed its stale entry.',
-    figures: `n3 detected by all after | 1.8 s | ${NONE}`,
+    figures: `Detection time | 1.775 s | from the crash until all presumed n3 dead | ${NONE}`,
     status: 'Converged All beliefs are correct.',
   })
 })

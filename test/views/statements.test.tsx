@@ -115,7 +115,9 @@ test.each([
 ])('a leave in %s has no detection time, and is called silent: %s', async (protocol, isSilent) => {
   const run = await open(protocol, { kind: 'leave', node: 2 })
   expect((await after(run, run.player.step(10))).caption().text.includes('no goodbye')).toBe(isSilent)
-  expect(textOf(<TradeOffFigures run={run} />)).toBe('False positives so far 0 in the cluster')
+  expect(textOf(<TradeOffFigures run={run} />)).toBe(
+    'False positives so far 0 times that any node presumed any live member dead',
+  )
 })
 
 test.each([

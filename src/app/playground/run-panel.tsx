@@ -12,6 +12,7 @@ import { isOriginalSystem } from '../../session/original-system.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { RunHandle, RunProps } from '../../session/session.ts'
 import { topicOf } from '../../session/topic/topic.ts'
+import { detectsFailures } from '../../sim/core/protocol.ts'
 import { CUSTOM_PROTOCOL } from '../../sim/core/user-code/custom-protocol.ts'
 import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
@@ -34,7 +35,7 @@ import { Intro, LessonOffer } from './guide/intro.tsx'
 import { Suggestion } from './guide/suggestion.tsx'
 import { NodeControls, NodeData, NodeList, PresenterActions } from './node/node-panel.tsx'
 import { HistoryTools } from './stage/run-tools.tsx'
-import { FocusEntries, followsChosenUpdate, TopicSection } from './topic-section.tsx'
+import { FocusEntries, TopicSection } from './topic-section.tsx'
 
 const ScriptPanel = lazy(async () => (await import('./script/script-panel.tsx')).ScriptPanel)
 // It comes with its text in every language.
@@ -141,9 +142,9 @@ function Merge({ run: handle }: RunProps) {
 }
 
 /**
- * Shows a member list when no node that has one is selected: the focus member's or, while that is down, a survivor's.
- * A large cluster records a whole list only for the selected node. While the graph shows the same table or follows an
- * update, this one is left to screen readers, except in an embedded page, whose text may refer to it.
+ * What the focus member or, while that is down, a survivor holds, when no node with a list is selected. A large cluster
+ * records a whole list only for the selected node. It is left to screen readers, except in an embedded page, whose text
+ * may refer to it, and where the panel has no figure or chart and the graph does not show the same table.
  */
 function DefaultList({ run: handle }: RunProps) {
   const run = useLive(handle)
@@ -151,8 +152,8 @@ function DefaultList({ run: handle }: RunProps) {
   const { hasAllPairs } = useCapabilities(run)
   const hasGraph = useViewState(run, () => legendOf(supportedViews(run)) === 'all')
   const isOnGraph = useStore(marksOf(run), ({ hasWholeLists }) => hasWholeLists) && hasGraph
-  const isFollowing = followsChosenUpdate(run)
-  const isUnseen = !useViewState(run, isEmbedded) && (isOnGraph || isFollowing)
+  const hasTopic = detectsFailures(run.protocol) || topicOf(run).kind === 'update'
+  const isUnseen = !useViewState(run, isEmbedded) && (isOnGraph || hasTopic)
   const { up } = run.frame
   if (!hasAllPairs || (selected !== null && up[selected] === 1)) return null
   const focus = topicOf(run).member

@@ -1,7 +1,8 @@
-/** The panel's parts about the topic: its heading, figures and chart, and the table of the focus member's entries. */
+/** The panel's parts about the topic: its heading, figure and chart, and the table of the focus member's entries. */
 import { useEffect, useRef } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { ageMeasureOf, lacksAgeChart } from '../../model/simulated/ages.ts'
+import { actualSides } from '../../model/simulated/sides.ts'
 import { latestDetection } from '../../model/trade-off.ts'
 import { useLive } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
@@ -10,21 +11,20 @@ import { spreadsRumour } from '../../session/topic/followed.ts'
 import { topicOf } from '../../session/topic/topic.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
+import { sideSizes } from '../../sim/trace/queries/sides.ts'
 import { falsePositivesAt } from '../../sim/trace/queries/verdicts.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
 import { FollowPanel } from '../../views/follow/follow-panel.tsx'
-import { marksOf } from '../../views/graph/marks.ts'
 import { lazy } from '../../views/lazy.tsx'
 import { AgeChart } from '../../views/panel/age-chart.tsx'
 import { MemberEntries } from '../../views/panel/member-entries.tsx'
-import { legendOf, supportedViews } from '../../views/registry.ts'
 import { usePage } from '../page.ts'
 import { TradeOffFigures } from './controls/trade-off-figures.tsx'
 
-const RunCrashChart = lazy(async () => (await import('../../views/panel/crash-chart.tsx')).RunCrashChart)
+const RunBeliefChart = lazy(async () => (await import('../../views/panel/crash-chart.tsx')).RunBeliefChart)
 
 export function TopicSection({ run: handle }: RunProps) {
   const run = useLive(handle)
@@ -38,7 +38,7 @@ export function TopicSection({ run: handle }: RunProps) {
       {hasFigures && (
         <>
           <h2 className="topic-heading">
-            <Names>{kind === 'network' ? about.network : about.member(member)}</Names>
+            <Names>{isAboutNetwork(run) ? about.network : about.member(member)}</Names>
           </h2>
           <TradeOffFigures
             run={run}
@@ -46,7 +46,7 @@ export function TopicSection({ run: handle }: RunProps) {
               hasChart ? (
                 <AgeChart run={run} node={member} />
               ) : (
-                hasCrashChart(run, t) && <RunCrashChart run={run} node={member} />
+                hasBeliefChart(run, t) && <RunBeliefChart run={run} node={member} />
               )
             }
           />
@@ -57,18 +57,34 @@ export function TopicSection({ run: handle }: RunProps) {
   )
 }
 
-/** Where there are no ages to plot, a crash has the chart of beliefs. A presentation gives that room to the picture. */
-export function hasCrashChart(run: Run, t: Messages): boolean {
+/** A link need not say what it is about. Its partition is then the topic, unless a node has crashed. */
+function isAboutNetwork(run: Run): boolean {
   const { kind, member } = topicOf(run)
-  if (run.viewState.get().present || kind === 'network' || !lacksAgeChart(run, t)) return false
-  return latestDetection(run, member) !== null
+  if (kind !== 'run') return kind === 'network'
+  return (
+    isRunning(run.frame, member) && latestDetection(run) === null && sideSizes(actualSides(run)).length > 1
+  )
+}
+
+/**
+ * Where there are no ages to plot, a crash or an accusation has the chart of beliefs. A presentation gives that room
+ * to the picture.
+ */
+export function hasBeliefChart(run: Run, t: Messages): boolean {
+  if (run.viewState.get().present || run.samples || !lacksAgeChart(run, t)) return false
+  const { member } = topicOf(run)
+  const { givenUp = 0, suspected = 0 } = falsePositivesAt(run.trace, run.frame.tick) ?? {}
+  // The run's totals decide, because the chart would come and go with each accusation.
+  const mayBeAccused =
+    run.frame.up[member] === 1 && (givenUp + suspected > 0 || !isRunning(run.frame, member))
+  return mayBeAccused || latestDetection(run, member) !== null
 }
 
 /** What the other nodes hold for the focus member. */
 export function FocusEntries({ run: handle }: RunProps) {
   const run = useLive(handle)
   const viewState = useStore(run.viewState)
-  const hasRows = useStore(marksOf(run), (marks) => marks.hasRows)
+  const t = useMessages()
   const { hasChart } = useTopicParts(run)
   const { selected } = viewState
   const { member } = topicOf(run)
@@ -76,12 +92,12 @@ export function FocusEntries({ run: handle }: RunProps) {
   if (followsChosenUpdate(run) || !(hasChart || hasFailed || selected !== null)) return null
   // Without the topic's heading, the table would seem to be the selected node's.
   if (selected !== null && selected !== member && !detectsFailures(run.protocol)) return null
-  const isOnGraph = hasRows && legendOf(supportedViews(run)) === 'all' && !isEmbedded(viewState)
-  return <MemberEntries run={run} member={member} isOpenByDefault={hasFailed && !(hasChart && isOnGraph)} />
+  const isCharted = (hasChart || hasBeliefChart(run, t)) && !isEmbedded(viewState)
+  return <MemberEntries run={run} member={member} isOpenByDefault={hasFailed && !isCharted} />
 }
 
 /** A rumour is always the topic, so its tables need not give way to it. */
-export function followsChosenUpdate(run: Run): boolean {
+function followsChosenUpdate(run: Run): boolean {
   return topicOf(run).kind === 'update' && !spreadsRumour(run.protocol)
 }
 

@@ -3,29 +3,32 @@ import { nodeName } from '../node-name.ts'
 
 export const enAges = {
   heading: {
-    timestamp: (member: number): string => `Age of ${nodeName(member)}’s timestamp`,
-    counter: (member: number): string => `Time since ${nodeName(member)}’s heartbeat rose`,
-    phi: (member: number): string => `φ of ${nodeName(member)}`,
+    timestamp: (member: number, observer: number): string =>
+      `Age of ${nodeName(member)}’s timestamp at ${nodeName(observer)}`,
+    counter: (member: number, observer: number): string =>
+      `Time since ${nodeName(member)}’s heartbeat rose at ${nodeName(observer)}`,
+    phi: (member: number, observer: number): string => `φ of ${nodeName(member)} at ${nodeName(observer)}`,
   },
-  lines(emphasised: number, drawn: number, all: number): string {
-    if (all === 1) return `As ${nodeName(emphasised)} sees it.`
-    const others = drawn < all ? `${drawn - 1} of the ${all - 1} others` : 'the others'
-    return `As ${nodeName(emphasised)} (bold) and ${others} see it.`
-  },
+  others: 'other nodes',
   noLine: (emphasised: number, member: number): string =>
     `${nodeName(emphasised)} has no line: it did not list ${nodeName(member)} in this time.`,
   timeout: 'timeout',
   threshold: 'threshold',
-  outages: {
+  faults: {
     crash: (member: number): string => `${nodeName(member)} down`,
     leave: (member: number): string => `${nodeName(member)} left`,
     pause: (member: number): string => `${nodeName(member)} paused`,
+    partition: (_member: number): string => 'partition',
+    loss: (_member: number): string => 'loss',
   },
-  verdicts: { 'false-positive': 'false positive', 'out-of-date': 'out of date', detection: 'detection' },
+  verdicts: {
+    'false-positive': (member: number): string => `wrongly presumes ${nodeName(member)} dead`,
+    'out-of-date': (member: number): string => `presumes ${nodeName(member)} dead: out of date`,
+    detection: (member: number): string => `presumes ${nodeName(member)} dead`,
+  },
   verdict: (kind: string, observer: number, time: string): string =>
     `${nodeName(observer)} at ${time}: ${kind}`,
-  headStart: (observer: number, member: number, time: string): string =>
-    `${nodeName(observer)}’s timeout counts from the last update, ${time} before ${nodeName(member)}’s crash.`,
-  lateStart: (observer: number, member: number, time: string): string =>
-    `${nodeName(observer)}’s timeout counts from the last update, which reached it ${time} after ${nodeName(member)}’s crash.`,
+  /** Accounts for the difference between the timeout and the detection time. */
+  headStart: (isAfter: boolean, time: string, lag: string | null): string =>
+    `The timeout counts from the last update, ${time} ${isAfter ? 'after' : 'before'} the crash.${lag ? ` The next check comes ${lag} after it ends.` : ''}`,
 }

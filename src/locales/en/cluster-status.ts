@@ -71,10 +71,7 @@ export const enClusterStatus = ({ number, percent, plural }: Format) => ({
       const what = `${nodeName(node)} ${truth === 'left' ? 'has left' : `is ${truth === 'frozen' ? 'paused' : truth}`}`
       if (unaware === observers) return `${what}: no other node knows it`
       const sure = detected - suspicious
-      const verdict =
-        truth === 'frozen'
-          ? `${sure > 0 ? 'wrongly ' : ''}${plural(sure, 'presumes', 'presume')} it dead`
-          : 'have detected it'
+      const verdict = `${truth === 'frozen' && sure > 0 ? 'wrongly ' : ''}${plural(sure, 'presumes', 'presume')} it dead`
       return [
         // A suspicion is not yet a detection: the member may still refute it.
         suspicious > 0 && suspicious === detected

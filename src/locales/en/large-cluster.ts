@@ -10,6 +10,7 @@ export const enLargeCluster = ({ number, duration, list, plural }: Format) => ({
     lastSample: 'when last sampled before its restart',
     noSample: 'not sampled while it was down',
     atLeast: 'at least',
+    atMost: 'at most',
     noneSeen: '0 seen',
     coverage: (members: readonly number[], fromRound: number): string =>
       `Counted once a round${fromRound > 0 ? ` since round ${number(fromRound)}` : ''}, and only about ${members.length === 1 ? list(members.map(nodeName)) : 'one member at a time'}. The whole cluster may have far more false positives.`,

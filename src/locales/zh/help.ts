@@ -7,7 +7,7 @@ export const zhHelp: typeof enHelp = {
   text: [
     '在时间戳协议中，每个节点维护一份成员列表，记录每个成员的最新时间戳。每轮，节点把自己的时钟时间写入列表并发给另一个节点，接收方保留较新的时间戳。设置中还有其他协议及其说明。',
     '在时间戳协议中，节点宕机时没有通知。时间戳过旧的成员先标记为过期，之后移除。这需要时间，也可能误报。',
-    '图中，每条连线是成员列表中的一个条目，起初则是种子节点的地址。它把两个节点拉在一起，直到条目过期。节点本身显示实际状态，旁边的列表显示它对其他节点的判断。选中节点可看到它的完整列表。点击消息可查看其内容。',
+    '图中，每条连线是成员列表中的一个条目，起初则是种子节点的地址。它把两个节点拉在一起，直到条目过期。节点本身显示实际状态，旁边的列表或气泡显示它对其他节点的判断。选中节点可看到它的完整列表。点击消息可查看其内容。',
   ],
   glossary: '术语',
   keys: '快捷键',
@@ -70,16 +70,16 @@ export const zhGuide: typeof enGuide = {
       `${nodeName(node)} 不再写入时间戳。其他节点会等待，直到它最后的时间戳距今 ${timeout}。注意它们的列表。`,
     due: ({ node, timeout }) => `${nodeName(node)} 的时间戳距今已有 ${timeout}，即将超时。`,
     noticed: ({ node, timeout }) =>
-      `${timeout}内没有新时间戳，各节点便自行将 ${nodeName(node)} 标记为过期，即推定它已失效。`,
-    pick: ({ timeout }) => `${timeout}内没有新时间戳，节点就被推定为失效。一个时间戳多久才能传遍所有节点？`,
+      `${timeout}内没有新时间戳，各节点便自行推定 ${nodeName(node)} 已失效，列表中显示为“过期”。`,
+    pick: ({ timeout }) => `${timeout}内没有新时间戳，节点就被推定已失效。一个时间戳多久才能传遍所有节点？`,
     follow: ({ node }) => `${nodeName(node)} 每轮都会写入一个时间戳。`,
     spread: ({ node }) =>
       `两个节点一联系，知道的一方就告诉另一方。数一数 ${nodeName(node)} 的时间戳几轮能传遍。`,
     shorten: () => '一个时间戳要好几轮才能传遍所有节点，而 4 轮就是 1 秒。如果节点不等这么久呢？',
     mistaken: ({ node, accused }) =>
       accused === node
-        ? `已从头重新运行。${nodeName(node)} 运行正常，却曾被推定为失效，这叫作误报。`
-        : `${nodeName(node)} 的图中没有标记。但 ${nodeName(accused)} 运行正常，却曾被推定为失效，这叫作误报。`,
+        ? `已从头重新运行。${nodeName(node)} 运行正常，却曾被推定已失效，这叫作误报。`
+        : `${nodeName(node)} 的图中没有标记。但 ${nodeName(accused)} 运行正常，却曾被推定已失效，这叫作误报。`,
     accused: ({ node, observer, timeout }) =>
       `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是推定它已失效。`,
     recovered: ({ node, observer }) =>

@@ -11,6 +11,7 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
     lastSample: '重启前最后一次采样的结果',
     noSample: '宕机期间没有采样',
     atLeast: '至少',
+    atMost: '至多',
     noneSeen: '未发现',
     coverage: (members, fromRound) =>
       `${fromRound > 0 ? `从第 ${number(fromRound)} 轮起，` : ''}每轮统计一次，且${members.length === 1 ? `只针对 ${list(members.map(nodeName))}` : '每次只针对一个成员'}。整个集群的误报可能多得多。`,

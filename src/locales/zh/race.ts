@@ -108,7 +108,7 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     crash: '宕机',
     until: (what, time) => `截至 ${time}：${what}`,
     summary: (name, alive, suspect, dead) =>
-      `${name === null ? '' : `${name}：`}${alive} 个认为它存活，${suspect} 个怀疑它，${dead} 个判定它失效`,
+      `${name === null ? '' : `${name}：`}${alive} 个认为它存活，${suspect} 个怀疑它，${dead} 个推定它已失效`,
     holders: '得到更新的节点数',
     round0: '第 0 轮',
     point: (name, point) => `${name}：${point}`,

@@ -34,16 +34,21 @@ export function noteOnDetection(detection: Detection, { controls, largeCluster }
   return countAware(counts) === 0 ? notes.unknown : null
 }
 
-export function describeDetectionTime(ms: number, { format }: Messages): string {
-  return ms < MIN_ROUNDED_MS ? format.duration(ms) : format.roughly(ms)
+export function describeDetectionTime(ms: number, { format }: Messages, formatTime = format.roughly): string {
+  return ms < MIN_ROUNDED_MS ? format.duration(ms) : formatTime(ms)
 }
 
-export function describeDetection(detection: Detection, t: Messages): string {
+/** A fixed timeout, less its head start, must add up to the detection time, which is then not rounded. */
+export function detectionFormat({ protocol }: Run, { format }: Messages): (ms: number) => string {
+  return protocol.bySilence ? format.precisely : format.roughly
+}
+
+export function describeDetection(detection: Detection, t: Messages, formatTime = t.format.roughly): string {
   const { clusterStatus, format } = t
   const { ms, counts, isSampled } = detection
   // An upper bound must not be rounded down.
   if (ms && isSampled) return format.roughly(Math.ceil(ms / 100) * 100)
-  if (ms) return describeDetectionTime(ms, t)
+  if (ms) return describeDetectionTime(ms, t, formatTime)
   return counts === null || countAware(counts) === 0
     ? NO_VALUE
     : clusterStatus.upOf(countGivenUp(counts), countAware(counts))

@@ -4,11 +4,13 @@ import type { Messages } from '../../locales/index.ts'
 export interface Figure {
   readonly label: string
   readonly value: string
-  readonly title?: string
+  readonly title?: string | undefined
   readonly isWrong?: boolean
   /** Smaller words beside the value. */
   readonly prefix?: string | null
   readonly suffix?: string | null
+  /** Says what the value counts. */
+  readonly meaning?: string | undefined
   readonly notes?: readonly string[]
   /** A link is the value itself, while a button stands beside it, as `layout` says. */
   readonly link?: FigureAction | null

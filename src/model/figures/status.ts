@@ -11,6 +11,8 @@ import { presenterFor } from '../presenters/registry.ts'
 import { hasMeaningfulAge, isTimestamp, stampAges } from '../presenters/stamps.ts'
 import type { TablePresenter } from '../presenters/tables/presenter.ts'
 import { clockSkewMs, inboundDelayMs, slowdownOf } from '../simulated/actual-state.ts'
+import { tradeOffOf } from '../trade-off.ts'
+import { describeTotal } from './false-positives.ts'
 import { compact, type Figure } from './figure.ts'
 
 /** An embedded page has no large figures, so its summary counts undetected failures and false positives. */
@@ -31,17 +33,20 @@ export function traceFigures(run: Run, metrics: Metrics, t: Messages): Figure[] 
     detectsFailures(protocol) && { label: truth.right, value: truth.rightOf(metrics.right, metrics.pairs) },
     failures(truth.unnoticed, metrics.unnoticed),
     failures(truth.falseAlarms, metrics.falseAlarms),
+    suspicionsFigure(run, t),
     hasMeaningfulAge(protocol) && oldestLiveStamp(run, t),
     presenterFor(protocol).figure?.(run, t),
   ])
 }
 
-export function sampleFigures(frame: Frame, counts: DetectionCounts, t: Messages): Figure[] {
+export function sampleFigures(run: Run, counts: DetectionCounts, t: Messages): Figure[] {
+  const { frame } = run
   const { node, suspicious, declaredDead } = counts
   return compact([
     upFigure(frame, countJoined(frame), t),
     suspicious > 0 && { label: t.largeCluster.suspecting(node), value: t.format.number(suspicious) },
     declaredDead > 0 && { label: t.largeCluster.givenUp(node), value: t.format.number(declaredDead) },
+    suspicionsFigure(run, t),
   ])
 }
 
@@ -55,6 +60,12 @@ function upFigure(frame: Frame, total: number, t: Messages, slow = 0, wrongClock
   const { up, upOf } = t.clusterStatus
   const paused = frame.frozen.filter(Boolean).length
   return { label: up(paused, slow, wrongClocks), value: upOf(countUp(frame), total) }
+}
+
+function suspicionsFigure(run: Run, t: Messages): Figure | null {
+  const now = tradeOffOf(run)
+  const count = now?.falsePositives?.suspected
+  return count ? { label: t.race.rows.suspicions, value: describeTotal(count, now, t) } : null
 }
 
 /** The oldest stamp on which any node still believes a member live, that is, how far beliefs lag behind. */

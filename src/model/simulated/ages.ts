@@ -1,6 +1,7 @@
 /** The data of the age chart: how old each observer's entry for one member has been, and the verdicts that followed. */
 
 import { topicOf } from '../../session/topic/topic.ts'
+import { isFailed } from '../../sim/core/members/belief.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { detectsFailures } from '../../sim/core/protocol.ts'
 import type { Scenario } from '../../sim/core/scenario.ts'
@@ -9,7 +10,7 @@ import { perTrace } from '../../sim/trace/derived.ts'
 import { isRunning } from '../../sim/trace/frame.ts'
 import { type Outage, outagesAt } from '../../sim/trace/queries/outages.ts'
 import { type SilentSpan, silencesOf } from '../../sim/trace/queries/silences.ts'
-import { type Verdict, verdictsAbout } from '../../sim/trace/queries/verdicts.ts'
+import { outOfDateAt, type Verdict, verdictsAbout } from '../../sim/trace/queries/verdicts.ts'
 import { capabilitiesOf } from '../capabilities.ts'
 import type { AgeMeasure, Source } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
@@ -35,20 +36,30 @@ export interface Ages extends Pick<AgeMeasure, 'kind' | 'limit'> {
   readonly domain: readonly [fromTick: number, toTick: number]
   /** Where an outage that still lasts ends: at the cursor, or at the chart's edge. */
   readonly nowTick: number
-  /** The number of nodes that list the member. Not all of them have a line if there are many. */
-  readonly observers: number
+  /** The observer that the chart follows. */
   readonly emphasised: number
+  /** Not every observer has a line if there are many. */
   readonly lines: ReadonlyMap<number, readonly AgePoint[]>
   /** Those of the observers that have a line. */
   readonly verdicts: readonly Verdict[]
-  /** The verdicts that are marked: as many as fit, beginning with the emphasised observer's latest. */
+  /** The emphasised observer's verdicts: as many as fit, beginning with the latest. */
   readonly marks: readonly Verdict[]
   readonly outages: readonly Outage[]
+  /** The partitions in the plotted time, and the losses that begin in it. */
+  readonly networkFaults: readonly NetworkFault[]
   /**
    * How long before a crash the emphasised observer's timeout began to run; negative if it began afterwards. Null
    * unless that timeout alone explains when all had detected the crash.
    */
   readonly headStartMs: number | null
+  /** How long after the end of that timeout the observer acted on it, since it looks only once a tick. */
+  readonly lagMs: number
+}
+
+interface NetworkFault {
+  readonly kind: 'partition' | 'loss'
+  readonly tick: number
+  readonly endTick: number
 }
 
 /** Returns null if the protocol or the recording has no number to plot. */
@@ -196,7 +207,7 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
   const emphasised =
     kept?.emphasised ??
     observers.find((observer) => observer === spotlit) ??
-    mostTelling(verdictsOfLiving, frame.tick)?.observer ??
+    mostTelling(verdictsOfLiving, wrongObservers(source.run, member, observers), frame.tick) ??
     // A shorter timeout meets the highest peak first.
     peaks.find(({ observer }) => isRunning(frame, observer))?.observer ??
     observers.find(isUp) ??
@@ -210,7 +221,7 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
     linePoints(measure, observer, silences[observer] ?? [], Math.max(top, limit))
   const drawnVerdicts = verdicts.filter(({ observer }) => drawn.includes(observer))
 
-  const headStartMs = (): number | null => {
+  const timing = (): Pick<Ages, 'headStartMs' | 'lagMs'> | null => {
     const detection = verdicts.findLast(({ observer }) => observer === emphasised)
     const span = silences[emphasised]?.at(-1)
     if (kind === 'phi' || latest?.kind !== 'crash' || latest.endTick !== null) return null
@@ -219,7 +230,8 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
     const tookMs = clockAt(detection.tick - latest.tick, params)
     // A wrong clock or a pause of the observer would be a second cause.
     const hasClockFault = schedule.activeFaults.some(({ fault }) => fault.category === 'clock')
-    return !hasClockFault && Math.abs(ageMs + tookMs - limit) <= clockAt(1, params) + 1 ? ageMs : null
+    const lagMs = ageMs + tookMs - limit
+    return !hasClockFault && Math.abs(lagMs) <= clockAt(1, params) + 1 ? { headStartMs: ageMs, lagMs } : null
   }
 
   return {
@@ -230,30 +242,69 @@ function computeAges(source: Source, member: number, spotlit?: number, kept?: Ke
     peak,
     domain,
     nowTick: endTick,
-    observers: others.length + 1,
     emphasised,
     lines: new Map(drawn.map((observer) => [observer, lineOf(observer)])),
     verdicts: drawnVerdicts,
     marks: marksAmong(drawnVerdicts, emphasised, (domain[1] - fromTick) / MAX_MARKS),
     outages: outages.filter((outage) => (outage.endTick ?? endTick) > fromTick),
-    headStartMs: headStartMs(),
+    networkFaults: networkFaultsBetween(schedule, fromTick, endTick),
+    ...(timing() ?? { headStartMs: null, lagMs: 0 }),
   }
 }
 
 function marksAmong(verdicts: readonly Verdict[], emphasised: number, minGapTicks: number): Verdict[] {
-  const latestFirst = verdicts.toReversed()
-  const own = latestFirst.filter(({ observer }) => observer === emphasised)
+  const own = verdicts.filter(({ observer }) => observer === emphasised)
   const marks: Verdict[] = []
-  for (const verdict of [...own, ...latestFirst])
+  for (const verdict of own.toReversed())
     if (marks.every(({ tick }) => Math.abs(tick - verdict.tick) >= minGapTicks)) marks.push(verdict)
   return marks
 }
 
-/** The verdict that has just been reached, or else the latest false positive, or else the latest detection. */
-function mostTelling(verdicts: readonly Verdict[], position: number): Verdict | undefined {
+function networkFaultsBetween(
+  { activeFaults }: Source['run']['schedule'],
+  fromTick: number,
+  toTick: number,
+): NetworkFault[] {
+  return activeFaults.flatMap(({ action: { kind, percent }, from, until }): NetworkFault[] => {
+    const span = { tick: from, endTick: Math.min(until, toTick) }
+    if (span.endTick <= Math.max(from, fromTick)) return []
+    if (kind === 'partition') return [{ kind, ...span }]
+    // Loss that was there all along explains no change in the lines.
+    return kind === 'loss' && percent !== 0 && from > fromTick ? [{ kind, ...span }] : []
+  })
+}
+
+/** Those of the observers that hold a false positive about the member now. */
+function wrongObservers(
+  { trace, frame }: Source['run'],
+  member: number,
+  observers: readonly number[],
+): number[] {
+  if (frame.up[member] !== 1) return []
+  const outOfDate = outOfDateAt(trace, frame.tick)
+  return observers.filter((observer) => {
+    const pair = observer * frame.nodes + member
+    return frame.up[observer] === 1 && isFailed(frame.beliefs[pair] as number) && !outOfDate.has(pair)
+  })
+}
+
+/**
+ * Picks the observer that has just reached a verdict, or else one that is wrong now, or else the one with the latest
+ * false positive or detection.
+ */
+function mostTelling(
+  verdicts: readonly Verdict[],
+  wrong: readonly number[],
+  position: number,
+): number | undefined {
   const last = verdicts.at(-1)
-  if (last && position - last.tick <= 1) return last
-  return verdicts.findLast(({ kind }) => kind === 'false-positive') ?? last
+  if (last && position - last.tick <= 1) return last.observer
+  const standing = verdicts.findLast(({ observer, endTick }) => endTick === null && wrong.includes(observer))
+  return (
+    standing?.observer ??
+    wrong[0] ??
+    (verdicts.findLast(({ kind }) => kind === 'false-positive') ?? last)?.observer
+  )
 }
 
 /** An age rises in a straight line, but φ and a clock that is set do not. Those get points until they look smooth. */

@@ -1,7 +1,10 @@
-/** The chart of one member's age at every observer, against the timeout. */
+/** The chart of one member's age against the timeout. It follows one observer, and keeps the others faint. */
 import './age-chart.css'
 import { greatest, line, sort, ticks } from 'd3'
+import { useEffect } from 'react'
+import { nodeName } from '../../locales/node-name.ts'
 import { type AgePoint, type Ages, ageMeasureOf, readAges } from '../../model/simulated/ages.ts'
+import { chartedObserverOf } from '../../model/simulated/charted-observer.ts'
 import { observerInStep } from '../../model/simulated/current-step.ts'
 import type { NodeProps } from '../../model/use-run.ts'
 import type { LiveProps } from '../../session/session.ts'
@@ -32,6 +35,9 @@ const VERDICT_STYLES = [
   { kind: 'detection', color: 'ok', marker: 'right' },
 ] as const
 
+/** Only for the key: `AgeLines` draws the lines. */
+const OTHERS_STYLE = { mark: 'line', color: 'body-edge', points: [] } as const
+
 /** Shows nothing if the protocol or the recording has no age to plot. */
 export function AgeChart({ run, node }: NodeProps) {
   const source = { run, frame: run.frame, t: useMessages() }
@@ -45,8 +51,16 @@ export function AgeChart({ run, node }: NodeProps) {
 function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; readonly timeout: Timeout }) {
   const { ages: t, format } = useMessages()
   const [ref, width] = useWidth<HTMLElement>()
-  const { kind, member, limit, emphasised, lines, observers, headStartMs } = ages
+  const { kind, member, limit, emphasised, lines, headStartMs, lagMs } = ages
+  const charted = chartedObserverOf(run.viewState)
+  useEffect(() => {
+    charted.set({ observer: emphasised })
+    return () => charted.set({ observer: null })
+  }, [charted, emphasised])
+  const heading = t.heading[kind](member, emphasised)
+  const [before = '', after = ''] = heading.split(new RegExp(`\\b${nodeName(emphasised)}\\b`))
   const { params } = run.schedule.scenario
+  const isPresented = run.viewState.get().present
   const limitName = kind === 'phi' ? t.threshold : t.timeout
   // A line that is taken beyond the held axis stretches it.
   const top = useEased(Math.max(ages.top, timeout.line / MAX_LINE_SHARE), timeout.isHeld)
@@ -60,14 +74,14 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
     (style): Series => ({
       ...style,
       mark: 'dots',
-      name: t.verdicts[style.kind],
+      name: t.verdicts[style.kind](member),
       points: sort(ages.marks, ({ tick }) => tick)
         .filter((verdict) => verdict.kind === style.kind)
         .map(({ tick, observer, to }) => ({
           x: tick,
           // Just above the line, so that a low peak is not hidden by its own mark.
           y: limit + 0.06 * top,
-          label: t.verdict(t.verdicts[style.kind], observer, format.seconds(clockAt(tick, params))),
+          label: t.verdict(t.verdicts[style.kind](member), observer, format.seconds(clockAt(tick, params))),
           onSelect: () => void run.player.revisit({ tick, node: member, observer, to }),
         })),
     }),
@@ -75,12 +89,16 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
   return (
     <section className="age-chart" ref={ref}>
       <h3>
-        <Names>{t.heading[kind](member)}</Names>
+        <Names>{before}</Names>
+        <bdi className="charted" translate="no">
+          {nodeName(emphasised)}
+        </bdi>
+        <Names>{after}</Names>
       </h3>
       <Chart
         width={width}
-        height={(run.viewState.get().present ? PRESENTED_HEIGHT_PX : HEIGHT_PX) * fontScale()}
-        label={t.heading[kind](member)}
+        height={(isPresented ? PRESENTED_HEIGHT_PX : HEIGHT_PX) * fontScale()}
+        label={heading}
         x={{ domain: [fromTick, toTick], unit: 'ms', factor: params.roundMs / params.ticksPerRound }}
         y={{
           domain: [0, top],
@@ -90,7 +108,7 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
           marginFor:
             greatest([limitName, describe(kind === 'phi' ? 10.5 : 10_250)], (text) => widthInEms(text)) ?? '',
         }}
-        series={series}
+        series={lines.size > 1 && !isPresented ? [...series, { ...OTHERS_STYLE, name: t.others }] : series}
         background={(layout) => <AgeLines ages={ages} limit={timeout.line} layout={layout} />}
         overlay={({ left, right, y }) => (
           <TimeoutHandle
@@ -110,20 +128,18 @@ function AgeSection({ run, ages, timeout }: LiveProps & { readonly ages: Ages; r
           </text>
         )}
       </Chart>
-      <p className="note">
-        <Names>
-          {lines.get(emphasised)?.length
-            ? t.lines(emphasised, lines.size, observers)
-            : t.noLine(emphasised, member)}
-        </Names>
-      </p>
-      {headStartMs !== null && headStartMs !== 0 && (
+      {!lines.get(emphasised)?.length && (
         <p className="note">
-          <Names>
-            {headStartMs > 0
-              ? t.headStart(emphasised, member, format.seconds(headStartMs))
-              : t.lateStart(emphasised, member, format.seconds(-headStartMs))}
-          </Names>
+          <Names>{t.noLine(emphasised, member)}</Names>
+        </p>
+      )}
+      {headStartMs !== null && (headStartMs !== 0 || lagMs > 0) && (
+        <p className="note">
+          {t.headStart(
+            headStartMs < 0,
+            format.exactSeconds(Math.abs(headStartMs)),
+            lagMs > 0 ? format.exactSeconds(lagMs) : null,
+          )}
         </p>
       )}
     </section>
@@ -148,25 +164,23 @@ function AgeLines({
     .defined(([, value]) => value !== null)
     .x(([tick]) => unclampedX(tick) - left)
     .y(([, value]) => unclampedY(value ?? 0) - top)
-  const outage = ages.outages.at(-1)
-  const isOnRight = outage && x(outage.tick) > left + 0.6 * (right - left)
+  const faults = sort([...ages.networkFaults, ...ages.outages], ({ tick }) => tick)
+  // There is room for one label. The member's own fault explains more than the network's.
+  const named = ages.outages.at(-1) ?? faults.at(-1)
+  const isOnRight = named && x(named.tick) > left + 0.6 * (right - left)
   return (
     <>
-      {ages.outages.map(({ tick, endTick }) => (
+      {faults.map(({ kind, tick, endTick }, index) => (
         <path
-          key={tick}
-          className="outage"
-          d={`M${x(tick)},${top}H${x(endTick ?? ages.nowTick)}V${bottom}H${x(tick)}z`}
+          // biome-ignore lint/suspicious/noArrayIndexKey: two partitions may begin together.
+          key={index}
+          className={kind === 'loss' ? 'onset' : 'outage'}
+          d={`M${x(tick)},${top}${kind === 'loss' ? '' : `H${x(endTick ?? ages.nowTick)}`}V${bottom}H${x(tick)}z`}
         />
       ))}
-      {outage && outage.kind !== 'absence' && (
-        <text
-          className="outage-label"
-          x={x(outage.tick)}
-          y={top - 2}
-          textAnchor={isOnRight ? 'end' : 'start'}
-        >
-          {t.outages[outage.kind](ages.member)}
+      {named && named.kind !== 'absence' && (
+        <text className="outage-label" x={x(named.tick)} y={top - 2} textAnchor={isOnRight ? 'end' : 'start'}>
+          {t.faults[named.kind](ages.member)}
         </text>
       )}
       {/* A nested svg clips its content. */}

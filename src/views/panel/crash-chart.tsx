@@ -1,4 +1,4 @@
-/** The chart of a crash: for each run, what the other nodes have believed since, with its false positives below. */
+/** The chart of what the other nodes have believed about a member. In a comparison, each run's false positives are below. */
 import './crash-chart.css'
 import { area, curveStepAfter, greatest, sum } from 'd3'
 import {
@@ -6,9 +6,12 @@ import {
   type CrashBand,
   type CrashChart as CrashData,
   readCrashChart,
+  readRecentBeliefs,
 } from '../../model/crash-chart.ts'
 import { describeCount } from '../../model/figures/figure.ts'
+import { latestDetection } from '../../model/trade-off.ts'
 import type { NodeProps } from '../../model/use-run.ts'
+import { topicOf } from '../../session/topic/topic.ts'
 import { Chart } from '../../ui/chart/chart.tsx'
 import type { ChartLayout } from '../../ui/chart/layout.ts'
 import { fontScale, widthInEms } from '../../ui/draw/text-width.ts'
@@ -22,6 +25,8 @@ type Belief = (typeof BELIEFS)[number]
 
 const NAME_PX = 15
 const BAND_PX = 24
+/** A single run has room for a scale. */
+const SINGLE_BAND_PX = 72
 const STRIP_PX = 16
 /** The chart's top margin and its axis. */
 const MARGINS_PX = 36
@@ -40,14 +45,15 @@ export function CrashChart({ node, data, names }: Props) {
   const { chart } = t.race
   const [ref, width] = useWidth<HTMLElement>()
   const zoom = fontScale()
-  const rowPx = ((names ? NAME_PX : 0) + BAND_PX + STRIP_PX) * zoom
+  const rowPx = (names ? NAME_PX + BAND_PX + STRIP_PX : SINGLE_BAND_PX) * zoom
+  const fromMs = data?.fromMs ?? 0
   const heading = chart.beliefs(node)
   const summaries = (data?.bands ?? []).flatMap(({ beliefs }, row) => {
     const last = beliefs.at(-1)
     return last ? chart.summary(names?.[row] ?? null, last.alive, last.suspect, last.dead) : []
   })
   return (
-    <section className="crash-chart" ref={ref}>
+    <section className={names ? 'crash-chart' : 'crash-chart single'} ref={ref}>
       <h3>
         <Names>{heading}</Names>
       </h3>
@@ -56,8 +62,8 @@ export function CrashChart({ node, data, names }: Props) {
         height={(names?.length ?? 1) * rowPx + MARGINS_PX * zoom}
         label={[heading, ...summaries].join('. ')}
         x={{
-          domain: [0, data?.spanMs ?? 0],
-          format: (ms) => (ms === 0 ? chart.crash : t.format.exactSeconds(ms)),
+          domain: [fromMs, fromMs + (data?.spanMs ?? 0)],
+          format: (ms) => (ms === 0 && data?.fromMs === undefined ? chart.crash : t.format.exactSeconds(ms)),
         }}
         y={{ domain: [0, 1], ticks: [] }}
         series={[]}
@@ -72,8 +78,8 @@ export function CrashChart({ node, data, names }: Props) {
                 </text>
               )}
               <g transform={`translate(0 ${names ? NAME_PX * zoom : 0})`}>
-                <Beliefs band={band} data={data} layout={layout} />
-                <FalsePositives band={band} data={data} layout={layout} />
+                <Beliefs band={band} data={data} layout={layout} isSingle={!names} />
+                {names && <FalsePositives band={band} data={data} layout={layout} />}
               </g>
             </g>
           ))
@@ -83,9 +89,10 @@ export function CrashChart({ node, data, names }: Props) {
   )
 }
 
-/** The chart for a single run. */
-export function RunCrashChart({ run, node }: NodeProps) {
-  const data = readCrashChart([run], 'detect', node)
+/** The chart for a single run. It goes with the panel's figure, so it begins at the crash if that is a detection time. */
+export function RunBeliefChart({ run, node }: NodeProps) {
+  const isAboutCrash = topicOf(run).kind !== 'network' && latestDetection(run, node) !== null
+  const data = isAboutCrash ? readCrashChart([run], 'detect', node) : readRecentBeliefs(run, node)
   return data && <CrashChart node={node} data={data} />
 }
 
@@ -95,10 +102,16 @@ interface BandProps {
   readonly layout: ChartLayout
 }
 
-function Beliefs({ band: { beliefs, observers }, data: { endMs }, layout: { x, left, right } }: BandProps) {
-  const { chart } = useMessages().race
+function Beliefs({
+  band: { beliefs, observers },
+  data: { endMs },
+  layout: { x, left, right },
+  isSingle,
+}: BandProps & { readonly isSingle: boolean }) {
+  const { race, format } = useMessages()
+  const { chart } = race
   const zoom = fontScale()
-  const height = BAND_PX * zoom
+  const height = (isSingle ? SINGLE_BAND_PX : BAND_PX) * zoom
   const last = beliefs.at(-1)
   if (last === undefined) return null
   const points = [...beliefs, { ...last, ms: Math.max(last.ms, endMs) }]
@@ -117,12 +130,16 @@ function Beliefs({ band: { beliefs, observers }, data: { endMs }, layout: { x, l
         <path key={belief} className={`layer ${belief}`} d={layerOf(index)(points) ?? ''} />
       ))}
       <rect className="frame" x={left} width={Math.max(0, right - left)} height={height} />
-      <text className="tick y" x={left - 4} y={baseline}>
+      <text className="tick y" x={left - 4} y={isSingle ? 8 * zoom : baseline}>
         {chart.all(observers)}
       </text>
-      {BELIEFS.map((belief) => {
-        const [from, to] = longestMajority(points, belief, observers)?.map(x) ?? []
-        if (from === undefined || to === undefined) return null
+      {isSingle && (
+        <text className="tick y" x={left - 4} y={height}>
+          {format.number(0)}
+        </text>
+      )}
+      {BELIEFS.map((belief, index) => {
+        const [from = 0, to = 0] = longestMajority(points, belief, observers)?.map(x) ?? []
         const name = chart.beliefNames[belief]
         const room = widthInEms(name, true) * FONT_PX * zoom + 4
         if (to - from >= room)
@@ -132,10 +149,12 @@ function Beliefs({ band: { beliefs, observers }, data: { endMs }, layout: { x, l
             </text>
           )
         // The latest belief is too new to hold its name, which stands beside it until then.
-        const isLatest = last[belief] > observers / 2 && to + room <= right
+        // A single run has a line there for each belief.
+        const isLatest = last[belief] > (isSingle ? 0 : observers / 2) && x(endMs) + room <= right
+        const line = isSingle ? (1 - index) * (height / 3) : 0
         return (
           isLatest && (
-            <text key={belief} className="belief" x={x(endMs) + room / 2 + 1} y={baseline}>
+            <text key={belief} className="belief" x={x(endMs) + room / 2 + 1} y={baseline + line}>
               {name}
             </text>
           )

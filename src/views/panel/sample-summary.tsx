@@ -45,7 +45,7 @@ export function SampleSummary({ run }: { readonly run: Run }) {
         )}
       </div>
       <dl>
-        <FigureList figures={sampleFigures(frame, counts, t)} />
+        <FigureList figures={sampleFigures(run, counts, t)} />
       </dl>
     </section>
   )

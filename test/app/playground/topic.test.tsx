@@ -66,6 +66,8 @@ async function pageOf(run: Run) {
     figures: textOf(
       panel.includes('follow-panel') ? <FollowPanel run={run} /> : <TradeOffFigures run={run} />,
     ),
+    // A lesson's figures also count the false positives that still stand.
+    inLesson: textOf(<TradeOffFigures run={run} isInLesson />),
     // A rule separates the selected node's buttons from the topic.
     headings: [...panel.matchAll(/<h[23](?! aria-level).*?<\/h[23]>|class="topic"/g)].map(([tag]) =>
       tag.startsWith('<') ? plain(tag) : RULE,
@@ -214,13 +216,14 @@ async function expectPage(run: Run, { topic, selected, left, actions }: Model): 
   expect(run.viewState.get().selected).toBe(selected)
   expect(highlighted).toBe(node)
   expect(figures.startsWith('Nodes that have'), figures).toBe(kind === 'update')
-  expect(figures.startsWith('False positives now'), figures).toBe(kind === 'network')
+  expect(headings.includes('About the network'), figures).toBe(kind === 'network')
   if (kind !== 'network') expect(figures.match(/\bn\d/)?.[0] ?? name).toBe(name)
 
+  // The chart's heading also names the node that it follows.
   const [first, second] = headings
     .join(' ')
     .split(RULE)
-    .map((part) => [...new Set(part.match(/\bn\d/g))])
+    .map((part) => [...new Set(part.replace(/ at n\d/, '').match(/\bn\d/g))])
   expect([first, second]).toEqual([selected === null ? [] : [`n${selected}`], [name]])
 
   // In the middle of a round or a step, a pending call has the caption to itself.
@@ -283,9 +286,9 @@ async function presentTwoKills(): Promise<Run> {
 
 test('the chart’s bold observer is a node that is up', async () => {
   const run = await presentTwoKills()
-  expect((await pageOf(run)).panel).toContain('As n4 (bold)')
+  expect((await pageOf(run)).panel).toContain('timestamp at n4')
   await run.player.step(6)
-  const boldOf = async () => Number(/As n(\d) \(bold/.exec((await pageOf(run)).panel)[1])
+  const boldOf = async () => Number(/timestamp at n(\d)/.exec((await pageOf(run)).panel)[1])
   await run.inject({ kind: 'kill', node: await boldOf() })
   run.viewState.dispatch({ type: 'select', node: 3 })
   const bold = await boldOf()
@@ -299,8 +302,8 @@ test('after a kill, another selection and Undo, the buttons and the topic each h
   run.viewState.dispatch({ type: 'select', node: 1 })
   await run.undo()
   const { headings, figures, panel } = await pageOf(run)
-  expect(headings).toEqual(['n1', RULE, 'About n2', 'Age of n2’s timestamp'])
-  expect(figures).toBe('Wrong about n2 now 0 False positives so far 0 in the cluster')
+  expect(headings).toEqual(['n1', RULE, 'About n2', 'Age of n2’s timestamp at n1'])
+  expect(figures).toBe('False positives so far 0 times that any node presumed any live member dead')
   expect(panel).not.toContain('n3')
 })
 
@@ -354,7 +357,7 @@ test('Follow does not overtake a later Kill either', async () => {
   toggleFollow(run, 1)
   killOrRestart(run, 3)
   await pageOf(run)
-  expect((await pageOf(run)).figures).toContain('Have detected n3')
+  expect((await pageOf(run)).figures).toMatch(/^Detection so far .* presume n3 dead/)
 })
 
 test('every panel keeps the detection time when a link highlights a healthy member', async () => {
@@ -362,7 +365,7 @@ test('every panel keeps the detection time when a link highlights a healthy memb
   run.viewState.open({ focus: 4 })
   await run.player.step(6)
   await pageOf(run)
-  expect((await pageOf(run)).figures).toContain('n3 detected by all')
+  expect((await pageOf(run)).figures).toContain('until all presumed n3 dead')
   expect(plain(markupOf(<RunFigures run={run} race={null} side={0} />, t))).toContain('Time to detect n3')
   expect(plain(markupOf(<TradeOffFigures run={run} isInLesson />, t))).toContain('n3 detected by all')
 })
@@ -372,7 +375,7 @@ test('a slider leaves the topic on a node that the user has selected', async () 
   run.viewState.dispatch({ type: 'select', node: 1 })
   await pageOf(run)
   await rerunWithBaseline(pageFor(run), (base) => withSetting(base, 'tFailMs', 3000, run.registry), {})
-  expect((await pageOf(run)).headings).toEqual(['n1', RULE, 'About n1', 'Age of n1’s timestamp'])
+  expect((await pageOf(run)).headings).toEqual(['n1', RULE, 'About n1', 'Age of n1’s timestamp at n2'])
 })
 
 test('a slider keeps the topic that Show one has chosen, and Rewind forgets the way back', async () => {
@@ -411,7 +414,23 @@ test('a repeated split is the topic at another size', async () => {
   await run.resize(12)
   await repeatFaults(run)
   await run.player.step(12)
-  expect((await pageOf(run)).figures).toMatch(/^False positives now [1-9]/)
+  expect((await pageOf(run)).inLesson).toMatch(/^False positives now [1-9]/)
+})
+
+test('a partition that a link opens is the panel’s topic', async () => {
+  const run = openLocalRun(scenarioOf({ nodes: NODES, actions: [{ at: 60, ...SPLIT }] }))
+  await drawAt(run, 160)
+  expect((await pageOf(run)).headings).toContain('About the network')
+})
+
+test.each([
+  ['timestamps', false],
+  ['swim', false],
+  ['peer-sampling', true],
+])('under %s, with nothing selected, a list is in view: %s', async (protocol, isShown) => {
+  const run = openLocalRun(scenarioOf({ protocol, nodes: 12 }))
+  await drawAt(run, 80)
+  expect(markupOf(<RunPanel run={run} />, t)).toContain(`class="node-list${isShown ? '' : ' repeated'}"`)
 })
 
 test('at another size, the figures still follow the selection', async () => {
@@ -420,7 +439,8 @@ test('at another size, the figures still follow the selection', async () => {
   await repeatFaults(run)
   expect((await pageOf(run)).figures).toMatch(/n[03]/)
   run.viewState.dispatch({ type: 'select', node: 9 })
-  expect((await pageOf(run)).figures).toMatch(/^Wrong about n9/)
+  expect((await pageOf(run)).figures).toMatch(/^False positives so far/)
+  expect((await pageOf(run)).headings).toContain('About n9')
 })
 
 test('a detection time is not compared with a count of nodes', async () => {
@@ -429,7 +449,7 @@ test('a detection time is not compared with a count of nodes', async () => {
   await run.player.step(5)
   await pageOf(run)
   await rerunWithBaseline(pageFor(run), (base) => withSetting(base, 'tFailMs', 1000, run.registry), {})
-  expect((await pageOf(run)).figures).toMatch(/n3 detected by all after .* before: not yet/)
+  expect((await pageOf(run)).figures).toMatch(/^Detection time .* n3 dead before: not yet/)
 })
 
 test('a fault that is scheduled for later leaves the followed update alone', async () => {
@@ -444,16 +464,16 @@ test('the false positives of a split stand until it has healed', async () => {
   const run = await open()
   await run.inject(SPLIT)
   await run.player.step(12)
-  expect((await pageOf(run)).figures).toContain('False positives now 12 False positives so far 12')
+  expect((await pageOf(run)).inLesson).toContain('False positives now 12 False positives so far 12')
   run.viewState.set({ present: true })
   await showOne(run, tradeOffOf(run).falsePositives.latest)
-  const { figures, highlighted } = await pageOf(run)
-  expect(figures).toContain(`Wrong about n${highlighted} now ${highlighted < 2 ? 3 : 2}`)
+  const { inLesson, highlighted } = await pageOf(run)
+  expect(inLesson).toContain(`Wrong about n${highlighted} now ${highlighted < 2 ? 3 : 2}`)
   await run.player.returnToPlace()
   expect(run.viewState.get().selected).toBeNull()
   await run.inject({ kind: 'heal' })
   await run.player.step(60)
-  expect((await pageOf(run)).figures).toContain('False positives now 0 False positives so far 12')
+  expect((await pageOf(run)).inLesson).toContain('False positives now 0 False positives so far 12')
 })
 
 slowTest(
@@ -476,12 +496,13 @@ slowTest(
     toggleFollow(run, 1)
     await run.player.step(2)
     killOrRestart(run, 3)
-    await expectTexts('n3 is down', 'Have detected n3')
+    await expectTexts('n3 is down', 'presume n3 dead')
     await run.inject(SPLIT)
     await run.player.step(12)
-    await expectTexts('The network is split: 2 + 5', 'Wrong about n0 now 5')
+    await expectTexts('The network is split: 2 + 5', 'False positives so far')
+    expect((await pageOf(run)).inLesson).toContain('Wrong about n0 now 5')
     await run.inject({ kind: 'heal' })
-    await expectTexts('The network is no longer split', 'Wrong about n0 now')
+    await expectTexts('The network is no longer split', 'False positives so far')
     for (let left = 3; left > 0; left--) await run.undo()
     await expectTexts('n1’s timestamp', 'Nodes that have n1’s')
     // The sentences about the topic stay in its part, above the selected node's.

@@ -70,7 +70,7 @@ slowTest('at 257 nodes, false positives still add up, also across a change of th
   expect(givenUp).toBeGreaterThan(20)
   expect(givenUp).toBeLessThanOrEqual(230)
   expect(figures).toContain(
-    `False positives so far | at least | ${givenUp} | Counted once a round, and only about n3.`,
+    `False positives so far | at least ${givenUp} | times that any node presumed any live member dead | Counted once a round, and only about n3.`,
   )
   run.viewState.dispatch({ type: 'highlight', member: 9 })
   expect((await pageAt(run, 220)).figures).toContain('only about one member at a time')
@@ -138,7 +138,7 @@ async function expectOnlySuspected(nodes) {
     actions: [act('kill', 100)],
   })
   const { figures, status } = await pageAt(run, 200)
-  expect(figures).toContain('Have detected n3 | 0 of')
+  expect(figures).toContain('Detection so far | 0 of')
   expect(status).toContain('suspected it')
   expect(status).not.toContain('detected')
 }
@@ -151,7 +151,9 @@ const CALM = { nodes: 300, params: { exchange: 'push-pull', tFailMs: 4000 } }
 slowTest('the detection time is a bound, and stays after a restart', async () => {
   const run = openSampled({ ...CALM, actions: [act('kill', 200), act('restart', 400)] })
   const { figures } = await pageAt(run, 360)
-  expect(figures).toContain('n3 detected by all within | 4.0 s | False positives so far | 0 seen')
+  expect(figures).toContain(
+    'Detection time | at most 4.0 s | from the crash until all presumed n3 dead | False positives so far | 0 seen',
+  )
   expect(await pageAt(run, 410)).toEqual({
     figures,
     caption: expect.stringMatching(/^n3 is back, but \d+ of 299 nodes have not heard that yet/),

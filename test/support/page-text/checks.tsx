@@ -79,6 +79,7 @@ function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
           : clock(observer).at(witness.learned[observer]?.[subject] as number)
       return clock(observer).at(now) - since
     })
+  const suspicions = witness.facts.filter(({ what, to }) => what === 'false-alarm' && to === 4).length
   const oldest = trusted.length > 0 && t.format.seconds(Math.max(...trusted))
   return [
     `${truth.up(frozen, slow, wrong)} = ${truth.upOf(up.length, joined.length)}`,
@@ -87,6 +88,7 @@ function figuresOf(witness: Witness, run: Run, t: Messages): readonly string[] {
           `${truth.right} = ${truth.rightOf(right, pairs.length)}`,
           ...(unnoticed > 0 ? [`${truth.unnoticed} = ${unnoticed}`] : []),
           ...(heldMistakes(witness) > 0 ? [`${truth.falseAlarms} = ${heldMistakes(witness)}`] : []),
+          ...(suspicions > 0 ? [`${t.race.rows.suspicions} = ${t.format.number(suspicions)}`] : []),
         ]
       : []),
     ...(hasMeaningfulAge(run.protocol) && oldest

@@ -1,5 +1,6 @@
 /** What the figures, the properties, the marks and the caption say about failures, against the witness's count. */
 import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
+import { standingFigure } from '../../../src/model/figures/false-positives.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { createVerdictCheck } from '../../../src/model/verdicts.ts'
 import { topicOf } from '../../../src/session/topic/topic.ts'
@@ -7,7 +8,7 @@ import { REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
 import { DetectorProperties } from '../../../src/views/panel/detector-properties.tsx'
 import type { Witness } from '../witness.ts'
-import { plain, type TextCheck, textsOf } from './render.tsx'
+import { markupOf, plain, type TextCheck, textsIn, textsOf } from './render.tsx'
 
 const crashesOf = ({ silences }: Witness) =>
   silences.filter(({ kind, tick, endTick }) => kind === 'crash' && tick !== endTick)
@@ -41,18 +42,10 @@ function detectionOf(witness: Witness, run, { controls, format }): string[] {
   const crashes = crashesOf(witness)
   const latest = crashes.findLast(({ endTick }) => endTick === null) ?? crashes.at(-1)
   const crash = crashes.findLast(({ node }) => node === member) ?? (kind === 'run' && latest)
-  if (!crash) {
-    if (crashesOf(witness).length + mistakesOf(witness).length === 0) return []
-    const outOfDate = witness.nodes.filter(
-      (one) => witness.truth[one] === 'up' && witness.isOutOfDate(one, member),
-    )
-    const wrong =
-      witness.truth[member] === 'down' ? 0 : tally(witness.opinionsOf(member)).sure - outOfDate.length
-    return [`Wrong about n${member} now`, `${wrong}`]
-  }
+  if (!crash || kind === 'network') return []
   const { node, tick, endTick, lost, opinions, isFinished } = crash
   const { sure, aware } = tally(opinions)
-  const count = [`Have detected n${node}`, aware === 0 ? '–' : `${sure} of ${aware}`]
+  const count = ['Detection so far', aware === 0 ? '–' : `${sure} of ${aware}`, `presume n${node} dead`]
   if (isFinished) {
     const ms = msOf(Math.max(...lost.map(([, at]) => at)) - tick, run)
     if (ms === 0) return [...count, notes.already]
@@ -60,8 +53,9 @@ function detectionOf(witness: Witness, run, { controls, format }): string[] {
       (one) => one.node === node && one.kind === 'pause' && one.tick < tick && one.endTick === tick,
     )
     return [
-      `n${node} detected by all after`,
-      ms < 50 ? `${ms} ms` : format.roughly(ms),
+      'Detection time',
+      ms < 50 ? `${ms} ms` : format[run.protocol.bySilence ? 'precisely' : 'roughly'](ms),
+      `from the crash until all presumed n${node} dead`,
       ...(wasPaused ? [notes.fromCrash] : headStartNotes(crash, run, notes)),
     ]
   }
@@ -72,20 +66,44 @@ function detectionOf(witness: Witness, run, { controls, format }): string[] {
 
 export const FIGURES: TextCheck = {
   name: 'the two figures',
-  says: (run, t) => textsOf(<TradeOffFigures run={run} />, t, />([^<]+)</g),
+  says: (run, t) =>
+    textsIn(
+      markupOf(<TradeOffFigures run={run} />, t).replaceAll('<button', ' <button'),
+      /<(?:dt|dd|p)\b[^>]*>(.*?)<\/(?:dt|dd|p)>/g,
+    ),
   should(witness, run, t) {
     const mistakes = mistakesOf(witness).length
     const suspicions = witness.facts.filter(({ what, to }) => what === 'false-alarm' && to === 4).length
-    const [label, value, note] = detectionOf(witness, run, t)
+    const { member } = topicOf(run)
+    const isPausedSuspect =
+      witness.truth[member] === 'frozen' && tally(witness.opinionsOf(member)).suspect > 0
+    const [label, value, meaning, note] = detectionOf(witness, run, t)
     return [
-      ...(label ? [label, value] : []),
+      ...(label ? [label, value, meaning] : []),
       'False positives so far',
-      t.format.number(mistakes),
-      ...(mistakes > 0 ? ['Show one'] : []),
-      'in the cluster',
-      ...(suspicions > 0 ? [`suspicions raised about any node while it ran: ${suspicions}`] : []),
-      ...(note ? [`Detection of ${label.match(/n\d+/)}: ${note}.`] : []),
+      `${t.format.number(mistakes)}${mistakes > 0 ? ' Show one' : ''}`,
+      ...(mistakes > 0 || !label
+        ? [`time${mistakes === 1 ? '' : 's'} that any node presumed any live member dead`]
+        : []),
+      ...((suspicions > 0 || isPausedSuspect) && mistakes === 0 && !label
+        ? [t.controls.figures.notAVerdict]
+        : []),
+      ...(note ? [`Detection of ${meaning.match(/n\d+/)}: ${note}.`] : []),
     ].map(plain)
+  },
+}
+
+const standing: TextCheck = {
+  name: 'the standing false positives of a lesson or a comparison',
+  says: (run, t) => [standingFigure(run, t).value],
+  should(witness, run) {
+    const { member } = topicOf(run)
+    const outOfDate = witness.nodes.filter(
+      (one) => witness.truth[one] === 'up' && witness.isOutOfDate(one, member),
+    )
+    const wrong =
+      witness.truth[member] === 'down' ? 0 : tally(witness.opinionsOf(member)).sure - outOfDate.length
+    return [`${wrong}`]
   },
 }
 
@@ -168,4 +186,11 @@ const caption: TextCheck = {
   },
 }
 
-export const FAILURE_CHECKS: readonly TextCheck[] = [FIGURES, PROPERTIES, verdicts, outOfDate, caption]
+export const FAILURE_CHECKS: readonly TextCheck[] = [
+  FIGURES,
+  standing,
+  PROPERTIES,
+  verdicts,
+  outOfDate,
+  caption,
+]

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { ComparisonPanel } from '../../../src/app/playground/comparison/comparison-panel.tsx'
 import { RunPanel } from '../../../src/app/playground/run-panel.tsx'
-import { hasCrashChart, TopicSection } from '../../../src/app/playground/topic-section.tsx'
+import { hasBeliefChart, TopicSection } from '../../../src/app/playground/topic-section.tsx'
 import { simulate } from '../../../src/index.ts'
 import { en } from '../../../src/locales/en.ts'
 import { zh } from '../../../src/locales/zh.ts'
@@ -19,7 +19,7 @@ import { frameAt } from '../../../src/sim/trace/derived.ts'
 import { compareWithScenario } from '../../../src/views/compare/commands.ts'
 import { startRace } from '../../../src/views/compare/start-race.ts'
 import { proposalFor, suggestionsFor } from '../../../src/views/compare/suggestions.ts'
-import { RunCrashChart } from '../../../src/views/panel/crash-chart.tsx'
+import { RunBeliefChart } from '../../../src/views/panel/crash-chart.tsx'
 import { someOf } from '../../support/cases.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { markupOf, plain, textsIn } from '../../support/page-text/render.tsx'
@@ -475,7 +475,20 @@ test.each([
   await drawAt(run, 500)
   const summary =
     'What the others believe about n5. 0 believe it is alive, 0 suspect it, and 5 presume it dead'
-  expect(hasCrashChart(run, en)).toBe(hasChart)
+  expect(hasBeliefChart(run, en)).toBe(hasChart)
   expect(markupOf(<TopicSection run={run} />, en).includes('age-chart')).toBe(!hasChart)
-  expect(markupOf(<RunCrashChart run={run} node={5} />, en)).toContain(summary)
+  expect(markupOf(<RunBeliefChart run={run} node={5} />, en)).toContain(summary)
+})
+
+test('a suspected member has the chart of beliefs, with a scale and no count of false positives', async () => {
+  const actions = [{ at: 0, kind: 'loss', percent: 25 }]
+  const run = openLocalRun(
+    scenarioOf({ protocol: 'swim', nodes: 12, seed: 3, params: { roundMs: 250 }, actions }),
+  )
+  await drawAt(run, 600)
+  expect(hasBeliefChart(run, en)).toBe(true)
+  const markup = markupOf(<RunBeliefChart run={run} node={1} />, en)
+  expect(markup).toContain('1 believe it is alive, 10 suspect it, and 0 presume it dead')
+  expect(markup).toMatch(/>all 11<.*>0</)
+  expect(markup).not.toContain('mistakes')
 })

@@ -3,11 +3,12 @@
 import type { ReactNode } from 'react'
 import { noteOnDetection } from '../../../model/figures/detection.ts'
 import { compact } from '../../../model/figures/figure.ts'
-import { panelFigures } from '../../../model/figures/panel.ts'
+import { lessonFigures, panelFigures } from '../../../model/figures/panel.ts'
 import { falsePositivesAboutHealthy, overallTradeOffOf, tradeOffOf } from '../../../model/trade-off.ts'
 import { useLive } from '../../../model/use-run.ts'
-import type { RunProps } from '../../../session/session.ts'
+import type { Run, RunProps } from '../../../session/session.ts'
 import { topicOf } from '../../../session/topic/topic.ts'
+import { detectionCountsOf } from '../../../sim/trace/queries/detection.ts'
 import { useMessages } from '../../../ui/messages.ts'
 import { FigureList } from '../../../views/panel/figure-list.tsx'
 import { usePage } from '../../page.ts'
@@ -17,7 +18,7 @@ import './trade-off-figures.css'
 interface Props extends RunProps {
   /** A lesson asks about the whole run and, if some nodes are slow, about the false positives on the others. */
   readonly isInLesson?: boolean
-  /** It stands between the figures and the sentences that explain them. */
+  /** It follows the large figure. Whatever varies in height comes after it. */
   readonly chart?: ReactNode
 }
 
@@ -30,14 +31,16 @@ export function TradeOffFigures({ run: handle, isInLesson, chart }: Props) {
   const baseline = baselineOf(page)
   const change = baseline && describeBaseline(baseline.scenario, now.scenario, run.registry, t)
   const before = change ? baseline : null
-  const { detection, falsePositives, coverage } = now
+  const { detection, falsePositives, coverage, showsStanding } = now
   // The value from before a change counts all nodes, and must be compared with its like.
   const healthy = isInLesson && before === null ? falsePositivesAboutHealthy(run) : null
   const { givenUp = 0, suspected = 0 } = healthy ?? falsePositives ?? {}
-  // Above a chart, the first figure does not come and go.
-  const showsStanding = now.showsStanding || (detection === null && Boolean(chart))
-  const namesScope = !isInLesson && coverage === null && topicOf(run).kind !== 'network'
-  const figures = panelFigures(run, { now: { ...now, showsStanding }, before, healthy, namesScope }, t)
+  const figures = isInLesson
+    ? lessonFigures(run, { now, before, healthy }, t)
+    : panelFigures(run, { now, before }, t)
+  const [large, small] = isInLesson ? [figures, []] : [figures.slice(0, 1), figures.slice(1)]
+  const isOnlySuspected =
+    !isInLesson && figures.length === 1 && givenUp === 0 && (suspected > 0 || isSuspectedInPause(run))
   const note = detection && !showsStanding && noteOnDetection(detection, t)
   const notes = compact([
     note && t.controls.figures.note(detection.node, note),
@@ -48,10 +51,23 @@ export function TradeOffFigures({ run: handle, isInLesson, chart }: Props) {
   return (
     <>
       <div className="trade-off" data-hold={isInLesson} data-idle={isIdle || undefined}>
-        <FigureList as="dl" figures={figures} />
+        <FigureList as="dl" figures={large} />
       </div>
+      {isOnlySuspected && <p className="figure-notes">{t.controls.figures.notAVerdict}</p>}
       {chart}
+      {small.length > 0 && (
+        <div className="small-figure">
+          <FigureList as="dl" figures={small} />
+        </div>
+      )}
       {notes.length > 0 && <p className="figure-notes">{notes.join(' ')}</p>}
     </>
   )
+}
+
+/** The run's count of suspicions leaves out those about a paused member. */
+function isSuspectedInPause(run: Run): boolean {
+  if (run.samples) return false
+  const { truth, suspicious } = detectionCountsOf(run.frame, topicOf(run).member)
+  return truth === 'frozen' && suspicious > 0
 }

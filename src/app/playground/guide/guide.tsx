@@ -149,7 +149,7 @@ export function Guide({ run: handle }: RunProps) {
     accused: example?.member ?? node,
     observer: verdict?.observer ?? 0,
     timeout: format.exactSeconds(timeoutMs),
-    detectionTime: detection?.ms ? format.roughly(detection.ms) : null,
+    detectionTime: detection?.ms ? format.precisely(detection.ms) : null,
   }
   const explanation = guide.explains[step](facts)
   const actionOf = (): GuideAction => {

@@ -1,4 +1,5 @@
 /** One pair's line of the age chart, over any range and always in ms, against the timeout. */
+
 import { extent, nice, range } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import { msPerTick } from '../../../session/comparison/comparison.ts'
@@ -8,6 +9,7 @@ import { type Outage, outagesAt } from '../../../sim/trace/queries/outages.ts'
 import { type SilentSpan, silencesOf } from '../../../sim/trace/queries/silences.ts'
 import { falsePositivesAt, type Verdict, verdictsAbout } from '../../../sim/trace/queries/verdicts.ts'
 import { clamp } from '../../../ui/draw/geometry.ts'
+import { detectionFormat } from '../../figures/detection.ts'
 import type { FaultSpan, Silence, TickRange } from '../../history.ts'
 import type { AgeMeasure } from '../../presenters/presenter.ts'
 import { type AgePoint, ageMeasureOf, linePoints } from '../../simulated/ages.ts'
@@ -105,7 +107,7 @@ function tallyOf(run: Run, t: Messages, { observer, subject }: Pair, verdicts: r
     return tally(observer, subject, mistakes)
   return detected(
     observer,
-    t.format.roughly((detection.tick - outage.tick) * msPerTick(run.schedule.scenario)),
+    detectionFormat(run, t)((detection.tick - outage.tick) * msPerTick(run.schedule.scenario)),
   )
 }
 
@@ -118,7 +120,7 @@ export function outageSpans(
 ): FaultSpan[] {
   return outagesAt(run.trace, position).flatMap(({ node, kind, tick, endTick }) => {
     if (kind === 'absence' || (node !== observer && node !== subject)) return []
-    const text = t.ages.outages[kind](node)
+    const text = t.ages.faults[kind](node)
     return { fromTick: tick, toTick: endTick ?? Infinity, nodes: [node], splits: false, text }
   })
 }
