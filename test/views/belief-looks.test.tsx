@@ -114,12 +114,20 @@ describe('the space–time diagram', () => {
     expect(new Set(thick.map((stroke) => stroke.ink))).toEqual(new Set([ink]))
   })
 
-  test('turns a verdict wrong when its member restarts, and gives it the sign', async () => {
+  test('does not call a verdict wrong when its member restarts', async () => {
     const actions = [KILL, { at: 150, kind: 'restart', node: 3 }]
-    const { window, scene, texts } = drawSpaceTime(await openStory({ ...HEALTHY, actions }, 170, 3, null))
-    const wrong = window.lanes.flatMap(({ spans }) => spans.filter(({ isWrong }) => isWrong))
-    expect(wrong.map(({ fromTick }) => fromTick)).toEqual([150, 150, 150, 150])
-    expect(scene.filter(({ shape, fill }) => shape === 'rect' && fill === ALARM)).toHaveLength(4)
+    const { window, texts } = drawSpaceTime(await openStory({ ...HEALTHY, actions }, 170, 3, null))
+    expect(window.lanes.flatMap(({ spans }) => spans.filter(({ isWrong }) => isWrong))).toEqual([])
+    expect(texts.join(' ')).not.toContain('wrong')
+  })
+
+  test('gives a wrong verdict the sign where no label says so', async () => {
+    // The verdicts come too fast for each to have a label.
+    const run = await openStory({ ...HEALTHY, params: { tFailMs: 400 } }, 170, 3, null)
+    const { scene, texts } = drawSpaceTime(run)
+    expect(scene).toContainEqual(
+      expect.objectContaining({ shape: 'rect', fill: ALARM, width: 11, height: 11 }),
+    )
     expect(texts.join(' ')).toContain('!: wrong.')
   })
 

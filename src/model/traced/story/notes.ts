@@ -1,4 +1,5 @@
 /** Words what each node holds and believes about a member, and what happens to the processes. */
+
 import { bisectRight, groups } from 'd3'
 import type { Messages } from '../../../locales/index.ts'
 import type { Run } from '../../../session/session.ts'
@@ -7,6 +8,8 @@ import { classifyBelief } from '../../../sim/core/members/truth.ts'
 import { clockAt } from '../../../sim/core/time/clock.ts'
 import { changesBelief, type EntryChange } from '../../../sim/trace/queries/entry-changes.ts'
 import { outagesAt, truthDuring } from '../../../sim/trace/queries/outages.ts'
+import { wasOutOfDate } from '../../../sim/trace/queries/verdicts.ts'
+import { detectionFormat } from '../../figures/detection.ts'
 import type { Note } from '../../history.ts'
 import { readMemberLists } from '../../lists/rows.ts'
 import { showsStamps } from '../../presenters/registry.ts'
@@ -15,9 +18,16 @@ import { exitReasonKey } from '../../simulated/actual-state.ts'
 import { isExpiry } from './brackets.ts'
 import { storyOptions } from './options.ts'
 
-/** Whether a belief about a member is a false positive during a tick. */
-export function isWrongAt({ trace }: Run, member: number, belief: number, tick: number): boolean {
-  return classifyBelief(truthDuring(trace, member, tick), belief) === 'false-alarm'
+/** Whether an observer's belief about a member is wrong during a tick. One that a restart has outdated is not. */
+export function isWrongAt(
+  { trace }: Run,
+  observer: number,
+  member: number,
+  belief: number,
+  tick: number,
+): boolean {
+  if (classifyBelief(truthDuring(trace, member, tick), belief) !== 'false-alarm') return false
+  return !wasOutOfDate(trace, observer, member, tick)
 }
 
 export function entryNotes(run: Run, t: Messages, member: number, changes: readonly EntryChange[]): Note[] {
@@ -31,9 +41,10 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
     [...new Set(changes.map(({ stamp }) => stamp))].map((stamp) => [stamp, stampText(stamp)]),
   )
 
-  const verdictOf = ({ tick, belief }: EntryChange): Pick<Note, 'belief' | 'isWrong' | 'texts'> => {
+  const verdictOf = ({ node, tick, belief }: EntryChange): Pick<Note, 'belief' | 'isWrong' | 'texts'> => {
     const state = stateText(belief)
-    if (!isWrongAt(run, member, belief, tick)) return { belief, texts: [words.belief(member, state), state] }
+    if (!isWrongAt(run, node, member, belief, tick))
+      return { belief, texts: [words.belief(member, state), state] }
     const wrongly = t.verdicts.label(state)
     return { belief, isWrong: true, texts: [words.belief(member, wrongly), wrongly, state] }
   }
@@ -89,16 +100,19 @@ export function entryNotes(run: Run, t: Messages, member: number, changes: reado
 
 /** Says on the member's lane how long it took until all had detected each of its crashes. */
 export function detectionNotes(
-  { trace, schedule }: Run,
+  run: Run,
   t: Messages,
   member: number,
   changes: readonly EntryChange[],
 ): Note[] {
+  const { trace, schedule } = run
   return outagesAt(trace, changes.at(-1)?.position ?? 0).flatMap(
     ({ node, kind, tick, detectedTick }): Note[] => {
       const last = changes.findLast((change) => change.tick === detectedTick && changesBelief(change))
       if (node !== member || kind !== 'crash' || !last) return []
-      const texts = t.spaceTime.notes.detected(t.format.roughly(clockAt(last.tick - tick, schedule.timeBase)))
+      const texts = t.spaceTime.notes.detected(
+        detectionFormat(run, t)(clockAt(last.tick - tick, schedule.timeBase)),
+      )
       return [{ node, tick: last.tick, position: last.position, isChange: true, kind: 'process', texts }]
     },
   )

@@ -112,10 +112,10 @@ function withBeliefs(
   const starts = changes.filter((change) => !change.previous || changesBelief(change))
   // A belief can turn right or wrong whenever the member stops, pauses or starts.
   const turns = sort(new Set(lanes[member]?.spans.flatMap(({ fromTick, toTick }) => [fromTick, toTick])))
-  const judged = (state: number, fromTick: number, toTick: number): Lane['spans'] => {
+  const judged = (observer: number, state: number, fromTick: number, toTick: number): Lane['spans'] => {
     if (!isSuspectedOrFailed(state)) return state === UNKNOWN ? [] : [{ state, fromTick, toTick }]
     const ticks = [fromTick, ...turns.filter((tick) => tick > fromTick && tick < toTick)]
-    const isWrong = (tick: number): boolean => isWrongAt(run, member, state, tick)
+    const isWrong = (tick: number): boolean => isWrongAt(run, observer, member, state, tick)
     return ticks
       .filter((tick, at) => at === 0 || isWrong(tick) !== isWrong(ticks[at - 1] as number))
       .map((tick, at, all) => ({
@@ -133,7 +133,7 @@ function withBeliefs(
       }
     const beliefs = starts
       .filter((start) => start.node === node)
-      .flatMap(({ belief, tick }, at, own) => judged(belief, tick, own[at + 1]?.tick ?? Infinity))
+      .flatMap(({ belief, tick }, at, own) => judged(node, belief, tick, own[at + 1]?.tick ?? Infinity))
     return { signals, spans: [...spans, ...beliefs] }
   })
 }
