@@ -58,7 +58,7 @@ test('after a rerun, only what the next step passes is announced', async ({ page
   await expect(region(page)).toContainText('n3 was killed')
   const heard = await listen(page)
   await page.getByRole('slider', { name: 'Timeout', exact: true }).press('Home')
-  await expect(page.locator('.trade-off .wrong')).toBeVisible()
+  await expect(page.locator('.small-figure .wrong')).toBeVisible()
   await waitForFrames(page, 30)
   expect((await heard()).join()).not.toMatch(/false positive|killed/i)
   await call(page, 'step', 1)

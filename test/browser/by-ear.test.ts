@@ -101,7 +101,8 @@ test('the focused node, and a block with the focus, follow playback', async ({ p
   await node(1).focus()
   await expect(node(1)).toHaveAccessibleName(/^n1, killed/)
 
-  const button = page.locator('.node-list button.member').nth(2)
+  await node(3).press('Enter')
+  const button = page.locator('.node-data button.member').nth(2)
   await button.focus()
   const before = await read()
   await expect

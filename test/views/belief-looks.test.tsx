@@ -18,7 +18,7 @@ import { readMatrix } from '../support/matrix.ts'
 import { drawAt, openLocalRun } from '../support/open-run.ts'
 import { markupOf, textsOf } from '../support/page-text/render.tsx'
 import { scenarioOf } from '../support/play.ts'
-import { drawSpaceTime, openStory } from '../support/space-time.ts'
+import { drawSpaceTime, openStory, PHONE } from '../support/space-time.ts'
 
 const DARK = BELIEF_LOOKS.verdict.fill
 const ALARM = BELIEF_LOOKS['wrong verdict'].fill
@@ -123,8 +123,8 @@ describe('the space–time diagram', () => {
 
   test('gives a wrong verdict the sign where no label says so', async () => {
     // The verdicts come too fast for each to have a label.
-    const run = await openStory({ ...HEALTHY, params: { tFailMs: 400 } }, 170, 3, null)
-    const { scene, texts } = drawSpaceTime(run)
+    const run = await openStory({ ...HEALTHY, nodes: 8, params: { tFailMs: 750 } }, 170, 3, null)
+    const { scene, texts } = drawSpaceTime(run, { size: PHONE })
     expect(scene).toContainEqual(
       expect.objectContaining({ shape: 'rect', fill: ALARM, width: 11, height: 11 }),
     )

@@ -1,6 +1,7 @@
 /** A chart's series and their legend. Dashes and markers tell series apart without colour. */
 import { area, curveLinear, curveStepAfter, line } from 'd3'
 import type { CSSProperties } from 'react'
+import { Names } from '../names.tsx'
 import { oneDecimal } from '../round-off.ts'
 import { WRONG_SIGN_PATH } from '../wrong-sign.tsx'
 import type { ChartLayout } from './layout.ts'
@@ -157,7 +158,9 @@ export function Legend({ series, title }: LegendProps) {
                 />
               ))}
           </svg>
-          {one.name}
+          <span>
+            <Names>{one.name ?? ''}</Names>
+          </span>
         </li>
       ))}
     </ul>
