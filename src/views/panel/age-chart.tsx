@@ -28,6 +28,8 @@ const PRESENTED_HEIGHT_PX = 132
 const KNOB_OUTSET_PX = 5
 /** The line's label and the marks need the rest of the plot's height. */
 const MAX_LINE_SHARE = 0.94
+const FONT_PX = 12
+const LABEL_GAP_PX = 6
 
 const VERDICT_STYLES = [
   { kind: 'false-positive', color: 'alarm-text', marker: 'wrong' },
@@ -165,9 +167,17 @@ function AgeLines({
     .x(([tick]) => unclampedX(tick) - left)
     .y(([, value]) => unclampedY(value ?? 0) - top)
   const faults = sort([...ages.networkFaults, ...ages.outages], ({ tick }) => tick)
-  // There is room for one label. The member's own fault explains more than the network's.
-  const named = ages.outages.at(-1) ?? faults.at(-1)
-  const isOnRight = named && x(named.tick) > left + 0.6 * (right - left)
+  const labels: { readonly text: string; readonly from: number; readonly to: number }[] = []
+  // Where two would overlap, the member's own fault explains more than the network's, and a later one more than an earlier.
+  for (const { kind, tick } of [...ages.networkFaults, ...ages.outages].toReversed()) {
+    if (kind === 'absence') continue
+    const text = t.faults[kind](ages.member)
+    const width = widthInEms(text) * FONT_PX * fontScale()
+    const from = Math.min(x(tick), right - width)
+    const to = from + width + LABEL_GAP_PX
+    if (labels.every((other) => other.text !== text && (to <= other.from || from >= other.to)))
+      labels.push({ text, from, to })
+  }
   return (
     <>
       {faults.map(({ kind, tick, endTick }, index) => (
@@ -178,11 +188,11 @@ function AgeLines({
           d={`M${x(tick)},${top}${kind === 'loss' ? '' : `H${x(endTick ?? ages.nowTick)}`}V${bottom}H${x(tick)}z`}
         />
       ))}
-      {named && named.kind !== 'absence' && (
-        <text className="outage-label" x={x(named.tick)} y={top - 2} textAnchor={isOnRight ? 'end' : 'start'}>
-          {t.faults[named.kind](ages.member)}
+      {labels.map(({ text, from }) => (
+        <text key={text} className="outage-label" x={from} y={top - 2}>
+          {text}
         </text>
-      )}
+      ))}
       {/* A nested svg clips its content. */}
       <svg x={left} y={top} width={right - left} height={bottom - top} aria-hidden="true">
         {[...ages.lines].map(([observer, points]) => (
