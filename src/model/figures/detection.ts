@@ -38,9 +38,12 @@ export function describeDetectionTime(ms: number, { format }: Messages, formatTi
   return ms < MIN_ROUNDED_MS ? format.duration(ms) : formatTime(ms)
 }
 
-/** A fixed timeout, less its head start, must add up to the detection time, which is then not rounded. */
-export function detectionFormat({ protocol }: Run, { format }: Messages): (ms: number) => string {
-  return protocol.bySilence ? format.precisely : format.roughly
+/**
+ * A fixed timeout, less its head start, must add up to the detection time, which is then not rounded. A lesson's story
+ * rounds it, as the lesson's text does.
+ */
+export function detectionFormat({ protocol, viewState }: Run, { format }: Messages): (ms: number) => string {
+  return protocol.bySilence && viewState.get().story === null ? format.precisely : format.roughly
 }
 
 export function describeDetection(detection: Detection, t: Messages, formatTime = t.format.roughly): string {
