@@ -333,6 +333,13 @@ export interface ShownMessage {
   rows(): readonly MessageRow[] | null
 }
 
+const MAX_NODES_WITH_CARDS = 24
+
+/** Whether the cluster has too many nodes for a card at each. */
+export function isCrowd({ size, detectsFailures, hasRounds, spread }: Pick<Cluster, 'size' | 'detectsFailures' | 'hasRounds' | 'spread'>): boolean {
+  return size > MAX_NODES_WITH_CARDS && detectsFailures && hasRounds && !spread
+}
+
 /** Whether a node has no process, and therefore no member list. A paused node is not down: it keeps both. */
 export function isDown({ observes, state }: Cluster, node: number): boolean {
   return !observes(node) && state(node) !== 'paused'

@@ -64,9 +64,6 @@ export const textsIn = ({ scene }, ...kinds) =>
     .flatMap((wanted) => scene.groups.filter(({ kind }) => kind === wanted))
     .map(({ shapes }) => textsOf(shapes).join(' ').replaceAll('\u00a0', ' '))
 
-/** Returns the text of each card beside a dial, or of the label and the shared bubbles that take their place. */
-export const groupCardsIn = (picture) => textsIn(picture, 'bubble-truth', 'group-card', 'bubble-shared')
-
 /** Returns a room in which the run's graph has each level of detail that it can have. */
 export function areasByLevel(run) {
   const areas = new Map()

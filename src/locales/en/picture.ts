@@ -92,6 +92,7 @@ export const enPicture = (format: Format) => ({
       failed: 'told: dead',
     },
     probe: 'the probe that failed',
+    arc: 'arc: time left',
     charted: 'the node in the chart',
     verdict: (state: string): string => `presumed dead (${state})`,
     seedRetry: 'seed retry',

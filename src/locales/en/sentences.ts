@@ -9,10 +9,6 @@ const wording = (...texts: string[]): Wording => texts
 
 export const enSentences = ({ number, countdown, plural, list }: Format) => {
   const nodes = (count: number): string => `${number(count)} ${plural(count, 'node', 'nodes')}`
-  const span = (low: string, high: string): string => (low === high ? low : `${low} to ${high}`)
-  /** As in "1 node suspects" and "2 nodes suspect". A bare "2" would be read as n2. */
-  const nodesThat = (count: number, verb: string, singular = `${verb}s`): string =>
-    `${nodes(count)} ${plural(count, singular, verb)}`
   return {
     /** What one node believes. Where “thinks” does not fit, quotes keep it from being read as a fact. */
     claims: {
@@ -104,35 +100,6 @@ export const enSentences = ({ number, countdown, plural, list }: Format) => {
       monitor: 'Only the monitor has timers. The others adopt its verdicts.',
       ring: 'A node watches its neighbours, and tells all if one is silent.',
       partition: 'A node cannot tell a cut from a crash: it gets only silence.',
-    },
-
-    /** The cards beside a crowd's dial. */
-    groups: {
-      claims: {
-        unknown: (count: number, name: string): string =>
-          `${nodesThat(count, 'have', 'has')} no entry for ${name}`,
-        alive: (count: number, name: string): string => `${nodesThat(count, 'think')} ${name} is alive`,
-        stillAlive: (count: number, name: string): string =>
-          `${nodesThat(count, 'still think')} ${name} is alive`,
-        suspect: (count: number, name: string): string => `${nodesThat(count, 'suspect')} ${name}`,
-        failed: (count: number, name: string): string => `${nodesThat(count, 'presume')} ${name} dead`,
-        removed: (count: number, name: string): string =>
-          `${nodesThat(count, 'have', 'has')} removed ${name}`,
-      },
-      onlyAt: (fact: string, count: number): string => `${fact} at ${nodes(count)}`,
-      cutOffFrom: (count: number): string => `but is cut off from ${nodes(count)}`,
-      holds: (kind: string, low: string, high: string): string => `holding its ${kind} ${span(low, high)}`,
-      timeLeft: (lowMs: number, highMs: number): string =>
-        `${span(countdown(lowMs), countdown(highMs))} left to hear from it`,
-      firstTimeout: (leftMs: number): string => `first timeout in ${countdown(leftMs)}`,
-      phi: (low: string, high: string): string => `suspicion φ ${span(low, high)}`,
-      due: (count: number): string => `past the threshold at ${nodes(count)}`,
-      /** What the marks on the bodies mean. */
-      keys: {
-        timer: 'arc around a node: its time left',
-        shade: 'the more purple, the newer',
-        filled: 'a filled node is still running',
-      },
     },
   }
 }

@@ -72,6 +72,7 @@ export const zhPicture = (format: Format): ReturnType<typeof enPicture> => ({
     onRing: (belief) => `${belief}（外环）`,
     told: { stamp: '条目从谁传来', alive: '告知：存活', suspect: '告知：可疑', failed: '告知：失效' },
     probe: '失败的探测',
+    arc: '圆弧：剩余时间',
     charted: '图表跟踪的节点',
     verdict: (state) => `推定失效（${state}）`,
     seedRetry: '种子重试',

@@ -5,7 +5,6 @@ import { nodeName } from '../node-name.ts'
 
 export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof enSentences> => {
   const nodes = (count: number): string => `${number(count)} 个节点`
-  const span = (low: string, high: string): string => (low === high ? low : withSpaces`${low}至${high}`)
   return {
     claims: {
       unknown: (name) => [withSpaces`没有${name}的条目`, `${name} 未知`],
@@ -79,25 +78,6 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
       monitor: '只有监控节点等待心跳，其他节点沿用它的结论。',
       ring: '节点等待相邻节点的心跳。心跳停止，就告知所有节点。',
       partition: '节点分不清网络中断和宕机：两种情况下都收不到消息。',
-    },
-
-    groups: {
-      claims: {
-        unknown: (count, name) => `${nodes(count)}没有 ${name} 的条目`,
-        alive: (count, name) => `${nodes(count)}认为 ${name} 存活`,
-        stillAlive: (count, name) => `${nodes(count)}仍认为 ${name} 存活`,
-        suspect: (count, name) => `${nodes(count)}怀疑 ${name}`,
-        failed: (count, name) => `${nodes(count)}推定 ${name} 已失效`,
-        removed: (count, name) => `${nodes(count)}已移除 ${name}`,
-      },
-      onlyAt: (fact, count) => `其中 ${number(count)} 个：${fact}`,
-      cutOffFrom: (count) => `但与 ${nodes(count)}不连通`,
-      holds: (kind, low, high) => `记录的${kind}为 ${span(low, high)}`,
-      timeLeft: (lowMs, highMs) => `还会等它 ${span(countdown(lowMs), countdown(highMs))}`,
-      firstTimeout: (leftMs) => `最早 ${countdown(leftMs)}后超时`,
-      phi: (low, high) => `怀疑度 φ ${span(low, high)}`,
-      due: (count) => `${nodes(count)}已超过阈值`,
-      keys: { timer: '节点外的圆弧表示剩余时间', shade: '紫色越浓越新', filled: '实心的节点仍在运行' },
     },
   }
 }

@@ -1,7 +1,7 @@
 /** Finds the nodes that agree about a failure, so that they can share a bubble. */
 import { greatest, groups } from 'd3'
 import type { Cluster } from '../cluster.ts'
-import { isCrowd } from './group-cards.ts'
+import { isCrowd } from '../cluster.ts'
 import type { Stance, StanceKind } from './stance.ts'
 
 export interface Agreement {

@@ -27,13 +27,10 @@ export function subjectOf(cluster: Cluster, stances: readonly Stance[], { senten
   return stances.some(({ isPartial }) => isPartial) ? sentences.partOf(side) : side
 }
 
-/** A large cluster's samples hold no causes, and a partition is cause enough. */
-export function summariesOf(cluster: Cluster, stances: readonly Stance[]): EntrySummary[] {
-  const { focusEntries: lists, hasAllPairs, topicSides } = cluster
+/** A partition is cause enough for a suspicion, so none is looked up there. */
+function summariesOf({ lists, topicSides }: Cluster, stances: readonly Stance[]): EntrySummary[] {
   if (!lists) return []
-  return (hasAllPairs ? stances : stances.slice(0, 1)).map(({ node, member }) =>
-    lists.summary(node, lists.row(node, member), hasAllPairs && !topicSides),
-  )
+  return stances.map(({ node, member }) => lists.summary(node, lists.row(node, member), !topicSides))
 }
 
 /** Gives a reason only if it holds for the whole group. */

@@ -23,7 +23,7 @@ export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: numbe
   const aboutFocus = { ...cluster, topicSides: undefined }
   const stance = stanceOf(aboutFocus, observer, lists)
   const row = lists.row(observer, focus)
-  const { evidence, phi } = lists.summary(observer, row, cluster.isFocusInTrouble)
+  const { evidence, rises } = lists.summary(observer, row, cluster.isFocusInTrouble)
   const isOwn = observer === focus
   const name = cluster.name(focus)
   return {
@@ -31,7 +31,7 @@ export function sentenceOf(cluster: Cluster, lists: MemberLists, observer: numbe
     evidence: stance.kind === 'unknown' ? [] : evidence,
     belief: stance.belief,
     // A bar that drains under a number that rises would contradict it.
-    left: phi ? null : row.left,
+    left: rises ? null : row.left,
     isOwn,
     isAccused: isOwn && isFocusAccused(cluster),
   }

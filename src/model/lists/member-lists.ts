@@ -36,8 +36,8 @@ export interface EntrySummary {
   readonly reason?: string | undefined
   /** When a suspicion began, if that is known. Its `informant` is null if the observer's own probe failed. */
   readonly onset?: { readonly tick: number; readonly informant: number | null }
-  /** Set if the observer compares φ with a threshold. Once φ is due, the verdict comes with its next check. */
-  readonly phi?: { readonly value: number; readonly isDue: boolean }
+  /** Set if the evidence is a number that rises towards a threshold, as φ does. */
+  readonly rises?: true
   /** The ways to word its running timer, longest first, as in "1.2 s left". Empty if none is running. */
   readonly timer: Wording
 }

@@ -67,13 +67,12 @@ export const phi: Partial<Presenter> = {
         const threshold = t.format.number(rules.threshold)
         const number = `${t.lists.phi} ${detail}`
         const leftMs = silenceOf(observer, member)?.leftMs
-        const phi = { value: phiOf(observer, member) ?? 0, isDue: leftMs === 0 }
-        if (phi.isDue)
-          return { number, phi, evidence: t.sentences.phiDue(threshold), timer: [t.lists.checkDue] }
+        if (leftMs === 0)
+          return { number, rises: true, evidence: t.sentences.phiDue(threshold), timer: [t.lists.checkDue] }
         // During the acceptable pause φ stands still, so only the time shows what the node waits for.
         const isFlat = isInTrouble && leftMs !== undefined && detail === t.format.tenths(0)
         const evidence = isFlat ? t.sentences.phiRises(detail, leftMs) : t.sentences.phi(detail, threshold)
-        return { number, phi, evidence, timer: [number] }
+        return { number, rises: true, evidence, timer: [number] }
       },
       cells(observer, member, { state, belief }) {
         const value = phiOf(observer, member)

@@ -1,9 +1,11 @@
 /** The room in which bubbles are placed, one after another. */
 import { range } from 'd3'
-import { type Box, between, type Point } from '../../ui/draw/geometry.ts'
+import { perObject } from '../../sim/core/per-object.ts'
+import { type Box, between, overlaps, type Point } from '../../ui/draw/geometry.ts'
+import { isCrowd } from '../../model/cluster.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
 import { squareAt } from './layout/list-placement.ts'
-import { project } from './layout/projection.ts'
+import { project, type Viewport } from './layout/projection.ts'
 import type { SceneInput } from './scene-input.ts'
 import type { Wall } from './walls.ts'
 
@@ -33,6 +35,22 @@ export const SHIFTS = [0, 0.2, -0.2, 0.4, -0.4]
 
 const MIN_ROOMY = { width: 560, height: 260 }
 
+/** The room for a shared bubble with two lines, which also reaches into the nodes' margin. */
+const BAND_HEIGHT = 32
+/** On a wide stage, a failed node's label needs this share of the width on each side. */
+const SIDE_MARGIN = 0.06
+
+/** A crowd has no cards whose room its bubbles could take, so this sets some aside. It returns the same object each time. */
+export const withBubbleRoom = perObject((viewport: Viewport): Viewport => {
+  const { room, tools = [], textScale } = viewport
+  const band = { ...room, height: Math.min(BAND_HEIGHT * textScale, room.height / 8) }
+  const toolEnds = tools.filter((tool) => overlaps(tool, band)).map((tool) => tool.y + tool.height)
+  const y = Math.max(room.y, ...toolEnds) + band.height
+  const margin = room.width > room.height ? SIDE_MARGIN * room.width : 0
+  const [width, height] = [room.width - 2 * margin, room.y + room.height - y]
+  return { ...viewport, room: { x: room.x + margin, y, width, height } }
+})
+
 /** A bubble that crossed a wall would seem to speak for both sides. */
 function pointsOfWall({ ends: [x1 = 0, y1 = 0, x2 = 0, y2 = 0] }: Wall): Box[] {
   return range(0, 1.01, 0.025).map((share) => squareAt(between({ x: x1, y: y1 }, { x: x2, y: y2 }, share), 3))
@@ -44,7 +62,8 @@ export function createBoard(input: SceneInput, covered: readonly Box[]): Board {
   return {
     input,
     positions,
-    bodies: positions.map((position) => squareAt(position, input.radius)),
+    // A bubble that touched another node could be taken for that node's. A crowd has no room to spare.
+    bodies: positions.map((position) => squareAt(position, input.radius + (isCrowd(input.cluster) ? 0 : 3))),
     taken: [...covered, ...tools, ...input.walls.flatMap(pointsOfWall)],
     area: { x: 0, y: 0, width: size.width, height: room.y + room.height },
     scale: textScale,

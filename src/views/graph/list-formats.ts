@@ -3,7 +3,7 @@
  * level.
  */
 
-import { isCrowd } from '../../model/cards/group-cards.ts'
+import { isCrowd } from '../../model/cluster.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'

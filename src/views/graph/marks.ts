@@ -9,12 +9,13 @@ import { beliefName, isSuspectedOrFailed } from '../../sim/core/members/belief.t
 import { perObject } from '../../sim/core/per-object.ts'
 import { cutLinks } from './layers/faults.ts'
 import { endsAtStoppedNode } from './layers/messages.ts'
+import { hasDots } from './layers/nodes.ts'
 import { chartedNode } from './layers/outlines.ts'
 import { ringsShown } from './layers/ring.ts'
 import { hasRoundMark, spreadLines } from './layers/spread.ts'
 import { timerShapes } from './layers/timers.ts'
 import { isGivenUp } from './layout/links.ts'
-import { type SceneInput, showsBeliefsOnBodies, showsEntries, showsGroups } from './scene-input.ts'
+import { type SceneInput, showsBeliefsOnBodies, showsEntries } from './scene-input.ts'
 import { drawnLinks } from './styles.ts'
 import { showsWholeMerge } from './tables/landing.ts'
 
@@ -25,14 +26,12 @@ interface Marks {
   readonly hasWholeLists: boolean
   /** Whether the step's merge, if there is one, is shown with all its rows. */
   readonly hasWholeMerge: boolean
-  /** Whether the graph shows every node's belief about the focus member. */
-  readonly hasRows: boolean
   /** Set while the matrix shows numbers instead of a heat map. */
   readonly hasMatrixNumbers?: boolean
 }
 
 export const marksOf = perObject((_: Session) =>
-  createStore<Marks>({ names: null, hasWholeLists: false, hasWholeMerge: false, hasRows: false }),
+  createStore<Marks>({ names: null, hasWholeLists: false, hasWholeMerge: false }),
 )
 
 /**
@@ -43,9 +42,7 @@ export function publishMarks(run: Session, input: SceneInput): void {
   const old = marksOf(run).get().names
   const names = new Set([...(input.cluster.motion === 'still' ? [] : (old ?? [])), ...marksIn(input)])
   if (names.size !== old?.size || [...names].some((name) => !old.has(name))) marksOf(run).set({ names })
-  const hasRows =
-    showsGroups(input) || input.speech !== undefined || (input.level !== 'dot' && !input.formats.omits)
-  marksOf(run).set({ hasWholeLists: showsWholeLists(input), hasWholeMerge: showsWholeMerge(input), hasRows })
+  marksOf(run).set({ hasWholeLists: showsWholeLists(input), hasWholeMerge: showsWholeMerge(input) })
 }
 
 function showsWholeLists({ cluster: { lists }, sizes, formats, observer, viewport }: SceneInput): boolean {
@@ -79,7 +76,7 @@ const accusersOf = perMoment(
 )
 
 function showsBeliefs(input: SceneInput): boolean {
-  return showsEntries(input) || showsGroups(input) || input.speech !== undefined
+  return showsEntries(input) || showsBeliefsOnBodies(input) || input.speech !== undefined
 }
 
 /** Sums up the entries that the nodes show: the legend's names for their labels, and whether any has a timer. */
@@ -90,7 +87,7 @@ function entriesIn(input: SceneInput): { readonly labels: ReadonlySet<string>; r
   if (!showsBeliefs(input) || !cluster.detectsFailures || isCovered) return entries
   if (level !== 'table' && observer === null) {
     // Only a body on the dial is marked as wrong. A card or a bubble holds just what the node believes.
-    const marksWrong = showsGroups(input)
+    const marksWrong = showsBeliefsOnBodies(input) && !input.speech
     for (const { belief, isWrong } of accusersOf(cluster))
       entries.labels.add(markOf(belief, isWrong && marksWrong))
     return entries
@@ -140,6 +137,7 @@ function marksIn(input: SceneInput): string[] {
     wasted: wasted.length > 0,
     rounds: spread !== null && order.some((node) => hasRoundMark(input, node)),
     bar: (level === 'table' && entries.hasTimer && lists?.drains === true) || timerShapes(input).length > 0,
+    arc: showsBeliefsOnBodies(input) && !speech && !hasDots(input) && cluster.isFocusInTrouble && stancesOf(cluster).some((stance) => typeof stance?.left === 'number'),
     symbol: hasLists,
     changed:
       (level === 'table' || merge !== null) &&

@@ -7,6 +7,7 @@ import {
   type Call,
   type Cluster,
   type Delivery,
+  isCrowd,
   type News,
   newsOf,
   type ShownMessage,
@@ -211,14 +212,10 @@ export function showsEntries({ cluster, level, speech }: SceneInput): boolean {
   return cluster.lists !== null && level !== 'dot' && !speech
 }
 
-/** Whether cards count the nodes with each belief, as beside a crowd's dial. */
-export function showsGroups(input: SceneInput): boolean {
-  return input.viewport.groupPlaces !== undefined && !showsEntries(input)
-}
-
-/** Whether a node's body shows its own belief. In a mesh it never does. */
+/** Whether a node's body shows its own belief, as on a crowd's dial or tree. In a mesh it never does. */
 export function showsBeliefsOnBodies(input: SceneInput): boolean {
-  return showsGroups(input) || (input.layoutName === 'tree' && input.speech !== undefined)
+  const { cluster, layoutName, observer } = input
+  return isCrowd(cluster) && layoutName !== 'links' && observer === null && !showsEntries(input)
 }
 
 /** Whether the picture rests at the end of a round. Its arrows then sum that round up; otherwise they are messages. */

@@ -14,7 +14,6 @@ import { cardGroup, flyingCopies, type PlacedCard, placeCards } from './layers/c
 import { choiceShapes } from './layers/choices.ts'
 import { dialLabels, dialShapes } from './layers/dial.ts'
 import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
-import { groupCards } from './layers/group-cards.ts'
 import { badgeShapes, listBoxesOf, listShapes } from './layers/lists.ts'
 import { lossLabel, messageShapes } from './layers/messages.ts'
 import { crossBoxes, newsArrows, newsLabels, newsShapes } from './layers/news.ts'
@@ -77,7 +76,9 @@ export function graphScene(input: SceneInput): GraphScene {
   shapes.push(...timerShapes(input))
   const badges = input.speech ? [...bodies.keys()].flatMap((node) => badgeShapes(input, node)) : []
   const tags = nameTags(input)
-  const bubbles = bubblesOf(input, [...badges, ...tags].filter(isLabel).map(boxOfLabel))
+  const crosses = crossBoxes(input, arrows)
+  const names = [...badges, ...tags].filter(isLabel).map(boxOfLabel)
+  const bubbles = bubblesOf(input, [...names, ...crosses])
   const bubbleBoxes = bubbles.map(({ box }) => box)
   const signs = bubbles.filter(({ form }) => form === 'sign')
   for (const sign of signs) shapes.push(...sign.shapes)
@@ -86,7 +87,7 @@ export function graphScene(input: SceneInput): GraphScene {
     ...(isDial ? dialLabels(input, taken()) : []),
     ...outlineShapes(input),
     ...tags,
-    ...wallLabels(input, [...bubbleBoxes, ...crossBoxes(input, arrows)]),
+    ...wallLabels(input, [...bubbleBoxes, ...crosses]),
     ...notToldTag(input, () => [...taken(), ...bubbleBoxes, ...(viewport.tools ?? [])]),
   ]
   const covered = (): Box[] => [
@@ -96,7 +97,7 @@ export function graphScene(input: SceneInput): GraphScene {
   ]
   marks.push(...lossLabel(input, covered))
   if (arrows.length > 0) marks.push(...newsLabels(input, arrows, [...covered(), ...taken()]))
-  const spoken = [...bubbleGroups(bubbles), ...groupCards(input)]
+  const spoken = bubbleGroups(bubbles)
   groups = [
     ...uncovered(groups, marks.filter(isLabel).map(boxOfLabel)),
     { kind: 'outlines', label: null, shapes: marks },

@@ -4,7 +4,7 @@
  */
 import { groups, max, min, pairs, sort } from 'd3'
 import { type Agreement, agreementOf } from '../../model/cards/agreement.ts'
-import { isCrowd } from '../../model/cards/group-cards.ts'
+import { isCrowd } from '../../model/cluster.ts'
 import { accuses, type Stance, stancesOf } from '../../model/cards/stance.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'

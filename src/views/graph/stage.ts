@@ -3,7 +3,7 @@
  * animations. It does not use the DOM, so tests and exports can run it too.
  */
 
-import { isCrowd } from '../../model/cards/group-cards.ts'
+import { isCrowd } from '../../model/cluster.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import { COMPARE, type ViewState } from '../../session/view-state.ts'
@@ -12,7 +12,7 @@ import { layoutFor } from './arrangements.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
 import { fitLayout, noteSize } from './layout/fit.ts'
-import { withGroupPlaces } from './layout/group-places.ts'
+import { withBubbleRoom } from './bubble-board.ts'
 import type { Layout, LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { FINE_ANGLES, placeLists } from './layout/list-placement.ts'
@@ -126,7 +126,7 @@ export function createStage(): Stage {
       const cluster = clusterDuring(current, stepProgress)
       const layoutName = layoutFor(cluster, arrange)
       const isOneView = typeof observer === 'number' && cluster.lists !== null
-      const viewport = isOneView ? whole : withGroupPlaces(whole, cluster, layoutName)
+      const viewport = isCrowd(cluster) && layoutName === 'links' && !isOneView ? withBubbleRoom(whole) : whole
       const tree = layoutName === 'tree' && [cluster.spread !== null, cluster.focus].join()
       const { shape, style } = cluster.topology
       // The link layout is kept for a new recording with the same members, such as a rerun with another

@@ -150,6 +150,7 @@ function listItems(run: Run, t: Messages): LegendItems {
       text: symbol.text,
     },
     { name: 'bar', sign: LEGEND_SYMBOLS.bar, text: t.legend.timeLeft },
+    { name: 'arc', sign: LEGEND_SYMBOLS.arc, text: t.picture.legend.arc },
     { name: 'struck', sign: LEGEND_SYMBOLS.refused, text: t.legend.refused },
     { name: 'changed', sign: LEGEND_SYMBOLS.changed, text: t.legend.changed },
     { name: 'new', sign: LEGEND_SYMBOLS[capacity === null ? 'newRow' : 'lowerRow'], text: t.legend.isNew },

@@ -68,6 +68,7 @@ const { alive, suspicion, verdict } = BELIEF_LOOKS
 export const LEGEND_SYMBOLS = {
   body: circle(6.5, 'body', 'bodyEdge', 1.5),
   ring: all(arc(0, 0.7, alive.fill), arc(0.72, 0.98, verdict.fill)),
+  arc: arc(0, 0.6, alive.fill),
   charted: circle(6, null, 'live', 2.5),
   killed: cross(4.5, 'alarm'),
   link: link('bodyEdge'),

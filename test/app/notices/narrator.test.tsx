@@ -66,7 +66,7 @@ test.each(['step', 'stepMessage'])('after %s, only the caption tells a detection
   await run.player[move](1)
   const heard = hear().replace(/^round .*? s\. /, '')
   expect(heard).toBe(plain(readCluster(run, t).caption().text))
-  expect(heard).toMatch(/stale|detected/)
+  expect(heard).toMatch(/stale|presume it dead/)
 })
 
 test('a detection is one event if the caption is about another node', async () => {

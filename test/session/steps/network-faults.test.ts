@@ -233,5 +233,5 @@ test('verdicts on a paused member are not put down to a later split', async () =
   await drawAt(run, 220)
   await run.inject(SPLIT)
   await drawAt(run, 230)
-  expect(captionOf(run)).toContain('No node has detected that yet')
+  expect(captionOf(run)).toContain('still lists the other as alive')
 })

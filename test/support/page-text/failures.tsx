@@ -2,9 +2,9 @@
 import { TradeOffFigures } from '../../../src/app/playground/controls/trade-off-figures.tsx'
 import { standingFigure } from '../../../src/model/figures/false-positives.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
-import { createVerdictCheck } from '../../../src/model/verdicts.ts'
+import { createOutOfDateCheck, createVerdictCheck } from '../../../src/model/verdicts.ts'
 import { topicOf } from '../../../src/session/topic/topic.ts'
-import { REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
+import { isSuspectedOrFailed, REMOVED, STALE } from '../../../src/sim/core/members/belief.ts'
 import { verdictsAbout } from '../../../src/sim/trace/queries/verdicts.ts'
 import { DetectorProperties } from '../../../src/views/panel/detector-properties.tsx'
 import type { Witness } from '../witness.ts'
@@ -141,13 +141,15 @@ const verdicts: TextCheck = {
 }
 
 const outOfDate: TextCheck = {
-  name: 'the entries marked as out of date',
+  name: 'the entries that are out of date, and not marked as wrong',
   says(run) {
     const { nodes, beliefs } = run.frame
+    const isOutOfDate = createOutOfDateCheck(run, run.frame)
     const check = createVerdictCheck(run, run.frame)
     return [...beliefs].flatMap((belief, pair) => {
       const [observer, member] = [Math.floor(pair / nodes), pair % nodes]
-      return check(observer, member, belief) === 'back' ? `${observer} ${member}` : []
+      const isExcused = isSuspectedOrFailed(belief) && run.frame.up[observer] === 1 && run.frame.up[member] === 1 && isOutOfDate(observer, member)
+      return isExcused && check(observer, member, belief) === null ? `${observer} ${member}` : []
     })
   },
   should: (witness) =>
@@ -176,7 +178,7 @@ const caption: TextCheck = {
     return caption.says(run, t).map((text) =>
       text
         .replace(/is down|has left|is paused|is running/, state)
-        .replace(/\d+ of \d+(?= nodes? (ha\w+ detected|take))/, `${sure} of ${aware}`)
+        .replace(/\d+ of \d+(?= nodes? presumes? )/, `${sure} of ${aware}`)
         .replace(/\d+ of \d+(?= nodes? ha\w+ removed)/, `${witness.opinionsOf(focus)[REMOVED]} of ${aware}`)
         .replace(/\d+ of \d+(?= nodes? suspect)/, `${suspect} of ${aware}`)
         .replace(/\d+(?=( nodes?)? still list)|(?<=is listed as alive by )\d+/, `${live}`)

@@ -10,6 +10,7 @@ import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
 import { contains, encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { sampleBubble } from '../../../src/views/graph/bubble-shapes.ts'
 import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
+import { crossBoxes, newsArrows } from '../../../src/views/graph/layers/news.ts'
 import { nodeShapes } from '../../../src/views/graph/layers/nodes.ts'
 import { sharedShades } from '../../../src/views/graph/layers/shared-bubbles.ts'
 import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
@@ -36,7 +37,7 @@ async function openAt(tick, raw = {}) {
 }
 
 function placed({ input }) {
-  const all = bubblesOf(input)
+  const all = bubblesOf(input, crossBoxes(input, newsArrows(input)))
   return {
     shared: all.filter(({ node }) => node === null).map(({ box }) => box),
     own: all.filter(({ node }) => node !== null),

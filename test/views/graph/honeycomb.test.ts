@@ -11,7 +11,7 @@ import { wayBetween } from '../../../src/views/graph/routes.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
 import { drawnLinks } from '../../../src/views/graph/styles.ts'
 import { slowTest } from '../../support/cases.ts'
-import { drawGraph, groupCardsIn, labelsAt, SCREENS, textsIn, textsOf } from '../../support/graph.ts'
+import { drawGraph, labelsAt, SCREENS, textsIn, textsOf } from '../../support/graph.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
@@ -66,7 +66,7 @@ slowTest('a call from n0 to any node stays on the stage, and crosses no other no
 
 test('one bubble names the verdicts, which leave no stubs', async () => {
   const picture = await draw(230, [{ at: 80, kind: 'kill', node: 20 }])
-  expect(groupCardsIn(picture)[1]).toMatch(/^Each of these presumes n20 dead/)
+  expect(textsIn(picture, 'bubble-shared')[0]).toMatch(/^Each of these presumes n20 dead/)
   expect(new Set(drawnLinks(picture.input).flatMap(({ states }) => states))).toEqual(new Set(['alive']))
 })
 

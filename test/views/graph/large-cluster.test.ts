@@ -13,7 +13,7 @@ import { dialRadius } from '../../../src/views/graph/layout/by-age.ts'
 import { marksOf, publishMarks } from '../../../src/views/graph/marks.ts'
 import { flattenScene } from '../../../src/views/graph/scene.ts'
 import { slowTest } from '../../support/cases.ts'
-import { drawCluster, groupCardsIn, textsOf, viewportOf } from '../../support/graph.ts'
+import { drawCluster, textsOf, viewportOf } from '../../support/graph.ts'
 import { sampleOf, sampleRounds } from '../../support/samples.ts'
 
 const NODES = 600
@@ -44,7 +44,7 @@ function graphOf(raw, rounds) {
   }
 }
 
-test('the groups have the same cards as in a smaller crowd', () => {
+test('the caption has the one count of the beliefs, and the dial is centred', () => {
   const at = graphOf(
     { params: { exchange: 'push-pull', tFailMs: 3000 }, actions: [{ at: 140, kind: 'kill', node: 0 }] },
     28,
@@ -52,15 +52,10 @@ test('the groups have the same cards as in a smaller crowd', () => {
   for (const round of [16, 22, 28]) {
     const picture = at(round)
     const alive = picture.sample.beliefs.slice(1).filter((belief) => belief === LIVE).length
-    const expected = [
-      [alive, 'still think n0 is alive .* left to hear from it'],
-      [NODES - 1 - alive, 'presume n0 dead'],
-    ]
-    expect(groupCardsIn(picture).slice(1)).toEqual(
-      expected.flatMap(([count, claim]) =>
-        count > 0 ? expect.stringMatching(`^${count} nodes ${claim}`) : [],
-      ),
-    )
+    const { cluster, positions, viewport } = picture.input
+    expect(cluster.caption().text).toContain(alive > 0 ? `${alive} nodes still list` : `${NODES - 1} nodes presume`)
+    expect(textsOf(flattenScene(picture.scene)).join()).not.toContain('nodes')
+    expect(positions[0].x).toBeCloseTo(viewport.size.width / 2, 0)
   }
 })
 

@@ -24,14 +24,17 @@ function timeoutMsOf({ nodes, params }: Scenario): number {
     : Number(tFailMs ?? nodeTimeoutMs)
 }
 
-/** Says what the protocol does each round and how it detects a failure. A custom script may do anything. */
+/**
+ * Says what the protocol does each round and how it detects a failure. After a fault it starts closed, because the caption
+ * then gives the rule. A custom script may do anything.
+ */
 export function Intro({ run }: RunProps) {
   const { intro, format } = useMessages()
   const scenario = useRun(run, (state) => state.scenario)
   const account = intro.accounts[scenario.protocol]
   if (!account || scenario.code) return null
   return (
-    <Fold run={run} name="intro" heading={intro.heading} isOpenByDefault>
+    <Fold run={run} name="intro" heading={intro.heading} isOpenByDefault={scenario.actions.length === 0}>
       <p>{account(scenario.params, format.duration(timeoutMsOf(scenario)))}</p>
     </Fold>
   )

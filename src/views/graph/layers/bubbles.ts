@@ -4,7 +4,7 @@
  */
 import { cross, polygonContains, polygonHull, range, sort } from 'd3'
 import { claimKindOf, initiatorOf, reasonOf, subjectOf } from '../../../model/cards/claims.ts'
-import { isCrowd } from '../../../model/cards/group-cards.ts'
+import { isCrowd } from '../../../model/cluster.ts'
 import { accuses, type Stance } from '../../../model/cards/stance.ts'
 import type { ActualState } from '../../../model/cluster.ts'
 import {

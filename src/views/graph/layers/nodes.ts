@@ -190,22 +190,6 @@ function standsOut({ cluster, level, observer }: SceneInput): boolean {
   return level !== 'table' || isFocusAccused(cluster)
 }
 
-/** Draws the mark of a group's nodes, for its card. Without a group, it is the mark of the topic. */
-export function sampleShapes(input: SceneInput, stances: readonly Stance[], at: Point, r: number): Shape[] {
-  const { cluster } = input
-  const stance = stances.find(({ left }) => left !== null) ?? stances[0]
-  if (stance) {
-    if (cluster.metric.shade(stance.node) > 0) return [shadedBody(at, r, 0.6)]
-    if (hasDots(input)) return [{ ...disc(at, 0.7 * r, null, null), ...dotShading(cluster, stance.node) }]
-    return stanceBody(at, r, { ...stance, left: stance.left === null ? null : 0.6 })
-  }
-  const state = cluster.state(cluster.focus)
-  const shapes: Shape[] = []
-  if (state !== 'running') addIdleBody(shapes, at, r, state)
-  else shapes.push(focusOutline(input, at, r))
-  return shapes
-}
-
 /**
  * Draws up to two small marks on a node: its letter in a partition, and the number of rounds
  * that the followed update took to reach it.

@@ -1,6 +1,6 @@
 /** Draws what singles a node out: the outline of a selected one, and a name tag where its body has no room for a name. */
 import { greatest, min, range } from 'd3'
-import { isCrowd } from '../../../model/cards/group-cards.ts'
+import { isCrowd } from '../../../model/cluster.ts'
 import { groupsOf } from '../../../model/cards/stance.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import {

@@ -9,7 +9,7 @@ import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
-import { type SceneInput, showsEntries, showsGroups } from '../scene-input.ts'
+import { type SceneInput, showsEntries, showsBeliefsOnBodies } from '../scene-input.ts'
 
 /** A segment of a ring: a belief, and the number of nodes that hold it. */
 export interface RingPart {
@@ -33,7 +33,7 @@ const MAX_SEGMENTS = 16
 export function ringsShown(input: SceneInput): ReadonlyMap<number, readonly RingPart[]> {
   const { cluster, layoutName } = input
   if (!cluster.hasAllPairs || !cluster.detectsFailures || cluster.spread) return new Map()
-  if (showsEntries(input) || showsGroups(input) || input.speech) return new Map()
+  if (showsEntries(input) || showsBeliefsOnBodies(input) || input.speech) return new Map()
   const rings = [...ringsOf(cluster).entries()].filter(
     ([member, parts]) =>
       (layoutName !== 'age' || member === cluster.metric.centre) &&

@@ -28,7 +28,7 @@ import { tintAround } from '../tint.ts'
 
 /** In pixels, how far the shade reaches beyond a body, and how far its bubble reaches into it. */
 const REACH = 9
-const OVERLAP = 4
+const OVERLAP = 3
 /** The room for the sign in a key. */
 const SIGN_INDENT = 22
 /** At scale 1, the width to which a bubble is wrapped if it has no room otherwise. */

@@ -1,6 +1,5 @@
 /** Maps a layout's units to the pixels of the stage. */
 import { greatest, range } from 'd3'
-import type { GroupCard } from '../../../model/cards/group-cards.ts'
 import {
   type Box,
   between,
@@ -22,21 +21,12 @@ export interface Zoom extends Point {
 
 export const NO_ZOOM: Zoom = { k: 1, x: 0, y: 0 }
 
-interface GroupPlaces {
-  readonly boxes: ReadonlyMap<GroupCard['kind'], Box>
-  readonly scale: number
-  /** Whether each card is only a row of text. */
-  readonly isCompact: boolean
-}
-
 export interface Viewport {
   readonly size: Size
   /** The part of the stage that the picture may use. */
   readonly room: Box
   /** The controls that float over the room. Nodes, lists and cards keep clear of them. */
   readonly tools?: readonly Box[]
-  /** The places of the cards beside a crowd's dial, which lie outside `room`. */
-  readonly groupPlaces?: GroupPlaces
   /** The size of the page's text relative to the default, where 1 is normal. */
   readonly textScale: number
   readonly zoom: Zoom

@@ -1,5 +1,5 @@
-/** The cards beside a crowd's dial, and the bubbles that take their place: what they count, what they say, and where they stand. */
-import { cross, rollup, sum } from 'd3'
+/** The bubbles agree with the frame, and are legible on every stage. */
+import { cross } from 'd3'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
@@ -11,13 +11,13 @@ import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
 import { encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { boxOfLabel } from '../../../src/ui/draw/pen.ts'
 import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
+import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
 import { squareAt } from '../../../src/views/graph/layout/list-placement.ts'
-import { wholePicture } from '../../../src/views/graph/scene.ts'
 import { slowShare, someOf } from '../../support/cases.ts'
 import {
   drawCluster,
   drawGraph,
-  groupCardsIn,
+  textsIn,
   labelsAt,
   labelsOf,
   SCREENS,
@@ -39,7 +39,7 @@ async function openAt(tick, raw = {}) {
 }
 
 const groupsIn = ({ scene }) =>
-  scene.groups.filter(({ kind }) => ['group-card', 'bubble-shared'].includes(kind))
+  scene.groups.filter(({ kind }) => kind === 'bubble-shared')
 
 /** The verb of each belief's card, the worst first. */
 const VERBS = {
@@ -52,10 +52,9 @@ const VERBS = {
 }
 
 const verbOf = (claim) => /presume|suspect|think|no entry/.exec(claim.replace('removed', 'presume'))[0]
-const countOf = (claim) => Number(/\d+/.exec(claim))
 
 invariant(
-  'the cards and the bubbles agree with the beliefs in frame()',
+  'the bubbles agree with the beliefs in frame()',
   slowShare(400),
   {
     protocols: LOCAL_REGISTRY.protocols.filter(detectsFailures).map(({ name }) => name),
@@ -64,7 +63,6 @@ invariant(
   },
   async ({ scenario, rounds }, rng) => {
     const run = openLocalRun(scenario)
-    run.viewState.set({ arrange: rng(() => fc.constantFrom('links', 'age')) })
     const lastTick = rounds * scenario.params.ticksPerRound
     for (const tick of [lastTick, rng(() => fc.nat(lastTick))]) {
       await drawAt(run, tick)
@@ -84,19 +82,7 @@ invariant(
         verbs.set(node, VERBS[worst])
       }
 
-      const { speech, viewport } = picture.input
-      if (viewport.groupPlaces) {
-        const cards = picture.scene.groups.flatMap(({ kind, label }) => (kind === 'group-card' ? label : []))
-        const counting = cards.filter((claim) => !/running|^n\d/.test(claim))
-        expect(rollup(counting, (claims) => sum(claims, countOf), verbOf)).toEqual(
-          rollup(
-            verbs.values(),
-            (nodes) => nodes.length,
-            (verb) => verb,
-          ),
-        )
-        for (const claim of counting) expect(claim).toContain(`n${focus}`)
-      }
+      const { speech } = picture.input
       if (!speech) continue
 
       const said = new Map()
@@ -127,62 +113,12 @@ invariant(
 )
 
 const SCENES = [
-  [
-    'the timeout is too short',
-    130,
-    { params: { ...PARAMS, tFailMs: 1000 } },
-    [/^n0 is running$/, /alive .* left to hear from it/, /dead its own timer ran out/],
-  ],
-  [
-    'all is well',
-    80,
-    {},
-    [/^n0 is running$/, /^31 nodes think n0 is alive holding its timestamp [\d.]+ to 1\.75/],
-  ],
-  [
-    'a crash is undetected',
-    130,
-    { actions: [KILL] },
-    [/^n3 killed/, /^31 nodes still think n3 is alive 1\.5 s left to hear from it/],
-  ],
-  [
-    'it is detected',
-    210,
-    { actions: [KILL] },
-    [/^n3 killed/, /^31 nodes presume n3 dead its own timer ran out/],
-  ],
-  [
-    'a member has said goodbye',
-    240,
-    { ...SWIM, actions: [{ ...KILL, kind: 'leave' }] },
-    [/^n3 left/, /^31 nodes have removed n3 n3 left the cluster/],
-  ],
-  [
-    'only monitors have a φ',
-    210,
-    { protocol: 'phi', params: { monitors: 5, carrier: 'direct' }, actions: [{ ...KILL, at: 200 }] },
-    [/killed/, /^31 nodes .* at 5 nodes/],
-  ],
-  [
-    'the network is split',
-    210,
-    { actions: [SPLIT] },
-    [/^n0 is running but is cut off from 16 nodes/, /^15 nodes think/, /^16 nodes presume n0 dead/],
-  ],
+  ['the timeout is too short', 130, { params: { ...PARAMS, tFailMs: 1000 } }],
+  ['a crash is undetected', 130, { actions: [KILL] }],
+  ['it is detected', 210, { actions: [KILL] }],
+  ['a member has said goodbye', 240, { ...SWIM, actions: [{ ...KILL, kind: 'leave' }] }],
+  ['the network is split', 210, { actions: [SPLIT] }],
 ]
-
-async function dialAt(tick, raw) {
-  const run = await openAt(tick, raw)
-  run.viewState.set({ arrange: 'age' })
-  return run
-}
-
-test.each(SCENES)('the cards say what is so when %s, also in an export', async (_, tick, raw, cards) => {
-  const picture = await drawGraph(await dialAt(tick, raw))
-  expect(groupCardsIn(picture)).toEqual(cards.map((card) => expect.stringMatching(card)))
-  const exported = textsOf(wholePicture(picture.input)).join(' ')
-  for (const { label } of groupsIn(picture)) expect(exported).toContain(label)
-})
 
 test.each([
   ['nothing has been detected', 100, {}, [/^Each of these still thinks the other side is alive/]],
@@ -190,7 +126,7 @@ test.each([
   ['SWIM has begun to', 200, SWIM, [/^Each of these suspects part of the other side/]],
 ])('the bubbles speak of the other side of a partition when %s', async (_, tick, raw, said) => {
   const picture = await drawGraph(await openAt(tick, { ...raw, actions: [SPLIT] }))
-  expect(groupCardsIn(picture)).toEqual(said.map((text) => expect.stringMatching(text)))
+  expect(textsIn(picture, 'bubble-shared')).toEqual(said.map((text) => expect.stringMatching(text)))
 })
 
 const STAGES = [
@@ -200,13 +136,13 @@ const STAGES = [
 ]
 
 test.each(someOf(SCENES, 1))(
-  'cards and bubbles are legible and cover nothing when %s',
+  'the bubbles are legible and cover nothing when %s',
   async (_, tick, raw) => {
-    const runs = [await openAt(tick, raw), await dialAt(tick, raw)]
+    const runs = [await openAt(tick, raw), await openAt(tick, { ...raw, nodes: 24 })]
     for (const [run, stage, t] of cross(runs, STAGES, [en, zh])) {
       const { input, scene } = await drawGraph(run, stage, t)
       const labels = scene.groups
-        .filter(({ kind }) => /^(group-card|bubble-)/.test(kind))
+        .filter(({ kind }) => kind.startsWith('bubble-'))
         .flatMap(({ shapes }) => labelsOf(shapes))
       const taken = input.positions.map((at) => squareAt(at, input.radius))
       expect(labels).not.toEqual([])
@@ -225,12 +161,10 @@ test.each(someOf(SCENES, 1))(
 )
 
 test('the timers of a suspicion do not vanish when a round begins', async () => {
-  const run = await dialAt(200, { ...SWIM, actions: [KILL] })
+  const run = await openAt(200, { ...SWIM, actions: [KILL] })
   await drawGraph(run)
   await drawAt(run, 201)
-  expect(groupCardsIn(drawCluster(run, readTracedCluster(run, en))).at(-1)).toMatch(
-    /suspect.*\d s left to hear from it/,
-  )
+  expect(timerShapes(drawCluster(run, readTracedCluster(run, en)).input)[0].points).toHaveLength(4 * 31)
 })
 
 test('pointing and zooming give a node’s own numbers', async () => {
@@ -244,7 +178,7 @@ test('pointing and zooming give a node’s own numbers', async () => {
   expect(textsOf(labelsAt(zoomed, 15)).join()).toContain(stamp)
 })
 
-test('there are no cards where the picture is one node’s view', async () => {
+test('there are no bubbles where the picture is one node’s view', async () => {
   const run = await openAt(130, { actions: [KILL] })
   run.viewState.set({ observer: 5 })
   const picture = await drawGraph(run)
