@@ -197,9 +197,9 @@ test('after a kill, every node and the panel show what the survivors hold', asyn
   await call(page, 'seek', 130)
   const rows = page.locator('.member-entries tbody tr')
   await expect(rows).toHaveText(Array(11).fill(/^n\d+1\.75alive 0\.50\ss$/))
-  await expect(
-    page.locator('.graph-text .list', { hasText: /^still thinks n3 is alivegives up in 0\.5\ssn\d+$/ }),
-  ).toHaveCount(11)
+  await expect(page.locator('.graph-text .bubble-shared')).toContainText(
+    'Each of these still thinks n3 is alive',
+  )
   await call(page, 'step', 3)
   await expect(rows).toHaveText(Array(11).fill(/stale$/))
   await expect(page.locator('.event-log')).not.toContainText('first')

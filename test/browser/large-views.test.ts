@@ -29,7 +29,7 @@ test('one click starts thousands of nodes, and all of them detect a failure', as
   await page.getByRole('button', { name: 'Kill n17' }).click()
   await expect(status(page)).toContainText('after 24 rounds of silence', SLOW)
   await call(page, 'step', 26)
-  await expect(caption(page)).toHaveText('n17 is down. 4,095 of 4,095 nodes have detected it.', SLOW)
+  await expect(caption(page)).toHaveText('n17 is down, and 4,095 of 4,095 nodes presume it dead.', SLOW)
   await expect(status(page)).toContainText('All nodes detected the failure')
   await expect(page.locator('.legend:visible')).toContainText('stale')
   expect(await page.locator('body *').count(), 'no element per node').toBeLessThan(1500)

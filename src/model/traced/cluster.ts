@@ -14,15 +14,15 @@ import { tracedCapabilities } from '../capabilities.ts'
 import { traceFacts } from '../caption/facts.ts'
 import { sidesStillApart } from '../caption/partition.ts'
 import { captionOf } from '../caption/rules.ts'
-import { isCrowd } from '../cluster.ts'
 import type { Cluster, Network } from '../cluster.ts'
+import { isCrowd } from '../cluster.ts'
 import { changesInRound, NO_CHANGES } from '../lists/changes.ts'
 import type { MemberLists } from '../lists/member-lists.ts'
 import { readMemberLists } from '../lists/rows.ts'
 import type { FocusEntries } from '../presenters/presenter.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { describeNodeState } from '../simulated/actual-state.ts'
-import { beliefsShown, describeCell } from '../simulated/beliefs.ts'
+import { beliefsShown, describeBelief, describeCell } from '../simulated/beliefs.ts'
 import { followingMetric, simulatedParts, unshaded } from '../simulated/cluster.ts'
 import { choosingParts, isChoosing } from './chosen-calls.ts'
 import { tracedCalls, tracedMessages } from './messages.ts'
@@ -111,10 +111,12 @@ export function readTracedCluster(run: Run, t: Messages): Cluster {
     retriesSeeds: () => retriesSeeds(run),
     describe(node) {
       const own = lists.table?.describeNode(node) ?? describeNode(run, lists, node, t)
-      // A node in a crowd has no card for its entry, and neither has any node during a failure.
-      const lacksCard = isCrowd({ ...capabilities, ...parts, spread }) || (isFocusInTrouble && !spread)
-      const hasEntry = lacksCard && node !== focus && parts.observes(node)
-      return hasEntry ? `${own} · ${describeCell(run, { observer: node, subject: focus }, t)}` : own
+      if (node === focus || !parts.observes(node)) return own
+      const pair = { observer: node, subject: focus }
+      // A node in a crowd has no card for its entry.
+      if (isCrowd({ ...capabilities, ...parts, spread })) return `${own} · ${describeCell(run, pair, t)}`
+      // A shared bubble does not say whose it is. The entry's age is left out, or playback would keep a screen reader talking.
+      return isFocusInTrouble && !spread ? `${own} · ${describeBelief(run, pair, t)}` : own
     },
     step,
     merge: reading && !step?.isDelivery ? reading.merge : null,

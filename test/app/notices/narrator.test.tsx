@@ -93,9 +93,17 @@ test('a prompt that tells a detection replaces the caption, for that step only',
   expect(hear(prompt)).toContain('n4 is down')
 })
 
+test('during a failure, a node’s name says what it believes about the member', async () => {
+  const { run } = await beforeDetection()
+  const belief = () => readCluster(run, t).describe(0).split(' · ')[1]
+  expect(belief()).toMatch(/^n0 .*n4.* alive$/)
+  await run.player.step(1)
+  expect(belief()).toMatch(/^n0 .*n4.* stale$/)
+})
+
 test('a node’s name has no count of zero', async () => {
   const { run } = await beforeDetection()
-  const name = (messages = t) => readCluster(run, messages).describe(0)
+  const name = (messages = t) => readCluster(run, messages).describe(0).split(' · ')[0]
   expect(name()).toBe('n0, up since the start; of the others, 3 believe it is alive')
   expect(name(zh)).toMatch(/其他节点中 3 个认为它存活$/)
   for (const node of [2, 3]) await run.act({ kind: 'kill', node })
