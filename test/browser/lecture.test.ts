@@ -69,7 +69,11 @@ test('after each action of a lecture, the caption and the figures concern that a
   await expectFrame('short-timeout', /^n3 is down/, /0\.275\ss.*before: 1\.775\ss/s)
   const left = await round()
   await button('Show one').click()
-  await expectFrame('false-positive', /for .*n3.* stale/, /About n3\s*False positives so far\s*[1-9]/)
+  await expectFrame(
+    'false-positive',
+    /for .*n3.* stale/,
+    /the whole run\s*False positives so far\s*[1-9].*Age of n3/s,
+  )
   await button(`Back to round ${left}`).click()
   await expect.poll(round).toBe(left)
   for (let i = 0; i < 6; i++) await timeout.press('ArrowRight')

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react'
 import type { Messages } from '../../locales/index.ts'
 import { ageMeasureOf, lacksAgeChart } from '../../model/simulated/ages.ts'
 import { actualSides } from '../../model/simulated/sides.ts'
-import { latestDetection } from '../../model/trade-off.ts'
+import { latestDetection, tradeOffOf } from '../../model/trade-off.ts'
 import { useLive } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { Run, RunProps } from '../../session/session.ts'
@@ -29,32 +29,36 @@ const RunBeliefChart = lazy(async () => (await import('../../views/panel/crash-c
 export function TopicSection({ run: handle }: RunProps) {
   const run = useLive(handle)
   const t = useMessages()
-  const { about } = t.controls.figures
   const { kind, member } = topicOf(run)
   const { hasFigures, hasChart, isIdle } = useTopicParts(run)
   const box = useScrollToResult(followsChosenUpdate(run))
+  const chart = hasChart ? (
+    <AgeChart run={run} node={member} />
+  ) : (
+    hasFigures && hasBeliefChart(run, t) && <RunBeliefChart run={run} node={member} />
+  )
   return (
     <div className="topic" data-hold data-idle={isIdle || undefined} ref={box}>
       {hasFigures && (
         <>
           <h2 className="topic-heading">
-            <Names>{isAboutNetwork(run) ? about.network : about.member(member)}</Names>
+            <Names>{headingOf(run, chart !== false, t)}</Names>
           </h2>
-          <TradeOffFigures
-            run={run}
-            chart={
-              hasChart ? (
-                <AgeChart run={run} node={member} />
-              ) : (
-                hasBeliefChart(run, t) && <RunBeliefChart run={run} node={member} />
-              )
-            }
-          />
+          <TradeOffFigures run={run} chart={chart} />
         </>
       )}
       {kind === 'update' && <FollowPanel run={run} />}
     </div>
   )
+}
+
+/** Under a member's name, the run's false positives would be taken for that member's. A chart names the member. */
+function headingOf(run: Run, hasChart: boolean, t: Messages): string {
+  const { about } = t.controls.figures
+  if (isAboutNetwork(run)) return about.network
+  const { detection, showsStanding } = tradeOffOf(run) ?? {}
+  const isDetection = detection && !showsStanding
+  return hasChart && !isDetection ? about.run : about.member(topicOf(run).member)
 }
 
 /** A link need not say what it is about. Its partition is then the topic, unless a node has crashed. */

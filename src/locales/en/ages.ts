@@ -30,5 +30,5 @@ export const enAges = {
     `${nodeName(observer)} at ${time}: ${kind}`,
   /** Accounts for the difference between the timeout and the detection time. */
   headStart: (isAfter: boolean, time: string, lag: string | null): string =>
-    `The timeout counts from the last update, ${time} ${isAfter ? 'after' : 'before'} the crash.${lag ? ` The next check comes ${lag} after it ends.` : ''}`,
+    `The timeout counts from the last update, ${time} ${isAfter ? 'after' : 'before'} the crash.${lag ? ` A node then takes ${lag} to act.` : ''}`,
 }

@@ -35,7 +35,11 @@ export const enControls = {
     except: (faults: string): string => `This new cluster cannot repeat ${faults}.`,
   },
   figures: {
-    about: { network: 'About the network', member: (node: number): string => `About ${nodeName(node)}` },
+    about: {
+      run: 'About the whole run',
+      network: 'About the network',
+      member: (node: number): string => `About ${nodeName(node)}`,
+    },
     detected: (node: number): string => `${nodeName(node)} detected by all after`,
     detecting: (node: number): string => `Have detected ${nodeName(node)}`,
     detectionSoFar: 'Detection so far',

@@ -30,7 +30,7 @@ export const zhControls: typeof enControls = {
     except: (faults) => `这个新集群无法重现：${faults}。`,
   },
   figures: {
-    about: { network: '网络的情况', member: (node) => `${nodeName(node)} 的情况` },
+    about: { run: '整次运行的情况', network: '网络的情况', member: (node) => `${nodeName(node)} 的情况` },
     detected: (node) => `全部检测到 ${nodeName(node)} 用时`,
     detecting: (node) => `已检测到 ${nodeName(node)} 的节点`,
     detectionSoFar: '检测进度',

@@ -31,6 +31,8 @@ const STRIP_PX = 16
 /** The chart's top margin and its axis. */
 const MARGINS_PX = 36
 const FONT_PX = 12
+/** Without a pointer, a name beside the band is taken for the name of the empty future. */
+const POINTER_PX = 8
 
 interface Props {
   readonly node: number
@@ -150,12 +152,13 @@ function Beliefs({
           )
         // The latest belief is too new to hold its name, which stands beside it until then.
         // A single run has a line there for each belief.
-        const isLatest = last[belief] > (isSingle ? 0 : observers / 2) && x(endMs) + room <= right
+        const isLatest =
+          last[belief] > (isSingle ? 0 : observers / 2) && x(endMs) + room + POINTER_PX * zoom <= right
         const line = isSingle ? (1 - index) * (height / 3) : 0
         return (
           isLatest && (
-            <text key={belief} className="belief" x={x(endMs) + room / 2 + 1} y={baseline + line}>
-              {name}
+            <text key={belief} className="belief beside" x={x(endMs) + 2} y={baseline + line}>
+              {`‹ ${name}`}
             </text>
           )
         )

@@ -97,7 +97,7 @@ test('during a failure, a node’s name says what it believes about the member',
   const { run } = await beforeDetection()
   const belief = () => readCluster(run, t).describe(0).split(' · ')[1]
   expect(belief()).toMatch(/^n0 .*n4.* alive$/)
-  await run.player.step(1)
+  await drawAt(run, 130)
   expect(belief()).toMatch(/^n0 .*n4.* stale$/)
 })
 
