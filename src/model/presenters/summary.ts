@@ -1,11 +1,18 @@
 /** Words an entry for where it stands alone. A protocol's `Columns.summary` overrides these defaults. */
 import { isFailed } from '../../sim/core/members/belief.ts'
+import { wasLastOutageLeave } from '../../sim/trace/queries/outages.ts'
 import { type EntrySummary, type MemberListRow, NOT_LISTED } from '../lists/member-lists.ts'
 import type { Columns, Source } from './presenter.ts'
+import { presenterFor } from './registry.ts'
 import { isTimestamp } from './stamps.ts'
 
 /** These faults can plant a verdict that no timer has led to. */
 const FAULTS_THAT_FORGE = ['garble', 'flip', 'conflict', 'remove']
+
+/** Whether a verdict on a member may come from its goodbye. The goodbye can be lost, so it may also come from a timer. */
+export function mayHaveSaidGoodbye({ run, frame }: Pick<Source, 'run' | 'frame'>, member: number): boolean {
+  return !presenterFor(run.protocol).leavesSilently && wasLastOutageLeave(run.trace, member, frame.tick)
+}
 
 export function summaryOf(
   source: Source,
@@ -37,5 +44,6 @@ export function summaryOf(
   const mayBeForged = actions.some(
     ({ at, kind }) => at < source.frame.tick && FAULTS_THAT_FORGE.includes(kind),
   )
-  return mayBeForged ? { ...summary, reason: undefined } : summary
+  const isUnsure = mayBeForged || (isFailed(belief) && mayHaveSaidGoodbye(source, row.member))
+  return isUnsure ? { ...summary, reason: undefined } : summary
 }

@@ -18,7 +18,7 @@ import { LEFT } from '../../sim/core/records/event.ts'
 import { clockAt } from '../../sim/core/time/clock.ts'
 import type { Frame } from '../../sim/trace/frame.ts'
 import type { BeliefChange } from '../../sim/trace/queries/acts.ts'
-import { accusationOnset, entriesAt } from '../../sim/trace/queries/entry-history.ts'
+import { accusationOnset, entriesAt, findChange } from '../../sim/trace/queries/entry-history.ts'
 import { type EntrySummary, idsUpTo, NOT_LISTED } from '../lists/member-lists.ts'
 import { lastAcked } from './last-acked.ts'
 import { stateMetric } from './metrics.ts'
@@ -56,7 +56,7 @@ export const swim: Partial<Presenter> = {
       summary(observer, { member, belief, value, leftMs }, held, isInTrouble) {
         const { hasLeft, suspicion, reasons } = t.sentences
         const isGone = frame.up[member] !== 1 && frame.reason[member] === LEFT
-        if (isFailed(belief) && isGone) return { evidence: hasLeft(member), reason: hasLeft(member)[0] }
+        if (isFailed(belief) && isGone) return { evidence: hasLeft(member) }
         if (isFailed(belief)) return { reason: reasons[params.suspicion ? 'unrefuted' : 'failedProbe'] }
         // An incarnation number says nothing until the member has refuted a suspicion, unless a lesson asks about it.
         const hasRefuted = idsUpTo(frame.nodes).some(
@@ -164,8 +164,12 @@ export const swim: Partial<Presenter> = {
 
 /** Returns when and how an observer came to suspect a member; undefined if that is not known. */
 function onsetOf({ run, frame }: Source, observer: number, member: number): EntrySummary['onset'] {
-  const onset = accusationOnset(entriesAt(run.trace, member, frame.tick)[observer])
-  return onset && { tick: onset.tick, informant: onset.message?.from ?? null }
+  const entry = entriesAt(run.trace, member, frame.tick)[observer]
+  const onset = accusationOnset(entry)
+  if (!onset?.message) return onset && { tick: onset.tick, informant: null }
+  // A suspicion of a later incarnation replaces the first, and the graph's arrow comes from its sender.
+  const renewal = findChange(entry, (change, previous) => change === onset || change.stamp !== previous.stamp)
+  return { tick: onset.tick, informant: (renewal?.message ?? onset.message).from }
 }
 
 /** Explains a belief that a message changed. */

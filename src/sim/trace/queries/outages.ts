@@ -51,6 +51,12 @@ export function latestCrashAt(trace: Trace, position: number, only?: number): Ou
   return crash ? asKnownAt(trace, position, crash) : null
 }
 
+/** Whether a node's latest outage before a position was a leave, whether or not it has come back since. */
+export function wasLastOutageLeave(trace: Trace, node: number, position: number): boolean {
+  const outages = failureRecordOf(trace, position)?.outages[node] ?? []
+  return outages.findLast(({ start }) => start.tick < position)?.kind === 'leave'
+}
+
 /** Returns a node's actual state in a tick, after that tick's faults. */
 export function truthDuring(trace: Trace, node: number, tick: number): Truth {
   const outage = failureRecordOf(trace, tick)?.outages[node]?.findLast(
