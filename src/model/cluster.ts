@@ -255,8 +255,8 @@ export interface Delivery {
   readonly from: number
   readonly to: number
   readonly seq: number
-  /** What the receiver took from it: a newer timestamp or heartbeat, or a belief. */
-  readonly content: 'stamp' | 'alive' | 'suspect' | 'failed'
+  /** What the receiver took from it: a newer timestamp or heartbeat, or a belief. `gone` is a goodbye or a verdict. */
+  readonly content: 'stamp' | 'alive' | 'suspect' | 'failed' | 'gone'
   /** Whether the sender has gone down and started again since. */
   readonly isBeforeRestart: boolean
 }
@@ -336,7 +336,12 @@ export interface ShownMessage {
 const MAX_NODES_WITH_CARDS = 24
 
 /** Whether the cluster has too many nodes for a card at each. */
-export function isCrowd({ size, detectsFailures, hasRounds, spread }: Pick<Cluster, 'size' | 'detectsFailures' | 'hasRounds' | 'spread'>): boolean {
+export function isCrowd({
+  size,
+  detectsFailures,
+  hasRounds,
+  spread,
+}: Pick<Cluster, 'size' | 'detectsFailures' | 'hasRounds' | 'spread'>): boolean {
   return size > MAX_NODES_WITH_CARDS && detectsFailures && hasRounds && !spread
 }
 

@@ -12,7 +12,7 @@ test.use({ viewport: LAPTOP })
 
 /** Words that only this view's drawing has, and words of its legend without their spaces. */
 const PICTURES: Record<string, { drawing: string | null; legend: RegExp }> = {
-  graph: { drawing: null, legend: /whocalledwhom/ },
+  graph: { drawing: null, legend: /whocalledwhom|whopassedthenewstowhom/ },
   matrix: { drawing: 'list of', legend: /alive(stale|down)/ },
   'space-time': { drawing: 'Lines:', legend: /Purplearrows/ },
 }

@@ -62,10 +62,11 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
       /** Counts the `entries` for members of another side. */
       across(sides: readonly number[], alive: number, suspected: number, entries: number): string {
         const split = `The network is split ${sides.map(number).join(' + ')}`
+        const [other, it] = sides.length > 2 ? ['the others', 'them'] : ['the other', 'it']
         if (entries === 0) return `${split}, and the sides do not know of each other.`
-        if (alive + suspected === 0) return `${split}, and each side wrongly presumes the other dead.`
-        if (alive === 0) return `${split}, and each side suspects the other, or presumes it dead.`
-        if (alive === entries) return `${split}, but each side still lists the other as alive.`
+        if (alive + suspected === 0) return `${split}, and each side wrongly presumes ${other} dead.`
+        if (alive === 0) return `${split}, and each side suspects ${other}, or presumes ${it} dead.`
+        if (alive === entries) return `${split}, but each side still lists ${other} as alive.`
         return `${split}, and only ${number(alive)} of ${number(entries)} entries across it still ${plural(alive, 'says', 'say')} “alive”.`
       },
       apart: (groups: readonly number[], awaited: keyof typeof AWAITED | null): string =>

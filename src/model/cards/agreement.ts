@@ -1,7 +1,6 @@
 /** Finds the nodes that agree about a failure, so that they can share a bubble. */
 import { greatest, groups } from 'd3'
-import type { Cluster } from '../cluster.ts'
-import { isCrowd } from '../cluster.ts'
+import { type Cluster, isCrowd } from '../cluster.ts'
 import type { Stance, StanceKind } from './stance.ts'
 
 export interface Agreement {
@@ -13,12 +12,15 @@ export interface Agreement {
   readonly isLasting: boolean
 }
 
-/** Returns the majority. A crowd must be unanimous, because a shade with many holes would not show who is in it. */
+/** The share of a crowd that must agree. A shade with more holes would not show who is in it. */
+const CROWD_MAJORITY = 0.8
+
+/** Returns the majority, if there is one. */
 export function agreementOf(cluster: Cluster, all: readonly Stance[], side: number | null): Agreement | null {
   const byKind = groups(all, ({ kind }) => kind)
   const [kind, stances] = greatest(byKind, ([, alike]) => alike.length) ?? []
   if (!stances || !kind || kind === 'unknown' || stances.length < 2) return null
-  if (isCrowd(cluster) ? byKind.length > 1 : stances.length <= all.length / 2) return null
+  if (stances.length <= (isCrowd(cluster) ? CROWD_MAJORITY : 0.5) * all.length) return null
   const sides = cluster.topicSides ?? cluster.network.sides
   const isSilent = ({ node, member }: Stance): boolean =>
     !cluster.observes(member) || sides?.[node] !== sides?.[member]

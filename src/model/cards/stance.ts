@@ -9,11 +9,9 @@ export type StanceKind = 'alive' | 'suspect' | 'failed' | 'unknown'
 export interface Stance {
   readonly node: number
   readonly kind: StanceKind
-  /** The members of which it believes that. */
-  readonly members: readonly number[]
   /** Whether it believes something else of other members beyond the partition. */
   readonly isPartial: boolean
-  /** The one of those members whose timer is nearest to running out. The other fields are about its entry. */
+  /** Of the members that it believes this of, the one whose timer ends first. The rest is about that entry. */
   readonly member: number
   readonly belief: number
   readonly left: number | null
@@ -46,7 +44,11 @@ const beyondOf = perMoment((cluster): ReadonlyMap<number, readonly number[]> => 
  * Returns the members that a node speaks of: of those beyond a partition, the ones that it thinks worst of. This runs for
  * every pair of nodes several times a round, so it groups nothing that it does not return.
  */
-function subjectsOf(cluster: Cluster, node: number, entries: Entries): Pick<Stance, 'members' | 'isPartial'> {
+function subjectsOf(
+  cluster: Cluster,
+  node: number,
+  entries: Entries,
+): { members: number[]; isPartial: boolean } {
   const side = cluster.topicSides?.[node]
   const beyond = (side !== undefined && beyondOf(cluster).get(side)) || []
   let [worst, members] = [WORST_FIRST.length, [cluster.focus]]
@@ -70,7 +72,6 @@ export function stanceOf(cluster: Cluster, node: number, entries: Entries = clus
   return {
     node,
     kind: kindOf(belief),
-    members,
     isPartial,
     member,
     belief,

@@ -12,8 +12,8 @@ import { isFlooded, messagesSentBetween } from '../../sim/trace/queries/sent-mes
 import type { Cluster, Delivery, News, PastMessage } from '../cluster.ts'
 import { presenterFor } from '../presenters/registry.ts'
 import { hasMeaningfulAge } from '../presenters/stamps.ts'
+import { mayHaveSaidGoodbye } from '../presenters/summary.ts'
 import { shownProgress } from './messages.ts'
-import { isSeedRetry } from './seed-retries.ts'
 
 /** More lost messages than this would hide the arrows, and a larger cluster has no room for any. */
 const LOST = { maxShown: 4, maxRoundsBack: 12, maxNodes: 24 }
@@ -23,13 +23,16 @@ export function tracedNews(
   { focus, topicSides, checkVerdict }: Pick<Cluster, 'focus' | 'topicSides' | 'checkVerdict'>,
 ): News {
   const { trace, frame } = run
-  const toPast = (flight: InFlightMessage): PastMessage => pastMessage(run, flight)
   if (topicSides) {
     const lost = latestLost(run, ({ from, to }) => topicSides[from] !== topicSides[to])
     // Neither side is the faulty one, so each has a share.
     const bySide = groups(lost, ({ from }) => topicSides[from])
     const share = Math.ceil(LOST.maxShown / bySide.length)
-    return { deliveries: [], probe: [], lost: bySide.flatMap(([, sent]) => sent.slice(0, share)).map(toPast) }
+    return {
+      deliveries: [],
+      probe: [],
+      lost: bySide.flatMap(([, sent]) => sent.slice(0, share)).map(pastMessage),
+    }
   }
   const entries = entriesAt(trace, focus, frame.tick)
   const observed = entries.filter(({ node }) => node !== focus && isRunning(frame, node))
@@ -43,19 +46,21 @@ export function tracedNews(
     return entry !== undefined && !isPullRequest(run, flight) && hadNewerEntry(flight, entries, entry, focus)
   }
   return {
-    deliveries: deliveriesOf(run, observed, firstOnset),
+    deliveries: deliveriesOf(run, focus, observed, firstOnset),
     probe: firstOnset?.cause === 'wake' ? failedProbe(run, firstOnset, focus) : [],
-    lost: wrong.length > 0 ? latestLost(run, wouldHaveHelped).slice(0, LOST.maxShown).map(toPast) : [],
+    lost: wrong.length > 0 ? latestLost(run, wouldHaveHelped).slice(0, LOST.maxShown).map(pastMessage) : [],
   }
 }
 
 function deliveriesOf(
   run: Run,
+  member: number,
   entries: readonly EntryChange[],
   firstOnset: EntryChange | undefined,
 ): Delivery[] {
   const stampsAge = hasMeaningfulAge(run.protocol)
   const { up, sinceTick } = run.frame
+  const verdict = mayHaveSaidGoodbye({ run, frame: run.frame }, member) ? 'gone' : 'failed'
   const found = entries.flatMap((entry) => {
     const change = findChange(entry, (one, previous) => contentOf(one, previous, stampsAge) !== null)
     const content = change?.previous && contentOf(change, change.previous, stampsAge)
@@ -65,7 +70,9 @@ function deliveriesOf(
     if (content === 'alive' && isOutdated) return []
     const { from, seq } = change.message
     const isBeforeRestart = up[from] === 1 && (sinceTick[from] as number) >= change.tick
-    return { position: change.position, delivery: { from, to: entry.node, seq, content, isBeforeRestart } }
+    const told = content === 'failed' ? verdict : content
+    const delivery: Delivery = { from, to: entry.node, seq, content: told, isBeforeRestart }
+    return { position: change.position, delivery }
   })
   return sort(found, ({ position }) => position).map(({ delivery }) => delivery)
 }
@@ -94,7 +101,7 @@ function failedProbe(run: Run, onset: EntryChange, member: number): PastMessage[
   return probe.flights.flatMap((flight) => {
     const arrival = probe.arrivals.find(({ from, seq }) => from === flight.from && seq === flight.seq)
     if (!arrival || arrival.after > onset.position || flight.kind === nack) return []
-    return flight.kind === ack && arrival.kind !== 'drop' ? [] : pastMessage(run, flight)
+    return flight.kind === ack && arrival.kind !== 'drop' ? [] : pastMessage(flight)
   })
 }
 
@@ -133,8 +140,8 @@ function latestLost(run: Run, matters: (flight: InFlightMessage) => boolean): In
   return [...byPair.values()]
 }
 
-function pastMessage(run: Run, flight: InFlightMessage): PastMessage {
+function pastMessage(flight: InFlightMessage): PastMessage {
   const { from, to, seq, kind, loss } = flight
   const progress = loss ? shownProgress(flight, loss.tick + 1) : 1
-  return { from, to, seq, kind, progress, isLost: loss !== null, isSeedRetry: isSeedRetry(run, flight) }
+  return { from, to, seq, kind, progress, isLost: loss !== null }
 }

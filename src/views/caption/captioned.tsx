@@ -14,7 +14,8 @@ import { useMedia } from '../../ui/hooks/use-media.ts'
 import { MAX_HEIGHT_XL, MAX_WIDTH_MD } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { Names } from '../../ui/names.tsx'
-import { hasKeyRow, keyRow, linesBelowCaption } from '../graph/picture-key.ts'
+import { hasKeyRow, keyRow } from '../graph/picture-key.ts'
+import { useKeyLines } from '../graph/use-key-lines.ts'
 import { ToolSlotContext } from './view-tools.tsx'
 
 interface Props extends SessionProps {
@@ -51,6 +52,7 @@ function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean 
   const t = useMessages()
   const cluster = useCluster(run)
   const { hasRounds } = useCapabilities(run)
+  const [key] = useKeyLines(run)
   // Without rounds to narrate, the caption is only a note on the graph's arrows.
   if (!hasRounds && !hasGraph) return null
   const { text, rule, phase } = cluster?.caption() ?? captionOf({ nothing: null }, t)
@@ -63,7 +65,7 @@ function Caption({ run, hasGraph }: SessionProps & { readonly hasGraph: boolean 
       </p>
       {hasGraph && cluster && (
         <p className="caption-hint">
-          <Names>{linesBelowCaption(cluster, run.viewState.get().arrange, t)[0]}</Names>
+          <Names>{key}</Names>
         </p>
       )}
     </div>
@@ -86,12 +88,12 @@ function KeyRow({ run }: SessionProps) {
 
 /** The rule or the key in a small window. A tall one has it in the legend. */
 function KeyLine({ run }: SessionProps) {
-  const t = useMessages()
+  const [key] = useKeyLines(run)
   const cluster = useCluster(run)
   const isNarrow = useMedia(MAX_WIDTH_MD)
   const isSmall = useMedia(MAX_HEIGHT_XL) || isNarrow
   if (!cluster || !isSmall || cluster.step) return null
-  return <UnderCaption text={linesBelowCaption(cluster, run.viewState.get().arrange, t)[0]} />
+  return <UnderCaption text={key} />
 }
 
 /** Shows a line only while the caption leaves room for it, so that the stage keeps its size. */

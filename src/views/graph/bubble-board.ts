@@ -1,8 +1,8 @@
 /** The room in which bubbles are placed, one after another. */
 import { range } from 'd3'
+import { isCrowd } from '../../model/cluster.ts'
 import { perObject } from '../../sim/core/per-object.ts'
 import { type Box, between, overlaps, type Point } from '../../ui/draw/geometry.ts'
-import { isCrowd } from '../../model/cluster.ts'
 import type { Shape } from '../../ui/draw/shape.ts'
 import { squareAt } from './layout/list-placement.ts'
 import { project, type Viewport } from './layout/projection.ts'

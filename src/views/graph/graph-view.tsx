@@ -21,7 +21,9 @@ import { chartedObserverOf } from '../../model/simulated/charted-observer.ts'
 import { useViewState } from '../../model/use-run.ts'
 import type { SessionProps } from '../../session/session.ts'
 import { contains, directionOf, distance, type Point } from '../../ui/draw/geometry.ts'
+import { useMedia } from '../../ui/hooks/use-media.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
+import { PHONE } from '../../ui/layouts.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { useVisible } from '../../ui/painters.ts'
 import { lazy } from '../lazy.tsx'
@@ -53,7 +55,9 @@ export function GraphView({ run }: SessionProps) {
   )
   const { axis, line, value, isHeld } = timeout
   const hasHandle = timeout.slider !== null
-  const charted = useStore(chartedObserverOf(run.viewState), ({ observer }) => observer)
+  // On a phone the chart is out of sight, and its mark would be a riddle.
+  const isPhone = useMedia(PHONE)
+  const charted = useStore(chartedObserverOf(run.viewState), ({ observer }) => (isPhone ? null : observer))
   const page = useMemo(
     () => ({ t, compared, sideA, charted, dial: hasHandle ? { axis, line, value, isHeld } : undefined }),
     [t, compared, sideA, charted, hasHandle, axis, line, value, isHeld],

@@ -3,8 +3,7 @@
  * level.
  */
 
-import { isCrowd } from '../../model/cluster.ts'
-import type { Cluster } from '../../model/cluster.ts'
+import { type Cluster, isCrowd } from '../../model/cluster.ts'
 import type { Size } from '../../ui/draw/geometry.ts'
 import { textWidth } from '../../ui/draw/pen.ts'
 import type { FitOptions, ListSizes } from './layout/fit.ts'

@@ -137,7 +137,12 @@ function marksIn(input: SceneInput): string[] {
     wasted: wasted.length > 0,
     rounds: spread !== null && order.some((node) => hasRoundMark(input, node)),
     bar: (level === 'table' && entries.hasTimer && lists?.drains === true) || timerShapes(input).length > 0,
-    arc: showsBeliefsOnBodies(input) && !speech && !hasDots(input) && cluster.isFocusInTrouble && stancesOf(cluster).some((stance) => typeof stance?.left === 'number'),
+    arc:
+      showsBeliefsOnBodies(input) &&
+      !speech &&
+      !hasDots(input) &&
+      cluster.isFocusInTrouble &&
+      stancesOf(cluster).some((stance) => typeof stance?.left === 'number'),
     symbol: hasLists,
     changed:
       (level === 'table' || merge !== null) &&

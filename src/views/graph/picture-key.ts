@@ -1,6 +1,7 @@
 /** Builds the key: the sentence or two below the caption that explain how to read the graph. */
 
 import type { Messages } from '../../locales/index.ts'
+import { groupsOf } from '../../model/cards/stance.ts'
 import { type Cluster, newsOf } from '../../model/cluster.ts'
 import type { Arrangement } from '../../session/view-state.ts'
 import { hasSuspicionTree, layoutFor } from './arrangements.ts'
@@ -54,9 +55,11 @@ export function linesBelowCaption(
   cluster: Cluster,
   arrange: Arrangement,
   t: Messages,
+  hasBubbles = false,
 ): readonly [string, string?] {
   const rule = ruleOf(cluster, t)
-  if (hasKeyRow(cluster)) return [rule]
+  // Among bubbles, the news has replaced the calls that the key would describe.
+  if (hasKeyRow(cluster) || (hasBubbles && rule)) return [rule]
   const key = pictureKey(cluster, arrange, t)
   return key[0] === '' ? [rule] : key
 }
@@ -70,8 +73,12 @@ export function hasKeyRow({ size, hasRounds }: Cluster): boolean {
 export function keyRow(cluster: Cluster, arrange: Arrangement, t: Messages): string {
   const layoutName = layoutFor(cluster, arrange)
   if (layoutName === 'tree' && !cluster.spread) {
-    const [ping] = newsOf(cluster).probe
-    return t.picture.tree(cluster.focus, ping?.from ?? null)
+    const { deliveries, probe } = newsOf(cluster)
+    const hasArrows = cluster.isFocusInTrouble && deliveries.length + probe.length > 0
+    if (!hasArrows) return t.picture.emptyTree
+    const kinds = (['suspect', 'failed'] as const).filter((kind) => groupsOf(cluster).has(kind))
+    const fills = kinds.map((kind) => t.picture.treeFills[kind](cluster.focus))
+    return [t.picture.tree(probe[0]?.from ?? null), ...fills].join(t.steps.space)
   }
   const sentences = [
     layoutName === 'age' && t.picture.dots,

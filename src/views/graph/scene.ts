@@ -16,14 +16,14 @@ import { dialLabels, dialShapes } from './layers/dial.ts'
 import { faultShapes, sideTints, wallLabels } from './layers/faults.ts'
 import { badgeShapes, listBoxesOf, listShapes } from './layers/lists.ts'
 import { lossLabel, messageShapes } from './layers/messages.ts'
-import { crossBoxes, newsArrows, newsLabels, newsShapes } from './layers/news.ts'
+import { crossBoxes, newsArrows, newsLabels, newsShapes, probeBoxes } from './layers/news.ts'
 import { nodeShapes } from './layers/nodes.ts'
 import { nameTags, notToldTag, outlineShapes } from './layers/outlines.ts'
 import { selectedViewGroups } from './layers/selected-view.ts'
 import { sharedShades } from './layers/shared-bubbles.ts'
 import { spreadLabel, spreadLabelShapes } from './layers/spread.ts'
 import { stepScene, timedOutLinks } from './layers/step.ts'
-import { timerShapes } from './layers/timers.ts'
+import { timerShapes, timerTag } from './layers/timers.ts'
 import type { SceneInput } from './scene-input.ts'
 import { linkShapes } from './styles.ts'
 import type { TableInput } from './tables/table.ts'
@@ -78,7 +78,7 @@ export function graphScene(input: SceneInput): GraphScene {
   const tags = nameTags(input)
   const crosses = crossBoxes(input, arrows)
   const names = [...badges, ...tags].filter(isLabel).map(boxOfLabel)
-  const bubbles = bubblesOf(input, [...names, ...crosses])
+  const bubbles = bubblesOf(input, [...names, ...crosses, ...probeBoxes(input, arrows)])
   const bubbleBoxes = bubbles.map(({ box }) => box)
   const signs = bubbles.filter(({ form }) => form === 'sign')
   for (const sign of signs) shapes.push(...sign.shapes)
@@ -96,6 +96,7 @@ export function graphScene(input: SceneInput): GraphScene {
     ...marks.filter(isLabel).map(boxOfLabel),
   ]
   marks.push(...lossLabel(input, covered))
+  marks.push(...timerTag(input, () => [...covered(), ...names]))
   if (arrows.length > 0) marks.push(...newsLabels(input, arrows, [...covered(), ...taken()]))
   const spoken = bubbleGroups(bubbles)
   groups = [

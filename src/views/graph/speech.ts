@@ -4,9 +4,8 @@
  */
 import { groups, max, min, pairs, sort } from 'd3'
 import { type Agreement, agreementOf } from '../../model/cards/agreement.ts'
-import { isCrowd } from '../../model/cluster.ts'
 import { accuses, type Stance, stancesOf } from '../../model/cards/stance.ts'
-import type { Cluster } from '../../model/cluster.ts'
+import { type Cluster, isCrowd } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import { centroid, directionOf, type Point } from '../../ui/draw/geometry.ts'
 import type { Layout } from './layout/layout.ts'
@@ -63,10 +62,8 @@ export function createSpeechTracker(): (cluster: Cluster, layout: Layout) => Spe
 
     const sharing = new Set(shared.flatMap((agreement) => agreement.stances))
     // Among accusers, a node that still trusts the member is the one that differs.
-    const differs = (stance: Stance): boolean =>
-      accuses(stance) ||
-      (!isCrowd(cluster) && shared.some(({ kind, side }) => kind !== 'alive' && side === null))
-    const speaking = stances.filter((stance) => !sharing.has(stance) && differs(stance))
+    const isAmongAccusers = shared.some(({ kind, side }) => kind !== 'alive' && side === null)
+    const speaking = stances.filter((stance) => !sharing.has(stance) && (isAmongAccusers || accuses(stance)))
     const ranks = new Map(isStill ? [] : last.own.map(({ node }, rank) => [node, rank]))
     const own = sort(speaking, ({ node }) => ranks.get(node) ?? ranks.size)
     last = { shared, own, form: formOf(own.length, longest) }

@@ -3,16 +3,15 @@
  * animations. It does not use the DOM, so tests and exports can run it too.
  */
 
-import { isCrowd } from '../../model/cluster.ts'
-import type { Cluster } from '../../model/cluster.ts'
+import { type Cluster, isCrowd } from '../../model/cluster.ts'
 import { areSame } from '../../session/equality.ts'
 import { COMPARE, type ViewState } from '../../session/view-state.ts'
 import { between, directionOf, distance, type Point, scaled } from '../../ui/draw/geometry.ts'
 import { layoutFor } from './arrangements.ts'
+import { withBubbleRoom } from './bubble-board.ts'
 import { createAgeLayout } from './layout/by-age.ts'
 import { createTreeLayout } from './layout/by-tree.ts'
 import { fitLayout, noteSize } from './layout/fit.ts'
-import { withBubbleRoom } from './bubble-board.ts'
 import type { Layout, LayoutName } from './layout/layout.ts'
 import { MAX_FULLY_LINKED } from './layout/links.ts'
 import { FINE_ANGLES, placeLists } from './layout/list-placement.ts'
@@ -126,7 +125,8 @@ export function createStage(): Stage {
       const cluster = clusterDuring(current, stepProgress)
       const layoutName = layoutFor(cluster, arrange)
       const isOneView = typeof observer === 'number' && cluster.lists !== null
-      const viewport = isCrowd(cluster) && layoutName === 'links' && !isOneView ? withBubbleRoom(whole) : whole
+      const viewport =
+        isCrowd(cluster) && layoutName === 'links' && !isOneView ? withBubbleRoom(whole) : whole
       const tree = layoutName === 'tree' && [cluster.spread !== null, cluster.focus].join()
       const { shape, style } = cluster.topology
       // The link layout is kept for a new recording with the same members, such as a rerun with another

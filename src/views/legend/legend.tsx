@@ -2,12 +2,11 @@
 
 import { useLive } from '../../model/use-run.ts'
 import { Names } from '../../ui/names.tsx'
-import { linesBelowCaption } from '../graph/picture-key.ts'
+import { useKeyLines } from '../graph/use-key-lines.ts'
 import { legendOf, supportedViews } from '../registry.ts'
 import './legend.css'
 import { memo, useId, useLayoutEffect, useRef, useState } from 'react'
 import { lastValue } from '../../model/last-value.ts'
-import { useCluster } from '../../model/read.ts'
 import type { RunProps, SessionHandle, SessionProps } from '../../session/session.ts'
 import { setLegendItemHidden } from '../../session/view-state.ts'
 import { patchShapes } from '../../ui/draw/svg-layer.ts'
@@ -59,11 +58,8 @@ function fittingEntries(entries: readonly LegendItem[], width: number): LegendIt
 
 /** Says how to read the graph. It is empty while the graph is not shown. */
 function useGraphKey(run: SessionHandle): string {
-  const t = useMessages()
-  const cluster = useCluster(run)
-  const viewState = supportedViews(run)
-  if (!cluster || legendOf(viewState) !== 'all') return ''
-  return linesBelowCaption(cluster, viewState.arrange, t).join(' ')
+  const lines = useKeyLines(run)
+  return legendOf(supportedViews(run)) === 'all' ? lines.join(' ') : ''
 }
 
 interface RowProps extends SessionProps {

@@ -148,7 +148,11 @@ const outOfDate: TextCheck = {
     const check = createVerdictCheck(run, run.frame)
     return [...beliefs].flatMap((belief, pair) => {
       const [observer, member] = [Math.floor(pair / nodes), pair % nodes]
-      const isExcused = isSuspectedOrFailed(belief) && run.frame.up[observer] === 1 && run.frame.up[member] === 1 && isOutOfDate(observer, member)
+      const isExcused =
+        isSuspectedOrFailed(belief) &&
+        run.frame.up[observer] === 1 &&
+        run.frame.up[member] === 1 &&
+        isOutOfDate(observer, member)
       return isExcused && check(observer, member, belief) === null ? `${observer} ${member}` : []
     })
   },

@@ -14,15 +14,7 @@ import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
 import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
 import { squareAt } from '../../../src/views/graph/layout/list-placement.ts'
 import { slowShare, someOf } from '../../support/cases.ts'
-import {
-  drawCluster,
-  drawGraph,
-  textsIn,
-  labelsAt,
-  labelsOf,
-  SCREENS,
-  textsOf,
-} from '../../support/graph.ts'
+import { drawCluster, drawGraph, labelsAt, labelsOf, SCREENS, textsIn, textsOf } from '../../support/graph.ts'
 import { invariant } from '../../support/invariant.ts'
 import { drawAt, openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
@@ -38,8 +30,7 @@ async function openAt(tick, raw = {}) {
   return run
 }
 
-const groupsIn = ({ scene }) =>
-  scene.groups.filter(({ kind }) => kind === 'bubble-shared')
+const groupsIn = ({ scene }) => scene.groups.filter(({ kind }) => kind === 'bubble-shared')
 
 /** The verb of each belief's card, the worst first. */
 const VERBS = {
@@ -135,30 +126,27 @@ const STAGES = [
   { area: { width: 1100, height: 455 }, textScale: 4 / 3 }, // Presented at 1280×720
 ]
 
-test.each(someOf(SCENES, 1))(
-  'the bubbles are legible and cover nothing when %s',
-  async (_, tick, raw) => {
-    const runs = [await openAt(tick, raw), await openAt(tick, { ...raw, nodes: 24 })]
-    for (const [run, stage, t] of cross(runs, STAGES, [en, zh])) {
-      const { input, scene } = await drawGraph(run, stage, t)
-      const labels = scene.groups
-        .filter(({ kind }) => kind.startsWith('bubble-'))
-        .flatMap(({ shapes }) => labelsOf(shapes))
-      const taken = input.positions.map((at) => squareAt(at, input.radius))
-      expect(labels).not.toEqual([])
-      for (const label of labels) {
-        const box = boxOfLabel(label)
-        expect(label.size, label.text).toBeGreaterThan(9.99)
-        expect(encloses({ x: 0, y: 0, ...stage.area }, box), label.text).toBe(true)
-        expect(
-          taken.filter((other) => overlaps(box, other)),
-          label.text,
-        ).toEqual([])
-        taken.push(box)
-      }
+test.each(someOf(SCENES, 1))('the bubbles are legible and cover nothing when %s', async (_, tick, raw) => {
+  const runs = [await openAt(tick, raw), await openAt(tick, { ...raw, nodes: 24 })]
+  for (const [run, stage, t] of cross(runs, STAGES, [en, zh])) {
+    const { input, scene } = await drawGraph(run, stage, t)
+    const labels = scene.groups
+      .filter(({ kind }) => kind.startsWith('bubble-'))
+      .flatMap(({ shapes }) => labelsOf(shapes))
+    const taken = input.positions.map((at) => squareAt(at, input.radius))
+    expect(labels).not.toEqual([])
+    for (const label of labels) {
+      const box = boxOfLabel(label)
+      expect(label.size, label.text).toBeGreaterThan(9.99)
+      expect(encloses({ x: 0, y: 0, ...stage.area }, box), label.text).toBe(true)
+      expect(
+        taken.filter((other) => overlaps(box, other)),
+        label.text,
+      ).toEqual([])
+      taken.push(box)
     }
-  },
-)
+  }
+})
 
 test('the timers of a suspicion do not vanish when a round begins', async () => {
   const run = await openAt(200, { ...SWIM, actions: [KILL] })

@@ -10,7 +10,7 @@ import { toPlainFrame } from '../../../src/sim/trace/plain-frame.ts'
 import { contains, encloses, overlaps } from '../../../src/ui/draw/geometry.ts'
 import { sampleBubble } from '../../../src/views/graph/bubble-shapes.ts'
 import { bubblesOf } from '../../../src/views/graph/layers/bubbles.ts'
-import { crossBoxes, newsArrows } from '../../../src/views/graph/layers/news.ts'
+import { crossBoxes, newsArrows, probeBoxes } from '../../../src/views/graph/layers/news.ts'
 import { nodeShapes } from '../../../src/views/graph/layers/nodes.ts'
 import { sharedShades } from '../../../src/views/graph/layers/shared-bubbles.ts'
 import { timerShapes } from '../../../src/views/graph/layers/timers.ts'
@@ -37,7 +37,8 @@ async function openAt(tick, raw = {}) {
 }
 
 function placed({ input }) {
-  const all = bubblesOf(input, crossBoxes(input, newsArrows(input)))
+  const arrows = newsArrows(input)
+  const all = bubblesOf(input, [...crossBoxes(input, arrows), ...probeBoxes(input, arrows)])
   return {
     shared: all.filter(({ node }) => node === null).map(({ box }) => box),
     own: all.filter(({ node }) => node !== null),
@@ -147,8 +148,8 @@ test.each([
     { protocol: 'swim', params: { roundMs: 250 }, actions: [{ at: 0, kind: 'loss', percent: 25 }] },
     [
       'Each of these suspects n1 n7 got no answer, and the word spread',
-      'n6 thinks n1 is alive',
       'n7 suspects n1 got no answer, even through helpers',
+      'thinks n1 is alive',
     ],
   ],
   [
@@ -161,7 +162,7 @@ test.each([
     'a member has said goodbye',
     240,
     { ...SWIM, actions: [{ ...KILL_N5, kind: 'leave' }] },
-    ['Each of these has removed n5 n5 left the cluster'],
+    ['Each of these has removed n5'],
   ],
   [
     'an operator has removed it, which no timer explains',
@@ -339,7 +340,7 @@ slowTest('during playback, agreement against a running member gets no shared bub
 
 slowTest('during playback, a shared bubble that has burst does not come back', async () => {
   // A node that gives up just before the member's last timestamp reaches it takes its verdict back.
-  const run = await openAt(80, { nodes: 32, params: { ...PARAMS, tFailMs: 1500 }, actions: [KILL] })
+  const run = await openAt(80, { nodes: 32, params: { ...PARAMS, tFailMs: 1000 }, actions: [KILL] })
   const ticks = range(81, 160, 2)
   const count = (forms) => forms.filter((form) => form === 'alive').length
   expect(count(await formsPlayed(run, ticks, sharing, 'still'))).toBeGreaterThan(1)

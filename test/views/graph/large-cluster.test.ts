@@ -53,7 +53,9 @@ test('the caption has the one count of the beliefs, and the dial is centred', ()
     const picture = at(round)
     const alive = picture.sample.beliefs.slice(1).filter((belief) => belief === LIVE).length
     const { cluster, positions, viewport } = picture.input
-    expect(cluster.caption().text).toContain(alive > 0 ? `${alive} nodes still list` : `${NODES - 1} nodes presume`)
+    expect(cluster.caption().text).toContain(
+      alive > 0 ? `${alive} nodes still list` : `${NODES - 1} nodes presume`,
+    )
     expect(textsOf(flattenScene(picture.scene)).join()).not.toContain('nodes')
     expect(positions[0].x).toBeCloseTo(viewport.size.width / 2, 0)
   }

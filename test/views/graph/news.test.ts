@@ -3,6 +3,8 @@ import { min, range } from 'd3'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { en } from '../../../src/locales/en.ts'
+import { reasonOf } from '../../../src/model/cards/claims.ts'
+import { stanceOf } from '../../../src/model/cards/stance.ts'
 import { readTracedCluster } from '../../../src/model/traced/cluster.ts'
 import { ABSENT, DEAD, isFailed, LIVE, SUSPECT } from '../../../src/sim/core/members/belief.ts'
 import { detectsFailures } from '../../../src/sim/core/protocol.ts'
@@ -13,6 +15,7 @@ import { pointOn } from '../../../src/ui/draw/curve.ts'
 import { distance } from '../../../src/ui/draw/geometry.ts'
 import { arrangeChoices } from '../../../src/views/graph/arrangements.ts'
 import { newsArrows } from '../../../src/views/graph/layers/news.ts'
+import { keyRow, linesBelowCaption } from '../../../src/views/graph/picture-key.ts'
 import { flattenScene, wholePicture } from '../../../src/views/graph/scene.ts'
 import { share, slowTest } from '../../support/cases.ts'
 import { drawCluster, drawGraph, SCREENS, textsOf } from '../../support/graph.ts'
@@ -54,6 +57,7 @@ function checkNews(run) {
       alive: after.belief === LIVE,
       suspect: after.belief === SUSPECT,
       failed: isFailed(after.belief),
+      gone: isFailed(after.belief),
     }
     expect(isRight[content], content).toBe(true)
     const later = acts.filter(({ node, after }) => node === to && after > act.after)
@@ -132,14 +136,20 @@ test.each(PROTOCOLS)('a crash under loss has true news with %s', async (protocol
 
 describe('at rest among twelve nodes', () => {
   test('a crash shows how the last timestamp reached everyone, in place of the calls', async () => {
-    const run = await openAt(...CRASH)
+    const run = await openAt(130, CRASH[1])
     const picture = await drawGraph(run)
     const { input } = picture
     expect(checkNews(run).deliveries).toHaveLength(11)
     expect([input.calls, input.messages]).toEqual([[], []])
     const isFaded = newsArrows(input).map(({ style }) => style.opacity < 0.5)
     expect(isFaded).toEqual(input.news.deliveries.map(({ from }) => from === 5))
-    expect(wordsIn(picture)).toEqual(expect.arrayContaining(['n5’s timestamp', 'sent before the crash']))
+    expect(wordsIn(picture)).toEqual(
+      expect.arrayContaining(['n5’s old timestamp, passed on', 'sent before the crash', 'time left']),
+    )
+    await drawAt(run, 220)
+    const detected = await drawGraph(run)
+    expect(newsArrows(detected.input).map(({ style }) => style.opacity < 0.5)).toEqual(Array(11).fill(true))
+    expect(wordsIn(detected)).toContain('n5’s timestamp, too old by now')
   })
 
   test('the arrows from before a crash stay faded after a restart', async () => {
@@ -209,6 +219,50 @@ describe('at rest among twelve nodes', () => {
   })
 })
 
+describe('after a leave', () => {
+  const LEAVE = { at: 80, kind: 'leave', node: 5 }
+  const reasonsIn = ({ input }) =>
+    input.speech.shared.map(({ stances }) => reasonOf(input.cluster, stances, en))
+
+  test.each(['all-to-all', 'central', 'ring', 'swim'])(
+    '%s blames a timer only for a crash',
+    async (protocol) => {
+      const params = protocol === 'swim' ? { roundMs: 250, acquainted: true } : { tFailMs: 1000 }
+      const pictureAfter = async (action) =>
+        drawGraph(await openAt(320, { protocol, params, actions: [action] }))
+      expect(reasonsIn(await pictureAfter(LEAVE))).toEqual([undefined])
+      expect(reasonsIn(await pictureAfter(KILL))).toEqual([expect.stringMatching(/timer|in time/)])
+    },
+  )
+
+  test('no arrow quotes a goodbye, which may be lost or never sent', async () => {
+    const contentsAfter = async (raw) => {
+      const { deliveries } = checkNews(await openAt(300, { ...raw, actions: [LEAVE] }))
+      return [...new Set(deliveries.map(({ content }) => content))]
+    }
+    expect(await contentsAfter({ ...SWIM, params: { roundMs: 250, acquainted: true } })).toEqual(['gone'])
+    expect(await contentsAfter({ protocol: 'redis', params: { nodeTimeoutMs: 2000 } })).toEqual(['failed'])
+  })
+})
+
+test('a bubble names the node that its arrow comes from', async () => {
+  const run = await openAt(840, { ...SWIM, actions: [loss(30)] })
+  const cluster = readTracedCluster(run, en)
+  const told = cluster.news().deliveries.filter(({ to }) => cluster.belief(to, cluster.focus) === SUSPECT)
+  expect(told.length).toBeGreaterThan(0)
+  for (const { from, to } of told)
+    expect(reasonOf(cluster, [stanceOf(cluster, to)], en)).toMatch(
+      new RegExp(`^told by n${from}$|^got no answer`),
+    )
+})
+
+test('among bubbles, the rule stays below the caption while a node retries a seed', async () => {
+  const run = await openAt(200, { actions: [{ at: 80, kind: 'partition', members: '3' }] })
+  const cluster = readTracedCluster(run, en)
+  expect(cluster.calls().some(({ isSeedRetry }) => isSeedRetry)).toBe(true)
+  expect(linesBelowCaption(cluster, 'links', en, true)).toEqual([en.sentences.rules.partition])
+})
+
 test('playback, a healthy cluster and one with its lists keep their calls', async () => {
   const crashed = await openAt(...CRASH)
   const inputs = [
@@ -238,6 +292,7 @@ describe('a suspicion among more than 24 nodes', () => {
       await drawAt(run, tick)
       const { input } = await drawGraph(run)
       expect(input.layoutName).toBe('tree')
+      expect(keyRow(input.cluster, 'tree', en).startsWith('Arrows show')).toBe(tick > 80)
       expect(input.layout.links.map(({ b }) => b)).toEqual(
         expect.arrayContaining(input.news.deliveries.map(({ to }) => to)),
       )

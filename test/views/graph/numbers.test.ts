@@ -216,7 +216,7 @@ function checkTimer({ input }, node, now) {
   const [track, bar] = timerShapes(input, [node]).map(({ points }) => points[2] - points[0])
   const { left } = now(cluster.focus)
   if (left === null) expect(track).toBeUndefined()
-  else expect(bar / track).toBeCloseTo(left, 3)
+  else expect(bar / track, 'a running timer never looks empty').toBeCloseTo(Math.max(left, 0.08), 3)
 }
 
 /** A rumour's label says whether the node has heard it, and whether it has stopped spreading it. */

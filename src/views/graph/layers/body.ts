@@ -57,7 +57,7 @@ export function stanceBody(at: Point, r: number, { kind, belief, isWrong, left }
 export function branchBody(at: Point, r: number, stance: Stance): Shape {
   if (!accuses(stance)) return disc(at, r, 'paper', 'soft')
   const { fill, isSolid } = lookOf(stance.belief)
-  return { ...disc(at, r, fill, fill, 1.5), tint: isSolid ? 1 : 0.5 }
+  return { ...disc(at, r, fill, fill, 1.5), tint: isSolid ? 0.75 : 0.5 }
 }
 
 /** The smallest radius, in pixels, at which a body has room for a detailed symbol. */

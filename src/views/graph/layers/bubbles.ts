@@ -4,9 +4,8 @@
  */
 import { cross, polygonContains, polygonHull, range, sort } from 'd3'
 import { claimKindOf, initiatorOf, reasonOf, subjectOf } from '../../../model/cards/claims.ts'
-import { isCrowd } from '../../../model/cluster.ts'
 import { accuses, type Stance } from '../../../model/cards/stance.ts'
-import type { ActualState } from '../../../model/cluster.ts'
+import { type ActualState, isCrowd } from '../../../model/cluster.ts'
 import {
   type Box,
   boxAround,
@@ -17,6 +16,7 @@ import {
   contains,
   directionOf,
   moved,
+  overlaps,
   type Point,
   type Size,
   scaled,
@@ -65,7 +65,7 @@ export function bubblesOf(input: SceneInput, covered: readonly Box[] = []): Bubb
     ...speech.shared
       .filter(({ stances }) => stances.some(isShown))
       .map((group) => sharedBubble(board, group.stances)),
-    ...(form === 'signs' ? signKey(board, own) : []),
+    ...(form === 'signs' ? signKey(board, speech.own.filter(isShown).filter(accuses)) : []),
     ...(initiator && isShown(initiator) ? ownBubble(board, initiator, 'reasons') : []),
     ...own.flatMap((stance) => ownBubble(board, stance, form)),
   ]
@@ -99,10 +99,11 @@ function truthLabel(board: Board, node: number): Bubble | null {
   return label(board, node, 'truth', balloon(tag, fill))
 }
 
-/** A bubble that has no room says less. A node that accuses nobody has no sign. */
+/** A bubble that has no room says less. A node that accuses nobody needs no reason, and has no sign. */
 function ownBubble(board: Board, stance: Stance, form: Speech['form']): Bubble[] {
   const worded =
-    (form === 'reasons' && reasonBubble(board, stance)) || (form !== 'signs' && words(board, stance))
+    (form === 'reasons' && accuses(stance) && reasonBubble(board, stance)) ||
+    (form !== 'signs' && words(board, stance))
   if (worded) return [worded]
   return accuses(stance) ? [sign(board, stance, form !== 'signs')] : []
 }
@@ -177,7 +178,7 @@ function wordingOf({ cluster, t }: SceneInput, stance: Stance): readonly string[
 
 /** Returns null if the words have no room right beside the node. */
 function words(board: Board, stance: Stance): Bubble | null {
-  const { input, bodies, taken, area, scale } = board
+  const { input, positions, bodies, taken, area, scale } = board
   const { node } = stance
   const isSmall = board.isCompact || isCrowd(input.cluster)
   const style = { scale, lineHeight: isSmall ? 15 : 19, radius: 6, padding: { x: isSmall ? 2.5 : 5, y: 0 } }
@@ -190,7 +191,10 @@ function words(board: Board, stance: Stance): Bubble | null {
       style,
     )
     const places = placesAround(board, node, gap, bubble)
-    const place = firstClear(places, [...taken, ...bodies], area)
+    // A crowd has hundreds of bodies, and only a few can be in the way.
+    const surroundings = squareAt(positions[node] as Point, gap + bubble.width + bubble.height)
+    const near = [...taken, ...bodies].filter((box) => overlaps(box, surroundings))
+    const place = firstClear(places, near, area)
     if (!place) continue
     taken.push(place)
     return attach(board, node, 'words', place, bubble.draw)

@@ -119,7 +119,7 @@ function straight(
 
 /** Returns the opacity of healthy links. Larger clusters get fainter ones, because more of them cross, and so do those under the news. */
 function healthyOpacity({ cluster, news }: SceneInput): number {
-  return (news ? 0.6 : 1) * clamp(0.5 / Math.sqrt(cluster.size), 0.08, 0.22)
+  return (news ? 0.4 : 1) * clamp(0.5 / Math.sqrt(cluster.size), 0.08, 0.22)
 }
 
 function outlineWidth({ radius, viewport }: SceneInput): number {

@@ -10,6 +10,8 @@ import { type Curve, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import {
   type Box,
   boxAround,
+  centreOf,
+  contains,
   directionOf,
   distance,
   offsetFrom,
@@ -18,7 +20,7 @@ import {
 import { firstClear, withGap } from '../../../ui/draw/placement.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { textTag } from '../../../ui/draw/text-box.ts'
-import { distanceToBox, listBox, RING_REACH, squareAt, turned } from '../layout/list-placement.ts'
+import { listBox, RING_REACH, squareAt, turned } from '../layout/list-placement.ts'
 import { curved, shareFlown } from '../routes.ts'
 import type { SceneInput } from '../scene-input.ts'
 import { type ArrowStyle, plainArrowStyle, toldArrows, toldRoute } from '../told-arrows.ts'
@@ -29,10 +31,11 @@ export const NEWS_INKS: Readonly<Record<Delivery['content'], Ink>> = {
   alive: 'follow',
   suspect: BELIEF_LOOKS.suspicion.fill,
   failed: BELIEF_LOOKS.verdict.fill,
+  gone: BELIEF_LOOKS.verdict.fill,
 }
 
-/** At full strength, an arrow from a node that has stopped would look as if it still sends. */
-const FADED = 0.38
+/** At full strength, a node that has stopped would seem to send, and an expired timestamp would seem fresh. */
+const FADED = 0.45
 const HELPER_OPACITY = 0.55
 
 interface NewsArrow {
@@ -67,22 +70,20 @@ function deliveryArrow(input: SceneInput, delivery: Delivery, route: Curve): New
   const { from, to, content, isBeforeRestart } = delivery
   const words = t.picture.news
   const plain = plainArrowStyle(input)
-  const arrow = (opacity: number, label: string): NewsArrow => {
+  const arrow = (opacity: number, ...labels: string[]): NewsArrow => {
     const style = { ...plain, ink: NEWS_INKS[content], width: 1.2 * plain.width, opacity }
-    return { route, isLost: false, style, labels: [label] }
+    return { route, isLost: false, style, labels }
   }
-  const state = isBeforeRestart ? 'killed' : cluster.state(from)
-  if (state === 'killed' || state === 'paused' || state === 'left')
-    return arrow(FADED, words.sentBefore[state])
-  // Among arrows that bring recent news, this one would seem to contradict its node's verdict.
-  const hasExpired =
-    content === 'stamp' && cluster.observes(cluster.focus) && isFailed(cluster.belief(to, cluster.focus))
-  if (hasExpired) return arrow(FADED, words.tooOld)
-  const hasLeft = content === 'failed' && cluster.state(cluster.focus) === 'left'
-  return arrow(
-    1,
-    words[hasLeft ? 'left' : content](cluster.name(cluster.focus), cluster.lists?.headings.value ?? ''),
-  )
+  const state = isBeforeRestart ? 'restarted' : cluster.state(from)
+  if (state === 'killed' || state === 'paused' || state === 'left' || state === 'restarted')
+    return arrow(FADED, words.sentBefore[state], words.sentEarlier)
+  const member = cluster.name(cluster.focus)
+  const kind = cluster.lists?.headings.value ?? ''
+  if (content === 'stamp' && isFailed(cluster.belief(to, cluster.focus)))
+    return arrow(FADED, words.tooOld(member, kind), words.old)
+  if (content === 'stamp' && !cluster.observes(cluster.focus))
+    return arrow(1, words.earlier(member, kind), words.stamp(member, kind))
+  return arrow(1, words[content](member, kind))
 }
 
 function lookOfFailed(
@@ -97,7 +98,7 @@ function lookOfFailed(
   const plain = plainArrowStyle(input)
   if (!probe.includes(message))
     return {
-      style: { ...plain, ink: 'soft' },
+      style: { ...plain, ink: 'ink', width: 1.2 * plain.width },
       labels: cluster.topicSides ? [lost] : [words.lostTo(cluster.name(to)), lost],
     }
   const prober = probe[0]?.from
@@ -108,6 +109,8 @@ function lookOfFailed(
     return { style: { ...plain, ink: 'ink', width: 1.5 * plain.width }, labels }
   }
   const style = { ...plain, ink: 'ink', opacity: HELPER_OPACITY } as const
+  // Between a honeycomb's rows, these labels would cover the ping.
+  if (input.layout.isHoneycomb) return { style, labels: [] }
   if (isLost) return { style, labels: [words.alsoLost] }
   return { style, labels: from === prober ? [words.helper] : [] }
 }
@@ -121,7 +124,6 @@ const CLEARANCE = 15
 /** Bends a route that would lie on another arrow. A lost message's route ends where its cross is on no other. */
 function clearRoute(input: SceneInput, route: Curve, isLost: boolean, others: readonly NewsArrow[]): Curve {
   const [start, control, end] = route
-  const points = others.flatMap((other) => pointsOn(other.route))
   const isAlongside = others.some(
     (other) =>
       Math.min(...[0, 1].map((flip) => gapAtEnds(route, sliceOf(other.route, flip, 1 - flip)))) <
@@ -136,12 +138,16 @@ function clearRoute(input: SceneInput, route: Curve, isLost: boolean, others: re
     const atWall = shareFlown(input, bent, LOST_AT)
     return sliceOf(bent, 0, atWall === LOST_AT ? share : atWall)
   })
-  const clearanceOf = ([, , at]: Curve): number =>
-    Math.min(
+  const points = others.flatMap((other) => pointsOn(other.route))
+  const clearanceOf = ([, , at]: Curve): number => {
+    const surroundings = squareAt(at, CLEARANCE)
+    const near = points.filter((point) => contains(surroundings, point))
+    return Math.min(
       CLEARANCE,
-      min(points, (point) => distance(point, at)) ?? CLEARANCE,
+      min(near, (point) => distance(point, at)) ?? CLEARANCE,
       (min(input.positions, (position) => distance(position, at)) ?? 0) - input.radius,
     )
+  }
   return greatest(stubs, clearanceOf) as Curve
 }
 
@@ -165,6 +171,13 @@ export function newsShapes(input: SceneInput, arrows: readonly NewsArrow[]): Sha
     const shafts = { ...curved(routes, style.ink, style.width), opacity: style.opacity }
     return [shafts, ...routes.map(([, , end]) => lossMark(end, arrowSize(input)))]
   })
+}
+
+/** A honeycomb has no open middle, so its bubbles must make way for the probe. */
+export function probeBoxes({ layout, news }: SceneInput, arrows: readonly NewsArrow[]): Box[] {
+  if (!layout.isHoneycomb || !news?.probe.length) return []
+  const probe = arrows.filter(({ style }) => style.ink === 'ink' && style.opacity !== HELPER_OPACITY)
+  return probe.flatMap(({ route }) => pointsOn(route).map((point) => squareAt(point, 2)))
 }
 
 export function crossBoxes(input: SceneInput, arrows: readonly NewsArrow[]): Box[] {
@@ -202,14 +215,15 @@ export function newsLabels(input: SceneInput, arrows: readonly NewsArrow[], take
         ? LABEL_SHARES.map((share) => ({ ...boxAround(pointOn(route, share), tag), arrow }))
         : []
     })
-    const hiddenBy = (box: (typeof places)[number]): number =>
-      points.filter(({ at, arrow }) => (isLost || arrow !== box.arrow) && distanceToBox(at, box) < 2).length
+    const hiddenBy = (place: (typeof places)[number]): number => {
+      const box = boxAround(centreOf(place), { width: place.width + 4, height: place.height + 4 })
+      return points.filter(({ at, arrow }) => contains(box, at) && (isLost || arrow !== place.arrow)).length
+    }
     // Beside a cross, any label would be read as the name of what was lost.
     const avoided = [...obstacles, ...withGap(crosses, isLost ? 0 : 3 * crossReach)]
-    const box = least(
-      places.filter((each) => firstClear([each], avoided, viewport.room)),
-      hiddenBy,
-    )
+    const free = places.filter((each) => firstClear([each], avoided, viewport.room))
+    // This runs on every frame of a drag, so a place that hides nothing ends the search.
+    const box = free.find((each) => hiddenBy(each) === 0) ?? least(free, hiddenBy)
     if (!box || hiddenBy(box) > MAX_HIDDEN_POINTS) return undefined
     obstacles.push(...withGap([box], 2))
     return tag.at(box)

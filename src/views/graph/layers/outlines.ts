@@ -1,8 +1,8 @@
 /** Draws what singles a node out: the outline of a selected one, and a name tag where its body has no room for a name. */
 import { greatest, min, range } from 'd3'
-import { isCrowd } from '../../../model/cluster.ts'
 import { groupsOf } from '../../../model/cards/stance.ts'
 import type { Cluster } from '../../../model/cluster.ts'
+import { isCrowd } from '../../../model/cluster.ts'
 import {
   type Box,
   boxAround,
@@ -34,6 +34,9 @@ export function chartedNode({ charted, cluster, observer }: SceneInput): number 
 export function outlineShapes(input: SceneInput): Shape[] {
   const { cluster, observer, asked } = input
   const shapes: Shape[] = []
+  const prober = input.news?.probe[0]?.from
+  if (prober !== undefined)
+    shapes.push(disc(positionOf(input, prober), radiusOf(input, prober) + 1, null, 'ink', 2))
   const charted = chartedNode(input)
   if (charted !== null)
     shapes.push(disc(positionOf(input, charted), radiusOf(input, charted) + 1.5, null, 'live', 3))

@@ -9,7 +9,7 @@ import { BELIEFS, DEAD, LIVE, REMOVED, STALE, SUSPECT, UNKNOWN } from '../../../
 import type { Point } from '../../../ui/draw/geometry.ts'
 import type { Ink, Shape } from '../../../ui/draw/shape.ts'
 import { RING_REACH } from '../layout/list-placement.ts'
-import { type SceneInput, showsEntries, showsBeliefsOnBodies } from '../scene-input.ts'
+import { type SceneInput, showsBeliefsOnBodies, showsEntries } from '../scene-input.ts'
 
 /** A segment of a ring: a belief, and the number of nodes that hold it. */
 export interface RingPart {
