@@ -84,6 +84,7 @@ for (const isPlaying of [false, true])
 
 test('beside an unfinished detection, the earlier time says what it is', async ({ page }) => {
   await openRun(page)
+  await expect(page.locator('.trade-off')).toContainText('Detection time')
   await timeoutOf(page).press('End')
   await expect(page.locator('.trade-off > dl').first()).toHaveText(
     /0\sof\s\d+presume n3 deadbefore: all after \d\.\d+\ss$/,

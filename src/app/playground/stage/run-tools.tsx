@@ -12,10 +12,12 @@ import { RoundButton } from '../../../ui/controls/round-button.tsx'
 import { Icon } from '../../../ui/icon.tsx'
 import { useMessages } from '../../../ui/messages.ts'
 import { Dialog } from '../../../ui/overlays/dialog.tsx'
-import { BranchTree } from '../../../views/panel/branch-tree.tsx'
+import { lazy } from '../../../views/lazy.tsx'
 import { usePage } from '../../page.ts'
 import { FaultsInForce } from '../faults/faults-in-force.tsx'
 import './run-tools.css'
+
+const BranchTree = lazy(async () => (await import('../../../views/panel/branch-tree.tsx')).BranchTree)
 
 /** Causes faults, and undoes those that are in force. */
 export function RunTools({ run }: RunProps) {
