@@ -40,6 +40,7 @@ async function savePicture(page: Page): Promise<{ words: string; drawings: strin
 async function expectPictureOf(page: Page, view: string, runs: number): Promise<void> {
   const { words, drawings } = await savePicture(page)
   expect(drawings).toHaveLength(runs)
+  expect(words).not.toContain('thenodeinthechart')
   expect(new Set(drawings).size, 'each run has its own drawing').toBe(runs)
   for (const [name, { drawing, legend }] of Object.entries(PICTURES)) {
     expect(legend.test(words), `the legend of ${name}`).toBe(name === view)

@@ -52,13 +52,14 @@ export function TopicSection({ run: handle }: RunProps) {
   )
 }
 
-/** Under a member's name, the run's false positives would be taken for that member's. A chart names the member. */
+/** Under a member's name, the run's figures would be taken for that member's. A chart names the member. */
 function headingOf(run: Run, hasChart: boolean, t: Messages): string {
   const { about } = t.controls.figures
   if (isAboutNetwork(run)) return about.network
   const { detection, showsStanding } = tradeOffOf(run) ?? {}
-  const isDetection = detection && !showsStanding
-  return hasChart && !isDetection ? about.run : about.member(topicOf(run).member)
+  const { member } = topicOf(run)
+  const isAboutMember = detection && !showsStanding ? detection.node === member : !hasChart
+  return isAboutMember ? about.member(member) : about.run
 }
 
 /** A link need not say what it is about. Its partition is then the topic, unless a node has crashed. */

@@ -67,7 +67,7 @@ export const enNarration = ({ list, number, plural, seconds }: Format) => {
         if (alive + suspected === 0) return `${split}, and each side wrongly presumes ${other} dead.`
         if (alive === 0) return `${split}, and each side suspects ${other}, or presumes ${it} dead.`
         if (alive === entries) return `${split}, but each side still lists ${other} as alive.`
-        return `${split}, and only ${number(alive)} of ${number(entries)} entries across it still ${plural(alive, 'says', 'say')} “alive”.`
+        return `${split}, and ${number(alive)} of ${number(entries)} entries across it still ${plural(alive, 'says', 'say')} “alive”.`
       },
       apart: (groups: readonly number[], awaited: keyof typeof AWAITED | null): string =>
         `The network works, but the cluster is split: ${groups.map(number).join(' + ')} nodes.${awaited ? ` ${AWAITED[awaited]}` : ''}`,

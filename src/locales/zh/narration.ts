@@ -50,7 +50,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         if (alive + suspected === 0) return `${split}，各侧都错误地推定对方已失效。`
         if (alive === 0) return `${split}，各侧都怀疑对方，或推定对方已失效。`
         if (alive === entries) return `${split}，但各侧仍认为对方存活。`
-        return `${split}，关于对方的 ${number(entries)} 个条目中只有 ${number(alive)} 个仍为存活。`
+        return `${split}，关于对方的 ${number(entries)} 个条目中有 ${number(alive)} 个仍为存活。`
       },
       apart: (groups, awaited) =>
         `网络是连通的，但集群已分裂：${groups.map(number).join(' + ')} 个节点。${awaited ? AWAITED[awaited] : ''}`,

@@ -68,6 +68,7 @@ function deliveriesOf(
     // That the member is alive explains no accusation, and is old news to a node that has yet to hear of one.
     const isOutdated = isSuspectedOrFailed(entry.belief) || change.position < (firstOnset?.position ?? 0)
     if (content === 'alive' && isOutdated) return []
+    if (content === 'failed' && isOwnCount(run, change)) return []
     const { from, seq } = change.message
     const isBeforeRestart = up[from] === 1 && (sinceTick[from] as number) >= change.tick
     const told = content === 'failed' ? verdict : content
@@ -91,11 +92,22 @@ function contentOf(
   return isFailed(belief) ? 'failed' : 'alive'
 }
 
+/** Whether a node reached its verdict by counting reports. The last report's sender may only have had a suspicion. */
+function isOwnCount(run: Run, change: EntryChange): boolean {
+  if (!presenterFor(run.protocol).countsReports) return false
+  const kind = happeningOf(run, change)?.flight?.kind
+  return run.protocol.messageKinds[kind ?? -1]?.name !== 'fail'
+}
+
+function happeningOf(run: Run, { tick, position }: EntryChange) {
+  const { happenings } = happeningsOf(run, Math.floor(tick / run.trace.ticksPerRound))
+  return happenings.find(({ after }) => after === position)
+}
+
 function failedProbe(run: Run, onset: EntryChange, member: number): PastMessage[] {
-  const { trace, protocol } = run
+  const { protocol } = run
   if (protocol.probeKinds?.request === undefined) return []
-  const { happenings } = happeningsOf(run, Math.floor(onset.tick / trace.ticksPerRound))
-  const probe = happenings.find(({ after }) => after === onset.position)?.failedProbe
+  const probe = happeningOf(run, onset)?.failedProbe
   if (probe?.target !== member) return []
   const { ack, nack } = protocol.probeKinds
   return probe.flights.flatMap((flight) => {

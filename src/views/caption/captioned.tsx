@@ -77,10 +77,11 @@ function KeyRow({ run }: SessionProps) {
   const t = useMessages()
   const cluster = useCluster(run)
   if (!cluster || !hasKeyRow(cluster)) return null
+  const { arrange, observer } = run.viewState.get()
   return (
     <div className="key-row" data-hold>
       <p>
-        <Names>{keyRow(cluster, run.viewState.get().arrange, t)}</Names>
+        <Names>{observer === null ? keyRow(cluster, arrange, t) : ''}</Names>
       </p>
     </div>
   )

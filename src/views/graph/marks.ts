@@ -165,7 +165,10 @@ function marksIn(input: SceneInput): string[] {
     ...entries.labels,
     ...deliveries.map(({ content }) => `told ${content}`),
     ...rings.map(({ belief, isWrong }) => markOf(belief, isWrong)),
-    ...[...states].flatMap((each) => STATE_MARKS[each] ?? []),
+    // Viewed as one node, the others do not show their real state.
+    ...[...(input.observer === null ? states : [cluster.state(input.observer)])].flatMap(
+      (each) => STATE_MARKS[each] ?? [],
+    ),
     ...(cluster.hasAllPairs ? order : [cluster.focus])
       .flatMap(cluster.badges)
       .flatMap(({ icon }) => (icon ? `state ${icon}` : [])),

@@ -42,7 +42,7 @@ function pictureKey(cluster: Cluster, arrange: Arrangement, t: Messages): readon
 }
 
 /** Returns the protocol's rule while a failure or an accusation is the topic, and otherwise nothing. */
-function ruleOf(
+export function ruleOf(
   { isFocusInTrouble, spread, topicSides, network, focusEntries }: Cluster,
   t: Messages,
 ): string {

@@ -5,11 +5,14 @@ import type { SessionHandle } from '../../session/session.ts'
 import { useStore } from '../../ui/hooks/use-store.ts'
 import { useMessages } from '../../ui/messages.ts'
 import { marksOf } from './marks.ts'
-import { linesBelowCaption } from './picture-key.ts'
+import { linesBelowCaption, ruleOf } from './picture-key.ts'
 
 export function useKeyLines(run: SessionHandle): readonly [string, string?] {
   const t = useMessages()
   const cluster = useCluster(run)
   const hasBubbles = useStore(marksOf(useLive(run)), ({ names }) => names?.has('bubbles'))
-  return cluster ? linesBelowCaption(cluster, run.viewState.get().arrange, t, hasBubbles) : ['']
+  if (!cluster) return ['']
+  const { arrange, observer } = run.viewState.get()
+  // Viewed as one node, the graph has no shades for the key to explain.
+  return observer === null ? linesBelowCaption(cluster, arrange, t, hasBubbles) : [ruleOf(cluster, t)]
 }

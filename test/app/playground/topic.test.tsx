@@ -534,3 +534,15 @@ test('the link of a large cluster opens on the member that its author saw', asyn
   await run.openLink(link)
   expect(topicOf(run)).toEqual({ kind: 'update', member: 1 })
 })
+
+test('a member’s heading never stands over another member’s detection time', async () => {
+  const run = openLocalRun(
+    scenarioOf({ nodes: 5, params: { tFailMs: 2000 }, actions: [{ at: 50, kind: 'kill', node: 3 }] }),
+  )
+  await drawAt(run, 200)
+  expect((await pageOf(run)).headings).toContain('About n3')
+  run.viewState.dispatch({ type: 'select', node: 2 })
+  const { headings, figures } = await pageOf(run)
+  expect(figures).toMatch(/^Detection time.*n3/)
+  expect(headings).toContain('About the whole run')
+})

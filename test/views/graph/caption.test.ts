@@ -268,7 +268,7 @@ test('during a partition the caption is about the split', async () => {
   expect(await captionAt(90)).toBe(
     'The network is split 4 + 8, but each side still lists the other as alive.',
   )
-  expect(await captionAt(150)).toMatch(/, and only \d+ of 64 entries across it still say “alive”\.$/)
+  expect(await captionAt(150)).toMatch(/, and \d+ of 64 entries across it still say “alive”\.$/)
   expect(await captionAt(250)).toMatch(/, and each side wrongly presumes the other dead\.$/)
   expect(await captionAt(400)).not.toContain('split')
 })

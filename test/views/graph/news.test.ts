@@ -219,6 +219,21 @@ describe('at rest among twelve nodes', () => {
   })
 })
 
+test('in Redis, only a node that has a verdict passes one on', async () => {
+  const raw = { protocol: 'redis', params: { nodeTimeoutMs: 2000 }, actions: [{ ...KILL, at: 100 }] }
+  const run = await openAt(130, raw)
+  let mostCounted = 0
+  for (const tick of range(130, 180)) {
+    await drawAt(run, tick)
+    const cluster = readTracedCluster(run, en)
+    const told = cluster.news().deliveries.filter(({ content }) => content === 'failed')
+    for (const { from } of told) expect(cluster.belief(from, 5)).toBe(DEAD)
+    const failed = cluster.order.filter((node) => node !== 5 && cluster.belief(node, 5) === DEAD)
+    mostCounted = Math.max(mostCounted, failed.length - told.length)
+  }
+  expect(mostCounted).toBeGreaterThan(0)
+})
+
 describe('after a leave', () => {
   const LEAVE = { at: 80, kind: 'leave', node: 5 }
   const reasonsIn = ({ input }) =>

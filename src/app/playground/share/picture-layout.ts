@@ -94,7 +94,8 @@ function captionOf({ run, caption }: Panel, { transport }: Messages): string {
 function drawLegend(panels: readonly Panel[], t: Messages, top: number, width: number, scale: number) {
   const items = panels
     .flatMap(({ run, view }) => legendItems(run, t, viewByName(view).legend ?? null))
-    .filter(({ isInMenu }) => !isInMenu)
+    // A picture has neither the panel's chart nor the ring on the node that it follows.
+    .filter(({ isInMenu, name }) => !isInMenu && name !== 'charted')
   const shapes: Shape[] = []
   const pen = createPen(shapes, { x: 0, y: top }, scale)
   let x = MARGIN

@@ -4,7 +4,7 @@
  */
 import { cross, greatest, groups, least, min, range, sort } from 'd3'
 import { BELIEF_LOOKS } from '../../../model/belief-look.ts'
-import { type Delivery, LOST_AT, type News, type PastMessage } from '../../../model/cluster.ts'
+import { type Delivery, isCrowd, LOST_AT, type News, type PastMessage } from '../../../model/cluster.ts'
 import { isFailed } from '../../../sim/core/members/belief.ts'
 import { type Curve, pointOn, sliceOf } from '../../../ui/draw/curve.ts'
 import {
@@ -173,9 +173,9 @@ export function newsShapes(input: SceneInput, arrows: readonly NewsArrow[]): Sha
   })
 }
 
-/** A honeycomb has no open middle, so its bubbles must make way for the probe. */
-export function probeBoxes({ layout, news }: SceneInput, arrows: readonly NewsArrow[]): Box[] {
-  if (!layout.isHoneycomb || !news?.probe.length) return []
+/** A crowd has no open middle, so its bubbles must make way for the probe. */
+export function probeBoxes({ cluster, news }: SceneInput, arrows: readonly NewsArrow[]): Box[] {
+  if (!isCrowd(cluster) || !news?.probe.length) return []
   const probe = arrows.filter(({ style }) => style.ink === 'ink' && style.opacity !== HELPER_OPACITY)
   return probe.flatMap(({ route }) => pointsOn(route).map((point) => squareAt(point, 2)))
 }
