@@ -25,10 +25,27 @@ const observerIn = ({ frame, trace }: Run): number => (frame.tick / trace.ticksP
 const beliefIn = ({ beliefs }: Witness, observer: number, member: number) =>
   BELIEFS[beliefs[observer]?.[member] ?? 0] as (typeof BELIEFS)[number]
 
-/** Whether a belief says that a member has failed, or may have, and the witness knows better. */
-export function isWrongVerdict(witness: Witness, { protocol }: Run, member: number, belief: number): boolean {
+/** Whether an observer says that a member has failed, or may have, wrongly. It may only not have heard of a restart. */
+export function isWrongVerdict(
+  witness: Witness,
+  { protocol }: Run,
+  observer: number,
+  member: number,
+): boolean {
+  const belief = witness.beliefs[observer]?.[member] ?? 0
   if (!detectsFailures(protocol) || belief < 2 || witness.truth[member] === 'down') return false
-  return witness.isRight(member, belief) === false
+  return witness.isRight(member, belief) === false && !witness.isOutOfDate(observer, member)
+}
+
+/** Whether a belief about a member is marked as wrong, which it is if any other node that is up holds it wrongly. */
+export function isHeldWrongly(witness: Witness, run: Run, member: number, belief: number): boolean {
+  return witness.nodes.some(
+    (observer) =>
+      observer !== member &&
+      witness.truth[observer] !== 'down' &&
+      witness.beliefs[observer]?.[member] === belief &&
+      isWrongVerdict(witness, run, observer, member),
+  )
 }
 
 /** Returns the age of an observer's timestamp for a member, by the observer's own clocks. */
@@ -89,7 +106,7 @@ const cells: TextCheck = {
       (run.protocol.name === 'rumour' ? [0] : witness.nodes).map((member) => {
         if (observer === member) return 'self'
         if (witness.truth[observer] === 'down') return 'nothing'
-        const isWrong = isWrongVerdict(witness, run, member, witness.beliefs[observer]?.[member] ?? 0)
+        const isWrong = isWrongVerdict(witness, run, observer, member)
         return `${beliefIn(witness, observer, member)}${isWrong ? ', wrongly' : ''}`
       }),
     ),
@@ -111,7 +128,7 @@ const cellSentences: TextCheck = {
       const by = named && cell.by(named, t.format.seconds(ageMs(run, witness, observer, member)), counts)
       const truth = cell.truth(member, truthBy(witness, member, run, t))
       const belief = believes[beliefIn(witness, observer, member)](observer, member)
-      const isWrong = isWrongVerdict(witness, run, member, witness.beliefs[observer]?.[member] ?? 0)
+      const isWrong = isWrongVerdict(witness, run, observer, member)
       return cell.sentence(isWrong ? t.verdicts.wrongly(belief) : belief, by, truth)
     })
   },

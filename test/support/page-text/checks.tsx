@@ -28,7 +28,7 @@ import { TrafficSection } from '../../../src/views/spread/traffic-section.tsx'
 import { TableView } from '../../../src/views/table/table-view.tsx'
 import { isGivenUp, type Witness } from '../witness.ts'
 import { sidesByWitness } from '../witness-sides.ts'
-import { CELLS, isWrongVerdict } from './beliefs.tsx'
+import { CELLS, isHeldWrongly, isWrongVerdict } from './beliefs.tsx'
 import { linesByWitness, marksByWitness } from './events.ts'
 import { markupOf, plain, type TextCheck, textsIn, textsOf } from './render.tsx'
 import { TABLE_CHECKS } from './tables.tsx'
@@ -219,7 +219,7 @@ const counts: TextCheck = {
       return `n${node} ${beliefsShown(run.protocol)
         .map(
           (belief) =>
-            `${opinions[belief] && isWrongVerdict(witness, run, node, belief) ? '!' : ''}${opinions[belief]}`,
+            `${opinions[belief] && isHeldWrongly(witness, run, node, belief) ? '!' : ''}${opinions[belief]}`,
         )
         .join('')}`
     }),
@@ -235,10 +235,20 @@ const labels: TextCheck = {
       const held = beliefsShown(run.protocol).filter((belief) => opinions[belief])
       const sentences = held.map((belief) => {
         const sentence = t.graph.opinions[beliefName(belief)](opinions[belief] as number)
-        return isWrongVerdict(witness, run, node, belief) ? t.verdicts.wrongly(sentence) : sentence
+        return isHeldWrongly(witness, run, node, belief) ? t.verdicts.wrongly(sentence) : sentence
       })
-      return t.graph.node('', '', sentences).split('; ')[1] ?? ''
+      return `${t.graph.node('', '', sentences)}${ownBeliefOf(witness, run, node, t)}`.split('; ')[1] ?? ''
     }),
+}
+
+/** While the graph is about a failure, a node's name ends with what it believes about the focus member. */
+function ownBeliefOf(witness: Witness, run: Run, node: number, t: Messages): string {
+  const { focus, isFocusInTrouble, spread } = readTracedCluster(run, t)
+  if (!isFocusInTrouble || spread || node === focus || witness.truth[node] !== 'up') return ''
+  const belief = witness.beliefs[node]?.[focus] as number
+  const sentence = t.views.believes[beliefName(belief)](node, focus)
+  const isWrong = isWrongVerdict(witness, run, node, focus)
+  return ` · ${isWrong ? t.verdicts.wrongly(sentence) : sentence}`
 }
 
 function witnessNodes({ frame }: Run): readonly number[] {
@@ -252,7 +262,7 @@ const falsePositives: TextCheck = {
     if (witness.truth[0] === 'down') return [t.observer.ended]
     const held = (node: number): number => witness.beliefs[0]?.[node] as number
     const others = witness.nodes.slice(1)
-    const wrong = others.filter((node) => isWrongVerdict(witness, run, node, held(node)))
+    const wrong = others.filter((node) => isWrongVerdict(witness, run, 0, node))
     const undetected = others.filter((node) => held(node) === 1 && witness.truth[node] !== 'up')
     return [t.observer.mistaken(wrong.length, undetected.length)]
   },

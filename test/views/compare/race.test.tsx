@@ -212,7 +212,7 @@ describe('the answer', () => {
     )
     expect(text).toContain('A timeout counts from n3’s last timestamp')
     expect(text, 'the chart has the same total').toMatch(
-      new RegExp(`Timeout 1 sall 11[a-z]*${falsePositives} false positives`),
+      new RegExp(`Timeout 1 sall 11[a-z‹ ]*${falsePositives} false positives`),
     )
   })
 
