@@ -301,7 +301,13 @@ for (const { name, program, start, documents } of ENGINES) {
         await soon(() => see('[role=tabpanel] :is(canvas, svg, table, figure, form)'))
       }
       for (const button of ['.chip', '.share', '.help-button']) {
-        if (button === '.help-button') await browser.click('.page-menu-button')
+        if (button === '.help-button') {
+          await browser.click('.page-menu-button')
+          // A menu is placed in the frame after it opens.
+          const overhang = () =>
+            document.querySelector('.page-menu').getBoundingClientRect().right - innerWidth
+          await soon(async () => expect(await browser.run(overhang)).toBeLessThanOrEqual(0))
+        }
         await browser.click(button)
         await soon(() => see('dialog[open] :is(form, section, p)'))
         await browser.press('Escape')
