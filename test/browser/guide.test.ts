@@ -115,7 +115,7 @@ for (const [width, height] of [
           // This prompt says to watch the lists.
           if (step === 'wait') await expect(page.locator('.graph-text .list').first()).toBeVisible()
           if (['mistaken', 'accused', 'recovered'].includes(step))
-            for (const part of ['.guide p', '.topic-heading', '.age-chart h3'])
+            for (const part of ['.guide p', '.stage-caption', '.age-chart h3'])
               await expect(page.locator(part)).toContainText('n0')
           if (step === 'merge') await expect(page.locator('.timeline-mark:visible')).toHaveCount(0)
           if (step === 'accused')
