@@ -27,12 +27,9 @@ export function tracedNews(
     const lost = latestLost(run, ({ from, to }) => topicSides[from] !== topicSides[to])
     // Neither side is the faulty one, so each has a share.
     const bySide = groups(lost, ({ from }) => topicSides[from])
-    const share = Math.ceil(LOST.maxShown / bySide.length)
-    return {
-      deliveries: [],
-      probe: [],
-      lost: bySide.flatMap(([, sent]) => sent.slice(0, share)).map(pastMessage),
-    }
+    const share = Math.max(1, Math.floor(LOST.maxShown / bySide.length))
+    const shown = bySide.flatMap(([, sent]) => sent.slice(0, share)).slice(0, LOST.maxShown)
+    return { deliveries: [], probe: [], lost: shown.map(pastMessage) }
   }
   const entries = entriesAt(trace, focus, frame.tick)
   const observed = entries.filter(({ node }) => node !== focus && isRunning(frame, node))

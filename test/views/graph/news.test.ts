@@ -196,6 +196,12 @@ describe('at rest among twelve nodes', () => {
     ])
   })
 
+  test('three sides have one lost message each, which keeps to the limit of four', async () => {
+    const actions = ['0-3', '4-7'].map((members) => ({ at: 80, kind: 'partition', members }))
+    const { lost } = checkNews(await openAt(160, { actions }))
+    expect(lost.map(({ from }) => Math.floor(from / 4)).sort()).toEqual([0, 1, 2])
+  })
+
   test.each([FALSE_POSITIVE, SUSPICION])('no cross lies on another arrow at tick %i', async (tick, raw) => {
     const run = await openAt(tick, raw)
     for (const screen of [SCREENS.laptop, SCREENS['small laptop']]) {
