@@ -261,7 +261,8 @@ test('a link in the address bar opens without leaving the page that has the logs
   await drop(page, OUTAGE)
   // Browsers ask only after a click or a key.
   await page.getByRole('button', { name: 'Back to my run' }).click()
-  await expect.poll(() => page.url()).toContain('#run=')
+  // The address follows the run after a delay. Until then it may still be `link`, and going there would change nothing.
+  await expect(page).toHaveURL(await call(page, 'link'))
 
   await page.evaluate((url) => location.assign(url), link)
   await expect(page.locator('.graph-node')).toHaveCount(12)
