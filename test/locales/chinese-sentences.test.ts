@@ -31,9 +31,17 @@ test('the label of a corrupted message has neither its number nor the bit', () =
 })
 
 test('a wrong verdict is a false positive, but a wrong suspicion is not', () => {
-  const { stale, dead, suspect } = zh.beliefs
-  const labels = [stale, dead, suspect, zh.lists.pfail].map(zh.verdicts.label)
-  expect(labels).toEqual(['误报为过期', '误报为失效', '错标为可疑', '错标为主观下线'])
+  const { stale, dead, removed, suspect } = zh.beliefs
+  const labels = [stale, dead, removed, suspect, zh.lists.pfail].map(zh.verdicts.label)
+  expect(labels).toEqual(['误报为过期', '误报为失效', '被错误移除', '误标为可疑', '误标为主观下线'])
+})
+
+test.each([
+  [{ kind: 'partition', members: '0,1' }, '网络分区：n0、n1 与其余成员'],
+  [{ kind: 'partition', members: '0-5,8,10-12' }, '网络分区：n0–n5、n8、n10–n12 与其余成员'],
+  [{ kind: 'loss', percent: 10, from: '', to: '2,3' }, '丢包 10%（全体到 n2、n3）'],
+])('the label of %j names each node in full', (action, label) => {
+  expect(actionLabel(zh.faultMessages, { ...action, at: 0 }, TIME_BASE)).toBe(label)
 })
 
 test('names and numbers are set off from Chinese characters', () => {

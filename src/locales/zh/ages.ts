@@ -4,7 +4,7 @@ import { nodeName } from '../node-name.ts'
 
 export const zhAges: typeof enAges = {
   heading: {
-    timestamp: (member, observer) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳有多旧`,
+    timestamp: (member, observer) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳距今时长`,
     counter: (member, observer) => `${nodeName(observer)} 多久没见 ${nodeName(member)} 的心跳增加`,
     phi: (member, observer) => `${nodeName(observer)} 对 ${nodeName(member)} 算出的 φ`,
   },
@@ -21,9 +21,9 @@ export const zhAges: typeof enAges = {
     loss: () => '丢包',
   },
   verdicts: {
-    'false-positive': (member) => `推定 ${nodeName(member)} 已失效（误报）`,
-    'out-of-date': (member) => `推定 ${nodeName(member)} 已失效（已过时）`,
-    detection: (member) => `推定 ${nodeName(member)} 已失效`,
+    'false-positive': (member) => `判定 ${nodeName(member)} 失效（误报）`,
+    'out-of-date': (member) => `判定 ${nodeName(member)} 失效（已过时）`,
+    detection: (member) => `判定 ${nodeName(member)} 失效`,
   },
   verdict: (kind, observer, time) => `${nodeName(observer)}，${time}：${kind}`,
   headStart: (isAfter, time, lag) =>

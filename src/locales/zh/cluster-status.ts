@@ -56,7 +56,7 @@ export const zhClusterStatus = ({ number, percent }: Format): ReturnType<typeof 
       return [
         suspicious > 0 && suspicious === detected
           ? `${what}：${number(suspicious)} / ${number(observers - unaware)} 个节点仅怀疑它`
-          : `${what}：${number(detected - suspicious)} / ${number(observers - unaware)} 个节点${truth === 'frozen' ? '误以为它已失效' : '推定它已失效'}`,
+          : `${what}：${number(detected - suspicious)} / ${number(observers - unaware)} 个节点${truth === 'frozen' ? '误以为它已失效' : '判定它失效'}`,
         ...(suspicious > 0 && suspicious < detected ? [`${number(suspicious)} 个仅怀疑`] : []),
         ...(unaware > 0 ? [`另有 ${number(unaware)} 个不知道它`] : []),
       ].join('，')

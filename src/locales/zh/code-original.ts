@@ -2,20 +2,20 @@
 import type { enOriginal } from '../en/code-original.ts'
 
 export const zhOriginal: typeof enOriginal = {
-  heading: '原版系统',
+  heading: '原文实现',
   source: '本项目源自短文《golang实现gossip协议》。文中的代码只是草稿，以下设置与它最接近：',
   rules: [
     '`Gossip` 把节点的成员列表发给一个随机成员。在这里，每个节点每轮发一次。',
-    '`Receive` 调用 `UpdateMemberList`，把列表发给所有成员。按原文的写法，这会永不停止。在这里，节点得知新内容后才发送（转发）。',
-    '`selectRandomNode` 本意是删除超过 5 秒未更新的条目。在这里，由定时器删除。',
+    '`Receive` 调用 `UpdateMemberList`，把列表发给所有成员。按原文的写法，消息会无限转发。在这里，节点得知新内容后才发送（转发）。',
+    '`selectRandomNode` 本意是移除超过 5 秒未更新的条目。在这里，由计时器移除。',
   ],
   limit: (nodes) => `转发产生的消息很多，因此最多运行 ${nodes} 个节点。`,
   showCode: '查看本项目实现的代码',
   comparison: {
     source: '本项目实现的是短文《golang实现gossip协议》。文中的代码只是草稿，无法编译。',
-    there: '原版：',
+    there: '原文：',
     here: '这里：',
-    run: '在 5 个节点上运行原版规则',
+    run: '在 5 个节点上运行原文规则',
     notes: {
       variables: {
         there: '节点有 id、地址、端口和成员列表，列表记录每个成员最后活跃的时间，单位是秒。',
@@ -30,11 +30,11 @@ export const zhOriginal: typeof enOriginal = {
         here: '每轮各做一次，否则所有条目都会过期。',
       },
       onAlarm: {
-        there: '只有一个 5 秒的超时，在 `selectRandomNode` 中检查。条目要么存活，要么被删除。',
+        there: '只有一个 5 秒的超时，在 `selectRandomNode` 中检查。条目要么存活，要么被移除。',
         here: '条目在 T_fail 后标记为过期，在 T_cleanup 后移除，从而把检测故障和遗忘成员分成两步。',
       },
       onMessage: {
-        there: '每次 `Receive` 都调用 `UpdateMemberList`，所以每条消息都会引出发给所有成员的消息，永不停止。',
+        there: '每次 `Receive` 都调用 `UpdateMemberList`，向所有成员发送列表，消息会无限转发。',
         here: '节点等到下一轮再发送。选择转发时，它会立即通知所有成员，但前提是得知了新内容。',
       },
       Gossip: {
@@ -54,7 +54,7 @@ export const zhOriginal: typeof enOriginal = {
         here: '取较新的时间戳。已过期的时间戳会被忽略，否则宕机的成员会重新出现。',
       },
       selectRandomNode: {
-        there: '本意是删除过期条目并从其余条目中选一个，但删除时用的是时间戳而不是 id。',
+        there: '本意是移除过期条目并从其余条目中选一个，但移除时用的是时间戳而不是 id。',
         here: '只负责选择。条目由 `onAlarm` 按 id 移除。',
       },
       callable: {

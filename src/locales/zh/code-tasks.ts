@@ -61,7 +61,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
       kept: ({ node, member, age, tCleanup }) =>
         `${node} 仍保留 ${member} 的时间戳，但它距今已有 ${age}，而 T_cleanup 为 ${tCleanup}。`,
       dropped: ({ node, member, age, tCleanup }) =>
-        `${node} 删除了 ${member} 的时间戳，但它距今只有 ${age}，而 T_cleanup 为 ${tCleanup}。`,
+        `${node} 移除了 ${member} 的时间戳，但它距今只有 ${age}，而 T_cleanup 为 ${tCleanup}。`,
       gossiped: ({ node, member, belief, age }) =>
         `${node} 已把 ${member} 列为“${belief}”，却仍发送其时间戳（距今 ${age}）。`,
       unmerged: (node, member, actual, expected) =>

@@ -70,7 +70,7 @@ export const zhCodeView = ({ number }: Format): ReturnType<typeof enCodeView> =>
   continueEditing: '继续修改',
   draftNotRunning: '这里运行的代码不含你最近的修改。修改已保留。',
   panels: {
-    original: '原版说明',
+    original: '原文对照',
     output: '输出',
     declaration: '参数',
     reference: '语言参考',

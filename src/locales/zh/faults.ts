@@ -1,18 +1,20 @@
 /** Names, descriptions and fields of the faults, in Chinese. */
 import type { Action } from '../../sim/core/actions/fault.ts'
 import { nodeLabel, withLabels } from '../fault-labels.ts'
-import type { Format } from '../format.ts'
+import { type Format, withSpaces } from '../format.ts'
 import { linkEndpoints, nodeName } from '../node-name.ts'
 import type { ByName, FaultEntry, FaultText, ParameterText } from '../types.ts'
 
+/** Turns a member set such as "0-5,8" into "n0–n5、n8". */
 function membersLabel(members: unknown): string {
-  return members === '' ? '全体' : `n${members}`
+  if (members === '') return '全体'
+  return String(members).replace(/\d+/g, 'n$&').replaceAll('-', '–').replaceAll(',', '、')
 }
 
 function linksLabel({ from, to }: Action): string {
   const pair = linkEndpoints(from, to)
   if (pair) return `（${pair.map(nodeName).join(' 与 ')} 之间）`
-  return from === '' && to === '' ? '' : `（${membersLabel(from)} 到 ${membersLabel(to)}）`
+  return from === '' && to === '' ? '' : withSpaces`（${membersLabel(from)}到${membersLabel(to)}）`
 }
 
 function transportLabel(transport: unknown): string {
@@ -115,7 +117,7 @@ const FAULTS: ByName<FaultEntry> = {
     brief: '时钟偏差',
     does: '它的时钟比真实时间快或慢一个固定值。',
     expect:
-      '在时间戳协议中：慢超过 T_fail 时，其他节点都认为它过期；快时，它认为其他节点都过期，而它自己失效后很晚才被检测到。',
+      '在时间戳协议中：慢超过 T_fail 时，其他节点都认为它过期；快时，它认为其他节点都过期，而它自己宕机后很晚才被检测到。',
     of: ({ node, aheadMs }, { duration }) =>
       Number(aheadMs) < 0
         ? `${nodeLabel(node)} 的时钟慢 ${duration(-Number(aheadMs))}`
@@ -182,24 +184,24 @@ const FAULTS: ByName<FaultEntry> = {
   'one-way': {
     name: '单向切断链路',
     does: '一个方向不通，另一个方向正常。',
-    expect: 'push 模式下几乎没有影响；需要应答时会超时并误报。',
+    expect: '推模式下几乎没有影响；需要应答时会超时并误报。',
     of: ({ from, to, transport }) => `切断 ${nodeLabel(from)} → ${nodeLabel(to)}${transportLabel(transport)}`,
   },
   firewall: {
     name: '置于防火墙后',
     does: '它能主动联系其他节点并收到同一连接上的应答，但其他节点无法主动联系它。',
-    expect: '在 SWIM 中，它会反复被怀疑并反复反驳；push 模式下它收不到任何消息。',
+    expect: '在 SWIM 中，它会反复被怀疑并反复反驳；推模式下它收不到任何消息。',
     of: ({ node, transport }) => `将 ${nodeLabel(node)} 置于防火墙后${transportLabel(transport)}`,
   },
   partition: {
     name: '网络分区',
     does: '一部分成员与其余成员之间的消息全部丢弃。',
     expect:
-      '双方互相认为对方失效。彼此移除后，多数协议只能通过种子节点重新合并；Serf 还会尝试重连失效的成员。',
+      '两个分区都认为对方已失效。彼此移除后，多数协议只能通过种子节点重新合并；Serf 还会尝试重连失效的成员。',
     of: (action) => `网络分区：${membersLabel(action.members)} 与其余成员${transportLabel(action.transport)}`,
   },
   heal: {
-    name: '恢复网络',
+    name: '恢复连通',
     does: '结束所有链路故障。',
     expect: '双方需要重新收到彼此的消息。',
   },

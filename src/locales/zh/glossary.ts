@@ -10,11 +10,11 @@ export const zhGlossary: ByName<GlossaryEntry> = {
     finds: 'T_fail',
     means: '故障检测的超时：超过这段时间未收到某成员的更新，就将其标记为过期。',
   },
-  fanout: { word: 'fanout', finds: 'fanout|扇出', means: '每个节点每轮向多少个其他节点传播。' },
+  fanout: { word: '扇出', finds: '扇出|fanout', means: '每个节点每轮向多少个其他节点传播。' },
   seed: {
     word: '随机种子',
     finds: '(?:随机)?种子(?!节点)',
-    means: '运行中一切随机选择都由这个数决定：种子相同，运行就相同。',
+    means: '运行中一切随机选择都由这个数决定：随机种子相同，运行就相同。',
   },
   branch: {
     word: '分支',
@@ -32,9 +32,9 @@ export const zhGlossary: ByName<GlossaryEntry> = {
     means: '没有应答的成员先被怀疑；若未能及时反驳，就被判定为失效。',
   },
   pushPull: {
-    word: 'push-pull',
-    finds: 'push-pull|推拉',
-    means: '双方互相发送各自的信息；push 则只有发起方发送。',
+    word: '推拉模式',
+    finds: '推拉(?:模式)?',
+    means: '双方互发各自的信息（push-pull）；推模式下只有发起方发送。',
   },
   heartbeat: {
     word: '心跳',
@@ -82,8 +82,8 @@ export const zhGlossary: ByName<GlossaryEntry> = {
   },
   gossip: { word: 'Gossip', means: '每个节点定期把信息传给少数几个随机选出的节点，以此传遍集群。' },
   rumour: { word: '谣言', means: '通过 Gossip 传播的一条新信息。' },
-  push: { word: '推模式', means: '节点把自己知道的信息发给对方。' },
-  pull: { word: '拉模式', means: '节点向对方索取对方知道的信息。' },
+  push: { word: '推模式', means: '节点把自己知道的信息发给对方（push）。' },
+  pull: { word: '拉模式', means: '节点请求对方知道的信息（pull）。' },
   topology: { word: '拓扑', means: '哪些节点之间可以通信，例如全连接、环或网格。' },
   diameter: { word: '直径', means: '相距最远的两个节点之间的跳数。信息从一端传到另一端至少需要这么多跳。' },
   convergence: { word: '收敛', means: '所有节点最终持有相同的信息。' },

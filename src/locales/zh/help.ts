@@ -70,18 +70,18 @@ export const zhGuide: typeof enGuide = {
       `${nodeName(node)} 不再写入时间戳。其他节点会等待，直到它最后的时间戳距今 ${timeout}。注意它们的列表。`,
     due: ({ node, timeout }) => `${nodeName(node)} 的时间戳距今已有 ${timeout}，即将超时。`,
     noticed: ({ node, timeout }) =>
-      `${timeout}内没有新时间戳，各节点便自行推定 ${nodeName(node)} 已失效，列表中显示为“过期”。`,
-    pick: ({ timeout }) => `${timeout}内没有新时间戳，节点就被推定已失效。一个时间戳多久才能传遍所有节点？`,
+      `${timeout}内没有新时间戳，各节点便自行判定 ${nodeName(node)} 失效，列表中显示为“过期”。`,
+    pick: ({ timeout }) => `${timeout}内没有新时间戳，节点就被判定失效。一个时间戳多久才能传遍所有节点？`,
     follow: ({ node }) => `${nodeName(node)} 每轮都会写入一个时间戳。`,
     spread: ({ node }) =>
       `两个节点一联系，知道的一方就告诉另一方。数一数 ${nodeName(node)} 的时间戳几轮能传遍。`,
     shorten: () => '一个时间戳要好几轮才能传遍所有节点，而 4 轮就是 1 秒。如果节点不等这么久呢？',
     mistaken: ({ node, accused }) =>
       accused === node
-        ? `已从头重新运行。${nodeName(node)} 运行正常，却曾被推定已失效，这叫作误报。`
-        : `${nodeName(node)} 的图中没有标记。但 ${nodeName(accused)} 运行正常，却曾被推定已失效，这叫作误报。`,
+        ? `已从头重新运行。${nodeName(node)} 运行正常，却曾被判定失效，这叫作误报。`
+        : `${nodeName(node)} 的图中没有标记。但 ${nodeName(accused)} 运行正常，却曾被判定失效，这叫作误报。`,
     accused: ({ node, observer, timeout }) =>
-      `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是推定它已失效。`,
+      `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是判定它失效。`,
     recovered: ({ node, observer }) =>
       `${nodeName(node)} 的时间戳只是迟到了，${nodeName(observer)} 重新认为它存活。如果 ${nodeName(observer)} 多等一会儿呢？`,
     lengthen: ({ timeout }) => `即使等 ${timeout}，仍有时间戳来得太晚，所以还有误报。`,

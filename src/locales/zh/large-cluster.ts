@@ -7,7 +7,7 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
   suspecting: (node) => `怀疑 ${nodeName(node)}`,
   givenUp: (node) => `判定 ${nodeName(node)} 失效或已移除`,
   figures: {
-    detected: (node) => `全部检测到 ${nodeName(node)} 用时不超过`,
+    detected: (node) => `全体检测到 ${nodeName(node)} 故障至多耗时`,
     lastSample: '重启前最后一次采样的结果',
     noSample: '宕机期间没有采样',
     atLeast: '至少',
@@ -38,14 +38,14 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
   allDeclaredDead: '所有节点都判定它已失效。',
   partitioned: '发生网络分区：两侧无法通信。',
   apart: (round) =>
-    `网络已恢复，但两侧都认为对方已失效，不再联系。大约到第 ${number(round)} 轮，双方会移除对方，重新联系种子节点，从而恢复连接。`,
-  reconnecting: '双方已移除对方，正在重新联系种子节点，即将恢复连接。',
-  apartForGood: '网络已恢复，但失效的判定不会撤销。两侧只要还有联系，这一判定也会传到另一侧。',
+    `网络已恢复连通，但两侧都认为对方已失效，不再联系。大约到第 ${number(round)} 轮，双方会移除对方，重新联系种子节点，从而恢复联系。`,
+  reconnecting: '双方已移除对方，正在重新联系种子节点，即将恢复联系。',
+  apartForGood: '网络已恢复连通，但失效的判定不会撤销。两侧只要还有联系，这一判定也会传到另一侧。',
   apartAWhile: (forMs) =>
-    `网络已恢复。被判定失效不到 ${duration(forMs)}的节点仍会收到 Gossip 消息，可以反驳：两侧因此可能恢复连接。之后就不再有节点联系它。`,
-  apartSeldom: '网络已恢复，但节点只是偶尔联系失效的成员。只要有一个应答，两侧就会恢复连接。',
+    `网络已恢复连通。被判定失效不到 ${duration(forMs)}的节点仍会收到 Gossip 消息，可以反驳：两侧因此可能恢复联系。之后就不再有节点联系它。`,
+  apartSeldom: '网络已恢复连通，但节点只是偶尔联系失效的成员。只要有一个应答，两侧就会恢复联系。',
   healedUnseen: (member) =>
-    `分区已结束，但 ${nodeName(member)} 已不在运行。要看两侧是否恢复连接，请选中一个仍在运行的节点。`,
+    `分区已结束，但 ${nodeName(member)} 已不在运行。要看两侧是否恢复联系，请选中一个仍在运行的节点。`,
   diedOut: (residue) => `谣言已停止传播${residue === 0 ? '' : `，${number(residue)} 个节点永远不会收到`}。`,
   contacts: {
     sentTo: (names) => `上一轮消息发往 ${names}。`,

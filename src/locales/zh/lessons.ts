@@ -45,7 +45,7 @@ export const zhLessonTitles: ByName<CourseHeading> = {
   clock: {
     title: '时钟偏差',
     asks: '来自两个时钟的时间戳能比较吗？',
-    goal: '解释为什么计数器不怕时钟偏差，而时间戳不行。',
+    goal: '解释为什么时钟偏差会影响时间戳，却不影响心跳计数。',
   },
   zombies: {
     title: '僵尸成员与清理',
@@ -54,13 +54,13 @@ export const zhLessonTitles: ByName<CourseHeading> = {
   },
   healing: {
     title: '网络分区与恢复',
-    asks: '网络恢复了，集群也恢复了吗？',
+    asks: '网络恢复连通了，集群也恢复了吗？',
     goal: '判断分区后的集群何时能重新合并，何时不能。',
   },
   accused: {
     title: 'Lifeguard：慢节点与误报',
     asks: '慢节点会怀疑正常节点，怎样避免误报？',
-    goal: '解释 Lifeguard 如何防止慢节点把正常节点判为失效。',
+    goal: '解释 Lifeguard 如何防止慢节点把正常节点判定为失效。',
   },
   learning: {
     title: 'Phi 累积检测：自适应超时',

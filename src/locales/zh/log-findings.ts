@@ -55,7 +55,7 @@ export const zhLogFindings = (format: Format): Messages => {
         ],
         paused: ({ who, durationMs, warnings }) => [
           `${who} 报告自己曾暂停${durationMs ? ` ${roughly(durationMs)}` : ''}`,
-          `${logged(warnings)}暂停过的成员可能会怀疑健康的成员。`,
+          `${logged(warnings)}暂停过的成员可能会怀疑正常成员。`,
         ],
         conflict({ who, outvotedAt, isNewcomer, causes, warnings }) {
           if (outvotedAt)

@@ -5,7 +5,7 @@ import type { Format } from '../format.ts'
 import type { ByName } from '../types.ts'
 
 export const zhMessageKinds: ByName<string> = {
-  push: '成员列表（push）',
+  push: '成员列表（推送）',
   request: '请求',
   reply: '应答',
   rumour: '谣言',
@@ -29,20 +29,20 @@ export const zhMessageKinds: ByName<string> = {
   ack: 'ack',
   nack: 'nack',
   gossip: 'Gossip',
-  'push-pull': '完整成员列表（push-pull）',
-  'push-pull-reply': 'push-pull 应答',
+  'push-pull': '完整成员列表（推拉）',
+  'push-pull-reply': '推拉应答',
   vote: '名称表决',
   entries: '条目',
   digest: '摘要',
   share: '份额',
-  offer: '提议',
+  offer: '视图片段',
 }
 
 export const zhShortKinds: ByName<string> = {
-  push: 'push',
+  push: '推送',
   fail: 'FAIL',
   'ping-req': 'ping-req',
-  'push-pull': 'push-pull',
+  'push-pull': '推拉',
 }
 
 export const zhStamps = ({ number, seconds }: Format): ReturnType<typeof enStamps> => ({

@@ -5,9 +5,9 @@ import { nodeName } from '../node-name.ts'
 
 const AWAITED = {
   nothing: 'SWIM 判定某个成员失效后，便不再联系它。',
-  message: '各侧都在等待另一侧的消息。',
+  message: '各分区都在等待另一侧的消息。',
   removal: '过期的成员不会被联系。种子节点要等被移除之后，才会被重试。',
-  seed: '大家仍然知道种子节点，联系一次种子节点就可能让各侧重新合并。',
+  seed: '大家仍然知道种子节点，联系一次种子节点就可能让各分区重新合并。',
 }
 
 /** A suspicion can still be refuted, so a wrong one is no false positive (误报). */
@@ -23,7 +23,8 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
     nodes.length > 2 ? `${number(nodes.length)} ${unit}` : `${nodes.map(nodeName).join(' 和 ')} `
   return {
     verdicts: {
-      label: (state) => `${SUSPICIONS.includes(state) ? '错标' : '误报'}为${state}`,
+      label: (state) =>
+        state === '已移除' ? '被错误移除' : `${SUSPICIONS.includes(state) ? '误标' : '误报'}为${state}`,
       truths: { running: '在运行', paused: '仅暂停', cutOff: '被隔离' },
       inWords: (truth) => `有误：实际${truth}`,
       wrongly: (belief) => `${belief}，判断有误`,
@@ -33,7 +34,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
     narration: {
       phases: { pick: '选择：', send: '发送：', merge: '合并：', reply: '应答：' },
       starting: (nodes) => `正在启动 ${number(nodes)} 个节点…`,
-      opening: '每个节点靠自己的列表判断谁还存活。横条耗尽时，节点就推定该成员已失效。',
+      opening: '每个节点靠自己的列表判断谁还存活。横条耗尽时，即判定该成员失效。',
       start: '尚未发送任何消息。',
       picking: (nodes) => `${number(nodes)} 个节点选择通信对象。`,
       sending: (messages) => `${number(messages)} 条消息正在传输。`,
@@ -45,22 +46,23 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         withSpaces`其余 ${number(others)} 个节点中，${number(holders)} 个记录的值高于 ${nodeName(node)} 自己的${stamp}。`,
       partitioned: (sides) => `网络已分区：${sides.map(number).join(' + ')} 个节点。`,
       across(sides, alive, suspected, entries) {
-        const split = `网络被分成 ${sides.map(number).join(' + ')} 个节点`
-        if (entries === 0) return `${split}，各侧互不知道对方的存在。`
-        if (alive + suspected === 0) return `${split}，各侧都错误地推定对方已失效。`
-        if (alive === 0) return `${split}，各侧都怀疑对方，或推定对方已失效。`
-        if (alive === entries) return `${split}，但各侧仍认为对方存活。`
+        const split = `网络已分区（${sides.map(number).join(' + ')} 个节点）`
+        if (entries === 0) return `${split}，各分区互不知道对方的存在。`
+        if (alive + suspected === 0)
+          return `${split}，${sides.length > 2 ? '各' : '两个'}分区都误认为对方已失效。`
+        if (alive === 0) return `${split}，各分区都怀疑对方，或判定对方失效。`
+        if (alive === entries) return `${split}，但各分区仍认为对方存活。`
         return `${split}，关于对方的 ${number(entries)} 个条目中有 ${number(alive)} 个仍为存活。`
       },
       apart: (groups, awaited) =>
         `网络是连通的，但集群已分裂：${groups.map(number).join(' + ')} 个节点。${awaited ? AWAITED[awaited] : ''}`,
       whole: '网络分区已结束。',
       healing: (alive, entries) =>
-        `网络已恢复。关于另一侧的 ${number(entries)} 个条目中，${number(alive)} 个为存活。`,
+        `网络已恢复连通。关于另一侧的 ${number(entries)} 个条目中，${number(alive)} 个为存活。`,
       sentInAll: (counts) =>
         `所有节点合计：${counts.map(([kind, count]) => `${kind} × ${number(count)}`).join('，')}，没有其他消息。`,
       calledSeed: (node, seed) => `起因是 ${nodeName(node)} 联系了种子节点 ${nodeName(seed)}。`,
-      reunited: (ms) => `网络恢复 ${seconds(ms)}后，各侧重新合为一个集群。`,
+      reunited: (ms) => `网络恢复连通 ${seconds(ms)}后，各分区重新合为一个集群。`,
       back: (node, behind, others) =>
         `${nodeName(node)} 已恢复，但 ${number(others)} 个节点中有 ${number(behind)} 个尚未得知。`,
       alone: (node) => `${nodeName(node)} 是唯一运行中的节点。`,
@@ -69,7 +71,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       removed: (node, removed, others) =>
         `${nodeName(node)} 已宕机，${number(others)} 个节点中有 ${number(removed)} 个已移除它的过期条目。`,
       resumed: (node, expired) =>
-        `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是推定这些成员已失效。`,
+        `${nodeName(node)} 恢复时，发现自己列表中有 ${number(expired)} 个条目已过期，于是判定这些成员失效。`,
       notJoined: (node) => `${nodeName(node)} 尚未加入。`,
       left: (node, believers, others) =>
         others === 0
@@ -79,7 +81,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         `其余 ${number(others)} 个节点中，${number(believers)} 个认为 ${nodeName(node)} 存活。`,
       falsePositive(node, sure, suspicious) {
         const clauses = [
-          sure > 0 && `${number(sure)} 个节点错误地推定它已失效`,
+          sure > 0 && `${number(sure)} 个节点错误地判定它失效`,
           suspicious > 0 && `${number(suspicious)} 个节点怀疑它`,
         ]
         return `${nodeName(node)} 仍在运行，但 ${clauses.filter(Boolean).join('，')}。`
@@ -88,13 +90,13 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
         const what = `${nodeName(node)} ${isFrozen ? '已暂停' : '已宕机'}`
         if (observers === 0) return `${what}，运行中的节点都没有它的条目。`
         if (isFrozen && noticed > suspicious)
-          return `${nodeName(node)} 只是暂停，但 ${number(observers)} 个节点中有 ${number(noticed - suspicious)} 个推定它已失效。`
+          return `${nodeName(node)} 只是暂停，但 ${number(observers)} 个节点中有 ${number(noticed - suspicious)} 个判定它失效。`
         const of = (some: number): string => `${number(observers)} 个节点中有 ${number(some)} 个`
         if (believers === 0 && suspicious > 0) {
-          const rest = noticed > suspicious ? `，${number(noticed - suspicious)} 个推定它已失效` : ''
+          const rest = noticed > suspicious ? `，${number(noticed - suspicious)} 个判定它失效` : ''
           return `${what}，${of(suspicious)}怀疑它${rest}。`
         }
-        if (believers === 0) return `${what}，${of(noticed)}推定它已失效。`
+        if (believers === 0) return `${what}，${of(noticed)}判定它失效。`
         if (suspicious > 0)
           return `${what}，${number(suspicious)} 个节点怀疑它，${number(believers)} 个仍认为它存活。`
         return `${what}，但 ${number(believers)} 个节点仍认为它存活。`

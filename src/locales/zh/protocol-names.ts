@@ -4,7 +4,7 @@ import type { ByName } from '../types.ts'
 
 export const zhProtocolNames: ByName<string> = {
   timestamps: '时间戳协议',
-  original: '原版系统',
+  original: '原文实现',
   rumour: '谣言传播',
   heartbeats: '心跳计数',
   phi: 'φ 累积故障检测',
@@ -31,9 +31,9 @@ export const zhChoices: ByName<ByName<string>> = {
     relay: '转发',
   },
   exchange: {
-    push: 'push',
-    pull: 'pull',
-    'push-pull': 'push-pull',
+    push: '推模式',
+    pull: '拉模式',
+    'push-pull': '推拉模式',
     digest: '摘要',
   },
   topology: {

@@ -13,8 +13,12 @@ export const zhProtocols: ByName<ProtocolText> = {
     sentence: '收到谣言的节点把它发给随机节点；多次遇到已知的节点后停止传播。',
     source: 'A. Demers 等：Epidemic Algorithms for Replicated Database Maintenance，1987。',
     watch:
-      '跟踪 n0 的谣言。可能有节点始终收不到，这就是残留率。增大坚持次数可降低残留率，但消息更多。该协议不做故障检测。',
-    presets: { table1: 'push，反馈，计数', table2: 'push，无反馈，概率', table3: 'pull，反馈，计数' },
+      '跟踪 n0 的谣言。可能有节点始终收不到，这就是残留率。增大停传阈值可降低残留率，但消息更多。该协议不做故障检测。',
+    presets: {
+      table1: '推模式，有反馈，按计数',
+      table2: '推模式，无反馈，按概率',
+      table3: '拉模式，有反馈，按计数',
+    },
   },
   heartbeats: {
     sentence: '每个节点递增自己的心跳计数，并通过 Gossip 传播全部计数；计数长时间不增长的成员标记为过期。',
@@ -187,7 +191,7 @@ export const zhIntro = ({ number, duration }: Format): ReturnType<typeof enIntro
       'push-sum': (params) =>
         `各节点最初的和是自己的值，权重为 1。每一轮，它把两者的一半发给${peers(params)}，对方将其累加。“和”除以“权重”会趋近所有值的平均值。${undetected}`,
       'peer-sampling': ({ viewSize, exchange, policy }) =>
-        `各节点最多知道 ${number(Number(viewSize))} 个其他节点，即它的局部视图。每一轮，它向其中一个发出提议，内含关于自己的新条目${Number(viewSize) < 4 ? '' : '和视图的一部分'}${exchange === 'push' ? '' : '，并收到对方的提议'}。条目的年龄随每次交换增长，视图过长时会丢弃${dropped[String(policy)]}。${undetected}`,
+        `各节点最多知道 ${number(Number(viewSize))} 个其他节点，即它的局部视图。每一轮，它向其中一个发送视图片段，内含关于自己的新条目${Number(viewSize) < 4 ? '' : '和视图的一部分'}${exchange === 'push' ? '' : '，并收到对方的视图片段'}。条目的年龄随每次交换增长，视图过长时会丢弃${dropped[String(policy)]}。${undetected}`,
     },
     learnMore: '用两分钟的课程深入了解：',
     lesson: 'Gossip 的传播速度',

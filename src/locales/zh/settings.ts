@@ -30,7 +30,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     slowTopology: (ms, rounds) =>
       `更新在这种拓扑上传播较慢，正常节点可能被标记为过期。超时取 ${number(ms / 1000)} 秒（${number(rounds)} 轮）时很少误报。`,
     smallView: (minimum) =>
-      `提议中只有发送方自己，因此各节点的视图永远不会混合。请选择 ${number(minimum)} 或更大的值。`,
+      `视图片段中只有发送方自己，因此各节点的视图永远不会混合。请选择 ${number(minimum)} 或更大的值。`,
     startAcquainted: '启动时所有节点已互相认识。否则数千个节点会同时加入，可能耗尽内存。',
     swimMemory: '发生故障时内存可达五倍；数千个节点同时宕机时还会多得多。',
     needsMemory: (nodes, megabytes) =>
@@ -82,9 +82,9 @@ export const zhParameters: ByName<ParameterText> = {
     label: '交换方式',
     hint: '数据的流向。',
     choiceHints: {
-      push: '推（push）是发送自己的数据。',
-      pull: '拉（pull）是请求对方的数据。',
-      'push-pull': '推拉（push-pull）是双方互发。',
+      push: '推模式（push）是发送自己的数据。',
+      pull: '拉模式（pull）是请求对方的数据。',
+      'push-pull': '推拉模式（push-pull）是双方互发。',
       digest: '摘要（digest）只含版本，随后再发送有差异的条目。',
     },
   },
@@ -95,12 +95,12 @@ export const zhParameters: ByName<ParameterText> = {
   feedback: { label: '反馈', hint: '接收方告知谣言是否为新消息。关闭后，每次联系都算无效。' },
   interest: { label: '停止传播', hint: '连续 k 次无效联系之后，或每次无效联系后以 1/k 的概率。' },
   k: {
-    label: '坚持次数（k）',
+    label: '停传阈值（k）',
     hint: '节点经过多少次无效联系后停止传播。越大，收不到谣言的节点越少，但消息越多。',
   },
   viewSize: {
     label: '视图大小',
-    hint: '一个节点最多知道多少个成员。每次提议的条目数是它的一半（含自己），因此小于 4 时视图不会混合。',
+    hint: '一个节点最多知道多少个成员。每次发送的条目数是它的一半（含自己），因此小于 4 时视图不会混合。',
   },
   policy: {
     label: '策略',
@@ -194,7 +194,7 @@ export const zhParameters: ByName<ParameterText> = {
   gossipIntervalMs: { label: 'Gossip 间隔', hint: '除由 ping 捎带外，单独发送更新的间隔；0 表示从不。' },
   gossipNodes: { label: 'Gossip 节点数', hint: '每次 Gossip 发给多少个成员。' },
   gossipToDeadMs: { label: '向失效成员 Gossip 的时长', hint: '失效成员在列表中保留这么久，以便它反驳误报。' },
-  pushPullMs: { label: 'push-pull 间隔', hint: '与另一个成员交换完整列表的间隔；0 表示从不。' },
+  pushPullMs: { label: '推拉同步间隔', hint: '与另一个成员交换完整列表的间隔；0 表示从不。' },
   deadReclaimMs: {
     label: '失效节点名回收时间',
     hint: '成员被判定失效这么久之后，其他地址上的进程可以使用它的名称；0 表示从不。',

@@ -70,7 +70,7 @@ export const zhSharing = (format: Format): ReturnType<typeof enSharing> => ({
   },
   animation: {
     heading: '幻灯片动画',
-    help: '把一段轮次内的节点图导出为 16:9 的动画。当前运行不受影响。',
+    help: '把一段轮次内的拓扑图导出为 16:9 的动画。当前运行不受影响。',
     from: '起始轮次',
     to: '结束轮次',
     speed: '播放速度',

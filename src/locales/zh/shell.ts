@@ -83,11 +83,11 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     froze: (node) => `${nodeName(node)} 暂停`,
     resumed: (node) => `${nodeName(node)} 恢复运行`,
     restarted: (node) => `${nodeName(node)} 重启`,
-    firstNoticed: (node, observer) => `${nodeName(observer)} 推定 ${nodeName(node)} 已失效`,
+    firstNoticed: (node, observer) => `${nodeName(observer)} 判定 ${nodeName(node)} 失效`,
     allNoticed: (node, belief) => {
       if (belief === 'suspect') return `全体怀疑 ${nodeName(node)}`
       if (belief === null) return `无节点认为 ${nodeName(node)} 存活`
-      return `全体推定 ${nodeName(node)} 已失效`
+      return `全体判定 ${nodeName(node)} 失效`
     },
     suspected: {
       one: (node) => `${nodeName(node)} 被怀疑`,
@@ -95,9 +95,9 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
       some: '节点被怀疑',
     },
     presumedDead: {
-      one: (node) => `${nodeName(node)} 被推定已失效`,
-      many: (count) => `${number(count)} 个节点被推定已失效`,
-      some: '节点被推定已失效',
+      one: (node) => `${nodeName(node)} 被判定失效`,
+      many: (count) => `${number(count)} 个节点被判定失效`,
+      some: '节点被判定失效',
     },
     byFirst: (what, count) => `${what}（最先的 ${number(count)} 个节点）`,
     agreed: (ms) => `曾在 ${roughly(ms)}时收敛`,

@@ -17,7 +17,7 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     followed: (stamp) => withSpaces`紫色粗线：正在跟踪的${stamp}。浅色：其余的。`,
     pair: (observer, member) => `${nodeName(observer)} 对 ${nodeName(member)} 的判断。`,
     silence: {
-      timestamp: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳有多旧。`,
+      timestamp: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳距今时长。`,
       counter: (observer, member) => `${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。`,
     },
     rumour: '粗线表示已收到谣言，紫色箭头是带来谣言的消息。',
@@ -33,7 +33,7 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     belief: (member, state) => `${nodeName(member)} ${state}`,
     aliveAgain: (stamp) => (stamp === null ? '恢复存活' : `${stamp}：恢复存活`),
     heardLast: (stamp) => [`${stamp}，最晚收到`, '最晚收到', stamp],
-    detected: (time) => [`${time}后全部检测到`, `${time}后`],
+    detected: (time) => [`${time}后全体检测到`, `${time}后`],
     refutes: (stamp) => [`以 #${stamp} 反驳`, '反驳'],
     started: '启动',
     paused: '暂停',

@@ -52,9 +52,9 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         `${number(round)} 轮后，${number(had)} / ${number(nodes)} 个节点已收到。理论均值 ${number(expected)} 个，90% 的运行为 ${low === high ? number(low) : `${number(low)} 到 ${number(high)}`} 个。`,
       took: (nodes, count, mean, from, to, share) =>
         `全部 ${number(nodes)} 个节点在 ${number(count)} 轮内收到。理论均值 ${number(mean)} 轮，${share}的运行需要 ${from === to ? number(from) : `${number(from)} 到 ${number(to)}`} 轮。`,
-      gossipModes: { push: 'push', pull: 'pull', 'push-pull': 'push-pull' },
+      gossipModes: { push: '推模式', pull: '拉模式', 'push-pull': '推拉模式' },
       source: (nodes, gossipMode, fanout) =>
-        `理论值由已收到节点数的马尔可夫链精确计算：${number(nodes)} 个节点，${gossipMode}，扇出 ${number(fanout)}。假设各轮同步、目标均匀随机、应答携带本轮开始时的状态，且没有宕机。依据 Frieze 与 Grimmett 1985、Pittel 1987（push），Demers 等 1987（pull），Karp 等 2000（push-pull）。范围以整数轮计，因此比例仅接近 90%。`,
+        `理论值由已收到节点数的马尔可夫链精确计算：${number(nodes)} 个节点，${gossipMode}，扇出 ${number(fanout)}。假设各轮同步、目标均匀随机、应答携带本轮开始时的状态，且没有宕机。依据 Frieze 与 Grimmett 1985、Pittel 1987（推），Demers 等 1987（拉），Karp 等 2000（推拉）。范围以整数轮计，因此比例仅接近 90%。`,
       mismatches: {
         protocol: '没有理论曲线：该协议没有精确的理论值。',
         topology: '没有理论曲线：理论假设任意两个节点都能通信，即全连接。',
@@ -95,22 +95,22 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       storm: {
         heading: '消息风暴',
         messages: '发出的消息',
-        gossip: (count) => `push Gossip：${number(count)}`,
+        gossip: (count) => `推模式 Gossip：${number(count)}`,
         sent: (messages, gossip) =>
-          `上一轮共发出 ${number(messages)} 条消息，push Gossip 每轮发 ${number(gossip)} 条。`,
+          `上一轮共发出 ${number(messages)} 条消息，推模式 Gossip 每轮发 ${number(gossip)} 条。`,
         limit: '下一轮的消息会占用过多内存，运行到此结束。',
         risk: '如要继续，请先保存：此标签页可能会耗尽内存。',
         goOn: '仍要继续',
       },
       ages: {
-        heading: '时间戳有多旧',
+        heading: '时间戳距今时长的分布',
         summary: (count, share) =>
           `最近 ${number(count)} 轮每轮抽样一次，运行中成员的记录有 ${share} 被标记为过期。`,
-        axis: '时间戳距今多久',
+        axis: '时间戳距今时长',
         bar: (from, to, share) => `距今 ${from}到 ${to}：占 ${share}`,
         timeout: (time) => `超时：${time}`,
         live: '存活',
-        stale: (share) => `误标为过期：${share}`,
+        stale: (share) => `误报为过期：${share}`,
       },
     },
   }

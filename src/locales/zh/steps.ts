@@ -142,7 +142,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       onward: (nodes) => `这是新内容，所以 ${names(nodes)} 随即转发。`,
     },
     stillCalled: {
-      seed: (member) => `这是种子重试：${nodeName(member)} 虽已被推定失效，但它是种子节点，也许还会回来。`,
+      seed: (member) => `这是在重试种子节点：${nodeName(member)} 虽已被判定失效，但也许还会恢复。`,
       reconnect: (member) => `${nodeName(member)} 虽已被判定失效，但节点会不时重试失效的成员。`,
     },
     sentEarlier: (node) => `这是 ${nodeName(node)} 宕机之前发出的。`,

@@ -13,11 +13,11 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
       question: '所有节点都能听到吗？',
     },
     heartbeats: {
-      holds: '每个节点记录各成员的心跳（一个计数器），以及它上次增长时的本地时间。',
-      question: '计数器停下来会怎样？',
+      holds: '每个节点记录各成员的心跳计数，以及它上次增长时的本地时间。',
+      question: '计数不再增长会怎样？',
     },
     phi: {
-      holds: '每个节点记录各成员的心跳（一个计数器）。φ 表示下一次心跳迟到的程度；φ 越接近阈值，横条越短。',
+      holds: '每个节点记录各成员的心跳计数。φ 表示下一次心跳迟到的程度；φ 越接近阈值，横条越短。',
       question: 'φ 上升得有多快？',
     },
     redis: {
