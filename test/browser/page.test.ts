@@ -263,7 +263,7 @@ test('the language can be switched, and persists @smoke', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN')
   await expect(page.getByRole('button', { name: '播放' })).toBeVisible()
   await expect(page.getByTitle('更改设置')).toHaveText('全部设置12 个节点 · 时间戳协议，推模式 · 随机种子 7')
-  await expect(nodeButton(page, 3)).toHaveAccessibleName(/^n3，从开始一直运行/)
+  await expect(nodeButton(page, 3)).toHaveAccessibleName(/^n3，始终在运行/)
   const refused = await call(page, 'load', { nodes: 0 }).catch((error: Error) => error.message)
   expect(refused).toContain('必须在 1 到 10,000 之间')
   await page.reload()

@@ -3,7 +3,7 @@ import { switchToChinese } from './controls.ts'
 import { expect, openPage, type Page, test } from './fixture.ts'
 
 const ENGLISH = { tFailMs: 'for the whole run', loss: 'from now' }
-const CHINESE = { tFailMs: '作用于整个运行', loss: '从现在起' }
+const CHINESE = { tFailMs: '全程生效', loss: '从现在起生效' }
 
 const controlBoxes = (page: Page) =>
   page

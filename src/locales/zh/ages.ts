@@ -5,12 +5,12 @@ import { nodeName } from '../node-name.ts'
 export const zhAges: typeof enAges = {
   heading: {
     timestamp: (member, observer) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳距今时长`,
-    counter: (member, observer) => `${nodeName(observer)} 多久没见 ${nodeName(member)} 的心跳增加`,
-    phi: (member, observer) => `${nodeName(observer)} 对 ${nodeName(member)} 算出的 φ`,
+    counter: (member, observer) => `${nodeName(observer)} 记录的 ${nodeName(member)} 心跳未增长时长`,
+    phi: (member, observer) => `${nodeName(observer)} 对 ${nodeName(member)} 的 φ 值`,
   },
   others: '其他节点',
   noLine: (emphasised, member) =>
-    `${nodeName(emphasised)} 没有线：这段时间它的列表里没有 ${nodeName(member)}。`,
+    `${nodeName(emphasised)} 没有曲线：这段时间其列表中没有 ${nodeName(member)}。`,
   timeout: '超时',
   threshold: '阈值',
   faults: {
@@ -22,7 +22,7 @@ export const zhAges: typeof enAges = {
   },
   verdicts: {
     'false-positive': (member) => `判定 ${nodeName(member)} 失效（误报）`,
-    'out-of-date': (member) => `判定 ${nodeName(member)} 失效（已过时）`,
+    'out-of-date': (member) => `判定 ${nodeName(member)} 失效（判断已过时）`,
     detection: (member) => `判定 ${nodeName(member)} 失效`,
   },
   verdict: (kind, observer, time) => `${nodeName(observer)}，${time}：${kind}`,

@@ -69,7 +69,7 @@ export const zhKeywords: ByName<ReferenceEntry> = {
   memberList: { written: 'memberList', means: '成员列表：每个成员最近的时间戳或计数。各视图据此显示。' },
   beliefs: {
     written: 'beliefs',
-    means: '节点对每个成员的判断。省略时，列表中的成员视为存活，被删除的成员视为已移除。',
+    means: '节点对每个成员的判断。省略时，列表中的成员视为存活，从列表中去掉的视为已移除。',
   },
   alarm: { written: 'alarm', means: '节点下次检查列表的时间：now() 一超过它，就调用 onAlarm。' },
   timer: { written: 'timer', means: 'elapsed() 一超过它，就调用 onTimer。' },

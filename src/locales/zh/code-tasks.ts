@@ -6,7 +6,7 @@ import type { ByName, TaskText } from '../types.ts'
 
 export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScriptTests> => ({
   heading: '节点正在运行自定义代码',
-  whatBroke: '我改坏了什么？',
+  whatBroke: '检查我的修改',
   withoutIt: '运行内置协议',
   task: '找出错误',
   tasks: '找出代码中的错误',
@@ -35,10 +35,10 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
     measured: '不计入评分：6 个节点运行 50 秒',
     figures: {
       detectionMs: '检测时间',
-      messagesPerNodePerSecond: '每个节点每秒的消息数',
-      falsePositives: '误报：不丢包',
-      falsePositivesWithLoss: '误报：丢包 10%',
-      falsePositivesWithWrongClock: '误报：一个时钟慢 10 秒',
+      messagesPerNodePerSecond: '每节点每秒消息数',
+      falsePositives: '误报（不丢包）',
+      falsePositivesWithLoss: '误报（丢包 10%）',
+      falsePositivesWithWrongClock: '误报（一个时钟慢 10 秒）',
     },
     failingCase: (nodes, faults, when, finding) =>
       `${number(nodes)} 个节点，${faults.join('，') || '没有故障'}。${when}时，${finding}`,
@@ -83,7 +83,7 @@ export const zhScriptTests = ({ number, list }: Format): ReturnType<typeof enScr
   trying: (runs) => `正在小集群中注入随机故障：已测试 ${number(runs)} 次…`,
   over: (invariants, runs) =>
     invariants === 0
-      ? `没有：在 ${number(runs)} 次带随机故障的运行中，所有不变量都成立，集群的行为与内置协议一致。`
+      ? `未发现问题：在 ${number(runs)} 次带随机故障的运行中，所有不变量都成立，集群的行为与内置协议一致。`
       : `在 ${number(runs)} 次带随机故障的运行中，有 ${number(invariants)} 项检查未通过。`,
   brokenIn: (breaking, runs) => `${number(runs)} 次运行中有 ${number(breaking)} 次不成立：`,
   smallest: {
@@ -171,7 +171,7 @@ export const zhTasks: ByName<TaskText> = {
     hint: '联系几个节点由 Gossip 决定。它传给 selectRandomNode 的是什么？',
   },
   loyal: {
-    title: '总是同一个目标',
+    title: '目标一成不变',
     seen: '所有节点都联系同一个节点；它被终止后，更新几乎不再传播。',
     hint: 'Gossip 应当随机选择目标。代码在哪里用到了随机数？',
   },

@@ -30,10 +30,10 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
       large: '它与许多其他节点共用一个 Web Worker。',
       preview: '为了尽快打开，所有节点起初可能暂时共用一个 Worker。',
     },
-    address: '虚构的地址',
+    address: '模拟地址',
     close: '关闭成员列表',
     entries: {
-      heading: (node) => `其他节点中 ${nodeName(node)} 的条目`,
+      heading: (node) => `其他节点记录的 ${nodeName(node)} 条目`,
       rule: {
         timestamp: (timeout) => `时间戳距今超过 ${timeout}（T_fail），条目即过期。`,
         heartbeat: (timeout) => `心跳计数超过 ${timeout}（T_fail）未增加，条目即过期。`,
@@ -44,7 +44,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
   faultOn: (fault, node) => `${fault}：${nodeName(node)}`,
   message: {
     sent: (kind, ago, bytes) => `${kind}，${ago}前发出，${number(bytes)} 字节`,
-    carries: '消息中',
+    carries: '消息携带',
     held: (receiver) => `${receiver} 现有`,
     isNew: '▲ 新',
     empty: '该消息不含条目。',
@@ -63,7 +63,7 @@ export const zhNode = ({ number }: Format): ReturnType<typeof enNode> => ({
     caption: '全部节点：实际状态与其他节点的判断',
     node: '节点',
     truth: '实际状态',
-    ages: '其他节点所持信息距今',
+    ages: '其他节点的记录距今时长',
     actions: '操作',
     range: (least, most) => (least === most ? least : `${least} – ${most}`),
     select: (node) => `显示 ${nodeName(node)} 的成员列表`,

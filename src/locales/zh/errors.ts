@@ -73,7 +73,7 @@ export const zhErrors = (
       `${label(name, fieldLabel)}必须在 ${figure(minimum)} 到 ${figure(maximum)} 之间，不能是 ${figure(value)}。`,
     'out-of-order': ({ low, high }) => `${label(high)}不能小于${label(low)}。请调大前者或调小后者。`,
     missing: ({ name }) => `操作缺少字段：${label(name)}。请补充。`,
-    'no-such-action': () => '该计划已不存在。',
+    'no-such-action': () => '该预定操作已不存在。',
     'call-unsupported': () =>
       '此协议不能指定通信对象。只有时间戳协议、心跳计数、谣言传播、反熵、push-sum 和 SWIM 可以指定。',
     'call-only-unsupported': () =>

@@ -10,7 +10,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       link: (from, to) => `链路 ${nodeName(from)} – ${nodeName(to)}`,
       message: (from, to) => `消息 ${nodeName(from)} → ${nodeName(to)}`,
       cluster: '整个集群',
-      scheduled: '计划',
+      scheduled: '预定故障',
     },
     crashNotice(nodes, message) {
       const [first = 0, last = first] = [nodes[0], nodes.at(-1)]
@@ -33,7 +33,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       speedUp: '恢复全速',
     },
     lanes: {
-      label: '计划',
+      label: '预定故障',
       at: (what, when) => `${what}，${when}`,
       whenOpen: (from) => `从${from}起`,
       keys: '左右键移动一轮；按住 Shift 调整结束时间，按住 Alt 调整开始时间。上下键切换。Delete 删除，Enter 查看详情。',
@@ -52,9 +52,9 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       change: (what) => `改为：${what}`,
       remove: '删除',
       removeThis: (what) => `删除：${what}`,
-      scheduledCount: (count) => `计划的故障（${number(count)}）`,
+      scheduledCount: (count) => `预定故障（${number(count)}）`,
       scheduledDoes: '可以修改、移动或删除。',
-      nothingScheduled: '没有计划的故障。',
+      nothingScheduled: '没有预定故障。',
     },
     pick: {
       label: '故障对象',
@@ -76,7 +76,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       sideA: 'A',
       sideB: 'B',
       firstHalf: '前一半',
-      everyOther: '间隔选取',
+      everyOther: '隔一选一',
       invert: '反选',
     },
     storm: {
@@ -86,7 +86,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
       expect: '风暴结束后，观察集群能否自行恢复。',
       intensity: '强度',
       intensities: { breeze: '弱', gale: '强', hurricane: '极强' },
-      start: '开始风暴',
+      start: '启动风暴',
     },
     cutting: {
       label: '划分集群',
@@ -99,7 +99,7 @@ export const zhFaultMenu = ({ number }: Format): ReturnType<typeof enFaultMenu> 
     },
     undo: (what) => `撤销：${what}`,
     redo: (what) => (what === null ? '重做' : `重做：${what}`),
-    nothingToUndo: '没有更早的修改',
+    nothingToUndo: '没有可撤销的操作',
     undoBranch: '撤销：回到之前的运行',
     undoEdit: (what) => `撤销修改：${what}`,
     undoRemoval: (what) => `撤销删除：${what}`,

@@ -33,18 +33,18 @@ export const zhHelp: typeof enHelp = {
     message: '后退或前进一步（一条消息或一次超时）',
     recording: '倒放、暂停、播放；再按一次加速',
     news: '运行到下一个事件',
-    ends: '到起点、到当前运行的末尾',
+    ends: '跳到起点、当前运行的末尾',
     reset: '回到第 0 轮，保留故障和设置',
     views: '下一个视图；并排第二个视图',
     observe: '切换到所选节点的视角',
     zoom: '放大、缩小拓扑图；焦点在节点上时，方向键移到其他节点，Enter 选中',
     speed: '加速、减速',
     prompt: '跳到引导、课程或对比所提示的控件',
-    choose: '在节点上：显示它的成员列表',
+    choose: '显示焦点节点的成员列表',
     follow: '跟踪所选节点的下一个时间戳，或停止跟踪',
     strike: '终止所选节点，或重启它',
     clear: '取消选择；或退出演示',
-    breaking: '制造故障；在节点上：它的全部故障',
+    breaking: '制造故障；焦点在节点上时，列出它的全部故障',
     restore: '撤销上一步',
     redo: '重做',
     help: '打开本帮助',
@@ -79,7 +79,7 @@ export const zhGuide: typeof enGuide = {
     mistaken: ({ node, accused }) =>
       accused === node
         ? `已从头重新运行。${nodeName(node)} 运行正常，却曾被判定失效，这叫作误报。`
-        : `${nodeName(node)} 的图中没有标记。但 ${nodeName(accused)} 运行正常，却曾被判定失效，这叫作误报。`,
+        : `${nodeName(node)} 的图中没有误报。但 ${nodeName(accused)} 运行正常，却曾被判定失效，这叫作误报。`,
     accused: ({ node, observer, timeout }) =>
       `${nodeName(node)} 仍在运行，但 ${nodeName(observer)} 记录的 ${nodeName(node)} 时间戳距今已超过 ${timeout}，于是判定它失效。`,
     recovered: ({ node, observer }) =>
@@ -99,8 +99,8 @@ export const zhGuide: typeof enGuide = {
     larger: () => '再试试 12 个节点。',
     follow: () => '点击“跟踪它的下一个时间戳”。',
     timeout: () => '把超时缩短到 1 秒或更短。',
-    example: () => '看一个例子',
-    recovery: () => '看它如何恢复',
+    example: () => '查看一例',
+    recovery: () => '查看恢复过程',
     longer: () => '延长超时。',
   },
 }

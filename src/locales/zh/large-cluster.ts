@@ -5,7 +5,7 @@ import { nodeName } from '../node-name.ts'
 
 export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<typeof enLargeCluster> => ({
   suspecting: (node) => `怀疑 ${nodeName(node)}`,
-  givenUp: (node) => `判定 ${nodeName(node)} 失效或已移除`,
+  givenUp: (node) => `判定 ${nodeName(node)} 失效或将其移除`,
   figures: {
     detected: (node) => `全体检测到 ${nodeName(node)} 故障至多耗时`,
     lastSample: '重启前最后一次采样的结果',
@@ -57,7 +57,7 @@ export const zhLargeCluster = ({ number, duration, list }: Format): ReturnType<t
     overview: '全部节点',
     sampled: (side, sampled) =>
       `“全部节点”的每格从 ${number(side)} × ${number(side)} 对中抽样 ${number(sampled)} 对。`,
-    detail: '选中的一格',
+    detail: '所选单元格',
     observer: '观察者',
     member: '成员',
     all: (share) => `在抽样的节点对中，${share} 认为对方存活。`,

@@ -19,7 +19,7 @@ const ENDINGS = {
   restarted: '已重启',
   left: '已离开',
   removed: '已移除',
-  unknown: '结束未见记录',
+  unknown: '未记录结果',
 }
 
 type Messages = ReturnType<typeof enLogFindings>
@@ -151,7 +151,7 @@ export const zhLogFindings = (format: Format): Messages => {
         similar: (count) => (count > 0 ? `（另有 ${number(count)} 行类似）` : ''),
       },
       dated: (month, day, time) => `${month}月${day}日 ${time}`,
-      writerOf: (file, isMerged) => (isMerged ? `${file} 中的某台主机` : `写下 ${file} 的主机`),
+      writerOf: (file, isMerged) => (isMerged ? `${file} 中的某台主机` : `生成 ${file} 的主机`),
       advice: (lost, needed) =>
         sentences([
           `未能识别${lost ? `联系不上 ${lost} ` : '集群不可用'}的原因。`,

@@ -21,19 +21,19 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
     timeLeft: '横条：距过期的剩余时间。',
 
     followed: '紫色单元格已有所跟踪的更新。',
-    rumour: '紫色单元格已听到谣言。',
+    rumour: '紫色单元格已收到谣言。',
     listOf: '持有者',
     timeout: '计时器到期',
     lost: (kind) => `${kind}，已丢失`,
     asSent: (kind, sender) => `${kind}（${nodeName(sender)} 行为发送时的内容）`,
     sort: '排序',
-    sorts: { id: '编号', age: '距今时间', side: '分区' },
+    sorts: { id: '编号', age: '距今时长', side: '分区' },
   },
   answer: {
     heading: (observer, member) =>
-      `${nodeName(observer)} 对${observer === member ? '自己' : ` ${nodeName(member)} `}的了解`,
+      `${nodeName(observer)} 记录的${observer === member ? '自身' : ` ${nodeName(member)} `}信息`,
     close: '关闭',
-    chain: (hops) => (hops === 0 ? '并非由消息带来。' : `由 ${number(hops)} 条消息带到这里：`),
+    chain: (hops) => (hops === 0 ? '并非来自消息。' : `经 ${number(hops)} 条消息传到此处：`),
     origin: (node) => `${nodeName(node)} 自己`,
     lost: {
       'let-go': (node) => `${nodeName(node)}；更早的轮次已不在内存中`,
@@ -41,7 +41,7 @@ export const zhMatrix = ({ number }: Format): ReturnType<typeof enMatrix> => ({
     },
     hop: (from, to) => `${from} → ${to}`,
     times: (sent, read) => `${sent} → ${read}`,
-    seek: '转到处理该消息的时刻',
+    seek: '跳到处理该消息的时刻',
     follow: (member) => `跟踪 ${nodeName(member)} 的这条信息`,
   },
 })

@@ -5,7 +5,7 @@ import type { Format } from '../format.ts'
 
 export const zhMeasure = ({ number, duration, tenths }: Format): ReturnType<typeof enMeasure> => ({
   measure: {
-    leftOut: '计划的故障不计入。当前的丢包率从一开始就生效。',
+    leftOut: '预定故障不计入。当前的丢包率从一开始就生效。',
     change: '修改这个实验',
     settings: '协议与网络设置',
     ignoresSettings: (names) => `每个协议一条线时，各协议使用自己的默认值。以下设置不起作用：${names}。`,

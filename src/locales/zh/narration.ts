@@ -29,7 +29,7 @@ export const zhNarration = ({ number, seconds }: Format): ReturnType<typeof enNa
       inWords: (truth) => `有误：实际${truth}`,
       wrongly: (belief) => `${belief}，判断有误`,
       echo: (node) => `“${nodeName(node)} 已失效”的旧消息还在流传：节点刚把它加回来，又错误地将它移除。`,
-      legend: '指控了并未宕机的成员',
+      legend: '判断有误：该成员并未宕机',
     },
     narration: {
       phases: { pick: '选择：', send: '发送：', merge: '合并：', reply: '应答：' },

@@ -160,7 +160,7 @@ export const zhProblems: ExerciseText = {
     watch: '八个节点在这一丢包率下互相探测。ping 或 ack 丢失后，会接着发出 ping-req。',
   },
   tradeoffs: {
-    statement: '只改动故障检测器的一处，其余不变。得到什么，失去什么？',
+    statement: '只改动故障检测器的一处，其余不变。有何利弊？',
     changes: {
       timeout: {
         label: '延长超时',

@@ -93,7 +93,7 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     allIn: (time) => `全体，${time}`,
     firstDetection: '首次检测到',
     falsePositives: '误报',
-    suspicions: '各节点运行期间被新怀疑的次数',
+    suspicions: '运行中的节点被怀疑的次数',
     messagesPerSecond: '每秒消息数',
     bytesPerSecond: '每秒字节数',
     messages: '累计消息数',

@@ -67,7 +67,7 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
     next: '下一个事件',
     nextTitle: '下一个事件（→）',
     speed: (times) => (times === 1 ? '实际速度' : `${number(times)} 倍速`),
-    position: '日志中的位置',
+    position: '日志回放进度',
     zone: (date) => `${date} UTC`,
     positionOf: (time, event, total) => `${time} UTC，第 ${number(event)} 个事件，共 ${number(total)} 个`,
   },
@@ -131,6 +131,6 @@ export const zhReplay = ({ number }: Format): ReturnType<typeof enReplay> => ({
     noLog: '无日志',
     arrow: '指控（不是消息）',
     signal: '警告或提示',
-    gap: '无事件的时段（已缩短）',
+    gap: '无事件时段（已压缩）',
   },
 })

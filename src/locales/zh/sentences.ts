@@ -30,10 +30,10 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
       `怀疑度 φ ${value}/${threshold}`,
       `φ ${value}/${threshold}`,
     ],
-    phiRises: (value, leftMs) => [`φ ${value}，${countdown(leftMs)}后到阈值`, `剩 ${countdown(leftMs)}`],
-    phiDue: (threshold) => [`φ ≥ ${threshold}，等下次检查`, `φ ≥ ${threshold}`],
+    phiRises: (value, leftMs) => [`φ ${value}，${countdown(leftMs)}后达阈值`, `剩 ${countdown(leftMs)}`],
+    phiDue: (threshold) => [`φ ≥ ${threshold}，待下次检查`, `φ ≥ ${threshold}`],
     suspicion(informant, leftMs) {
-      if (informant === null) return ['自己的 ping 没有应答', 'ping 失败']
+      if (informant === null) return ['发出的 ping 无应答', 'ping 失败']
       const cause = `${nodeName(informant)} 告知`
       if (leftMs === null) return [cause, '被告知']
       const left = `剩 ${countdown(leftMs)}`
@@ -51,33 +51,33 @@ export const zhSentences = ({ number, countdown }: Format): ReturnType<typeof en
     majority: ['客观下线：多数确认', '客观下线'],
 
     reasons: {
-      waits: '直到自己的计时条耗尽',
-      timedOut: { timestamp: '自己的计时已到：时间戳太旧', heartbeat: '自己的计时已到：没有新的心跳' },
-      phi: '自己算出的 φ 超过了阈值',
-      ownProbe: (hasHelpers) => (hasHelpers ? '直接和间接探测都没有应答' : '自己的 ping 没有应答'),
+      waits: '直到本地计时器（横条）到期',
+      timedOut: { timestamp: '本地超时：时间戳过旧', heartbeat: '本地超时：没有新心跳' },
+      phi: '本地 φ 值超过阈值',
+      ownProbe: (hasHelpers) => (hasHelpers ? '直接和间接探测均无应答' : '发出的 ping 无应答'),
       toldBy: (informant) => `由 ${nodeName(informant)} 告知`,
       told(probers) {
         if (probers.length === 0) return '由其他节点告知'
         const who = probers.length > 2 ? nodes(probers.length) : probers.map(nodeName).join('、')
         return withSpaces`${who}没有收到应答，消息随后传开`
       },
-      unrefuted: '怀疑没有及时得到反驳',
-      failedProbe: '探测没有及时得到应答',
-      pfail: '主观下线：自己的 ping 没有应答',
-      monitor: '监控节点没有及时收到心跳',
-      watcher: '相邻节点没有及时收到心跳',
+      unrefuted: '怀疑未被及时反驳',
+      failedProbe: '探测未及时得到应答',
+      pfail: '主观下线：发出的 ping 无应答',
+      monitor: '监控节点未及时收到心跳',
+      watcher: '相邻节点未及时收到心跳',
     },
 
     rules: {
-      timestamp: (timeout) => withSpaces`成员最新的时间戳距今超过${timeout}，就判定它失效。`,
-      heartbeat: (timeout) => withSpaces`超过${timeout}没有收到新的心跳，节点就判定该成员失效。`,
-      phi: (threshold) => withSpaces`收不到心跳，φ 就升高。超过${threshold}，就判定该成员失效。`,
+      timestamp: (timeout) => withSpaces`成员最新的时间戳距今超过${timeout}，即判定它失效。`,
+      heartbeat: (timeout) => withSpaces`超过${timeout}没有收到新的心跳，即判定该成员失效。`,
+      phi: (threshold) => withSpaces`收不到心跳，φ 就升高。超过${threshold}，即判定该成员失效。`,
       suspicion: '被怀疑的成员没有及时反驳，才会被判定失效。',
-      probe: '探测得不到应答时，节点就判定该成员失效。',
+      probe: '探测得不到应答时，即判定该成员失效。',
       redis: (timeout) => withSpaces`${timeout}无应答只是怀疑，多数节点同意才判定失效。`,
       monitor: '只有监控节点等待心跳，其他节点沿用它的结论。',
       ring: '节点等待相邻节点的心跳。心跳停止，就告知所有节点。',
-      partition: '节点分不清网络中断和宕机：两种情况下都收不到消息。',
+      partition: '节点无法区分网络中断与宕机：两种情况下都收不到消息。',
     },
   }
 }

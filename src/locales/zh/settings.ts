@@ -6,7 +6,7 @@ import type { ByName, ParameterText } from '../types.ts'
 
 export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> => ({
   settings: {
-    lead: '新的设置会开始新的运行。协议和节点数不变时，计划的故障保留。撤销即可回到当前运行。',
+    lead: '新的设置会开始新的运行。协议和节点数不变时，预定故障保留。撤销即可回到当前运行。',
     protocol: '协议',
     cluster: '集群',
     watch: '试试',
@@ -39,7 +39,7 @@ export const zhSettings = ({ number }: Format): ReturnType<typeof enSettings> =>
     goes: (actions) => `新的运行会去掉：${actions}。撤销即可恢复。`,
     dropped: {
       calls: (count) => `${number(count)} 次指定的联系`,
-      actions: (count) => `${number(count)} 项计划的操作`,
+      actions: (count) => `${number(count)} 项预定操作`,
       quote: (action) => `“${action}”`,
     },
     apply: '开始新的运行',
@@ -93,7 +93,7 @@ export const zhParameters: ByName<ParameterText> = {
   maxFutureMs: { label: '最大时钟超前', hint: '拒收超前本地时钟更多的时间戳；0 表示不限。' },
   snapshot: { label: '快照式应答', hint: '应答携带本轮开始时的状态，与论文的假设一致。' },
   feedback: { label: '反馈', hint: '接收方告知谣言是否为新消息。关闭后，每次联系都算无效。' },
-  interest: { label: '停止传播', hint: '连续 k 次无效联系之后，或每次无效联系后以 1/k 的概率。' },
+  interest: { label: '停止条件', hint: '连续 k 次无效联系之后，或每次无效联系后以 1/k 的概率。' },
   k: {
     label: '停传阈值（k）',
     hint: '节点经过多少次无效联系后停止传播。越大，收不到谣言的节点越少，但消息越多。',
@@ -143,7 +143,7 @@ export const zhParameters: ByName<ParameterText> = {
     hint: '与 Pekko 相同：每个节点向这么多个成员请求心跳，并通过 Gossip 传播不可达的成员。设为 0 时，每个节点向所有节点发送心跳。',
   },
   threshold: { label: 'φ 阈值', hint: 'φ 达到此值时，成员标记为过期。' },
-  window: { label: '窗口', hint: '计算 φ 所用的最近间隔数。' },
+  window: { label: '窗口大小', hint: '计算 φ 所用的最近间隔数。' },
   estimateMs: { label: '初始估计', hint: '尚无测量值时假定的间隔；chitchat 将它计为五个。' },
   maxIntervalMs: { label: '最长间隔', hint: '忽略更长的间隔；仅用于 Cassandra 与 chitchat。' },
   graceMs: {
@@ -168,7 +168,7 @@ export const zhParameters: ByName<ParameterText> = {
     hint: 'Redis 8 会传播运维人员移除了哪些成员（CLUSTER FORGET）；7.0 则需要逐个通知所有节点。',
   },
   minSdMs: { label: '最小标准差', hint: '标准差的下限；仅用于 Pekko。' },
-  pauseMs: { label: '可接受的暂停', hint: '额外容许的心跳中断时间；仅用于 Pekko。' },
+  pauseMs: { label: '可容忍的暂停', hint: '额外容许的心跳中断时间；仅用于 Pekko。' },
   dialect: {
     label: '实现版本',
     hint: 'SWIM 论文、memberlist 库，或 Serf；后者还会尝试重新联系失效成员。',
@@ -192,8 +192,8 @@ export const zhParameters: ByName<ParameterText> = {
   retransmitMult: { label: '重传系数（λ）', hint: '每条更新发送 λ × log(节点数 + 1) 次，对数向上取整。' },
   updatesPerMessage: { label: '每条消息的更新数', hint: '最大数量；0 表示以 1400 字节为限。' },
   gossipIntervalMs: { label: 'Gossip 间隔', hint: '除由 ping 捎带外，单独发送更新的间隔；0 表示从不。' },
-  gossipNodes: { label: 'Gossip 节点数', hint: '每次 Gossip 发给多少个成员。' },
-  gossipToDeadMs: { label: '向失效成员 Gossip 的时长', hint: '失效成员在列表中保留这么久，以便它反驳误报。' },
+  gossipNodes: { label: 'Gossip 目标数', hint: '每次 Gossip 发给多少个成员。' },
+  gossipToDeadMs: { label: '向失效成员传播的时长', hint: '失效成员在列表中保留这么久，以便它反驳误报。' },
   pushPullMs: { label: '推拉同步间隔', hint: '与另一个成员交换完整列表的间隔；0 表示从不。' },
   deadReclaimMs: {
     label: '失效节点名回收时间',
@@ -202,7 +202,7 @@ export const zhParameters: ByName<ParameterText> = {
   tcpPing: { label: 'TCP 备用探测', hint: 'UDP ping 没有应答时，再通过 TCP 探测。' },
   reconnectMs: { label: '重连间隔', hint: '每隔多久尝试重新联系失效成员；0 表示从不。' },
   tcpPackets: {
-    label: '所有数据包走 TCP',
+    label: '数据包全部使用 TCP',
     hint: '与 Loki 和 Mimir 相同，每条 ping、ack 和 Gossip 消息都新建一个 TCP 连接。',
   },
   rejoinMs: {
@@ -227,6 +227,6 @@ export const zhParameters: ByName<ParameterText> = {
   },
   coordinates: { label: '网络坐标', hint: '每个 ack 多携带 130 字节，不影响故障检测。' },
   reconnectTimeoutMs: { label: '重连超时', hint: '超过这段时间后不再联系失效成员。' },
-  freshAddress: { label: '重启后换地址', hint: '重启的节点使用新地址，与容器相同。' },
-  acquainted: { label: '初始即知全部成员', hint: '运行开始时，各节点的成员列表中已有全部节点，无需加入。' },
+  freshAddress: { label: '重启后更换地址', hint: '重启的节点使用新地址，与容器相同。' },
+  acquainted: { label: '启动时已知全部成员', hint: '运行开始时，各节点的成员列表中已有全部节点，无需加入。' },
 }

@@ -6,7 +6,7 @@ import { nodeName } from '../node-name.ts'
 
 export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof enShell> => ({
   title: 'Gossip Playground',
-  skip: '跳转到集群',
+  skip: '跳到集群',
   skipToContent: '跳到正文',
   pages: { playground: '演练场', lessons: '课程', experiments: '实验' },
   nodes: (count) => `${number(count)} 个节点`,
@@ -21,7 +21,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
   },
   ends: { killed: '被终止', crashed: '崩溃', left: '离开', quit: '退出' },
   truth: {
-    up: (sinceMs) => (sinceMs === 0 ? '从开始一直运行' : `从 ${roughly(sinceMs)}起运行`),
+    up: (sinceMs) => (sinceMs === 0 ? '始终在运行' : `从 ${roughly(sinceMs)}起运行`),
     ended: (how, agoMs) => `${roughly(agoMs)}前${how}`,
     absent: '尚未加入',
     frozen: (forMs) => `已暂停 ${roughly(forMs)}`,
@@ -73,8 +73,8 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
     round: (round) => `第 ${number(round)} 轮`,
     time: (ms) => seconds(ms),
     replaying: (round, until) => `正在计算 ${number(round)}/${number(until)}`,
-    onTheWay: (round) => `正前往第 ${number(round)} 轮…`,
-    position: '运行中的位置',
+    onTheWay: (round) => `正在跳到第 ${number(round)} 轮…`,
+    position: '运行进度',
     playing: { forward: '正在播放。', backward: '正在倒放。' },
     positionOf: (round, ms) => `第 ${number(round)} 轮，${seconds(ms)}`,
     starting: (count) => `正在启动 ${number(count)} 个节点…`,
@@ -99,7 +99,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
       many: (count) => `${number(count)} 个节点被判定失效`,
       some: '节点被判定失效',
     },
-    byFirst: (what, count) => `${what}（最先的 ${number(count)} 个节点）`,
+    byFirst: (what, count) => `${what}（首批 ${number(count)} 个节点）`,
     agreed: (ms) => `曾在 ${roughly(ms)}时收敛`,
     ways: '更多操作',
     recording: '更多操作；正在录制视频',
@@ -126,7 +126,7 @@ export const zhShell = ({ number, roughly, seconds }: Format): ReturnType<typeof
       late: (ms) => `晚 ${roughly(ms)}`,
       clock: (ahead) => `时钟偏差 ${ahead}`,
       slow: (every) => `变慢 ${every}`,
-      cutOff: (count) => `与 ${number(count)} 个节点隔断`,
+      cutOff: (count) => `与 ${number(count)} 个节点不通`,
     },
   },
   breaking: {

@@ -5,8 +5,8 @@ import { type Format, withSpaces } from '../format.ts'
 import { nodeName } from '../node-name.ts'
 
 export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> => ({
-  label: '时空图：每个节点一条泳道，时间向右，箭头表示消息',
-  keys: '上下方向键滚动泳道，+ 和 − 缩放，0 跟随光标。可通过表格跳转到各个事件。',
+  label: '时空图：每个节点一条泳道，横轴为时间，箭头表示消息',
+  keys: '上下方向键滚动泳道，+ 和 − 缩放，0 跟随光标。可通过表格跳到各个事件。',
   key: {
     stamps: (member, stamp) => `横线：各节点记录的 ${nodeName(member)} ${stamp}。`,
     incarnations: (member) => `横线：各节点对 ${nodeName(member)} 的判断（#：incarnation 编号）。`,
@@ -14,11 +14,11 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     news: (member) => `紫色箭头：${nodeName(member)} 的更新。`,
     lost: '×：丢失。',
     wrong: '!：判断有误。',
-    followed: (stamp) => withSpaces`紫色粗线：正在跟踪的${stamp}。浅色：其余的。`,
+    followed: (stamp) => withSpaces`紫色粗线：正在跟踪的${stamp}。浅色：其他。`,
     pair: (observer, member) => `${nodeName(observer)} 对 ${nodeName(member)} 的判断。`,
     silence: {
       timestamp: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)} 时间戳距今时长。`,
-      counter: (observer, member) => `${nodeName(observer)} 多久没有收到 ${nodeName(member)} 的新心跳。`,
+      counter: (observer, member) => `${nodeName(observer)} 记录的 ${nodeName(member)} 心跳未增长时长。`,
     },
     rumour: '粗线表示已收到谣言，紫色箭头是带来谣言的消息。',
     stubs: '短箭头来自视野外的节点。',
@@ -45,8 +45,8 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
       `${nodeName(node)}：从 ${stamp} 起 ${time}`,
     ],
     skewed: (node, time, stamp) => [
-      `超时 ${time}，从 ${nodeName(node)} 的错误时钟走到 ${stamp} 算起`,
-      `按 ${nodeName(node)} 的错误时钟，从 ${stamp} 起 ${time}`,
+      `超时 ${time}，从 ${nodeName(node)} 不准的时钟走到 ${stamp} 算起`,
+      `按 ${nodeName(node)} 不准的时钟，从 ${stamp} 起 ${time}`,
     ],
     counter: (node, time, stamp) => [
       `超时 ${time}，从 ${nodeName(node)} 收到心跳 ${stamp} 算起`,
@@ -83,14 +83,14 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     wronglySuspects: (member) => `错误地怀疑 ${nodeName(member)}`,
     asks: (count) => [`ping-req：请 ${number(count)} 个节点代为探测`, 'ping-req'],
     alive: ['“我仍存活”', '“存活”'],
-    lateAck: ['ack 来得太晚', 'ack 迟到'],
+    lateAck: ['ack 到达过晚', 'ack 迟到'],
     suspected: (member) => [`“${nodeName(member)} 可疑”`, '“可疑”'],
     dead: (member) => [`“${nodeName(member)} 已失效”`, '“失效”'],
     inTime: ['“我仍存活”及时到达', '“存活”及时到达', '“存活”'],
     tooLate: (time) => [`“我仍存活”晚到了 ${time}`, `“存活”晚到 ${time}`, '“存活”迟到', '“存活”'],
   },
   silence: {
-    label: '一个成员的沉默时长与超时的对比图，时间向右',
+    label: '成员沉默时长与超时的对比图，横轴为时间',
     tally: (observer, member, count) =>
       `图中 ${nodeName(observer)} 对 ${nodeName(member)} 的误报（!）：${number(count)} 次`,
     nothing: (observer, member) => `图中没有 ${nodeName(observer)} 记录的 ${nodeName(member)} 条目`,
@@ -98,18 +98,18 @@ export const zhSpaceTime = ({ number }: Format): ReturnType<typeof enSpaceTime> 
     learned: (time, threshold) => ['自适应', '超时', time, `φ = ${number(threshold)}`, '每轮检查'],
     countsBelow: '方框：整个集群的误报（!）次数',
     counts: '整个集群的误报次数',
-    future: ['低于 0：时间戳在未来', '在未来'],
+    future: ['低于 0：时间戳超前于本地时钟', '超前'],
   },
   faults: {
     delay(receivers, min, max) {
       const to = receivers.length > 0 ? `发往 ${receivers.map(nodeName).join('、')} 的` : ''
-      return `${to}消息需要 ${min === max ? min : `${min} – ${max}`}`
+      return `${to}消息延迟 ${min === max ? min : `${min} – ${max}`}`
     },
   },
-  onePair: '只看一对',
+  onePair: '只看一对节点',
   observer: '观察者',
   member: '成员',
-  wholeStory: '显示完整经过',
+  wholeStory: '显示完整过程',
   shortKinds: { 'ping-req': 'ping-req', ack: 'ack', nack: 'nack' },
   options: '时空图选项',
   earlier: '更早',

@@ -31,7 +31,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       follow: (name, stamp) => withSpaces`跟踪 ${name} 的下一个${stamp}`,
       detection: {
         heading: '故障检测',
-        crashed: (name) => `${name} 发生了宕机。时空图显示各节点何时检测到。`,
+        crashed: (name) => `${name} 已宕机。时空图显示各节点何时检测到。`,
         show: (name) => `查看 ${name} 的故障检测`,
       },
       rounds: '产生后的轮数',
@@ -40,8 +40,8 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       numbers: '以表格显示',
       thisRun: '本次运行',
       holders: '已收到的节点',
-      secondHalf: (count) => `从一半到全部：${number(count)} 轮`,
-      missed: { push: '发给已知情节点的消息', pull: '尚不知情且没问到的节点' },
+      secondHalf: (count) => `半数到全部：${number(count)} 轮`,
+      missed: { push: '发给已知情节点的消息', pull: '拉取后仍不知情的节点' },
       countedUntil: (what, round) => `${what}（只统计到第 ${number(round)} 轮）`,
       expected: '理论均值',
       band: '5% 到 95% 的运行',
@@ -67,8 +67,8 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         'let-go': '没有理论曲线：发送时的轮次已不在内存中。',
       },
       table: {
-        byRound: '逐轮',
-        byNode: '逐节点',
+        byRound: '按轮次',
+        byNode: '按节点',
         round: '轮',
         have: '已收到',
         expected: '理论均值',
@@ -76,7 +76,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
         range: (low, high) => (low === high ? number(low) : `${number(low)} – ${number(high)}`),
         node: '节点',
         when: '时间',
-        from: '来自',
+        from: '来源',
         hops: '跳数',
       },
       ratesHeading: '网络开销',
@@ -94,7 +94,7 @@ export const zhSpread = ({ number }: Format): ReturnType<typeof enSpread> => {
       rateAt: (round, value) => `第 ${number(round)} 轮：${number(value)}`,
       storm: {
         heading: '消息风暴',
-        messages: '发出的消息',
+        messages: '发送的消息数',
         gossip: (count) => `推模式 Gossip：${number(count)}`,
         sent: (messages, gossip) =>
           `上一轮共发出 ${number(messages)} 条消息，推模式 Gossip 每轮发 ${number(gossip)} 条。`,

@@ -68,7 +68,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       rumour: towards('传播谣言'),
       'rumour-request': towards('询问谣言'),
       news: tells('这是新的谣言'),
-      known: tells('早已听过这条谣言'),
+      known: tells('早已收到这条谣言'),
     },
     sends: (from, to, kind) => `${names(from)} 向 ${names(to)} 发送${kind ? `“${kind}”` : '消息'}`,
     roles: {
@@ -154,7 +154,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     adds: (observers, members, belief) =>
       `${names(observers)} 把 ${names(members)} 加入列表，状态为${belief}`,
     timer: (observers) => `${names(observers)} 的计时器到期`,
-    piggyback: () => '消息还顺路带来了更新（捎带）',
+    piggyback: () => '消息还捎带了更新',
     operator: () => '运维人员下达命令',
     starts: (nodes) => `${names(nodes)} 启动`,
     sentence: (clause, reason) =>
@@ -165,7 +165,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       timestamp: (observers, members, age) =>
         `${names(observers)} 记录的 ${names(members)} 时间戳距今已超过 ${age}`,
       counter: (observers, members, time) =>
-        `${names(observers)} 已超过 ${time}没见到 ${names(members)} 的新心跳`,
+        `${names(observers)} 已超过 ${time}未收到 ${names(members)} 的新心跳`,
       phi: (observers, members, threshold, value) =>
         `${names(observers)} 对 ${names(members)} 的 φ ${value === null ? '已' : `升到 ${value}，`}超过阈值 ${threshold}`,
       noAck: (observers, members, time) =>
@@ -175,7 +175,7 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
       pausedProbe: (observers, members, time) =>
         `${names(observers)} 曾被暂停，${time}内没读到 ${names(members)} 的 ack`,
       unrefuted: (observers, members, time) =>
-        `${names(observers)} ${time === null ? '未能及时' : `在 ${time}内没有`}听到 ${names(members)} 的反驳`,
+        `${names(observers)} ${time === null ? '未能及时' : `在 ${time}内没有`}收到 ${names(members)} 的反驳`,
       expired: (observers, members, time) => `${names(observers)} 判定 ${names(members)} 失效已至少 ${time}`,
       unanswered: (observers, members, time) =>
         `${names(observers)} 已超过 ${time}没得到 ${names(members)} 的应答`,
@@ -192,14 +192,14 @@ export const zhSteps = ({ number }: Format): Messages['steps'] => {
     maxTimeToRefute: (member, time) => `${nodeName(member)} 最多有 ${time}反驳；有其他节点确认则更短。`,
     wrongClock: (node) => `这是按 ${nodeName(node)} 的时钟算的，而它的时钟不准。`,
     retries: {
-      'ping-req': (helpers) => `请另外 ${number(helpers)} 个节点试一试`,
+      'ping-req': (helpers) => `请另外 ${number(helpers)} 个节点代为探测`,
       tcp: '改用 TCP 再试',
       nack: (helper, to) => `${nodeName(helper)} 也没收到 ack，于是向 ${names(to)} 发送 nack。`,
       ping: (node, to, time) =>
         `计时器到期，${nodeName(node)} 向 ${names(to)} 发送 ping。新建连接时或对方沉默 ${time}后，Redis 都会发送 ping。`,
     },
     labels: {
-      'ping-req': (_prober, target) => `ping-req：试试 ${nodeName(target)}`,
+      'ping-req': (_prober, target) => `ping-req：探测 ${nodeName(target)}`,
       'indirect-ping': () => '代发的 ping',
       'indirect-ack': (_prober, target) => `${nodeName(target)} 的 ack`,
       'tcp-ping': () => 'TCP ping',

@@ -9,8 +9,8 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
       question: '节点宕机后，它的时间戳会怎样？',
     },
     rumour: {
-      holds: '节点要么听过谣言，要么没听过。听过的会继续传播，直到失去兴趣。',
-      question: '所有节点都能听到吗？',
+      holds: '节点要么已收到谣言，要么尚未收到。收到的会继续传播，直到失去兴趣。',
+      question: '所有节点都能收到吗？',
     },
     heartbeats: {
       holds: '每个节点记录各成员的心跳计数，以及它上次增长时的本地时间。',
@@ -66,6 +66,6 @@ export const zhSuggestions = ({ number }: Format): ReturnType<typeof enSuggestio
     question: (nodes, stamp) => withSpaces`一个${stamp}传遍 ${number(nodes)} 个节点需要几轮？`,
     answer: (nodes, rounds) =>
       `${number(nodes)} 个节点用了 ${number(rounds)} 轮。收到的节点都会继续传播，所以节点数加倍只多一轮左右。`,
-    follow: '跟踪一个',
+    follow: '跟踪传播',
   },
 })

@@ -7,11 +7,11 @@ const TIMES = { latencyMs: '延迟', regionMs: '区域间延迟', pauseMs: '暂�
 
 export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTimeout> => ({
   timeout: {
-    heading: '该用多长的超时？',
+    heading: '超时应设为多长？',
     own: {
       heading: '演练场中的集群',
       noTimeout: '它没有可选的超时。请在演练场中选择一种故障检测协议，或开启 SWIM 的怀疑机制。',
-      find: '为它寻找超时',
+      find: '寻找合适的超时',
       answer: (name, value, runs, rounds) =>
         `建议把${name}设为 ${value}：从这个值起，${number(runs)} 次运行（每次 ${number(rounds)} 轮）都没有误报。`,
       allSafe: '在此网络上各个值都没有误报，请再用更高的丢包率试试。',
@@ -91,7 +91,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       regionMs: '两个区域之间的延迟（毫秒），0 表示同一区域',
       pauseMs: '进程最长暂停（毫秒）',
       pausesPerDay: '每节点每天的暂停次数',
-      trials: '每个设置的运行次数',
+      trials: '每组设置的运行次数',
     },
     about: '每次运行中，一个随机节点先暂停（例如垃圾回收），之后终止一个节点。你的设置会与几个备选设置比较。',
     advice: '建议',
@@ -118,10 +118,10 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     recommended: '推荐',
     alternative: '最佳备选',
     figures: {
-      detection: '全体检测到故障的时间',
-      missed: '有节点未检测到故障的运行',
-      paused: '每天的抖动次数（由暂停引起）',
-      steady: '每天的抖动次数（无暂停时）',
+      detection: '全体检测到故障的耗时',
+      missed: '存在漏检的运行',
+      paused: '每天抖动次数（由暂停引起）',
+      steady: '每天抖动次数（无暂停时）',
       runs: '出现误报的运行',
       bytes: '每节点每秒字节数',
     },
@@ -146,7 +146,7 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
       rounded: (column, name, entered, simulated) =>
         `${column && `${column}：`}${number(entered)} 毫秒的${TIMES[name]}按 ${number(simulated)} 毫秒模拟，这是该间隔下最接近的步长。`,
     },
-    moreRuns: (runs) => `每个设置再运行 ${number(runs)} 次`,
+    moreRuns: (runs) => `每组设置再运行 ${number(runs)} 次`,
     configuration: '配置',
     within: (keys, path) => `请在 ${path} 内设置 ${keys}，并保留其余内容。每个节点都需要此修改。`,
     consulClients: '客户端 agent 的设置写在 client.extraConfig 中。',
@@ -158,12 +158,12 @@ export const zhTimeout = ({ number, duration }: Format): ReturnType<typeof enTim
     preliminary: '初步配置：其余运行完成后可能改变',
     copy: '复制',
     copyPreliminary: '复制初步配置',
-    compare: '并排观看两者',
-    all: '尝试过的所有设置',
+    compare: '并排对比',
+    all: '已测试的全部设置',
     setting: '设置',
     chart: '检测时间与抖动频率',
-    up: '每天的抖动次数（对数刻度）',
-    across: '全体检测到故障的时间（对数刻度）',
+    up: '每天抖动次数（对数刻度）',
+    across: '全体检测到故障的耗时（对数刻度）',
     point: (setting, time, rate) => `${setting}：${time}，每天抖动 ${rate} 次。可打开一次运行。`,
   },
 })

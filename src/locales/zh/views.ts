@@ -41,7 +41,7 @@ export const zhViews: typeof enViews = {
     heading: '事件记录',
   },
   cell: {
-    ended: (node) => `${nodeName(node)} 已结束，没有任何判断`,
+    ended: (node) => `${nodeName(node)} 的进程已结束，没有任何判断`,
     self: (node, stamp) => (stamp === null ? `${nodeName(node)} 自身` : `${nodeName(node)} 自身，${stamp}`),
     by: (stamp, age, counts) => (counts === 'timestamp' ? `${stamp}，${age}前` : `${stamp}，${age}前得知`),
     truth: (node, truth) => `${nodeName(node)} 的实际状态：${truth}`,
