@@ -1,4 +1,4 @@
-/** Chinese has one word for each state of a node, and keeps what happened apart from what others conclude. */
+/** Chinese has one word for each term, and keeps what happened apart from what others conclude. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { loadMessages } from '../../src/locales/index.ts'
@@ -32,6 +32,18 @@ test.each([
   ['全员互发心跳 for all-to-all heartbeats', /全互联/],
   ['监视者 for a watcher', /监控者/],
   ['代码 for a script', /脚本/],
+  ['判定 for presuming a member dead', /推定|判为|被判失效/],
+  ['恢复连通 for healing', /恢复网络|网络(已经?|虽已|一)?恢复(?!连通)|修复(网络|分区|所有链路)|'修复'/],
+  ['移除 for a member', /删除(超时|过期|宕机)|被删除的成员|已删除的成员/],
+  [
+    '推 and 拉 for push and pull',
+    /(push|pull) (模式|间隔|应答|只|则|Gossip)|: '(push|pull|push-pull)[，']|\bPush\b/,
+  ],
+  ['随机种子 or 种子节点 for a seed', /(?<!随机\)?\??)种子(?!节点)/],
+  ['条目 for an entry', /表项/],
+  ['计时器 for a timer', /定时器/],
+  ['心跳计数 for a heartbeat counter', /计数器/],
+  ['原文 for the article', /原版/],
 ])('it is always %s', (_, synonyms) => {
   expect(linesWith(synonyms)).toEqual([])
 })
