@@ -1,7 +1,7 @@
 /** Explains the original system's settings by the article's functions, and leads to the code that has their names. */
 import './original-panel.css'
 import { ORIGINAL_TEXTS } from '../../locales/original.ts'
-import { useViewState } from '../../model/use-run.ts'
+import { useRun, useViewState } from '../../model/use-run.ts'
 import { isEmbedded } from '../../session/page-parts.ts'
 import type { RunProps } from '../../session/session.ts'
 import { showView } from '../../session/view-state.ts'
@@ -11,7 +11,8 @@ import { InlineCode } from '../../views/code/inline-code.tsx'
 import { Fold } from './fold.tsx'
 
 export function OriginalPanel({ run }: RunProps) {
-  const { language } = useMessages()
+  const { language, format } = useMessages()
+  const timeoutMs = useRun(run, ({ scenario }) => Number(scenario.params.tFailMs))
   const { heading, source, rules, limit, showCode } = ORIGINAL_TEXTS[language]
   // A selected node's actions need the room, and the host of an embedded page has its own text.
   const isHidden = useViewState(run, (viewState) => viewState.selected !== null || isEmbedded(viewState))
@@ -20,7 +21,7 @@ export function OriginalPanel({ run }: RunProps) {
     <Fold run={run} name="original" heading={heading} isOpenByDefault>
       <p>{source}</p>
       <ul>
-        {rules.map((rule) => (
+        {rules(format.exactSeconds(timeoutMs)).map((rule) => (
           <li key={rule}>
             <InlineCode>{rule}</InlineCode>
           </li>

@@ -4,10 +4,11 @@ export const enOriginal = {
   heading: 'The original system',
   source:
     'The playground is based on a short article, “Implementing the gossip protocol in Go”. Its code is only a sketch. These settings come closest to it:',
-  rules: [
+  rules: (timeout: string): string[] => [
     '`Gossip` sends a node’s member list to one random member. Here, every node does that once a round.',
-    '`Receive` calls `UpdateMemberList`, which sends the list to every member. In the article, that never ends. Here, a node does it only if it has learned something (relay).',
-    '`selectRandomNode` is meant to delete entries that are over 5 s old. Here, a timer does that.',
+    '`Receive` keeps the newer timestamps, although the article has no rule for merging. It calls `UpdateMemberList`, which sends the list to every member. In the article, that never ends. Here, a node does it only if it has learned something (relay).',
+    `\`selectRandomNode\` is meant to delete entries that are over 5 s old. Here, a timer does that after ${timeout}.`,
+    'The article does not say how a node finds the others. Here, it knows a few seed nodes, and goes on calling them even after it has removed them.',
   ],
   limit: (nodes: number): string => `Relay takes so many messages that it runs with at most ${nodes} nodes.`,
   showCode: 'Show the playground’s version of the code',
@@ -34,7 +35,7 @@ export const enOriginal = {
       },
       onAlarm: {
         there: 'There is one timeout of 5 s, checked in `selectRandomNode`. An entry is alive or deleted.',
-        here: 'An entry is stale after T_fail and removed after T_cleanup, so that detecting a failure and forgetting the member are separate steps.',
+        here: 'An entry is stale after T_fail and removed after T_cleanup. The original system makes the two equal, so an entry is removed at once.',
       },
       onMessage: {
         there:
@@ -66,7 +67,7 @@ export const enOriginal = {
       },
       callable: {
         there: '`selectRandomNode` may pick the node itself, and crashes if no entry is alive.',
-        here: 'A node never calls itself. With nobody alive it calls a seed, so that it can rejoin.',
+        here: 'A node never calls itself. Besides the live members, it calls the seed nodes that are not in its list, even those that it has removed. That lets a split cluster reunite.',
       },
       FindNodeByID: {
         there: 'A placeholder for looking up a member.',

@@ -30,6 +30,7 @@ export const enRace = ({ number, plural }: Format) => {
       relay: 'What does it cost to tell everyone at once?',
       loss: 'What changes if messages are lost?',
       seed: 'How much of the result is chance?',
+      without: (faults: string): string => `What changes without ${faults}?`,
       detect: 'Which detects a crash sooner, and at what cost?',
       forget: 'Which forgets a crashed node sooner?',
       spread: 'Which spreads an update faster, and at what cost?',

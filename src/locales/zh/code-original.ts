@@ -4,10 +4,11 @@ import type { enOriginal } from '../en/code-original.ts'
 export const zhOriginal: typeof enOriginal = {
   heading: '原文实现',
   source: '本项目源自短文《golang实现gossip协议》。文中的代码只是草稿，以下设置与它最接近：',
-  rules: [
+  rules: (timeout) => [
     '`Gossip` 把节点的成员列表发给一个随机成员。在这里，每个节点每轮发一次。',
-    '`Receive` 调用 `UpdateMemberList`，把列表发给所有成员。按原文的写法，消息会无限转发。在这里，节点得知新内容后才发送（转发）。',
-    '`selectRandomNode` 本意是移除超过 5 秒未更新的条目。在这里，由计时器移除。',
+    '`Receive` 保留较新的时间戳（原文没有给出合并规则），再调用 `UpdateMemberList` 把列表发给所有成员。按原文的写法，消息会无限转发。在这里，节点得知更新后才转发。',
+    `\`selectRandomNode\` 本意是移除超过 5 秒未更新的条目。在这里，由计时器在 ${timeout}后移除。`,
+    '原文没有说明节点如何找到其他节点。在这里，每个节点预先知道几个种子节点，即使已把它们移除，也会继续联系。',
   ],
   limit: (nodes) => `转发产生的消息很多，因此最多运行 ${nodes} 个节点。`,
   showCode: '查看本项目实现的代码',
@@ -31,7 +32,7 @@ export const zhOriginal: typeof enOriginal = {
       },
       onAlarm: {
         there: '只有一个 5 秒的超时，在 `selectRandomNode` 中检查。条目要么存活，要么被移除。',
-        here: '条目在 T_fail 后标记为过期，在 T_cleanup 后移除，从而把检测故障和遗忘成员分成两步。',
+        here: '条目在 T_fail 后标记为过期，在 T_cleanup 后移除。原文实现令两者相等，所以条目超时即被移除。',
       },
       onMessage: {
         there: '每次 `Receive` 都调用 `UpdateMemberList`，向所有成员发送列表，消息会无限转发。',
@@ -59,7 +60,7 @@ export const zhOriginal: typeof enOriginal = {
       },
       callable: {
         there: '`selectRandomNode` 可能选中节点自己，没有存活条目时还会崩溃。',
-        here: '节点不会联系自己。没有存活成员时它联系种子节点，以便重新加入。',
+        here: '节点不会联系自己。除存活成员外，它还联系不在列表中的种子节点，包括已被移除的。分裂的集群因此可以重新合并。',
       },
       FindNodeByID: {
         there: '查找成员的占位函数。',

@@ -16,6 +16,7 @@ export const zhRace = ({ number }: Format): ReturnType<typeof enRace> => ({
     detect: '哪一边更早检测到宕机？代价是什么？',
     forget: '哪一边更快忘掉宕机节点？',
     spread: '哪一边传播更新更快？代价是什么？',
+    without: (faults) => `如果没有${faults}，会有什么不同？`,
     difference: '它带来了什么变化？',
   },
   versus: (here, there) => `${here} 对比 ${there}`,

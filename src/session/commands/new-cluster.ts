@@ -4,7 +4,7 @@ import type { Params } from '../../sim/core/parameters/parameter.ts'
 import { recordKey } from '../../sim/core/same-scenario.ts'
 import { type Action, checkSupported, type Registry, type Scenario } from '../../sim/core/scenario.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
-import { isOriginalSystem, ORIGINAL_SYSTEM } from '../original-system.ts'
+import { isOriginalSystem } from '../original-system.ts'
 import { scaleUp } from '../samples/scale-up.ts'
 import { runsOriginalRule } from '../script/original-rule.ts'
 import { spreadsRumour } from '../topic/followed.ts'
@@ -51,11 +51,8 @@ export function settingsFor(
     // The cluster is too large for relay. Given the smaller one's settings, `withSettings` turns that into gossip.
     return stored?.params.spread === 'gossip' ? stored : left
   }
-  if (!stored || !isOriginalSystem(left)) return stored
-  // After a move of the Timeout slider, the original's settings were stored as the protocol's. They are no way out of it.
-  const { tFailMs, tCleanupMs } = ORIGINAL_SYSTEM.params
-  const isMovedOriginal = isOriginalSystem({ ...cluster, params: { ...stored.params, tFailMs, tCleanupMs } })
-  return isMovedOriginal ? undefined : stored
+  // An earlier release stored the original system as timestamps once its timeout had moved. That is no way out of it.
+  return stored && isOriginalSystem({ ...cluster, params: stored.params }) ? undefined : stored
 }
 
 /** Gives a cluster these settings, adapted to its size, and no actions. */
@@ -82,8 +79,14 @@ function resizedParams(cluster: Scenario, { nodes, params }: Settings, registry:
 
 /** The first position that is worth watching: usually where the nodes know each other. */
 export function openingTickOf(scenario: Scenario, registry: Registry): number {
+  // Once relay has begun, there are always messages in flight.
+  return isOriginalSystem(scenario) ? 0 : formedTickOf(scenario, registry)
+}
+
+/** The tick by which the nodes should know each other. */
+export function formedTickOf(scenario: Scenario, registry: Registry): number {
   const protocol = scenarioDeclaration(scenario, registry)
-  // For a protocol that spreads data or a single rumour, and for a storm, that is the start.
+  // A protocol that spreads data or a single rumour has no joins to wait for, and neither has a storm.
   if (protocol.holds.kind !== 'member-list' || spreadsRumour(protocol) || runsOriginalRule(scenario)) return 0
   return Math.min(joinRounds(scenario), MAX_ROUNDS) * scenario.params.ticksPerRound
 }

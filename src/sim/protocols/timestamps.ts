@@ -92,7 +92,11 @@ export type TimestampsSettings = SettingsOf<typeof PARAMETERS>
 export const timestampsDeclaration: Declaration<typeof PARAMETERS> = {
   name: 'timestamps',
   parameters: PARAMETERS,
-  mainParameter: gossipTimeout,
+  mainParameter(params, nodes) {
+    const range = gossipTimeout(params, nodes)
+    // The original system relays, and its 5 s must not be the end of the slider.
+    return params.spread === 'relay' ? { ...range, maximum: Math.max(range.maximum, 40 * range.step) } : range
+  },
   holds: MEMBER_LIST,
   stamp: 'timestamp',
   atScale: { maxNodes: 10_000, lists: 'ranked' },

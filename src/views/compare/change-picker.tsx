@@ -87,7 +87,7 @@ function QuestionButton({ run, scenario, proposal }: QuestionProps) {
   const { question, names } = pairing
   return (
     <button type="button" onClick={() => void startRace(peek(run), proposal)}>
-      <strong>{describeQuestion(question, null, t)}</strong>{' '}
+      <strong>{describeQuestion(pairing, null, t)}</strong>{' '}
       <span>
         <Names>
           {question.change && !pairing.isLettered

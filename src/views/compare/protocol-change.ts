@@ -1,6 +1,7 @@
 /** A comparison with another protocol keeps the round and the network, so that the protocol is all that differs. */
 
 import { comparisonScenario, NO_DIFFERENCE } from '../../session/comparison/comparison.ts'
+import { withLinkedChanges, withoutLinkedChanges } from '../../session/original-system.ts'
 import { LATENCY, NETWORK, paramsForProtocol } from '../../session/rerun/other-protocol.ts'
 import { LATENCY_MAX_TICKS, LATENCY_MIN_TICKS } from '../../sim/core/parameters/cluster-parameters.ts'
 import type { Registry, Scenario } from '../../sim/core/scenario.ts'
@@ -8,7 +9,7 @@ import type { Variation } from '../../sim/core/scenario-variation.ts'
 
 /** Returns the changes that alter one setting. Another protocol would otherwise bring its own round and latency. */
 export function changesFor(change: Variation, scenario: Scenario, registry: Registry): readonly Variation[] {
-  if (change.name !== 'protocol') return [change]
+  if (change.name !== 'protocol') return withLinkedChanges(change, scenario)
   const params = paramsForProtocol(scenario, String(change.value), registry)
   return [change, ...Object.entries(params).map(([name, value]) => ({ name, value }))]
 }
@@ -36,7 +37,7 @@ export function withNetworkFor(protocol: string, scenario: Scenario, registry: R
 /** Omits the changes that only keep a setting. Another protocol's latency is left to `ownLatencyOf`. */
 export function visibleChanges(changes: readonly Variation[], scenario: Scenario): readonly Variation[] {
   const isOther = changes.some(({ name, value }) => name === 'protocol' && value !== scenario.protocol)
-  return changes.filter(({ name, value }) => {
+  return withoutLinkedChanges(changes, scenario).filter(({ name, value }) => {
     const isKept = (isOther || NETWORK.includes(name)) && value === scenario.params[name]
     return !isKept && !(isOther && LATENCY.includes(name))
   })

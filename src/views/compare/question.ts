@@ -1,14 +1,17 @@
 /** The question that a comparison asks. It follows from how the runs differ, so a link needs to store nothing for it. */
 
 import type { Messages } from '../../locales/index.ts'
+import { describeActions } from '../../model/describe-actions.ts'
 import { crashGoalOf, type Subject } from '../../model/race/progress.ts'
+import type { Both } from '../../model/race/race.ts'
 import { type Difference, unsharedActions } from '../../session/comparison/comparison.ts'
 import { subtractActions } from '../../session/equality.ts'
+import { withoutLinkedChanges } from '../../session/original-system.ts'
 import { spreadsRumour } from '../../session/topic/followed.ts'
 import { LOSS } from '../../sim/core/actions/steady-loss.ts'
 import { TIMEOUTS } from '../../sim/core/parameters/main-parameter.ts'
 import type { Declaration } from '../../sim/core/protocol.ts'
-import type { Registry, Scenario } from '../../sim/core/scenario.ts'
+import type { Action, Registry, Scenario } from '../../sim/core/scenario.ts'
 import type { Variation } from '../../sim/core/scenario-variation.ts'
 import { scenarioDeclaration } from '../../sim/core/user-code/custom-protocol.ts'
 import { PROTOCOL, settingsOf } from './describe-change.ts'
@@ -22,6 +25,8 @@ export interface Question {
   readonly goal: Goal | null
   /** Whether a run has a fault that the other could have too, but lacks. */
   readonly hasOwnFaults: boolean
+  /** The main run's faults that the other lacks, if that is the whole difference. */
+  readonly omitted: readonly Action[]
 }
 
 /** These settings are about how updates spread. Any other is about a crash. */
@@ -37,8 +42,16 @@ export function questionOf(
   const omitted = subtractActions(without, unsharedActions(scenario, difference, registry))
   const hasOwnFaults = omitted.length + also.length > 0
   const settings = settingsOf(scenario)
-  const changed = changes.filter(({ name, value }) => settings[name] !== value)
-  if (hasOwnFaults || changed.length === 0) return { change: null, goal: null, hasOwnFaults }
+  const changed = withoutLinkedChanges(changes, scenario).filter(
+    ({ name, value }) => settings[name] !== value,
+  )
+  if (hasOwnFaults || changed.length === 0)
+    return {
+      change: null,
+      goal: null,
+      hasOwnFaults,
+      omitted: changed.length + also.length === 0 ? omitted : [],
+    }
   // Another protocol brings its own settings along.
   const change =
     changed.find(({ name }) => name === PROTOCOL) ?? (changed.length === 1 ? changed[0] : null) ?? null
@@ -49,6 +62,7 @@ export function questionOf(
     change,
     goal: change && SPREAD_SETTINGS.includes(change.name) ? (spread ?? crash) : (crash ?? spread),
     hasOwnFaults,
+    omitted: [],
   }
 }
 
@@ -60,8 +74,14 @@ function spreadsUpdates(protocol: Declaration): boolean {
 }
 
 /** Words the question. If the runs race for another goal than its own, it asks about that goal. */
-export function describeQuestion({ change, goal: own }: Question, shown: Goal | null, t: Messages): string {
+export function describeQuestion(
+  { question, scenarios }: { readonly question: Question; readonly scenarios: Both<Scenario> },
+  shown: Goal | null,
+  t: Messages,
+): string {
+  const { change, goal: own, omitted } = question
   const { questions } = t.race
+  if (omitted.length > 0) return questions.without(describeActions(omitted, scenarios[0].params, t))
   const goal = shown ?? own
   const name = change?.name ?? ''
   if (name === 'seed') return questions.seed

@@ -4,7 +4,7 @@ import { crashedNodeOf, type Subject } from '../../model/race/progress.ts'
 import type { Both } from '../../model/race/race.ts'
 import { nextUpdateOf } from '../../model/simulated/followed.ts'
 import { TRAFFIC_ROUNDS } from '../../model/traffic.ts'
-import { openingTickOf } from '../../session/commands/new-cluster.ts'
+import { formedTickOf } from '../../session/commands/new-cluster.ts'
 import { comparisonOf, comparisonScenario, msPerTick } from '../../session/comparison/comparison.ts'
 import type { RaceSetup } from '../../session/comparison/race-commands.ts'
 import type { Run } from '../../session/session.ts'
@@ -140,7 +140,7 @@ function runningInBoth({ frame }: Run, other: Scenario): number[] {
 /** The next start of a round at which both clusters have formed, so that neither run is still joining. */
 function freshStart(run: Run, scenario: Scenario, other: Scenario): number {
   const { roundMs, ticksPerRound } = scenario.params
-  const formedMs = [scenario, other].map((one) => openingTickOf(one, run.registry) * msPerTick(one))
+  const formedMs = [scenario, other].map((one) => formedTickOf(one, run.registry) * msPerTick(one))
   const nowMs = run.wantedTick * msPerTick(run.store.get().wantedScenario)
   return Math.max(TRAFFIC_ROUNDS, Math.ceil(Math.max(nowMs, ...formedMs) / roundMs)) * ticksPerRound
 }

@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import { en } from '../../../src/locales/en.ts'
+import { actionLabel } from '../../../src/locales/label.ts'
+import { zh } from '../../../src/locales/zh.ts'
 import { comparisonScenario, msPerTick, NO_DIFFERENCE } from '../../../src/session/comparison/comparison.ts'
 import { LOCAL_REGISTRY } from '../../../src/sim/engine/registry.ts'
 import {
@@ -7,7 +10,10 @@ import {
   ownLatencyOf,
   visibleChanges,
 } from '../../../src/views/compare/protocol-change.ts'
+import { describeQuestion } from '../../../src/views/compare/question.ts'
 import { proposalFor, suggestionsFor } from '../../../src/views/compare/suggestions.ts'
+import { describePairing } from '../../../src/views/compare/use-comparison.ts'
+import { openLocalRun } from '../../support/open-run.ts'
 import { scenarioOf } from '../../support/play.ts'
 
 const suggested = (raw: object) =>
@@ -109,3 +115,19 @@ test.each([
   const killMs = (one) => one.actions[0].at * msPerTick(one)
   expect([rerun, other].map(killMs)).toEqual([killMs(scenario), killMs(scenario)])
 })
+
+test.each([en, zh])(
+  'after a partition and its healing, each question has its own title in $language',
+  (t) => {
+    const actions = [
+      { at: 40, kind: 'partition', members: '0-1' },
+      { at: 120, kind: 'heal' },
+    ]
+    const run = openLocalRun(scenarioOf({ nodes: 5, actions }))
+    const titles = suggestionsFor(run.store.get().scenario, run.registry).map(({ difference, rerun }) =>
+      describeQuestion(describePairing(run, difference, t, rerun ?? undefined), null, t),
+    )
+    expect(new Set(titles).size).toBe(titles.length)
+    expect(titles.at(-2)).toContain(actionLabel(t.faultMessages, actions[1], run.store.get().scenario.params))
+  },
+)

@@ -32,7 +32,7 @@ export function createComparisonNarrator(run: Run): (shown: Shown) => string {
     const race = readRace(run, otherRun)
     const { lead, details } = readAnswer(race, pairing, t)
     const versus = t.happened.joined([t.race.versus(...pairing.names)])
-    const question = `${versus} ${describeQuestion(pairing.question, race.subject?.goal ?? null, t)}`
+    const question = `${versus} ${describeQuestion(pairing, race.subject?.goal ?? null, t)}`
     const isAtRest = typeof motion === 'number'
     const hasMoved = motion !== motionOf(last.player)
     const sentences: (string | null)[] = []

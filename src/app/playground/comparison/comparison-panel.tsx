@@ -49,7 +49,7 @@ export function ComparisonPanel({ run: handle }: RunProps) {
     <section className="comparison-panel" aria-busy={!otherRun || !areInSync(run, otherRun)}>
       <div className="comparison-main">
         <div className="comparison-question">
-          <h2>{describeQuestion(question, subject?.goal ?? null, t)}</h2>
+          <h2>{describeQuestion(pairing, subject?.goal ?? null, t)}</h2>
           <RoundButton icon="close" label={t.compare.end} onClick={() => void stopComparing(run)} />
         </div>
         <p className="comparison-answer" data-hold>

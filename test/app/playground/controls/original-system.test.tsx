@@ -5,13 +5,15 @@ import { withSetting } from '../../../../src/app/playground/controls/changes.ts'
 import { OriginalPanel } from '../../../../src/app/playground/original-panel.tsx'
 import { en } from '../../../../src/locales/en.ts'
 import { zh } from '../../../../src/locales/zh.ts'
-import { isOriginalSystem, ORIGINAL_ENTRY } from '../../../../src/session/original-system.ts'
+import { isOriginalSystem, menuEntryOf, ORIGINAL_ENTRY } from '../../../../src/session/original-system.ts'
 import { defaultScenario } from '../../../../src/session/session.ts'
 import { WORKER_REGISTRY } from '../../../../src/sim/engine/browser-registry.ts'
+import { suggestionsFor } from '../../../../src/views/compare/suggestions.ts'
+import { describePairing } from '../../../../src/views/compare/use-comparison.ts'
 import { drawAt, openLocalRun } from '../../../support/open-run.ts'
 import { textsOf } from '../../../support/page-text/render.tsx'
 import { pickProtocol } from '../../../support/pick-protocol.ts'
-import { scenarioOf } from '../../../support/play.ts'
+import { digestOf, play, scenarioOf } from '../../../support/play.ts'
 
 const ORDINARY = defaultScenario(WORKER_REGISTRY, 5)
 const MANUAL = JSON.parse(
@@ -69,6 +71,56 @@ test.each([
   await detour(run)
   await pickProtocol(run, 'timestamps')
   expect(shown(run)).toEqual(ORDINARY)
+})
+
+test.each([250, 3000, 7500])('it stays the original system with a timeout of %i ms', async (timeoutMs) => {
+  const run = await openOriginal()
+  const { params, nodes } = shown(run)
+  expect(run.protocol.mainParameter(params, nodes).maximum).toBe(10_000)
+  await run.rerun((base) => withSetting(base, 'tFailMs', timeoutMs, run.registry))
+  await run.resize(8)
+  expect(shown(run).params).toMatchObject({ ...MANUAL.params, tFailMs: timeoutMs, tCleanupMs: timeoutMs })
+  expect(menuEntryOf(shown(run))).toBe(ORIGINAL_ENTRY)
+  const [rule] = textsOf(<OriginalPanel run={run} />, en, /<li>(<code[^>]*>selectRandomNode.*?)<\/li>/g)
+  expect(rule).toMatch(new RegExp(`over 5 s old.*after ${timeoutMs / 1000}\\ss`))
+  await pickProtocol(run, 'timestamps')
+  expect(shown(run).params).toEqual(ORDINARY.params)
+})
+
+test('settings that an earlier release remembered do not lead back to it', async () => {
+  const run = await openOriginal()
+  const { params } = scenarioOf({ params: { ...MANUAL.params, tFailMs: 6000, tCleanupMs: 6000 } })
+  run.setProtocolSettings({ timestamps: { nodes: 5, params } })
+  await pickProtocol(run, 'timestamps')
+  expect(shown(run)).toEqual(ORDINARY)
+})
+
+test('Compare changes both of its timeouts, as one change', async () => {
+  const run = await openOriginal()
+  const { difference } = suggestionsFor(shown(run), run.registry).find(({ kind }) => kind === 'timeout')
+  const { scenarios, names, question, fullNames } = describePairing(run, difference, en)
+  expect(scenarios[1].params).toMatchObject({ tFailMs: 2500, tCleanupMs: 2500 })
+  expect(question.change).toEqual({ name: 'tFailMs', value: 2500 })
+  expect(names.join()).toMatch(/^Timeout 5\ss,Timeout 2.5\ss$/)
+  expect(fullNames.there).not.toMatch(/cleanup/i)
+  // A link of an earlier release names only the first.
+  const stored = describePairing(run, { ...difference, changes: [question.change] }, en)
+  expect(stored.scenarios[1].params).toMatchObject({ tFailMs: 2500, tCleanupMs: 5000 })
+})
+
+test.each([
+  [5000, 5000, '5b9c8ef7dff910a5'],
+  [3000, 5000, '584168f9db60e27f'],
+  [3000, 3000, 'd19fa50fb8e68e08'],
+  [2000, 4000, '31d5ac731e6acff1'],
+])('relay with timeouts of %i and %i ms has the digest of 1.9.0', (tFailMs, tCleanupMs, digest) => {
+  const params = { spread: 'relay', tFailMs, tCleanupMs }
+  const scenario = scenarioOf({ nodes: 5, seed: 7, params, actions: [{ at: 30, kind: 'kill', node: 1 }] })
+  expect(digestOf(play(scenario, 30))).toBe(digest)
+})
+
+test('it opens before any message is in flight', async () => {
+  expect((await openOriginal()).player.store.get().cursorTick).toBe(0)
 })
 
 test('it keeps its settings at a size that relay allows, and says so when a size does not', async () => {
