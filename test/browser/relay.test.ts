@@ -20,3 +20,28 @@ test('the experiment form says why relay cannot run a size', async ({ page }) =>
     'Relay runs with at most 24 nodes',
   )
 })
+
+test('the original system’s code opens at Gossip, and a presentation leads back to the graph', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await openPage(page)
+  await page.getByLabel('Protocol', { exact: true }).selectOption('original')
+  await page.getByRole('button', { name: 'Show the playground’s version of the code' }).click()
+  await expect(page.locator('.cm-line', { hasText: 'function Gossip()' })).toBeInViewport()
+  await expect(page.locator('.code-original', { hasText: 'one random member' })).toBeInViewport()
+  await page.keyboard.press('p')
+  await page.locator('.presenter-tools').getByRole('button', { name: 'Show the graph' }).click()
+  await expect(page.locator('.graph-node')).toHaveCount(12)
+})
+
+test('on a phone, a selected node’s name heads its panel once', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await openPage(page)
+  await call(page, 'load', { nodes: 5, params: { spread: 'relay', tCleanupMs: 5000 } })
+  await call(page, 'select', 2)
+  await expect(page.locator('.node-panel h2')).toHaveText('n2')
+  const label = () =>
+    page.locator('.node-panel > .actions').evaluate((row) => getComputedStyle(row, '::before').content)
+  await expect.poll(label).toBe('none')
+})

@@ -35,6 +35,7 @@ export const enViews = {
   beside: 'Second view',
   besideTitle: 'Show a second view beside this one (B)',
   compareTitle: 'Compare with a run that differs in one thing',
+  backToGraph: 'Show the graph',
   endPresenting: 'End the presentation (P)',
   needsMembers: (view: string): string => `${view} needs member lists, and this protocol keeps none.`,
   needsTrace: (view: string): string =>

@@ -32,6 +32,7 @@ export const zhViews: typeof enViews = {
   beside: '第二个视图',
   besideTitle: '并排显示第二个视图（B）',
   compareTitle: '与只差一个条件的运行对比',
+  backToGraph: '显示拓扑图',
   endPresenting: '退出演示（P）',
   needsMembers: (view) => `“${view}”需要成员列表，而此协议不维护成员列表。`,
   needsTrace: (view) => `“${view}”需要每条消息和全部成员列表，只有不超过 256 个节点的集群才会记录这些内容。`,

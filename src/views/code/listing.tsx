@@ -15,7 +15,7 @@ import { ProblemList, useProblems } from './editor/problems.tsx'
 import { RunInspector } from './editor/run-inspector.tsx'
 import { stepByKey } from './editor/step/step-keys.ts'
 import { useDebugger } from './editor/step/use-shown-step.ts'
-import { OriginalNotes } from './original-notes.tsx'
+import { lineOfFunction, OriginalNotes } from './original-notes.tsx'
 import './editor/editor.css'
 
 type Panel = 'original' | 'reference'
@@ -26,10 +26,13 @@ export function Listing({ run, text }: { readonly run: RunHandle; readonly text:
   const scenario = useRun(run, (state) => state.scenario)
   const { protocol } = run
   const editor = useRef<EditorCommands>(null)
-  const [line, setLine] = useState(1)
-  // In a failing run, a marked line would be taken for the cause.
+  // In the article, everything starts from this function.
+  const first = isOriginalSystem(scenario) ? 'Gossip' : null
+  const [line, setLine] = useState(() => (first ? lineOfFunction(text, first) : 1))
+  const [chosenPanel, setPanel] = useState<Panel | null>(first ? 'original' : null)
+  // In a failing run, a marked line would be taken for the cause. Beside the notes, it would scroll their function away.
   const isFailingRun = useRun(run, (state) => visitOf(state, 'failure') !== undefined)
-  const debug = useDebugger(run, text, { marksLastCall: !isFailingRun })
+  const debug = useDebugger(run, text, { marksLastCall: !isFailingRun && chosenPanel !== 'original' })
   const problems = useProblems(run, text, protocol)
   // A warning is for someone who can act on it.
   const crashes = useMemo(() => problems.filter(({ kind }) => kind === 'crash'), [problems])
@@ -38,7 +41,6 @@ export function Listing({ run, text }: { readonly run: RunHandle; readonly text:
   // The notes may not be true of an edited script.
   const hasOriginal = presenterFor(protocol).hasGoOriginal === true && !scenario.code
   const panels: Panel[] = hasOriginal ? ['original', 'reference'] : ['reference']
-  const [chosenPanel, setPanel] = useState<Panel | null>(isOriginalSystem(scenario) ? 'original' : null)
   const panel = panels.find((name) => name === chosenPanel)
   return (
     <section
@@ -86,7 +88,12 @@ export function Listing({ run, text }: { readonly run: RunHandle; readonly text:
           // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
           <section key={panel} className="code-panel" aria-label={codeView.panels[panel]} tabIndex={0}>
             {panel === 'original' ? (
-              <OriginalNotes run={run} text={text} reveal={(line) => editor.current?.reveal(line)} />
+              <OriginalNotes
+                run={run}
+                text={text}
+                first={first}
+                reveal={(line) => editor.current?.reveal(line)}
+              />
             ) : (
               <LanguageReference
                 protocol={protocol}

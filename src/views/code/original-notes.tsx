@@ -9,17 +9,26 @@ import { InlineCode } from './inline-code.tsx'
 interface Props {
   readonly run: RunHandle
   readonly text: string
+  /** The function whose note is in view at first. */
+  readonly first: string | null
   /** Scrolls the code to a line. */
   reveal(line: number): void
 }
 
-export function OriginalNotes({ run, text, reveal }: Props) {
+/** The variables have no function, and are at the top. */
+export function lineOfFunction(text: string, name: string): number {
+  return Math.max(1, text.split('\n').findIndex((line) => line.startsWith(`function ${name}(`)) + 1)
+}
+
+/** Scrolls only the notes. On a phone, `scrollIntoView` would move the page too. */
+function scrollToNote(note: HTMLElement | null): void {
+  const panel = note?.parentElement
+  if (note && panel) panel.scrollTop += note.getBoundingClientRect().top - panel.getBoundingClientRect().top
+}
+
+export function OriginalNotes({ run, text, first, reveal }: Props) {
   const { language, codeView } = useMessages()
   const original = ORIGINAL_TEXTS[language].comparison
-  const lines = text.split('\n')
-  // The variables have no function, and are at the top.
-  const lineOf = (name: string): number =>
-    Math.max(1, lines.findIndex((line) => line.startsWith(`function ${name}(`)) + 1)
   const runAsWritten = async (): Promise<void> => {
     const opening = run.load(STORM_DEMONSTRATION)
     void run.player.playAfter(opening)
@@ -29,8 +38,8 @@ export function OriginalNotes({ run, text, reveal }: Props) {
     <>
       <p className="code-reference">{original.source}</p>
       {Object.entries(original.notes).map(([name, { there, here }]) => (
-        <div key={name} className="code-original" role="note">
-          <button type="button" onClick={() => reveal(lineOf(name))}>
+        <div key={name} ref={name === first ? scrollToNote : undefined} className="code-original" role="note">
+          <button type="button" onClick={() => reveal(lineOfFunction(text, name))}>
             {name === 'variables' ? codeView.shownStep.variables : <code translate="no">{name}</code>}
           </button>
           <p>

@@ -16,6 +16,7 @@ import { Notice } from '../../../ui/overlays/notice.tsx'
 import { CompareButton, useComparing } from '../../../views/compare/compare-button.tsx'
 import { ObserverBanner } from '../../../views/panel/observer-banner.tsx'
 import {
+  DEFAULT_VIEW,
   isUnsupported,
   secondaryViewOf,
   shownView,
@@ -84,6 +85,12 @@ export function StageHead({ run }: SessionProps) {
   const hasRoom = wide && !two && !foldsTabs && !isLesson && !embedded && simulation !== null
   const isInRow = !present && (comparing ? !narrow : hasRoom)
   const compareButton = <CompareButton run={run} isInRow={isInRow} explain={() => setPressed(COMPARE)} />
+  // A presentation has no tabs, so this is its way back from another view.
+  const graphButton = (
+    <button type="button" onClick={() => showView(run.viewState, DEFAULT_VIEW.name)}>
+      {views.backToGraph}
+    </button>
+  )
   const runTools = simulation && !present && <RunTools run={simulation} />
   const hasCaption = simulation !== null && caption !== null
   const hasObserver = simulation !== null && observer !== null
@@ -109,7 +116,10 @@ export function StageHead({ run }: SessionProps) {
       )}
       {present && hasTools && simulation && (
         <PresenterTools run={simulation}>
-          {!comparing && !isLesson && has.hasTrace && compareButton}
+          {!comparing &&
+            !isLesson &&
+            has.hasTrace &&
+            (view === DEFAULT_VIEW.name ? compareButton : graphButton)}
         </PresenterTools>
       )}
       <div className="stage-tools">

@@ -84,6 +84,10 @@ export function CodeEditor(props: Props) {
     ]
     view?.dispatch({ effects: configuration.reconfigure(extensions) })
   }, [view, protocol, params, messages, isReadOnly])
+  // This comes after the configuration, because new phrases make CodeMirror drop a pending scroll.
+  useLayoutEffect(() => {
+    view?.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head, { y: 'center' }) })
+  }, [view])
   useEffect(() => {
     if (!view) return
     const diagnostics = problems.map((problem) => toEditorDiagnostic(view.state.doc, problem))
@@ -182,6 +186,6 @@ function createView(host: HTMLElement, shell: Shell, props: () => Props): Editor
   const extensions = [configuration.of([]), editing ? EDITING : READ_ONLY, numbers, LINE_MARKS, listener]
   const view = new EditorView({ root, parent: root, state: restoreState(shell, initialSource, extensions) })
   const anchor = offsetOf(view.state.doc, { line: initialLine, column: 1 })
-  view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'center' }) })
+  view.dispatch({ selection: { anchor } })
   return view
 }
